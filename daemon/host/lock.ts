@@ -1,7 +1,8 @@
-import { lstatSync, readFileSync, readlinkSync, realpathSync, renameSync, symlinkSync, unlinkSync } from 'node:fs';
+import { lstatSync, readlinkSync, realpathSync, renameSync, symlinkSync, unlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { CibError } from '../../cib/result/error.js';
+import { startOf } from './process.js';
 
 const RETRY_MS = 10;
 const PATIENCE_MS = 30_000;
@@ -36,16 +37,6 @@ function placesFor(target: string): readonly [string, string] {
 
 /** Process, when it was started and the kernel's space of process ids: an id alone may be another's later. */
 const holder = (): string => [process.pid, startOf('self'), processSpace()].join(' ');
-
-function startOf(pid: string): string {
-  try {
-    // The name of the program is in brackets and may hold anything: what counts is behind it (proc(5)).
-    const [, fields = ''] = /.*\) (.*)/s.exec(readFileSync(`/proc/${pid}/stat`, 'utf8')) ?? [];
-    return fields.split(' ')[19] ?? '';
-  } catch {
-    return '';
-  }
-}
 
 function processSpace(): string {
   try {

@@ -1,12 +1,25 @@
 import { readFileSync } from 'node:fs';
 
 /** Names the host's current boot; the same text until it restarts. */
-function bootId(): string {
+export function bootId(): string {
   return readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim();
 }
 
 /** Names what the state of a node belongs to: this start of its cluster, or this boot if nobody says more. */
 export const runId = (env: Readonly<Record<string, string | undefined>>): string => env['METRONOME_RUN'] ?? bootId();
+
+/** When a process was started, in ticks since the boot: with its id, that names it. Undefined if it has ended. */
+export function startOf(pid: number | string): string | undefined {
+  try {
+    // The name of the program is in brackets and may hold anything: what counts is behind it (proc(5)).
+    const [, rest = ''] = /.*\) (.*)/s.exec(readFileSync(`/proc/${pid}/stat`, 'utf8')) ?? [];
+    const { 0: state, 17: threads, 19: start } = rest.split(' ');
+    // The first thread may be over while others still have all files open.
+    return (state === 'Z' || state === 'X') && Number(threads) <= 1 ? undefined : start;
+  } catch {
+    return undefined;
+  }
+}
 
 /** How many files this process may have open. */
 export function descriptorLimit(): number {

@@ -159,8 +159,10 @@ export class EngineAdministration implements Omit<Administration, 'self' | 'clos
     this.engine.post({ kind: 'kill', node: this.nodeOf(node).id });
   }
 
-  async shutDown(): Promise<void> {
+  /** The end of the connection is the answer: whoever starts the engine again must not find this one. */
+  shutDown(): Promise<void> {
     this.engine.post({ kind: 'shutdown' });
+    return new Promise(() => {});
   }
 
   private nodeOf(id: number) {

@@ -46,9 +46,7 @@ t.test('an operator at work', async (t) => {
   t.match(await lab('status'), /node1: running.*node2: down\nnode3: running/s, 'one node alone was killed');
 });
 
-// Once in a few runs the lab does not settle afterwards, and it is not known why
-const UNSETTLED = { skip: 'the lab does not always settle' };
-t.test('a node that was destroyed comes back with the lab', UNSETTLED, async (t) => {
+t.test('a node that was destroyed comes back with the lab', async (t) => {
   await lab('up');
   const destroyed = await lab('sh', 'node1', process.execPath, MAIN, 'pcs', 'cluster', 'destroy', '--yes');
   t.match(destroyed, /node1: Successfully destroyed cluster/);

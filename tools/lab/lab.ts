@@ -1,6 +1,7 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { closeSync, mkdirSync, openSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { CibError } from '../../cib/result/error.js';
 import { type ControllerStatus, connectController } from '../../daemon/clients/controller/controller.js';
 import { connectLauncher } from '../../daemon/clients/launcher/launcher.js';
@@ -27,6 +28,7 @@ export interface LabNodeStatus {
   readonly controller?: ControllerStatus | undefined;
 }
 
+const ENGINE = 'corosync';
 const LAUNCHER = 'pacemakerd';
 /** Milliseconds between two looks, and until a node that does not answer counts as frozen. */
 const PAUSE = 25;
@@ -91,11 +93,12 @@ export class Lab {
     }
   }
 
-  /** Start the cluster on a node, as its boot would. */
+  /** Start the cluster on a node, as its boot would. One that has lost its engine is booted anew, whatever is left of it. */
   start(node: string): void {
     const directory = this.layout.nodeDirectory(this.check(node));
-    const isOn = this.runs(node);
-    if (isOn && (runsProgram(directory, LAUNCHER) || !runsProgram(directory, 'corosync'))) return;
+    const isOn = runsProgram(directory, ENGINE);
+    if (isOn && runsProgram(directory, LAUNCHER)) return;
+    if (!isOn && this.runs(node)) this.kill(node);
     for (const part of ['run', 'log']) mkdirSync(join(directory, part), { recursive: true });
     const output = openSync(join(directory, 'log', 'output.log'), 'a', 0o640);
     if (isOn) this.launch(node, output);
@@ -113,13 +116,14 @@ export class Lab {
 
   private startDaemons(node: string, output: number): void {
     const environment = { ...this.layout.environment(node, this.env), [NODE_MARK]: this.layout.nodeDirectory(node) };
-    for (const [name, ...args] of [['corosync', '-f'], [LAUNCHER]] as const)
+    for (const [name, ...args] of [[ENGINE, '-f'], [LAUNCHER]] as const)
       startDaemon(name, () => {}, { args, environment, output }).unref();
   }
 
   /** Stop a node as an operator does: its resources move away first. */
   async stop(node: string): Promise<void> {
     const directory = this.layout.nodeDirectory(this.check(node));
+    this.thaw(node);
     try {
       const launcher = await connectLauncher(this.layout.environment(node, this.env), 'crm');
       const ended = new Promise<void>((resolve) => launcher.onClosed(resolve));
@@ -129,6 +133,8 @@ export class Lab {
       if (!(error instanceof CibError)) throw error;
     }
     signalNode(directory, 'SIGTERM');
+    // Who starts it again at once must not take the engine that is leaving for one that stays.
+    while (runsProgram(directory, ENGINE)) await sleep(PAUSE);
   }
 
   /** Cut the power of a node: nothing of it is left but its disk. */
@@ -250,11 +256,12 @@ export class Lab {
       const isSettled = states.every((state) => state === 'S_IDLE' || state === 'S_NOT_DC');
       // A node that has not found the others yet coordinates itself.
       if (isSettled && states.filter((state) => state === 'S_IDLE').length === 1) return;
-      await new Promise((resolve) => setTimeout(resolve, PAUSE));
+      await sleep(PAUSE);
     }
+    const states = (await this.status()).map(({ node, state, controller }) => `${node}: ${controller?.state ?? state}`);
     throw new CibError(
       'ETIME',
-      `the lab did not settle in ${patience / 1000} s: see the logs in ${this.layout.directory}`,
+      `the lab did not settle in ${patience / 1000} s (${states.join(', ')}): see the logs in ${this.layout.directory}`,
     );
   }
 

@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { NODE_MARK } from '../../daemon/host/lab.js';
+import { startOf } from '../../daemon/host/process.js';
 
 const ALL = /^\d+$/;
 
@@ -71,8 +72,7 @@ export const runsProgram = (directory: string, program: string): boolean =>
 
 /** Kill programs of a node. What they have started goes on. */
 export function killPrograms(directory: string, programs: readonly string[]): void {
-  const found = processesOf(directory).filter((pid) => isProgram(pid, programs));
-  send(found, 'SIGKILL');
+  killAll(() => processesOf(directory).filter((pid) => isProgram(pid, programs)));
 }
 
 /** Send a signal to all processes of a node. @returns how many there were */
@@ -94,23 +94,14 @@ function send(processes: readonly number[], signal: NodeJS.Signals): void {
 
 /** Kill all processes of a node. When this returns, its ports are free. */
 export function killNode(directory: string): void {
-  const killed = new Set<number>();
-  // What a process starts while others are being killed goes with the next look.
-  for (let found = processesOf(directory); found.length > 0; found = processesOf(directory)) {
-    for (const pid of found) killed.add(pid);
-    signalNode(directory, 'SIGKILL');
-  }
-  // One that is dying has no environment any more, but still its sockets
-  while ([...killed].some(isDying)) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1);
+  killAll(() => processesOf(directory));
 }
 
-function isDying(pid: number): boolean {
-  try {
-    // The first thread may be over, and waited for by its parent, while others still have all files open
-    if (readdirSync(`/proc/${pid}/task`).length > 1) return true;
-    const [, state] = /\) (\w)/.exec(readFileSync(`/proc/${pid}/stat`, 'latin1')) ?? [];
-    return state !== 'Z' && state !== 'X';
-  } catch {
-    return false;
+function killAll(find: () => readonly number[]): void {
+  // What a process starts while others are being killed, as the launcher does, goes with the next look.
+  for (let found = find(); found.length > 0; found = find()) {
+    send(found, 'SIGKILL');
+    // One that is dying has no environment any more, but still its sockets
+    while (found.some(startOf)) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1);
   }
 }

@@ -36,6 +36,7 @@ export const THAW = command({
 export const START = command({
   name: 'start',
   summary: 'Start the cluster on a node',
+  help: 'One whose Corosync does not run is booted anew: what was left running there ends.',
   grammar: labNode,
   run(node, session) {
     openLab(session).start(node);
