@@ -26,9 +26,13 @@ export function findSbd(): number | undefined {
     });
 }
 
-/** Whether this process shares the network of the host's first one: a node in a namespace is a guest here. */
+/** The processes of the host itself, on any Linux (`PROC_PID_INIT_INO`). Among others the first one is a guest, too. */
+const HOST_PROCESSES = 'pid:[4026531836]';
+
+/** Whether this process is among the host's own, and on its network: a node in a namespace is a guest here. */
 function isHostItself(): boolean {
   try {
+    if (readlinkSync('/proc/self/ns/pid') !== HOST_PROCESSES) return false;
     return readlinkSync('/proc/self/ns/net') === readlinkSync('/proc/1/ns/net');
   } catch {
     // Who may not even look at it has no business to end it.
