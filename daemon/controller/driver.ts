@@ -43,6 +43,8 @@ export interface ControllerHost {
   readonly watchdog?: number | undefined;
   /** How many processes want to run, averaged over a minute, and where. */
   readonly processors?: () => { readonly average: number; readonly cores: number };
+  /** Actions that this node takes at a time, whatever the cluster's option says; 0 is as that says. */
+  readonly actionLimit?: number;
   /** End the process. */
   exit(status: number): void;
 }
@@ -134,11 +136,11 @@ export class ControllerDriver implements Service {
 
   /** Whoever coordinates asks less of a busy node. */
   private watchLoad(): void {
-    const { clock, processors } = this.world;
+    const { clock, processors, actionLimit } = this.world;
     if (!processors) return;
     const { average, cores } = processors();
     const before = this.load;
-    this.load = loadOf(average, cores, this.controller.options.loadThreshold);
+    this.load = { ...loadOf(average, cores, this.controller.options.loadThreshold), limit: actionLimit };
     if (before?.strain !== this.load.strain) this.tellLoad();
     clock.after(LOAD_INTERVAL, () => this.watchLoad());
   }

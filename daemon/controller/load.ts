@@ -7,6 +7,8 @@ export interface NodeLoad {
   readonly strain: Strain;
   /** Actions that an idle node takes at a time. */
   readonly capacity: number;
+  /** The same as its operator wants it, before any other number (`PCMK_node_action_limit`). */
+  readonly limit?: number | undefined;
 }
 
 /** By how much the load exceeds the threshold (Pacemaker's throttle_check_thresholds). */
@@ -40,8 +42,8 @@ export class NodeLoads {
   limits(limit: number): LoadLimits {
     return {
       perNode: (node) => {
-        const { strain, capacity } = this.byName.get(node) ?? { strain: 'none', capacity: Number.POSITIVE_INFINITY };
-        return Math.max(1, Math.floor((limit || capacity) * SHARES[strain]));
+        const load: NodeLoad = this.byName.get(node) ?? { strain: 'none', capacity: Number.POSITIVE_INFINITY };
+        return Math.max(1, Math.floor((load.limit || limit || load.capacity) * SHARES[load.strain]));
       },
       total: (wanted) => {
         const isBusy = [...this.byName.values()].some(({ strain }) => strain === 'high');

@@ -1,4 +1,5 @@
 import { availableParallelism, loadavg } from 'node:os';
+import { int } from '../../cib/number/int.js';
 import { connectAttributes } from '../clients/attributes/live.js';
 import { guarded } from '../clients/cib/guard.js';
 import { openLive } from '../clients/cib/live.js';
@@ -15,6 +16,7 @@ import { runDirectories } from '../ipc/location.js';
 import { serve } from '../ipc/service.js';
 import { ControllerDriver } from './driver.js';
 import { equivalentRequests } from './permission.js';
+import { enterStartState } from './start-state.js';
 
 const NAME = 'pacemaker-controld';
 /** Exit status where something is lost that a controller can't do without: Pacemaker's has its own. */
@@ -32,6 +34,7 @@ export const runController = (args: readonly string[]): Promise<number> =>
     cib.onClosed(() => lose('the CIB manager', 'handle_cib_disconnect'));
     const executor = await untilThere(() => connectExecutor(env, NAME), clock);
     executor.onClosed(() => lose('local executor', 'lrm_connection_destroy'));
+    await enterStartState(env['PCMK_node_start_state'], { cib, clock, log, membership });
     const starting = ControllerDriver.start({
       ...{ clock, log, membership, cib, executor, exit: lifetime.end, uuid: () => crypto.randomUUID() },
       scheduler: reconnecting(() => connectScheduler(env, NAME), clock),
@@ -41,6 +44,7 @@ export const runController = (args: readonly string[]): Promise<number> =>
       ...(env['METRONOME_DIR'] === undefined && {
         processors: () => ({ average: loadavg()[0] ?? 0, cores: availableParallelism() }),
       }),
+      actionLimit: Math.max(0, int(env['PCMK_node_action_limit'], 0)),
       attributes: reconnecting(() => connectAttributes(env, NAME), clock),
     });
     // Others may know of it already: it must not leave without a word.

@@ -1,0 +1,66 @@
+import type { Request } from '../../cib/operations/request.js';
+import { CibError } from '../../cib/result/error.js';
+import { Element } from '../../cib/xml/element.js';
+import type { Member } from '../clients/membership/membership.js';
+import type { ControllerHost } from './driver.js';
+
+/** The node attribute `standby`, by state. */
+const STANDBY: ReadonlyMap<string, string> = new Map([
+  ['standby', 'on'],
+  ['online', 'off'],
+]);
+/** Milliseconds between attempts: the CIB manager may hear of quorum a moment after the controller. */
+const PAUSE = 20;
+
+type Host = Pick<ControllerHost, 'cib' | 'clock' | 'log' | 'membership'>;
+
+/**
+ * Have this node join in standby, or online, whatever it was before (`PCMK_node_start_state`, `pacemakerd --standby`).
+ * Settles when that is in the configuration; or at once without quorum, and then it is written when quorum comes.
+ * @throws CibError if the CIB refuses for another reason: a node that is meant to run nothing must not join so
+ */
+export async function enterStartState(state: string | undefined, host: Host): Promise<void> {
+  const { log, membership } = host;
+  if (!state || state === 'default') return;
+  const standby = STANDBY.get(state.toLowerCase());
+  if (standby === undefined) return log('warning', `Unrecognized start state '${state}', using 'default'`);
+  log('notice', `Forcing node ${membership.self.name} to join in ${state} state per configured environment`);
+  const request = setStandby(membership.self, standby);
+  let isWritten = write(request, host);
+  const failed = ({ message }: Error) => {
+    log('error', `Could not put this node in ${state} state: ${message}`);
+    return false;
+  };
+  membership.onView(({ quorate }) => {
+    if (quorate) isWritten = isWritten.then((done) => done || write(request, host)).catch(failed);
+  });
+  await isWritten;
+}
+
+/** @returns false if there is no quorum for it */
+async function write(request: Request, { cib, clock, membership }: Host): Promise<boolean> {
+  for (;;) {
+    try {
+      await cib.call(request);
+      return true;
+    } catch (error) {
+      if (!(error instanceof CibError && error.code === 'no_quorum')) throw error;
+    }
+    if (!membership.view.quorate) return false;
+    await new Promise<void>((next) => clock.after(PAUSE, next));
+  }
+}
+
+function setStandby({ id, name }: Member, value: string): Request {
+  const pair = new Element('nvpair', { id: `nodes-${id}-standby`, name: 'standby', value });
+  const set = new Element('instance_attributes', { id: `nodes-${id}` }, [pair]);
+  const input = new Element('node', { id: String(id), uname: name }, [set]);
+  const others = `/cib/configuration/nodes/node[@id='${id}']/instance_attributes/nvpair[@name='standby' and @id!='${pair.id}']`;
+  return {
+    operation: 'transaction',
+    requests: [
+      { operation: 'delete', xpath: others },
+      { operation: 'modify', section: 'nodes', input, options: { canCreate: true } },
+    ],
+  };
+}
