@@ -4,7 +4,7 @@
  *   PREFIX/lib/metronome/     the executable (or, without Bun, the JavaScript and its dependencies)
  *   PREFIX/sbin/NAME          every command
  *   PREFIX/share/             completions and man pages
- *   PREFIX/lib/systemd/system/{pacemaker,pcsd}.service
+ *   PREFIX/lib/systemd/system/{pacemaker,pacemaker_remote,pcsd}.service
  */
 import {
   chmodSync,
