@@ -1,35 +1,40 @@
 import { hostname } from 'node:os';
-import { dirname, join } from 'node:path';
 import { CibError } from '../../cib/result/error.js';
 import type { Membership } from '../clients/membership/membership.js';
 import { openMembership } from '../clients/membership/open.js';
+import { untilThere } from '../clients/patience.js';
 import { systemAccounts } from '../host/accounts.js';
 import { systemClock } from '../host/clock.js';
-import { logFile } from '../host/directories.js';
 import { lockDirectory } from '../host/directory-lock.js';
-import { EVENTS_FILE } from '../host/events.js';
 import { systemFiles } from '../host/files.js';
 import { openLog } from '../host/log.js';
 import { afterReading, onSignals, runId } from '../host/process.js';
+import { openNodeLog } from '../host/settings.js';
 import { useSystemZone } from '../host/zone.js';
 import { clusterOrdering } from './cluster.js';
 import { Driver } from './driver.js';
 import { serve } from './server.js';
-import { LIMITS, readOptions } from './settings.js';
+import { LIMITS, NAME, readOptions } from './settings.js';
 
 /** Owner of the CIB directory when root runs the daemon, so that Pacemaker can take it over. */
 const FILE_OWNER = 'hacluster';
 
 const TICK_MS = 1000;
 
+/** Whether `pacemakerd` has started this daemon, and not somebody who tries it out. */
+const isLaunched = (env: NodeJS.ProcessEnv): boolean => env['METRONOME_RUN'] !== undefined;
+
 /**
  * The cluster that this node belongs to; undefined for a CIB that is alone: one of a lab that names
- * no engine, or of a host on which none runs.
- * @throws CibError `ENOTCONN` if the engine that is named does not run
+ * no engine, or one that was started by hand on a host on which none runs.
+ * @throws CibError `ENOTCONN` if there has to be an engine, and none runs
  */
 async function findCluster(env: NodeJS.ProcessEnv): Promise<Membership | undefined> {
   const { METRONOME_ENGINE: engine, METRONOME_DIR: lab } = env;
-  if (engine === 'alone' || (lab !== undefined && engine === undefined)) return undefined;
+  if (engine === 'alone') return undefined;
+  // The engine may have died this very moment. Alone, this daemon would acknowledge what no other node ever hears of.
+  if (isLaunched(env)) return untilThere(() => openMembership(env, systemClock), systemClock);
+  if (lab !== undefined && engine === undefined) return undefined;
   try {
     return await openMembership(env, systemClock);
   } catch (error) {
@@ -48,9 +53,9 @@ export async function runDaemon(args: readonly string[]): Promise<number> {
     return options.status;
   }
   // One that somebody tries out alone tells nothing to the logs of this host's cluster.
-  const shared = process.env['METRONOME_RUN'] ? logFile(process.env) : undefined;
-  const events = shared && join(dirname(shared), EVENTS_FILE);
-  const log = openLog('pacemaker-based', options.logLevel, Date.now, options.logFile ?? shared, events);
+  const log = isLaunched(process.env)
+    ? openNodeLog(NAME, process.env, Date.now).log
+    : openLog(NAME, options.logLevel, Date.now, options.logFile);
   const { directory, socket, settings } = options;
   const owner = isRoot ? systemAccounts().byName(FILE_OWNER) : undefined;
   const stopped = onSignals(['SIGTERM', 'SIGINT']);

@@ -174,6 +174,7 @@ export class Session {
         this.flush();
       });
     } else if (kind === FRAME.hello) this.greet(readHello(body.toString()));
+    else if (kind === FRAME.ping) this.close();
     else throw new CibError('EPROTO', `message ${kind} out of turn`);
   }
 

@@ -30,7 +30,7 @@ export const LIMITS: Limits = {
 
 const MEBIBYTE = 1024 * 1024;
 
-const NAME = 'pacemaker-based';
+export const NAME = 'pacemaker-based';
 
 /** The CIB daemon alone has options of its own; cluster and labs give none. */
 const OPTIONS = {

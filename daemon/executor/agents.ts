@@ -9,6 +9,7 @@ import { revealSecrets } from '../agents/secrets.js';
 import type { AlertRun, ResourceAction } from '../clients/executor/executor.js';
 import { systemAccounts } from '../host/accounts.js';
 import { type ProgramEnd, startProgram } from '../host/program.js';
+import { logFacility } from '../host/settings.js';
 import { commandFolder } from '../host/subdaemon.js';
 import type { Agents } from './driver.js';
 import type { FenceDevices } from './fencing.js';
@@ -81,7 +82,7 @@ export function agentEnvironment(env: Environment, logFile: string): Environment
   const { NOTIFY_SOCKET: _, METRONOME_ARGV0: __, ...rest } = env;
   const lab = env['METRONOME_DIR'];
   const commands = commandFolder();
-  const facility = env['PCMK_logfacility'];
+  const facility = logFacility(env);
   const temporary = lab === undefined ? SYSTEM_TEMPORARY : join(lab, 'run', 'resource-agents');
   try {
     mkdirSync(temporary, { recursive: true, mode: 0o755 });
@@ -96,7 +97,7 @@ export function agentEnvironment(env: Environment, logFile: string): Environment
     HA_logfile: logFile,
     HA_LOGFILE: logFile,
     HA_debug: rest['PCMK_debug'] ?? '0',
-    ...(facility === undefined || facility === 'none' ? {} : { HA_LOGFACILITY: facility, HA_logfacility: facility }),
+    ...(facility === undefined ? {} : { HA_LOGFACILITY: facility, HA_logfacility: facility }),
     // They talk to the cluster by its commands, of which there may be others' on this host.
     ...(commands === undefined
       ? {}

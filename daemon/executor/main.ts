@@ -6,7 +6,7 @@ import { systemAccounts } from '../host/accounts.js';
 import { systemClock } from '../host/clock.js';
 import { connectSystemBus } from '../host/dbus/bus.js';
 import { runDaemon } from '../host/lifetime.js';
-import type { DaemonSettings } from '../host/settings.js';
+import { type DaemonSettings, rotateLogs } from '../host/settings.js';
 import { runDirectories } from '../ipc/location.js';
 import { serve } from '../ipc/service.js';
 import { agentEnvironment, hostAgents } from './agents.js';
@@ -41,6 +41,7 @@ export function runRemoteExecutor(args: readonly string[]): Promise<number> {
   return run('pacemaker-remoted', args, async (settings, driver, directory) => {
     const { log } = settings;
     const env = process.env;
+    rotateLogs(settings, systemClock);
     if (!existsSync(keyFile())) log('warning', `No cluster can connect before its key is in ${keyFile()}`);
     const port = settings.port ?? Number(env['PCMK_remote_port'] || REMOTE_PORT);
     const service = new RemoteService(driver, log);

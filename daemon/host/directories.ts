@@ -28,8 +28,12 @@ export function nodeDirectories({ METRONOME_DIR: own }: Environment): NodeDirect
   return { cib: below('cib'), inputs: below('pengine'), logs: below('log'), cache: below('cache') };
 }
 
+/** Whether the detail log is switched off. */
+export const isLogUnwanted = ({ PCMK_logfile: given }: Environment): boolean =>
+  given === 'none' || given === '/dev/null';
+
 /** The log that all daemons of a node write, unless their command line names another. */
 export function logFile(env: Environment): string {
   const given = env['PCMK_logfile'];
-  return given && given !== 'none' ? given : join(nodeDirectories(env).logs, 'pacemaker.log');
+  return given && !isLogUnwanted(env) ? given : join(nodeDirectories(env).logs, 'pacemaker.log');
 }

@@ -1,4 +1,3 @@
-import { renameSync, statSync } from 'node:fs';
 import { LogFile } from './log-file.js';
 
 /**
@@ -108,19 +107,6 @@ export const EVENTS_FILE = 'events.jsonl';
 
 /** It tells more than some users may read in the CIB: nobody but the file's owner sees it. */
 const MODE = 0o600;
-
-/** Bytes, after which a new file begins. One older one is kept. */
-const LARGE = 32 * 1024 * 1024;
-
-/** Put a large file aside. Of the daemons of a node, one does it; the others notice. */
-export function rotateEvents(file: string, large = LARGE): void {
-  if ((statSync(file, { throwIfNoEntry: false })?.size ?? 0) < large) return;
-  try {
-    renameSync(file, `${file}.1`);
-  } catch {
-    // It grows on.
-  }
-}
 
 export type RecordEvent = (event: ClusterEvent) => void;
 

@@ -5,6 +5,8 @@ export interface Libc {
   flock(fd: number, operation: number): number;
   getsockopt(fd: number, level: number, name: number, value: Uint32Array, length: Uint32Array): number;
   sched_setscheduler(pid: number, policy: number, parameters: Int32Array): number;
+  sendto(fd: number, data: Buffer, size: number, flags: number, address: Buffer, addressSize: number): unknown;
+  socket(domain: number, type: number, protocol: number): number;
 }
 
 /**
@@ -19,5 +21,9 @@ export async function loadLibc(): Promise<Libc> {
       'int getsockopt(int fd, int level, int name, _Inout_ uint32_t *value, _Inout_ uint32_t *length)',
     ),
     sched_setscheduler: libc.func('int sched_setscheduler(int pid, int policy, _Inout_ int32_t *parameters)'),
+    sendto: libc.func(
+      'long sendto(int fd, const void *data, size_t size, int flags, const void *address, uint32_t length)',
+    ),
+    socket: libc.func('int socket(int domain, int type, int protocol)'),
   };
 }

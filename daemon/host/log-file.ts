@@ -1,8 +1,17 @@
-import { closeSync, constants, fstatSync, statSync, writeSync } from 'node:fs';
+import { closeSync, constants, fstatSync, renameSync, statSync, writeSync } from 'node:fs';
 import { openThroughNoForeignLink } from './link.js';
 
 /** Waits for no reader, should the file be a pipe. */
 const APPEND = constants.O_WRONLY | constants.O_APPEND | constants.O_CREAT | constants.O_NONBLOCK;
+
+/** Put a file aside that has so many bytes, in the place of the one before. Who writes to it notices. */
+export function rotate(file: string, large: number): void {
+  try {
+    if (statSync(file).size >= large) renameSync(file, `${file}.1`);
+  } catch {
+    // There is none, or it grows on.
+  }
+}
 
 /** Open from the first line on, so that a process without free descriptors can still say so. */
 export class LogFile {

@@ -3,6 +3,7 @@ import { hostname } from 'node:os';
 import { type ClusterEvent, openEvents } from './events.js';
 import { LogFile } from './log-file.js';
 import { harmless } from './printable.js';
+import { SEVERITIES, type Syslog } from './syslog.js';
 
 export const LOG_LEVELS = ['crit', 'error', 'warning', 'notice', 'info', 'debug'] as const;
 export type LogLevel = (typeof LOG_LEVELS)[number];
@@ -42,6 +43,18 @@ export function openLog(name: string, lowest: LogLevel, now: () => number, file?
     try {
       writeSync(target?.descriptor() ?? STDERR, line);
     } catch {}
+  };
+}
+
+/**
+ * A log whose lines go to the system's, too.
+ * @param lowest severity that does; `notice` if there is no such
+ */
+export function withSyslog(log: Log, syslog: Syslog, lowest = ''): Log {
+  const depth = SEVERITIES.indexOf(SEVERITIES.includes(lowest) ? lowest : 'notice');
+  return (level, text, event) => {
+    log(level, text, event);
+    if (SEVERITIES.indexOf(level) <= depth) syslog(level, ` ${level}: ${harmless(text).replaceAll('\n', ' ')}`);
   };
 }
 

@@ -1,17 +1,26 @@
 import { mkdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { logFile as defaultLog } from './directories.js';
+import { isTrue } from '../../cib/options/boolean.js';
+import type { Clock } from './clock.js';
+import { logFile as defaultLog, isLogUnwanted } from './directories.js';
 import { EVENTS_FILE } from './events.js';
-import { type Log, type LogLevel, openLog } from './log.js';
+import { isLab } from './lab.js';
+import { type Log, type LogLevel, openLog, withSyslog } from './log.js';
+import { rotate } from './log-file.js';
 import { readDaemonOptions, type Shown } from './options/daemon.js';
 import { count, flag, value } from './options/option.js';
+import { openSyslog } from './syslog.js';
 
-/** What every daemon is told by its command line, and by the environment (`/etc/default/pacemaker`). */
-export interface DaemonSettings {
+/** Where a daemon of a node tells what it does. */
+export interface NodeLog {
   readonly log: Log;
   readonly logFile: string;
   /** Where events are written. */
   readonly events: string;
+}
+
+/** What every daemon is told by its command line, and by the environment (`/etc/default/pacemaker`). */
+export interface DaemonSettings extends NodeLog {
   /** No cluster is there: it works by itself. */
   readonly standAlone: boolean;
   /** TCP port to listen on, of daemons that do. */
@@ -20,7 +29,11 @@ export interface DaemonSettings {
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
-const TRUE = /^(?:1|y|yes|on|true)$/i;
+/** Milliseconds between two looks at the sizes of the logs. */
+const ROTATION = 600_000;
+/** Bytes at which a new file begins. Where logrotate looks after the detail log, it comes first. */
+const LARGE_EVENTS = 32 * 1024 * 1024;
+const LARGE_LOG = 256 * 1024 * 1024;
 
 const OPTIONS = {
   'stand-alone': flag('work without a cluster', { short: 's' }),
@@ -38,25 +51,50 @@ export function readDaemonSettings(
 ): DaemonSettings | Shown {
   const given = readDaemonOptions(name, OPTIONS, args);
   if ('text' in given) return given;
-  const [logFile, port] = [given.value('logfile') ?? defaultLog(env), given.value('port')];
+  const port = given.value('port');
   if (port !== undefined && !/^\d{1,5}$/.test(port)) return { text: `${name}: ${port} is no port\n`, status: 64 };
-  const level: LogLevel = given.has('verbose') || isEnabled(env['PCMK_debug'], name) ? 'debug' : 'info';
-  try {
-    mkdirSync(dirname(logFile), { recursive: true, mode: 0o750 });
-  } catch {
-    // No log is no reason not to serve.
-  }
-  const events = join(dirname(logFile), EVENTS_FILE);
-  const log = openLog(name, level, now, logFile, events);
   return {
-    log,
-    logFile,
-    events,
+    ...openNodeLog(name, env, now, { file: given.value('logfile'), isVerbose: given.has('verbose') }),
     standAlone: given.has('stand-alone'),
     port: port === undefined ? undefined : Number(port),
   };
 }
 
+/** The detail log, the events and the system's log, as `PCMK_log…` and `PCMK_debug` say, unless the command line does. */
+export function openNodeLog(
+  name: string,
+  env: Environment,
+  now: () => number,
+  { file, isVerbose }: { readonly file?: string | undefined; readonly isVerbose?: boolean } = {},
+): NodeLog {
+  const folder = dirname(file ?? defaultLog(env));
+  try {
+    mkdirSync(folder, { recursive: true, mode: 0o750 });
+  } catch {
+    // No log is no reason not to serve.
+  }
+  const logFile = file ?? (isLogUnwanted(env) ? '/dev/null' : defaultLog(env));
+  const events = join(folder, EVENTS_FILE);
+  const level: LogLevel = isVerbose || isEnabled(env['PCMK_debug'], name) ? 'debug' : 'info';
+  const detail = openLog(name, level, now, logFile, events);
+  const facility = logFacility(env);
+  const log = facility ? withSyslog(detail, openSyslog(name, facility), env['PCMK_logpriority']) : detail;
+  return { log, logFile, events };
+}
+
+/** Of the system's log; undefined if nothing is to go there. That of a lab's host is not its nodes'. */
+export function logFacility(env: Environment): string | undefined {
+  const facility = env['PCMK_logfacility'] || (isLab(env) || env['METRONOME_LAB'] ? 'none' : 'daemon');
+  return facility === 'none' ? undefined : facility;
+}
+
+/** Keep the logs of a node from filling its disk, from now on. One of its daemons does that. */
+export function rotateLogs(logs: NodeLog, clock: Clock): void {
+  rotate(logs.events, LARGE_EVENTS);
+  rotate(logs.logFile, LARGE_LOG);
+  clock.after(ROTATION, () => rotateLogs(logs, clock));
+}
+
 /** For all daemons, or for those that are listed. */
 const isEnabled = (value: string | undefined, name: string): boolean =>
-  value !== undefined && (TRUE.test(value) || value.split(',').includes(name));
+  value !== undefined && (isTrue(value) || value.split(',').includes(name));

@@ -7,6 +7,8 @@
 export const FRAME = {
   // client to daemon
   hello: 1,
+  /** In the place of a hello: a daemon that is at work closes the connection. */
+  ping: 2,
   request: 3,
   subscribe: 4,
   history: 5,

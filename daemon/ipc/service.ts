@@ -138,6 +138,7 @@ class Attendant {
       this.visitor.greeted();
       return;
     }
+    // That is the answer to a ping, too.
     if (kind !== FRAME.request) {
       connection.destroy();
       return;

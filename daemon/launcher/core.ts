@@ -5,34 +5,41 @@ import type { LogEffect, LogLevel } from '../host/log.js';
 import type { Machine, Tick } from '../host/machine.js';
 import { FATAL, PANIC } from '../host/panic.js';
 import type { ProcessEnd } from '../host/subdaemon.js';
+import type { DaemonName } from '../ipc/location.js';
+import { Liveness, MOST_MISSED } from './liveness.js';
 
 /** A daemon that the launcher looks after. */
 export interface Subdaemon {
   readonly name: string;
+  readonly socket: DaemonName;
   /** It cannot live without the cluster layer. */
   readonly needsCluster: boolean;
 }
 
 /** In the order in which they start; they stop the other way round. */
 export const SUBDAEMONS: readonly Subdaemon[] = [
-  { name: 'pacemaker-based', needsCluster: true },
-  { name: 'pacemaker-fenced', needsCluster: true },
-  { name: 'pacemaker-execd', needsCluster: false },
-  { name: 'pacemaker-attrd', needsCluster: true },
-  { name: 'pacemaker-schedulerd', needsCluster: false },
-  { name: 'pacemaker-controld', needsCluster: true },
+  { name: 'pacemaker-based', socket: 'cib', needsCluster: true },
+  { name: 'pacemaker-fenced', socket: 'fencer', needsCluster: true },
+  { name: 'pacemaker-execd', socket: 'executor', needsCluster: false },
+  { name: 'pacemaker-attrd', socket: 'attributes', needsCluster: true },
+  { name: 'pacemaker-schedulerd', socket: 'scheduler', needsCluster: false },
+  { name: 'pacemaker-controld', socket: 'controller', needsCluster: true },
 ];
 
 export type LauncherEvent =
-  | { readonly kind: 'start' }
+  /** With the process ids of daemons that have outlived an earlier launcher. */
+  | { readonly kind: 'start'; readonly survivors?: ReadonlyMap<string, number> }
   | { readonly kind: 'started'; readonly name: string; readonly pid: number }
-  | { readonly kind: 'ended'; readonly name: string; readonly end: ProcessEnd }
+  /** Nobody knows how a survivor has ended. */
+  | { readonly kind: 'ended'; readonly name: string; readonly end: ProcessEnd | undefined }
+  | { readonly kind: 'answered'; readonly name: string }
   /** The cluster layer has gone, or come back. */
   | { readonly kind: 'cluster'; readonly isThere: boolean }
   | { readonly kind: 'shutdown' };
 
 export type LauncherEffect =
-  | { readonly kind: 'launch'; readonly name: string }
+  | { readonly kind: 'launch'; readonly name: string; readonly isRespawn: boolean }
+  | { readonly kind: 'ping'; readonly name: string; readonly socket: DaemonName }
   | { readonly kind: 'signal'; readonly name: string; readonly signal: 'SIGTERM' | 'SIGKILL' }
   | LogEffect
   /** End the host at once; if that cannot be, all daemons. */
@@ -56,34 +63,43 @@ interface Child extends Subdaemon {
   waits: boolean;
 }
 
-/** Starts the daemons of a node, starts those again that end by mistake, and stops them in order. */
+/** Starts the daemons of a node, starts those again that end by mistake or hang, and stops them in order. */
 export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
   state: LauncherState = 'init';
-  deadline: number | undefined;
   private readonly children: readonly Child[];
   private hasCluster = true;
   private isFatal = false;
   /** The daemon that is being stopped. */
   private stopping: Child | undefined;
+  /** When it is killed, on the monotonic clock. */
+  private forceAt: number | undefined;
+  private readonly liveness = new Liveness();
   private effects: LauncherEffect[] = [];
 
-  constructor(subdaemons: readonly Subdaemon[] = SUBDAEMONS) {
-    this.children = subdaemons.map((one) => ({ ...one, pid: undefined, isAlive: false, ends: 0, waits: false }));
+  /** @param failsFast the failure of a daemon ends the host (`PCMK_fail_fast`) */
+  constructor(private readonly failsFast = false) {
+    this.children = SUBDAEMONS.map((one) => ({ ...one, pid: undefined, isAlive: false, ends: 0, waits: false }));
+  }
+
+  get deadline(): number | undefined {
+    const due = [this.forceAt, this.liveness.deadline].filter((at) => at !== undefined);
+    return due.length > 0 ? Math.min(...due) : undefined;
   }
 
   step(event: LauncherEvent | Tick, now: number): readonly LauncherEffect[] {
     this.effects = [];
     switch (event.kind) {
       case 'start':
-        this.state = 'starting_daemons';
-        for (const child of this.children) this.launch(child);
-        this.log('notice', 'Pacemaker daemon successfully started and accepting connections');
+        this.start(event.survivors ?? new Map(), now);
         break;
       case 'started':
         this.started(event.name, event.pid);
         break;
       case 'ended':
         this.ended(event.name, event.end, now);
+        break;
+      case 'answered':
+        this.liveness.clear(event.name);
         break;
       case 'cluster':
         this.clusterChanged(event.isThere);
@@ -92,7 +108,8 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
         this.shutDown(now);
         break;
       case 'tick':
-        this.force();
+        if (this.forceAt !== undefined && now >= this.forceAt) this.force();
+        this.checkLiveness(now);
     }
     return this.effects;
   }
@@ -101,10 +118,23 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
     this.effects.push({ kind: 'log', level, text, event });
   }
 
-  private launch(child: Child): void {
+  private start(survivors: ReadonlyMap<string, number>, now: number): void {
+    this.state = 'starting_daemons';
+    for (const child of this.children) {
+      child.pid = survivors.get(child.name);
+      child.isAlive = true;
+      if (child.pid === undefined) this.launch(child, survivors.size > 0);
+      else this.log('notice', `Tracking existing ${child.name} process (pid=${child.pid})`);
+    }
+    this.log('notice', 'Pacemaker daemon successfully started and accepting connections');
+    this.liveness.begin(now);
+    this.noteRunning();
+  }
+
+  private launch(child: Child, isRespawn = true): void {
     child.isAlive = true;
     child.waits = false;
-    this.effects.push({ kind: 'launch', name: child.name });
+    this.effects.push({ kind: 'launch', name: child.name, isRespawn });
   }
 
   private find = (name: string): Child | undefined => this.children.find((child) => child.name === name);
@@ -114,29 +144,48 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
     if (!child) return;
     child.pid = pid;
     this.log('info', `Forked process ${pid} for subdaemon ${name}`);
+    this.noteRunning();
+  }
+
+  private noteRunning(): void {
     if (this.state === 'starting_daemons' && this.children.every((one) => one.pid !== undefined))
       this.state = 'running';
   }
 
-  private ended(name: string, end: ProcessEnd, now: number): void {
+  private checkLiveness(now: number): void {
+    const alive = this.children.filter(({ isAlive }) => isAlive);
+    const round = this.liveness.round(
+      alive.map(({ name }) => name),
+      now,
+    );
+    for (const { name, pid, socket } of alive) {
+      const missed = round.get(name);
+      if (missed === undefined) continue;
+      const text = `Subdaemon ${name}[${pid}] is unresponsive to IPC after ${missed} attempt${missed === 1 ? '' : 's'}`;
+      if (missed === 0) this.effects.push({ kind: 'ping', name, socket });
+      else if (missed < MOST_MISSED) this.log('notice', `${text} (will recheck later)`);
+      else {
+        this.log('crit', `${text} and will now be killed`);
+        this.effects.push({ kind: 'signal', name, signal: 'SIGKILL' });
+      }
+    }
+  }
+
+  private ended(name: string, end: ProcessEnd | undefined, now: number): void {
     const child = this.find(name);
     if (!child) return;
     this.logEnd(child, end);
-    if (end.kind === 'exited' && end.status === PANIC) {
-      this.effects.push({ kind: 'panic' });
-      for (const { name: other, isAlive } of this.children)
-        if (isAlive && other !== name) this.effects.push({ kind: 'signal', name: other, signal: 'SIGKILL' });
-      this.effects.push({ kind: 'exit', status: FATAL });
-      return;
-    }
+    this.liveness.clear(name);
     child.isAlive = false;
     child.pid = undefined;
     child.ends++;
-    if (end.kind === 'exited' && end.status === FATAL) this.isFatal = true;
-    if (this.state === 'shutting_down') this.stopNext(now);
+    const status = end?.kind === 'exited' ? end.status : undefined;
+    if (status === FATAL) this.isFatal = true;
+    if (status === PANIC) this.panic();
+    else if (this.state === 'shutting_down') this.stopNext(now);
     else if (this.isFatal) this.shutDown(now);
-    else if (end.kind === 'exited' && end.status === UNAVAILABLE)
-      this.log('error', `Not respawning subdaemon ${name}: it cannot work here`);
+    else if (status === UNAVAILABLE) this.log('error', `Not respawning subdaemon ${name}: it cannot work here`);
+    else if (this.failsFast) this.panic();
     else if (child.ends > MOST_ENDS) this.log('error', `Subdaemon ${name} exceeded maximum respawn count`);
     else if (child.needsCluster && !this.hasCluster) {
       child.waits = true;
@@ -147,11 +196,20 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
     }
   }
 
-  private logEnd({ name, pid }: Child, end: ProcessEnd): void {
+  private panic(): void {
+    this.effects.push({ kind: 'panic' });
+    for (const { name, isAlive } of this.children)
+      if (isAlive) this.effects.push({ kind: 'signal', name, signal: 'SIGKILL' });
+    this.effects.push({ kind: 'exit', status: FATAL });
+  }
+
+  private logEnd({ name, pid }: Child, end: ProcessEnd | undefined): void {
     const who = `${name}[${pid ?? 0}]`;
     const tell = (level: LogLevel, how: string) =>
       this.log(level, `${who} ${how}`, { kind: 'daemon', daemon: name, end: how });
-    if (end.kind === 'signalled')
+    if (!end && this.stopping?.name === name) this.log('info', `${who} terminated`);
+    else if (!end) tell('error', 'terminated');
+    else if (end.kind === 'signalled')
       tell(end.signal === 9 ? 'warning' : 'error', `terminated with signal ${end.signal} (${end.name})`);
     else if (end.status === 0) this.log('info', `${who} exited with status 0 (OK)`);
     else if (end.status === PANIC) tell('error', 'wants this node to end at once');
@@ -181,8 +239,8 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
   /** One after the other: each is needed until those that started after it have stopped. */
   private stopNext(now: number): void {
     const next = [...this.children].reverse().find(({ isAlive }) => isAlive);
-    this.deadline = undefined;
     if (next && next === this.stopping) return;
+    this.forceAt = undefined;
     this.stopping = next;
     if (!next) {
       this.state = 'shutdown_complete';
@@ -192,11 +250,11 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
       return;
     }
     this.effects.push({ kind: 'signal', name: next.name, signal: 'SIGTERM' });
-    if (next.name !== CONTROLLER) this.deadline = now + STOP_TIME;
+    if (next.name !== CONTROLLER) this.forceAt = now + STOP_TIME;
   }
 
   private force(): void {
-    this.deadline = undefined;
+    this.forceAt = undefined;
     if (!this.stopping) return;
     const { name } = this.stopping;
     this.log('error', `Subdaemon ${name} not terminating in a timely manner, forcing`);

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import t from 'tap';
-import { rotateEvents } from '../../../daemon/host/events.js';
 import { openLog } from '../../../daemon/host/log.js';
+import { rotate } from '../../../daemon/host/log-file.js';
 
 t.test('events, and problems that are none, are lines of JSON that only their owner reads', async (t) => {
   const folder = t.testdir();
@@ -22,9 +22,9 @@ t.test('events, and problems that are none, are lines of JSON that only their ow
   t.equal(records.length, 2);
   t.equal(statSync(`${folder}/events`).mode & 0o777, 0o600);
 
-  rotateEvents(`${folder}/events`);
+  rotate(`${folder}/events`, 10_000);
   t.same(readdirSync(folder), ['events', 'log'], 'it is small');
-  rotateEvents(`${folder}/events`, 10);
+  rotate(`${folder}/events`, 10);
   log('warning', 'to the next file');
   await new Promise((resolve) => setImmediate(resolve));
   t.match(readFileSync(`${folder}/events`, 'utf8'), /^[^\n]*to the next file"\}\n$/);

@@ -3,11 +3,16 @@ import { Launcher, type LauncherEvent, SUBDAEMONS } from '../../../daemon/launch
 
 /** Feeds events, and tells what is done: log lines are left out. */
 class Story {
-  readonly launcher = new Launcher();
+  /** Daemons that do not answer. */
+  readonly hung = new Set<string>();
   private pid = 100;
+
+  constructor(readonly launcher = new Launcher()) {}
 
   step(event: LauncherEvent | { readonly kind: 'tick' }, now = 0): string[] {
     const done = this.launcher.step(event, now).flatMap((effect) => {
+      if (effect.kind === 'ping' && !this.hung.has(effect.name))
+        this.launcher.step({ kind: 'answered', name: effect.name }, now);
       if (effect.kind === 'launch') return `launch ${effect.name}`;
       if (effect.kind === 'panic') return 'panic';
       if (effect.kind === 'signal') return `${effect.signal} ${effect.name}`;
@@ -16,6 +21,14 @@ class Story {
     for (const line of done)
       if (line.startsWith('launch '))
         this.launcher.step({ kind: 'started', name: line.slice('launch '.length), pid: ++this.pid }, now);
+    return done;
+  }
+
+  /** Let time pass. @returns what is done, and when */
+  until(end: number): string[] {
+    const done: string[] = [];
+    for (let at = this.launcher.deadline; at !== undefined && at <= end; at = this.launcher.deadline)
+      for (const line of this.step({ kind: 'tick' }, at)) done.push(`${at} ${line}`);
     return done;
   }
 
@@ -63,10 +76,47 @@ t.test('a daemon that does not stop is killed; the controller has the time it ne
   const story = new Story();
   story.step({ kind: 'start' });
   story.step({ kind: 'shutdown' }, 0);
-  t.equal(story.launcher.deadline, undefined);
-  story.ended('pacemaker-controld', 0, 1000);
-  t.equal(story.launcher.deadline, 181_000);
-  t.same(story.step({ kind: 'tick' }, 181_000), ['SIGKILL pacemaker-schedulerd']);
+  t.same(story.until(1_000_000), []);
+  story.ended('pacemaker-controld', 0, 1_000_000);
+  story.ended('pacemaker-attrd', 1, 1_001_000);
+  t.same(story.until(2_000_000), ['1180000 SIGKILL pacemaker-schedulerd'], 'whoever else ends meanwhile');
+});
+
+t.test('a daemon that hangs is killed, and runs again', async (t) => {
+  const story = new Story();
+  story.step({ kind: 'start' });
+  story.hung.add('pacemaker-based').add('pacemaker-attrd');
+  t.same(story.until(30_000), []);
+  story.step({ kind: 'answered', name: 'pacemaker-attrd' });
+  story.hung.clear();
+  t.same(story.until(36_000), ['36000 SIGKILL pacemaker-based']);
+  t.same(story.ended('pacemaker-based', 1, 36_000), ['launch pacemaker-based']);
+  t.same(story.until(100_000), []);
+});
+
+t.test('nobody is killed because the whole host stood still', async (t) => {
+  const story = new Story();
+  story.step({ kind: 'start' });
+  story.hung.add('pacemaker-based');
+  story.until(6000);
+  t.same(story.step({ kind: 'tick' }, 600_000), []);
+});
+
+t.test('daemons that have outlived a launcher go on under the next', async (t) => {
+  const story = new Story();
+  const survivors = new Map(names.slice(1).map((name, at) => [name, at + 2]));
+  t.same(story.step({ kind: 'start', survivors }), ['launch pacemaker-based']);
+  t.equal(story.launcher.state, 'running');
+  t.same(story.step({ kind: 'ended', name: 'pacemaker-attrd', end: undefined }), ['launch pacemaker-attrd']);
+  t.same(story.step({ kind: 'shutdown' }), ['SIGTERM pacemaker-controld']);
+});
+
+t.test('where failure is to be fast, any ends the host, but a stop does not', async (t) => {
+  const [failing, stopping] = [new Story(new Launcher(true)), new Story(new Launcher(true))];
+  for (const story of [failing, stopping]) story.step({ kind: 'start' });
+  t.equal(failing.ended('pacemaker-execd', 1)[0], 'panic');
+  stopping.step({ kind: 'shutdown' });
+  t.same(stopping.ended('pacemaker-controld'), ['SIGTERM pacemaker-schedulerd']);
 });
 
 t.test('a daemon that says so ends the host, and whatever of it may go on', async (t) => {
