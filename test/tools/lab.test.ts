@@ -1,4 +1,6 @@
 /** Real processes on this host: what only they can show. */
+import { createSocket } from 'node:dgram';
+import { once } from 'node:events';
 import { chownSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -70,4 +72,13 @@ t.test('a node that the network is cut from loses quorum, and finds the others a
   t.equal(await quorum('node1'), '1', 'the others stay together');
   await lab('heal');
   await until('node3', '1');
+});
+
+t.test('a lab whose port was taken while it was down finds another', async (t) => {
+  await lab('down');
+  const other = createSocket('udp4').bind(new LabLayout(directory).settings.port, '127.0.0.2');
+  t.teardown(() => void other.close());
+  await once(other, 'listening');
+  await lab('up');
+  t.equal((await lab('status')).match(/running/g)?.length, 3);
 });

@@ -15,7 +15,8 @@ import { readConfiguration } from '../setup/corosync/file.js';
 import { nodeNamed } from '../setup/corosync/nodes.js';
 import { CLIENT, type LabKind, LabLayout, ON_LOOPBACK } from './layout.js';
 import { Machines } from './machines.js';
-import { closePage, openPage } from './page.js';
+import { closePage, hasPage, openPage } from './page.js';
+import { freePort, takenPorts } from './ports.js';
 import { killNode, processesOf, runsProgram, signalNode } from './processes.js';
 
 type Environment = Readonly<Record<string, string | undefined>>;
@@ -69,16 +70,20 @@ export class Lab {
    * @param kind as it was if absent
    */
   up(count: number | undefined, kind?: LabKind): readonly string[] {
-    const before = this.layout.exists ? this.layout.settings : { nodes: [], ...ON_LOOPBACK };
+    const { directory } = this.layout;
+    const before = this.layout.exists ? this.layout.settings : { nodes: [], port: freePort(directory), ...ON_LOOPBACK };
     const { netns, engine } = kind ?? before;
     const known = before.nodes;
     const wanted = Math.max(known.length, count ?? (known.length || 3));
     const nodes = Array.from({ length: wanted }, (_, at) => known[at] ?? `node${at + 1}`);
     const isOther = netns !== before.netns || engine !== before.engine;
-    if (isOther && known.some((node) => this.runs(node)))
-      throw new CibError('EBUSY', "the lab runs with nodes of another kind: 'crm lab down' first");
-    const isChanged = isOther || nodes.length > known.length || this.layout.strangersIn(nodes).length > 0;
-    if (isChanged) this.layout.write(nodes, { netns, engine });
+    const isUp = known.some((node) => this.runs(node));
+    if (isOther && isUp) throw new CibError('EBUSY', "the lab runs with nodes of another kind: 'crm lab down' first");
+    // While it was down, another lab may have come.
+    const isOusted = !isUp && !hasPage(directory) && takenPorts().has(before.port);
+    const port = isOusted ? freePort(directory) : before.port;
+    const isChanged = isOther || isOusted || nodes.length > known.length || this.layout.strangersIn(nodes).length > 0;
+    if (isChanged) this.layout.write({ nodes, port, netns, engine });
     if (netns) this.machines.open();
     if (isChanged) this.reload();
     for (const node of nodes) this.start(node);

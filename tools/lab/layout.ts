@@ -13,7 +13,7 @@ import {
 import { basename, dirname, join } from 'node:path';
 import { CibError } from '../../cib/result/error.js';
 import { foreignPart } from '../../daemon/clients/listener.js';
-import { parseDocument, writeDocument } from '../../daemon/corosync/document.js';
+import { parseDocument, setAt, writeDocument } from '../../daemon/corosync/document.js';
 import { logFile } from '../../daemon/host/directories.js';
 import { addNode, nodeNamed } from '../setup/corosync/nodes.js';
 
@@ -28,7 +28,7 @@ export interface LabKind {
 /** What a lab is made of, in `lab.json`. */
 export interface LabSettings extends LabKind {
   readonly nodes: readonly string[];
-  /** UDP port of nodes on loopback; those after it are the lab's, too. */
+  /** By UDP that of nodes on loopback, by TCP that of the web page. */
   readonly port: number;
 }
 
@@ -41,10 +41,6 @@ const FOREIGN = [
   ...['METRONOME_ARGV0', 'METRONOME_DIR', 'METRONOME_ENGINE'],
 ];
 const FENCE_AGENT = 'fence_lab';
-/** Ports that systems give out least. */
-const PORTS = { first: 20_000, count: 10_000 };
-/** The last port of a lab. */
-const PAGE_PORT = 99;
 /** Milliseconds until a node that says nothing is taken for lost. */
 const TOKEN = 1000;
 /** Of the key by which nodes on a network know each other. */
@@ -99,15 +95,15 @@ export class LabLayout {
   }
 
   /** Write down which nodes there are; what they share is made if it is missing, and kept unless they are of another kind. */
-  write(nodes: readonly string[], kind: LabKind): void {
+  write(settings: LabSettings): void {
+    const { nodes, port, ...kind } = settings;
     mkdirSync(join(this.directory, 'shadow'), { recursive: true });
     const before = this.exists ? this.settings : undefined;
     const isKept = before?.netns === kind.netns && before.engine === kind.engine && existsSync(this.corosyncFile);
-    const port = before?.port ?? portOf(this.directory);
-    const settings: LabSettings = { nodes, port, netns: kind.netns, engine: kind.engine };
     writeFileSync(this.file, `${JSON.stringify(settings, undefined, 2)}\n`);
     const root = parseDocument(isKept ? readFileSync(this.corosyncFile, 'utf8') : corosyncConf(settings));
     for (const name of nodes) if (!nodeNamed(root, name)) addNode(root, [this.addressOf(name)], name);
+    if (!kind.netns) setAt(root, 'totem.interface.mcastport', String(port));
     writeFileSync(this.corosyncFile, writeDocument(root));
     const hosts = [...nodes, CLIENT].map((name) => `${this.addressOf(name)} ${name}\n`);
     writeFileSync(join(this.directory, 'hosts'), `127.0.0.1 localhost\n${hosts.join('')}`);
@@ -152,11 +148,6 @@ export class LabLayout {
     return `${netns ? NETWORK : LOOPBACK}.${node === CLIENT ? CLIENT_HOST : nodes.indexOf(node) + 1}`;
   }
 
-  /** TCP port of the lab's web page. */
-  get pagePort(): number {
-    return this.settings.port + PAGE_PORT;
-  }
-
   /** What makes a process one of a node, or a client of its daemons. */
   environment(node: string, env: Environment): Environment {
     return { ...this.clientEnvironment(env), METRONOME_DIR: this.nodeDirectory(node), METRONOME_NODE: node };
@@ -192,20 +183,13 @@ export class LabLayout {
   }
 }
 
-/** The same directory always has the same ports. */
-function portOf(directory: string): number {
-  let sum = 0;
-  for (const character of directory) sum = (sum * 31 + character.charCodeAt(0)) % PORTS.count;
-  return PORTS.first + (sum - (sum % 100));
-}
-
-/** Without nodes. Labs on loopback have different ports. */
-const corosyncConf = ({ port, netns, engine }: LabSettings): string => `totem {
+/** Without nodes, and without a port. */
+const corosyncConf = ({ netns, engine }: LabKind): string => `totem {
     version: 2
     cluster_name: lab
     transport: udpu
     token: ${TOKEN}
-${netns ? '' : `    interface {\n        linknumber: 0\n        mcastport: ${port}\n    }\n`}}
+${netns ? '' : '    interface {\n        linknumber: 0\n    }\n'}}
 ${engine === 'corosync' ? '\nsystem {\n    sched_rr: no\n}\n' : ''}
 nodelist {
 }

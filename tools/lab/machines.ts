@@ -58,7 +58,7 @@ done
 `;
 
 const NODE_SCRIPT = `${DISK_SCRIPT}
-client=$2 name=$3 address=$4 lab=$5 daemons=$6 lasting=$7
+client=$2 name=$3 address=$4 lab=$5 daemons=$6 lasting=$7 service=$8
 hostname "$name"
 ip link set lo up
 ip link add eth0 type veth peer name "$name" netns "$client"
@@ -71,12 +71,31 @@ ln -sf "$lab/corosync.conf" "$lab/authkey" /etc/corosync
 # A link would lead users of services, such as postgres, into a folder that may be closed to them.
 mount --bind "$lab/hosts" /etc/hosts
 # Nodes log in to each other as those of a real cluster do, and services start as they do with the system.
-mkdir -p /run/sshd /etc/ssh/ssh_config.d /etc/default
+mkdir -p /run/sshd /etc/ssh/ssh_config.d /etc/default /etc/init.d
 printf '%s\\n' "IdentityFile $lab/ssh_key" 'StrictHostKeyChecking no' 'UserKnownHostsFile /dev/null' 'LogLevel ERROR' \
   >/etc/ssh/ssh_config.d/lab.conf
 printf '%s\\n' "$lasting" >/etc/default/pacemaker
+printf '%s\\n' "$service" >/etc/init.d/corosync
+chmod 755 /etc/init.d/corosync
 # The first process of a machine takes leave of those whose parents have ended; this shell does, as it waits.
 exec unshare --pid --fork --mount-proc sh -c "$daemons sleep infinity & wait"`;
+
+/** The service `corosync` of a node: the host's script would start the host's engine, and not stop the lab's. */
+const engineService = (engine: readonly string[]): string => `#!/bin/sh
+### BEGIN INIT INFO
+# Provides: corosync
+# Default-Start: 2 3 4 5
+# Default-Stop: 0 1 6
+### END INIT INFO
+set -a
+. /etc/default/pacemaker
+case $1 in
+  start) "$0" status || ${shellLine(engine)} ;;
+  stop) while "$0" status; do corosync-cfgtool -H --force; done >/dev/null 2>&1; exit 0 ;;
+  restart) "$0" stop && "$0" start ;;
+  status) corosync-cfgtool -s >/dev/null 2>&1 || exit 3 ;;
+  *) exit 2 ;;
+esac`;
 
 /** Nodes of a lab as machines of their own: each with its network, processes, name and files. */
 export class Machines {
@@ -148,7 +167,7 @@ export class Machines {
     const daemons = programs.map((program) => `${shellLine(program)} &`).join(' ');
     const directory = layout.nodeDirectory(node);
     const place = [directory, this.needClient(), node, `${layout.addressOf(node)}/24`, layout.directory];
-    const given = [...place, daemons, lasting.join('\n')];
+    const given = [...place, daemons, lasting.join('\n'), engineService(engine)];
     spawn('unshare', ['--net', '--mount', '--uts', '--ipc', 'sh', '-c', NODE_SCRIPT, 'sh', ...given], {
       env: { ...environment, [NODE_MARK]: directory },
       stdio: ['ignore', output, output],

@@ -23,12 +23,18 @@ type Environment = Readonly<Record<string, string | undefined>>;
 const directoryOf = (lab: string): string => join(lab, 'page');
 const keysOf = (lab: string): string => join(directoryOf(lab), 'keys');
 
+export const hasPage = (lab: string): boolean => processesOf(directoryOf(lab)).length > 0;
+
 /** Serve the page of a lab unless that is done already. @returns a link that lets in once */
 export async function openPage(layout: LabLayout, env: Environment): Promise<string> {
-  const { directory, pagePort: port } = layout;
+  const { directory } = layout;
+  const { port } = layout.settings;
   const place = directoryOf(directory);
   mkdirSync(keysOf(directory), { recursive: true, mode: 0o700 });
-  if (processesOf(place).length === 0) {
+  if (!hasPage(directory)) {
+    // The link would hand its key to whoever that is.
+    if (await isServed(port))
+      throw new CibError('EBUSY', `another program has port ${port}: 'crm lab down' and 'up' find a free one`);
     const output = openSync(join(place, 'output.log'), 'a', 0o640);
     const environment = { ...layout.clientEnvironment(env), [NODE_MARK]: place };
     const args = ['--port', String(port), '--logfile', join(place, 'page.log')];
