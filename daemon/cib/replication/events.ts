@@ -7,7 +7,7 @@ export type ReplicationEvent<Update> =
   | { readonly kind: 'changed'; readonly members: readonly GroupMember[]; readonly joined: readonly GroupMember[] }
   | { readonly kind: 'received'; readonly message: ReplicaMessage<Update>; readonly from: GroupMember }
   /** The answer to `describe`. */
-  | { readonly kind: 'described'; readonly state: Omit<ReplicaState, 'companions' | 'term'> }
+  | { readonly kind: 'described'; readonly state: Omit<ReplicaState, 'companions' | 'establishedTerm' | 'term'> }
   /** The answer to `capture`. */
   | { readonly kind: 'captured'; readonly sequence: number; readonly document: ReplicaDocument }
   /** The journal is on disk up to `sequence`. */

@@ -10,6 +10,8 @@ export interface ReplicaState {
   /** The present term, and that in which the configuration was last changed. */
   readonly term: number;
   readonly configurationTerm: number;
+  /** The last term that it has seen established while it held the document; 0 for a daemon that has just started. */
+  readonly establishedTerm: number;
   /** How many held the same document with it before; 0 for a daemon that has just started. */
   readonly companions: number;
 }

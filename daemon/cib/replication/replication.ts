@@ -60,6 +60,7 @@ export class Replication<Update> {
   private committed = 0;
   /** How many held the same document when somebody joined last. */
   private companions = 0;
+  private establishedTerm = 0;
   private configured = 1;
   private readonly attendance = new Attendance();
   /** What this node's engine says, for the others if this node leads. */
@@ -108,9 +109,11 @@ export class Replication<Update> {
       case 'received':
         this.received(event.message, event.from);
         break;
-      case 'described':
-        this.send({ kind: 'state', state: { ...event.state, companions: this.companions, term: this.term } });
+      case 'described': {
+        const { companions, term, establishedTerm } = this;
+        this.send({ kind: 'state', state: { ...event.state, companions, term, establishedTerm } });
         break;
+      }
       case 'captured':
         this.send({ kind: 'document', sequence: event.sequence, document: event.document });
         break;
@@ -155,6 +158,8 @@ export class Replication<Update> {
     }
     for (const key of this.leaving) if (!present.has(key)) this.leaving.delete(key);
     for (const key of this.stored.keys()) if (!present.has(key)) this.stored.delete(key);
+    // A node that stood still hears at once that the others have gone, and that they are back.
+    this.companions = Math.min(this.companions, members.length - joined.length);
     if (joined.length > 0) this.beginRound();
     else if (this.round) {
       for (const key of this.round.keys()) if (!present.has(key)) this.round.delete(key);
@@ -207,6 +212,7 @@ export class Replication<Update> {
         return;
       case 'established':
         if (!this.round && message.term === this.term && message.word === this.words) this.established = true;
+        if (this.established && this.holds) this.establishedTerm = this.term;
         return;
       case 'document':
         if (message.sequence === this.expected) this.install(message.document, message.sequence);
@@ -214,7 +220,7 @@ export class Replication<Update> {
       case 'installed':
         if (this.round || message.sequence !== this.base) return;
         this.synchronised.add(keyOf(from));
-        this.companions = this.synchronised.size;
+        if (this.holds) this.companions = this.synchronised.size;
         return;
       case 'leaving':
         this.leaving.add(keyOf(from));
@@ -234,8 +240,8 @@ export class Replication<Update> {
     const states = new Map(this.members.map((member) => [keyOf(member), round.get(keyOf(member))!]));
     const chosen = states.get(chooseDocument(states))!;
     for (const [key, state] of states) if (isSame(state, chosen)) this.synchronised.add(key);
-    this.companions = this.synchronised.size;
     this.holds = this.synchronised.has(keyOf(this.self));
+    if (this.holds) this.companions = this.synchronised.size;
     this.stored.clear();
     // The number before it is that of the new term, in the journal of who takes over the document.
     this.base = Math.max(...[...states.values()].map(({ sequence }) => sequence)) + 2;
@@ -299,6 +305,7 @@ export class Replication<Update> {
     this.expected = undefined;
     this.sequence = sequence;
     this.holds = true;
+    if (this.established) this.establishedTerm = this.term;
     this.effects.push({ kind: 'install', document, sequence, term: this.term });
     this.send({ kind: 'installed', sequence });
     this.proceed();

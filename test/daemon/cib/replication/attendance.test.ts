@@ -5,7 +5,7 @@ import { Replication } from '../../../../daemon/cib/replication/replication.js';
 
 const SELF = { node: 2, pid: 7 };
 const STATE = {
-  version: { adminEpoch: 0, epoch: 1, numUpdates: 0 },
+  version: { adminEpoch: 0, epoch: 1, numUpdates: 5 },
   digest: '',
   sequence: 10,
   configurationTerm: 1,
@@ -67,7 +67,7 @@ function pair(): OnlyReplica {
   const replica = new OnlyReplica();
   replica.step({ kind: 'presence', ...BOTH });
   replica.step({ kind: 'changed', members: [SELF, OTHER], joined: [OTHER] });
-  hear(replica, { kind: 'state', state: { ...STATE, companions: 1, term: 1 } });
+  hear(replica, { kind: 'state', state: { ...STATE, companions: 1, term: 1, establishedTerm: 0 } });
   hear(replica, { kind: 'presence', term: 3, ...BOTH });
   return replica;
 }
@@ -115,4 +115,26 @@ t.test('a word on quorum that comes late is not taken for one on those who are t
   replica.step({ kind: 'changed', members: [SELF], joined: [] });
   replica.step({ kind: 'received', message: late, from: SELF });
   t.notOk(replica.mayChange, 'the others may have gone on without it');
+});
+
+/** What the other one holds after a time apart: a status of its own, with fewer changes. */
+const MEETINGS = [
+  { name: 'it has had quorum since', establishedTerm: 4, companions: 1, wins: true },
+  { name: 'more have stayed with it', establishedTerm: 3, companions: 2, wins: true },
+  { name: 'it had lost quorum before', establishedTerm: 2, companions: 2, wins: false },
+];
+
+t.test('a node that stood still does not bring its old status back', async (t) => {
+  for (const { name, wins, ...told } of MEETINGS) {
+    const replica = pair();
+    hear(replica, { kind: 'established', term: 3, word: 1 });
+    replica.step({ kind: 'changed', members: [SELF, OTHER], joined: [OTHER] });
+    const state = { ...STATE, ...told, term: 4, digest: 'other', version: { ...STATE.version, numUpdates: 0 } };
+    const effects = replica.step({ kind: 'received', message: { kind: 'state', state }, from: OTHER });
+    t.equal(
+      effects.some(({ kind }) => kind === 'capture'),
+      !wins,
+      name,
+    );
+  }
 });
