@@ -20,7 +20,7 @@ interface Waiting {
 const DOUBTFUL = 'the change was made, but may be undone: too few nodes have stored it';
 
 /** Who asks for the cluster's document to be taken over. */
-const INSTALLATION: Job = { client: NOBODY, id: 0, request: { operation: 'sync' }, now: 0 };
+const INSTALLATION: Job = { client: NOBODY, id: 0, request: { operation: 'sync' }, now: 0, isTakeover: true };
 
 /**
  * The daemon's logic: which request is next, when it may be answered, what becomes of it if the disk

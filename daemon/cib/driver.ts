@@ -259,7 +259,8 @@ export class Driver {
     // A tool that waits for its reply gets it first.
     if (this.touched.size === 1) this.flush();
     const patch = payload.slice(payload.indexOf('\n') + 1);
-    const frame = encodeFrame(FRAME.event, 0, `${JSON.stringify({ user, client })}\n${patch}`);
+    const head = JSON.stringify({ user, client, isTakeover: job.isTakeover });
+    const frame = encodeFrame(FRAME.event, 0, `${head}\n${patch}`);
     for (const id of this.interests.concerned(clients, patch)) this.client(id)?.event(frame);
   }
 }

@@ -12,6 +12,8 @@ export interface Job {
   readonly now: number;
   /** A daemon takes back a change that was not confirmed. No client can ask for it. */
   readonly rollback?: boolean;
+  /** It takes over the cluster's document. No client can ask for that either. */
+  readonly isTakeover?: boolean;
 }
 
 /** Client of changes that nobody on this node waits for. */

@@ -44,7 +44,6 @@ export class Coordinator {
   private readonly story: TransitionStory;
   /** On the monotonic clock. */
   private recheckAt: number | undefined;
-  private now = 0;
 
   constructor(
     readonly name: string,
@@ -63,13 +62,25 @@ export class Coordinator {
   }
 
   /** Say in the CIB who coordinates, and who is there. */
-  takeOver(now: number): void {
-    this.now = now;
+  takeOver(): void {
     this.log('info', 'Taking over DC status for this partition', { kind: 'coordinator', target: this.host.self.name });
+    this.writePresence();
+    this.integration.tell(this.host.self.id, this.host.history());
+  }
+
+  /** The CIB is that of another part of the cluster now, or all nodes have added to that what they know (`Recall`). */
+  cibReplaced(): void {
+    this.asked = undefined;
+    this.writePresence();
+    if (this.host.isRecalling()) this.host.enter('S_INTEGRATION', 'I_NODE_JOIN');
+    this.abort('CIB replaced');
+    this.advance();
+  }
+
+  private writePresence(): void {
     this.writeQuorum();
     this.writeStates(this.host.nodes.all());
     for (const { id } of this.host.unseen()) this.host.emit({ kind: 'write', request: absence(id), isOptional: true });
-    this.integration.tell(this.host.self.id, this.host.history());
   }
 
   writeQuorum(): void {
@@ -87,8 +98,7 @@ export class Coordinator {
   }
 
   /** The group is settled: these nodes are still to be taken in. */
-  await(nodes: readonly number[], now: number): void {
-    this.now = now;
+  await(nodes: readonly number[]): void {
     this.integration.await(nodes);
     if (!this.integration.isUnderWay) return;
     // With who comes, a CIB may come that knows less of this node than its own did
@@ -99,8 +109,7 @@ export class Coordinator {
   }
 
   /** A node tells what it knows of its resources. */
-  join(node: number, history: string, now: number): void {
-    this.now = now;
+  join(node: number, history: string): void {
     if (!this.integration.isAwaited(node)) return;
     this.integration.tell(node, parseXml(history));
     this.integrate();
@@ -117,8 +126,7 @@ export class Coordinator {
     this.write(request, JOINED);
   }
 
-  written(id: number, error: CibError | undefined, now: number): void {
-    this.now = now;
+  written(id: number, error: CibError | undefined): void {
     if (id !== JOINED) return;
     const nodes = this.integration.finish();
     if (error) {
@@ -132,8 +140,7 @@ export class Coordinator {
   }
 
   /** The cluster layer, or the group, has changed: nodes came or went. */
-  nodesChanged(changed: readonly NodeRecord[], left: readonly NodeRecord[], now: number): void {
-    this.now = now;
+  nodesChanged(changed: readonly NodeRecord[], left: readonly NodeRecord[]): void {
     for (const node of left) {
       this.integration.leave(node.id);
       this.lose(node);
@@ -156,8 +163,7 @@ export class Coordinator {
     if (lost.length > 0) this.abort('Node failure');
   }
 
-  quorumChanged(now: number): void {
-    this.now = now;
+  quorumChanged(): void {
     this.writeQuorum();
     if (!this.host.isQuorate()) {
       this.abort('Quorum lost');
@@ -166,17 +172,17 @@ export class Coordinator {
     this.owesConfiguration = true;
     // The node that brought quorum joins soon, and others with it: those must not be fenced for being later
     if (this.execution?.isComplete === false || this.asked !== undefined) this.isStale = true;
-    else this.recheckAt = Math.min(this.recheckAt ?? Number.POSITIVE_INFINITY, now + ARRIVAL);
+    else this.recheckAt = Math.min(this.recheckAt ?? Number.POSITIVE_INFINITY, this.host.now() + ARRIVAL);
   }
 
   /** Let the scheduler look at the CIB, unless nodes are still being taken in. */
   private decide(input: string): void {
     this.recheckAt = undefined;
     // What still runs is waited for: its end, or that it will never come, leads back here
-    if (this.integration.isUnderWay || this.execution?.isComplete === false) return;
+    if (this.integration.isUnderWay || this.host.isRecalling() || this.execution?.isComplete === false) return;
     // At the start of a cluster nobody shall be fenced, or left without resources, for being a little late
     const patience = this.host.startEnds();
-    if (patience !== undefined && patience > this.now) {
+    if (patience !== undefined && patience > this.host.now()) {
       this.recheckAt = patience;
       return;
     }
@@ -193,8 +199,7 @@ export class Coordinator {
     if (id === this.asked) this.isStale = false;
   }
 
-  scheduled(id: number, graph: TransitionGraph, inputFile: string | undefined, now: number): void {
-    this.now = now;
+  scheduled(id: number, graph: TransitionGraph, inputFile: string | undefined): void {
     if (id !== this.asked) return;
     this.asked = undefined;
     if (this.isStale || this.integration.isUnderWay) {
@@ -208,8 +213,7 @@ export class Coordinator {
   }
 
   /** Without a scheduler nothing can be decided: it is asked again when something changes, or after a while. */
-  unscheduled(id: number, error: CibError, now: number): void {
-    this.now = now;
+  unscheduled(id: number, error: CibError): void {
     if (id !== this.asked) return;
     this.asked = undefined;
     this.log('error', `The scheduler did not decide: ${error.message}`);
@@ -221,7 +225,7 @@ export class Coordinator {
     const recheckBy = this.execution?.graph.recheckBy ?? 0;
     const left = recheckBy > 0 ? Math.max(1, recheckBy - this.host.time()) * 1000 : 0;
     const waits = [recheckInterval, left].filter((wait) => wait > 0);
-    this.recheckAt = waits.length > 0 ? this.now + Math.min(...waits) : undefined;
+    this.recheckAt = waits.length > 0 ? this.host.now() + Math.min(...waits) : undefined;
     if (this.isStale) this.decide('I_PE_CALC');
     else this.host.enter('S_IDLE', input);
   }
@@ -250,7 +254,7 @@ export class Coordinator {
     // An action may end, and make others possible, while it begins
     if (!execution || execution.isComplete || this.isAdvancing) return;
     this.isAdvancing = true;
-    for (let begun = execution.advance(this.now); begun.length > 0; begun = execution.advance(this.now))
+    for (let begun = execution.advance(this.host.now()); begun.length > 0; begun = execution.advance(this.host.now()))
       for (const action of begun) this.begin(action);
     this.isAdvancing = false;
     if (execution.isComplete) this.conclude(execution);
@@ -296,8 +300,7 @@ export class Coordinator {
     if (!succeeded) this.abort('Action failed');
   }
 
-  answer({ key, exitStatus, refused }: Answer, now: number): void {
-    this.now = now;
+  answer({ key, exitStatus, refused }: Answer): void {
     const parts = readKey(key);
     const { execution } = this;
     if (!parts || parts.coordinator !== this.name || parts.transition !== execution?.graph.id) return;
@@ -306,8 +309,7 @@ export class Coordinator {
     this.advance();
   }
 
-  observe(patch: Element, now: number): void {
-    this.now = now;
+  observe(patch: Element): void {
     for (const observation of observe(patch)) this.take(observation);
     this.advance();
   }
@@ -352,8 +354,7 @@ export class Coordinator {
   }
 
   /** The fencer's answer to a request of the transition. */
-  fenced(id: number, result: FencingAction | CibError, now: number): void {
-    this.now = now;
+  fenced(id: number, result: FencingAction | CibError): void {
     const action = this.execution?.action(id);
     if (action?.kind !== 'fencing' || this.execution?.isConfirmed(id)) return;
     const sequel = this.fencing.judge(action, result);
@@ -363,8 +364,7 @@ export class Coordinator {
   }
 
   /** Somebody had a node fenced, be it this coordinator. */
-  fencingTold({ target, state, action }: FencingAction, now: number): void {
-    this.now = now;
+  fencingTold({ target, state, action }: FencingAction): void {
     if (state !== 'success' || action === 'on') return;
     if (this.execution?.takesDown(this.fencing.idOf(target))?.kind === 'fencing') return;
     this.fencing.markDown(target);
@@ -372,8 +372,7 @@ export class Coordinator {
     this.advance();
   }
 
-  fencerLost(now: number): void {
-    this.now = now;
+  fencerLost(): void {
     const lost = this.execution?.loseFencer() ?? [];
     for (const { id, key } of lost) this.log('notice', `Failing action ${id} (${key}): fencer terminated`);
     if (lost.length > 0) this.abort('Stonith failed');
@@ -385,8 +384,8 @@ export class Coordinator {
     return due.length > 0 ? Math.min(...due) : undefined;
   }
 
-  tick(now: number): void {
-    this.now = now;
+  tick(): void {
+    const now = this.host.now();
     for (const action of this.execution?.overdue(now) ?? []) {
       this.log('error', describeLateness(action, this.execution?.graph.networkDelay ?? 0));
       this.execution?.confirm(action.id, false);

@@ -6,15 +6,18 @@ import type { LogLevel } from '../host/log.js';
 import type { Machine, Tick } from '../host/machine.js';
 import { PANIC } from '../host/panic.js';
 import { Coordinator } from './coordinator.js';
+import { Departure } from './departure.js';
 import type { ControllerEffect, ControllerEvent, ControllerMessage, ControllerState } from './effects.js';
 import { type Candidate, Electorate, elect } from './election.js';
 import { fencingText } from './fencing.js';
 import { ClusterNodes, type NodeRecord, tellPresence } from './nodes.js';
 import type { Answer, OperationEvent } from './operations/effects.js';
+import { addHistory, replaceHistory } from './operations/history.js';
 import { OperationEffects } from './operations/local.js';
 import { NodeOperations } from './operations/operations.js';
 import { RemoteNodes } from './operations/remote.js';
 import { ControllerOptions, type ControllerSetup } from './options.js';
+import { Recall } from './recall.js';
 import { ClientRequests } from './requests.js';
 import type { GraphAction } from './transition/graph.js';
 
@@ -42,9 +45,8 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect> {
   /** The coordinator that has taken this node in. */
   private follows: string | undefined;
   private flushes = 0;
-  private isLeaving = false;
-  /** When this node stops whether it is ready or not, on the monotonic clock. */
-  private stopAt: number | undefined;
+  private readonly departure: Departure;
+  private readonly recall: Recall;
 
   constructor(private readonly setup: ControllerSetup) {
     const { self, time, loads } = setup;
@@ -59,6 +61,17 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect> {
     const nextWrite = () => writes++;
     this.local = new OperationEffects(this.operations, this.emit, answer, nextWrite);
     this.remotes = new RemoteNodes(time, this.emit, answer, nextWrite);
+    const { nodes, options, operations, remotes, emit, enter } = this;
+    this.departure = new Departure({
+      ...{ nodes, self: this.self, options, operations, emit, enter, time },
+      isQuorate: () => this.isQuorate(),
+      role: () => (this.coordinator ? 'coordinator' : this.follows === undefined ? undefined : 'follower'),
+    });
+    this.recall = new Recall({
+      ...{ self: self.id, emit, nextWrite },
+      history: () => [...replaceHistory(operations.history()), ...remotes.histories().map(addHistory)],
+      completed: () => this.coordinator?.cibReplaced(),
+    });
   }
 
   /** Name of the node that coordinates the cluster. */
@@ -75,7 +88,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect> {
   }
 
   get deadline(): number | undefined {
-    const due = [this.stopAt, this.coordinator?.deadline].filter((at) => at !== undefined);
+    const due = [this.departure.deadline, this.coordinator?.deadline].filter((at) => at !== undefined);
     return due.length > 0 ? Math.min(...due) : undefined;
   }
 
@@ -83,8 +96,8 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect> {
     const { coordinator, now } = this;
     switch (event.kind) {
       case 'tick':
-        if (this.stopAt !== undefined && now >= this.stopAt) this.giveUpWaiting();
-        coordinator?.tick(now);
+        this.departure.tick(now);
+        coordinator?.tick();
         return;
       case 'view':
         this.takeView(event.view);
@@ -99,11 +112,15 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect> {
         this.options.update(event.options);
         return;
       case 'cib':
-        coordinator?.observe(event.patch, now);
+        coordinator?.observe(event.patch);
+        return;
+      case 'cib-replaced':
+        if (coordinator) this.recall.begin(this.electorate.nodes);
+        coordinator?.cibReplaced();
         return;
       case 'written':
-        if (!this.local.written(event.id, event.error) && !this.remotes.written(event.id, event.error))
-          coordinator?.written(event.id, event.error, now);
+        if (![this.local, this.remotes, this.recall].some((writer) => writer.written(event.id, event.error)))
+          coordinator?.written(event.id, event.error);
         return;
       case 'flushed':
         if (--this.flushes === 0) this.join();
@@ -115,19 +132,19 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect> {
         coordinator?.queried(event.id);
         return;
       case 'scheduled':
-        coordinator?.scheduled(event.id, event.graph, event.inputFile, now);
+        coordinator?.scheduled(event.id, event.graph, event.inputFile);
         return;
       case 'unscheduled':
-        coordinator?.unscheduled(event.id, event.error, now);
+        coordinator?.unscheduled(event.id, event.error);
         return;
       case 'fenced':
-        coordinator?.fenced(event.id, event.result, now);
+        coordinator?.fenced(event.id, event.result);
         return;
       case 'fencing':
         this.takeFencing(event.action);
         return;
       case 'fencer-lost':
-        coordinator?.fencerLost(now);
+        coordinator?.fencerLost();
         return;
       case 'operation':
         this.operate(event.event, event.node);
@@ -162,10 +179,10 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect> {
     // This node has been known from the start, but nobody was told.
     const changed = [...(sequence === 0 ? [this.self] : []), ...this.nodes.see(view)];
     for (const node of changed) this.emit(tellPresence(node));
-    this.coordinator?.nodesChanged(changed, [], this.now);
+    this.coordinator?.nodesChanged(changed, []);
     if (quorate !== view.quorate) {
       this.log('notice', `Quorum ${view.quorate ? 'acquired' : 'lost'}`, { kind: 'quorum', quorate: view.quorate });
-      this.coordinator?.quorumChanged(this.now);
+      this.coordinator?.quorumChanged();
       const hasWatchdog = this.setup.about?.['have-watchdog'] === 'true';
       if (hasWatchdog && !view.quorate && this.options.fencesWithoutQuorum) this.emit({ kind: 'exit', status: PANIC });
     }
@@ -177,7 +194,8 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect> {
     const gone = this.nodes.vanish(left);
     for (const { name } of gone) this.log('info', `Node ${name} is no longer a peer`);
     const come = this.nodes.appear(members);
-    this.coordinator?.nodesChanged([...come, ...gone], gone, this.now);
+    this.coordinator?.nodesChanged([...come, ...gone], gone);
+    for (const { node } of left) this.recall.excuse(node);
     if (this.state === 'S_STARTING') {
       this.log('notice', 'Pacemaker controller successfully started and accepting connections');
       this.enter('S_PENDING', 'I_PENDING');
@@ -199,7 +217,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect> {
       uptime: this.now - (this.startedAt ?? this.now),
       coordinates: this.coordinator?.name,
       follows: this.follows,
-      isLeaving: this.isLeaving,
+      isLeaving: this.departure.isLeaving,
     };
   }
 
@@ -209,16 +227,20 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect> {
         this.settle(this.electorate.hear(message.group, from, message.candidate) ?? []);
         return;
       case 'join':
-        if (message.to === this.self.id) this.coordinator?.join(from, message.history, this.now);
+        if (message.to === this.self.id) this.coordinator?.join(from, message.history);
         return;
       case 'welcome':
         if (from === this.dc && message.nodes.includes(this.self.id)) this.beWelcomed(message.coordinator);
+        return;
+      case 'recall':
+      case 'recalled':
+        this.recall.receive(message, from);
         return;
       case 'ask':
         if (message.to === this.self.id) this.begin(message.action, message.key);
         return;
       case 'answer':
-        if (message.to === this.self.id) this.coordinator?.answer(message.answer, this.now);
+        if (message.to === this.self.id) this.coordinator?.answer(message.answer);
         return;
       case 'request':
         if (message.to === this.self.id) this.requests.perform(message.request, from, message.id);
@@ -227,12 +249,12 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect> {
         if (message.to === this.self.id) this.emit({ kind: 'reply', id: message.id, outcome: message.outcome });
         return;
       case 'leave':
-        if (this.coordinator) this.letGo(from);
+        if (this.coordinator) this.departure.letGo(from);
         return;
       case 'stop': {
         const node = this.nodes.get(message.node);
         if (node) node.expected = 'down';
-        if (node === this.self) this.stop();
+        if (node === this.self) this.departure.stop();
       }
     }
   }
@@ -248,7 +270,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect> {
       const others = candidates.filter(({ node }) => node !== this.self.id);
       const strangers = others.filter(({ follows }) => follows === undefined || follows !== chosen.coordinates);
       const awaited = strangers.map(({ node }) => node);
-      this.coordinator?.await(awaited, this.now);
+      this.coordinator?.await(awaited);
       return;
     }
     if (this.coordinator) {
@@ -282,11 +304,13 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect> {
       isQuorate: () => this.isQuorate(),
       unseen: () => this.unseen,
       startEnds: () => (this.unseen.length > 0 ? (this.startedAt ?? 0) + this.options.startPatience : undefined),
-      stop: () => this.stop(),
+      now: () => this.now,
+      isRecalling: () => this.recall.isUnderWay,
+      stop: () => this.departure.stop(),
     });
     this.enter('S_INTEGRATION', 'I_ELECTION_DC');
-    this.coordinator.takeOver(this.now);
-    if (this.isLeaving) this.askToLeave();
+    this.coordinator.takeOver();
+    this.departure.ask();
   }
 
   private get unseen(): readonly Member[] {
@@ -297,7 +321,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect> {
     if (this.dc === this.self.id) return;
     this.follows = coordinator;
     this.enter('S_NOT_DC', 'I_NOT_DC');
-    if (this.isLeaving) this.send({ kind: 'leave' });
+    this.departure.ask();
   }
 
   private ask(node: NodeRecord, action: GraphAction, key: string): void {
@@ -320,14 +344,14 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect> {
     }
     this.remotes.watch(event);
     this.local.step(event);
-    if (this.state === 'S_STOPPING') this.stopWhenQuiet();
+    this.departure.exitIfQuiet();
   }
 
   private answer(answer: Answer): void {
     if (this.requests.answered(answer)) return;
     // Whoever wants a start from a node that is leaving does not know that: the request was lost
-    if (this.isLeaving && answer.refused !== undefined) this.askToLeave();
-    if (this.coordinator) this.coordinator.answer(answer, this.now);
+    if (answer.refused !== undefined) this.departure.ask();
+    if (this.coordinator) this.coordinator.answer(answer);
     else if (this.dc !== undefined) this.send({ kind: 'answer', to: this.dc, answer });
   }
 
@@ -342,7 +366,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect> {
     const node = this.nodes.byName(target);
     // Whoever coordinates next must know that it need not be fenced again
     if (state === 'success' && action.action !== 'on' && node) Object.assign(node, { join: 'down', expected: 'down' });
-    this.coordinator?.fencingTold(action, this.now);
+    this.coordinator?.fencingTold(action);
   }
 
   isQuorate(): boolean {
@@ -351,47 +375,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect> {
 
   /** This node is to stop: first its resources are moved away, as the coordinator decides. */
   leave(): void {
-    if (this.isLeaving) return;
-    this.isLeaving = true;
-    this.operations.isStopping = true;
-    this.log('notice', `Shutting down cluster resource manager | limit=${this.options.shutdownPatience}ms`);
-    this.stopAt = this.now + this.options.shutdownPatience;
-    this.askToLeave();
-  }
-
-  private askToLeave(): void {
-    // Without a quorum the CIB of a new cluster does not know its nodes, and the scheduler lets none of them go.
-    if (this.coordinator && (this.isQuorate() || this.operations.hasHistory)) this.letGo(this.self.id);
-    else if (this.follows !== undefined) this.send({ kind: 'leave' });
-    // Resources may run here: who is elected is asked.
-    else if (!this.operations.hasHistory) this.stop();
-  }
-
-  /** The scheduler empties a node that has this attribute, and then has it stop. */
-  private letGo(id: number): void {
-    const node = this.nodes.get(id)?.name;
-    if (node === undefined) return;
-    this.log('info', `Creating shutdown request for ${node}`);
-    this.emit({ kind: 'attributes', updates: [{ name: 'shutdown', value: String(this.setup.time()), node }] });
-  }
-
-  private stop(): void {
-    if (this.state === 'S_STOPPING') return;
-    if (this.coordinator) this.send({ kind: 'stop', node: this.self.id });
-    this.enter('S_STOPPING', 'I_STOP');
-    this.stopWhenQuiet();
-  }
-
-  private stopWhenQuiet(): void {
-    if (!this.operations.isQuiet) return;
-    this.log('notice', 'Shutdown complete');
-    this.emit({ kind: 'exit', status: 0 });
-  }
-
-  private giveUpWaiting(): void {
-    this.stopAt = undefined;
-    this.log('error', 'Could not shut down in time: resources may be left running');
-    this.emit({ kind: 'exit', status: 1 });
+    this.departure.begin(this.now);
   }
 }
 

@@ -94,9 +94,9 @@ export class ControllerDriver implements Service {
     const controller = new Controller({ self: membership.self, configured, time, uuid, about, loads });
     const driver = new ControllerDriver(world, controller);
     const { machine } = driver;
-    await cib.subscribe(({ patch }) => {
+    await cib.subscribe(({ patch, isTakeover }) => {
       driver.progress.note(patch);
-      machine.post({ kind: 'cib', patch });
+      machine.post(isTakeover ? { kind: 'cib-replaced' } : { kind: 'cib', patch });
       if (touchesOptions(patch, HEEDED)) driver.do(driver.readOptions());
       if (touches(patch, ['configuration/alerts'])) driver.do(driver.alerts.readConfiguration());
     });

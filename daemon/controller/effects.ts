@@ -39,6 +39,9 @@ export type ControllerMessage =
   | { readonly kind: 'join'; readonly to: number; readonly history: string }
   /** These nodes take part from now on. */
   | { readonly kind: 'welcome'; readonly coordinator: string; readonly nodes: readonly number[] }
+  /** The coordinator's CIB was replaced: all write again what they know of resources, and say when they have. */
+  | { readonly kind: 'recall'; readonly call: number }
+  | { readonly kind: 'recalled'; readonly to: number; readonly call: number }
   /** An action for a node. */
   | { readonly kind: 'ask'; readonly to: number; readonly action: GraphAction; readonly key: string }
   /** The end of an action that the CIB does not tell of, for the coordinator. */
@@ -61,6 +64,8 @@ export type ControllerEvent =
   | { readonly kind: 'options'; readonly options: ReadonlyMap<string, string> }
   /** The CIB has changed: a v2 patchset. */
   | { readonly kind: 'cib'; readonly patch: Element }
+  /** The CIB is that of another part of the cluster now. What differs there has not happened here. */
+  | { readonly kind: 'cib-replaced' }
   /** The end of a write that wanted to be told of. */
   | { readonly kind: 'written'; readonly id: number; readonly error: CibError | undefined }
   /** The CIB that the scheduler decides on has been read: later changes are not in there. */

@@ -54,6 +54,10 @@ export class Electorate {
   private members: readonly GroupMember[] = [];
   private readonly candidates = new Map<number, Candidate>();
 
+  get nodes(): readonly number[] {
+    return this.members.map(({ node }) => node);
+  }
+
   /** The group has changed: all its members say anew who they are. @returns its name */
   begin(members: readonly GroupMember[]): string {
     this.members = members;

@@ -15,6 +15,8 @@ export interface CoordinatorHost {
   readonly about: Readonly<Record<string, string>>;
   /** Seconds since 1970-01-01 UTC. */
   time(): number;
+  /** Of the event at hand, in milliseconds of the monotonic clock. */
+  now(): number;
   enter(state: ControllerState, input: string): void;
   /** Have a node do something, be it this one. */
   ask(node: NodeRecord, action: GraphAction, key: string): void;
@@ -24,6 +26,8 @@ export interface CoordinatorHost {
   unseen(): readonly Member[];
   /** How long nodes that were never seen are waited for, on the monotonic clock; undefined if there is none. */
   startEnds(): number | undefined;
+  /** Whether nodes are writing their history again. */
+  isRecalling(): boolean;
   /** Whether the cluster layer has quorum. */
   isQuorate(): boolean;
   /** Everything is done that kept this node from stopping. */

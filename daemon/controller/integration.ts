@@ -1,6 +1,7 @@
 import type { Request } from '../../cib/operations/request.js';
 import type { Element } from '../../cib/xml/element.js';
 import { type ClusterNodes, type NodeRecord, nodeState } from './nodes.js';
+import { replaceHistory } from './operations/history.js';
 
 /**
  * Nodes on their way into the cluster. Each tells what it knows of its resources; when all have, that
@@ -64,8 +65,5 @@ function admission(node: NodeRecord, history: Element): Request[] {
   node.expected = 'member';
   const state = nodeState(node, 'do_dc_join_ack');
   for (const child of history.elements()) state.append(child.clone());
-  return [
-    { operation: 'delete', xpath: `/cib/status/node_state[@id='${node.id}']/lrm` },
-    { operation: 'modify', section: 'status', input: state, options: { canCreate: true } },
-  ];
+  return replaceHistory(state);
 }

@@ -2,6 +2,7 @@ import { Element } from '../../cib/xml/element.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import { serialize } from '../../cib/xml/serialize.js';
 import type { Attributes, AttributeUpdate } from '../../daemon/clients/attributes/attributes.js';
+import type { LiveClient } from '../../daemon/clients/cib/client.js';
 import type { Fencer, FencingAction, FencingEvent } from '../../daemon/clients/fencer/fencer.js';
 import type { Member } from '../../daemon/clients/membership/membership.js';
 import type { Scheduler } from '../../daemon/clients/scheduler/scheduler.js';
@@ -19,6 +20,7 @@ import { Timeline } from './timeline.js';
 
 interface RunningNode {
   readonly host: Host;
+  readonly cib: LiveClient;
   /** Once it has started. */
   driver?: ControllerDriver;
 }
@@ -88,7 +90,7 @@ export class SimulatedCluster {
       cib: this.cib.connect(host, membership),
       attributes: this.attributes(host),
     };
-    const running: RunningNode = { host };
+    const running: RunningNode = { host, cib };
     this.running.set(id, running);
     const starting = ControllerDriver.start({
       clock: host.clock,

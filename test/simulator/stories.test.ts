@@ -1,6 +1,6 @@
 import t, { type Test } from 'tap';
 import { FIRST_SEED as FIRST, seedsOr } from './seeds.js';
-import { startTogether, tell } from './story.js';
+import { partAndMeet, startTogether, tell } from './story.js';
 
 /** `SEED=n` tells one story, `SEEDS=n` so many. */
 async function tellAll(t: Test, count: number, story: (seed: number) => Promise<unknown>): Promise<void> {
@@ -16,4 +16,8 @@ t.test('whatever happens, no resource runs twice, and all is well in the end', {
 
 t.test('the same where the network comes apart, and each node has a CIB of its own', { timeout: 0 }, (t) =>
   tellAll(t, seedsOr(20), (seed) => tell(seed, 10, true)),
+);
+
+t.test('parts that meet again know what runs where, whichever CIB wins', { timeout: 0 }, (t) =>
+  tellAll(t, seedsOr(20), partAndMeet),
 );

@@ -1,3 +1,4 @@
+import { Element } from '../../cib/xml/element.js';
 import { cibWith } from '../harness/cib.js';
 import { SimulatedCluster } from './cluster.js';
 
@@ -6,14 +7,15 @@ const primitive = (id: string): string =>
   `<primitive id="${id}" class="ocf" provider="pacemaker" type="Dummy"><operations>
   <op id="${id}-m" name="monitor" interval="10s" timeout="20s"/></operations></primitive>`;
 
-const CONFIGURATION = cibWith({
-  crm_config: `<cluster_property_set id="o">${option('stonith-enabled', 'true')}${option('dc-deadtime', '5s')}</cluster_property_set>`,
-  resources:
-    '<primitive id="fence" class="stonith" type="fence_simulated"/>' +
-    `<group id="g">${primitive('a')}${primitive('b')}</group>${primitive('c')}${primitive('d')}`,
-  constraints:
-    '<rsc_order id="after" first="c" then="d"/><rsc_colocation id="with" rsc="d" with-rsc="c" score="INFINITY"/>',
-});
+const configuration = (fences: boolean): string =>
+  cibWith({
+    crm_config: `<cluster_property_set id="o">${option('stonith-enabled', String(fences))}${option('dc-deadtime', '5s')}</cluster_property_set>`,
+    resources:
+      '<primitive id="fence" class="stonith" type="fence_simulated"/>' +
+      `<group id="g">${primitive('a')}${primitive('b')}</group>${primitive('c')}${primitive('d')}`,
+    constraints:
+      '<rsc_order id="after" first="c" then="d"/><rsc_colocation id="with" rsc="d" with-rsc="c" score="INFINITY"/>',
+  });
 
 /** Each runs on one node at a time; the second of a pair only where the first does. */
 const RESOURCES = ['a', 'b', 'c', 'd'];
@@ -27,7 +29,7 @@ const PATIENCE = 300_000;
 
 /** Nodes boot one shortly after the other: each meets the others while they still agree. @throws if they never do */
 export async function startTogether(seed: number): Promise<void> {
-  const cluster = new SimulatedCluster({ seed, nodes: 3 + (seed % 3), cib: CONFIGURATION });
+  const cluster = new SimulatedCluster({ seed, nodes: 3 + (seed % 3), cib: configuration(true) });
   for (const { id } of cluster.members) {
     await cluster.timeline.play(cluster.random.between(0, 100));
     cluster.start(id);
@@ -45,7 +47,7 @@ export async function tell(seed: number, minutes: number, isWhole = false): Prom
   const cluster: SimulatedCluster = new SimulatedCluster({
     seed,
     nodes: 3 + (seed % 3),
-    ...{ cib: CONFIGURATION, isWhole },
+    ...{ cib: configuration(true), isWhole },
     fails: () => isTroubled && cluster.random.chance(failing),
     fences: () => !isTroubled || cluster.random.chance(0.7),
   });
@@ -102,4 +104,37 @@ export async function tell(seed: number, minutes: number, isWhole = false): Prom
   await cluster.until('all nodes are online, and nothing is left to do', isWell, PATIENCE);
   if (broken) throw broken;
   return cluster;
+}
+
+/**
+ * Without fencing, parts of a cluster go their own ways, and meet again at any moment. Either one's CIB may win.
+ * @throws unless each resource runs exactly once whenever the cluster has come to rest
+ */
+export async function partAndMeet(seed: number): Promise<void> {
+  const cluster = new SimulatedCluster({ seed, nodes: 3 + (seed % 3), cib: configuration(false), isWhole: true });
+  const { random, reality, timeline } = cluster;
+  const ids = cluster.members.map(({ id }) => id);
+  const isWell = () => cluster.isIdle && RESOURCES.every((resource) => reality.places(resource).length === 1);
+  for (const id of ids) cluster.start(id);
+  await cluster.until('all resources run', isWell);
+  for (let round = 1; round <= 3; round++) {
+    const apart = random.pick(ids);
+    cluster.membership.partition(
+      [apart],
+      ids.filter((id) => id !== apart),
+    );
+    await timeline.play(random.between(0, 10_000));
+    if (random.chance(0.5)) {
+      const input = new Element('cib', { admin_epoch: String(round) });
+      // It may be told that the change is in doubt.
+      cluster.running
+        .get(apart)
+        ?.cib.call({ operation: 'modify', input, options: { withoutQuorum: true } })
+        .catch(() => {});
+    }
+    await timeline.play(random.between(0, 1000));
+    cluster.membership.heal();
+    await timeline.play(30_000);
+    await cluster.until('each resource runs once', isWell);
+  }
 }

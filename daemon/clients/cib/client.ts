@@ -34,6 +34,8 @@ export interface Notification {
   readonly patch: Element;
   readonly user: string;
   readonly client: string;
+  /** Nobody has asked for it: this node has given up its document for that of nodes which it has met. */
+  readonly isTakeover?: boolean;
 }
 
 /** Of which changes a subscriber has to hear: those that concern any of these. It may hear of others, too. */

@@ -160,9 +160,9 @@ class Connection implements LiveClient {
 
   private async notify(body: string): Promise<void> {
     const end = body.indexOf('\n');
-    const { user, client } = JSON.parse(body.slice(0, end)) as { user: string; client: string };
+    const head = JSON.parse(body.slice(0, end)) as Omit<Notification, 'patch'>;
     const patch = await parse(body.slice(end + 1));
-    for (const listener of this.listeners) listener({ patch, user, client });
+    for (const listener of this.listeners) listener({ ...head, patch });
   }
 
   onClosed(listener: () => void): void {

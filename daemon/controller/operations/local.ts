@@ -1,6 +1,7 @@
 import type { CibError } from '../../../cib/result/error.js';
 import type { ControllerEffect, Emit } from '../effects.js';
 import type { Answer, OperationEvent } from './effects.js';
+import { addHistory } from './history.js';
 import type { NodeOperations } from './operations.js';
 
 /** What a node's operations want done, in the terms of its controller. */
@@ -9,7 +10,7 @@ export class OperationEffects {
   private readonly answers = new Map<number, Answer>();
 
   constructor(
-    private readonly operations: NodeOperations,
+    readonly operations: NodeOperations,
     private readonly emit: Emit,
     /** Takes the ends that the CIB does not tell of. */
     private readonly answer: (answer: Answer) => void,
@@ -20,11 +21,8 @@ export class OperationEffects {
   step(event: OperationEvent): void {
     for (const effect of this.operations.step(event)) {
       if (effect.kind === 'answer') this.answer(effect.answer);
-      else if (effect.kind === 'record') {
-        const options = { canCreate: true };
-        const request = { operation: 'modify', section: 'status', input: effect.state, options } as const;
-        this.emit({ kind: 'write', request });
-      } else if (effect.kind === 'erase') {
+      else if (effect.kind === 'record') this.emit({ kind: 'write', request: addHistory(effect.state) });
+      else if (effect.kind === 'erase') {
         const id = this.nextWrite();
         this.answers.set(id, effect.answer);
         this.emit({ kind: 'write', request: { operation: 'delete', xpath: effect.xpath }, id });

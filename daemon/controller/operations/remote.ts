@@ -30,6 +30,11 @@ export class RemoteNodes {
     return [...this.byName.values()].some((effects) => effects.written(id, error));
   }
 
+  /** What was done on them since they are connected here: a `node_state` for each. */
+  histories(): Element[] {
+    return [...this.byName.values()].map(({ operations }) => operations.history());
+  }
+
   /** A connection is a resource of this node: that it has started, or stopped, says the same of the remote node. */
   watch(event: OperationEvent): void {
     if (event.kind !== 'ended' || event.result.status !== 'done' || event.result.exitStatus !== Exit.ok) return;
