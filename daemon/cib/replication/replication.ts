@@ -20,8 +20,8 @@ const keyOf = ({ node, pid }: GroupMember): string => `${node}:${pid}`;
  * agree once go on agreeing. For that, what decides about a change must come from the order alone,
  * never from what one node happens to know already.
  *
- * When somebody joins, they agree anew. Everybody says what it holds and holds back the changes that
- * come meanwhile. When all have spoken, which is at the same place in the order for all, everybody
+ * When somebody joins, they agree anew. Everybody says what it holds; changes that come meanwhile are
+ * sent again later. When all have spoken, which is at the same place in the order for all, everybody
  * chooses the same document; one of those who hold it sends it to the others. Who holds it goes on at
  * once, the others when they have it.
  *
@@ -52,6 +52,8 @@ export class Replication<Update> {
   private held: Delivered<Update>[] = [];
   /** Changes of this node's clients that wait until it holds the cluster's document. */
   private submitted: Update[] = [];
+  /** Earlier ones that came back during a round. They go first: a node's changes keep their order. */
+  private returned: Update[] = [];
   /** The document with this number is on its way. */
   private expected: number | undefined;
   private readonly stored = new Map<string, number>();
@@ -174,14 +176,9 @@ export class Replication<Update> {
     }
   }
 
-  /**
-   * What is held back now is unknown to those who join. If no round had ended, nobody has performed
-   * it, and whose it is sends it again; otherwise it is in the document of those who went on.
-   */
+  /** What is held back now is in the document of those who went on, which may be chosen or not. */
   private beginRound(): void {
-    const own = this.held.filter(({ from }) => this.isSelf(from)).map(({ update }) => update);
-    if (this.round) this.submitted.unshift(...own);
-    else for (const update of own) this.effects.push({ kind: 'uncertain', update });
+    for (const { update, from } of this.held) if (this.isSelf(from)) this.effects.push({ kind: 'uncertain', update });
     this.held = [];
     this.round = new Map();
     this.expected = undefined;
@@ -195,13 +192,10 @@ export class Replication<Update> {
 
   private received(message: ReplicaMessage<Update>, from: GroupMember): void {
     switch (message.kind) {
-      case 'update': {
-        // Before it is known whether there is quorum, it is too early, and no reason to refuse.
-        const { quorate = true, established } = this;
-        this.held.push({ update: message.update, from, quorate, established });
-        if (this.holds) this.proceed();
+      case 'update':
+        if (!this.round) this.deliver(message.update, from);
+        else if (this.isSelf(from)) this.returned.push(message.update);
         return;
-      }
       case 'state':
         if (this.isSelf(from)) this.describing = false;
         this.round?.set(keyOf(from), message.state);
@@ -231,6 +225,13 @@ export class Replication<Update> {
         this.stored.set(keyOf(from), message.sequence);
         this.commit();
     }
+  }
+
+  private deliver(update: Update, from: GroupMember): void {
+    // Before it is known whether there is quorum, it is too early, and no reason to refuse.
+    const { quorate = true, established } = this;
+    this.held.push({ update, from, quorate, established });
+    if (this.holds) this.proceed();
   }
 
   private settleIfComplete(): void {
@@ -320,7 +321,8 @@ export class Replication<Update> {
 
   private submit(): void {
     if (!this.holds) return;
-    for (const update of this.submitted) this.send({ kind: 'update', update });
+    for (const update of [...this.returned, ...this.submitted]) this.send({ kind: 'update', update });
+    this.returned = [];
     this.submitted = [];
   }
 

@@ -138,3 +138,21 @@ t.test('a node that stood still does not bring its old status back', async (t) =
     );
   }
 });
+
+t.test("a node's changes keep their order while one member after another joins", async (t) => {
+  const replica = pair();
+  const third = { node: 3, pid: 11 };
+  const comesBack = (update: string) =>
+    replica.step({ kind: 'received', message: { kind: 'update', update }, from: SELF });
+  replica.step({ kind: 'changed', members: [SELF, OTHER], joined: [OTHER] });
+  comesBack('first');
+  replica.step({ kind: 'submit', update: 'third' });
+  replica.step({ kind: 'changed', members: [SELF, OTHER, third], joined: [third] });
+  comesBack('second');
+  const message = { kind: 'state', state: { ...STATE, companions: 0, term: 1, establishedTerm: 0 } } as const;
+  const effects = [OTHER, third].flatMap((from) => replica.step({ kind: 'received', message, from }));
+  t.same(
+    effects.flatMap((effect) => (effect.kind === 'perform' ? effect.update : [])),
+    ['first', 'second', 'third'],
+  );
+});
