@@ -140,11 +140,12 @@ export class Coordinator {
   }
 
   /** The cluster layer, or the group, has changed: nodes came or went. */
-  nodesChanged(changed: readonly NodeRecord[], left: readonly NodeRecord[]): void {
+  nodesChanged(changed: readonly NodeRecord[], left: readonly NodeRecord[], come: readonly NodeRecord[] = []): void {
     for (const node of left) {
       this.integration.leave(node.id);
       this.lose(node);
     }
+    for (const { id } of come) this.integration.expect(id);
     this.writeStates(changed);
     this.integrate();
     this.advance();

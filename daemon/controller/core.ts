@@ -194,7 +194,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect> {
     const gone = this.nodes.vanish(left);
     for (const { name } of gone) this.log('info', `Node ${name} is no longer a peer`);
     const come = this.nodes.appear(members);
-    this.coordinator?.nodesChanged([...come, ...gone], gone);
+    this.coordinator?.nodesChanged([...come, ...gone], gone, come);
     for (const { node } of left) this.recall.excuse(node);
     if (this.state === 'S_STARTING') {
       this.log('notice', 'Pacemaker controller successfully started and accepting connections');
@@ -237,7 +237,8 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect> {
         this.recall.receive(message, from);
         return;
       case 'ask':
-        if (message.to === this.self.id) this.begin(message.action, message.key);
+        // One that stood still may go on with its transition before it hears that this node has been elsewhere.
+        if (message.to === this.self.id && from === this.dc) this.begin(message.action, message.key);
         return;
       case 'answer':
         if (message.to === this.self.id) this.coordinator?.answer(message.answer);

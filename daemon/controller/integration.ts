@@ -20,6 +20,11 @@ export class Integration {
     return this.awaited.size > 0 || this.told.size > 0 || this.writing.length > 0;
   }
 
+  /** A controller has come. What the CIB says of its node is of an earlier life: nothing may be decided by that. */
+  expect(node: number): void {
+    this.awaited.add(node);
+  }
+
   await(nodes: readonly number[]): void {
     this.awaited = new Set(nodes);
     for (const node of nodes) this.told.delete(node);
