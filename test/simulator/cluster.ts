@@ -260,13 +260,13 @@ export class SimulatedCluster {
     );
   }
 
-  /** Let time pass until something holds. @returns milliseconds that it took */
-  async until(what: string, holds: () => boolean, patience = 120_000): Promise<number> {
+  /** Let time pass until something holds, which is asked after each step. @returns milliseconds that it took */
+  async until(what: string, holds: () => boolean, patience = 120_000, step = 5): Promise<number> {
     const began = this.timeline.now;
     while (!holds()) {
       if (this.timeline.now - began > patience)
         throw new Error(`seed ${this.options.seed}: never came: ${what}\n${this.log.slice(-60).join('\n')}`);
-      await this.timeline.play(5);
+      await this.timeline.play(step);
     }
     return this.timeline.now - began;
   }

@@ -21,3 +21,7 @@ t.test('the same where the network comes apart, and each node has a CIB of its o
 t.test('parts that meet again know what runs where, whichever CIB wins', { timeout: 0 }, (t) =>
   tellAll(t, seedsOr(20), partAndMeet),
 );
+
+t.test('one thing after another, before the cluster has dealt with the last', { timeout: 0 }, (t) =>
+  tellAll(t, seedsOr(150), (seed) => tell(seed, 0.2, true, 2500)),
+);
