@@ -59,11 +59,12 @@ interface Update {
  * The order of a cluster: changes go to all CIB daemons through the group, and are performed where
  * they come back.
  * @param pid of this process, as the group knows it
+ * @param lost is called if the group cannot be joined: no change would ever be performed
  */
 export const clusterOrdering =
-  (membership: Membership, pid: number, log: Log): OpenOrdering =>
+  (membership: Membership, pid: number, log: Log, lost: () => void): OpenOrdering =>
   (sequence, term, tell) =>
-    new ClusterOrdering(membership, { node: membership.self.id, pid }, log, sequence, term, tell);
+    new ClusterOrdering(membership, { node: membership.self.id, pid }, log, lost, sequence, term, tell);
 
 type Performance = Extract<ReplicationEffect<Update>, { kind: 'perform' }>;
 
@@ -79,6 +80,7 @@ class ClusterOrdering implements Ordering {
     private readonly membership: Membership,
     private readonly self: GroupMember,
     private readonly log: Log,
+    private readonly lost: () => void,
     sequence: number,
     term: number,
     private readonly tell: (ordered: Ordered) => void,
@@ -140,7 +142,10 @@ class ClusterOrdering implements Ordering {
       (group) => {
         this.group = group;
       },
-      (error: Error) => this.log('error', `cannot join the other CIB daemons: ${error.message}`),
+      (error: Error) => {
+        this.log('error', `cannot join the other CIB daemons: ${error.message}`);
+        this.lost();
+      },
     );
   }
 

@@ -65,11 +65,12 @@ export async function runDaemon(args: readonly string[]): Promise<number> {
     await files.makeDirectory(directory);
     await lockDirectory(directory);
     const cluster = await findCluster(process.env);
-    cluster?.onClosed(() => {
+    const lost = () => {
       // Whoever started this daemon starts it again; until then nobody is told what may not last.
       log('crit', 'Exiting immediately after losing connection to cluster layer');
       process.exit(1);
-    });
+    };
+    cluster?.onClosed(lost);
     const driver = await Driver.start({
       files,
       directory,
@@ -78,7 +79,7 @@ export async function runDaemon(args: readonly string[]): Promise<number> {
       log,
       now: Date.now,
       pause: afterReading,
-      ...(cluster && { openOrdering: clusterOrdering(cluster, process.pid, log) }),
+      ...(cluster && { openOrdering: clusterOrdering(cluster, process.pid, log, lost) }),
     });
     const serving = await serve({
       driver,

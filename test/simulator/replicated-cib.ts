@@ -43,7 +43,12 @@ export async function startCib(
     log: (level, text) => log(`${level}: ${text}`),
     now: host.clock.now,
     pause: () => wait(0),
-    openOrdering: clusterOrdering(membership, pid, (level, text) => log(`${level}: ${text}`)),
+    openOrdering: clusterOrdering(
+      membership,
+      pid,
+      (level, text) => log(`${level}: ${text}`),
+      () => {},
+    ),
   });
   const tick = () => {
     driver.tick();

@@ -1,4 +1,5 @@
 import type { Clock } from '../../../host/clock.js';
+import { untilThere } from '../../patience.js';
 import { LargeMessages } from '../large-messages.js';
 import type { Group, GroupListener, GroupMember, Member, Membership, MembershipView } from '../membership.js';
 import { CorosyncGroup } from './group.js';
@@ -57,7 +58,7 @@ export async function openCorosync(clock: Clock): Promise<Membership> {
     },
     onView: (listener) => void views.push(listener),
     onClosed: (listener) => void ends.push(listener),
-    join: async (name, listener) =>
+    join: (name, listener) =>
       groups.join(name, {
         received: (message, from) => listener.received(message, from),
         changed(members, joined, left) {
@@ -91,7 +92,12 @@ class JoinedGroups {
     private readonly lost: () => void,
   ) {}
 
-  join(name: string, listener: GroupListener): Group {
+  /** Corosync lets nobody join while nodes agree on a new configuration, which takes seconds with a quorum device. */
+  join(name: string, listener: GroupListener): Promise<Group> {
+    return untilThere(async () => this.joinNow(name, listener), this.clock);
+  }
+
+  private joinNow(name: string, listener: GroupListener): Group {
     const messages = new LargeMessages(this.me, LARGEST_PART, (part) => group.send(part), listener);
     const group = CorosyncGroup.join(this.libraries, name, messages, this.clock, this.lost);
     this.joined.add(group);

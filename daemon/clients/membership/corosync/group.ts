@@ -31,7 +31,7 @@ export class CorosyncGroup implements Group {
 
   /**
    * @param lost is called when Corosync refuses a message for good
-   * @throws CibError
+   * @throws CibError, `EAGAIN` while Corosync is busy; nothing stays open then
    */
   static join(
     libraries: Libraries,
@@ -60,9 +60,15 @@ export class CorosyncGroup implements Group {
       listener.changed(list(0), list(4), list(2));
     }, 'cpg_confchg *');
     const handle = [0n];
-    check(libraries.cpgInitialize(handle, { deliver, confchg }), 'cpg_initialize');
+    const status = libraries.cpgInitialize(handle, { deliver, confchg });
     const group = new CorosyncGroup(libraries, handle[0] as bigint, clock, lost, [deliver, confchg]);
-    check(libraries.cpgJoin(group.handle, { length, value: name }), 'cpg_join');
+    try {
+      check(status, 'cpg_initialize');
+      check(libraries.cpgJoin(group.handle, { length, value: name }), 'cpg_join');
+    } catch (error) {
+      group.leave();
+      throw error;
+    }
     return group;
   }
 
