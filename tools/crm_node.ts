@@ -68,8 +68,8 @@ export const crmNode = command({
       if (!(error instanceof CibError)) throw error;
       return { exit: 'DISCONNECT', errors: [refusal(program, given.name, given.value)] };
     }
-    const known = await controller.nodes();
-    return given.name === 'remove' ? remove(given.value ?? '', known, context) : pick(given, known);
+    if (given.name === 'remove') return remove(given.value ?? '', controller, context);
+    return pick(given, await controller.nodes());
   },
   render: {
     text(value) {
@@ -126,13 +126,16 @@ function pick(
 }
 
 /** Forget a node that is gone for good. */
-async function remove(which: string, { nodes }: KnownNodes, context: Context): Promise<CommandResult<Value>> {
+async function remove(which: string, controller: ControllerClient, context: Context): Promise<CommandResult<Value>> {
+  const { nodes } = await controller.nodes();
   const node = nodes.find(({ id, name }) => name === which || String(id) === which);
   if (node?.isMember) {
     const error = `${context.program}: Node ${which} is active: stop the cluster on it first`;
     return { exit: 'ERROR', errors: [error] };
   }
   const name = node?.name ?? which;
+  // A controller that remembers the node would write its state into the CIB again.
+  for (const member of nodes.filter(({ isMember }) => isMember)) await controller.purge(name, member.name);
   const client = await context.cib();
   const requests: Request[] = [
     { operation: 'delete', xpath: `/cib/configuration/nodes/node[@uname='${name}']` },

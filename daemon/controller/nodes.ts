@@ -44,6 +44,12 @@ export class ClusterNodes {
     return [...this.byId.values()];
   }
 
+  /** Forget a node, unless it is still there. */
+  purge(name: string): void {
+    const node = this.byName(name);
+    if (node?.member === 0 && node.online === 0) this.byId.delete(node.id);
+  }
+
   /** @returns the nodes that came or went */
   see({ members }: MembershipView): NodeRecord[] {
     const present = new Set(members.map(({ id }) => id));

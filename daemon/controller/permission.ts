@@ -13,6 +13,7 @@ const REQUESTS: Readonly<Record<ControllerRequest['kind'], Check>> = {
     resource: isName,
     agent: record({ standard: isName, provider: optional(isName), type: isName }),
   }),
+  purge: record({ node: optional(isName), removed: isName }),
   shutdown: () => true,
 };
 
@@ -22,7 +23,9 @@ const REQUESTS: Readonly<Record<ControllerRequest['kind'], Check>> = {
  * @throws CibError `EPROTO`; `EACCES` for what takes root, whatever the ACLs say
  */
 export function equivalentRequests(body: unknown): readonly Request[] {
-  const { kind, node = 'any' } = checkRequest<ControllerRequest>(body, REQUESTS);
+  const request = checkRequest<ControllerRequest>(body, REQUESTS);
+  if (request.kind === 'purge') return [writingState(request.removed)];
+  const { kind, node = 'any' } = request;
   if (kind === 'shutdown') throw new CibError('EACCES');
   return [kind === 'status' || kind === 'nodes' ? READING_STATES : writingState(node)];
 }

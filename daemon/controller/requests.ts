@@ -65,6 +65,10 @@ export class ClientRequests {
         host.operate({ kind: 'fail', resource: request.resource, agent: request.agent });
         reply(null);
         return;
+      case 'purge':
+        host.nodes.purge(request.removed);
+        reply(null);
+        return;
       case 'shutdown':
         reply(null);
         host.leave();

@@ -36,6 +36,7 @@ export type ControllerRequest =
       readonly resource: string;
       readonly agent: AgentReference;
     }
+  | { readonly kind: 'purge'; readonly node?: string | undefined; readonly removed: string }
   | { readonly kind: 'shutdown'; readonly node?: string | undefined };
 
 /** The local controller, for tools. */
@@ -47,6 +48,8 @@ export interface ControllerClient {
   forget(resource: string, node?: string): Promise<void>;
   /** Take a resource for failed. */
   fail(resource: string, agent: AgentReference, node?: string): Promise<void>;
+  /** Have the controller of a node forget another node, unless that is still there. */
+  purge(removed: string, node?: string): Promise<void>;
   /** Move a node's resources away, then stop its controller; settles when that has begun. */
   shutDown(node?: string): Promise<void>;
   close(): void;
@@ -64,6 +67,7 @@ export function controllerOver(connection: Connection): ControllerClient {
     nodes: () => ask({ kind: 'nodes' }),
     forget: (resource, node) => ask({ kind: 'forget', resource, node }),
     fail: (resource, agent, node) => ask({ kind: 'fail', resource, agent, node }),
+    purge: (removed, node) => ask({ kind: 'purge', removed, node }),
     shutDown: (node) => ask({ kind: 'shutdown', node }),
     close: () => connection.close(),
   };

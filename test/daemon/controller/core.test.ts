@@ -11,7 +11,7 @@ const GROUP = MEMBERS.map(({ id }) => ({ node: id, pid: id }));
 class Follower {
   private readonly controller = new Controller({
     self: { id: 1, name: 'node1' },
-    ...{ configured: MEMBERS, time: () => 0, uuid: () => 'one', about: { 'have-watchdog': 'true' } },
+    ...{ configured: MEMBERS, time: () => 1000, uuid: () => 'one', about: { 'have-watchdog': 'true' } },
   });
 
   constructor(options: Readonly<Record<string, string>> = {}) {
@@ -109,4 +109,15 @@ t.test('a node takes part only if its watchdog ends it in time', async (t) => {
   t.match(problem('4s'), 'too short (must be >5000ms)');
   t.match(problem('10s', false), 'SBD not active');
   t.match(problem('-1', false), 'SBD not active');
+});
+
+t.test('a node that was removed is forgotten, but not while it is there', async (t) => {
+  const node = new Follower();
+  const knownAfterPurge = () => {
+    node.step({ kind: 'client', id: 1, request: { kind: 'purge', removed: 'node2' } });
+    return JSON.stringify(node.step({ kind: 'client', id: 2, request: { kind: 'nodes' } }));
+  };
+  t.match(knownAfterPurge(), /node2/);
+  node.step({ kind: 'view', view: { sequence: 2, members: MEMBERS.slice(0, 1), quorate: true } });
+  t.notMatch(knownAfterPurge(), /node2/);
 });
