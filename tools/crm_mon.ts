@@ -46,6 +46,7 @@ function choiceOf(args: Args<Name>, { format }: Mode) {
 }
 
 async function run(args: Args<Name>, context: Context): Promise<CommandResult<Value>> {
+  if (args.has('as-html') && args.value('as-html') === undefined) return { printed: helpText(crmMon, 'main') };
   try {
     return await runMode(modeOf(args, context), args, context);
   } catch (error) {
@@ -73,7 +74,7 @@ async function runMode(mode: Mode, args: Args<Name>, context: Context): Promise<
   if (mode.run === 'once' || isFile(args, context)) return showStatus(mode, args, context);
   const { goToBackground, IN_BACKGROUND, processOutlet } = await import('./monitor/process.js');
   if (mode.run === 'background' && context.env[IN_BACKGROUND] === undefined) {
-    return goToBackground(context) === undefined ? { exit: 'OSERR' } : {};
+    return goToBackground(context, args.value('pid-file')) === undefined ? { exit: 'OSERR' } : {};
   }
   const { Watch } = await import('./monitor/watch.js');
   await new Watch(mode, choiceOf(args, mode), args, context, processOutlet(mode, args, context)).run();

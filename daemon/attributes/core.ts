@@ -113,9 +113,10 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
     const attribute = this.table.get(name);
     if (!attribute) return undefined;
     const wanted = node === 'localhost' ? this.settings.self.name : node;
+    // Agents such as mariadb take an error for a fault of the cluster: a node without a value has an empty one.
+    if (wanted !== undefined) return [{ name, node: wanted, value: attribute.values.get(wanted)?.value ?? '' }];
     return [...attribute.values]
       .flatMap(([host, { value }]) => (value === undefined ? [] : [{ name, node: host, value }]))
-      .filter((value) => wanted === undefined || value.node === wanted)
       .sort((a, b) => (a.node < b.node ? -1 : 1));
   }
 

@@ -183,3 +183,7 @@ t.test('what is set is what is found', async () => {
     { numRuns: 60 },
   );
 });
+
+t.test('an instance of a clone has a promotion score that lasts', (t) =>
+  check(t, { line: '-N beta -n master-db:0 -v 3', has: 'id="nodes-2-master-db.0" name="master-db:0"' }),
+);

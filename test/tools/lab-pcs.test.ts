@@ -33,6 +33,7 @@ const STORY: readonly (readonly [line: string, prints: RegExp])[] = [
   ['cluster stop node1 node3', /Error: .*loss of the quorum/s],
   ['cluster node remove node3', /node3: Successfully destroyed cluster.*node1: Corosync configuration reloaded/s],
   ['status nodes corosync', /Online: node1 node2\n/],
+  ['cluster cib', /^(?!.*uname="node3").*uname="node2"/s],
   ['cluster node add node3 --start --wait', /using '127\.0\.0\.3'.*node3: Started/s],
   ['cluster node add node9', /Error: 'node9' is no node of this lab: 'crm lab add' adds one/],
   ['cluster kill', /^$/],
@@ -57,6 +58,14 @@ t.test('a node that was destroyed comes back with the lab', async (t) => {
 t.test('a node that is added joins those that run', async (t) => {
   await lab('add');
   t.equal((await lab('sh', 'node1', 'crm_node', '--partition')).trim(), 'node1 node2 node3 node4');
+});
+
+t.test('what agents count on', async (t) => {
+  const query = 'attrd_updater -n gtid -U 1 --wait=cluster && attrd_updater -n gtid -Q -N node2';
+  t.equal(await lab('sh', 'node1', query), 'name="gtid" host="node2" value=""\n', 'a value that only others have');
+  const file = join(directory, 'monitor.pid');
+  const monitor = `crm_mon -p ${file} -d -h ${file}.html && cat /proc/$(cat ${file})/cmdline && kill $(cat ${file})`;
+  t.match(await lab('sh', 'node1', monitor), /crm_mon\0-p/, 'ClusterMon finds its process');
 });
 
 t.test('what a node writes for itself is below its directory', async (t) => {

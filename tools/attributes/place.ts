@@ -68,7 +68,9 @@ function setElement({ section, setType }: AttributeLocation): string {
 export function newAttribute(place: AttributeLocation, pair: Selection & { readonly value: string }): Element {
   const { section, nodeId, remote, setType = 'instance_attributes' } = place;
   const setId = place.setId ?? defaultSetId(place);
-  const id = pair.id ?? sanitizeId(`${setId}-${pair.name}`);
+  const made = sanitizeId(`${setId}-${pair.name}`);
+  // Instances of clones have colons in their names, and the schema allows none in ids of the configuration.
+  const id = pair.id ?? (section === 'status' ? made : made.replaceAll(':', '.'));
   const nvpair = new Element('nvpair', { id, name: pair.name ?? id, value: pair.value });
   const set = (name: string) => new Element(name, { id: setId }, [nvpair]);
   if (section === 'tickets') {

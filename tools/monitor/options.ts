@@ -36,7 +36,12 @@ export const OPTIONS = {
     hidden: true,
     deprecated: true,
   }),
-  'as-html': value('FILE', 'Same as --output-as=html --output-to=FILE', { hidden: true, deprecated: true }),
+  // ocf:heartbeat:ClusterMon says `-h FILE`; without a file, -h asks for help.
+  'as-html': optional('FILE', 'Same as --output-as=html --output-to=FILE', {
+    short: 'h',
+    hidden: true,
+    deprecated: true,
+  }),
   'disable-ncurses': flag('Same as --output-as=text', { short: 'N', hidden: true, deprecated: true }),
   'web-cgi': flag('Same as --output-as=html --html-cgi', { short: 'w', hidden: true, deprecated: true }),
   'html-cgi': flag('Begin HTML output with the header that CGI needs', { group: 'output' }),
@@ -56,7 +61,11 @@ export const OPTIONS = {
     ...additional,
   }),
   'xml-file': value('FILE', 'Show the status in this file', { short: 'x', hidden: true, complete: 'file' }),
-  'pid-file': value('FILE', 'Has no effect', { short: 'p', hidden: true, deprecated: true }),
+  'pid-file': value('FILE', 'Write the process id of --daemonize there', {
+    short: 'p',
+    hidden: true,
+    deprecated: true,
+  }),
 } as const;
 
 export type Name = keyof typeof OPTIONS;

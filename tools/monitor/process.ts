@@ -52,8 +52,13 @@ export function writePage(file: string, text: string, format: Mode['format']): v
   }
 }
 
-/** Start this command again in the background. @returns its process id */
-export function goToBackground({ env, program, argv }: Context): number | undefined {
+/**
+ * Start this command again in the background.
+ * @param pidFile by which the agent ClusterMon finds the process, to watch it and to end it
+ * @returns its process id
+ * @throws CibError if the file cannot be written; then nothing runs
+ */
+export function goToBackground({ env, program, argv }: Context, pidFile?: string): number | undefined {
   // A compiled executable is a program by itself; otherwise node is given the script
   const script = process.argv[1] !== undefined && /\.[cm]?[jt]s$/.test(process.argv[1]) ? [process.argv[1]] : [];
   const compiled = process.argv[1]?.startsWith('/$bunfs/') === true;
@@ -65,5 +70,11 @@ export function goToBackground({ env, program, argv }: Context): number | undefi
     env: { ...env, [IN_BACKGROUND]: '1' },
   });
   child.unref();
+  try {
+    if (pidFile !== undefined && child.pid !== undefined) writeDurably(pidFile, `${child.pid}\n`, 0o644);
+  } catch (error) {
+    child.kill('SIGKILL');
+    throw fromSystemError(error);
+  }
   return child.pid;
 }

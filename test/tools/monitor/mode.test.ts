@@ -34,6 +34,7 @@ t.test('format and manner', (t) => {
     ['--daemonize -1 --output-to=f', {}, { run: 'once' }],
     ['-d -E agent', {}, { run: 'background', to: undefined }],
     ['-X', terminal, { format: 'legacy-xml', run: 'once' }],
+    ['-p pid -d -i 5 -h f', {}, { format: 'html', to: 'f', run: 'background' }],
     ['--as-html=f', terminal, { format: 'html', to: 'f' }],
     ['-w', terminal, { format: 'html', run: 'once', cgi: true }],
     ['-s', terminal, { run: 'once' }],
