@@ -95,7 +95,13 @@ function systemd(runner: ProgramRunner): Services {
     },
     start: act('start'),
     stop: act('stop'),
-    enable: act('enable'),
+    async enable(host, service) {
+      const done = await runner.run(host, ['systemctl', 'enable', unit(service)]);
+      if (done.status === 0) return;
+      // Debian's booth@.service has an alias that systemd refuses; it enables the unit, and fails all the same.
+      const { stdout } = await runner.run(host, ['systemctl', 'is-enabled', unit(service)]);
+      if (stdout.trim() !== 'enabled') throw refused(host, 'enable', service, done);
+    },
     disable: act('disable'),
   };
 }

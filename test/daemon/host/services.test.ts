@@ -72,3 +72,14 @@ t.test('a node of a lab starts with it; a client of several is none', async (t) 
   const client = scripts({ 'printenv METRONOME_DIR': { stdout: '/lab/n1:/lab/n2\n' } });
   await t.rejects(client.services.stop(undefined, 'pacemaker'), { message: /name a node/ });
 });
+
+t.test('a unit that systemd enables while it complains is enabled', async (t) => {
+  const enable = (stdout: string) =>
+    scripts({
+      'test -d': {},
+      'systemctl enable': { status: 1, stderr: 'Cannot alias' },
+      'systemctl is-enabled': { stdout },
+    }).services.enable(undefined, 'booth@booth');
+  await t.resolves(enable('enabled\n'));
+  await t.rejects(enable('enabled-runtime\n'), { message: /Cannot alias/ });
+});
