@@ -1,14 +1,16 @@
 import { hostname, networkInterfaces } from 'node:os';
+import { PATHS } from '../../../daemon/pcsd/host.js';
 import { killPrograms } from '../../lab/processes.js';
 import type { Answer } from '../command.js';
 import type { PcsContext } from '../context.js';
 import { membersOf } from '../corosync/facts.js';
-import { readCorosync, textOf } from '../corosync/file.js';
+import { pathOf, readCorosync, textOf } from '../corosync/file.js';
 import { nodeNames } from '../corosync/save.js';
 import { CommandLineError, Refused } from '../errors.js';
-import { askHosts, demand, type Form, problemOf } from '../hosts/client.js';
+import { askHosts, demand, problemOf } from '../hosts/client.js';
 import { isKnown } from '../hosts/known.js';
 import { labOf } from '../hosts/lab.js';
+import { askThisHost } from '../hosts/local.js';
 import { localRunner } from '../services.js';
 import { byCharacters, listed } from '../text.js';
 import { runTool } from '../tool.js';
@@ -16,12 +18,31 @@ import { secondsIn } from '../values.js';
 
 /** `pcs cluster start`, `stop` and the like: on this host, on those that are named, or on all. */
 
-/** Names of the nodes that are meant; this host alone if none is. */
-function nodesIn(words: readonly string[], context: PcsContext): readonly string[] {
+type Fields = Readonly<Record<string, string>>;
+type Ask = (
+  context: PcsContext,
+  names: readonly string[],
+  action: string,
+  form?: Fields,
+) => ReturnType<typeof askHosts>;
+
+/** Nodes that are meant, and how they are reached. */
+interface Targets {
+  readonly nodes: readonly string[];
+  readonly ask: Ask;
+}
+
+const askHere: Ask = async (context, [name = ''], action, form = {}) =>
+  new Map([[name, await askThisHost(context, action, form)]]);
+
+/** This host alone if none is named. For that root needs no pcsd, which may not run or know anybody yet. */
+function targetsIn(words: readonly string[], context: PcsContext): Targets {
   if (words.length > 0 && context.has('all')) throw new Refused('Cannot specify both --all and a list of nodes.');
-  if (context.has('all')) return nodeNames(readCorosync(context));
-  if (words.length > 0) return words;
-  return [ownName(context)];
+  if (context.has('all')) return { nodes: nodeNames(readCorosync(context)), ask: askHosts };
+  if (words.length > 0) return { nodes: words, ask: askHosts };
+  // Where settings name another corosync.conf, the services and files of this host are not what is meant.
+  const isHere = process.geteuid?.() === 0 && !labOf(context) && pathOf(context) === PATHS.corosync;
+  return isHere ? { nodes: [hostname()], ask: askHere } : { nodes: [ownName(context)], ask: askHosts };
 }
 
 /** The name by which pcsd of this host is known, which is that of its node. */
@@ -39,9 +60,9 @@ function ownName(context: PcsContext): string {
 }
 
 /** Ask nodes for the same, and say what each answered. */
-async function tell(context: PcsContext, nodes: readonly string[], action: string, form: Form, problem: string) {
+async function tell(context: PcsContext, { nodes, ask }: Targets, action: string, form: Fields, problem: string) {
   const failed: string[] = [];
-  for (const [name, reply] of await askHosts(context, nodes, action, form)) {
+  for (const [name, reply] of await ask(context, nodes, action, form)) {
     const text = problemOf(name, reply);
     if (text !== undefined) failed.push(text);
     else if (reply.kind === 'answered') context.reports.info(`${name}: ${reply.body.trim()}`);
@@ -50,15 +71,15 @@ async function tell(context: PcsContext, nodes: readonly string[], action: strin
 }
 
 export async function start(words: readonly string[], context: PcsContext): Promise<void> {
-  const nodes = nodesIn(words, context);
-  await tell(context, nodes, 'cluster_start', {}, 'unable to start all nodes');
-  if (context.has('wait')) await untilStarted(context, nodes);
+  const targets = targetsIn(words, context);
+  await tell(context, targets, 'cluster_start', {}, 'unable to start all nodes');
+  if (context.has('wait')) await untilStarted(context, targets.nodes, targets.ask);
 }
 
 /** Milliseconds between two questions whether nodes have started, and seconds until that is given up. */
 const [PAUSE, LONGEST] = [1000, 900];
 
-export async function untilStarted(context: PcsContext, nodes: readonly string[]): Promise<void> {
+export async function untilStarted(context: PcsContext, nodes: readonly string[], ask: Ask = askHosts): Promise<void> {
   const { reports, world } = context;
   const given = context.value('wait') ?? '';
   const seconds = given === '' ? LONGEST : secondsIn(given);
@@ -67,7 +88,7 @@ export async function untilStarted(context: PcsContext, nodes: readonly string[]
   const end = world.now().getTime() + seconds * 1000;
   let waiting = [...nodes];
   while (waiting.length > 0) {
-    for (const [name, reply] of await askHosts(context, waiting, 'pacemaker_node_status')) {
+    for (const [name, reply] of await ask(context, waiting, 'pacemaker_node_status')) {
       const status = reply.kind === 'answered' && reply.status === 200 ? JSON.parse(reply.body) : {};
       if (status.online !== true || status.pending !== false) continue;
       waiting = waiting.filter((other) => other !== name);
@@ -84,16 +105,22 @@ const FORCED = { force: '1' };
 
 /** Pacemaker ends everywhere before Corosync does anywhere, so that there is quorum while resources stop. */
 export async function stop(words: readonly string[], context: PcsContext): Promise<void> {
-  const nodes = nodesIn(words, context);
-  if (!context.has('force')) await checkQuorum(context, nodes);
+  const targets = targetsIn(words, context);
+  const { nodes, ask } = targets;
+  // The node may have another name than its host.
+  if (!context.has('force')) await checkQuorum(context, ask === askHere ? [ownName(context)] : nodes, ask);
   const only = (['pacemaker', 'corosync'] as const).filter((name) => context.has(name));
   for (const component of only.length > 0 ? only : ['pacemaker', 'corosync']) {
-    await tell(context, nodes, 'cluster_stop', { component, ...FORCED }, 'unable to stop all nodes');
+    await tell(context, targets, 'cluster_stop', { component, ...FORCED }, 'unable to stop all nodes');
   }
 }
 
 /** Nodes that go on need quorum. @throws Refused if they would lose it */
-export async function checkQuorum(context: PcsContext, stopping: readonly string[]): Promise<void> {
+export async function checkQuorum(
+  context: PcsContext,
+  stopping: readonly string[],
+  ask: Ask = askHosts,
+): Promise<void> {
   const all = nodeNames(readCorosync(context));
   const unknown = stopping.filter((name) => !all.includes(name));
   if (unknown.length > 0) {
@@ -101,7 +128,7 @@ export async function checkQuorum(context: PcsContext, stopping: readonly string
   }
   if (all.every((name) => stopping.includes(name))) return;
   const problems: string[] = [];
-  for (const [name, reply] of await askHosts(context, stopping, 'get_quorum_info')) {
+  for (const [name, reply] of await ask(context, stopping, 'get_quorum_info')) {
     const problem = problemOf(name, reply);
     if (problem !== undefined || reply.kind !== 'answered') problems.push(problem ?? name);
     else if (/^Quorate:\s+Yes/m.test(reply.body)) {
@@ -123,7 +150,7 @@ const votesLeft = (text: string, without: readonly string[]): number =>
     .reduce((votes, row) => votes + (row && !without.includes(row[2] as string) ? Number(row[1]) : 0), 0);
 
 export const enable = (verb: 'enable' | 'disable') => async (words: readonly string[], context: PcsContext) => {
-  await tell(context, nodesIn(words, context), `cluster_${verb}`, {}, `unable to ${verb} all nodes`);
+  await tell(context, targetsIn(words, context), `cluster_${verb}`, {}, `unable to ${verb} all nodes`);
 };
 
 /** `pcs cluster destroy`: a host that belongs to no cluster any more, or all of them with --all. */
@@ -134,10 +161,10 @@ export async function destroy(words: readonly string[], context: PcsContext): Pr
       'This would kill all cluster processes and then PERMANENTLY remove cluster state and configuration, use --yes to do it',
     );
   }
-  const nodes = nodesIn([], context);
+  const targets = targetsIn([], context);
   // While there is quorum, resources stop in order.
-  await tell(context, nodes, 'cluster_stop', { component: 'pacemaker', ...FORCED }, 'unable to stop all nodes');
-  await tell(context, nodes, 'cluster_destroy', {}, 'unable to destroy cluster');
+  await tell(context, targets, 'cluster_stop', { component: 'pacemaker', ...FORCED }, 'unable to stop all nodes');
+  await tell(context, targets, 'cluster_destroy', {}, 'unable to destroy cluster');
 }
 
 const DAEMONS = [
@@ -167,8 +194,8 @@ export async function showCorosync(words: readonly string[], context: PcsContext
 /** `pcs cluster sync`: all nodes get the configuration of this one. */
 export async function sync(words: readonly string[], context: PcsContext): Promise<void> {
   if (words.length > 0) throw new CommandLineError();
-  const nodes = nodeNames(readCorosync(context));
-  await tell(context, nodes, 'set_corosync_conf', { corosync_conf: textOf(context) }, 'unable to sync all nodes');
+  const targets = { nodes: nodeNames(readCorosync(context)), ask: askHosts };
+  await tell(context, targets, 'set_corosync_conf', { corosync_conf: textOf(context) }, 'unable to sync all nodes');
   context.reports.warning(
     "Corosync configuration has been synchronized, please reload corosync daemon using 'pcs cluster reload corosync' command.",
   );

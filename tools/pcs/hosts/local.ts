@@ -7,6 +7,13 @@ import { Refused } from '../errors.js';
  * @returns what there is to print @throws Refused
  */
 export async function onThisHost(context: PcsContext, name: string, form: Readonly<Record<string, string>>) {
+  const { status, body } = await askThisHost(context, name, form);
+  if (status !== 200) throw new Refused(body.trim());
+  return body.trimEnd();
+}
+
+/** The same, with the reply that pcsd would give. */
+export async function askThisHost(context: PcsContext, name: string, form: Readonly<Record<string, string>>) {
   const [{ carryOut }, { ROUTES }, { systemHost }] = await Promise.all([
     import('../../../daemon/pcsd/routes/route.js'),
     import('../../../daemon/pcsd/routes/table.js'),
@@ -24,6 +31,5 @@ export async function onThisHost(context: PcsContext, name: string, form: Readon
     name: 'hacluster',
     groups: [],
   });
-  if (status !== 200) throw new Refused(String(body).trim());
-  return String(body).trimEnd();
+  return { kind: 'answered', status, body: String(body) } as const;
 }
