@@ -1,10 +1,23 @@
-import { logFolders, parseDocument } from '../corosync/document.js';
+import { logFolders, parseDocument, type Section, valuesAt } from '../corosync/document.js';
 import { PATHS, type PcsdHost, type Ran, type ServiceName } from './host.js';
 
 /** The cluster's services on this host, as a whole. */
 
+/** Empty for a file that cannot be read: Corosync tells what is wrong with it. */
+function configurationOf(host: PcsdHost): Section {
+  const text = host.read(PATHS.corosync)?.toString('utf8') ?? '';
+  try {
+    return parseDocument(text);
+  } catch {
+    return parseDocument('');
+  }
+}
+
 /** In the order in which they start. */
-const SERVICES: readonly ServiceName[] = ['corosync', 'pacemaker'];
+const servicesOf = (host: PcsdHost): readonly ServiceName[] =>
+  valuesAt(configurationOf(host), 'quorum.device.model').length > 0
+    ? ['corosync', 'corosync-qdevice', 'pacemaker']
+    : ['corosync', 'pacemaker'];
 
 const failed = (service: string, verb: string, { output }: Ran): Ran => ({
   status: 1,
@@ -23,22 +36,12 @@ async function controlAll(
   return { status: 0, output: '' };
 }
 
-/** None in a file that cannot be read: Corosync tells what is wrong with it. */
-function logFoldersIn(configuration: string): readonly string[] {
-  try {
-    return logFolders(parseDocument(configuration));
-  } catch {
-    return [];
-  }
-}
-
 export async function startCluster(host: PcsdHost): Promise<Ran> {
-  const configuration = host.read(PATHS.corosync)?.toString('utf8');
-  if (!configuration) return { status: 1, output: 'Error: cluster is not currently configured on this node\n' };
-  for (const folder of logFoldersIn(configuration)) await host.run('mkdir', ['-p', folder]);
-  const done = await controlAll(host, SERVICES, 'start');
-  const device = await host.state('corosync-qdevice');
-  if (done.status === 0 && device.enabled) await host.control('corosync-qdevice', 'start');
+  if (!host.read(PATHS.corosync)?.length) {
+    return { status: 1, output: 'Error: cluster is not currently configured on this node\n' };
+  }
+  for (const folder of logFolders(configurationOf(host))) await host.run('mkdir', ['-p', folder]);
+  const done = await controlAll(host, servicesOf(host), 'start');
   return done.status === 0 ? { status: 0, output: 'Starting Cluster...\n' } : done;
 }
 
@@ -60,7 +63,7 @@ export async function stopCluster(host: PcsdHost, component?: string): Promise<R
 const switching =
   (verb: 'enable' | 'disable', output: string) =>
   async (host: PcsdHost): Promise<Ran> => {
-    const done = await controlAll(host, SERVICES, verb);
+    const done = await controlAll(host, servicesOf(host), verb);
     return done.status === 0 ? { status: 0, output } : done;
   };
 
@@ -82,7 +85,13 @@ export async function destroyCluster(host: PcsdHost): Promise<Ran> {
   const state = host.list(PATHS.state).filter((name) => STATE.test(name));
   const files = [PATHS.corosync, PATHS.corosyncKey, PATHS.pacemakerKey, PATHS.recovery];
   for (const path of [...files, ...state.map((name) => `${PATHS.state}/${name}`)]) host.remove(path);
+  forgetCertificates(host);
   return { status: 0, output: 'Successfully destroyed cluster' };
+}
+
+/** Remove those by which a quorum device takes this host for a node of the cluster. */
+export function forgetCertificates(host: PcsdHost): void {
+  for (const name of host.list(PATHS.qdevice)) host.remove(`${PATHS.qdevice}/${name}`);
 }
 
 const complaint = (service: string, verb: string, done: Ran): string[] =>

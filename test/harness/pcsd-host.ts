@@ -6,6 +6,7 @@ export const NOW = Date.UTC(2026, 0, 1);
 export class FakeHost implements PcsdHost {
   readonly files = new Map<string, string>();
   readonly running = new Set<ServiceName>();
+  readonly enabled = new Set<ServiceName>();
   readonly read = (path: string) => (this.files.has(path) ? Buffer.from(this.files.get(path) as string) : undefined);
   readonly write = (path: string, content: string | Uint8Array) => {
     this.files.set(path, Buffer.from(content).toString('utf8'));
@@ -18,12 +19,14 @@ export class FakeHost implements PcsdHost {
       .map((path) => path.slice(directory.length + 1));
   readonly state = async (service: ServiceName) => ({
     installed: true,
-    enabled: false,
+    enabled: this.enabled.has(service),
     running: this.running.has(service),
   });
   readonly control = async (service: ServiceName, verb: string) => {
     if (verb === 'start') this.running.add(service);
     if (verb === 'stop') this.running.delete(service);
+    if (verb === 'enable') this.enabled.add(service);
+    if (verb === 'disable') this.enabled.delete(service);
     return { status: 0, output: '' };
   };
   readonly run = async () => ({ status: 1, output: '' });

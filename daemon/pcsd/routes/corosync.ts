@@ -1,3 +1,5 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { whileBusy } from '../../corosync/busy.js';
 import { parseDocument } from '../../corosync/document.js';
 import type { Answer } from '../exchange.js';
 import { result } from '../files.js';
@@ -17,7 +19,8 @@ function setCorosync(form: Form, host: PcsdHost): Answer {
 
 async function reloadCorosync(host: PcsdHost): Promise<Answer> {
   if (!(await host.state('corosync')).running) return json(result('not_running'));
-  const { status, output } = await host.run('corosync-cfgtool', ['-R']);
+  const reload = () => host.run('corosync-cfgtool', ['-R']);
+  const { status, output } = await whileBusy(reload, (done) => done.output, sleep);
   return json(
     status === 0 ? result('reloaded') : result('failed', `Unable to reload corosync configuration: ${output.trim()}`),
   );

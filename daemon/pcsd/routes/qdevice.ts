@@ -1,4 +1,5 @@
 import { CibError } from '../../../cib/result/error.js';
+import { forgetCertificates } from '../cluster.js';
 import { PATHS, type PcsdHost } from '../host.js';
 import { decoded, ok, type Routes, ran, refused } from './route.js';
 
@@ -48,6 +49,10 @@ const NO_DEVICE =
 const control = (verb: 'start' | 'stop' | 'enable' | 'disable'): Routes[string] => ({
   needs: 'write',
   async run(_, host) {
+    // The service requires Corosync, and would bring it up on a node that is meant to stay out.
+    const { running, enabled } = await host.state('corosync');
+    if (verb === 'start' && !running) return ok('corosync is not running, skipping');
+    if (verb === 'enable' && !enabled) return ok('corosync is not enabled, skipping');
     const { status, output } = await host.control('corosync-qdevice', verb);
     return status === 0
       ? ok(`corosync-qdevice ${verb === 'stop' ? 'stopp' : verb.replace(/e$/, '')}ed`)
@@ -108,7 +113,3 @@ export const QDEVICE_ROUTES: Routes = {
     },
   },
 };
-
-function forgetCertificates(host: PcsdHost): void {
-  for (const name of host.list(PATHS.qdevice)) host.remove(`${PATHS.qdevice}/${name}`);
-}

@@ -79,3 +79,23 @@ t.test('the files of an instance are removed, unless it runs', async (t) => {
   t.match(await pcs('booth destroy', { env }), { code: 0, stderr: '' });
   t.same([existsSync(config), existsSync(key)], [false, false]);
 });
+
+t.test('on a node of a site that does not run booth itself', async (t) => {
+  const programs = t.testdir({});
+  const script = '#!/bin/sh\ncase $1 in status) exit 7;; grant) echo "$*"; exit 1;; *) echo "$1";; esac\n';
+  writeFileSync(join(programs, 'booth'), script, { mode: 0o755 });
+  const owners = Object.entries({ A: 'booth', gone: 'booth', foreign: 'other' });
+  const states = owners.map(([id, owner]) => `<ticket_state id="${id}" booth-cfg-name="${owner}"/>`);
+  const cib = new CibFile({ status: `<tickets>${states.join('')}</tickets>` });
+  t.teardown(() => cib.remove());
+  const settings = { PCS_SETTINGS_booth_config_dir: directory };
+  const booth = (line: string) => pcs(`booth ${line}`, { env: { ...settings, PATH: programs, CIB_file: cib.path } });
+
+  t.match(await booth('status'), { code: 0, stdout: /TICKETS:\nlist\s+PEERS:\npeers/ });
+  t.match(await booth('ticket grant A'), { code: 1, stderr: /cannot determine local site ip/ });
+  await cib.pcs('booth create ip 10.0.0.2 --force', { env: settings });
+  t.match(await booth('ticket grant A'), { stderr: /reason: grant -s 10.0.0.2 -c booth A/ });
+  t.match(await booth('ticket grant A 10.0.0.1 --name=other'), { stderr: /reason: grant -s 10.0.0.1 -c other A/ });
+  t.match(await booth('ticket cleanup'), { code: 0 });
+  t.same(cib.text.match(/(?<=ticket_state id=")\w+/g), ['A', 'foreign']);
+});

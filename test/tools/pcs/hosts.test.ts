@@ -1,7 +1,7 @@
 /** pcs and pcsd together: hosts are authenticated and made into a cluster, or stay as they were. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import t from 'tap';
+import t, { type Test } from 'tap';
 import { PATHS } from '../../../daemon/pcsd/host.js';
 import { pcs } from '../../harness/pcs.js';
 import { FakeHost } from '../../harness/pcsd-host.js';
@@ -65,6 +65,7 @@ t.test('hosts and a cluster of them', async (t) => {
   t.match(await pcs('booth pull n2', own), { code: 1, stderr: /Config doesn't exist/ });
   hosts[1].files.set(`${PATHS.booth}/booth.conf`, `authfile = ${PATHS.booth}/a.key\nsite = 10.0.0.1\n`);
   hosts[1].files.set(`${PATHS.booth}/a.key`, 'secret');
+  t.match(await pcs('booth config n2', own), { code: 0, stdout: /site = 10.0.0.1/ });
   t.match(await pcs('booth pull n2', own), { code: 0, stderr: /Booth config saved/ });
   t.match(readFileSync(join(booth, 'booth.conf'), 'utf8'), 'site = 10.0.0.1');
   t.equal(readFileSync(join(booth, 'a.key'), 'utf8'), 'secret');
@@ -96,4 +97,60 @@ t.test('hosts and a cluster of them', async (t) => {
   });
   t.equal((await pcs('dr destroy', site)).code, 0);
   t.notOk(hosts.some((host) => host.files.has(PATHS.recovery)));
+});
+
+const ONE_NODE = 'nodelist {\n node {\n name: n1\n nodeid: 1\n ring0_addr: 127.0.0.1\n }\n}\n';
+const DEVICE = 'quorum {\n device {\n model: net\n net {\n host: n3\n algorithm: lms\n }\n }\n}\n';
+const ADD = 'cluster node add n2 addr=127.0.0.2';
+
+/** A cluster of n1 that is stopped, and two more hosts. @param conf its corosync.conf */
+async function stoppedCluster(t: Pick<Test, 'testdir' | 'teardown'>, conf: string) {
+  const own = t.testdir({ corosync: conf });
+  const [member, newcomer] = [new FakeHost(), new FakeHost()];
+  member.files.set(PATHS.corosync, conf);
+  const served = await serveHosts([member, newcomer, new FakeHost()], own);
+  t.teardown(served.end);
+  const env = {
+    ...served.env,
+    PCS_SETTINGS_corosync_conf_file: join(own, 'corosync'),
+    PCS_SETTINGS_corosync_authkey_file: '/nonexistent',
+    PCS_SETTINGS_pacemaker_authkey_file: '/nonexistent',
+    PCS_SETTINGS_booth_config_dir: own,
+  };
+  return { own, member, newcomer, run: (line: string) => pcs(line, { env }) };
+}
+
+t.test('the service of a quorum device comes and goes with the cluster', async (t) => {
+  const { member, run } = await stoppedCluster(t, ONE_NODE + DEVICE);
+  t.match(await run('quorum device update model algorithm=ffsplit'), { code: 0 });
+  t.same([...member.running], [], 'a node that is stopped stays so');
+  await run('cluster start --all');
+  t.same([...member.running], ['corosync', 'corosync-qdevice', 'pacemaker']);
+  await run('cluster enable --all');
+  t.same(member.enabled, member.running);
+  member.files.set(`${PATHS.qdevice}/key4.db`, 'key');
+  await run('cluster destroy --all --yes');
+  t.same([...member.running, ...member.enabled, ...member.list(PATHS.qdevice)], []);
+});
+
+t.test('no node is added without a certificate for the quorum device', async (t) => {
+  const { member, run } = await stoppedCluster(t, ONE_NODE + DEVICE);
+  t.match(await run(ADD), { code: 1, stderr: /n3: .*this host is no quorum device/ });
+  t.notMatch(member.files.get(PATHS.corosync), /n2/);
+});
+
+t.test('a node that is added can run booth', async (t) => {
+  const { own, newcomer, run } = await stoppedCluster(t, ONE_NODE);
+  await run('booth setup sites 10.0.0.1 10.0.0.2 arbitrators 10.0.0.3 --name=geo');
+  writeFileSync(join(own, 'broken.conf'), 'nonsense');
+  t.match(await run(ADD), { code: 0, stderr: /Skipping booth instance 'broken'/ });
+  t.same(newcomer.list(PATHS.booth), ['geo.key', 'geo.conf']);
+});
+
+t.test('a Corosync that waits for its quorum device is asked again to read its file', async (t) => {
+  const { member, run } = await stoppedCluster(t, ONE_NODE + DEVICE);
+  const busy = [{ status: 1, output: 'Could not reload configuration. Error CS_ERR_TRY_AGAIN' }];
+  member.running.add('corosync');
+  Object.assign(member, { run: async () => busy.pop() ?? { status: 0, output: '' } });
+  t.match(await run('quorum device remove'), { code: 0, stderr: /n1: Corosync configuration reloaded/ });
 });

@@ -13,6 +13,7 @@ const PROGRAMS = {
   test: '',
   systemctl: `echo "systemctl $*" >> ${log}`,
   sbd: `echo "sbd $*" >> ${log}`,
+  chgrp: `echo "chgrp $*" >> ${log}`,
   killall: `echo "killall $*" >> ${log}; exit 1`,
   'corosync-qnetd-certutil': `echo "certutil $*" >> ${log}`,
   'corosync-qnetd-tool': `case "$*" in -l*) echo 'Cluster "c":';; *) echo "QNetd $*";; esac`,
@@ -31,7 +32,7 @@ interface Case {
 
 const told = (verb: string): string => `systemctl ${verb} corosync-qnetd.service\n`;
 const CASES: Readonly<Record<string, Case>> = {
-  'qdevice setup model net --start': { ran: `certutil -i\n${told('start')}` },
+  'qdevice setup model net --start': { ran: `certutil -i\nchgrp -R coroqnetd ${database}\n${told('start')}` },
   'qdevice setup model disk': { refused: "'disk' is not a valid model value, use 'net'" },
   'qdevice setup model net': { isSetUp: true, refused: "Quorum device 'net' has been already initialized" },
   'qdevice start net': { refused: "Quorum device 'net' has not been initialized yet" },

@@ -1,5 +1,6 @@
 import { existsSync, rmSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
 import { isActive } from '../../../daemon/host/services.js';
 import { PATHS } from '../../../daemon/pcsd/host.js';
@@ -34,6 +35,24 @@ export function foundBooth(context: PcsContext, cib: Element): readonly Element[
   if (found.length > 1) context.reports.objection(`found more than one booth instance '${files.name}' in cib`);
   context.reports.check();
   return found;
+}
+
+/** The address that is in a group with a resource of booth, and with nothing else. */
+function addressOf({ parent }: Element): Element | undefined {
+  const members = parent?.name === 'group' ? parent.elements('primitive') : [];
+  return members.length === 2 ? members.find((member) => member.get('type') === 'IPaddr2') : undefined;
+}
+
+/** The IP address of the site that this cluster is. @throws Refused if it has none or several, or no cluster runs here */
+export async function siteAddress(context: PcsContext): Promise<string> {
+  const unknown = new Refused('cannot determine local site ip, please specify site parameter');
+  const { cib } = await context.workspace().catch((error: unknown) => {
+    throw error instanceof Refused || error instanceof CibError ? unknown : error;
+  });
+  const [address, ...others] = boothResources(cib, boothFiles(context)).map(addressOf);
+  const ip = address && valueIn(address, 'instance_attributes', 'ip');
+  if (ip === undefined || others.length > 0) throw unknown;
+  return ip;
 }
 
 /** `pcs booth create` */
@@ -78,11 +97,7 @@ export async function removeResource(words: readonly string[], context: PcsConte
   if (words.length > 0) throw new CommandLineError();
   installedName(context);
   const { cib } = await context.workspace();
-  const ids = foundBooth(context, cib).flatMap((booth) => {
-    const members = booth.parent?.name === 'group' ? booth.parent.elements('primitive') : [];
-    const address = members.length === 2 ? members.find((member) => member.get('type') === 'IPaddr2') : undefined;
-    return [address?.id ?? [], booth.id ?? []].flat();
-  });
+  const ids = foundBooth(context, cib).flatMap((booth) => [addressOf(booth)?.id ?? [], booth.id ?? []].flat());
   await remove(ids, context);
 }
 

@@ -1,8 +1,9 @@
 import type { Noun, PcsCommand } from '../command.js';
 import type { OptionName } from '../options.js';
 import { createResource, destroy, removeResource } from './cluster.js';
-import { addTicket, removeTicket, setup, show, switchAuthfile } from './configure.js';
-import { cleanup, hand, pull, restart, service, stand, status, sync } from './operate.js';
+import { addTicket, removeTicket, setup, switchAuthfile } from './configure.js';
+import { cleanup, hand, restart, service, stand, status } from './operate.js';
+import { pull, show, sync } from './transfer.js';
 
 const FILES: readonly OptionName[] = ['booth-conf', 'booth-key', 'name'];
 
@@ -46,7 +47,12 @@ export const BOOTH: Noun = {
       options: ['force', 'name'],
       run: destroy,
     },
-    config: { help: 'Show the configuration of this host.', options: ['name', 'request-timeout'], run: show },
+    config: {
+      syntax: '[<node>]',
+      help: 'Show the configuration of this host, or of another.',
+      options: ['name', 'request-timeout'],
+      run: show,
+    },
     ticket: {
       commands: {
         add: {
@@ -55,7 +61,12 @@ export const BOOTH: Noun = {
           options: ['force', ...FILES],
           run: addTicket,
         },
-        cleanup: { syntax: '[ticket]', help: 'Forget the state of a ticket here.', options: ['name'], run: cleanup },
+        cleanup: {
+          syntax: '[ticket]',
+          help: 'Forget the state of a ticket here; without one, of those that were removed from the configuration.',
+          options: ['name'],
+          run: cleanup,
+        },
         delete: remove,
         remove,
         grant: {

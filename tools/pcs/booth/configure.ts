@@ -1,4 +1,3 @@
-import type { Answer } from '../command.js';
 import type { PcsContext } from '../context.js';
 import { CommandLineError, Refused } from '../errors.js';
 import { emptyValue, unknownOptions, wrongValue } from '../messages.js';
@@ -6,7 +5,7 @@ import { isSet } from '../settings.js';
 import { byCharacters, listed } from '../text.js';
 import { byKeyword, pairs } from '../words.js';
 import { type BoothLine, hasTicket, isGlobal, TICKET_OPTIONS, withOption } from './config.js';
-import { boothFiles, boothText, createBooth, readBooth, saveBooth } from './files.js';
+import { boothFiles, createBooth, readBooth, saveBooth } from './files.js';
 
 /** `pcs booth setup` */
 export function setup(words: readonly string[], context: PcsContext): void {
@@ -34,13 +33,6 @@ export function setup(words: readonly string[], context: PcsContext): void {
     ? withOption(lines, 'enable-authfile', 'yes')
     : lines;
   createBooth(context, files, withOption(enabled, 'authfile', files.key));
-}
-
-/** `pcs booth config` */
-export function show(words: readonly string[], context: PcsContext): Answer {
-  if (words.length > 0) throw new CommandLineError();
-  const text = boothText(boothFiles(context)).trimEnd();
-  return { text: () => [text] };
 }
 
 const TICKET_NAME = /^[a-zA-Z0-9-]{1,63}$/;

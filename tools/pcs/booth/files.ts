@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname } from 'node:path';
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { basename, dirname, extname } from 'node:path';
 import { isLab } from '../../../daemon/host/lab.js';
 import { PATHS } from '../../../daemon/pcsd/host.js';
 import type { PcsContext } from '../context.js';
@@ -34,23 +34,36 @@ export function boothFiles(context: PcsContext): BoothFiles {
   if (name.includes('/')) {
     throw new Refused(`booth name '${name}' is not valid, it cannot contain / characters`);
   }
-  const directory = placeOf(context.env, 'booth_config_dir', PATHS.booth);
-  return {
-    name,
-    config: config ?? `${directory}/${name}.conf`,
-    key: key ?? `${directory}/${name}.key`,
-    installed: config === undefined,
-  };
+  return config === undefined || key === undefined
+    ? installedAs(context, name)
+    : { name, config, key, installed: false };
+}
+
+const directoryOf = ({ env }: PcsContext): string => placeOf(env, 'booth_config_dir', PATHS.booth);
+
+function installedAs(context: PcsContext, name: string): BoothFiles {
+  const stem = `${directoryOf(context)}/${name}`;
+  return { name, config: `${stem}.conf`, key: `${stem}.key`, installed: true };
+}
+
+/** All instances that are configured on this host. */
+export function installedBooths(context: PcsContext): BoothFiles[] {
+  const directory = directoryOf(context);
+  const files = existsSync(directory) ? readdirSync(directory) : [];
+  return files.filter((file) => extname(file) === '.conf').map((file) => installedAs(context, basename(file, '.conf')));
+}
+
+/** @param role how messages call the file @throws Refused */
+export function read(path: string, role: string): Buffer {
+  try {
+    return readFileSync(path);
+  } catch (error) {
+    throw new Refused(`Unable to read ${role} '${path}': ${reasonOf(error, path)}`);
+  }
 }
 
 /** @throws Refused */
-export function boothText({ config }: BoothFiles): string {
-  try {
-    return readFileSync(config, 'utf8');
-  } catch (error) {
-    throw new Refused(`Unable to read Booth configuration '${config}': ${reasonOf(error, config)}`);
-  }
-}
+export const boothText = ({ config }: BoothFiles): string => read(config, 'Booth configuration').toString('utf8');
 
 /** @throws Refused */
 export function readBooth(files: BoothFiles): readonly BoothLine[] {

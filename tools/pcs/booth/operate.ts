@@ -1,18 +1,13 @@
-import { existsSync, readFileSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
-import { isFileName } from '../../../daemon/pcsd/files.js';
+import type { Element } from '../../../cib/xml/element.js';
 import type { Answer } from '../command.js';
 import type { PcsContext } from '../context.js';
-import { readCorosync } from '../corosync/file.js';
-import { nodeNames } from '../corosync/save.js';
 import { CommandLineError, Refused } from '../errors.js';
-import { demand } from '../hosts/client.js';
-import { sendFiles } from '../hosts/files.js';
 import { localRunner, localServices } from '../services.js';
 import { runTool } from '../tool.js';
-import { foundBooth } from './cluster.js';
+import { foundBooth, siteAddress } from './cluster.js';
+import { hasTicket } from './config.js';
 import { installedName } from './configure.js';
-import { boothFiles, boothText, readBooth, write } from './files.js';
+import { boothFiles, readBooth } from './files.js';
 
 /** What is done with a running booth, and with tickets. */
 
@@ -33,6 +28,9 @@ export const service =
     context.reports.info(`${unit} ${done}`);
   };
 
+/** `booth status` exits with it on all nodes of a site but the one that runs booth. */
+const NOT_RUNNING = 7;
+
 /** `pcs booth status` */
 export async function status(words: readonly string[], context: PcsContext): Promise<Answer> {
   if (words.length > 0) throw new CommandLineError();
@@ -40,7 +38,7 @@ export async function status(words: readonly string[], context: PcsContext): Pro
   const runner = localRunner(context);
   const part = async (title: string, args: readonly string[], problem: string): Promise<string[]> => {
     const { status: code, stdout, stderr } = await runner.run(undefined, ['booth', ...args, '-c', name]);
-    if (code !== 0) throw new Refused(`${problem}: ${said(stderr, stdout)}`);
+    if (code !== 0 && code !== NOT_RUNNING) throw new Refused(`${problem}: ${said(stderr, stdout)}`);
     return stdout === '' ? [] : [title, stdout];
   };
   const daemon = await part('DAEMON STATUS:', ['status'], 'unable to get status of booth daemon');
@@ -53,15 +51,17 @@ export async function status(words: readonly string[], context: PcsContext): Pro
 export const hand =
   (operation: 'grant' | 'revoke') =>
   async (words: readonly string[], context: PcsContext): Promise<void> => {
-    const [ticket, site] = words;
+    const [ticket, named] = words;
     if (ticket === undefined || words.length > 2) throw new CommandLineError();
     const name = installedName(context);
-    const where = site === undefined ? ['-c', name] : ['-s', site];
-    const argv = ['booth', operation, ...where, ticket];
+    // Left to itself booth takes the address that is most like this host's, which may be another site's.
+    const site = named ?? (await siteAddress(context));
+    const argv = ['booth', operation, '-s', site, '-c', name, ticket];
     const { status: code, stdout, stderr } = await localRunner(context).run(undefined, argv);
     if (code === 0) return;
-    const at = site === undefined ? '' : ` for site '${site}'`;
-    throw new Refused(`unable to ${operation} booth ticket '${ticket}'${at}, reason: ${said(stderr, stdout)}`);
+    throw new Refused(
+      `unable to ${operation} booth ticket '${ticket}' for site '${site}', reason: ${said(stderr, stdout)}`,
+    );
   };
 
 /** `pcs booth ticket standby` and `unstandby`: this site does without the ticket for a time. */
@@ -74,10 +74,13 @@ export const stand =
     await changeState(context, ticket, operation);
   };
 
-async function checkKnown(context: PcsContext, ticket: string): Promise<void> {
+async function ticketStates(context: PcsContext): Promise<readonly Element[]> {
   const cib = (await (await context.cib()).call({ operation: 'query' })).output;
-  const states = cib?.child('status')?.child('tickets')?.elements('ticket_state') ?? [];
-  if (states.some(({ id }) => id === ticket)) return;
+  return cib?.child('status')?.child('tickets')?.elements('ticket_state') ?? [];
+}
+
+async function checkKnown(context: PcsContext, ticket: string): Promise<void> {
+  if ((await ticketStates(context)).some(({ id }) => id === ticket)) return;
   context.reports.error(`Unable to find ticket '${ticket}' in CIB`);
   context.reports.check();
 }
@@ -95,72 +98,22 @@ async function perform(context: PcsContext, ticket: string, operation: string, o
 }
 
 /** `pcs booth ticket cleanup`: forget a ticket. It stands by first, so that its loss does not fence nodes. */
-export async function cleanup(words: readonly string[], context: PcsContext): Promise<void> {
-  const [ticket] = words;
-  if (ticket === undefined || words.length > 1) throw new CommandLineError();
-  await checkKnown(context, ticket);
-  await changeState(context, ticket, 'standby');
-  context.reports.info(`Cleaning up ticket '${ticket}' from CIB`);
-  await perform(context, ticket, 'cleanup', '--cleanup');
+export async function cleanup([named, ...others]: readonly string[], context: PcsContext): Promise<void> {
+  if (others.length > 0) throw new CommandLineError();
+  if (named !== undefined) await checkKnown(context, named);
+  for (const ticket of named === undefined ? await removedTickets(context) : [named]) {
+    await changeState(context, ticket, 'standby');
+    context.reports.info(`Cleaning up ticket '${ticket}' from CIB`);
+    await perform(context, ticket, 'cleanup', '--cleanup');
+  }
 }
 
-/** `pcs booth sync`: all nodes get the configuration and the key of this one. */
-export async function sync(words: readonly string[], context: PcsContext): Promise<void> {
-  if (words.length > 0) throw new CommandLineError();
+/** Tickets that an instance has marked as its own in the CIB, and that its configuration does not have any more. */
+async function removedTickets(context: PcsContext): Promise<string[]> {
   const files = boothFiles(context);
-  const key = readBooth(files).find((line) => line.key === 'authfile')?.value;
-  const nodes = nodeNames(readCorosync(context));
-  const name = `${files.name}.conf`;
-  const config = { type: 'booth_config', name, data: boothText(files), rewrite_existing: true };
-  // The key goes first: a configuration that names it would not work without.
-  if (key !== undefined && dirname(key) === dirname(files.config)) {
-    const data = readFileSync(key).toString('base64');
-    const file = { type: 'booth_authfile', name: basename(key), data, rewrite_existing: true };
-    await sendFiles(context, nodes, { 'booth authfile': file });
-  }
-  await sendFiles(context, nodes, { 'booth config': config });
-}
-
-/** `pcs booth pull`: this host gets the configuration and the key of another. */
-export async function pull([node, ...others]: readonly string[], context: PcsContext): Promise<void> {
-  if (node === undefined || others.length > 0) throw new CommandLineError();
-  const name = installedName(context);
-  const { config } = boothFiles(context);
-  const { reports } = context;
-  const which = name === 'booth' ? '' : ` '${name}'`;
-  reports.info(`Fetching booth config${which} from node '${node}'...`);
-  const [body] = (await demand(context, [node], 'booth_get_config', { name })).values();
-  reports.check('');
-  const answer = pulled(body ?? '');
-  if (!answer) throw new Refused(`${node}: Invalid format of response`);
-  const directory = dirname(config);
-  if (!existsSync(directory)) {
-    throw new Refused(`Configuration directory for booth '${directory}' is missing. Is booth installed?`);
-  }
-  // The key goes first: a configuration that names it would not work without.
-  if (answer.key) write(join(directory, answer.key.name), 'Booth key', answer.key.data, 0o600);
-  write(config, 'Booth configuration', answer.text, 0o644);
-  reports.info(`Booth config${which} saved`);
-}
-
-interface Pulled {
-  readonly text: string;
-  readonly key?: { readonly name: string; readonly data: Buffer };
-}
-
-/** What another host sent; undefined if that is no configuration, or its key would lie elsewhere. */
-function pulled(body: string): Pulled | undefined {
-  let answer: { config?: { data?: unknown }; authfile?: { name?: unknown; data?: unknown } };
-  try {
-    answer = JSON.parse(body);
-  } catch {
-    return undefined;
-  }
-  const text = answer?.config?.data;
-  const { name, data } = answer?.authfile ?? {};
-  if (typeof text !== 'string') return undefined;
-  if (typeof name !== 'string' || typeof data !== 'string') return { text };
-  return isFileName(name) ? { text, key: { name, data: Buffer.from(data, 'base64') } } : undefined;
+  const lines = readBooth(files);
+  const own = (await ticketStates(context)).filter((state) => state.get('booth-cfg-name') === files.name);
+  return own.map(({ id = '' }) => id).filter((ticket) => !hasTicket(lines, ticket));
 }
 
 /** `pcs booth restart`: the resource that runs booth, wherever it does. */

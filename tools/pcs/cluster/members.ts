@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { addSection, removeSection, sectionsIn, setValue, valueIn } from '../../../daemon/corosync/document.js';
 import { PATHS } from '../../../daemon/pcsd/host.js';
+import { sendAllBooths } from '../booth/transfer.js';
 import type { PcsContext } from '../context.js';
 import { ensured, prune, settleTwoNode } from '../corosync/edit.js';
 import { deviceOf, membersOf, optionOf, transportOf } from '../corosync/facts.js';
@@ -10,6 +11,7 @@ import { CommandLineError, Refused } from '../errors.js';
 import { askApi, askHosts, demand, problemOf } from '../hosts/client.js';
 import { type SentFiles, sendFiles } from '../hosts/files.js';
 import { readKnownHosts } from '../hosts/known.js';
+import { setUpCertificates } from '../quorum/certificates.js';
 import { placeOf } from '../settings.js';
 import { listed } from '../text.js';
 import { runTool } from '../tool.js';
@@ -64,6 +66,8 @@ export async function addNode(words: readonly string[], context: PcsContext): Pr
   await demand(context, [name], 'cluster_destroy');
   const change = { known_hosts_add: readKnownHosts(context).known_hosts, known_hosts_remove: {} };
   await demand(context, [name], 'known_hosts_change', { data_json: JSON.stringify(change) });
+  await setUpCertificates(context, root, [name]);
+  await sendAllBooths(context, [name]);
   const keys = ownKeys(context);
   if (Object.keys(keys).length > 0) await sendFiles(context, [name], keys);
   const ids = new Set(members.map(({ id }) => Number(id)));

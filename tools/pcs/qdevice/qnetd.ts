@@ -12,6 +12,8 @@ import { listed } from '../text.js';
 /** The server of quorum devices on this host, which votes in clusters that it is no part of: corosync-qnetd(8). */
 
 const SERVICE = 'corosync-qnetd';
+/** Distributions run the server in this group. */
+const GROUP = 'coroqnetd';
 /** corosync-qnetd-tool exits with it if nobody listens. */
 const NOT_RUNNING = 3;
 
@@ -68,6 +70,8 @@ export async function setup(words: readonly string[], context: PcsContext): Prom
   if (isSetUp(context)) throw new Refused("Quorum device 'net' has been already initialized");
   const { status, stdout, stderr } = await localRunner(context).run(undefined, ['corosync-qnetd-certutil', '-i']);
   if (status !== 0) throw new Refused(`Unable to initialize quorum device 'net': ${said(stderr, stdout)}`);
+  // On Debian the database is now root's alone, and the server could not read it. Without that group it runs as root.
+  await localRunner(context).run(undefined, ['chgrp', '-R', GROUP, certificates(context)]);
   context.reports.info("Quorum device 'net' initialized");
   if (context.has('enable')) await manage(context, 'enable');
   if (context.has('start')) await manage(context, 'start');

@@ -1,8 +1,10 @@
 import { X509Certificate } from 'node:crypto';
+import type { Section } from '../../../daemon/corosync/document.js';
 import { systemHost } from '../../../daemon/pcsd/system.js';
 import type { Answer, PcsCommand } from '../command.js';
 import type { PcsContext } from '../context.js';
-import { CommandLineError } from '../errors.js';
+import { deviceModel, deviceOf, optionOf } from '../corosync/facts.js';
+import { CommandLineError, Refused } from '../errors.js';
 import { demand, type Form } from '../hosts/client.js';
 import { onThisHost } from '../hosts/local.js';
 
@@ -10,8 +12,10 @@ import { onThisHost } from '../hosts/local.js';
 
 /** One request to the host of the device. @returns its answer, which is in base64 */
 async function askDevice(context: PcsContext, device: string, action: string, form: Form = {}): Promise<string> {
-  const [answer = ''] = (await demand(context, [device], action, form)).values();
+  const [answer] = (await demand(context, [device], action, form)).values();
   context.reports.check();
+  // --skip-offline lets a host be silent, but nobody else can sign.
+  if (answer === undefined) throw new Refused(`Unable to get certificates from the quorum device '${device}'`);
   return answer.replace(/\s/g, '');
 }
 
@@ -37,13 +41,15 @@ const localHost = ({ world }: PcsContext) =>
     () => {},
   );
 
-/** Certificates for all nodes; this host has to be one of them. @param device the host that it is on */
-export function setUpCertificates(
-  context: PcsContext,
-  device: string,
-  cluster: string,
-  nodes: readonly string[],
-): Promise<void> {
+/**
+ * Give nodes certificates, if the cluster has a device that takes any. This host has to be among them, or have its own.
+ * @param root corosync.conf
+ * @throws Refused
+ */
+export async function setUpCertificates(context: PcsContext, root: Section, nodes: readonly string[]): Promise<void> {
+  if (nodes.length === 0 || deviceModel(root) !== 'net') return;
+  const device = deviceOf(root)?.options.get('host') ?? '';
+  const cluster = optionOf(root, 'totem', 'cluster_name') ?? '';
   const { reports } = context;
   reports.info('Setting up qdevice certificates on nodes...');
   return exchange(context, device, cluster, async (action, form) => {

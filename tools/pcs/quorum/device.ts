@@ -2,7 +2,7 @@ import type { Section } from '../../../daemon/corosync/document.js';
 import type { Answer } from '../command.js';
 import type { PcsContext } from '../context.js';
 import { addDevice, type DeviceOptions, removeDevice, removeHeuristics, updateDevice } from '../corosync/edit.js';
-import { deviceModel, deviceOf, membersOf, optionOf } from '../corosync/facts.js';
+import { deviceModel, deviceOf, membersOf } from '../corosync/facts.js';
 import { readCorosync } from '../corosync/file.js';
 import { checkCharacters, checkGroup, checkText, DEVICE, deviceNet, HEURISTICS } from '../corosync/options.js';
 import { nodeNames, saveCorosync } from '../corosync/save.js';
@@ -56,10 +56,7 @@ export async function addDeviceCommand(words: readonly string[], context: PcsCon
   const stopped = addDevice(root, model, options);
   warnOfIdleHeuristics(context, root);
   const names = context.has('corosync_conf') ? [] : nodeNames(root);
-  if (names.length > 0 && model === 'net') {
-    const cluster = optionOf(root, 'totem', 'cluster_name') ?? '';
-    await setUpCertificates(context, options.model.get('host') ?? '', cluster, names);
-  }
+  await setUpCertificates(context, root, names);
   await control(context, names, 'enable');
   await saveCorosync(context, root, { stopped });
   await control(context, names, 'start');

@@ -39,7 +39,8 @@ export async function addDevice(setup: Setup, device: Device): Promise<void> {
   const { status } = await runner.run(device.host, ['sh', '-c', 'command -v corosync-qnetd']);
   if (status !== 0) throw new CibError('ENOENT', `${device.host}: corosync-qnetd is not installed`);
   const root = readConfiguration(context.env);
-  if (hasDevice(root) && !(await setup.confirm('Qdevice is already configured - overwrite?'))) return;
+  const isReplaced = hasDevice(root);
+  if (isReplaced && !(await setup.confirm('Qdevice is already configured - overwrite?'))) return;
   const nodes = await clusterNodes(context);
   const [name = 'hacluster'] = valuesAt(root, 'totem.cluster_name');
   if (device.tls !== 'off') {
@@ -48,6 +49,8 @@ export async function addDevice(setup: Setup, device: Device): Promise<void> {
     for (const node of nodes) await must(setup, node, ['rm', '-rf', NODE_CERTIFICATES]);
     await must(setup, undefined, ['corosync-qdevice-net-certutil', '-Q', '-n', name, device.host, ...nodes]);
   }
+  // The service reads its settings when it starts, and the device refuses nodes that differ in theirs: all stop first.
+  if (isReplaced) await eachNode(nodes, context.host, (host) => services.stop(host, SERVICE));
   setDevice(root, device);
   writeConfiguration(root, context.env);
   await pushToOthers(setup);

@@ -1,10 +1,16 @@
 import { CibError } from '../../../cib/result/error.js';
+import { whileBusy } from '../../../daemon/corosync/busy.js';
 import type { SetupContext } from '../context.js';
 import type { Host } from '../remote/runner.js';
 
 /** Have Corosync on all nodes read its file again. @param host who tells the others @throws CibError `EIO` */
 export async function reload(context: SetupContext, host: Host): Promise<void> {
-  const { status, stdout, stderr } = await (await context.runner()).run(host, ['corosync-cfgtool', '-R']);
+  const runner = await context.runner();
+  const { status, stdout, stderr } = await whileBusy(
+    () => runner.run(host, ['corosync-cfgtool', '-R']),
+    (done) => done.stdout + done.stderr,
+    (milliseconds) => context.sleep(milliseconds),
+  );
   if (status === 0) return;
   const said = (stderr.trim() || stdout.trim()).split('\n').at(-1) || `exit status ${status}`;
   throw new CibError(

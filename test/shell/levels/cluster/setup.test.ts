@@ -101,6 +101,8 @@ t.test('a device that votes', async (t) => {
   t.ok(node('beta').services.get('corosync-qdevice')?.active);
   t.ok(node('gamma').services.get('corosync-qnetd')?.enabled);
   t.match(String(node('beta').files.get(conf)), 'algorithm: lms');
+  const again = (await step('cluster init -y qdevice --qnetd-hostname gamma')).log.join('\n');
+  t.match(again, /(stop corosync-qdevice.*){3}(start corosync-qdevice.*){3}/s, 'other settings are taken up');
   t.ok((await step('cluster remove --qdevice -y')).ok);
   t.same(written(conf, 'quorum.device.model'), []);
   t.notOk(node('beta').services.get('corosync-qdevice')?.active);

@@ -1,0 +1,99 @@
+import { existsSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { isFileName } from '../../../daemon/pcsd/files.js';
+import type { Answer } from '../command.js';
+import type { PcsContext } from '../context.js';
+import { readCorosync } from '../corosync/file.js';
+import { nodeNames } from '../corosync/save.js';
+import { CommandLineError, Refused } from '../errors.js';
+import { demand } from '../hosts/client.js';
+import { sendFiles } from '../hosts/files.js';
+import { installedName } from './configure.js';
+import { type BoothFiles, boothFiles, boothText, installedBooths, read, readBooth, write } from './files.js';
+
+/** Configurations of booth and their keys, on their way between hosts. */
+
+/** `pcs booth sync`: all nodes get the configuration and the key of this one. */
+export async function sync(words: readonly string[], context: PcsContext): Promise<void> {
+  if (words.length > 0) throw new CommandLineError();
+  await send(context, boothFiles(context), nodeNames(readCorosync(context)));
+}
+
+/** Give new nodes every instance that this host has, so that booth can move to them. @throws Refused */
+export async function sendAllBooths(context: PcsContext, nodes: readonly string[]): Promise<void> {
+  for (const files of installedBooths(context)) {
+    try {
+      await send(context, files, nodes);
+    } catch (error) {
+      // A broken file that lies around here must not keep a node out of the cluster.
+      if (!(error instanceof Refused) || context.reports.failed) throw error;
+      context.reports.warning(`${error.message}\nSkipping booth instance '${files.name}'`);
+    }
+  }
+}
+
+async function send(context: PcsContext, files: BoothFiles, nodes: readonly string[]): Promise<void> {
+  const key = readBooth(files).find((line) => line.key === 'authfile')?.value;
+  const config = { type: 'booth_config', name: `${files.name}.conf`, data: boothText(files), rewrite_existing: true };
+  // The key goes first: a configuration that names it would not work without.
+  if (key !== undefined && dirname(key) === dirname(files.config)) {
+    const data = read(key, 'Booth key').toString('base64');
+    const file = { type: 'booth_authfile', name: basename(key), data, rewrite_existing: true };
+    await sendFiles(context, nodes, { 'booth authfile': file });
+  }
+  await sendFiles(context, nodes, { 'booth config': config });
+}
+
+/** `pcs booth config` */
+export async function show([node, ...others]: readonly string[], context: PcsContext): Promise<Answer> {
+  if (others.length > 0) throw new CommandLineError();
+  const text = node === undefined ? boothText(boothFiles(context)) : (await fetchFrom(context, node)).text;
+  return { text: () => [text.trimEnd()] };
+}
+
+/** `pcs booth pull`: this host gets the configuration and the key of another. */
+export async function pull([node, ...others]: readonly string[], context: PcsContext): Promise<void> {
+  if (node === undefined || others.length > 0) throw new CommandLineError();
+  const { name, config } = boothFiles(context);
+  const { reports } = context;
+  const which = name === 'booth' ? '' : ` '${name}'`;
+  reports.info(`Fetching booth config${which} from node '${node}'...`);
+  const { key, text } = await fetchFrom(context, node);
+  const directory = dirname(config);
+  if (!existsSync(directory)) {
+    throw new Refused(`Configuration directory for booth '${directory}' is missing. Is booth installed?`);
+  }
+  // The key goes first: a configuration that names it would not work without.
+  if (key) write(join(directory, key.name), 'Booth key', key.data, 0o600);
+  write(config, 'Booth configuration', text, 0o644);
+  reports.info(`Booth config${which} saved`);
+}
+
+/** @throws Refused */
+async function fetchFrom(context: PcsContext, node: string): Promise<Pulled> {
+  const [body] = (await demand(context, [node], 'booth_get_config', { name: installedName(context) })).values();
+  context.reports.check('');
+  const answer = pulled(body ?? '');
+  if (!answer) throw new Refused(`${node}: Invalid format of response`);
+  return answer;
+}
+
+interface Pulled {
+  readonly text: string;
+  readonly key?: { readonly name: string; readonly data: Buffer };
+}
+
+/** What another host sent; undefined if that is no configuration, or its key would lie elsewhere. */
+function pulled(body: string): Pulled | undefined {
+  let answer: { config?: { data?: unknown }; authfile?: { name?: unknown; data?: unknown } };
+  try {
+    answer = JSON.parse(body);
+  } catch {
+    return undefined;
+  }
+  const text = answer?.config?.data;
+  const { name, data } = answer?.authfile ?? {};
+  if (typeof text !== 'string') return undefined;
+  if (typeof name !== 'string' || typeof data !== 'string') return { text };
+  return isFileName(name) ? { text, key: { name, data: Buffer.from(data, 'base64') } } : undefined;
+}
