@@ -3,7 +3,8 @@ import { Site } from './site.js';
 export const HOSTS = { node1: '10.8.0.1', node2: '10.8.0.2', node3: '10.8.0.3' };
 const SERVICE = '10.8.0.100';
 
-const COROSYNC = `totem {
+/** @param hosts addresses by name */
+export const corosyncConf = (hosts: Readonly<Record<string, string>>): string => `totem {
   version: 2
   cluster_name: site
   transport: udpu
@@ -13,7 +14,7 @@ system {
   sched_rr: no
 }
 nodelist {
-${Object.entries(HOSTS)
+${Object.entries(hosts)
   .map(([name, address], at) => `  node {\n    ring0_addr: ${address}\n    name: ${name}\n    nodeid: ${at + 1}\n  }`)
   .join('\n')}
 }
@@ -52,7 +53,7 @@ export class PacemakerSite extends Site {
   /** @param start the line that starts a node's daemons @returns what the cluster looks like then */
   async start(start: string): Promise<string> {
     for (const node of NODES) {
-      this.hosts.run(node, ['sh', '-c', 'cat > /etc/corosync/corosync.conf'], process.env, COROSYNC);
+      this.hosts.run(node, ['sh', '-c', 'cat > /etc/corosync/corosync.conf'], process.env, corosyncConf(HOSTS));
       this.on(node, `printf on > /run/power; rm -f /var/lib/pacemaker/cib/*; ${start}`);
     }
     await this.until('node1', 'crm_mon -1', /Online: \[ node1 node2 node3 \]/);

@@ -1,13 +1,15 @@
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import type { Test } from 'tap';
 import { Hosts } from '../harness/hosts.js';
+import { repository } from '../harness/repository.js';
 
 export const BIN = fileURLToPath(new URL('../../../bin', import.meta.url));
+export const UNITS = join(repository(dirname(fileURLToPath(import.meta.url))), 'build', 'systemd');
 /** Milliseconds until something is given up that has to come. */
 const PATIENCE = 240_000;
 
@@ -30,7 +32,10 @@ esac`;
 const INSTALL = `set -e
 for command in $0; do ln -sf ${BIN}/$command /usr/sbin/; done
 printf 'default:\\n  corosync.totem.token: 1000\\n' > /etc/crm/profiles.yml
-echo "$1" > /etc/init.d/pacemaker`;
+echo "$1" > /etc/init.d/pacemaker
+[ -d /run/systemd/system ] || exit 0
+for unit in $(ls ${UNITS}); do sed s,@SBIN@,/usr/sbin, ${UNITS}/$unit > /lib/systemd/system/$unit; done
+systemctl daemon-reload`;
 
 /** The hosts let each other log in. */
 const OPEN = `set -e

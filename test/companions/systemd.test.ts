@@ -1,14 +1,11 @@
 /** Migration on hosts with systemd, which lose their power meanwhile; and our own units there. */
 import { readdirSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 import t from 'tap';
 import { inNamespace } from '../harness/namespace.js';
-import { repository } from '../harness/repository.js';
 import { PacemakerSite } from './pacemaker.js';
-import { BIN, isWanted } from './site.js';
+import { BIN, isWanted, UNITS } from './site.js';
 
-const UNITS = join(repository(dirname(fileURLToPath(import.meta.url))), 'build', 'systemd');
 const PROGRAMS = ['systemctl', 'systemd-analyze', 'corosync', 'pacemakerd', 'crm', 'fence_dummy', 'sshd'];
 const RUNS = 'systemctl show --property=ExecStart --value pacemaker';
 

@@ -1,6 +1,6 @@
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { bootSystemd } from './systemd.js';
+import { bootSystemd, discardDisk } from './systemd.js';
 
 /**
  * Hosts on one network, inside the namespace of the test. Each has processes, a name and files of its
@@ -83,9 +83,15 @@ export class Hosts {
     this.boot(host);
   }
 
-  /** Leave nothing running. */
+  /** Leave nothing running, and room for other hosts of the same names. */
   end(): void {
     for (const host of this.machines.keys()) this.kill(host);
+    for (const host of Object.keys(this.addresses)) {
+      ip('link', 'del', host);
+      ip('netns', 'del', host);
+      if (this.init === 'systemd') discardDisk(host);
+    }
+    ip('link', 'del', 'switch');
   }
 }
 

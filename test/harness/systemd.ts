@@ -1,4 +1,5 @@
 import { execFileSync, spawn } from 'node:child_process';
+import { rmSync } from 'node:fs';
 
 /**
  * The root of a host is a layer of its own on all files of this machine, and nothing else of it is within
@@ -74,4 +75,9 @@ echo $first`;
 export function bootSystemd(name: string): number {
   spawn('sh', ['-c', POWER, name, BOOT], { stdio: ['pipe', 'ignore', 'inherit'] }).unref();
   return Number(execFileSync('sh', ['-c', BOOTED, name], { encoding: 'utf8', timeout: 60_000 }));
+}
+
+/** The next host of this name is a new one. */
+export function discardDisk(name: string): void {
+  rmSync(`/run/disks/${name}`, { recursive: true, maxRetries: 5 });
 }
