@@ -1,3 +1,5 @@
+import { compile, run } from './program.js';
+
 const CLASSES: Readonly<Record<string, string>> = {
   alpha: 'A-Za-z',
   digit: '0-9',
@@ -16,29 +18,52 @@ const CLASSES: Readonly<Record<string, string>> = {
 const SAME_ESCAPES = /[wWsSbB1-9]/;
 const EDGES: Readonly<Record<string, string>> = { '<': '\\b(?=\\w)', '>': '\\b(?<=\\w)', '`': '^', "'": '$' };
 
-/** A POSIX extended regular expression; undefined if it is not valid, and so matches nothing. */
-export function posixPattern(source: string): RegExp | undefined {
-  let out = '';
+export interface Pattern {
+  test(text: string): boolean;
+  /** What matches first, and what each group took of it. */
+  exec(text: string): readonly (string | undefined)[] | undefined;
+}
+
+/** Characters of a pattern. */
+const LONGEST = 4096;
+
+/** A POSIX extended regular expression; undefined if it is not valid or too large, and so matches nothing. */
+export function posixPattern(source: string): Pattern | undefined {
+  const tokens = source.length > LONGEST ? undefined : tokensOf(source);
+  if (!tokens) return undefined;
+  try {
+    // It knows what is valid, and is not asked to match.
+    new RegExp(tokens.join(''));
+    const program = compile(tokens);
+    return { test: (text) => run(program, text) !== undefined, exec: (text) => run(program, text) };
+  } catch {
+    return undefined;
+  }
+}
+
+/** Its parts, in the notation of `RegExp`. */
+function tokensOf(source: string): string[] | undefined {
+  const tokens: string[] = [];
   for (let at = 0; at < source.length; at++) {
     const character = source[at] as string;
     if (character === '[') {
       const bracket = readBracket(source, at + 1);
       if (!bracket) return undefined;
-      out += bracket.pattern;
+      tokens.push(bracket.pattern);
       at = bracket.end;
     } else if (character === '\\') {
       const next = source[++at];
       if (next === undefined) return undefined;
-      out += EDGES[next] ?? (SAME_ESCAPES.test(next) || /\W/.test(next) ? `\\${next}` : next);
+      tokens.push(EDGES[next] ?? (SAME_ESCAPES.test(next) || /\W/.test(next) ? `\\${next}` : next));
     } else if (character === '(' && source[at + 1] === '?') {
       return undefined;
-    } else out += character === '{' && !/^\{\d*(,\d*)?\}/.test(source.slice(at)) ? '\\{' : character;
+    } else if (character === '{') {
+      const [bounds] = /^\{(?:\d+|\d*,\d*)\}/.exec(source.slice(at)) ?? [];
+      tokens.push(bounds?.replace('{,', '{0,') ?? '\\{');
+      at += (bounds?.length ?? 1) - 1;
+    } else tokens.push(character);
   }
-  try {
-    return new RegExp(out, 's');
-  } catch {
-    return undefined;
-  }
+  return tokens;
 }
 
 function readBracket(source: string, start: number): { readonly pattern: string; readonly end: number } | undefined {

@@ -9,13 +9,25 @@ import { evaluateDate } from './date.js';
 import { resolveReference } from './reference.js';
 import { type Evaluation, fault, passes } from './verdict.js';
 
+/** How far the evaluation of a rule has come. */
+interface Descent {
+  /** The rules that the one at hand is a condition of. */
+  readonly within: readonly Element[];
+  /** Shared by all of the evaluation. */
+  readonly count: { rules: number };
+}
+
+const outset = (): Descent => ({ within: [], count: { rules: 0 } });
+
+/** Rules that one evaluation looks at: forty that each refer twice to the next would keep the scheduler for days. */
+const MOST_RULES = 1000;
+
 /**
  * Whether a `<rule>` (or the one its id-ref means) holds. Conditions are looked at in order and
  * only as far as needed; `nextChange` is the earliest change of those looked at. A faulty condition
  * counts as not satisfied; a fault of the rule itself is the verdict.
- * @param within the rules that this one is a condition of
  */
-export function evaluateRule(element: Element, context: RuleContext, within: readonly Element[] = []): Evaluation {
+export function evaluateRule(element: Element, context: RuleContext, { within, count } = outset()): Evaluation {
   const rule = resolveReference(element, context);
   if (!rule) return { verdict: new CibError('unpack_error') };
   const { id } = rule;
@@ -27,11 +39,15 @@ export function evaluateRule(element: Element, context: RuleContext, within: rea
   }
 
   if (within.includes(rule)) return invalid(context, `Treating rule ${id} as not passing because it refers to itself`);
+  if (++count.rules > MOST_RULES) {
+    return invalid(context, `Treating rule ${id} as not passing because it is one of more than ${MOST_RULES}`);
+  }
+  const descent = { within: [...within, rule], count };
   let nextChange: DateTime | undefined;
   let empty = true;
   for (const condition of rule.elements()) {
     empty = false;
-    const result = evaluateCondition(condition, context, [...within, rule]);
+    const result = evaluateCondition(condition, context, descent);
     nextChange = earliest(nextChange, result.nextChange);
     const passed = passes(result.verdict);
     if (passed && operator === 'or') return { verdict: 'satisfied', nextChange };
@@ -45,14 +61,10 @@ export function evaluateRule(element: Element, context: RuleContext, within: rea
 }
 
 /** Whether one condition of a rule (or of rules in rules) holds: an expression, or a rule. */
-export function evaluateCondition(
-  condition: Element,
-  context: RuleContext,
-  within: readonly Element[] = [],
-): Evaluation {
+export function evaluateCondition(condition: Element, context: RuleContext, descent = outset()): Evaluation {
   switch (condition.name) {
     case 'rule':
-      return evaluateRule(condition, context, within);
+      return evaluateRule(condition, context, descent);
     case 'expression':
       return { verdict: evaluateAttribute(condition, context) };
     case 'date_expression': {

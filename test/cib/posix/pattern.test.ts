@@ -1,5 +1,6 @@
 import t from 'tap';
 import { posixPattern } from '../../../cib/posix/pattern.js';
+import { fc } from '../../harness/property.js';
 
 const CASES: readonly [pattern: string, matching: string[], other: string[]][] = [
   ['ra.*', ['ram', 'brace'], ['r']],
@@ -12,6 +13,8 @@ const CASES: readonly [pattern: string, matching: string[], other: string[]][] =
   ['\\.', ['a.b'], ['ab']],
   ['\\d', ['d'], ['1']],
   ['\\<b', ['a b'], ['ab']],
+  ['^a{,2}$', ['', 'aa'], ['aaa']],
+  ['^(.+)-\\1$', ['ab-ab'], ['ab-ba']],
   ['#health', ['#health-cpu'], ['health']],
 ];
 
@@ -25,4 +28,25 @@ t.test('names match as POSIX extended regular expressions do', async (t) => {
 
 t.test('an invalid expression is none', async (t) => {
   for (const pattern of ['[', '(', '[[:nope:]]', 'a\\', '(?:a)']) t.equal(posixPattern(pattern), undefined, pattern);
+});
+
+t.test('no pattern takes long', async (t) => {
+  const name = 'a'.repeat(200);
+  for (const pattern of ['(.*)*!', '(a|aa)+!', `${'.*'.repeat(30)}!`, '(a*)*\\1!']) {
+    t.equal(posixPattern(pattern)?.test(name), false, pattern);
+  }
+  t.ok(posixPattern('(.*)*!|a$')?.test(name), 'and none is given up');
+  t.equal(posixPattern('((a{1000}){1000}){1000}'), undefined);
+});
+
+t.test('what matches is what RegExp finds', async (t) => {
+  const tokens = fc.constantFrom(
+    ...'a b . [^a] ^ $ | a* .+ b? a{1,2} (a|ab) (b.)* (a+)? (.){2} ((a)b*) (|b)'.split(' '),
+  );
+  const letters = fc.array(fc.constantFrom('a', 'b', 'c'), { maxLength: 8 });
+  const same = fc.property(fc.array(tokens, { maxLength: 6 }), letters, (parts, characters) => {
+    const [source, text] = [parts.join(''), characters.join('')];
+    return JSON.stringify(posixPattern(source)?.exec(text) ?? null) === JSON.stringify(new RegExp(source).exec(text));
+  });
+  t.doesNotThrow(() => fc.assert(same, { numRuns: 3000 }));
 });

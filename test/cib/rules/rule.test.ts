@@ -117,3 +117,10 @@ for (const [attributes, verdict] of OPERATIONS) {
     if (verdict === 'satisfied') t.equal(judge(`<op_expression ${attributes}/>`).verdict, 'unsatisfied');
   });
 }
+
+t.test('references do not multiply without end', async (t) => {
+  const doubling = (_: unknown, i: number) => `<rule id="d${i + 1}">${`<rule id-ref="d${i}"/>`.repeat(2)}</rule>`;
+  const verdictOf = (length: number) =>
+    judge(rule('and', `<rule id="d0">${YES}</rule>`, ...Array.from({ length }, doubling))).verdict;
+  t.same([verdictOf(5), verdictOf(12)], ['satisfied', 'unsatisfied']);
+});
