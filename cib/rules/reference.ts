@@ -1,7 +1,7 @@
 import type { Element } from '../xml/element.js';
 import type { RuleContext } from './context.js';
 
-/** The element itself, or the one its id-ref means: the only one of that name and id in the document. */
+/** The element itself, or the one its id-ref means: the only one of that name and id in the configuration. */
 export function resolveReference(
   element: Element,
   context: Pick<RuleContext, 'resolve' | 'report'>,
@@ -27,7 +27,8 @@ function rootOf(element: Element): Element {
 
 function onlyElement(root: Element, name: string, id: string): Element | undefined {
   let found: Element | undefined;
-  for (const element of root.walk()) {
+  // The status may hold anything, be it a second one that would undo the reference.
+  for (const element of (root.child('configuration') ?? root).walk()) {
     if (element.name !== name || element.id !== id) continue;
     if (found) return undefined;
     found = element;

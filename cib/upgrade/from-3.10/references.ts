@@ -32,7 +32,8 @@ const MAX_DEPTH = 1000;
 
 /** Puts a copy of what is referred to in place of every element with an id-ref. */
 export function resolveReferences(root: Element, provenance: Provenance): Element {
-  const byId = index(root, attributesIn(root, 'id-ref'));
+  // What somebody has put into the status under the same id must not get into the configuration.
+  const byId = index(root.child('configuration') ?? root, attributesIn(root, 'id-ref'));
   const open = new Set<Element>();
   const budget = new CopyBudget();
 
