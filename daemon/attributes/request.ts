@@ -1,11 +1,11 @@
 import type { AttributeUpdate, FailureFilter } from '../clients/attributes/attributes.js';
 import type { AttributesRequest } from '../clients/attributes/live.js';
-import { type Check, isFlag, isName, isPeriod, isText, listOf, oneOf, optional, record } from '../ipc/shape.js';
+import { type Check, isFlag, isName, isPeriod, isValue, listOf, oneOf, optional, record } from '../ipc/shape.js';
 
 const UPDATE = record({
   name: isName,
   pattern: optional(isFlag),
-  value: optional(isText),
+  value: optional(isValue),
   node: optional(isName),
   remote: optional(isFlag),
   dampening: optional(isPeriod),

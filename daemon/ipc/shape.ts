@@ -1,10 +1,13 @@
 import { CibError } from '../../cib/result/error.js';
+import { isXmlText } from '../../cib/xml/characters.js';
 
 /** Says whether a value is as it should be. */
 export type Check = (value: unknown) => boolean;
 
 export const isText: Check = (value) => typeof value === 'string';
-export const isName: Check = (value) => typeof value === 'string' && value !== '';
+/** A text that the CIB can hold: any other would spoil the change that it is in, each time that is tried. */
+export const isValue: Check = (value) => typeof value === 'string' && isXmlText(value);
+export const isName: Check = (value) => isValue(value) && value !== '';
 export const isFlag: Check = (value) => typeof value === 'boolean';
 /** Milliseconds, below 24 days. */
 export const isPeriod: Check = (value) => typeof value === 'number' && value >= 0 && value <= 0x7fff_ffff;

@@ -1,10 +1,10 @@
+import { toXmlText } from '../../cib/xml/characters.js';
 import { Element, Text } from '../../cib/xml/element.js';
 import { asData } from '../../tools/command/data.js';
 import { resultXml } from '../../tools/command/render.js';
 import { exitCode } from '../../tools/command/run.js';
 import { API_VERSION } from '../../tools/command/version.js';
 import type { Message } from '../level.js';
-import { allowed } from './xml.js';
 
 /**
  * What one command line has to say, where a program reads it: nothing is printed until all is
@@ -46,15 +46,15 @@ export class Answer {
 
   xml(code: number, ok: boolean): string {
     const [errors, remarks] = [this.errors(), this.remarks()];
-    const root = new Element('pacemaker-result', { 'api-version': API_VERSION, request: allowed(this.request) });
+    const root = new Element('pacemaker-result', { 'api-version': API_VERSION, request: toXmlText(this.request) });
     for (const element of this.elements) root.append(element.parent ? element.clone() : element);
     if (remarks.length > 0) {
-      const said = remarks.map(({ level, text }) => new Element('message', { level }, [new Text(allowed(text))]));
+      const said = remarks.map(({ level, text }) => new Element('message', { level }, [new Text(toXmlText(text))]));
       root.append(new Element('messages', {}, said));
     }
     const status = root.append(new Element('status', { code: String(code), message: messageOf(code, ok) }));
     if (errors.length > 0) {
-      const list = errors.map((text) => new Element('error', {}, [new Text(allowed(text))]));
+      const list = errors.map((text) => new Element('error', {}, [new Text(toXmlText(text))]));
       status.append(new Element('errors', {}, list));
     }
     return resultXml(root, 0);

@@ -1,3 +1,4 @@
+import { toXmlText } from '../../cib/xml/characters.js';
 import { Element, Text } from '../../cib/xml/element.js';
 import { Elements } from './elements.js';
 import type { Shape } from './shape.js';
@@ -17,17 +18,17 @@ function valueXml(name: string, value: unknown, shape: Shape | undefined): Eleme
       value.map((each) => valueXml(items?.item ?? 'item', each, items?.of)),
     );
   }
-  if (typeof value !== 'object' || value === null) return new Element(name, {}, [new Text(allowed(String(value)))]);
+  if (typeof value !== 'object' || value === null) return new Element(name, {}, [new Text(toXmlText(String(value)))]);
   const element = new Element(name);
   const entries = Object.entries(value).filter(([, each]) => each !== undefined);
   if (plain?.kind === 'byName') {
-    for (const [key, each] of entries) element.append(entryXml(allowed(key), each, plain.of));
+    for (const [key, each] of entries) element.append(entryXml(toXmlText(key), each, plain.of));
     return element;
   }
   const members = membersOf(plain, value);
   for (const [key, each] of entries) {
-    if (!NAME.test(key)) element.append(entryXml(allowed(key), each, members[key]));
-    else if (typeof each !== 'object' || each === null) element.set(key, allowed(String(each)));
+    if (!NAME.test(key)) element.append(entryXml(toXmlText(key), each, members[key]));
+    else if (typeof each !== 'object' || each === null) element.set(key, toXmlText(String(each)));
     else element.append(valueXml(key, each, members[key]));
   }
   return element;
@@ -36,7 +37,7 @@ function valueXml(name: string, value: unknown, shape: Shape | undefined): Eleme
 /** Names that are not known beforehand need not be such that elements can have. */
 function entryXml(name: string, value: unknown, shape: Shape | undefined): Element {
   if (typeof value !== 'object' || value === null)
-    return new Element('entry', { key: name, value: allowed(String(value)) });
+    return new Element('entry', { key: name, value: toXmlText(String(value)) });
   const element = valueXml('entry', value, shape);
   element.set('key', name);
   return element;
@@ -59,7 +60,3 @@ const copies = ({ list }: Elements): Element[] => list.map((element) => element.
 /** What a command found as the content of a document. */
 export const resultOf = (value: unknown, shape: Shape | undefined): readonly Element[] =>
   value instanceof Elements ? copies(value) : [valueXml('result', value, shape)];
-
-/** Text without the characters that XML has no way at all to say. */
-export const allowed = (text: string): string =>
-  text.replace(/[\u0000-\u0008\u000b\u000c\u000e-\u001f\ufffe\uffff\p{Cs}]/gu, '\ufffd');

@@ -1,6 +1,7 @@
 import { digestedParameters, digestOf, entryIds } from '../../../cib/cluster/history/entry.js';
 import { Execution, Exit } from '../../../cib/cluster/history/operation.js';
 import { FEATURE_SET } from '../../../cib/document/empty.js';
+import { toXmlText } from '../../../cib/xml/characters.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { ActionResult, ExecutionStatus } from '../../clients/executor/executor.js';
 import { NO_COORDINATOR, readKey, writeKey } from '../transition/key.js';
@@ -56,7 +57,7 @@ export function historyEntries(
     ['crm_feature_set', attributes.get('crm_feature_set') ?? FEATURE_SET],
     ['transition-key', key],
     ['transition-magic', `${Execution[status]}:${exitStatus};${key}`],
-    ['exit-reason', failed && !migration && !notification ? result.exitReason : ''],
+    ['exit-reason', failed && !migration && !notification ? toXmlText(result.exitReason) : ''],
     ['on_node', node],
     ['call-id', String(call)],
     ['rc-code', String(exitStatus)],

@@ -6,6 +6,7 @@ import type { Request } from '../../../../cib/operations/request.js';
 import { parseXml } from '../../../../cib/xml/parse.js';
 import { serialize } from '../../../../cib/xml/serialize.js';
 import type { Answer, OperationEvent } from '../../../../daemon/controller/operations/effects.js';
+import { historyEntries, type OperationResult } from '../../../../daemon/controller/operations/entry.js';
 import { recordLost } from '../../../../daemon/controller/operations/lost.js';
 import { NodeOperations } from '../../../../daemon/controller/operations/operations.js';
 import { TransitionExecution } from '../../../../daemon/controller/transition/execution.js';
@@ -184,4 +185,13 @@ t.test('a stop does not overtake the start that was asked for before it', (t) =>
   describe();
   t.same(executed, ['start', 'start', 'stop']);
   t.end();
+});
+
+t.test('a failure is recorded whatever the agent says of it', async (t) => {
+  const request = { resource: 'db', action: 'start', interval: 0, parameters: {}, userData: '' };
+  const result = { request, call: 1, status: 'done', exitStatus: 1, exitReason: '\u001b[31mno' } as OperationResult;
+  const reasons = historyEntries(result, 'n1', undefined, 'test').map((entry) =>
+    parseXml(serialize(entry)).get('exit-reason'),
+  );
+  t.equal(reasons[0], '\ufffd[31mno');
 });
