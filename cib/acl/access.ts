@@ -6,6 +6,7 @@ import { configuredOptions } from '../options/read.js';
 import { CibError } from '../result/error.js';
 import { loadEngine } from '../xpath/select.js';
 import { needsAcl, unpackAcl } from './acl.js';
+import { budgetFor } from './budget.js';
 import { Enforcer, type Trace } from './enforce.js';
 import { View } from './filter.js';
 import { Marks } from './marks.js';
@@ -41,13 +42,15 @@ export function permittedAccess(cib: Cib, user: string, groups: readonly string[
   return {
     // Who wants each refusal explained has to come to it.
     writes: trace !== undefined || acl.permissions.some(({ kind }) => kind === 'write'),
+    budget: (request) => budgetFor(cib.root, request),
     readable: () => viewed().root,
     select: (xpath) => viewed().select(xpath),
     sees: (element) => marks.may(element, 'read'),
     check(editor) {
       const refused = new Enforcer(cib, acl, marks, trace).refused(editor.changes(), editor.confirmed);
       if (refused.length === 0) return;
-      const [path] = refused;
+      // Which refusal comes first may depend on what is hidden.
+      const [path] = refused.includes(undefined) ? [] : refused;
       throw new CibError('EACCES', undefined, path === undefined ? {} : { path });
     },
   };

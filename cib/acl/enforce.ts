@@ -1,4 +1,4 @@
-import type { Cib } from '../document/cib.js';
+import { type Cib, isWithin } from '../document/cib.js';
 import type { ChangeSet } from '../document/editor.js';
 import type { Element, Node } from '../xml/element.js';
 import { pathOf } from '../xml/path.js';
@@ -19,7 +19,7 @@ export class Enforcer {
   private readonly refusals: (string | undefined)[] = [];
 
   constructor(
-    cib: Cib,
+    private readonly cib: Cib,
     private readonly acl: Acl,
     private readonly before: Marks,
     private readonly trace: Trace = () => {},
@@ -34,7 +34,10 @@ export class Enforcer {
    */
   refused({ modified, removed, reordered, created }: ChangeSet, confirmed: Iterable<Element>): (string | undefined)[] {
     for (const [element, before] of modified) {
-      for (const name of changedAttributes(element, before)) {
+      const changed = changedAttributes(element, before);
+      // Edits that come to nothing say that it is as it is.
+      if (changed.length === 0 && !this.before.may(element, 'read')) this.refuse(element);
+      for (const name of changed) {
         // Pacemaker tells of an attribute that goes as of the element it goes from.
         const suffix = element.has(name) ? `[@${name}]` : '';
         const allowed = this.check(this.before, element, suffix) && this.after.may(element, 'write');
@@ -48,6 +51,10 @@ export class Enforcer {
     for (const parent of reordered) if (!this.before.may(parent, 'write')) this.refuse(parent);
     for (const node of created) this.creation(node);
     for (const element of confirmed) if (!this.before.may(element, 'read')) this.refuse(element);
+    // A denial may name an element by what is around it: it must not be shaken off by a change of that.
+    for (const element of this.before.denied()) {
+      if (isWithin(element, this.cib.root) && this.after.may(element, 'read')) this.refuse(element);
+    }
     return this.refusals;
   }
 
@@ -113,6 +120,7 @@ function changedAttributes(element: Element, before: readonly string[]): string[
   const old = new Map<string, string>();
   for (let i = 0; i < before.length; i += 2) old.set(before[i] as string, before[i + 1] as string);
   const changed = [...element.attributes()].filter(([name, value]) => old.get(name) !== value).map(([name]) => name);
-  const removed = [...old.keys()].filter((name) => !element.has(name));
+  const kept = new Set(element.attributeNames());
+  const removed = [...old.keys()].filter((name) => !kept.has(name));
   return [...changed, ...removed];
 }

@@ -28,6 +28,11 @@ export class Marks {
     return this.kinds.get(element);
   }
 
+  /** The elements that a denial names. */
+  denied(): Element[] {
+    return [...this.kinds].flatMap(([element, kind]) => (kind === 'deny' ? [element] : []));
+  }
+
   /**
    * Undefined if access is granted. The nearest element upwards that a permission names decides;
    * one that grants only reading decides nothing about writing.

@@ -3,11 +3,14 @@ import { VERSION_ATTRIBUTES, versionOf } from '../patch/patchset.js';
 import { type Element, positionOf } from '../xml/element.js';
 import { pathOf } from '../xml/path.js';
 import { Addresses } from './addresses.js';
+import { type Budget, COST } from './budget.js';
 import { IdIndex, type TreeIndex } from './ids.js';
 import { sectionOf } from './sections.js';
 
 /** A CIB held in memory. Only an Editor changes it, and one at a time. */
 export class Cib {
+  /** What the request that is being performed may still cost, if that is bounded. */
+  budget: Budget | undefined;
   private ids: IdIndex | undefined;
   private addresses: Addresses | undefined;
   /** The version as it was last read, and the texts it was read from. */
@@ -41,26 +44,25 @@ export class Cib {
 
   /** Elements with an id, in document order. The first call indexes the document. */
   byId(id: string): readonly Element[] {
-    const found = this.idIndex().find(id);
+    const found = this.withId(id);
     // Nearly always there is one, of just this id.
     if (found.length === 1 && found[0]?.id === id) return found;
-    return inOrder(
-      found.filter((element) => element.id === id),
-      this.root,
-    );
+    return this.sorted(found.filter((element) => element.id === id));
   }
 
   /** The same for ids that equal the given one if letter case is ignored. */
   byFoldedId(id: string): readonly Element[] {
-    return inOrder(this.idIndex().find(id), this.root);
+    return this.sorted(this.withId(id));
   }
 
   /** First child of that name and id, found by the index. */
   childOf(parent: Element, name: string, id: string): Element | undefined {
-    const fits = this.idIndex()
-      .find(id)
-      .filter((element) => element.parent === parent && element.name === name && element.id === id);
-    return fits.length > 1 ? parent.child(name, id) : fits[0];
+    const fits = this.withId(id).filter(
+      (element) => element.parent === parent && element.name === name && element.id === id,
+    );
+    if (fits.length < 2) return fits[0];
+    this.look(parent.children.length);
+    return parent.child(name, id);
   }
 
   /** Is there no other child of the same name and id (or, without an id, of the same name at all)? */
@@ -71,7 +73,8 @@ export class Cib {
 
   /** Has an element a child of that name and, if one is given, that id, other than the one excepted? */
   hasChild(parent: Element, name: string, id: string | undefined, except?: Element): boolean {
-    const candidates = id === undefined ? parent.elements(name) : this.idIndex().find(id);
+    if (id === undefined) this.look(parent.children.length);
+    const candidates = id === undefined ? parent.elements(name) : this.withId(id);
     for (const other of candidates) {
       if (other === except || other.parent !== parent || other.name !== name) continue;
       if (id === undefined || other.id === id) return true;
@@ -101,6 +104,22 @@ export class Cib {
   /** What an Editor has to keep up to date. */
   get indexes(): readonly TreeIndex[] {
     return this.observers;
+  }
+
+  /** Count looks at so many nodes. @throws CibError `E2BIG` if the budget is used up */
+  look(nodes: number): void {
+    this.budget?.spend(nodes * COST.look);
+  }
+
+  private withId(id: string): readonly Element[] {
+    const found = this.idIndex().find(id);
+    this.look(found.length);
+    return found;
+  }
+
+  private sorted(elements: readonly Element[]): readonly Element[] {
+    if (this.budget && elements.length > 1) for (const _ of this.root.walk()) this.look(2);
+    return inOrder(elements, this.root);
   }
 
   private findAddress(element: Element): string | undefined {

@@ -3,6 +3,7 @@ import { diff } from '../patch/diff.js';
 import { type Patchset, versionIn, versionOf } from '../patch/patchset.js';
 import { UndoLog } from '../patch/undo-log.js';
 import type { Comment, Element, Node } from '../xml/element.js';
+import { costOf } from './budget.js';
 import type { Cib } from './cib.js';
 import { fold } from './fold.js';
 import type { TreeIndex } from './ids.js';
@@ -178,6 +179,8 @@ export class Editor extends UndoLog {
 
   override removeAt(parent: Element, index: number): Node {
     const node = parent.children[index] as Node;
+    // Indexes go through all that is in it, and its siblings move up, which takes little for each.
+    this.cib.budget?.spend(costOf(node) + parent.children.length / 16);
     this.note(parent, node);
     if (!this.created.delete(node) && !this.isNew(parent)) this.removed.set(node, parent);
     this.detach(parent, index);
@@ -193,6 +196,10 @@ export class Editor extends UndoLog {
     } else if (!this.isNew(parent)) this.created.add(node);
     this.attach(parent, index, node);
     this.undo.push(() => this.detach(parent, index));
+  }
+
+  look(nodes: number): void {
+    this.cib.look(nodes);
   }
 
   /** Take back everything. */
@@ -247,12 +254,23 @@ export class Editor extends UndoLog {
   private attach(parent: Element, index: number, node: Node): void {
     super.insertAt(parent, index, node);
     if (node.kind === 'element') for (const observer of this.cib.indexes) observer.add(node);
+    else this.refresh(parent);
   }
 
   private detach(parent: Element, index: number): void {
     const node = parent.children[index] as Node;
     if (node.kind === 'element') for (const observer of this.cib.indexes) observer.remove(node);
+    else this.refresh(parent);
     super.removeAt(parent, index);
+  }
+
+  /** A comment comes or goes: to an index of more than one attribute, its element is no longer what it was. */
+  private refresh(element: Element): void {
+    for (const index of this.cib.indexes) {
+      if (index.attribute !== undefined) continue;
+      index.removeOne(element);
+      index.addOne(element);
+    }
   }
 
   /** Note whether an edit of an element, or of the child of it, is one of the configuration. */

@@ -1,9 +1,10 @@
+import type { Budget } from '../document/budget.js';
 import type { Cib } from '../document/cib.js';
 import type { Editor } from '../document/editor.js';
 import type { CibError } from '../result/error.js';
 import type { Element } from '../xml/element.js';
 import type { Match } from '../xpath/select.js';
-import type { Origin } from './request.js';
+import type { Origin, Request } from './request.js';
 
 /**
  * What an operation needs from whoever performs it. All of it is handed in, so that the same request
@@ -20,6 +21,8 @@ export interface PerformEnv {
    * @throws CibError `schema_validation`
    */
   validate?(cib: Cib, editor: Editor): void | Promise<void>;
+  /** Check that a change can be kept, be it of the status. @throws CibError */
+  checkStorable?(editor: Editor, origin: Origin | undefined): void;
   /** What a user may do; undefined if that is everything. Asked before anything is changed. */
   access?(cib: Cib, origin: Origin): Access | undefined | Promise<Access | undefined>;
   /** Transform a CIB, which it leaves as it is, to the newest schema, or the given one. */
@@ -30,6 +33,8 @@ export interface PerformEnv {
 export interface Access {
   /** May the user change anything at all? */
   readonly writes: boolean;
+  /** What a request may cost. @throws CibError `E2BIG` if it plainly costs more */
+  budget(request: Request): Budget;
   /** A copy of what the user may read; undefined if that is nothing. */
   readable(): Element | undefined;
   /** What an XPath expression selects of what the user may read: else it could ask for what is hidden. */

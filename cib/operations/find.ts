@@ -8,12 +8,12 @@ import { equalIgnoringCase } from './operation.js';
 export function findSame(cib: Cib, top: Element, name: string, id: string | undefined): Element | undefined {
   if (top.name === name && top.id === id) return top;
   if (id !== undefined) return cib.byId(id).find((element) => element.name === name && isWithin(element, top));
-  return first(top, (element) => element !== top && element.name === name && element.id === undefined);
+  return first(cib, top, (element) => element !== top && element.name === name && element.id === undefined);
 }
 
 /** First element below `top` of that name and, if one is given, that id. */
 export function findBelow(cib: Cib, top: Element, name: string, id: string | undefined): Element | undefined {
-  if (id === undefined) return first(top, (element) => element !== top && element.name === name);
+  if (id === undefined) return first(cib, top, (element) => element !== top && element.name === name);
   return cib.byId(id).find((element) => element.name === name && element !== top && isWithin(element, top));
 }
 
@@ -36,11 +36,14 @@ export function findLike(
     }
     return true;
   };
-  if (search.id === undefined) return first(top, fits);
+  if (search.id === undefined) return first(cib, top, fits);
   return cib.byFoldedId(search.id).find((element) => fits(element) && isWithin(element, top));
 }
 
-function first(top: Element, fits: (element: Element) => boolean): Element | undefined {
-  for (const element of top.walk()) if (fits(element)) return element;
+function first(cib: Cib, top: Element, fits: (element: Element) => boolean): Element | undefined {
+  for (const element of top.walk()) {
+    cib.look(1 + element.flat.length / 2);
+    if (fits(element)) return element;
+  }
   return undefined;
 }

@@ -1,3 +1,4 @@
+import { costOf } from '../document/budget.js';
 import type { Cib } from '../document/cib.js';
 import { parentOfSection } from '../document/sections.js';
 import { addScores, parseScore } from '../number/score.js';
@@ -47,6 +48,7 @@ function modifyMatches(change: UpdateContext, xpath: string): void {
   if (matches.length === 0) throw new CibError('ENXIO');
   let missed = false;
   for (const match of matches) {
+    change.cib.budget?.spend(costOf(input));
     if (match.kind !== 'element' || !update(change, match, input)) missed = true;
     else if (!options?.multiple) break;
   }
@@ -65,7 +67,7 @@ function update(change: UpdateContext, top: Element, input: Element): boolean {
     put: (parent, node) => editor.insert(parent, node),
     child: (parent, name, id) => childOf(cib, parent, name, id),
   };
-  mergeInto(target, input, live);
+  mergeInto(cib, target, input, live);
   return true;
 }
 
@@ -90,16 +92,17 @@ function childOf(cib: Cib, parent: Element, name: string, id: string): Element |
   return cib.childOf(parent, name, id);
 }
 
-function mergeInto(target: Element, update: Element, writer: Writer): void {
+function mergeInto(cib: Cib, target: Element, update: Element, writer: Writer): void {
+  cib.look(searches(update.flat) * target.flat.length + searches(update.children) * target.children.length);
   writer.set(target, update.flat);
   const siblings = update.children.length > MANY ? new Siblings(target) : undefined;
   for (const child of update.children) {
     if (child.kind === 'text') continue;
     const same = siblings ? siblings.find(child) : counterpart(target, child, writer);
-    if (same?.kind === 'element') mergeInto(same, child as Element, writer);
+    if (same?.kind === 'element') mergeInto(cib, same, child as Element, writer);
     else if (same) writer.found(target);
     else {
-      const node = writer.put(target, child.kind === 'element' ? gathered(child) : child.clone());
+      const node = writer.put(target, child.kind === 'element' ? gathered(cib, child) : child.clone());
       siblings?.add(node);
     }
   }
@@ -152,9 +155,9 @@ function keysOf(node: Element | Comment): string[] {
 }
 
 /** A copy in which children that say the same element have been merged, as they are in the CIB. */
-function gathered(model: Element): Element {
+function gathered(cib: Cib, model: Element): Element {
   const copy = new Element(model.name);
-  mergeInto(copy, model, FRESH);
+  mergeInto(cib, copy, model, FRESH);
   return copy;
 }
 
@@ -178,6 +181,9 @@ function merged(element: Element, flat: readonly string[], scores: boolean): str
 }
 
 const MANY = 40;
+
+/** How often a list is gone through to merge these into it. */
+const searches = ({ length }: readonly unknown[]): number => 1 + Math.min(length, MANY);
 
 function placeOf(flat: readonly string[], name: string): number {
   for (let i = 0; i < flat.length; i += 2) if (flat[i] === name) return i;

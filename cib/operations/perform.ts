@@ -68,7 +68,9 @@ function read(cib: Cib, request: Request, operation: QueryOperation, access: Acc
   if (!access) return operation.run({ cib, request });
   const root = access.readable();
   if (!root) throw new CibError('EACCES');
-  return operation.run({ cib: new Cib(root), request });
+  const view = new Cib(root);
+  view.budget = access.budget(request);
+  return operation.run({ cib: view, request });
 }
 
 function change(
@@ -82,12 +84,17 @@ function change(
   const editor = new Editor(cib, access !== undefined);
   const from = cib.version;
   const takeBack = (error: unknown): never => {
+    cib.budget = undefined;
     editor.rollback();
     throw error;
   };
   const check = () => {
+    cib.budget = undefined;
     access?.check(editor);
     if (!editor.dirty) return undefined;
+    // Even a change that comes to nothing raises the version, and may wait to be confirmed.
+    if (access && !access.writes) throw new CibError('EACCES');
+    env.checkStorable?.(editor, request.origin);
     conclude(editor, from, request, env);
     return isStatusOnly(request) && editor.changesStatusOnly ? undefined : env.validate?.(cib, editor);
   };
@@ -99,6 +106,7 @@ function change(
     return { version, from };
   };
   try {
+    cib.budget = access?.budget(request);
     const checking = then(edit(editor, request, env, access), check);
     if (checking) return checking.then(finish, takeBack);
   } catch (error) {
@@ -126,8 +134,9 @@ async function editAll(
     if (!isForTransactions(part.operation)) throw new CibError('ENOTSUP');
     const from = cib.version;
     await edit(editor, part, env, access);
-    // Pacemaker raises the version for each part, and then for the whole.
-    if (editor.dirty) conclude(editor, from, part, env);
+    // Pacemaker raises the version for each part, and then for the whole. Under ACLs that would be judged as the
+    // user's edit, and tell the next part whether a hidden value was guessed.
+    if (editor.dirty && !access) conclude(editor, from, part, env);
   }
 }
 

@@ -1,3 +1,4 @@
+import { costOf } from '../document/budget.js';
 import { CibError } from '../result/error.js';
 import { Element } from '../xml/element.js';
 import { pathOf } from '../xml/path.js';
@@ -28,6 +29,9 @@ function queryMatches({ cib, request }: OperationContext, xpath: string): Elemen
   }
   const list = new Element('xpath-query');
   for (const match of found) {
+    // Matches may lie in each other, and are then copied again and again.
+    if (match.kind === 'element' && !noChildren) cib.budget?.spend(costOf(match));
+    cib.look(list.flat.length / 2);
     if (match.kind === 'attribute') list.set(match.name, match.element.get(match.name) ?? '');
     else if (match.kind === 'element' && noChildren) list.append(match.cloneShallow());
     else if (match.kind === 'element' && addressOnly)

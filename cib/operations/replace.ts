@@ -1,3 +1,4 @@
+import { costOf } from '../document/budget.js';
 import { type VersionTriple, versionOf } from '../patch/patchset.js';
 import { CibError } from '../result/error.js';
 import type { Element } from '../xml/element.js';
@@ -53,6 +54,7 @@ function replaceMatches(change: UpdateContext, xpath: string): void {
     const parent = match.kind === 'attribute' ? match.element : match.parent;
     // It may have gone with an earlier match that it was in.
     if (!parent) continue;
+    cib.budget?.spend(costOf(input));
     if (match.kind === 'attribute') editor.removeAttribute(match.element, match.name);
     else editor.remove(match);
     editor.insert(parent, copyOf(input));

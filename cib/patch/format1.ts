@@ -55,7 +55,12 @@ function onlyDocument(diff: Element, section: string): Element | undefined {
   return documents[0];
 }
 
+/** At most, to find the attributes and children of a part of the patchset in its element. */
+const comparisons = (target: Element, { flat, children }: Element): number =>
+  (1 + flat.length / 4) * target.flat.length + children.length * (target.children.length + children.length);
+
 function subtract(target: Element, removed: Element, edits: Edits): void {
+  edits.look?.(comparisons(target, removed));
   const gone = (name: string): boolean => name !== 'id' && removed.has(name);
   const kept = [...target.attributes()].filter(([name]) => !gone(name)).flat();
   if (kept.length < target.flat.length) edits.setAttributes(target, kept);
@@ -70,6 +75,7 @@ function subtract(target: Element, removed: Element, edits: Edits): void {
 }
 
 function add(target: Element, added: Element, edits: Edits): void {
+  edits.look?.(comparisons(target, added));
   const fresh = [...added.attributes()].filter(([name]) => name !== MARKER);
   const kept = [...target.attributes()].filter(([name]) => !added.has(name));
   if (fresh.length > 0) edits.setAttributes(target, [...kept, ...fresh].flat());

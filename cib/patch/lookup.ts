@@ -21,7 +21,11 @@ export class Lookup {
   /** By name and id; several nodes of one key in document order. */
   private readonly tables = new Map<Element, Map<string, Element[]>>();
 
-  constructor(private readonly root: Element) {}
+  /** @param look hears of how many nodes are gone through */
+  constructor(
+    private readonly root: Element,
+    private readonly look?: (nodes: number) => void,
+  ) {}
 
   /** `commentAt` restricts comments (not elements), which have nothing else to be told apart by, to that index. */
   find(path: string, commentAt?: number): Found | undefined {
@@ -60,6 +64,7 @@ export class Lookup {
       this.searches.set(parent, searches);
       if (searches > MANY_SEARCHES) return this.table(parent).get(`${step.name}/${step.id}`)?.[0];
     }
+    this.look?.(children.length);
     return children.find(
       (child, i) =>
         stepMatches(child, step) && (commentAt === undefined || i === commentAt || !(child instanceof Comment)),
@@ -69,6 +74,7 @@ export class Lookup {
   private table(parent: Element): Map<string, Element[]> {
     const known = this.tables.get(parent);
     if (known) return known;
+    this.look?.(parent.children.length * MANY_SEARCHES);
     const table = new Map<string, Element[]>();
     for (const element of parent.elements()) {
       const key = siblingKey(element);

@@ -6,6 +6,8 @@ export interface Edits {
   setAttributes(element: Element, flat: readonly string[]): void;
   removeAt(parent: Element, index: number): Node;
   insertAt(parent: Element, index: number, node: Node): void;
+  /** Hears of how many nodes are searched for what is to be edited, and may throw if that is too much. */
+  look?(nodes: number): void;
 }
 
 /**

@@ -13,6 +13,8 @@ export interface ParseLimits {
   readonly maxChildren?: number;
   /** Attributes of one element; likewise. */
   readonly maxAttributes?: number;
+  /** Leave out all text, CDATA too. */
+  readonly withoutText?: boolean;
 }
 
 export const DEFAULT_LIMITS: ParseLimits = { maxLength: 512 * 1024 * 1024, maxDepth: 256 };
@@ -44,10 +46,12 @@ export function parseDocument(text: string): Element {
 
 /** Parse any document, or say what is wrong with it. */
 export function parseAny(text: string, limits: ParseLimits): Element {
-  const parser = new SaxesParser({ position: true });
+  // XML 1.1 allows control characters, which could be stored and never be read again.
+  const parser = new SaxesParser({ position: true, defaultXMLVersion: '1.0', forceXMLVersion: true });
   let root: Element | undefined;
   let at: Element | null = null;
   let depth = 0;
+  let attributes = 0;
   const { maxChildren = Infinity, maxAttributes = Infinity } = limits;
 
   const fail = (message: string): never => {
@@ -55,12 +59,15 @@ export function parseAny(text: string, limits: ParseLimits): Element {
   };
   parser.on('error', (error) => fail(error.message.replace(/^[^:]*?\d+:\d+: /, '').replace(/\.$/, '')));
   parser.on('doctype', () => fail('a document type declaration (DOCTYPE) is not allowed'));
+  parser.on('attribute', () => {
+    if (++attributes > maxAttributes) fail(`an element has more than ${maxAttributes} attributes`);
+  });
   parser.on('opentag', (tag) => {
     if (++depth > limits.maxDepth) fail(`elements are nested deeper than ${limits.maxDepth}`);
     const element = new Element(tag.name);
     element.line = parser.line;
     for (const key in tag.attributes) element.flat.push(key, tag.attributes[key] as string);
-    if (element.flat.length / 2 > maxAttributes) fail(`an element has more than ${maxAttributes} attributes`);
+    attributes = 0;
     if (at) at.append(element);
     else root = element;
     if (at && at.children.length > maxChildren) fail(`an element has more than ${maxChildren} children`);
@@ -71,6 +78,7 @@ export function parseAny(text: string, limits: ParseLimits): Element {
     at = at?.parent ?? null;
   });
   const append = (node: Comment | Text) => {
+    if (limits.withoutText && node.kind === 'text') return;
     if (at && at.children.length >= maxChildren) fail(`an element has more than ${maxChildren} children`);
     at?.append(node);
   };

@@ -4,16 +4,18 @@ import type { Element } from '../xml/element.js';
 import { FacadeDocument, type FacadeNode, inOrder } from './facade.js';
 import type { Match } from './select.js';
 
-/** Characters that are read as an expression. */
-const LONGEST = 10_000;
+// The package compares each node that it adds to a set with all that are in it, where no budget sees it.
+xpath.XNodeSet.prototype.addArray = function (nodes) {
+  this.nodes = [...new Set([...this.nodes, ...nodes])];
+  this.size = this.nodes.length;
+  this.tree = null;
+};
 
 /**
  * What an expression selects, in document order; nothing for one that is wrong or gives no nodes.
  * @throws CibError `E2BIG` if that would take too long
  */
 export function evaluate(root: Element, expression: string): Match[] {
-  if (expression.length > LONGEST)
-    throw new CibError('E2BIG', `an XPath expression of more than ${LONGEST} characters`);
   let result: unknown;
   try {
     result = xpath.parse(expression).evaluate({ node: new FacadeDocument(root, expression) });

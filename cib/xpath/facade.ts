@@ -1,4 +1,4 @@
-import { CibError } from '../result/error.js';
+import { Budget } from '../document/budget.js';
 import type { Comment, Element, Node, Text } from '../xml/element.js';
 import type { Match } from './select.js';
 
@@ -20,23 +20,12 @@ const STEPS_EACH = 20;
 /** Characters of an expression, or of a value, that make another step of each. */
 const LONG = 256;
 
-class Budget {
-  private left: number;
-  /** Steps that each look at a node counts as, since all of the expression may be asked about it. */
-  private readonly weight: number;
-
-  constructor(root: Element, expression: string) {
-    let size = 0;
-    for (const element of root.walk()) size += 1 + element.flat.length / 16;
-    this.left = STEPS + size * STEPS_EACH;
-    this.weight = 1 + Math.floor(expression.length / LONG);
-  }
-
-  /** @throws CibError `E2BIG` */
-  spend(steps: number): void {
-    this.left -= steps * this.weight;
-    if (this.left < 0) throw new CibError('E2BIG', 'the XPath expression takes too many steps on this CIB');
-  }
+function budgetOf(root: Element, expression: string): Budget {
+  let size = 0;
+  for (const element of root.walk()) size += 1 + element.flat.length / 16;
+  // All of the expression may be asked about each node that is looked at.
+  const weight = 1 + Math.floor(expression.length / LONG);
+  return new Budget((STEPS + size * STEPS_EACH) / weight, 'the XPath expression');
 }
 
 abstract class FacadeNode {
@@ -44,12 +33,17 @@ abstract class FacadeNode {
   abstract readonly nodeName: string;
   readonly namespaceURI: string | null = null;
   constructor(
-    readonly parentNode: FacadeNode | null,
+    private readonly parent: FacadeNode | null,
     readonly index: number,
     readonly ownerDocument: FacadeDocument | null,
   ) {}
 
   abstract get match(): Match;
+
+  get parentNode(): FacadeNode | null {
+    this.ownerDocument?.budget.spend(1);
+    return this.parent;
+  }
 
   get childNodes(): readonly FacadeNode[] {
     return [];
@@ -73,12 +67,12 @@ abstract class FacadeNode {
 
   get nextSibling(): FacadeNode | null {
     this.ownerDocument?.budget.spend(1);
-    return this.parentNode?.childNodes[this.index + 1] ?? null;
+    return this.parent?.childNodes[this.index + 1] ?? null;
   }
 
   get previousSibling(): FacadeNode | null {
     this.ownerDocument?.budget.spend(1);
-    return this.parentNode?.childNodes[this.index - 1] ?? null;
+    return this.parent?.childNodes[this.index - 1] ?? null;
   }
 
   /** Rises in document order; attributes come between their element and its children. */
@@ -105,7 +99,7 @@ export class FacadeDocument extends FacadeNode {
 
   constructor(root: Element, expression: string) {
     super(null, 0, null);
-    this.budget = new Budget(root, expression);
+    this.budget = budgetOf(root, expression);
     this.documentElement = new FacadeElement(root, this, 0, this);
   }
 

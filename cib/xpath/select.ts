@@ -1,4 +1,5 @@
 import type { Cib } from '../document/cib.js';
+import { CibError } from '../result/error.js';
 import type { Comment, Element, Text } from '../xml/element.js';
 import { parsePlain, selectPlain } from './plain.js';
 
@@ -15,11 +16,15 @@ export interface DocumentMatch {
   readonly kind: 'document';
 }
 
+/** Characters that are read as an expression. */
+export const LONGEST_XPATH = 10_000;
+
 type Engine = typeof import('./engine.js');
 let engine: Engine | undefined;
 
 /** Can an expression be evaluated without the engine? */
-export const isPlain = (expression: string): boolean => parsePlain(expression) !== undefined;
+export const isPlain = (expression: string): boolean =>
+  expression.length <= LONGEST_XPATH && parsePlain(expression) !== undefined;
 
 /** Load what evaluates the expressions that are not plain; undefined if it is loaded already. */
 export function loadEngine(): Promise<void> | undefined {
@@ -37,6 +42,8 @@ export function loadEngine(): Promise<void> | undefined {
 export function select(tree: Cib | Element, expression: string): Match[] {
   const plain = parsePlain(expression);
   if (plain) return selectPlain(tree, plain);
+  if (expression.length > LONGEST_XPATH)
+    throw new CibError('E2BIG', `an XPath expression of more than ${LONGEST_XPATH} characters`);
   if (!engine) throw new Error(`XPath engine is not loaded, and needed for ${expression}`);
   return engine.evaluate('root' in tree ? tree.root : tree, expression);
 }

@@ -6,6 +6,14 @@ interface Expression {
   evaluate(options: { node: unknown }): unknown;
 }
 
-declare const xpath: { parse(expression: string): Expression };
+interface NodeSet {
+  nodes: unknown[];
+  size: number;
+  /** The nodes in document order, once that was asked for. */
+  tree: unknown;
+  addArray(this: NodeSet, nodes: readonly unknown[]): void;
+}
+
+declare const xpath: { parse(expression: string): Expression; XNodeSet: { prototype: NodeSet } };
 // biome-ignore lint/style/noDefaultExport: it is how a CommonJS package appears to import
 export default xpath;

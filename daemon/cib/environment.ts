@@ -11,6 +11,7 @@ import { loadValidator, validateConfigured } from '../../cib/schema/validate.js'
 import { isKnown, type SchemaName, versionOf } from '../../cib/schema/versions.js';
 import { upgrade } from '../../cib/upgrade/upgrade.js';
 import type { Element, Node } from '../../cib/xml/element.js';
+import { checkStorable } from './storable.js';
 
 /**
  * Checks changes of one document against its schema, at the cost of the change once the document is
@@ -88,6 +89,7 @@ export function daemonEnvironment(validation: Validation): (now: number) => Perf
   return (now) => ({
     now,
     checkFeatureSet: true,
+    checkStorable,
     validate: (_, editor) => validation.check(editor),
     access: (cib, origin) => (needsAcl(origin.user) ? accessOf(cib, origin, now) : undefined),
     upgrade: async (root, schema) => {

@@ -271,7 +271,8 @@ function restored(root: Element, { attributes, status }: CheckpointState): Eleme
   root.flat.length = 0;
   root.flat.push(...attributes);
   section(root, 'status').remove();
-  root.append(status === '' ? new Element('status') : parseXml(status));
+  // One that was deleted is not made up: the journal may go on to create it.
+  if (status !== '') root.append(parseXml(status));
   return root;
 }
 

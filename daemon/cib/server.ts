@@ -45,7 +45,6 @@ export async function serve({ driver, limits, path, node, log }: ServerOptions):
   const daemon: Daemon = {
     limits,
     node,
-    log,
     submit: (client, id, request) => driver.submit(client, id, request),
     subscribe: (client, interest) => driver.subscribe(client, interest),
     gone: (client) => driver.gone(client),

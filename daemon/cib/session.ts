@@ -28,6 +28,8 @@ export interface Limits {
   readonly messageBytes: number;
   /** The same for anyone else. */
   readonly userMessageBytes: number;
+  /** Tags, and objects and lists of JSON, in such a message: each takes far more memory than its bytes. */
+  readonly userMessageTags: number;
   /** Bytes waiting for a client that does not read them, beyond which it is dropped. */
   readonly backlogBytes: number;
   /** Requests of one client under way, beyond which no more of it is read for a while. */
@@ -52,7 +54,6 @@ export interface Daemon {
   isUnrestricted(user: string): boolean;
   /** Do something for a user when it is the user's turn, which may be now. */
   take(uid: number, work: () => void): void;
-  log(level: 'error' | 'notice' | 'warning', text: string): void;
 }
 
 type State =
@@ -123,7 +124,7 @@ export class Session {
     this.endSmall();
     if (this.pending.length === 0 || this.closed) return;
     if (this.connection.backlog > this.daemon.limits.backlogBytes || !this.isWithinShare()) {
-      this.daemon.log('warning', `client ${this.name} does not read its messages: closing its connection`);
+      this.visitor.complain('warning', `client ${this.name} does not read its messages: closing its connection`);
       this.close();
       return;
     }
@@ -186,7 +187,8 @@ export class Session {
     const { identity } = this.visitor;
     const origin: Origin = {
       ...this.daemon.actingAs(identity, user),
-      client: program,
+      // What the cluster's own daemons change is no event, and is not looked at twice
+      client: identity.privileged ? program : program.replace(/^(?:pacemaker-)+/, ''),
       // Only whom we trust is believed to come from elsewhere
       node: (identity.privileged ? node : undefined) ?? this.daemon.node,
       ...(command !== undefined && { command }),
@@ -202,6 +204,7 @@ export class Session {
 
   private serve({ origin, requests }: Ready, kind: number, id: number, body: string): void {
     try {
+      if (!this.visitor.identity.privileged) checkTags(body, this.daemon.limits.userMessageTags);
       switch (kind) {
         case FRAME.request:
           this.daemon.submit(this.id, id, requests.read(body));
@@ -219,7 +222,7 @@ export class Session {
           throw new CibError('EPROTO', `unknown message ${kind}`);
       }
     } catch (error) {
-      if (!(error instanceof CibError)) this.daemon.log('error', `internal error: ${(error as Error).stack}`);
+      if (!(error instanceof CibError)) this.visitor.complain('error', `internal error: ${(error as Error).stack}`);
       this.failed(id, error instanceof CibError ? error : new CibError('EIO', 'internal error'));
     }
   }
@@ -282,7 +285,7 @@ export class Session {
 
   /** Say why, and close. */
   private refuse(error: CibError): void {
-    this.daemon.log('notice', `closing the connection of client ${this.name}: ${error.message}`);
+    this.visitor.complain('notice', `closing the connection of client ${this.name}: ${error.message}`);
     this.closed = true;
     this.connection.send(encodeFrame(FRAME.failed, 0, writeError(error)));
     this.connection.end();
@@ -295,3 +298,12 @@ export class Session {
 }
 
 const NO_VERSION: Version = { adminEpoch: 0, epoch: 0, numUpdates: 0 };
+
+/** @throws CibError `E2BIG` */
+function checkTags(body: string, most: number): void {
+  if (body.length <= most) return;
+  const opening = /[<{[]|\\u003c/gi;
+  for (let count = 1; opening.test(body); count++) {
+    if (count > most) throw new CibError('E2BIG', `a message with more than ${most} tags`);
+  }
+}

@@ -22,10 +22,12 @@ export const LIMITS: Limits = {
   greetingBytes: 16 * 1024,
   messageBytes: 256 * 1024 * 1024,
   userMessageBytes: 16 * 1024 * 1024,
+  userMessageTags: 200_000,
   backlogBytes: 64 * 1024 * 1024,
   outstanding: 4096,
-  xml: { maxLength: 256 * 1024 * 1024, maxDepth: 256 },
-  userXml: { maxLength: 16 * 1024 * 1024, maxDepth: 256, maxChildren: 20_000, maxAttributes: 1000 },
+  // No patchset can tell of text: the journal and the other nodes would count children differently.
+  xml: { maxLength: 256 * 1024 * 1024, maxDepth: 256, withoutText: true },
+  userXml: { maxLength: 16 * 1024 * 1024, maxDepth: 256, maxChildren: 20_000, maxAttributes: 1000, withoutText: true },
 };
 
 const MEBIBYTE = 1024 * 1024;

@@ -1,7 +1,7 @@
 import { CibError } from '../../cib/result/error.js';
 import type { Accounts } from '../host/accounts.js';
 import type { Clock } from '../host/clock.js';
-import type { Log } from '../host/log.js';
+import type { Log, LogLevel } from '../host/log.js';
 import type { SocketConnection } from '../host/socket-listener.js';
 import { encodeFrame, FRAME } from './frame.js';
 import { type Identity, identify } from './identity.js';
@@ -57,6 +57,7 @@ interface Share {
 /** A client that was let in. */
 export class Visitor {
   private held = 0;
+  private hasLeft = false;
 
   constructor(
     readonly connection: SocketConnection,
@@ -65,13 +66,22 @@ export class Visitor {
     private readonly limit: number,
     /** It has said hello. */
     readonly greeted: () => void,
+    /** Log what is wrong with it: of users who are not privileged, only now and then. */
+    readonly complain: Log,
   ) {}
 
   /** Note how many bytes wait for or from this client. @returns false if the user's share is used up */
   holds(bytes: number): boolean {
+    if (this.hasLeft) return true;
     this.share.bytes += bytes - this.held;
     this.held = bytes;
     return this.share.bytes <= this.limit;
+  }
+
+  /** Its share is free again, whatever is still answered. */
+  leave(): void {
+    this.holds(0);
+    this.hasLeft = true;
   }
 }
 
@@ -103,15 +113,19 @@ export class Admission {
     }
   }
 
-  /** Log what is wrong with a user's clients, now and then. */
+  /** Log why a user's client is refused, now and then. */
   complain(uid: number, text: string): void {
+    this.logSeldom(uid, 'warning', `refused a client of uid ${uid}: ${text}`);
+  }
+
+  private logSeldom(uid: number, level: LogLevel, text: string): void {
     const now = this.options.clock.monotonic();
     const last = this.complained.get(uid);
     if (last !== undefined && now - last < COMPLAINTS) return;
     // Of whom nothing was said for so long need not be remembered.
     for (const [other, at] of this.complained) if (now - at >= COMPLAINTS) this.complained.delete(other);
     this.complained.set(uid, now);
-    this.options.log('warning', `refused a client of uid ${uid}: ${text}`);
+    this.options.log(level, text);
   }
 
   private admit(connection: SocketConnection, identity: Identity): Visitor {
@@ -129,10 +143,11 @@ export class Admission {
       this.complain(uid, 'it did not say hello');
       connection.destroy();
     });
-    const visitor = new Visitor(connection, identity, share, privileged ? Infinity : limits.bytesPerUser, cancel);
+    const log: Log = privileged ? this.options.log : (level, text) => this.logSeldom(uid, level, text);
+    const visitor = new Visitor(connection, identity, share, privileged ? Infinity : limits.bytesPerUser, cancel, log);
     connection.onClose(() => {
       cancel();
-      visitor.holds(0);
+      visitor.leave();
       if (!privileged) this.count--;
       if (--share.connections === 0) this.shares.delete(uid);
     });

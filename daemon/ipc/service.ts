@@ -15,7 +15,7 @@ import { Turns } from './turns.js';
 
 /** Largest request of a privileged client, and of anyone else, in bytes: a CIB to be scheduled is one. */
 const MAX_REQUEST = 256 * 1024 * 1024;
-const MAX_USER_REQUEST = 16 * 1024 * 1024;
+const MAX_USER_REQUEST = 256 * 1024;
 /** Largest first message, which says what the client is called. */
 const MAX_HELLO = 16 * 1024;
 /** What may wait for a client that does not read, in bytes. */
@@ -65,7 +65,7 @@ export async function serve(service: Service, { path, mode, accounts, log }: Ser
   const accept = (connection: SocketConnection) => {
     const visitor = admission.enter(connection);
     if (!visitor) return;
-    const attendant = new Attendant(visitor, service, turns, log);
+    const attendant = new Attendant(visitor, service, turns);
     connections.add(connection);
     connection.onClose(() => {
       connections.delete(connection);
@@ -82,9 +82,9 @@ export async function serve(service: Service, { path, mode, accounts, log }: Ser
 /** Serve a client that has proven by a key, not by the kernel's word, that it may do anything. */
 export function serveTrusted(service: Service, connection: SocketConnection, log: Log): void {
   const identity = { uid: 0, user: 'root', groups: [], privileged: true };
-  const visitor = new Visitor(connection, identity, { connections: 1, bytes: 0 }, Infinity, () => {});
+  const visitor = new Visitor(connection, identity, { connections: 1, bytes: 0 }, Infinity, () => {}, log);
   const turns = new Turns({ now: systemClock.monotonic, pause: afterReading });
-  const attendant = new Attendant(visitor, service, turns, log);
+  const attendant = new Attendant(visitor, service, turns);
   connection.onClose(() => service.gone?.(attendant.caller));
 }
 
@@ -93,14 +93,13 @@ class Attendant {
   readonly caller: Caller & { program: string };
   private readonly reader: FrameReader;
   private outstanding = 0;
-  /** Bytes of requests that wait for their turn. */
+  /** Bytes of requests that have not been answered. */
   private waiting = 0;
 
   constructor(
     private readonly visitor: Visitor,
     private readonly service: Service,
     private readonly turns: Turns,
-    private readonly log: Log,
   ) {
     const { connection, identity } = visitor;
     this.caller = {
@@ -146,22 +145,20 @@ class Attendant {
     this.waiting += body.length;
     const size = body.length;
     if (++this.outstanding === MAX_OUTSTANDING) connection.pause();
-    this.turns.take(identity.uid, () => {
-      this.waiting -= size;
-      void this.answer(id, text);
-    });
+    this.turns.take(identity.uid, () => void this.answer(id, text, size));
   }
 
-  private async answer(id: number, text: string): Promise<void> {
+  private async answer(id: number, text: string, size: number): Promise<void> {
     try {
       const reply = await this.service.request(parsed(text), this.caller);
       this.send(encodeFrame(FRAME.done, id, JSON.stringify(reply ?? null)));
     } catch (error) {
       // A bug in one request is an error to who asked for it.
-      if (!(error instanceof CibError)) this.log('error', `internal error: ${(error as Error).stack}`);
+      if (!(error instanceof CibError)) this.visitor.complain('error', `internal error: ${(error as Error).stack}`);
       const told = error instanceof CibError ? error : new CibError('EIO', 'internal error');
       this.send(encodeFrame(FRAME.failed, id, writeError(told)));
     }
+    this.waiting -= size;
     if (this.outstanding-- === MAX_OUTSTANDING) this.visitor.connection.resume();
   }
 

@@ -105,6 +105,12 @@ const SWAP: Request = {
   ),
 };
 
+const together = (...requests: Request[]): Request => ({ operation: 'transaction', requests });
+const patch = (changes: string): Request => ({
+  operation: 'patch',
+  input: parseXml(`<diff format="2">${changes}</diff>`),
+});
+
 const CHANGES: [name: string, permissions: string, request: Request, allowed: boolean][] = [
   ['own attribute', READ_ALL + WRITE_ROLE, modify('resources', ROLE), true],
   ['another attribute', READ_ALL + WRITE_ROLE, modify('resources', '<primitive id="web" type="Other"/>'), false],
@@ -136,6 +142,14 @@ const CHANGES: [name: string, permissions: string, request: Request, allowed: bo
   ],
   ['another order', READ_ALL + WRITE_DB, SWAP, false],
   ["another order of what is one's own", WRITE_ALL, SWAP, true],
+  ['in a transaction', READ_ALL + WRITE_ROLE, together(modify('resources', ROLE)), true],
+  ['nothing but the version', READ_ALL, { operation: 'replace', xpath: '/cib', input: cibWith(READ_ALL) }, false],
+  [
+    'shaking off a denial',
+    `${WRITE_ALL}<acl_permission id="d" kind="deny" xpath="//primitive[@type='Dummy']/meta_attributes"/>`,
+    modify('resources', '<primitive id="db" type="Other"/>'),
+    false,
+  ],
   ['erase', READ_ALL + WRITE_DB, { operation: 'erase' }, false],
 ];
 
@@ -156,6 +170,8 @@ for (const [name, permissions, request, allowed] of CHANGES) {
   });
 }
 
+const setRole = (value: string): Request => modify('resources', `<nvpair id="db-role" value="${value}"/>`);
+
 /** Requests that would answer otherwise if a hidden value were what they guess. */
 const QUESTIONS: [name: string, request: (guess: string) => Request][] = [
   ['delete by XPath', (guess) => ({ operation: 'delete', xpath: `//nvpair[@value='${guess}']` })],
@@ -166,7 +182,29 @@ const QUESTIONS: [name: string, request: (guess: string) => Request][] = [
   ['replace by XPath', (guess) => ({ operation: 'replace', xpath: `//*[@value='${guess}']`, input: parseXml('<a/>') })],
   ['delete what is like it', (guess) => remove('resources', `<nvpair value="${guess}"/>`)],
   ['delete what is like it, by id', (guess) => remove('resources', `<nvpair id="db-role" value="${guess}"/>`)],
-  ['set the same', (guess) => modify('resources', `<nvpair id="db-role" value="${guess}"/>`)],
+  ['set the same', setRole],
+  ['set another, and back', (guess) => together(setRole('x'), setRole(guess))],
+  [
+    'see whether the version rose',
+    (guess) =>
+      together(setRole(guess), patch('<version><source admin_epoch="0" epoch="1" num_updates="0"/></version>')),
+  ],
+  [
+    'see what is refused first',
+    (guess) =>
+      modify(
+        'configuration',
+        `<configuration><resources>${ROLE.replace('Stopped', guess)}</resources><nodes a="1"/></configuration>`,
+      ),
+  ],
+  [
+    'the same in another order',
+    (guess) => ({
+      operation: 'replace',
+      section: 'resources',
+      input: parseXml(`<nvpair value="${guess}" id="db-role" name="target-role"/>`),
+    }),
+  ],
   [
     'replace by the same',
     (guess) => ({
@@ -214,6 +252,48 @@ t.test('permissions are those of the configuration', async (t) => {
   t.same(unpackAcl(root, 'eve').permissions, []);
   root.child('configuration')?.child('acls')?.remove();
   t.same(unpackAcl(root, 'eve').permissions, []);
+});
+
+t.test('nothing in the status switches ACLs off', async (t) => {
+  const root = cibWith(READ_ALL);
+  const rule = '<rule id="always"><date_expression id="since" operation="gt" start="1960-01-01"/></rule>';
+  const configuration = root.child('configuration');
+  configuration?.child('constraints')?.append(parseXml(`<rsc_location id="l">${rule}</rsc_location>`));
+  configuration?.child('crm_config')?.child('cluster_property_set')?.insert(parseXml('<rule id-ref="always"/>'), 0);
+  root.child('status')?.append(parseXml(rule));
+  t.ok(await accessOf(new Cib(root), { user: 'ann', client: 'test' }, 0));
+});
+
+const times = (count: number, make: (i: number) => string): string =>
+  Array.from({ length: count }, (_, i) => make(i)).join('');
+const everywhere = (operation: 'modify' | 'replace'): Request => ({
+  operation,
+  xpath: '//a',
+  input: parseXml(`<a b="${'x'.repeat(20_000)}"/>`),
+  options: { multiple: true },
+});
+
+/** Requests whose work is the product of two sizes. */
+const COSTLY: Readonly<Record<string, Request>> = {
+  'a long plain XPath': { operation: 'query', xpath: `//*${'[@id]'.repeat(5000)}` },
+  'many XPaths': together(...Array<Request>(10).fill({ operation: 'delete', xpath: '//*[@x or @y]' })),
+  'many searches': remove('status', `<status>${'<b/>'.repeat(5000)}</status>`),
+  'much in the place of many': everywhere('replace'),
+  'much into many': everywhere('modify'),
+  'one id for many': create('status', `<status>${times(5000, (i) => `<b${i} id="x"/>`)}</status>`),
+  'many paths': patch('<change operation="delete" path="/cib/status/b"/>'.repeat(5000)),
+};
+
+t.test('no request keeps the others waiting', async (t) => {
+  const root = cibWith(WRITE_ALL);
+  for (let i = 0; i < 2000; i++) root.child('status')?.append(parseXml(`<a id="a${i}"/>`));
+  const [cib, before] = [new Cib(root), serialize(root)];
+  const env: PerformEnv = { now: 0, access: (at, origin) => accessOf(at, origin, 0) };
+  const ask = (request: Request, user = 'ann') => perform(cib, { ...request, origin: { user, client: 'test' } }, env);
+  for (const [name, request] of Object.entries(COSTLY)) await t.rejects(ask(request), { code: 'E2BIG' }, name);
+  t.equal(serialize(root), before);
+  await t.resolves(ask(everywhere('replace'), 'root'), 'root is not bound');
+  await t.resolves(ask({ operation: 'replace', input: root.clone() }), 'and all of a large CIB can be replaced');
 });
 
 t.test('whom ACLs do not bind', async (t) => {

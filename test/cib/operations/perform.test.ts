@@ -1,4 +1,5 @@
 import t from 'tap';
+import { Budget } from '../../../cib/document/budget.js';
 import { Cib } from '../../../cib/document/cib.js';
 import type { PerformEnv } from '../../../cib/operations/environment.js';
 import { OperationError } from '../../../cib/operations/failure.js';
@@ -386,6 +387,7 @@ t.test('hooks', async (t) => {
     writes: true,
     readable: () => undefined,
     select: () => [],
+    budget: () => new Budget(Infinity, 'it'),
     sees: () => false,
     check: () => {
       throw new CibError('EACCES');

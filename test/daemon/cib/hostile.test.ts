@@ -1,4 +1,5 @@
 import t from 'tap';
+import { parseXml } from '../../../cib/xml/parse.js';
 import { type Daemon, type Limits, Session } from '../../../daemon/cib/session.js';
 import { LIMITS } from '../../../daemon/cib/settings.js';
 import { readAccounts } from '../../../daemon/host/accounts.js';
@@ -63,7 +64,6 @@ function daemonOf({ driver }: Life, limits: Limits = LIMITS): Daemon {
   return {
     limits,
     node: 'here',
-    log: () => {},
     submit: (client, id, request) => driver.submit(client, id, request),
     subscribe: (client, interest) => driver.subscribe(client, interest),
     gone: (client) => driver.gone(client),
@@ -280,4 +280,98 @@ t.test('users cannot fill the CIB without end, and root can go on', async (t) =>
   t.same(codes, [undefined, undefined, undefined, undefined, 'EFBIG']);
   t.equal((await ask(root, 1, '{"operation":"create","section":"status"}\n<b/>'))?.kind, FRAME.done);
   daemon.scheduler.stop();
+});
+
+const ofStatus = (operation: string, xml: string): string => `{"operation":"${operation}","section":"status"}\n${xml}`;
+const patching = (change: string): string => `{"operation":"patch"}\n<diff format="2">${change}</diff>`;
+const nested = (levels: number, inside = ''): string => `${'<n>'.repeat(levels)}${inside}${'</n>'.repeat(levels)}`;
+
+/** Requests that are XML, and would leave a document or a journal that is none, or says something else. */
+const POISONS: Readonly<Record<string, readonly string[]>> = {
+  'XML 1.1': [ofStatus('create', '<?xml version="1.1"?><a b="&#1;"/>')],
+  'as deep as a message may be': [ofStatus('create', nested(255))],
+  'deeper and deeper': [
+    ofStatus('create', '<a id="0"/>'),
+    ...[0, 1, 2].map((i) => ofStatus('modify', `<a id="${i}">${nested(100, `<a id="${i + 1}"/>`)}</a>`)),
+  ],
+  'an id that ends a path': [ofStatus('create', `<a id="x']/y"/>`), ofStatus('modify', `<a id="x']/y" b="1"/>`)],
+  'an element like a comment': [
+    ofStatus('create', '<a><!--x--><comment/></a>'),
+    ofStatus('modify', '<comment b="1"/>'),
+  ],
+  text: [
+    patching('<change operation="create" path="/cib/status" position="0"><a>text<b/></a></change>'),
+    patching('<change operation="create" path="/cib/status/a" position="1"><c/></change>'),
+  ],
+  CDATA: [ofStatus('create', '<status><![CDATA[x]]></status>')],
+};
+
+for (const [name, texts] of Object.entries(POISONS)) {
+  t.test(`what is stored can be read again: ${name}`, async (t) => {
+    const disk = freshDisk();
+    const daemon = await begin(disk, randomFrom(1), { checkpointBytes: 1e9, checkpointDelay: 1e9 });
+    const wire = connect(daemon, 1);
+    wire.hello();
+    for (const [i, text] of [...texts, ofStatus('create', '<later/>')].entries()) wire.receive(request(i + 1, text));
+    await settle(daemon);
+    const document = await documentOf(daemon);
+    t.ok(parseXml(document).child('status')?.child('later'));
+    daemon.scheduler.stop();
+    const again = await begin(
+      disk.cut(() => 0),
+      randomFrom(1),
+    );
+    t.equal(await documentOf(again), document);
+    again.scheduler.stop();
+  });
+}
+
+t.test("a user's message is bounded in its tags, and is none of a daemon", async (t) => {
+  const daemon = await begin(freshDisk(), randomFrom(1));
+  const ann = connect(daemon, 1, { ...LIMITS, userMessageTags: 10 }, 1000);
+  ann.receive(encodeFrame(FRAME.hello, 0, '{"protocol":1,"program":"pacemaker-pacemaker-attrd"}'));
+  ann.receive(request(1, ofStatus('create', nested(10))));
+  t.match(ann.sent.at(-1)?.text, 'E2BIG');
+  ann.receive(request(2, '{"operation":"create","section":"nodes"}\n<node id="1" uname="n"/>'));
+  await settle(daemon);
+  t.match(await documentOf(daemon), 'update-client="attrd"');
+  daemon.scheduler.stop();
+});
+
+t.test('a comment is kept also where the text of its element was known', async (t) => {
+  const daemon = await begin(freshDisk(), randomFrom(1));
+  const wire = connect(daemon, 1);
+  wire.hello();
+  const after = async (text: string): Promise<string> => {
+    wire.receive(request(1, text));
+    await settle(daemon);
+    return documentOf(daemon);
+  };
+  await after(ofStatus('create', `<status><a/><large b="${'x'.repeat(5000)}"/></status>`));
+  t.match(await after(ofStatus('modify', '<a><!--noted--></a>')), 'noted');
+  t.notMatch(await after(ofStatus('replace', '<a/>')), 'noted');
+  daemon.scheduler.stop();
+});
+
+t.test('a status that was deleted is not there twice after a crash', async (t) => {
+  const disk = freshDisk();
+  const daemon = await begin(disk, randomFrom(1), { checkpointBytes: 5000, checkpointDelay: 1e9 });
+  const wire = connect(daemon, 1);
+  wire.hello();
+  for (const text of [
+    patching('<change operation="delete" path="/cib/status"/>'),
+    `{"operation":"create","section":"nodes"}\n<node id="1" uname="${'n'.repeat(5000)}"/>`,
+    ofStatus('modify', '<status><a/></status>'),
+  ]) {
+    wire.receive(request(1, text));
+    await settle(daemon);
+  }
+  const document = await documentOf(daemon);
+  daemon.scheduler.stop();
+  const again = await begin(
+    disk.cut(() => 0),
+    randomFrom(1),
+  );
+  t.equal(await documentOf(again), document);
+  again.scheduler.stop();
 });

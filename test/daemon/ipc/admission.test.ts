@@ -124,3 +124,13 @@ t.test("bytes count together for a user's clients, and not for root's", async (t
   t.ok(two.visitor?.holds(100));
   t.ok(root.visitor?.holds(1e9));
 });
+
+t.test('who was let in does not fill the log either, and leaves nothing behind', async (t) => {
+  const { enter, logged } = begin();
+  const [one, two] = [enter(ANN), enter(ANN)];
+  for (const { visitor } of [one, two]) visitor?.complain('notice', 'garbage');
+  t.same(logged, ['garbage']);
+  one.wire.destroy();
+  one.visitor?.holds(60);
+  t.ok(two.visitor?.holds(100));
+});
