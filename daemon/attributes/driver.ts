@@ -95,6 +95,11 @@ export class AttributesDriver implements Service {
     return this.manager.idOf(node === 'localhost' ? this.host.membership.self.name : node);
   }
 
+  /** The nodes that have a value of an attribute. */
+  nodesWith(name: string): string[] {
+    return this.manager.query(name)?.map(({ node }) => node) ?? [];
+  }
+
   ask(request: AttributesRequest, client: string): unknown {
     if (request.kind === 'query') {
       const values = this.manager.query(request.name, request.node);

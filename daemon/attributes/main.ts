@@ -55,7 +55,12 @@ export const runAttributes = (args: readonly string[]): Promise<number> =>
     });
     overwritten = (by) => driver.overwritten(by);
     const path = `${runDirectories(env)[0]}/attributes`;
-    const equivalent = (body: unknown) => equivalentRequests(body, (node) => driver.idOf(node));
+    const equivalent = (body: unknown) =>
+      equivalentRequests(
+        body,
+        (node) => driver.idOf(node),
+        (name) => driver.nodesWith(name),
+      );
     const close = await serve(guarded(driver, equivalent, env, NAME), {
       path,
       mode: 0o666,

@@ -1,21 +1,27 @@
 import type { Request } from '../../cib/operations/request.js';
 import { xpathLiteral } from '../../cib/xpath/literal.js';
 import type { AttributesRequest } from '../clients/attributes/live.js';
+import { WRITING_STATUS } from '../clients/cib/guard.js';
 import { checkRequest } from '../ipc/shape.js';
 import { ATTRIBUTES_REQUESTS } from './request.js';
 import { writeRequest } from './status.js';
 
 /** No attribute has it: setting it is a change. */
 const OTHER_VALUE = 'f3b1c7e4-may-this-be-changed';
-/** Stands for all attributes of a node. */
+/** Stands for all attributes of a node, and for all nodes. */
 const ANY = 'any';
 
 /**
  * What a request to the attribute manager would be to the CIB, for users whom ACLs bind: who may read or write an
  * attribute there, may do so here.
  * @param idOf id of a node by its name, `localhost` for this one; undefined if it is not known
+ * @param nodesWith the nodes that have a value of an attribute
  */
-export function equivalentRequests(body: unknown, idOf: (node: string) => string | undefined): readonly Request[] {
+export function equivalentRequests(
+  body: unknown,
+  idOf: (node: string) => string | undefined,
+  nodesWith: (name: string) => readonly string[],
+): readonly Request[] {
   const request = checkRequest<AttributesRequest>(body, ATTRIBUTES_REQUESTS);
   const write = (
     node: string | undefined,
@@ -27,16 +33,26 @@ export function equivalentRequests(body: unknown, idOf: (node: string) => string
     const value = { nodeId: idOf(host) ?? host, setType: type, setId: id, name, value: OTHER_VALUE };
     return writeRequest({ erased: [], values: [value], news: [] }).requests ?? [];
   };
+  const read = (node: string | undefined, name: string): Request => {
+    const state = node === undefined ? '' : `[@id=${xpathLiteral(idOf(node) ?? node)}]`;
+    const xpath = `/cib/status/node_state${state}/transient_attributes/*/nvpair[@name=${xpathLiteral(name)}]`;
+    return { operation: 'query', xpath };
+  };
   switch (request.kind) {
     case 'query': {
-      const node = request.node === undefined ? '' : `[@id=${xpathLiteral(idOf(request.node) ?? request.node)}]`;
-      const xpath = `/cib/status/node_state${node}/transient_attributes/*/nvpair[@name=${xpathLiteral(request.name)}]`;
-      return [{ operation: 'query', xpath }];
+      const { node, name } = request;
+      return [node, ...(node === undefined ? nodesWith(name) : [])].map((each) => read(each, name));
     }
     case 'update':
-      return request.updates.flatMap(({ node, name, set }) => write(node, name, set));
-    case 'clear-failures':
-      return write(request.filter.node, `fail-count-${request.filter.resource ?? ANY}`);
+      // A pattern is no name: it stands for attributes that nobody can tell yet.
+      return request.updates.flatMap(({ node, name, set, pattern }) =>
+        pattern ? WRITING_STATUS : write(node, name, set),
+      );
+    case 'clear-failures': {
+      const { node, resource = ANY } = request.filter;
+      // Without a node it is for all, so for one that no permission names, too.
+      return write(node ?? ANY, `fail-count-${resource}`);
+    }
     case 'forget-node':
       return write(request.node, ANY);
     case 'refresh':

@@ -80,7 +80,12 @@ export class Writes {
   get deadline(): number | undefined {
     if (this.underWay) return undefined;
     const times = [...this.due.values(), ...(this.erased.size > 0 ? [0] : [])];
-    return times.length === 0 ? undefined : Math.max(Math.min(...times), this.retryAt ?? 0);
+    return times.length === 0
+      ? undefined
+      : Math.max(
+          times.reduce((a, b) => Math.min(a, b)),
+          this.retryAt ?? 0,
+        );
   }
 
   /** What is to be written now, if anything. */

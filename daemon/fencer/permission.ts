@@ -15,6 +15,8 @@ export function equivalentRequests(body: unknown): readonly Request[] {
       return [writingState(request.request.target)];
     case 'confirm':
       return [writingState(request.target)];
+    case 'run':
+      return ['any', request.target ?? 'any'].map(writingState);
     case 'history':
     case 'devices':
     case 'listen':

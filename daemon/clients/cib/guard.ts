@@ -11,12 +11,21 @@ import { openLive } from './live.js';
  */
 export type Equivalent = (body: unknown) => readonly Request[];
 
+/** A user's requests that wait to be checked. */
+interface Line {
+  length: number;
+  last: Promise<void>;
+}
+
+const LONGEST_LINE = 256;
+
 /**
  * A service that gives users no more than the CIB's ACLs do: what daemons know and do would be a way
  * around them. Without ACLs, and for whom they do not bind, everything is as it was.
  */
 export function guarded(service: Service, equivalent: Equivalent, env: ClientEnvironment, program: string): Service {
-  const check = async (body: unknown, { user }: Caller): Promise<void> => {
+  const lines = new Map<string, Line>();
+  const check = async (body: unknown, user: string): Promise<void> => {
     const requests = equivalent(body);
     const client = await openLive({ ...env, CIB_user: user }, program, { command: program });
     try {
@@ -25,9 +34,24 @@ export function guarded(service: Service, equivalent: Equivalent, env: ClientEnv
       await client.close();
     }
   };
+  /** One of a user's at a time: each takes a connection to the CIB, which counts as root's there. */
+  const inTurn = (body: unknown, { user }: Caller): Promise<void> => {
+    const line = lines.get(user) ?? { length: 0, last: Promise.resolve() };
+    if (line.length >= LONGEST_LINE) throw new CibError('EBUSY', `user ${user} has asked for too much at once`);
+    lines.set(user, line);
+    line.length++;
+    const checked = line.last.then(() => check(body, user));
+    const leave = (): void => {
+      if (--line.length === 0) lines.delete(user);
+    };
+    line.last = checked.then(leave, leave);
+    return checked;
+  };
   return {
     request: (body, caller) =>
-      caller.privileged ? service.request(body, caller) : check(body, caller).then(() => service.request(body, caller)),
+      caller.privileged
+        ? service.request(body, caller)
+        : inTurn(body, caller).then(() => service.request(body, caller)),
     gone: (caller) => service.gone?.(caller),
   };
 }
@@ -51,6 +75,13 @@ async function tryOut(client: LiveClient, request: Request): Promise<void> {
 
 /** Stands for hearing what nodes do. */
 export const READING_STATES: Request = { operation: 'query', xpath: '/cib/status/node_state[@uname]' };
+
+/** Stands for changing what is not named. */
+export const WRITING_STATUS: Request = {
+  operation: 'modify',
+  section: 'status',
+  input: new Element('status', { 'may-this-be-changed': 'true' }),
+};
 
 /** Stands for deciding what becomes of a node. */
 export function writingState(node: string): Request {

@@ -24,10 +24,18 @@ const CIB = cibWith({
   ].join(''),
   status:
     '<node_state id="1" uname="node1"><transient_attributes id="1"><instance_attributes id="status-1">' +
-    '<nvpair id="status-1-ping" name="ping" value="1"/></instance_attributes></transient_attributes></node_state>',
+    '<nvpair id="status-1-ping" name="ping" value="1"/><nvpair id="status-1-load" name="load" value="1"/>' +
+    '</instance_attributes></transient_attributes></node_state>' +
+    '<node_state id="2" uname="node2"><transient_attributes id="2"><instance_attributes id="status-2">' +
+    '<nvpair id="status-2-load" name="load" value="1"/></instance_attributes></transient_attributes></node_state>',
 });
 
-const ATTRIBUTES: Equivalent = (body) => attributes(body, (node) => (node === 'localhost' ? '1' : node.slice(-1)));
+const ATTRIBUTES: Equivalent = (body) =>
+  attributes(
+    body,
+    (node) => (node === 'localhost' ? '1' : node.slice(-1)),
+    (name) => (name === 'load' ? ['node1', 'node2'] : ['node1']),
+  );
 const update = (name: string, node?: string) => ({ kind: 'update', wait: 'no', updates: [{ name, value: '1', node }] });
 const fence = (target: string) => ({ kind: 'fence', request: { target, action: 'off', timeout: 1000 } });
 
@@ -36,7 +44,10 @@ const TABLE: readonly (readonly [service: Equivalent, body: object, others: read
   [ATTRIBUTES, { kind: 'query', name: 'ping' }, ['reader', 'node1-admin']],
   [ATTRIBUTES, update('ping'), ['node1-admin']],
   [ATTRIBUTES, update('ping', 'node2'), []],
-  [ATTRIBUTES, { kind: 'clear-failures', filter: {} }, ['node1-admin']],
+  [ATTRIBUTES, { kind: 'clear-failures', filter: { node: 'node1' } }, ['node1-admin']],
+  [ATTRIBUTES, { kind: 'clear-failures', filter: {} }, []],
+  [ATTRIBUTES, { kind: 'query', name: 'load' }, ['reader']],
+  [ATTRIBUTES, { kind: 'update', wait: 'no', updates: [{ name: 'ping|.*', pattern: true }] }, []],
   [ATTRIBUTES, { kind: 'forget-node', node: 'node2', purge: false }, []],
   [fencer, { kind: 'history' }, ['reader', 'node1-admin']],
   [fencer, fence('node1'), ['node1-admin']],
@@ -75,6 +86,13 @@ t.test('daemons are no way around the ACLs', { timeout: 60_000 }, async (t) => {
   }
   await t.rejects(ask(controller, { kind: 'shutdown' }, 'admin'), { code: 'EACCES' });
   await t.rejects(ask(fencer, { kind: 'nonsense' }, 'admin'), { code: 'EPROTO' });
+  const unwritable = { kind: 'update', wait: 'no', updates: [{ name: 'ping', value: '\u0001' }] };
+  await t.rejects(ask(ATTRIBUTES, unwritable, 'admin'), { code: 'EPROTO' });
+  const service = guarded({ request: () => 'done' }, fencer, env, 'test');
+  const history = async (user: string) => service.request({ kind: 'history' }, { user } as Caller);
+  const flood = Promise.allSettled(Array.from({ length: 257 }, () => history('nobody-in-particular')));
+  t.equal(await history('reader'), 'done', 'who asks for much waits alone');
+  t.match((await flood).at(-1), { reason: { code: 'EBUSY' } });
   const input = parseXml('<nvpair id="acl" name="enable-acl" value="false"/>');
   await cib.call({ operation: 'modify', section: 'crm_config', input });
   t.ok(await may(fencer, fence('node2'), 'nobody-in-particular'), 'without ACLs');
