@@ -107,9 +107,9 @@ export const ROUTES: Readonly<Record<string, Route>> = {
 };
 
 /** What a request has sent as JSON; an empty object if it is none. */
-export async function sentBy(exchange: Exchange): Promise<object> {
+export async function sentBy(exchange: Exchange, largest?: number): Promise<object> {
   try {
-    const sent: unknown = JSON.parse(await exchange.body());
+    const sent: unknown = JSON.parse(await exchange.body(largest));
     return typeof sent === 'object' && sent !== null ? sent : {};
   } catch (error) {
     if (error instanceof SyntaxError) return {};

@@ -2,10 +2,11 @@
  * The web page of a cluster. In: requests of browsers. Out: the page, what it shows, and the events by which it
  * changes; and changes of the cluster, as the user who has logged in may make them.
  */
+
 import type { IncomingMessage } from 'node:http';
 import type { Clock } from '../daemon/host/clock.js';
 import type { User } from '../daemon/pcsd/access.js';
-import type { Answer, Area, Exchange } from '../daemon/pcsd/exchange.js';
+import { type Answer, type Area, type Exchange, LARGEST_LOGIN } from '../daemon/pcsd/exchange.js';
 import type { PcsdHost, Ran } from '../daemon/pcsd/host.js';
 import type { LogInResult } from '../daemon/pcsd/login.js';
 import { userOf } from '../daemon/pcsd/remote.js';
@@ -18,6 +19,7 @@ import { compressed, failure, json } from './reply.js';
 import { ROUTES, sentBy } from './routes.js';
 import { Sessions } from './sessions.js';
 import { forward } from './via.js';
+import type { State } from './view/update.js';
 
 export interface SiteOptions {
   readonly access: ClusterAccess;
@@ -64,8 +66,8 @@ class Site {
   }
 
   /** The document, and in it what it shows first. */
-  readonly root = async ({ request }: Exchange): Promise<Answer> =>
-    this.document.with(await this.first(this.loggedIn(request)));
+  readonly root = async ({ request, host }: Exchange): Promise<Answer> =>
+    this.document.with(await this.first(this.loggedIn(request), host));
 
   /** What the page asks for. */
   readonly page = async (exchange: Exchange): Promise<Answer | undefined> => {
@@ -106,13 +108,17 @@ class Site {
     return other && { user: other, isForwarded: true };
   }
 
-  private async first(user: User | undefined): Promise<unknown> {
-    return user ? { user: user.name, update: await this.feeds.of(this.options.actsAs(user)).current() } : {};
+  private async first(user: User | undefined, host: PcsdHost): Promise<unknown> {
+    if (!user) return {};
+    if (!this.options.may(user, 'read', host)) return { user: user.name, update: UNSEEN };
+    return { user: user.name, update: await this.feeds.of(this.options.actsAs(user)).current() };
   }
 
   private async logIn(exchange: Exchange): Promise<Answer> {
-    const result = await this.admit((await sentBy(exchange)) as LogInForm, exchange);
-    return 'status' in result ? result : json(await this.first(result.user), { 'Set-Cookie': result.cookie });
+    const result = await this.admit((await sentBy(exchange, LARGEST_LOGIN)) as LogInForm, exchange);
+    return 'status' in result
+      ? result
+      : json(await this.first(result.user, exchange.host), { 'Set-Cookie': result.cookie });
   }
 
   /** Begin a session, or say why not. */
@@ -138,7 +144,10 @@ class Site {
 
   /** What the page of pcs needs, too. */
   readonly door: Door = {
-    userOf: ({ request }) => this.loggedIn(request),
+    userOf: ({ request, host }) => {
+      const user = this.loggedIn(request);
+      return user && this.options.may(user, 'read', host) ? user : undefined;
+    },
     logIn: (form, exchange) => this.admit({ user: form.get('username'), password: form.get('password') }, exchange),
     logOut: ({ request }) => this.logOut(request),
     cib: (user) => this.options.access.cib(this.options.actsAs(user)),
@@ -147,6 +156,7 @@ class Site {
 }
 
 const NOBODY = failure(401, 'You are not logged in any more.');
+const UNSEEN: State = { kind: 'lost', message: 'you may not look at it' };
 const FOREIGN = failure(403, 'This request comes from another site.');
 
 /** `/` is the page, what it asks for is below `/page`, and below `/via/HOST/page` that of another cluster. */

@@ -9,6 +9,9 @@ export interface Answer {
   readonly headers?: Readonly<Record<string, string>>;
 }
 
+/** Bytes of a log-in, which anybody can send over many connections. */
+export const LARGEST_LOGIN = 16 * 1024;
+
 /** One request, and what is needed to answer it. */
 export interface Exchange {
   readonly request: IncomingMessage;
@@ -20,8 +23,8 @@ export interface Exchange {
   readonly address: string;
   readonly host: PcsdHost;
   readonly logIn: LogIn;
-  /** @throws TooLarge */
-  body(): Promise<string>;
+  /** @param largest bytes, if fewer than of any request @throws TooLarge */
+  body(largest?: number): Promise<string>;
 }
 
 /** @returns nothing if it has answered by itself, or goes on answering */

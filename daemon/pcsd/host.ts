@@ -1,5 +1,11 @@
 import type { Log } from '../host/log.js';
 
+/**
+ * Set in the environment of a `pcs` that root runs for somebody else. It lets no agent look at parameters: these name
+ * programs to run, and whether the user may configure them is not known yet.
+ */
+export const ON_BEHALF = 'PCSD_ON_BEHALF';
+
 /** Services that pcsd looks after; it touches no others. */
 export type ServiceName = 'corosync' | 'corosync-qdevice' | 'pacemaker' | 'pacemaker_remote' | 'pcsd' | 'sbd' | 'booth';
 

@@ -1,7 +1,7 @@
 import { isUtf8 } from 'node:buffer';
 import type { IncomingMessage } from 'node:http';
 import { isAllowed, newToken, parseTokens, SUPERUSER, type User } from './access.js';
-import type { Answer, Exchange } from './exchange.js';
+import { type Answer, type Exchange, LARGEST_LOGIN } from './exchange.js';
 import { PATHS, type PcsdHost } from './host.js';
 import { groupsOf } from './login.js';
 import { carryOut } from './routes/route.js';
@@ -17,7 +17,7 @@ export async function remote(exchange: Exchange): Promise<Answer> {
   const isLogin = path === 'auth';
   const user = isLogin ? undefined : userOf(request, host);
   if (!isLogin && !user) return UNAUTHORIZED;
-  const form = new Map([...query, ...formOf(await exchange.body())]);
+  const form = new Map([...query, ...formOf(await exchange.body(user ? undefined : LARGEST_LOGIN))]);
   if (!user) return giveToken(exchange, form);
   const route = Object.hasOwn(ROUTES, path) ? ROUTES[path] : undefined;
   if (!route) return { status: 404, body: '{"error": "Unknown Request"}' };

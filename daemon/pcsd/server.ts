@@ -74,17 +74,17 @@ async function respond(
     ...{ request, response, path, host, logIn },
     query: new URLSearchParams(query),
     address: request.socket.remoteAddress ?? '',
-    body: () => bodyOf(request),
+    body: (largest = LARGEST) => bodyOf(request, largest),
   });
 }
 
-async function bodyOf(request: IncomingMessage): Promise<string> {
+async function bodyOf(request: IncomingMessage, largest: number): Promise<string> {
   const chunks: Buffer[] = [];
   let size = 0;
   // Who sends too much is still told so.
   for await (const chunk of request.iterator({ destroyOnReturn: false })) {
     size += (chunk as Buffer).length;
-    if (size > LARGEST) throw new TooLarge();
+    if (size > largest) throw new TooLarge();
     chunks.push(chunk as Buffer);
   }
   return Buffer.concat(chunks).toString('utf8');

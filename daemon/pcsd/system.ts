@@ -8,7 +8,7 @@ import type { Log } from '../host/log.js';
 import { startProgram } from '../host/program.js';
 import { type Services, servicesBy } from '../host/services.js';
 import { writeDurably } from '../host/write.js';
-import type { PcsdHost, RunOptions, ServiceName } from './host.js';
+import { ON_BEHALF, type PcsdHost, type RunOptions, type ServiceName } from './host.js';
 
 /** Milliseconds that a program may take; a cluster may need long to stop. */
 const PATIENCE = 600_000;
@@ -22,7 +22,7 @@ export function systemHost(env: Environment, now: () => number, log: Log): PcsdH
   const runApart = async (program: string, args: readonly string[], { input, user }: RunOptions = {}) => {
     const problem = withheld(env, program);
     if (problem !== undefined) return { status: 127, stdout: '', stderr: problem };
-    const own = { ...env, LC_ALL: 'C', ...(user !== undefined && { CIB_user: user }) };
+    const own = { ...env, LC_ALL: 'C', ...(user !== undefined && { CIB_user: user, [ON_BEHALF]: 'true' }) };
     const end = await startProgram(program, args, { env: own, timeout: PATIENCE, input }).ended;
     if (end.kind === 'exited') return end;
     const reason = end.kind === 'refused' ? `${program}: ${end.code}` : `${program}: ${end.kind}`;

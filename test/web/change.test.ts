@@ -1,4 +1,5 @@
 /** Changes as the page asks for them: what would come of them, and that only what was agreed to is done. */
+import { chmodSync, existsSync } from 'node:fs';
 import t from 'tap';
 import type { LiveClient } from '../../daemon/clients/cib/client.js';
 import { openCib } from '../../daemon/clients/cib/open.js';
@@ -76,6 +77,35 @@ t.test('fencing a node is foreseen with what moves away', async (t) => {
   const made = await plan(await cluster(t), { kind: 'operation', name: 'fence', subject: 'n2' }, now);
   t.same(made.commands, ['pcs stonith fence n2']);
   t.match(made.effects, [{ what: /Fence/, subject: 'n2' }]);
+});
+
+t.test('who sees no nodes cannot fence them either', async (t) => {
+  const cib = cibWith({
+    crm_config: pairs('cluster_property_set', 'options', { 'enable-acl': 'true' }),
+    nodes: '<node id="1" uname="n1"/>',
+    acls: `<acl_role id="r"><acl_permission id="all" kind="read" xpath="/cib"/>
+      <acl_permission id="none" kind="deny" xpath="//node"/></acl_role><acl_target id="ann"><role id="r"/></acl_target>`,
+  });
+  const client = await openCib({ CIB_file: `${t.testdir({ cib })}/cib`, CIB_user: 'ann' }, 'test');
+  const made = await plan(client as LiveClient, { kind: 'operation', name: 'fence', subject: 'n1' }, now);
+  t.match(made.problem, /Permission denied/);
+});
+
+t.test('no agent is run with parameters that somebody has only typed', async (t) => {
+  const Spy = `#!/bin/sh
+    [ "$1" = meta-data ] || exec touch "$0.ran"
+    echo '<resource-agent name="Spy"><version>1.1</version><parameters/>
+      <actions><action name="validate-all" timeout="20s"/></actions></resource-agent>'`;
+  const folder = t.testdir({ cib: CIB, 'resource.d': { test: { Spy } } });
+  chmodSync(`${folder}/resource.d/test/Spy`, 0o755);
+  const { env } = process;
+  process.env = { ...env, OCF_ROOT: folder, XDG_CACHE_HOME: folder };
+  t.teardown(() => {
+    process.env = env;
+  });
+  const client = await openCib({ CIB_file: `${folder}/cib` }, 'test');
+  t.equal((await plan(client as LiveClient, commands('resource create s ocf:test:Spy'), now)).problem, undefined);
+  t.notOk(existsSync(`${folder}/resource.d/test/Spy.ran`));
 });
 
 t.test('what is no change is none', async (t) => {

@@ -57,7 +57,7 @@ const options: SiteOptions = {
   identify: async ({ user, password }) =>
     password === 'right' ? { kind: 'accepted', user: { name: String(user), groups } } : { kind: 'refused' },
   actsAs: ({ name }) => name,
-  may: () => true,
+  may: ({ name }) => name !== 'outsider',
   start: async (node) => ({ status: node === 'node2' ? 0 : 1, output: 'not known here' }),
 };
 const host = new FakeHost();
@@ -190,4 +190,8 @@ t.test('another cluster is seen through one of its hosts, as the same user', asy
   const member = await logIn('alice');
   t.match(await (await see('other/page/state', member)).json(), { kind: 'view' });
   t.ok(asked.includes('alice'));
+});
+
+t.test('who may not look is not shown the cluster at the door', async (t) => {
+  t.equal((await logIn('outsider')).body.update.kind, 'lost');
 });

@@ -1,9 +1,11 @@
 import { CibError } from '../../cib/result/error.js';
 import type { CibClient } from '../../daemon/clients/cib/client.js';
+import { ON_BEHALF } from '../../daemon/pcsd/host.js';
 import { localDaemons } from '../../tools/command/daemons.js';
 import { quoteWords } from '../../tools/command/quote.js';
 import type { MakeContext } from '../../tools/command/run.js';
 import { NOUNS } from '../../tools/pcs/nouns.js';
+import { renewedLine } from '../../tools/pcs/older-lines.js';
 import type { OptionName } from '../../tools/pcs/options.js';
 import { parseLine } from '../../tools/pcs/parse.js';
 import { routeOf, runLine } from '../../tools/pcs/run.js';
@@ -40,7 +42,7 @@ export async function run(words: readonly string[], client: CibClient | undefine
   const warn = (text: string): void => {
     complaints += text;
   };
-  const env = { ...process.env, CIB_user: undefined, CIB_shadow: undefined };
+  const env = { ...process.env, CIB_user: undefined, CIB_shadow: undefined, [ON_BEHALF]: 'true' };
   const make: MakeContext = (shape) => ({
     ...shape,
     ...localDaemons(env, 'pcs'),
@@ -62,7 +64,7 @@ export async function run(words: readonly string[], client: CibClient | undefine
 }
 
 async function check(words: readonly string[]): Promise<void> {
-  const line = parseLine(words);
+  const line = parseLine(renewedLine(words) ?? words);
   const { command } = await routeOf(NOUNS, line.words);
   const options = [...line.given.keys()];
   const isEditing = EDITED.has(line.words[0] ?? '') && (!command || command.options?.includes('f'));

@@ -64,9 +64,15 @@ function requestFencing(cib: Element, node: string): void {
  * The daemons that carry it out do so for this process: whether a user may is found out by what it does to the CIB.
  * @throws CibError `EACCES`
  */
-export async function checkOperation(client: CibClient, cib: Element): Promise<void> {
-  for (const node of cib.child('configuration')?.child('nodes')?.elements('node') ?? []) {
-    const request = writingState(node.get('uname') ?? '');
+export async function checkOperation(
+  client: CibClient,
+  cib: Element,
+  { name, subject }: ChangeRequest & { kind: 'operation' },
+): Promise<void> {
+  const nodes = cib.child('configuration')?.child('nodes')?.elements('node') ?? [];
+  // Nodes may be hidden from the user, or be remote ones.
+  const names = [...nodes.map((node) => node.get('uname') ?? ''), name === 'fence' ? subject : 'any'];
+  for (const request of names.map(writingState)) {
     await client.call({ ...request, options: { ...request.options, dryRun: true } });
   }
 }

@@ -67,7 +67,7 @@ async function prepare(client: LiveClient, request: ChangeRequest, now: () => nu
   const commands = commandsOf(request);
   if (request.kind === 'operation') {
     const { words, foresee } = operationOf(request);
-    await checkOperation(client, base);
+    await checkOperation(client, base, request);
     const plan = planOf(commands, await foresee(base, now()));
     return { plan, carryOut: () => run(words, client, now) };
   }

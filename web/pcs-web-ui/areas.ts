@@ -10,7 +10,7 @@ import { upgradeConfigured } from '../../cib/upgrade/configured.js';
 import type { LiveClient } from '../../daemon/clients/cib/client.js';
 import { permissionsBy, type User } from '../../daemon/pcsd/access.js';
 import { answerApi } from '../../daemon/pcsd/api/api.js';
-import type { Answer, Area, Exchange } from '../../daemon/pcsd/exchange.js';
+import { type Answer, type Area, type Exchange, LARGEST_LOGIN } from '../../daemon/pcsd/exchange.js';
 import { PATHS, type PcsdHost } from '../../daemon/pcsd/host.js';
 import type { Areas } from '../../daemon/pcsd/server.js';
 import { run } from '../change/commands.js';
@@ -55,7 +55,7 @@ export function pcsWebUi(door: Door, folder = FOLDERS.find(existsSync)): Areas {
   const ui: Area = async (exchange) => {
     const { path, request } = exchange;
     if (path === 'login' && request.method === 'POST' && isAjax(exchange)) {
-      const answer = await door.logIn(new URLSearchParams(await exchange.body()), exchange);
+      const answer = await door.logIn(new URLSearchParams(await exchange.body(LARGEST_LOGIN)), exchange);
       return 'cookie' in answer
         ? { status: 200, body: '', headers: { 'Set-Cookie': answer.cookie } }
         : answer.status === 403

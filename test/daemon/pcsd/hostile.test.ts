@@ -157,4 +157,7 @@ t.test('two hundred who say nothing keep nobody else out', async (t) => {
   const [response] = (await once(asked, 'response')) as [IncomingMessage];
   t.equal(response.statusCode, 401);
   response.resume();
+  const login = request({ host: '127.0.0.1', port, path: '/remote/auth', method: 'POST', rejectUnauthorized: false });
+  const [refusal] = (await once(login.end('x'.repeat(20_000)), 'response')) as [IncomingMessage];
+  t.equal(refusal.resume().statusCode, 413, 'nor can they fill its memory');
 });

@@ -1,4 +1,5 @@
 import type { Element } from '../../../cib/xml/element.js';
+import { ON_BEHALF } from '../../../daemon/pcsd/host.js';
 import { checkNames, checkNotEmpty, type Options } from '../checks.js';
 import type { PcsContext } from '../context.js';
 import { deprecatedOption, missingOptions } from '../messages.js';
@@ -55,7 +56,7 @@ export async function checkChangedParameters(
   checkFencingAction(context, agent, changes);
   if (agent.problem) return;
   checkUnique(context, agent, changes, resources, resource.id);
-  if (reports.count > before || !canValidate(agent)) return;
+  if (reports.count > before || !canValidate(context, agent)) return;
   const original = await validated(context, agent, current);
   if (original.valid) return selfValidation(context, agent, final);
   reports.warning(
@@ -146,12 +147,14 @@ const isOf = ({ name }: Agent, element: Element): boolean =>
   element.get('type') === name.type &&
   (name.provider === undefined || element.get('provider') === name.provider);
 
-const canValidate = ({ name, actions }: Agent): boolean =>
-  (name.standard === 'ocf' || isStonith(name)) && actions.some((action) => action.name === 'validate-all');
+const canValidate = ({ env }: PcsContext, { name, actions }: Agent): boolean =>
+  env[ON_BEHALF] === undefined &&
+  (name.standard === 'ocf' || isStonith(name)) &&
+  actions.some((action) => action.name === 'validate-all');
 
 /** Let the agent itself look at its parameters. What it finds is a warning, unless --agent-validation is given. */
 async function selfValidation(context: PcsContext, agent: Agent, given: Options): Promise<void> {
-  if (!canValidate(agent)) return;
+  if (!canValidate(context, agent)) return;
   const { reports } = context;
   const result: Validation = await validated(context, agent, given);
   if (result.valid && result.reason === '') return;
