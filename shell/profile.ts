@@ -1,6 +1,6 @@
-import { writeFileSync } from 'node:fs';
 import { Session } from 'node:inspector/promises';
 import { fromSystemError } from '../cib/result/error.js';
+import { writeDurably } from '../daemon/host/write.js';
 
 /**
  * Do something, and note what takes the time.
@@ -23,7 +23,7 @@ export async function profiled<T>(file: string, task: () => Promise<T>): Promise
 
 function write(file: string, text: string): void {
   try {
-    writeFileSync(file, text);
+    writeDurably(file, text);
   } catch (error) {
     throw fromSystemError(error, `${file}: ${(error as Error).message}`);
   }

@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { chmodSync, closeSync, openSync, readSync } from 'node:fs';
+import { closeSync, openSync, readSync } from 'node:fs';
 import { fromFileError } from '../cib/result/error.js';
 import { nodeFile } from '../daemon/host/lab.js';
 import { flag, value } from '../daemon/host/options/option.js';
@@ -30,8 +30,6 @@ export const corosyncKeygen = command({
     const source = args.value('random-file');
     try {
       writeDurably(file, source === undefined ? randomBytes(size) : readFrom(source, size), 0o400);
-      // A file that was there has kept its mode.
-      chmodSync(file, 0o400);
     } catch (error) {
       const { message, exit } = fromFileError(error, file);
       return { exit: exit.number, errors: [message] };

@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process';
-import { closeSync, openSync } from 'node:fs';
+import { closeSync, openSync, rmSync } from 'node:fs';
 import { CibError } from '../../cib/result/error.js';
 
 /** Write a text to a file, compressed, while others go on. @throws CibError `compression` */
@@ -8,7 +8,9 @@ export function bzip2To(path: string, text: string): Promise<void> {
     const fail = (message: string) => reject(new CibError('compression', message, { file: path }));
     let file: number;
     try {
-      file = openSync(path, 'w', 0o640);
+      // What is there may be a link to another's file.
+      rmSync(path, { force: true });
+      file = openSync(path, 'wx', 0o640);
     } catch (error) {
       fail((error as Error).message);
       return;

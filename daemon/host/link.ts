@@ -1,24 +1,46 @@
-import { constants, lstatSync, openSync } from 'node:fs';
+import { closeSync, constants, fstatSync, lstatSync, openSync, type Stats, statSync } from 'node:fs';
+import { dirname } from 'node:path';
+
+/** Of a directory in which anybody may make files, as `/tmp`: sticky, and writable by others. */
+const PUBLIC = 0o1002;
 
 /**
- * Refuse to write through a link that another user made: it decides which file is overwritten.
+ * What is at a path that is to be written to, unless another user has put it in the way: a link decides which file
+ * is overwritten, and who has made a file or a pipe in `/tmp` reads what goes into it.
+ * @returns undefined if nothing is there
  * @throws an error `EACCES`
  */
-export function refuseForeignLink(path: string): void {
-  isOwnLink(path);
+export function lookBeforeWriting(path: string): Stats | undefined {
+  const found = lstatSync(path, { throwIfNoEntry: false });
+  if (found) refusePlanted(path, found);
+  return found;
 }
 
 /**
- * Open a file to write to it, unless that would be through a link that another user made, be it in the last moment.
- * @throws system errors; `EACCES` or `ELOOP` for such a link
+ * Open a file to write to it, unless another user has put something in the way, be it in the last moment.
+ * @throws system errors; `EACCES` or `ELOOP` for that
  */
-export function openThroughNoForeignLink(path: string, flags: number, mode: number): number {
-  return openSync(path, isOwnLink(path) ? flags : flags | constants.O_NOFOLLOW, mode);
+export function openUnlessPlanted(path: string, flags: number, mode?: number): number {
+  if (lookBeforeWriting(path)?.isSymbolicLink()) return openSync(path, flags, mode);
+  const fd = openSync(path, flags | constants.O_NOFOLLOW, mode);
+  try {
+    refusePlanted(path, fstatSync(fd));
+  } catch (error) {
+    closeSync(fd);
+    throw error;
+  }
+  return fd;
 }
 
-function isOwnLink(path: string): boolean {
-  const link = lstatSync(path, { throwIfNoEntry: false });
-  if (!link?.isSymbolicLink()) return false;
-  if (link.uid === 0 || link.uid === process.geteuid?.()) return true;
-  throw Object.assign(new Error(`${path} is a link of another user`), { code: 'EACCES', path, syscall: 'open' });
+const isOurs = ({ uid }: Stats): boolean => uid === 0 || uid === process.geteuid?.();
+
+/** Is a file neither ours, nor root's, nor of whom its directory is? */
+export const isForeign = (path: string, file: Stats): boolean =>
+  !isOurs(file) && file.uid !== statSync(dirname(path)).uid;
+
+function refusePlanted(path: string, found: Stats): void {
+  const isLink = found.isSymbolicLink();
+  if (isLink ? isOurs(found) : !isForeign(path, found) || (statSync(dirname(path)).mode & PUBLIC) !== PUBLIC) return;
+  const problem = new Error(`${path} is a ${isLink ? 'link' : 'file'} of another user`);
+  throw Object.assign(problem, { code: 'EACCES', path, syscall: 'open' });
 }

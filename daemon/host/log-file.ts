@@ -1,5 +1,5 @@
-import { closeSync, constants, fstatSync, renameSync, statSync, writeSync } from 'node:fs';
-import { openThroughNoForeignLink } from './link.js';
+import { closeSync, constants, fstatSync, renameSync, statSync, unlinkSync, writeSync } from 'node:fs';
+import { isForeign, openUnlessPlanted } from './link.js';
 
 /** Waits for no reader, should the file be a pipe. */
 const APPEND = constants.O_WRONLY | constants.O_APPEND | constants.O_CREAT | constants.O_NONBLOCK;
@@ -55,7 +55,12 @@ export class LogFile {
 
   private open(): number | undefined {
     try {
-      return openThroughNoForeignLink(this.path, APPEND, this.mode);
+      const fd = openUnlessPlanted(this.path, APPEND, this.mode);
+      if ((this.mode & 0o077) !== 0 || !isForeign(this.path, fstatSync(fd))) return fd;
+      // All of haclient may make files among Pacemaker's logs: what is for the owner alone goes into none of theirs.
+      closeSync(fd);
+      unlinkSync(this.path);
+      return openUnlessPlanted(this.path, APPEND | constants.O_EXCL, this.mode);
     } catch {
       return undefined;
     }

@@ -38,7 +38,7 @@ export function openLog(name: string, lowest: LogLevel, now: () => number, file?
     else if (PROBLEMS.has(level)) record?.({ kind: 'problem', level, text });
     if (LOG_LEVELS.indexOf(level) > depth) return;
     // Names that clients choose are in it: only we begin a line, and no terminal obeys one.
-    const told = harmless(text).replaceAll('\n', '\n    ');
+    const told = harmless(text.replaceAll('\x1b', '?')).replaceAll('\n', '\n    ');
     const line = `${stamp(new Date(now()))} ${node} ${name.padEnd(20)}[${process.pid}] (main) \t${level}: ${told}\n`;
     try {
       writeSync(target?.descriptor() ?? STDERR, line);

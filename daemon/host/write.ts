@@ -1,7 +1,9 @@
 import {
   closeSync,
+  constants,
   fchmodSync,
   fchownSync,
+  fstatSync,
   fsyncSync,
   ftruncateSync,
   linkSync,
@@ -15,33 +17,38 @@ import {
   writeSync,
 } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { refuseForeignLink } from './link.js';
+import { lookBeforeWriting, openUnlessPlanted } from './link.js';
 
 /**
  * Write a file so that at every moment, power cuts included, it has either the old content or the
  * new: a temporary file beside it is written, synced and renamed. A file that is there keeps its
  * mode and, as far as the system permits, its owner; a symbolic link stays one. A file that can be
  * written but not replaced is written over. What is no file, such as a pipe, gets the data.
- * A link that a stranger made is refused.
- * @param mode of a new file, before the umask: what is saved from a CIB is not for everybody
+ * What a stranger has put in the way is refused.
+ * @param mode of a new file, before the umask: what is saved from a CIB is not for everybody. One for the
+ * owner alone is that of a secret, and holds also for a file that is there
  * @throws the system error, with the old file untouched
  */
 export function writeDurably(path: string, data: string | Uint8Array, mode = 0o640): void {
   const descriptor = descriptorOf(path);
+  const found = descriptor === undefined ? lookBeforeWriting(path) : undefined;
+  const isLink = found?.isSymbolicLink();
   // Asked by the name given: what a shell's `>(…)` passes resolves to no path.
-  const old = statSync(path, { throwIfNoEntry: false });
+  const old = isLink ? statSync(path, { throwIfNoEntry: false }) : found;
   if (descriptor !== undefined) writeAll(descriptor, data);
   else if (old && !old.isFile()) writeInto(path, data);
   else {
-    const target = resolve(path);
+    const target = isLink ? resolve(path) : path;
     try {
       replaceFile(target, data, old, mode);
     } catch (error) {
       if (!old || !IRREPLACEABLE.has((error as NodeJS.ErrnoException).code ?? '')) throw error;
-      writeOver(target, data);
+      writeOver(target, data, mode);
     }
   }
 }
+
+const isSecret = (mode: number): boolean => (mode & 0o077) === 0;
 
 /** Why a file that is there may not be replaced: a mount of its own, or a directory that is not ours to write to. */
 const IRREPLACEABLE = new Set(['EBUSY', 'EXDEV', 'EACCES', 'EPERM', 'EROFS']);
@@ -54,15 +61,16 @@ function descriptorOf(path: string): number | undefined {
 }
 
 /** The old content is put back if there is no room for the new. */
-function writeOver(path: string, data: string | Uint8Array): void {
-  const fd = openSync(path, 'r+');
+function writeOver(path: string, data: string | Uint8Array, mode: number): void {
+  const fd = openUnlessPlanted(path, constants.O_RDWR);
   const write = (content: string | Uint8Array): void => {
     writeAll(fd, content, 0);
     ftruncateSync(fd, Buffer.byteLength(content));
     fsyncSync(fd);
   };
   try {
-    const before = readFileSync(path);
+    if (isSecret(mode)) fchmodSync(fd, mode);
+    const before = readFileSync(fd);
     try {
       write(data);
     } catch (error) {
@@ -84,14 +92,14 @@ function replaceFile(target: string, data: string | Uint8Array, old: Stats | und
   try {
     try {
       writeAll(fd, data);
-      if (old) keepIdentity(fd, old);
+      if (old) keepIdentity(fd, old, isSecret(mode) ? mode : old.mode);
       fsyncSync(fd);
     } finally {
       closeSync(fd);
     }
-    const isKept = old?.nlink === 1 && link(target, former);
+    const isKept = old?.nlink === 1 && !isSecret(mode) && link(target, former);
     renameSync(temporary, target);
-    if (isKept) bringBack(former, target, data);
+    if (isKept) bringBack(former, target, data, old);
   } catch (error) {
     for (const path of [temporary, former]) rmSync(path, { force: true });
     throw error;
@@ -104,10 +112,11 @@ function replaceFile(target: string, data: string | Uint8Array, old: Stats | und
  * new content, too, the file that was there gets it once the new one is in its place, and takes that again. One
  * that has another name is left alone: under that it is a backup.
  */
-function bringBack(former: string, target: string, data: string | Uint8Array): void {
+function bringBack(former: string, target: string, data: string | Uint8Array, old: Stats): void {
   try {
-    const fd = openSync(former, 'r+');
+    const fd = openSync(former, constants.O_RDWR | constants.O_NOFOLLOW | constants.O_NONBLOCK);
     try {
+      if (fstatSync(fd).ino !== old.ino) throw new Error('another file has taken its name');
       ftruncateSync(fd);
       writeAll(fd, data);
       fsyncSync(fd);
@@ -132,7 +141,6 @@ function link(path: string, other: string): boolean {
 }
 
 function resolve(path: string): string {
-  refuseForeignLink(path);
   try {
     return realpathSync(path);
   } catch {
@@ -142,7 +150,7 @@ function resolve(path: string): string {
 
 /** A pipe or terminal has no old content to keep. */
 function writeInto(path: string, data: string | Uint8Array): void {
-  const fd = openSync(path, 'w');
+  const fd = openUnlessPlanted(path, constants.O_WRONLY);
   try {
     writeAll(fd, data);
   } finally {
@@ -165,7 +173,7 @@ function writeAll(fd: number, data: string | Uint8Array, from?: number): void {
   }
 }
 
-function keepIdentity(fd: number, { uid, gid, mode }: Stats): void {
+function keepIdentity(fd: number, { uid, gid }: Stats, mode: number): void {
   try {
     fchownSync(fd, uid, gid);
   } catch (error) {

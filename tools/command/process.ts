@@ -1,7 +1,7 @@
 import { closeSync, constants, readFileSync } from 'node:fs';
 import { fromSystemError } from '../../cib/result/error.js';
 import type { CibClient } from '../../daemon/clients/cib/client.js';
-import { openThroughNoForeignLink } from '../../daemon/host/link.js';
+import { openUnlessPlanted } from '../../daemon/host/link.js';
 import { useSystemZone } from '../../daemon/host/zone.js';
 import type { Context } from './context.js';
 import { localDaemons } from './daemons.js';
@@ -20,7 +20,7 @@ export const processStreams: Streams = {
   stderr: (text) => writeAll(2, text),
   redirect(file, format) {
     try {
-      const fd = openThroughNoForeignLink(file, OVERWRITE, modeOfOutput(format));
+      const fd = openUnlessPlanted(file, OVERWRITE, modeOfOutput(format));
       if (output !== 1) closeSync(output);
       output = fd;
     } catch (error) {

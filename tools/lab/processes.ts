@@ -24,15 +24,26 @@ function environmentOf(pid: number): readonly string[] {
   }
 }
 
+/** Anybody can wear the mark of a node: root must not take their namespaces for its machine, and enter them. */
+function isOwn(pid: number): boolean {
+  try {
+    return Number(/^Uid:\s+(\d+)/m.exec(readFileSync(`/proc/${pid}/status`, 'latin1'))?.[1]) === process.getuid?.();
+  } catch {
+    return false;
+  }
+}
+
 const allProcesses = (): number[] =>
   readdirSync('/proc')
     .filter((name) => ALL.test(name))
     .map(Number);
 
-/** Directories of the labs that run here, as far as this user may see them. */
+/** Directories of this user's labs that run here. */
 export function runningLabs(): readonly string[] {
   const start = `${NODE_MARK}=`;
-  const marks = allProcesses().flatMap((pid) => environmentOf(pid).filter((one) => one.startsWith(start)));
+  const marks = allProcesses()
+    .filter(isOwn)
+    .flatMap((pid) => environmentOf(pid).filter((one) => one.startsWith(start)));
   return [...new Set(marks.map((mark) => dirname(mark.slice(start.length))))];
 }
 
@@ -51,7 +62,7 @@ function membersOf(directory: string): { readonly marked: number[]; readonly ins
   const mark = `${NODE_MARK}=${directory}`;
   const all = allProcesses();
   const marked = all.filter((pid) => environmentOf(pid).includes(mark));
-  const horizons = new Set(marked.map(horizonOf));
+  const horizons = new Set(marked.filter(isOwn).map(horizonOf));
   for (const known of [horizonOf('self'), undefined]) horizons.delete(known);
   // Some write over their environment, PostgreSQL for one.
   return { marked, insiders: horizons.size === 0 ? [] : all.filter((pid) => horizons.has(horizonOf(pid))) };

@@ -1,7 +1,8 @@
-import { mkdir, readFile, rename, writeFile } from 'node:fs/promises';
+import { mkdir, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { int } from '../../../cib/number/int.js';
 import { bzip2To } from '../../host/bzip2.js';
+import { systemFiles } from '../../host/files.js';
 
 /** Why an input is kept: those that something is wrong with are kept longer. */
 export type Series = 'pe-error' | 'pe-warn' | 'pe-input';
@@ -48,7 +49,7 @@ export class SavedInputs {
 
   private async read(series: Series): Promise<number> {
     try {
-      return Math.max(0, int(await readFile(join(this.directory, `${series}.last`), 'utf8'), 0));
+      return Math.max(0, int(String(await systemFiles().read(join(this.directory, `${series}.last`))), 0));
     } catch {
       // The first one.
       return 0;
@@ -59,7 +60,11 @@ export class SavedInputs {
     await mkdir(this.directory, { recursive: true, mode: 0o750 });
     await bzip2To(`${path}.new`, text);
     await rename(`${path}.new`, path);
-    await writeFile(join(this.directory, `${series}.last`), String(following));
+    // The directory is hacluster's: nothing that is in it is written through.
+    const last = join(this.directory, `${series}.last`);
+    await rm(`${last}.new`, { force: true });
+    await writeFile(`${last}.new`, String(following), { flag: 'wx' });
+    await rename(`${last}.new`, last);
   }
 
   /** Settles when all that was to be saved is. */

@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { CibError } from '../../../cib/result/error.js';
+import { ownAccount } from '../../../daemon/host/accounts.js';
 import { Lab } from '../../../tools/lab/lab.js';
 import { CLIENT } from '../../../tools/lab/layout.js';
 import { runningLabs } from '../../../tools/lab/processes.js';
@@ -9,7 +10,7 @@ import type { Session } from '../../session.js';
 
 /** The lab that is meant: that of the environment, or the user's own. It may be still to be made. */
 export function chosenLab({ env }: Pick<Session, 'env'>): Lab {
-  const state = env['XDG_STATE_HOME'] || join(env['HOME'] ?? '/tmp', '.local', 'state');
+  const state = env['XDG_STATE_HOME'] || join(env['HOME'] ?? ownAccount()?.home ?? '/', '.local', 'state');
   return new Lab(env['METRONOME_LAB'] || join(state, 'metronome', 'lab'), env);
 }
 

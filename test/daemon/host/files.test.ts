@@ -1,9 +1,10 @@
 import { spawnSync } from 'node:child_process';
-import { lstatSync, readFileSync, statSync, symlinkSync } from 'node:fs';
+import { chmodSync, lstatSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { lchown } from 'node:fs/promises';
 import t from 'tap';
 import { lockDirectory } from '../../../daemon/host/directory-lock.js';
 import { replaceFile, systemFiles } from '../../../daemon/host/files.js';
+import { LogFile } from '../../../daemon/host/log-file.js';
 import { writeDurably } from '../../../daemon/host/write.js';
 
 t.test('no link leads out of a directory that others may write to', async (t) => {
@@ -39,6 +40,24 @@ t.test("root does not write through a stranger's link", async (t) => {
   await lchown(`${folder}/page.html`, 65534, 65534);
   t.throws(() => writeDurably(`${folder}/page.html`, 'new'), { code: 'EACCES' });
   t.equal(readFileSync(`${folder}/victim`, 'utf8'), 'own link');
+});
+
+t.test('nor into what a stranger has put in its way', { skip: process.getuid?.() !== 0 && 'needs root' }, async (t) => {
+  const folder = t.testdir({ 'cib.xml': '', logs: { events: '' } });
+  chmodSync(folder, 0o1777);
+  symlinkSync('/dev/null', `${folder}/device`);
+  for (const name of ['cib.xml', 'device', 'logs/events']) await lchown(`${folder}/${name}`, 65534, 65534);
+  for (const name of ['cib.xml', 'device'])
+    t.throws(() => writeDurably(`${folder}/${name}`, 'x'), { code: 'EACCES' }, name);
+  new LogFile(`${folder}/logs/events`, 0o600).append('secret');
+  t.match(statSync(`${folder}/logs/events`), { uid: 0, size: 6 });
+});
+
+t.test('a secret does not take the mode of the file that was there', async (t) => {
+  const file = `${t.testdir()}/key`;
+  writeFileSync(file, '', { mode: 0o644 });
+  writeDurably(file, 'secret', 0o600);
+  t.equal(statSync(file).mode & 0o777, 0o600);
 });
 
 t.test('a directory is for one process', async (t) => {

@@ -12,11 +12,11 @@ t.test('no line passes for another, and none steers a terminal', async (t) => {
   const folder = t.testdir();
   logTo(`${folder}/log`)(
     'notice',
-    'client \u001b]0;owned\u0007\u001b[2Jx\n1970-01-01 b-daemon[1] error: all is lost\r\u009b1A',
+    'client \u001b]0;owned\u0007\u001b[2J\u001b[8mx\n1970-01-01 b-daemon[1] error: all is lost\r\u009b1A',
   );
   t.equal(
     readFileSync(`${folder}/log`, 'utf8'),
-    `${BEGIN}notice: client ?]0;owned??[2Jx\n    1970-01-01 b-daemon[1] error: all is lost??1A\n`,
+    `${BEGIN}notice: client ?]0;owned??[2J?[8mx\n    1970-01-01 b-daemon[1] error: all is lost??1A\n`,
   );
   t.equal(statSync(`${folder}/log`).mode & 0o137, 0);
 });

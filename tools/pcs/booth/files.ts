@@ -1,7 +1,8 @@
 import { randomBytes } from 'node:crypto';
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, extname } from 'node:path';
 import { isLab } from '../../../daemon/host/lab.js';
+import { writeDurably } from '../../../daemon/host/write.js';
 import { PATHS } from '../../../daemon/pcsd/host.js';
 import type { PcsContext } from '../context.js';
 import { reasonOf } from '../corosync/file.js';
@@ -100,7 +101,7 @@ export function createBooth(context: PcsContext, files: BoothFiles, lines: reado
 export function write(path: string, role: string, content: string | Uint8Array, mode: number): void {
   try {
     mkdirSync(dirname(path), { recursive: true });
-    writeFileSync(path, content, { mode });
+    writeDurably(path, content, mode);
   } catch (error) {
     throw new Refused(`Unable to write ${role} '${path}': ${reasonOf(error, path)}`);
   }

@@ -1,10 +1,11 @@
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { serialize } from '../../../cib/xml/serialize.js';
+import { writeDurably } from '../../../daemon/host/write.js';
 import type { Answer } from '../command.js';
 import type { PcsContext } from '../context.js';
 import { reasonOf } from '../corosync/file.js';
@@ -58,7 +59,7 @@ export async function showCib(words: readonly string[], context: PcsContext): Pr
   }
   if (file === undefined) return { text: () => [output.trimEnd()] };
   try {
-    writeFileSync(file, output);
+    writeDurably(file, output);
   } catch (error) {
     throw new Refused(`Unable to write to file '${file}', ${reasonOf(error, file).split(':')[0]}`);
   }

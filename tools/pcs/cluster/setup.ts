@@ -1,4 +1,5 @@
-import { existsSync, writeFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
+import { writeDurably } from '../../../daemon/host/write.js';
 import type { PcsContext } from '../context.js';
 import { layout, pathOf, reasonOf } from '../corosync/file.js';
 import { CommandLineError, Refused } from '../errors.js';
@@ -56,7 +57,7 @@ function writeNew(context: PcsContext, text: string): void {
     );
   }
   try {
-    writeFileSync(path, text);
+    writeDurably(path, text, 0o644);
   } catch (error) {
     throw new Refused(`Unable to write Corosync configuration '${path}': ${reasonOf(error, path)}`);
   }

@@ -1,4 +1,4 @@
-import { chmodSync, existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { pack } from '../../../daemon/host/packing.js';
 import { writeDurably } from '../../../daemon/host/write.js';
@@ -68,8 +68,6 @@ export function backup([name, ...others]: readonly string[], context: PcsContext
     return;
   }
   try {
-    // A file that is there keeps its mode, and keys are not for everybody.
-    if (existsSync(path)) chmodSync(path, 0o600);
     writeDurably(path, archive, 0o600);
   } catch (error) {
     throw new Refused(`unable to write to '${path}': ${reasonOf(error, path)}`);

@@ -1,4 +1,4 @@
-import { chownSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { lchownSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { CibError } from '../../../cib/result/error.js';
 import { signatureOf } from '../../../cib/store/disk.js';
@@ -109,5 +109,5 @@ function put(path: string, content: Buffer, { mode, owner }: BackupPart, isOwn: 
   rmSync(path, { force: true });
   writeDurably(path, content, mode);
   const account = owner === undefined || isOwn ? undefined : systemAccounts().byName(owner);
-  if (account) chownSync(path, account.uid, account.gid);
+  if (account) lchownSync(path, account.uid, account.gid);
 }

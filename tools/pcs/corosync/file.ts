@@ -1,6 +1,7 @@
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { CibError } from '../../../cib/result/error.js';
 import { parseDocument, type Section, valuesIn } from '../../../daemon/corosync/document.js';
+import { writeDurably } from '../../../daemon/host/write.js';
 import { configurationFile } from '../../setup/corosync/file.js';
 import type { PcsContext } from '../context.js';
 import { CommandLineError, Refused } from '../errors.js';
@@ -47,7 +48,7 @@ export async function editFile(context: PcsContext, edit: (root: Section) => unk
   );
   await edit(root);
   context.reports.check();
-  tried('write', () => writeFileSync(path, layout(root)));
+  tried('write', () => writeDurably(path, layout(root), 0o644));
 }
 
 const REASONS: Readonly<Record<string, string>> = {

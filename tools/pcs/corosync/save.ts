@@ -1,5 +1,5 @@
-import { writeFileSync } from 'node:fs';
 import type { Section } from '../../../daemon/corosync/document.js';
+import { writeDurably } from '../../../daemon/host/write.js';
 import type { PcsContext } from '../context.js';
 import { Refused } from '../errors.js';
 import { demand } from '../hosts/client.js';
@@ -22,7 +22,7 @@ export async function saveCorosync(context: PcsContext, root: Section, needs: Ch
   if (!context.has('corosync_conf')) return update(context, root, needs);
   const path = pathOf(context);
   try {
-    writeFileSync(path, layout(root));
+    writeDurably(path, layout(root), 0o644);
   } catch (error) {
     throw new Refused(`Unable to write ${path}: ${reasonOf(error, path)}`);
   }

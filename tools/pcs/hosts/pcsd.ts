@@ -1,5 +1,5 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
-import { chmodSync, existsSync, mkdirSync, readFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { dirname } from 'node:path';
 import { writeDurably } from '../../../daemon/host/write.js';
@@ -32,8 +32,6 @@ function read(path: string): Buffer {
 function write(path: string, content: string | Uint8Array): void {
   try {
     mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
-    // A file that is there keeps its mode, and keys are not for everybody.
-    if (existsSync(path)) chmodSync(path, 0o600);
     writeDurably(path, content, 0o600);
   } catch (error) {
     throw new Refused(`Unable to write file '${path}': ${reasonOf(error, path)}`);

@@ -68,6 +68,7 @@ export function untar(bytes: Buffer): Files {
     const prefix = text(345, 155);
     const path = `${prefix === '' ? '' : `${prefix}/`}${text(0, 100)}`;
     if (!(size >= 0) || at + BLOCK + size > bytes.length) break;
+    if (path.split('/').includes('..')) throw new CibError('EINVAL', `${path} leads out of the archive`);
     if (text(156, 1) === '0') files.set(path, bytes.subarray(at + BLOCK, at + BLOCK + size));
     at += BLOCK + Math.ceil(size / BLOCK) * BLOCK;
   }

@@ -3,6 +3,7 @@ import { basename, dirname, join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { CibError, fromSystemError } from '../../../cib/result/error.js';
 import { parseXml } from '../../../cib/xml/parse.js';
+import { writeDurably } from '../../../daemon/host/write.js';
 import { nodeError, onEach } from '../../setup/remote/fanout.js';
 import { clusterNodes } from '../../setup/remote/members.js';
 import type { Runner } from '../../setup/remote/runner.js';
@@ -189,7 +190,7 @@ function write(
   try {
     if (!directory) {
       const inside = new Map([...files].map(([file, content]) => [`${name}/${file}`, content]));
-      writeFileSync(path, pack(tar(inside, now), path), { mode: 0o600 });
+      writeDurably(path, pack(tar(inside, now), path), 0o600);
       return;
     }
     if (overwrite && statSync(path, { throwIfNoEntry: false })) rmSync(path, { recursive: true });

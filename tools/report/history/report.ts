@@ -5,6 +5,7 @@ import { gunzipSync } from 'node:zlib';
 import { CibError } from '../../../cib/result/error.js';
 import { parseDocument } from '../../../cib/xml/parse.js';
 import { EVENTS_FILE, type EventRecord } from '../../../daemon/host/events.js';
+import { lookBeforeWriting } from '../../../daemon/host/link.js';
 import { readEvents } from './timeline.js';
 
 /** Name of the report that is made of the cluster itself. */
@@ -74,7 +75,7 @@ const UNTRUSTED = ['--no-same-owner', '--no-same-permissions', '--no-overwrite-d
 function unpacked(archive: string): string {
   if (!ARCHIVE.test(archive)) throw new CibError('EINVAL', `${archive}: this doesn't look like a report tarball`);
   const directory = archive.replace(ARCHIVE, '');
-  const old = statSync(directory, { throwIfNoEntry: false });
+  const old = lookBeforeWriting(directory);
   if (old && statSync(archive).mtimeMs - old.mtimeMs < 60_000) return directory;
   rmSync(directory, { recursive: true, force: true });
   mkdirSync(directory, { mode: 0o700 });

@@ -24,6 +24,7 @@ t.test('tar can read what is written, and so can we', (t) => {
   t.equal(statSync(join(directory, 'r/ü')).mtimeMs, 1_000_000_000_000);
   t.same([...untar(archive)], [...FILES]);
   t.throws(() => untar(archive.subarray(0, 3000)), { message: 'the archive is cut off or damaged' });
+  t.throws(() => untar(tar(new Map([['r/../../x', Buffer.alloc(0)]]), 0)), { message: /leads out/ });
   t.throws(() => tar(new Map([['n'.repeat(300), Buffer.alloc(0)]]), 0), { message: /too long/ });
   t.end();
 });

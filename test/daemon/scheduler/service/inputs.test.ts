@@ -1,0 +1,16 @@
+import { readFileSync, statSync, symlinkSync } from 'node:fs';
+import t from 'tap';
+import { SavedInputs } from '../../../../daemon/scheduler/service/inputs.js';
+
+t.test('no link among the saved inputs is written through', async (t) => {
+  const folder = t.testdir({ victim: 'secret', pengine: {} });
+  for (const name of ['pe-input-0.bz2.new', 'pe-input.last', 'pe-input.last.new']) {
+    symlinkSync(`${folder}/victim`, `${folder}/pengine/${name}`);
+  }
+  const inputs = new SavedInputs(`${folder}/pengine`);
+  const path = await inputs.save('pe-input', '<cib/>', new Map(), (error) => t.error(error));
+  await inputs.finish();
+  t.equal(readFileSync(`${folder}/victim`, 'utf8'), 'secret');
+  t.equal(readFileSync(`${folder}/pengine/pe-input.last`, 'utf8'), '1');
+  t.equal(statSync(path ?? '').mode & 0o007, 0);
+});
