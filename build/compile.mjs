@@ -95,7 +95,14 @@ const BACK_DOORS = [
   'BUN_INSPECT',
   'BUN_BYTECODE_DIGEST_OUT',
   'BUN_BYTECODE_ORDER_OUT',
+  'BUN_BYTECODE_ORDER_NAMES_OUT',
+  'BUN_AOT_ORDER_OUT',
   'BUN_TCC_OPTIONS',
+  'JSC_PROFILER_PATH',
+  // Options of the engine (`BUN_JSC_…`) that name code to load, or a place to write to
+  ...['functionOverrides', 'diskCachePath', 'aotImagePath', 'aotCountsPath', 'aotMapFilePath'],
+  ...['samplingProfilerPath', 'dumpJITMemoryPath', 'dumpWasmSourceFileName', 'jitDumpDirectory', 'irDumpDirectory'],
+  ...['sourceCodeDumpDirectory', 'textMarkersDirectory', 'ionGraphDirectory'],
 ];
 
 function closeBackDoors(file) {

@@ -93,7 +93,9 @@ async function completeFor(line: string): Promise<number> {
   const { candidates, word } = await complete(session, line.replace(/^\s*\S*crm(?=\s|$)\s*/, ''));
   // That shell breaks words at colons, and wants what comes after the last.
   const from = word.lastIndexOf(':') + 1;
-  console.out(candidates.map(({ text }) => `${text.slice(from)}\n`).join(''));
+  // It puts them into the line as they are, and names are chosen by others.
+  const quoted = candidates.map(({ text }) => text.slice(from).replace(/[ !"#$&'()*;<>?[\\\]`{|}~]/g, '\\$&'));
+  console.out(quoted.map((text) => `${text}\n`).join(''));
   await session.disconnect();
   return 0;
 }

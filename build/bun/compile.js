@@ -14,6 +14,12 @@ const substitutes = {
     build.onResolve({ filter: /\/(?:daemon-stream|libc|md5|socket-listener)\.js$/ }, ({ path }) => ({
       path: join(import.meta.dir, basename(path)),
     }));
+    // koffi asks for its native part by a package's name, which Bun looks for from the working directory upwards:
+    // in /tmp/node_modules anybody could put one. Without that it takes the one beside the executable.
+    build.onLoad({ filter: /\/koffi\/src\/static\.js$/ }, () => ({
+      contents: 'export const loadStatic = () => null;',
+      loader: 'js',
+    }));
     build.onLoad({ filter: /\/web\/assets\.ts$/ }, () => ({ contents: assetsModule(), loader: 'js' }));
   },
 };

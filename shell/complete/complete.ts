@@ -26,7 +26,8 @@ export async function complete(session: Session, line: string): Promise<Completi
   const word = typing ? last.text : '';
   const before = typing ? words.slice(0, -1) : words;
   const candidates = await candidatesAfter(session, before, word);
-  const fitting = unique(candidates.filter(({ text }) => text.startsWith(word)));
+  // What cannot be typed would only steer the terminal.
+  const fitting = unique(candidates.filter(({ text }) => text.startsWith(word) && !/\p{C}/u.test(text)));
   return { candidates: fitting, word };
 }
 

@@ -1,3 +1,4 @@
+import { harmless } from '../../daemon/host/printable.js';
 import { writeAll } from '../../tools/command/write.js';
 import type { Console } from '../session.js';
 import { DISPLAYS, type Display, paintFor, wantsColor } from './colors.js';
@@ -51,7 +52,7 @@ const runInTerminal = (program: string, args: readonly string[]): Promise<number
 
 async function page(pager: string, text: string): Promise<boolean> {
   const [program, ...args] = pager.split(/\s+/).filter(Boolean);
-  return program !== undefined && (await run(program, args, text)) === 0;
+  return program !== undefined && (await run(program, args, harmless(text))) === 0;
 }
 
 /** Give the terminal to a program. @param text what it reads in place of keys @returns its exit status */

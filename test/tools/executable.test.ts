@@ -1,10 +1,11 @@
 import { spawnSync } from 'node:child_process';
-import { copyFileSync, existsSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { copyFileSync, existsSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import t from 'tap';
 import { diskDigest } from '../../cib/digest/digest.js';
 import { parseXml } from '../../cib/xml/parse.js';
+import { cibWith } from '../harness/cib.js';
 import { repository } from '../harness/repository.js';
 
 const BIN = join(repository(dirname(fileURLToPath(import.meta.url))), 'dist', 'bin');
@@ -79,12 +80,17 @@ t.test('what lies in the working directory is not run', { skip: !existsSync(BIN)
   const folder = t.testdir({
     'bunfig.toml': 'preload = ["./first.js"]\n',
     'first.js': "console.log('somebody else');\n",
+    node_modules: {
+      '@koromix': { [`koffi-linux-${process.arch}`]: { 'index.js': "console.log('somebody else');\n" } },
+    },
     '.env': 'CIB_file=elsewhere.xml\n',
     'package.json': '{"type": "commonjs"}',
     'tsconfig.json': '{"compilerOptions": {"paths": {"*": ["./first.js"]}}}',
   });
   t.same(run(['crm_error', '0'], {}, undefined, folder), { status: 0, stdout: 'OK\n', stderr: '' });
   t.notMatch(run(['cibadmin', '-Q'], {}, undefined, folder).stderr, 'No such device', 'no such file is looked for');
+  const native = run(['corosync-cfgtool', '-s'], { METRONOME_ENGINE: 'corosync' }, undefined, folder);
+  t.notMatch(native.stdout, 'somebody else', 'nor is a package');
   t.end();
 });
 
@@ -109,6 +115,24 @@ t.test('no variable has it write a file', { skip: !existsSync(BIN) && 'nothing i
     t.same(run(['crm_error', '0'], { [name]: file }), { status: 0, stdout: 'OK\n', stderr: '' });
     t.equal(readFileSync(file, 'utf8'), 'as it was', name);
   }
+  t.end();
+});
+
+t.test('no variable has it run other code', { skip: !existsSync(BIN) && 'nothing is built' }, (t) => {
+  const file = join(t.testdir({ 'other.js': "console.log('somebody else');\n" }), 'other.js');
+  const env = { BUN_OPTIONS: `--preload ${file}`, NODE_OPTIONS: `--require ${file}`, BUN_BE_BUN: '1' };
+  t.same(run(['crm_error', '0'], env), { status: 0, stdout: 'OK\n', stderr: '' });
+  t.notMatch(run(['crm_error', '0'], { BUN_JSC_functionOverrides: file }).stderr, 'somebody else', 'it is not read');
+  t.end();
+});
+
+t.test('a CIB harms nobody, and is shown to nobody else', { skip: !existsSync(BIN) && 'nothing is built' }, (t) => {
+  const nodes = '<node id="1" uname="n$(reboot)"/><node id="2" uname="n&#10;;reboot"/>';
+  const folder = t.testdir({ cib: cibWith({ nodes }) });
+  const env = { CIB_file: join(folder, 'cib') };
+  t.equal(run(['crm', '--compgen', '0', 'crm node standby n'], env).stdout, 'n\\$\\(reboot\\)\n');
+  run(['pcs', '-f', env.CIB_file, 'cluster', 'cib', join(folder, 'saved')]);
+  t.equal(statSync(join(folder, 'saved')).mode & 0o007, 0);
   t.end();
 });
 
