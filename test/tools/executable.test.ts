@@ -172,3 +172,13 @@ t.test('an argument that is no text is refused', { skip: !existsSync(BIN) && 'no
   t.same(typed('./crm resource param a set b'), { status: 2, stderr: 'crm: argument 6 is not valid UTF-8\n' });
   t.end();
 });
+
+t.test('no variable says who runs it', { skip: !existsSync(BIN) && 'nothing is built' }, (t) => {
+  const env = { CIB_shadow: 'trial', HOME: t.testdir() };
+  const [file, ...others] = [{}, { USER: 'root' }, { USER: 'nobody' }].map(
+    (user) => run(['crm_shadow', '--file'], { ...env, ...user }).stdout,
+  );
+  t.match(file, 'shadow.trial');
+  t.same(others, [file, file]);
+  t.end();
+});

@@ -75,3 +75,10 @@ t.test('who asked for a change hears whether it lasts, subscribers that it was m
     );
   }
 });
+
+t.test('a clock that is set back does not put the CIB file off', async (t) => {
+  const core = new Core(SETTINGS, 0);
+  core.step({ kind: 'checkpointed', ok: false, now: 1e12 });
+  t.same(core.step({ kind: 'tick', now: 1e12, leads: true }), []);
+  t.same(core.step({ kind: 'tick', now: 1e9, leads: true }), [{ kind: 'checkpoint', sequence: 0 }]);
+});

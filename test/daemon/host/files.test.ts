@@ -4,6 +4,7 @@ import { lchown } from 'node:fs/promises';
 import t from 'tap';
 import { lockDirectory } from '../../../daemon/host/directory-lock.js';
 import { replaceFile, systemFiles } from '../../../daemon/host/files.js';
+import { withLock } from '../../../daemon/host/lock.js';
 import { LogFile } from '../../../daemon/host/log-file.js';
 import { writeDurably } from '../../../daemon/host/write.js';
 
@@ -24,6 +25,8 @@ t.test('a pipe in the place of a file holds up nobody', async (t) => {
   const folder = t.testdir();
   if (spawnSync('mkfifo', [`${folder}/cib.xml`]).status !== 0) return;
   t.equal((await systemFiles().read(`${folder}/cib.xml`)).length, 0);
+  spawnSync('mkfifo', [`${folder}/.cib.xml.lock`]);
+  t.equal(await withLock(`${folder}/cib.xml`, async () => 'done'), 'done', 'nor in that of a lock');
 });
 
 t.test('what is saved from a CIB is not for everybody', async (t) => {
