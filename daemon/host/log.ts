@@ -37,8 +37,7 @@ export function openLog(name: string, lowest: LogLevel, now: () => number, file?
     if (event) record?.(event);
     else if (PROBLEMS.has(level)) record?.({ kind: 'problem', level, text });
     if (LOG_LEVELS.indexOf(level) > depth) return;
-    // Names that clients choose are in it: only we begin a line, and no terminal obeys one.
-    const told = harmless(text.replaceAll('\x1b', '?')).replaceAll('\n', '\n    ');
+    const told = loggable(text, '\n    ');
     const line = `${stamp(new Date(now()))} ${node} ${name.padEnd(20)}[${process.pid}] (main) \t${level}: ${told}\n`;
     try {
       writeSync(target?.descriptor() ?? STDERR, line);
@@ -54,9 +53,13 @@ export function withSyslog(log: Log, syslog: Syslog, lowest = ''): Log {
   const depth = SEVERITIES.indexOf(SEVERITIES.includes(lowest) ? lowest : 'notice');
   return (level, text, event) => {
     log(level, text, event);
-    if (SEVERITIES.indexOf(level) <= depth) syslog(level, ` ${level}: ${harmless(text).replaceAll('\n', ' ')}`);
+    if (SEVERITIES.indexOf(level) <= depth) syslog(level, ` ${level}: ${loggable(text, ' ')}`);
   };
 }
+
+/** Names that clients choose are in a text: only we begin a line, and no terminal obeys one. */
+const loggable = (text: string, lineBreak: string): string =>
+  harmless(text.replaceAll('\x1b', '?')).replaceAll('\n', lineBreak);
 
 /** `Dec 07 09:05:03.042`, local time. */
 function stamp(time: Date): string {
