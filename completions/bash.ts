@@ -58,3 +58,14 @@ complete -F ${name} ${command.name}
 function positionalLine(kind: NonNullable<Word['kind']>): string {
   return `  ${isFile(kind) ? FILES : fromOutside(kind)}\n`;
 }
+
+/** The bash completion of `crm`, which completes its lines itself, and quotes what it finds. */
+export const CRM_COMPLETION = `# bash completion for crm
+_metronome_crm() {
+  mapfile -t COMPREPLY < <(crm --compgen "$COMP_POINT" "\${COMP_LINE:0:COMP_POINT}" 2>/dev/null)
+  # Bash ends a word at =, and wants what comes after it.
+  if [[ \${COMP_LINE:0:COMP_POINT} == *="$2" ]]; then COMPREPLY=("\${COMPREPLY[@]#*=}"); fi
+  if [[ \${COMPREPLY[0]} == *[:=/] ]]; then compopt -o nospace; fi
+}
+complete -F _metronome_crm crm
+`;

@@ -2,9 +2,10 @@ import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Command } from '../tools/command/command.js';
 import { TOOLS } from '../tools/registry.js';
-import { bashCompletion } from './bash.js';
+import { bashCompletion, CRM_COMPLETION } from './bash.js';
 import { fishCompletion } from './fish.js';
 import { manPage } from './man.js';
+import { pcsCompletion } from './pcs.js';
 import { zshCompletion } from './zsh.js';
 
 /** Where each generated file goes below the share directory of an installation. */
@@ -21,10 +22,13 @@ export function generatedFiles(command: Command): Record<string, string> {
 /** Write the completions and man pages of every command into a share directory, made anew. */
 export async function writeGenerated(share: string): Promise<void> {
   rmSync(share, { recursive: true, force: true });
-  for (const load of Object.values(TOOLS)) {
-    for (const [file, text] of Object.entries(generatedFiles(await load()))) {
-      mkdirSync(dirname(join(share, file)), { recursive: true });
-      writeFileSync(join(share, file), text);
-    }
+  const files = {
+    'bash-completion/completions/crm': CRM_COMPLETION,
+    'bash-completion/completions/pcs': await pcsCompletion(),
+  };
+  for (const load of Object.values(TOOLS)) Object.assign(files, generatedFiles(await load()));
+  for (const [file, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(share, file)), { recursive: true });
+    writeFileSync(join(share, file), text);
   }
 }
