@@ -3,9 +3,10 @@ import type { Fencer, FencingAction } from '../../daemon/clients/fencer/fencer.j
 import { dlmStonith } from '../../tools/dlm_stonith.js';
 import { CibFile } from '../harness/cib-file.js';
 
-const cib = new CibFile({ nodes: '<node id="1" uname="n1"/><node id="2" uname="n2"/>' });
+const cib = new CibFile({ nodes: '<node id="2" uname="n2"/>' });
 t.teardown(() => cib.remove());
 
+const env = { METRONOME_ENGINE: 'alone', METRONOME_NODE: 'n1' };
 const done = { id: 'a', target: 'n2', action: 'reboot', origin: 'n1', client: 'c' } as const;
 const HISTORY: FencingAction[] = [
   { ...done, state: 'failed', completedAt: 9_000_000 },
@@ -18,6 +19,8 @@ t.test('a node is fenced unless it has been since it failed', async (t) => {
     ['node=2\nfail_time=5001\n', 'success', 0, ['n2']],
     ['node=2\n', 'success', 0, ['n2']],
     ['node=2\nfail_time=6000\n', 'failed', 1, ['n2']],
+    // Only the membership knows this one
+    ['node=1\n', 'success', 0, ['n1']],
     ['node=3\nfail_time=6000\n', 'success', 105, []],
     ['', 'success', 64, []],
   ];
@@ -31,7 +34,7 @@ t.test('a node is fenced unless it has been since it failed', async (t) => {
       },
       close() {},
     } as unknown as Fencer;
-    t.equal((await cib.run(dlmStonith, '', { stdin, fencer })).code, code, stdin);
+    t.equal((await cib.run(dlmStonith, '', { stdin, fencer, env })).code, code, stdin);
     t.same(fenced, expected);
   }
 });
