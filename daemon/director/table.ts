@@ -1,3 +1,4 @@
+import { isIPv4, isIPv6 } from 'node:net';
 import { CibError } from '../../cib/result/error.js';
 
 /** How packets reach a real server: routed as they are, with its address in place of the virtual one, in a tunnel. */
@@ -56,6 +57,16 @@ export type TableChange =
 export const endpoint = (address: string, port: number): string =>
   `${address.includes(':') ? `[${address}]` : address}:${port}`;
 
+/** Of the many ways to write an IPv6 address, the one in which the kernel gives it back (RFC 5952). */
+export const canonical = (address: string): string =>
+  isIPv6(address) && !address.includes('%') ? new URL(`http://[${address}]`).hostname.slice(1, -1) : address;
+
+/** Those of Linux, as ipvsadm(8) describes them. */
+export const SCHEDULERS: readonly string[] = 'rr wrr lc wlc lblc lblcr dh sh sed nq fo ovf mh twos'.split(' ');
+
+/** Netmasks that leave all of an address, and so are none. */
+export const isWholeMask = (netmask: string): boolean => netmask === '255.255.255.255' || netmask === '128';
+
 /** What a service is called in logs: its address, or its mark. */
 export const serviceName = ({ protocol, address, port }: ServiceId): string =>
   protocol === 'fwm' ? String(port) : endpoint(address, port);
@@ -64,6 +75,22 @@ export const serviceKey = (service: ServiceId): string =>
   `${service.protocol}${service.protocol === 'fwm' && service.family === 6 ? '6' : ''} ${serviceName(service)}`;
 
 export const serverKey = ({ address, port }: Pick<RealServer, 'address' | 'port'>): string => endpoint(address, port);
+
+/** @throws CibError `EINVAL` if IPVS would refuse such a service */
+export function validateService({ family, port, scheduler, persistent, netmask }: VirtualServer): void {
+  if (!SCHEDULERS.includes(scheduler)) throw new CibError('EINVAL', 'Scheduler or persistence engine not found');
+  if (port === 0 && !persistent) throw new CibError('EINVAL', 'Zero port specified for non-persistent service');
+  if (netmask === undefined) return;
+  if (family === 4 && !isIPv4(netmask)) throw new CibError('EINVAL', `netmask ${netmask} is not like 255.255.255.0`);
+  if (family === 6 && !(Number(netmask) >= 1 && Number(netmask) <= 128))
+    throw new CibError('EINVAL', `netmask ${netmask} is no length of a prefix, from 1 to 128`);
+}
+
+/** @throws CibError `EINVAL` if IPVS would refuse such a server */
+export function validateServer({ weight, lower, upper }: Pick<RealServer, 'weight' | 'lower' | 'upper'>): void {
+  if (weight >= 2 ** 31) throw new CibError('EINVAL', `weight ${weight} is too large`);
+  if (lower > upper) throw new CibError('EINVAL', 'the lower threshold is above the upper one');
+}
 
 const SETTINGS = ['scheduler', 'persistent', 'netmask', 'flags', 'onePacket'] as const;
 const SERVER_SETTINGS = ['forwarding', 'weight', 'upper', 'lower'] as const;

@@ -4,9 +4,12 @@
  */
 import { isIP } from 'node:net';
 import { CibError } from '../../../cib/result/error.js';
+import { type Args, parseArgs, UsageError } from '../../host/options/parse.js';
 import {
+  canonical,
   endpoint,
   type Forwarding,
+  isWholeMask,
   type RealServer,
   type ServiceId,
   serverKey,
@@ -14,31 +17,30 @@ import {
   type TableChange,
   type VirtualServer,
 } from '../table.js';
+import { CHANGE_OPTIONS } from './options.js';
 
-const PROTOCOLS = { '-t': 'tcp', '-u': 'udp', '--sctp-service': 'sctp', '-f': 'fwm' } as const;
-const FORWARDING: Readonly<Record<string, Forwarding>> = { '-g': 'gate', '-m': 'masq', '-i': 'ipip', '-l': 'gate' };
-const KINDS: Readonly<Record<string, TableChange['kind']>> = {
-  ...{ '-A': 'add-service', '-E': 'edit-service', '-D': 'delete-service' },
-  ...{ '-a': 'add-server', '-e': 'edit-server', '-d': 'delete-server' },
-};
-const LONG: Readonly<Record<string, string>> = {
-  ...{ '--add-service': '-A', '--edit-service': '-E', '--delete-service': '-D' },
-  ...{ '--add-server': '-a', '--edit-server': '-e', '--delete-server': '-d' },
-  ...{ '--tcp-service': '-t', '--udp-service': '-u', '--fwmark-service': '-f', '--ipv6': '-6' },
-  ...{ '--scheduler': '-s', '--persistent': '-p', '--netmask': '-M', '--sched-flags': '-b', '--ops': '-o' },
-  ...{ '--real-server': '-r', '--weight': '-w', '--u-threshold': '-x', '--l-threshold': '-y' },
-  ...{ '--gatewaying': '-g', '--masquerading': '-m', '--ipip': '-i' },
-};
-const WITH_VALUE: ReadonlySet<string> = new Set([
-  '--sctp-service',
-  ...[...'tufspMbrwxy'].map((letter) => `-${letter}`),
-]);
-const DEFAULTS = { scheduler: 'wlc', persistent: '300', weight: '1' } as const;
+type Option = keyof typeof CHANGE_OPTIONS;
+
+export const CHANGES = [
+  'add-service',
+  'edit-service',
+  'delete-service',
+  'add-server',
+  'edit-server',
+  'delete-server',
+] as const;
+const PROTOCOLS = {
+  'tcp-service': 'tcp',
+  'udp-service': 'udp',
+  'sctp-service': 'sctp',
+  'fwmark-service': 'fwm',
+} as const;
+const FORWARDING = { gatewaying: 'gate', masquerading: 'masq', ipip: 'ipip' } as const;
+const DEFAULTS = { scheduler: 'wlc', persistent: 360, weight: 1 } as const;
 
 /** The words of the command line that makes a change. */
 export function writeCommand(change: TableChange): string[] {
-  const [command] = Object.entries(KINDS).find(([, kind]) => kind === change.kind) as [string, string];
-  const words = [command, ...serviceWords(change.service)];
+  const words = [`-${CHANGE_OPTIONS[change.kind].short}`, ...serviceWords(change.service)];
   if (change.kind === 'add-service' || change.kind === 'edit-service') words.push(...settingWords(change.service));
   if (change.kind === 'add-server' || change.kind === 'edit-server') words.push(...serverWords(change.server));
   if (change.kind === 'delete-server') words.push('-r', serverKey(change.server));
@@ -46,7 +48,7 @@ export function writeCommand(change: TableChange): string[] {
 }
 
 export function serviceWords({ protocol, family, address, port }: ServiceId): string[] {
-  const [option] = Object.entries(PROTOCOLS).find(([, name]) => name === protocol) as [string, string];
+  const option = { tcp: '-t', udp: '-u', sctp: '--sctp-service', fwm: '-f' }[protocol];
   if (protocol === 'fwm') return [option, String(port), ...(family === 6 ? ['-6'] : [])];
   return [option, endpoint(address, port)];
 }
@@ -55,8 +57,8 @@ const settingWords = ({ scheduler, persistent, netmask, flags, onePacket }: Virt
   ...['-s', scheduler],
   ...(persistent === undefined ? [] : ['-p', String(persistent)]),
   ...(netmask === undefined ? [] : ['-M', netmask]),
-  ...(flags === undefined ? [] : ['-b', flags]),
   ...(onePacket ? ['-o'] : []),
+  ...(flags === undefined ? [] : ['-b', flags]),
 ];
 
 export function serverWords(server: RealServer): string[] {
@@ -73,12 +75,24 @@ export const writeTable = (table: Table): string[][] =>
   ]);
 
 /** The change that a command line asks for. @throws CibError `EINVAL` */
-export function readCommand(words: readonly string[]): TableChange {
-  const given = readWords(words);
-  const found = Object.keys(KINDS).filter((option) => given.has(option));
-  if (found.length !== 1) throw wrong('exactly one of -A, -E, -D, -a, -e and -d is expected');
-  const kind = KINDS[found[0] as string] as TableChange['kind'];
-  const service = readService(given);
+export const readCommand = (words: readonly string[]): TableChange => changeOf(readOptions(words));
+
+/** @throws CibError `EINVAL` */
+export function readOptions(words: readonly string[]): Args {
+  try {
+    return parseArgs(CHANGE_OPTIONS, words);
+  } catch (error) {
+    throw error instanceof UsageError ? wrong(error.message) : error;
+  }
+}
+
+/** @param given with addresses and ports as numbers @throws CibError `EINVAL` */
+export function changeOf(given: Args): TableChange {
+  const [kind, another] = CHANGES.filter((name) => given.has(name));
+  if (!kind || another) throw wrong('exactly one of -A, -E, -D, -a, -e and -d is expected');
+  if (given.positional.length > 0) throw wrong(`unexpected argument ${given.positional[0]}`);
+  const service = serviceOf(given);
+  if (!service) throw wrong('a service is expected: -t, -u or -f');
   switch (kind) {
     case 'add-service':
     case 'edit-service':
@@ -92,75 +106,53 @@ export function readCommand(words: readonly string[]): TableChange {
   }
 }
 
-/** Options with their values, by their short names. */
-function readWords(words: readonly string[]): Map<string, string> {
-  const given = new Map<string, string>();
-  for (let at = 0; at < words.length; at++) {
-    const [word = '', attached] = (words[at] as string).startsWith('--')
-      ? (words[at] as string).split(/=(.*)/s)
-      : [words[at]];
-    const option = LONG[word] ?? word;
-    if (!WITH_VALUE.has(option)) {
-      given.set(option, '');
-      continue;
-    }
-    const value = attached ?? words[at + 1];
-    // A client stays for the usual time if none is given
-    if (option === '-p' && (value === undefined || !/^\d+$/.test(value))) given.set(option, DEFAULTS.persistent);
-    else if (value === undefined) throw wrong(`${word} needs a value`);
-    else {
-      given.set(option, value);
-      if (attached === undefined) at++;
-    }
-  }
-  return given;
-}
-
-function readService(given: ReadonlyMap<string, string>): ServiceId {
-  const [option, protocol] = Object.entries(PROTOCOLS).find(([name]) => given.has(name)) ?? [];
-  if (!option || !protocol) throw wrong('a service is expected: -t, -u or -f');
-  const text = given.get(option) as string;
+/** The service that options name, if any. @throws CibError `EINVAL` */
+export function serviceOf(given: Args): ServiceId | undefined {
+  const option = given.last('tcp-service', 'udp-service', 'sctp-service', 'fwmark-service');
+  if (!option) return undefined;
+  const [protocol, text] = [PROTOCOLS[option.name], option.value ?? ''];
   if (protocol !== 'fwm') {
     const { address, port = 0 } = readEndpoint(text);
     return { protocol, family: isIP(address) as 4 | 6, address, port };
   }
   if (!/^[1-9]\d*$/.test(text)) throw wrong(`invalid fwmark value \`${text}' specified`);
-  return { protocol, family: given.has('-6') ? 6 : 4, address: '', port: Number(text) };
+  return { protocol, family: given.has('ipv6') ? 6 : 4, address: '', port: Number(text) };
 }
 
-function readSettings(given: ReadonlyMap<string, string>): Omit<VirtualServer, keyof ServiceId | 'servers'> {
-  const [persistent, netmask, flags] = [given.get('-p'), given.get('-M'), given.get('-b')];
+function readSettings(given: Args): Omit<VirtualServer, keyof ServiceId | 'servers'> {
+  const [netmask, flags] = [given.value('netmask'), given.value('sched-flags')];
   return {
-    scheduler: given.get('-s') ?? DEFAULTS.scheduler,
-    ...(persistent !== undefined && { persistent: Number(persistent) }),
-    ...(netmask !== undefined && netmask !== '255.255.255.255' && netmask !== '128' && { netmask }),
+    scheduler: given.value('scheduler') ?? DEFAULTS.scheduler,
+    ...(given.has('persistent') && { persistent: readNumber(given, 'persistent', DEFAULTS.persistent) }),
+    ...(netmask !== undefined && !isWholeMask(netmask) && { netmask }),
     ...(flags !== undefined && { flags }),
-    ...(given.has('-o') && { onePacket: true }),
+    ...(given.has('ops') && { onePacket: true }),
   };
 }
 
-function readServerName(given: ReadonlyMap<string, string>, service: ServiceId): Pick<RealServer, 'address' | 'port'> {
-  const text = given.get('-r');
+function readServerName(given: Args, service: ServiceId): Pick<RealServer, 'address' | 'port'> {
+  const text = given.value('real-server');
   if (text === undefined) throw wrong("You need to supply the 'real-server' option");
   return { port: service.protocol === 'fwm' ? 0 : service.port, ...readEndpoint(text) };
 }
 
-function readServer(given: ReadonlyMap<string, string>, service: ServiceId): RealServer {
+function readServer(given: Args, service: ServiceId): RealServer {
   const { address, port } = readServerName(given, service);
-  const forwarding = FORWARDING[Object.keys(FORWARDING).find((option) => given.has(option)) ?? '-g'] as Forwarding;
-  const number = (option: string, otherwise: string): number => {
-    const value = given.get(option) ?? otherwise;
-    if (!/^\d+$/.test(value)) throw wrong(`illegal value '${value}' of ${option}`);
-    return Number(value);
-  };
+  const forwarding = FORWARDING[given.last('gatewaying', 'masquerading', 'ipip')?.name ?? 'gatewaying'];
   return {
     address,
     port: portOf(service, forwarding, port),
     forwarding,
-    weight: number('-w', DEFAULTS.weight),
-    upper: number('-x', '0'),
-    lower: number('-y', '0'),
+    weight: readNumber(given, 'weight', DEFAULTS.weight),
+    upper: readNumber(given, 'u-threshold', 0),
+    lower: readNumber(given, 'l-threshold', 0),
   };
+}
+
+function readNumber(given: Args, option: Option, otherwise: number): number {
+  const text = given.value(option) ?? String(otherwise);
+  if (!/^\d+$/.test(text)) throw wrong(`illegal value '${text}' of --${option}`);
+  return Number(text);
 }
 
 /** Only where addresses are translated can ports be, too. With a mark, every port is balanced, and IPVS keeps what is written. */
@@ -171,7 +163,7 @@ export function portOf(service: ServiceId, forwarding: Forwarding, port: number)
 
 function readEndpoint(text: string): { readonly address: string; readonly port?: number } {
   const [, six, four, port] = /^(?:\[([^\]]+)\]|([^:]+))(?::(\d+))?$/.exec(text) ?? [];
-  const address = six ?? four ?? text;
+  const address = canonical(six ?? four ?? text);
   if (!isIP(address) || Number(port ?? 0) > 65535) throw wrong(`illegal address '${text}'`);
   return port === undefined ? { address } : { address, port: Number(port) };
 }

@@ -17,12 +17,15 @@ export interface Traffic {
 export const trafficKey = (service: ServiceId, server?: Pick<RealServer, 'address' | 'port'>): string =>
   server === undefined ? serviceKey(service) : `${serviceKey(service)} ${serverKey(server)}`;
 
+/** By `trafficKey`. */
+export type TrafficTable = Readonly<Record<string, Traffic>>;
+
 /** What carries the packets. */
 export interface Engine {
   readonly name: 'ipvs' | 'nftables';
   /** @throws CibError if the kernel can't be asked */
   read(): Promise<Table>;
-  /** Carry out all of these or none. @throws CibError */
+  /** @throws CibError if any of them fails; others may have been made */
   apply(changes: readonly TableChange[]): Promise<void>;
   /** What it does in another way than was asked for; for the log. */
   remarks(table: Table): readonly string[];

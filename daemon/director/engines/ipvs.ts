@@ -1,6 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
 import { type ProgramEnd, startProgram } from '../../host/program.js';
-import { changeTable, type Table, type TableChange } from '../table.js';
+import { changeTable, serverKey, type Table, type TableChange } from '../table.js';
 import { readCommand, writeCommand } from './commands.js';
 import type { Engine } from './engine.js';
 
@@ -11,14 +11,16 @@ const PATIENCE = 10_000;
 export function ipvsEngine(program: string, env: Readonly<Record<string, string | undefined>>): Engine {
   const run = async (args: readonly string[], input?: string): Promise<string> => {
     const end = await startProgram(program, args, { env, timeout: PATIENCE, input }).ended;
-    if (end.kind === 'exited' && end.status === 0) return end.stdout;
+    // The status of -R is that of its last line alone
+    if (end.kind === 'exited' && end.status === 0 && end.stderr === '') return end.stdout;
     throw new CibError('EIO', `${program} ${args.join(' ')}: ${reasonOf(end)}`);
   };
   return {
     name: 'ipvs',
     async read() {
       const lines = (await run(['-S', '-n'])).split('\n').filter(Boolean);
-      return lines.reduce<Table>((table, line) => changeTable(table, readCommand(line.trim().split(/\s+/))), []);
+      const table = lines.reduce<Table>((read, line) => changeTable(read, readCommand(line.trim().split(/\s+/))), []);
+      return withThresholds(table, await run(['-L', '-n', '--thresholds']));
     },
     async apply(changes: readonly TableChange[]) {
       if (changes.length === 0) return;
@@ -26,6 +28,18 @@ export function ipvsEngine(program: string, env: Readonly<Record<string, string 
     },
     remarks: () => [],
   };
+}
+
+/** What `ipvsadm -S` leaves out, from a listing of the same servers in the same order. */
+function withThresholds(table: Table, listing: string): Table {
+  const rows = [...listing.matchAll(/^ +-> (\S+) +(\d+) +(\d+)/gm)];
+  return table.map((service) => ({
+    ...service,
+    servers: service.servers.map((server) => {
+      const [, name, upper, lower] = rows.shift() ?? [];
+      return name === serverKey(server) ? { ...server, upper: Number(upper), lower: Number(lower) } : server;
+    }),
+  }));
 }
 
 const reasonOf = (end: ProgramEnd): string =>

@@ -16,7 +16,7 @@ import {
   type VirtualServer,
 } from '../table.js';
 import { readCommand, serverWords, serviceWords, writeCommand } from './commands.js';
-import type { Engine, Traffic } from './engine.js';
+import type { Engine, TrafficTable } from './engine.js';
 import { readCounters, readTraffic } from './traffic.js';
 
 const TABLE = 'inet ipvs';
@@ -51,6 +51,8 @@ function countingRule(transport: 'tcp' | 'udp', family: 4 | 6, way: Way): string
 const BASE = `table ${TABLE} {
   map services4 { type ipv4_addr . inet_proto . inet_service : verdict; }
   map services6 { type ipv6_addr . inet_proto . inet_service : verdict; }
+  map allports4 { type ipv4_addr . inet_proto : verdict; }
+  map allports6 { type ipv6_addr . inet_proto : verdict; }
   map marks4 { type mark : verdict; }
   map marks6 { type mark : verdict; }
   chain services {
@@ -58,6 +60,8 @@ const BASE = `table ${TABLE} {
     meta nfproto ipv6 meta mark vmap @marks6
     ip daddr . meta l4proto . th dport vmap @services4
     ip6 daddr . meta l4proto . th dport vmap @services6
+    ip daddr . meta l4proto vmap @allports4
+    ip6 daddr . meta l4proto vmap @allports6
   }
   chain arriving { type nat hook prerouting priority dstnat; jump services; }
   chain local { type nat hook output priority -100; jump services; }
@@ -91,8 +95,10 @@ export interface PacketFilter {
 }
 
 export interface NftablesEngine extends Engine {
-  /** By `trafficKey`. @throws CibError */
-  traffic(): Promise<ReadonlyMap<string, Traffic>>;
+  /** @throws CibError */
+  traffic(): Promise<TrafficTable>;
+  /** Count anew for these services. @throws CibError */
+  zero(services: Table): Promise<void>;
 }
 
 export function nftablesEngine(filter: PacketFilter): NftablesEngine {
@@ -104,6 +110,13 @@ export function nftablesEngine(filter: PacketFilter): NftablesEngine {
       const names = (service: VirtualServer, server?: RealServer) =>
         server === undefined ? chainOf(service) : serverChain(service, server);
       return readTraffic(readRules(rules), readCounters(rules), filter.connections(), names, filter.isLocal);
+    },
+    zero(services) {
+      const counters = services.flatMap((service) => [
+        ...chainsOf(service),
+        ...service.servers.flatMap((server) => countersOf(service, server)).map(({ name }) => name),
+      ]);
+      return filter.run(counters.map((name) => `reset counter ${TABLE} ${name}\n`).join(''));
     },
     async apply(changes: readonly TableChange[]) {
       if (changes.length === 0) return;
@@ -151,9 +164,9 @@ const chainsOf = (service: VirtualServer): string[] => [
 
 /** Where packets for a service are looked up, and as what. */
 function elementOf({ protocol, family, address, port }: VirtualServer): string {
-  return protocol === 'fwm'
-    ? `${TABLE} marks${family} { ${port}`
-    : `${TABLE} services${family} { ${address} . ${protocol} . ${port}`;
+  if (protocol === 'fwm') return `${TABLE} marks${family} { ${port}`;
+  if (port === 0) return `${TABLE} allports${family} { ${address} . ${protocol}`;
+  return `${TABLE} services${family} { ${address} . ${protocol} . ${port}`;
 }
 
 const WAYS: readonly Way[] = ['in', 'out'];
@@ -194,8 +207,8 @@ function serviceRules(service: VirtualServer, isLocal: PacketFilter['isLocal']):
     `add chain ${TABLE} ${name}`,
     `flush chain ${TABLE} ${name}`,
     `add counter ${TABLE} ${name}`,
-    // The clients that stay with it
-    ...(isServer(name) ? [`add set ${TABLE} ${name} { type ${address}; size 65535; flags dynamic,timeout; }`] : []),
+    // The clients that stay with it; with a size, the kernel would set memory aside for all of them at once
+    ...(isServer(name) ? [`add set ${TABLE} ${name} { type ${address}; flags dynamic,timeout; }`] : []),
   ]);
   const command = writeCommand({ kind: 'add-service', service }).join(' ');
   const returning = service.persistent === undefined ? [] : service.servers;
@@ -250,8 +263,8 @@ function serverRules(service: VirtualServer, server: RealServer, isLocal: Packet
 
 /** Schedulers that send a client, or those who want an address, always to the same server. */
 const HASHED: Readonly<Record<string, 'saddr' | 'daddr'>> = { sh: 'saddr', mh: 'saddr', dh: 'daddr' };
-/** Schedulers that send all to the strongest server. */
-const STRONGEST: ReadonlySet<string> = new Set(['fo', 'ovf']);
+/** So many connections in a row may go to one server; where weights ask for more, lots are drawn. */
+const LONGEST_TURN = 10;
 
 /** The end of a service's chain: one of the servers that take new connections. */
 function choiceOf(service: VirtualServer): string {
@@ -259,7 +272,7 @@ function choiceOf(service: VirtualServer): string {
   const ready = service.servers.filter(({ weight }) => weight > 0);
   if (ready.length === 0) return `ct label set ${REFUSED}`;
   const most = Math.max(...ready.map(({ weight }) => weight));
-  const chosen = STRONGEST.has(scheduler) ? ready.filter(({ weight }) => weight === most).slice(0, 1) : ready;
+  const chosen = scheduler === 'fo' ? ready.filter(({ weight }) => weight === most).slice(0, 1) : ready;
   const weights = chosen.map(({ weight }) => (scheduler === 'rr' ? 1 : weight));
   const divisor = weights.reduce(commonDivisor);
   const parts = weights.map((weight) => weight / divisor);
@@ -272,8 +285,10 @@ function choiceOf(service: VirtualServer): string {
   });
   if (ranges.length === 1) return `goto ${serverChain(service, chosen[0] as RealServer)}`;
   const hashed = HASHED[scheduler];
-  const number = hashed === undefined ? 'numgen inc' : `jhash ${family === 6 ? 'ip6' : 'ip'} ${hashed}`;
-  return `${number} mod ${from} vmap { ${ranges.join(', ')} }`;
+  const map = `vmap { ${ranges.join(', ')} }`;
+  // Without a seed, each director would send a client elsewhere
+  if (hashed) return `jhash ${family === 6 ? 'ip6' : 'ip'} ${hashed} mod ${from} seed 1 ${map}`;
+  return `numgen ${Math.max(...parts) > LONGEST_TURN ? 'random' : 'inc'} mod ${from} ${map}`;
 }
 
 const commonDivisor = (a: number, b: number): number => (b === 0 ? a : commonDivisor(b, a % b));
@@ -311,12 +326,12 @@ function remarksOn(service: VirtualServer, isLocal: PacketFilter['isLocal']): st
   const { scheduler, servers } = service;
   const remarks: string[] = [];
   if (!FAITHFUL.has(scheduler))
-    remarks.push(
-      `${name}: scheduler ${scheduler} takes IPVS, which this kernel lacks: connections are spread by weight`,
-    );
+    remarks.push(`${name}: without IPVS, scheduler ${scheduler} spreads connections by weight, as wrr does`);
   if (servers.some(({ address, forwarding }) => forwarding !== 'masq' && !isLocal(address)))
     remarks.push(`${name}: without IPVS, real servers see connections come from this host, not from the client`);
   if (servers.some(({ upper }) => upper > 0))
     remarks.push(`${name}: without IPVS, connection thresholds have no effect`);
+  if (service.onePacket) remarks.push(`${name}: without IPVS, ops has no effect`);
+  if (service.flags) remarks.push(`${name}: without IPVS, schedflags has no effect`);
   return remarks;
 }

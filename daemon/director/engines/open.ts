@@ -1,4 +1,4 @@
-import { accessSync, constants, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { networkInterfaces } from 'node:os';
 import { CibError } from '../../../cib/result/error.js';
 import { startProgram } from '../../host/program.js';
@@ -14,35 +14,30 @@ const FORWARDING = { 4: '/proc/sys/net/ipv4/ip_forward', 6: '/proc/sys/net/ipv6/
 const CONNECTIONS = '/proc/net/nf_conntrack';
 const ADMINISTRATION = ['/sbin', '/usr/sbin'];
 
-/** Where a program is that is not this one under another name; undefined if nowhere. */
-function findProgram(name: string, env: Environment): string | undefined {
-  const own = statSync(process.execPath);
-  return [...(env['PATH'] ?? '').split(':'), ...ADMINISTRATION]
+/** The programs of a name, in the order of the path. */
+const findPrograms = (name: string, env: Environment): string[] =>
+  [...(env['PATH'] ?? '').split(':'), ...ADMINISTRATION]
     .filter(Boolean)
     .map((folder) => `${folder}/${name}`)
-    .find((file) => {
-      try {
-        accessSync(file, constants.X_OK);
-        const { dev, ino } = statSync(file);
-        return dev !== own.dev || ino !== own.ino;
-      } catch {
-        return false;
-      }
-    });
-}
+    .filter((file) => existsSync(file));
 
-/** The command of IPVS, if this kernel has any. */
+/** Our own `ipvsadm`, be it a link, a copy or a script, answers this variable with this status and does not search on. */
+export const PROBE = { variable: 'METRONOME_IPVS_PROBE', status: 69 } as const;
+
+/** The command of IPVS, if it is installed and this kernel has any. */
 export async function findIpvs(env: Environment): Promise<string | undefined> {
-  const program = findProgram('ipvsadm', env);
-  if (program === undefined) return undefined;
-  // It also loads the module, if there is one
-  const end = await startProgram(program, ['-L', '-n'], { env, timeout: PATIENCE }).ended;
-  return end.kind === 'exited' && end.status === 0 ? program : undefined;
+  const options = { env: { ...env, [PROBE.variable]: '1' }, timeout: PATIENCE };
+  for (const program of findPrograms('ipvsadm', env)) {
+    // It also loads the module, if there is one
+    const end = await startProgram(program, ['-L', '-n'], options).ended;
+    if (end.kind === 'exited' && end.status !== PROBE.status) return end.status === 0 ? program : undefined;
+  }
+  return undefined;
 }
 
 /** @throws CibError if the host lacks the command */
 export function openNftables(env: Environment): NftablesEngine {
-  const nft = findProgram('nft', env);
+  const [nft] = findPrograms('nft', env);
   if (nft !== undefined) return nftablesEngine(packetFilter(nft, env));
   const message =
     'This kernel has no IPVS that ipvsadm could reach, and nft, which could take its place, is not installed';
@@ -60,7 +55,8 @@ function packetFilter(nft: string, env: Environment): PacketFilter {
     startProgram(nft, args, { env, timeout: PATIENCE, input }).ended;
   return {
     async list(table) {
-      const end = await run(['list', 'table', ...table.split(' ')]);
+      // Without the clients in the sets, who may be many thousands
+      const end = await run(['--terse', 'list', 'table', ...table.split(' ')]);
       if (end.kind === 'exited' && end.status === 0) return end.stdout;
       if (/No such file or directory/.test(end.stderr)) return undefined;
       throw new CibError('EIO', `nft: ${end.stderr.trim() || end.kind}`);

@@ -1,6 +1,6 @@
 /** What the rules of nftables and the kernel's list of connections tell about traffic. */
-import type { Table } from '../table.js';
-import { type Traffic, trafficKey } from './engine.js';
+import { canonical, type Table } from '../table.js';
+import { type Traffic, type TrafficTable, trafficKey } from './engine.js';
 
 interface Counter {
   readonly packets: number;
@@ -27,7 +27,7 @@ function countConnections(list: string): ReadonlyMap<string, Connections> {
     const [, called, port, server, from] =
       / dst=(\S+) sport=\d+ dport=(\d+) .*?src=(\S+) dst=\S+ sport=(\d+) /.exec(line) ?? [];
     if (called === undefined || server === undefined) continue;
-    const key = [called, port, server, from].join(' ');
+    const key = [canonical(called), port, canonical(server), from].join(' ');
     const count = counts.get(key) ?? { active: 0, inactive: 0 };
     counts.set(key, count);
     if (line.includes(' ESTABLISHED ')) count.active++;
@@ -38,14 +38,14 @@ function countConnections(list: string): ReadonlyMap<string, Connections> {
 
 const NONE = { packets: 0, bytes: 0 } as const;
 
-/** @param names of the counters of a service or server @returns by `trafficKey` */
+/** @param names of the counters of a service or server */
 export function readTraffic(
   table: Table,
   counters: ReadonlyMap<string, Counter>,
   list: string,
   names: (service: Table[number], server?: Table[number]['servers'][number]) => string,
   isLocal: (address: string) => boolean,
-): ReadonlyMap<string, Traffic> {
+): TrafficTable {
   const traffic = new Map<string, Traffic>();
   const connections = countConnections(list);
   for (const service of table) {
@@ -71,5 +71,5 @@ export function readTraffic(
       ...{ outPackets: sum((one) => one.outPackets), outBytes: sum((one) => one.outBytes) },
     });
   }
-  return traffic;
+  return Object.fromEntries(traffic);
 }

@@ -49,7 +49,7 @@ exit $status
     if (/^-S/.test(order)) return `${this.text}\n`;
     if (/^-L/.test(order)) {
       const view = order.includes('--thresholds') ? 'thresholds' : 'connections';
-      return ipvsadm.render.text({ table: this.table, traffic: new Map(), view }, {} as never);
+      return ipvsadm.render.text({ table: this.table, traffic: {}, view }, {} as never);
     }
     for (const line of order === '-R' ? lines : [order]) {
       this.commands.push(line);

@@ -17,7 +17,7 @@ t.test('the changes between two tables lead from one to the other, also as comma
 t.test('command lines are read as ipvsadm does', async (t) => {
   const rows: [line: string, same: string][] = [
     ['-A -t 10.0.0.1:80', '-A -t 10.0.0.1:80 -s wlc'],
-    ['--add-service --tcp-service=10.0.0.1:80 --persistent -s rr', '-A -t 10.0.0.1:80 -s rr -p 300'],
+    ['--add-service --tcp-service=10.0.0.1:80 --persistent -s rr', '-A -t 10.0.0.1:80 -s rr -p 360'],
     ['-a -t 10.0.0.1:80 -r 10.0.0.2', '-a -t 10.0.0.1:80 -r 10.0.0.2:80 -g -w 1'],
     ['-a -t 10.0.0.1:80 -r 10.0.0.2:8080 -m -w 5', '-a -t 10.0.0.1:80 -r 10.0.0.2:8080 -m -w 5'],
     ['-e -t 10.0.0.1:80 -r 10.0.0.2:8080 -i', '-e -t 10.0.0.1:80 -r 10.0.0.2:80 -i -w 1'],

@@ -1,0 +1,43 @@
+/** Changes of the table as people type them: with names for hosts and ports, and perhaps wrong. */
+import { CibError } from '../../cib/result/error.js';
+import { changeOf, readOptions } from '../../daemon/director/engines/commands.js';
+import { systemNames } from '../../daemon/director/names.js';
+import { type TableChange, validateServer, validateService } from '../../daemon/director/table.js';
+import { Args } from '../../daemon/host/options/parse.js';
+
+const ENDPOINTS: ReadonlySet<string> = new Set(['tcp-service', 'udp-service', 'sctp-service', 'real-server']);
+
+/** The same options with numbers in the place of the names that this host knows. */
+export async function resolved({ given, positional }: Args): Promise<Args> {
+  const options = given.map(async ({ name, value }) => {
+    const [, host, port] = /^(\[.*\]|[^:]+)(?::([\w-]+))?$/.exec(value ?? '') ?? [];
+    if (!ENDPOINTS.has(name) || host === undefined) return { name, value };
+    const address = /^\[|^[\d.]+$/.test(host) ? host : ((await systemNames.address(host, 4)) ?? host);
+    if (port === undefined) return { name, value: address };
+    return { name, value: `${address}:${/^\d+$/.test(port) ? port : (systemNames.port(port) ?? port)}` };
+  });
+  return new Args(await Promise.all(options), positional);
+}
+
+/** @throws CibError `EINVAL` */
+export async function readChange(args: Args): Promise<TableChange> {
+  const change = changeOf(await resolved(args));
+  if (change.kind === 'add-service' || change.kind === 'edit-service') validateService(change.service);
+  if (change.kind === 'add-server' || change.kind === 'edit-server') validateServer(change.server);
+  return change;
+}
+
+/** A command in each line. @throws CibError `EINVAL` with the line at fault */
+export async function readChanges(text: string): Promise<TableChange[]> {
+  const changes: TableChange[] = [];
+  for (const [index, line] of text.split('\n').entries()) {
+    const words = line.replace(/^\s*ipvsadm\s|#.*/g, '').match(/\S+/g);
+    try {
+      if (words) changes.push(await readChange(readOptions(words)));
+    } catch (error) {
+      if (!(error instanceof CibError)) throw error;
+      throw new CibError(error.code, error.message, { line: index + 1, file: 'standard input' });
+    }
+  }
+  return changes;
+}
