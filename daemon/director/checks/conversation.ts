@@ -1,6 +1,9 @@
 import { connect, type Socket } from 'node:net';
 import { connect as connectSecurely } from 'node:tls';
 
+/** Bytes that are held until they are read: a server that talks without end must not fill the memory. */
+const MOST_UNREAD = 16 * 1024 * 1024;
+
 /** An end to which one writes, and from which one reads lines or bytes as they are asked for. */
 export class Conversation {
   private received = Buffer.alloc(0);
@@ -11,6 +14,7 @@ export class Conversation {
   private constructor(private readonly socket: Socket) {
     socket.on('data', (chunk: Buffer) => {
       this.received = Buffer.concat([this.received, chunk]);
+      if (this.received.length > MOST_UNREAD) socket.destroy(new Error('the answer is too long'));
       this.wake();
     });
     socket.on('close', () => {

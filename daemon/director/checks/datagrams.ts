@@ -1,14 +1,12 @@
 /** Checks of services that answer a datagram with a datagram. */
 import { createHash, randomBytes } from 'node:crypto';
 import { createSocket } from 'node:dgram';
-import { Resolver } from 'node:dns/promises';
 import { isIP } from 'node:net';
 import { type Check, patternOf } from '../configuration/check.js';
-import { endpoint } from '../table.js';
 import { sipRequest } from './lines.js';
 
 /** Send one, and take the first that comes back. */
-async function exchange(
+export async function exchange(
   { address, port }: Check,
   make: (from: { readonly address: string; readonly port: number }) => Buffer,
   signal: AbortSignal,
@@ -61,15 +59,9 @@ export async function askRadius(check: Check, signal: AbortSignal): Promise<stri
   return 'Success';
 }
 
-/** Look a name or an address up. */
-export async function askDns(check: Check, signal: AbortSignal): Promise<string> {
-  const { address, port, request, receive, negotiateTime } = check;
-  const resolver = new Resolver({ timeout: negotiateTime, tries: 1 });
-  resolver.setServers([endpoint(address, port)]);
-  signal.addEventListener('abort', () => resolver.cancel(), { once: true });
-  const name = request.replace(/^\//, '');
-  const found = isIP(name) ? await resolver.reverse(name) : await resolver.resolve4(name);
-  const pattern = patternOf(receive);
-  if (!found.some((one) => pattern.test(one))) throw new Error('Response mismatch');
+/** Send the request as it is, and look into the answer. */
+export async function askPlainly(check: Check, signal: AbortSignal): Promise<string> {
+  const answer = await exchange(check, () => Buffer.from(check.request.replaceAll('\\n', '\n')), signal);
+  if (!patternOf(check.receive).test(answer.toString())) throw new Error('Response mismatch');
   return 'Success';
 }

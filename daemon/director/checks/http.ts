@@ -66,5 +66,5 @@ async function textOf(answer: IncomingMessage): Promise<string> {
     length += chunk.length;
     if (length > LONGEST) break;
   }
-  return Buffer.concat(chunks).toString('latin1');
+  return Buffer.concat(chunks).toString();
 }

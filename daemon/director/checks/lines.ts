@@ -9,6 +9,8 @@ import { queryPostgres } from './pgsql.js';
 
 type Talk = (talk: Conversation, check: Check, signal: AbortSignal) => Promise<unknown>;
 
+const quoted = (word: string): string => `"${word.replace(/["\\]/g, '\\$&')}"`;
+
 const smtp: Talk = async (talk) => {
   await talk.expect(/^220/);
   talk.send('QUIT\r\n');
@@ -28,8 +30,7 @@ const pop: Talk = async (talk, { login, password }) => {
 const imap: Talk = async (talk, { login, password }) => {
   await talk.expect(/^\* (?:OK|PREAUTH)/);
   if (login !== '') {
-    const quoted = [login, password].map((word) => `"${word.replace(/["\\]/g, '\\$&')}"`).join(' ');
-    talk.send(`1 LOGIN ${quoted}\r\n`);
+    talk.send(`1 LOGIN ${quoted(login)} ${quoted(password)}\r\n`);
     let line = await talk.expect(/^/);
     while (line.startsWith('*')) line = await talk.expect(/^/);
     if (!line.startsWith('1 OK')) throw new Error(line);
@@ -79,16 +80,25 @@ async function find(talk: Conversation, pattern: RegExp): Promise<void> {
 
 const redis: Talk = async (talk, { login, password, request, receive }) => {
   if (password !== '') {
-    talk.send(`AUTH ${login === '' ? '' : `${login} `}${password}\r\n`);
+    talk.send(`AUTH ${[login, password].filter(Boolean).map(quoted).join(' ')}\r\n`);
     await talk.expect(/^\+OK/);
   }
   talk.send(`${request || 'PING'}\r\n`);
-  const pattern = patternOf(receive);
-  // A text comes after a line that says how long it is
-  const line = await talk.expect(/^[^-]/);
-  const answer = line.startsWith('$') ? await talk.expect(/^/) : line;
-  if (!pattern.test(answer)) throw new Error(answer);
+  const answer = await redisReply(talk);
+  if (!patternOf(receive).test(answer)) throw new Error(`Response mismatch: ${answer.slice(0, 80)}`);
 };
+
+/** A reply (RESP 2) as `redis-cli --raw` shows it: lists with a line for each item. @throws if it is an error */
+async function redisReply(talk: Conversation): Promise<string> {
+  const line = await talk.expect(/^[+:$*]/);
+  const [kind, rest] = [line[0], line.slice(1)];
+  if (kind === '+' || kind === ':') return rest;
+  const length = Number(rest);
+  if (kind === '$') return length < 0 ? '' : (await talk.bytes(length + 2)).toString('utf8', 0, length);
+  const items: string[] = [];
+  while (items.length < length) items.push(await redisReply(talk));
+  return items.join('\n');
+}
 
 const sip: Talk = async (talk, check) => {
   talk.send(sipRequest(check, 'TCP', talk.localAddress));
@@ -119,7 +129,7 @@ export function sipRequest(
 
 const TALKS: Readonly<Partial<Record<Protocol, Talk>>> = {
   ...{ smtp, submission: smtp, pop, pops: pop, imap, imaps: imap },
-  ...{ nntp, ftp, simpletcp, redis, sip },
+  ...{ nntp, ftp, simpletcp, tcp: simpletcp, redis, sip },
   ...{ ldap: readLdapEntry, ldaps: readLdapEntry, pgsql: queryPostgres, mysql: queryMysql },
 };
 const SECURE: ReadonlySet<Protocol> = new Set(['pops', 'imaps', 'ldaps']);

@@ -1,5 +1,6 @@
 /** PostgreSQL's protocol, version 3: log in, and see whether a query has rows. */
-import { createHash, createHmac, pbkdf2Sync, randomBytes } from 'node:crypto';
+import { createHash, createHmac, pbkdf2, randomBytes } from 'node:crypto';
+import { promisify } from 'node:util';
 import type { Check } from '../configuration/check.js';
 import type { Conversation } from './conversation.js';
 
@@ -79,7 +80,8 @@ async function scram(talk: Conversation, password: string): Promise<void> {
   const challenge = (await next(talk)).content.subarray(4).toString();
   const [, nonce = '', salt = '', rounds = '1'] = /^r=([^,]+),s=([^,]+),i=(\d+)/.exec(challenge) ?? [];
   const hmac = (key: Buffer, text: string) => createHmac('sha256', key).update(text).digest();
-  const clientKey = hmac(pbkdf2Sync(password, Buffer.from(salt, 'base64'), Number(rounds), 32, 'sha256'), 'Client Key');
+  const salted = await promisify(pbkdf2)(password, Buffer.from(salt, 'base64'), Number(rounds), 32, 'sha256');
+  const clientKey = hmac(salted, 'Client Key');
   const last = `c=biws,r=${nonce}`;
   const signature = hmac(createHash('sha256').update(clientKey).digest(), `${first},${challenge},${last}`);
   const proof = clientKey.map((byte, at) => byte ^ (signature[at] as number));

@@ -1,7 +1,8 @@
 import type { Check } from '../configuration/check.js';
 import type { CheckResult } from '../core.js';
 import { Conversation } from './conversation.js';
-import { askDns, askRadius, askSip } from './datagrams.js';
+import { askPlainly, askRadius, askSip } from './datagrams.js';
+import { askDns } from './dns.js';
 import { checkHttp } from './http.js';
 import { talkOf } from './lines.js';
 import { checkExternal, ping } from './program.js';
@@ -22,16 +23,24 @@ export async function runCheck(
   }
 }
 
-function answerOf(
+async function answerOf(
   check: Check,
   negotiate: boolean,
   env: Readonly<Record<string, string | undefined>>,
 ): Promise<string> {
+  if (check.type === 'on') return 'Success';
   if (check.type === 'external' || check.type === 'external-perl') return checkExternal(check, env);
   const isMute = check.transport === 'udp' && !negotiate;
   if (check.type === 'ping' || isMute) return ping(check, env);
-  const signal = AbortSignal.timeout(negotiate ? check.negotiateTime : check.connectTime);
-  return negotiate ? negotiateWith(check, signal) : connect(check, signal);
+  const limit = new AbortController();
+  const timer = setTimeout(() => limit.abort(), negotiate ? check.negotiateTime : check.connectTime);
+  try {
+    return await (negotiate ? negotiateWith : connect)(check, limit.signal);
+  } catch (error) {
+    throw limit.signal.aborted ? new Error('no answer in time') : error;
+  } finally {
+    clearTimeout(timer);
+  }
 }
 
 async function connect(check: Check, signal: AbortSignal): Promise<string> {
@@ -43,6 +52,8 @@ function negotiateWith(check: Check, signal: AbortSignal): Promise<string> {
   if (check.service === 'dns') return askDns(check, signal);
   if (check.service === 'radius') return askRadius(check, signal);
   if (check.service === 'sip' && check.transport === 'udp') return askSip(check, signal);
+  if (check.transport === 'udp' && (check.service === 'udp' || check.service === 'simpletcp'))
+    return askPlainly(check, signal);
   const talk = talkOf(check);
   if (talk) return talk(check, signal);
   return checkHttp(check, signal);

@@ -12,6 +12,8 @@ export interface Check {
   readonly transport: 'tcp' | 'udp';
   readonly address: string;
   readonly port: number;
+  /** Where it serves its clients, if `checkport` is another: files of maintenance are named after it. */
+  readonly servingPort?: number;
   /** Milliseconds that a connection, a ping or a command may take; and a conversation. */
   readonly connectTime: number;
   readonly negotiateTime: number;
@@ -40,8 +42,8 @@ export function checkOf(
   service: ServiceId,
   port: number,
 ): Check {
-  const { type, receive } = settings;
-  patternOf(receive);
+  const type = typeOf(settings);
+  patternOf(settings.receive);
   if (type === 'negotiate' && settings.service === 'oracle')
     throw new CibError('EINVAL', 'service oracle takes its own client: use checktype=external with a checkcommand');
   if (type === 'negotiate' && DATABASES.has(settings.service) && !(settings.login && settings.request))
@@ -50,18 +52,41 @@ export function checkOf(
   const brackets = (address: string): string => endpoint(address, 0).slice(0, -2);
   const virtual =
     service.protocol === 'fwm' ? [String(service.port), '0'] : [brackets(service.address), `${service.port}`];
-  return { ...settings, ...at, arguments: isExternal ? [...virtual, brackets(at.address), String(port)] : [] };
+  return {
+    ...settings,
+    ...at,
+    ...(port !== at.port && { servingPort: port }),
+    type,
+    arguments: isExternal ? [...virtual, brackets(at.address), String(port)] : [],
+  };
 }
 
+/** Where there is nothing to say to a server, it is enough that it is there, or it is not asked at all. */
+function typeOf({
+  type,
+  service,
+  connects,
+  request,
+  receive,
+}: Omit<Check, 'address' | 'port' | 'arguments'>): CheckType {
+  if (type !== 'negotiate') return type;
+  if (service === 'none') return connects > 0 ? 'connect' : 'on';
+  return (service === 'tcp' || service === 'udp') && !request && !receive ? 'connect' : type;
+}
+
+/** In Perl a text ends before its last line break, too: `^OK$` finds the page that `echo OK` has made. */
+const END = '(?=\\n?$)';
+
 /** What Perl's regular expressions have and ours have not, in our words. */
-const PERL: Readonly<Record<string, string>> = { '\\A': '^', '\\z': '$', '\\Z': '$', '\\h': '[ \\t]' };
+const PERL: Readonly<Record<string, string>> = { '\\A': '^', '\\z': '$', '\\Z': END, $: END, '\\h': '[ \\t]' };
 
 /** @throws CibError `EINVAL` */
 export function patternOf(receive: string | undefined): RegExp {
   const [, flags = '', pattern = ''] = /^(?:\(\?([ims]+)\))?(.*)$/s.exec(receive ?? '') ?? [];
   try {
     return new RegExp(
-      pattern.replace(/\\./gs, (escaped) => PERL[escaped] ?? escaped),
+      // Brackets are taken whole, so that what is in them stays
+      pattern.replace(/\\.|\[(?:\\.|[^\]\\])*\]|\$/gs, (part) => PERL[part] ?? part),
       flags,
     );
   } catch {

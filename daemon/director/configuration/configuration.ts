@@ -4,7 +4,14 @@
  */
 import { CibError } from '../../../cib/result/error.js';
 import { portOf } from '../engines/commands.js';
-import { type RealServer, type ServiceId, serviceKey, type VirtualServer } from '../table.js';
+import {
+  isWholeMask,
+  type RealServer,
+  type ServiceId,
+  serviceKey,
+  type VirtualServer,
+  validateService,
+} from '../table.js';
 import type { Check } from './check.js';
 import { checkOf, patternOf } from './check.js';
 import { type Given, GLOBAL, OUTDATED, type Phase, SERVICE_PORTS, SHARED, VIRTUAL } from './directives.js';
@@ -175,12 +182,15 @@ async function readService(
   const common = checkSettings(id, own, global);
   for (const line of lines.filter(({ name }) => name === 'receive'))
     await problems.at(line, () => patternOf(own.receive));
+  const service = { ...id, ...settingsOf(own, id), servers: [] };
+  await problems.at(virtual, () => validateService(service));
+  const usualPort = (id.protocol !== 'fwm' && id.port) || SERVICE_PORTS[common.service];
   const servers: CheckedServer[] = [];
   for (const line of lines.filter(({ name }) => /^real6?$/.test(name))) {
     const read = await problems.at(line, () => readRealServers(line, id, names));
     for (const { port, request, receive, ...server } of read ?? []) {
       const asked = { ...common, ...(request !== undefined && { request, receive }) };
-      const at = { address: server.address, port: own.checkport ?? (port || SERVICE_PORTS[common.service]) };
+      const at = { address: server.address, port: own.checkport ?? (port || usualPort) };
       const check = await problems.at(line, () => checkOf(asked, at, id, port));
       if (check) servers.push({ server: { ...server, port: portOf(id, server.forwarding, port) }, check });
     }
@@ -190,7 +200,7 @@ async function readService(
   const line = chosen ?? usual;
   const either = <Name extends keyof Shared>(name: Name): Shared[Name] => own[name] ?? global[name];
   return {
-    virtual: { ...id, ...settingsOf(own, id), servers: [] },
+    virtual: service,
     title: own.servicename,
     comment: own.comment,
     servers,
@@ -210,8 +220,8 @@ const settingsOf = (
   { protocol }: ServiceId,
 ): Pick<VirtualServer, 'scheduler' | 'persistent' | 'netmask' | 'flags' | 'onePacket'> => ({
   scheduler: own.scheduler ?? DEFAULT.scheduler,
-  ...(own.persistent !== undefined && { persistent: own.persistent }),
-  ...(own.persistent !== undefined && own.netmask !== undefined && { netmask: own.netmask }),
+  ...(own.persistent && { persistent: own.persistent }),
+  ...(own.persistent && own.netmask && !isWholeMask(own.netmask) && { netmask: own.netmask }),
   ...(own.schedflags !== undefined && { flags: own.schedflags }),
   ...(own.ops && protocol === 'udp' && { onePacket: true }),
 });
@@ -226,7 +236,7 @@ function checkSettings(id: ServiceId, own: Own, global: Global): Omit<Check, 'ad
     type: typeof type === 'number' ? 'negotiate' : type,
     connects: typeof type === 'number' ? type : 0,
     service: own.service ?? (id.protocol === 'fwm' ? 'none' : (given ?? 'none')),
-    transport: id.protocol === 'udp' ? 'udp' : 'tcp',
+    transport: transportOf(id, own),
     connectTime:
       SECOND * (checktimeout ?? negotiatetimeout ?? global.checktimeout ?? global.negotiatetimeout ?? DEFAULT.connect),
     negotiateTime:
@@ -243,6 +253,13 @@ function checkSettings(id: ServiceId, own: Own, global: Global): Omit<Check, 'ad
     secret: own.secret ?? '',
     command: own.checkcommand ?? DEFAULT.command,
   };
+}
+
+/** Servers are asked in the way that clients come, unless `service` says another. A mark does not tell. */
+function transportOf({ protocol }: ServiceId, { service, checktype }: Own): Check['transport'] {
+  if (service === 'tcp' || service === 'udp') return service;
+  const isLookup = protocol === 'fwm' && service === 'dns' && checktype !== 'connect';
+  return protocol === 'udp' || isLookup ? 'udp' : 'tcp';
 }
 
 function alertsOf(own: Own, global: Global): Alerts | undefined {

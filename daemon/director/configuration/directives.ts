@@ -1,5 +1,6 @@
 /** The directives of ldirectord.cf: where each may stand, and what its value means. */
 import { CibError } from '../../../cib/result/error.js';
+import { SCHEDULERS } from '../table.js';
 
 const CHECK_TYPES = ['negotiate', 'connect', 'ping', 'external', 'external-perl', 'on', 'off'] as const;
 export type CheckType = (typeof CHECK_TYPES)[number];
@@ -8,7 +9,7 @@ export type CheckType = (typeof CHECK_TYPES)[number];
 export const SERVICE_PORTS = {
   ...{ ftp: 21, smtp: 25, dns: 53, http: 80, pop: 110, nntp: 119, imap: 143, ldap: 389, https: 443, submission: 587 },
   ...{ ldaps: 636, imaps: 993, pops: 995, oracle: 1521, radius: 1812, http_proxy: 3128, mysql: 3306, sip: 5060 },
-  ...{ pgsql: 5432, redis: 6379, simpletcp: 0, none: 0 },
+  ...{ pgsql: 5432, redis: 6379, simpletcp: 0, tcp: 0, udp: 0, none: 0 },
 } as const;
 export type Protocol = keyof typeof SERVICE_PORTS;
 
@@ -28,7 +29,7 @@ const text = (given: string): string => {
 const oneOf =
   <const Word extends string>(...words: readonly Word[]) =>
   (given: string): Word => {
-    const found = words.find((word) => word === given.toLowerCase());
+    const found = words.find((word) => word === text(given).toLowerCase());
     if (found === undefined) throw wrong(`'${given}' is none of ${words.join(', ')}`);
     return found;
   };
@@ -109,9 +110,9 @@ export const VIRTUAL = {
   database: text,
   secret: text,
   load: text,
-  scheduler: matching(/^[a-z]+$/, 'the name of a scheduler'),
-  schedflags: text,
-  persistent: whole(1),
+  scheduler: oneOf(...SCHEDULERS),
+  schedflags: matching(/^[\w,-]+$/, 'a list of flags'),
+  persistent: whole(0),
   netmask: matching(/^(?:\d+\.\d+\.\d+\.\d+|\d{1,3})$/, 'a netmask'),
   protocol: oneOf('tcp', 'udp', 'fwm'),
   ops: yesNo,

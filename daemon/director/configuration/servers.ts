@@ -2,7 +2,7 @@
 import { isIP } from 'node:net';
 import { CibError } from '../../../cib/result/error.js';
 import { portOf } from '../engines/commands.js';
-import type { Forwarding, RealServer, ServiceId } from '../table.js';
+import { canonical, type Forwarding, type RealServer, type ServiceId, validateServer } from '../table.js';
 import type { Line } from './lines.js';
 
 /** Looks names up. */
@@ -32,7 +32,7 @@ function familyOf({ name }: Line, service?: ServiceId): 4 | 6 {
 
 async function addressOf(host: string, family: 4 | 6, names: Names): Promise<string> {
   const plain = host.replace(/^\[(.*)\]$/, '$1');
-  if (isIP(plain) === family) return plain;
+  if (isIP(plain) === family) return canonical(plain);
   if (isIP(plain))
     throw wrong(`${plain} is no IPv${family} address: the directives of IPv6 are virtual6, real6 and fallback6`);
   const found = await names.address(plain, family);
@@ -90,6 +90,7 @@ export async function readRealServers(line: Line, service: ServiceId, names: Nam
     lower: limit('l'),
     ...(request !== undefined && receive !== undefined && { request, receive }),
   };
+  validateServer(server);
   const from = await addressOf(first, family, names);
   const addresses = last === undefined ? [from] : range(from, await addressOf(last, family, names));
   return addresses.map((address) => ({ address, ...server }));

@@ -1,3 +1,4 @@
+import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { createServer as createWeb } from 'node:http';
 import { type AddressInfo, createServer, type Server } from 'node:net';
@@ -49,6 +50,9 @@ t.test('conversations', async (t) => {
     [{ service: 'redis' }, ['', '+PONG\r\n'], true],
     [{ service: 'redis', request: 'GET a', receive: '^on$' }, ['', '$2\r\non\r\n'], true],
     [{ service: 'redis', password: 'p' }, ['', '-ERR\r\n'], false],
+    [{ service: 'redis', request: 'INFO', receive: 'role:master' }, ['', '$14\r\n#\r\nrole:master\r\n'], true],
+    [{ service: 'redis', request: 'ROLE', receive: '^master' }, ['', '*2\r\n$6\r\nmaster\r\n:0\r\n'], true],
+    [{ service: 'tcp', receive: '^SSH' }, ['SSH-2.0\r\n'], true],
     [{ service: 'sip' }, ['', 'SIP/2.0 200 OK\r\n'], true],
     [{ service: 'simpletcp', request: 'a\\n', receive: 'b+' }, ['', 'a\nbb\n'], true],
     [{ type: 'connect' }, ['x'], true],
@@ -67,6 +71,7 @@ t.test('pages', async (t) => {
     [{ request: '/index.html', receive: 'HTTP/1.1 200 OK' }, true],
     // What a page says is not to be found in its status line
     [{ request: 'index.html', receive: 'OK' }, false],
+    [{ request: 'index.html', receive: 'grün' }, true],
     [{ request: 'gone' }, false],
     [{ request: 'gone', receive: '^HTTP/1.1 404' }, true],
     [{ request: 'moved', receive: 'it works' }, true],
@@ -77,7 +82,7 @@ t.test('pages', async (t) => {
     createWeb((request, answer) => {
       if (request.url === '/moved') answer.writeHead(302, { location: '/index.html' });
       else if (request.url === '/gone') answer.writeHead(404);
-      answer.end(request.url === '/host' ? request.headers.host : 'it works');
+      answer.end(request.url === '/host' ? request.headers.host : 'it works, grün');
     });
   for (const [given, up] of rows) {
     const result = await served(web(), (port) => runCheck({ ...CHECK, ...given, port }, true, {}));
@@ -98,4 +103,38 @@ t.test("the user's own commands", async (t) => {
   const env = { PATH: process.env['PATH'] };
   t.match(await runCheck({ ...external, command: 'test 10.0.0.1 =' }, false, env), { up: false });
   t.match(await runCheck({ ...external, command: 'true' }, false, env), { up: true });
+});
+
+t.test('datagrams', async (t) => {
+  /** The question for `a.b` with one record, whose name points at that. */
+  const record = (type: string, data: string) =>
+    `id\x81\x80\0\x01\0\x01\0\0\0\0\x01a\x01b\0\0\x01\0\x01\xc0\x0c\0${type}\0\x01\0\0\0\0\0\x04${data}`;
+  const rows: [given: Partial<Check>, asked: string, answer: string, up: boolean][] = [
+    [{ service: 'udp', request: 'ping\\n', receive: 'pong' }, 'ping\n', 'pong', true],
+    [{ service: 'simpletcp', request: 'ping', receive: 'pong' }, 'ping', 'busy', false],
+    [
+      { service: 'dns', request: 'a.b', receive: '^1.2.3.4$' },
+      '\x01a\x01b\0',
+      record('\x01', '\x01\x02\x03\x04'),
+      true,
+    ],
+    [
+      { service: 'dns', request: '1.2.3.4', receive: '^c.b$' },
+      '\x011\x07in-addr',
+      record('\x0c', '\x01c\xc0\x0e'),
+      true,
+    ],
+    // A name that points at itself
+    [{ service: 'dns', request: '2001::1' }, '\x010\x012\x03ip6', record('\x0c', '\x01c\xc0\x21'), false],
+  ];
+  for (const [given, asked, answer, up] of rows) {
+    const server = createSocket('udp4', (question, from) => {
+      t.match(question.toString('latin1'), asked);
+      server.send(Buffer.from(answer, 'latin1'), from.port, from.address);
+    });
+    await once(server.bind(0, '127.0.0.1'), 'listening');
+    const result = await runCheck({ ...CHECK, ...given, transport: 'udp', port: server.address().port }, true, {});
+    server.close();
+    t.equal(result.up, up, `${JSON.stringify(given)} ${result.text}`);
+  }
 });

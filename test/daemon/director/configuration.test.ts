@@ -52,6 +52,11 @@ t.test('virtual servers and real ones', async (t) => {
       ['virtual6=[2001:db8::1]:53', ' service=none', ' real6=[2001:db8::2]:53 masq 0', 'quiescent=no'],
       ['-A -u [2001:db8::1]:53 -s wrr', '-a -u [2001:db8::1]:53 -r [2001:db8::2]:53 -m -w 0'],
     ],
+    // As the kernel gives it back
+    [
+      ['virtual6=[2001:DB8:0::01]:22', ' service=tcp', ' persistent=5', ' netmask=128'],
+      ['-A -t [2001:db8::1]:22 -s wrr -p 5'],
+    ],
     // Without indentation, as many guides print it
     [
       ['autoreload=yes', 'virtual=10.0.0.1:80', 'real=10.0.0.2:80 gate', 'fallback=127.0.0.1:80', 'scheduler=rr'],
@@ -104,6 +109,19 @@ t.test('everything that is wrong is told with its line', async (t) => {
       [virtual, '  checktype=negotiate', virtual, ' checktype=on'],
       [3, /there before/],
     ],
+    [
+      [virtual, ' scheduler=round'],
+      [2, /is none of rr, wrr/],
+    ],
+    [
+      [virtual, ' persistent=5', ' netmask=24'],
+      [1, /netmask 24 is not like/],
+    ],
+    [
+      [virtual, ' real=10.0.0.2 gate l:5'],
+      [2, /lower threshold/],
+    ],
+    [['virtual=10.0.0.1:0'], [1, /non-persistent/]],
     [['virtual=nobody:80'], [1, /nobody has no IPv4 address/]],
     [['virtual=10.0.0.1:99999'], [1, /is no port/]],
   ];
@@ -124,5 +142,8 @@ t.test('everything that is wrong is told with its line', async (t) => {
 t.test('patterns are those of Perl', async (t) => {
   t.ok(patternOf('(?i)^it works\\z').test('It Works'));
   t.ok(patternOf('\\Aa\\h+b').test('a \tb'));
+  t.ok(patternOf('^OK$').test('OK\n'));
+  t.notOk(patternOf('^OK$').test('OK\nnot'));
+  t.notOk(patternOf('[$]').test('='));
   t.notOk(patternOf('a\\.b').test('a-b'));
 });
