@@ -4,6 +4,7 @@ import {
   findInstance,
   type Instance,
   READY,
+  signalInstance,
   startInstance,
   stateOf,
   stopInstance,
@@ -28,8 +29,9 @@ export const ldirectord = command({
   options: {
     debug: flag('With start: stay in the foreground, and log to standard output', { short: 'd' }),
     background: flag('With start: be the process in the background', { hidden: true }),
+    version: flag('Display version information, then exit', { short: 'v' }),
   },
-  async run(args, { env: _, ...context }): Promise<CommandResult<undefined>> {
+  async run(args, context): Promise<CommandResult<undefined>> {
     const order = ORDERS.find((word) => word === args.positional.at(-1));
     if (order === undefined || args.positional.length > 2)
       return {
@@ -38,25 +40,32 @@ export const ldirectord = command({
       };
     const given = args.positional.slice(0, -1);
     const instance = findInstance(given[0]);
-    if (order === 'start' && (args.has('background') || args.has('debug'))) {
+    const state = stateOf(instance);
+    let shown = args.has('debug');
+    // A slip in the file does not make a director that runs a failed resource, nor one that can't be stopped
+    if (order !== 'stop' && !(order === 'status' && state.kind === 'running'))
+      try {
+        if ((await loadConfiguration(instance.file)).configuration.supervised) shown = true;
+      } catch (error) {
+        if (!(error instanceof CibError)) throw error;
+        return { exit: STATUS.misconfigured, errors: [`${context.program}: ${error.located}`, ...error.details] };
+      }
+    if (!shown && !args.has('background')) return carryOut(order, instance, () => startInstance(given));
+    return carryOut(order, instance, async () => {
       const { runDirector } = await import('../daemon/director/main.js');
-      await runDirector(instance, args.has('debug'), () => {
-        if (args.has('background')) context.write(READY);
+      await runDirector(instance, shown, () => {
+        if (!shown) context.write(READY);
       });
-      return {};
-    }
-    try {
-      await loadConfiguration(instance.file);
-    } catch (error) {
-      if (!(error instanceof CibError)) throw error;
-      return { exit: STATUS.misconfigured, errors: [`${context.program}: ${error.located}`, ...error.details] };
-    }
-    return carryOut(order, instance, given);
+    });
   },
   render: { text: () => '', xml: () => [] },
 });
 
-async function carryOut(order: Order, instance: Instance, given: readonly string[]): Promise<CommandResult<undefined>> {
+async function carryOut(
+  order: Order,
+  instance: Instance,
+  start: () => Promise<void>,
+): Promise<CommandResult<undefined>> {
   const state = stateOf(instance);
   const { file, pidFile } = instance;
   const isRunning = state.kind === 'running';
@@ -72,17 +81,17 @@ async function carryOut(order: Order, instance: Instance, given: readonly string
     case 'reload':
     case 'force-reload':
       if (!isRunning) return { exit: STATUS.failed, errors: [`ldirectord is stopped for ${file}`] };
-      process.kill(state.pid, 'SIGHUP');
+      signalInstance(state.pid, 'SIGHUP');
       return {};
     case 'stop':
       if (isRunning) await stopInstance(state.pid);
       return {};
     case 'start':
-      if (!isRunning) await startInstance(given);
+      if (!isRunning) await start();
       return {};
     default:
       if (isRunning) await stopInstance(state.pid);
-      if (isRunning || order === 'restart') await startInstance(given);
+      if (isRunning || order === 'restart') await start();
       return {};
   }
 }

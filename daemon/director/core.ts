@@ -32,6 +32,8 @@ export type DirectorEvent =
   | { readonly kind: 'checked'; readonly id: string; readonly result: CheckResult }
   /** Changes could not be made: this is what the kernel holds. */
   | { readonly kind: 'table'; readonly table: Table }
+  /** What an inspection found: services that somebody has removed, such as a firewall that starts, are made again. */
+  | { readonly kind: 'inspected'; readonly table: Table }
   | { readonly kind: 'stop' };
 
 export type DirectorEffect =
@@ -44,16 +46,26 @@ export type DirectorEffect =
   | { readonly kind: 'command'; readonly command: string; readonly arguments: readonly string[] }
   /** See whether the configuration has changed. */
   | { readonly kind: 'look' }
+  /** Read the kernel's table; the answer comes as `inspected`. */
+  | { readonly kind: 'inspect' }
   | { readonly kind: 'exit' };
 
 /** One question, for all the servers that it is asked for. */
 interface Question {
   readonly check: Check;
+  readonly subjects: readonly Subject[];
   readonly interval: number;
   running: boolean;
   due: number;
   /** Connections since it was last negotiated. */
   connects: number;
+}
+
+/** A server in one of its services. */
+interface Subject {
+  readonly service: ServiceConfiguration;
+  readonly server: RealServer;
+  readonly health: Health;
 }
 
 interface Health {
@@ -67,6 +79,8 @@ interface Health {
 
 /** Milliseconds between looks at the configuration where no server is checked. */
 const LOOK_INTERVAL = 10_000;
+/** Milliseconds between looks at the kernel's table. */
+const INSPECTION_INTERVAL = 10_000;
 
 export class Director implements Machine<DirectorEvent, DirectorEffect> {
   private configuration: Configuration | undefined;
@@ -79,16 +93,17 @@ export class Director implements Machine<DirectorEvent, DirectorEffect> {
   /** What the commands of services without servers were told last. */
   private readonly commanded = new Map<string, 'start' | 'stop'>();
   private nextLook = Number.POSITIVE_INFINITY;
+  private nextInspection = Number.POSITIVE_INFINITY;
+  /** No check and no reminder is due before this; it spares each answer a look at all servers. */
+  private nextDue = Number.POSITIVE_INFINITY;
   private effects: DirectorEffect[] = [];
 
   get deadline(): number | undefined {
-    const reminders = [...this.health.values()].map(({ reminder }) => reminder ?? Number.POSITIVE_INFINITY);
-    const due = [...this.questions.values()].filter(({ running }) => !running).map(({ due }) => due);
-    const next = [this.nextLook, ...due, ...reminders].reduce((a, b) => Math.min(a, b));
-    return next === Number.POSITIVE_INFINITY ? undefined : next;
+    return this.configuration && Math.min(this.nextLook, this.nextDue);
   }
 
   step(event: DirectorEvent | Tick, now: number): readonly DirectorEffect[] {
+    if (this.phase === 'stopping') return [];
     this.effects = [];
     switch (event.kind) {
       case 'configured':
@@ -98,17 +113,23 @@ export class Director implements Machine<DirectorEvent, DirectorEffect> {
         this.judge(event.id, event.result, now);
         break;
       case 'table':
-        // The next result of a check tries again
+        // The next look tries again
         this.table = event.table;
+        break;
+      case 'inspected':
+        this.restore(event.table);
         break;
       case 'stop':
         this.stop();
         break;
       case 'tick':
         this.look(now);
-        this.remind(now);
     }
-    this.ask(now);
+    if (now >= this.nextDue) {
+      this.nextDue = Number.POSITIVE_INFINITY;
+      this.ask(now);
+      this.remind(now);
+    }
     return this.effects;
   }
 
@@ -125,29 +146,32 @@ export class Director implements Machine<DirectorEvent, DirectorEffect> {
     this.questions = new Map();
     for (const service of configuration.services)
       for (const one of service.servers) {
+        if (one.check.type === 'off') continue;
         const key = healthKey(service, one.server);
-        this.health.set(key, before.get(key) ?? { up: this.isServing(service, one), failures: 0 });
-        this.addQuestion(one, service.interval, now);
+        const health = this.health.get(key) ?? before.get(key) ?? { up: this.isServing(service, one), failures: 0 };
+        this.health.set(key, health);
+        this.addQuestion(one.check, { service, server: one.server, health }, now);
       }
     for (const service of configuration.services) this.settle(service);
     this.nextLook = now + this.lookInterval;
+    this.nextInspection = now + INSPECTION_INTERVAL;
+    this.nextDue = now;
   }
 
   /** Whether the kernel sends it connections already: it goes on with them until a check fails. */
   private isServing({ virtual, fallback }: ServiceConfiguration, { server, check }: CheckedServer): boolean {
-    if (isTrusted(check)) return true;
+    if (check.type === 'on' && this.configuration?.maintenance === undefined) return true;
     const key = serverKey(server);
     const held = this.table.find((service) => serviceKey(service) === serviceKey(virtual));
     const found = held?.servers.find((one) => serverKey(one) === key);
     return found !== undefined && found.weight > 0 && (!fallback || serverKey(fallback) !== key);
   }
 
-  private addQuestion({ check }: CheckedServer, interval: number, now: number): void {
-    if (isTrusted(check) || check.type === 'off') return;
-    const id = questionId(check);
-    const old = this.questions.get(id);
-    const shortest = Math.min(interval, old?.interval ?? interval);
-    this.questions.set(id, { check, interval: shortest, running: false, due: now, connects: check.connects });
+  private addQuestion(check: Check, subject: Subject, now: number): void {
+    const id = JSON.stringify(check);
+    const subjects = [...(this.questions.get(id)?.subjects ?? []), subject];
+    const interval = Math.min(...subjects.map(({ service }) => service.interval));
+    this.questions.set(id, { check, subjects, interval, running: false, due: now, connects: check.connects });
   }
 
   private get lookInterval(): number {
@@ -159,11 +183,27 @@ export class Director implements Machine<DirectorEvent, DirectorEffect> {
     if (now < this.nextLook) return;
     this.nextLook = now + this.lookInterval;
     this.effects.push({ kind: 'look' });
+    for (const service of this.configuration?.services ?? []) this.settle(service);
+    if (now < this.nextInspection) return;
+    this.nextInspection = now + INSPECTION_INTERVAL;
+    this.effects.push({ kind: 'inspect' });
+  }
+
+  /** Only whole services: weights that somebody has set by hand stay. */
+  private restore(found: Table): void {
+    const held = new Set(found.map(serviceKey));
+    this.table = this.table.filter((service) => held.has(serviceKey(service)));
+    for (const service of this.configuration?.services ?? []) this.settle(service);
+  }
+
+  private wakeAt(time = Number.POSITIVE_INFINITY): void {
+    this.nextDue = Math.min(this.nextDue, time);
   }
 
   /** Ask all that are due, side by side. */
   private ask(now: number): void {
     for (const [id, question] of this.questions) {
+      if (question.due > now) this.wakeAt(question.due);
       if (question.running || question.due > now) continue;
       question.running = true;
       question.due = now + question.interval;
@@ -176,28 +216,26 @@ export class Director implements Machine<DirectorEvent, DirectorEffect> {
   private judge(id: string, result: CheckResult, now: number): void {
     const question = this.questions.get(id);
     // It was asked for a configuration that has gone
-    if (!question || !this.configuration) return;
+    if (!question) return;
     question.running = false;
+    this.wakeAt(question.due);
     const { check, connects } = question;
     if (check.connects > 0) {
       const negotiated = connects >= check.connects;
       question.connects = result.up ? (negotiated ? 0 : connects + 1) : check.connects;
     }
     this.phase = 'running';
-    for (const service of this.configuration.services) {
-      const asked = service.servers.filter((one) => questionId(one.check) === id);
-      for (const { server } of asked) {
-        this.note(service, server, result, now);
-        if (service.monitorFile !== undefined)
-          this.effects.push({ kind: 'monitor', file: service.monitorFile, server: describe(check, server), result });
-      }
-      if (asked.length > 0) this.settle(service);
+    for (const subject of question.subjects) {
+      const { service, server, health } = subject;
+      const wasUp = health.up;
+      this.note(subject, result, now);
+      if (service.monitorFile !== undefined)
+        this.effects.push({ kind: 'monitor', file: service.monitorFile, server: describe(check, server), result });
+      if (health.up !== wasUp) this.settle(service);
     }
   }
 
-  private note(service: ServiceConfiguration, server: RealServer, result: CheckResult, now: number): void {
-    const health = this.health.get(healthKey(service, server));
-    if (!health) return;
+  private note({ service, server, health }: Subject, result: CheckResult, now: number): void {
     const name = `${serverKey(server)} (${service.virtual.protocol}:${serviceName(service.virtual)})`;
     if (result.up) {
       if (health.up && health.failures > 0) this.log(`Resetting soft failure count: ${name}`);
@@ -206,25 +244,29 @@ export class Director implements Machine<DirectorEvent, DirectorEffect> {
       delete health.reminder;
       return;
     }
-    if (!health.up) return;
     health.failures++;
-    if (!result.withdrawn && health.failures < service.failures) {
+    // Also of a server that has never worked, people want to know why
+    if (health.failures === 1) this.log(`Check failed for real server: ${name}: ${result.text ?? 'no answer'}`);
+    else if (!health.up) return;
+    if (health.up && !result.withdrawn && health.failures < service.failures) {
       this.log(`Soft failure real server: ${name} failure ${health.failures}/${service.failures}`);
       return;
     }
     health.up = false;
     health.since = now;
     if (service.alerts?.again) health.reminder = now + service.alerts.again;
+    this.wakeAt(health.reminder);
   }
 
   private remind(now: number): void {
-    for (const service of this.configuration?.services ?? [])
-      for (const { server } of service.servers) {
-        const health = this.health.get(healthKey(service, server));
-        if (health?.reminder === undefined || health.reminder > now) continue;
-        health.reminder = now + (service.alerts?.again ?? Number.POSITIVE_INFINITY);
-        const seconds = Math.round((now - (health.since ?? now)) / 1000);
-        this.alert(service, `Inaccessible real server: ${placed(service, server)} (for ${seconds} seconds)`);
+    for (const { subjects } of this.questions.values())
+      for (const { service, server, health } of subjects) {
+        if (health.reminder !== undefined && health.reminder <= now) {
+          health.reminder = now + (service.alerts?.again || Number.POSITIVE_INFINITY);
+          const seconds = Math.round((now - (health.since ?? now)) / 1000);
+          this.alert(service, `Inaccessible real server: ${placed(service, server)} (for ${seconds} seconds)`);
+        }
+        this.wakeAt(health.reminder);
       }
   }
 
@@ -288,8 +330,7 @@ export class Director implements Machine<DirectorEvent, DirectorEffect> {
     this.phase = 'stopping';
     this.remove(this.configuration?.services.filter(({ cleanStop }) => cleanStop) ?? [], 'stop');
     this.questions.clear();
-    this.health.clear();
-    this.nextLook = Number.POSITIVE_INFINITY;
+    this.configuration = undefined;
     this.effects.push({ kind: 'exit' });
   }
 
@@ -298,10 +339,6 @@ export class Director implements Machine<DirectorEvent, DirectorEffect> {
   }
 }
 
-/** Servers that are never asked: they are always taken to work. */
-const isTrusted = ({ type, service }: Check): boolean => type === 'on' || (type === 'negotiate' && service === 'none');
-
-const questionId = (check: Check): string => JSON.stringify(check);
 const healthKey = ({ virtual }: ServiceConfiguration, server: RealServer): string =>
   `${serviceKey(virtual)} ${serverKey(server)}`;
 const placed = ({ virtual }: ServiceConfiguration, server: Pick<RealServer, 'address' | 'port'>): string =>

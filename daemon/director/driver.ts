@@ -1,4 +1,5 @@
 import { appendFileSync, readFileSync, statSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
 import { CibError } from '../../cib/result/error.js';
 import type { Clock } from '../host/clock.js';
 import { type Running, runMachine } from '../host/machine.js';
@@ -11,7 +12,7 @@ import { type Write, writeMoment } from './log.js';
 import { sendAlert } from './mail.js';
 import { isWithdrawn } from './maintenance.js';
 import { systemNames } from './names.js';
-import type { TableChange } from './table.js';
+import { TableWriter } from './writer.js';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -20,7 +21,9 @@ const PATIENCE = 60_000;
 
 /** Read a configuration file. @throws CibError with the file and the line */
 export async function loadConfiguration(file: string): Promise<{ text: string; configuration: Configuration }> {
-  const text = readFileSync(file, 'utf8');
+  const text = await readFile(file, 'utf8').catch(({ message }: Error) => {
+    throw new CibError('EIO', message, { file });
+  });
   try {
     return { text, configuration: await readConfiguration(text, systemNames) };
   } catch (error) {
@@ -32,8 +35,7 @@ export async function loadConfiguration(file: string): Promise<{ text: string; c
 /** Does what the machine decides, for one configuration file. */
 export class DirectorDriver {
   private readonly running: Running<DirectorEvent>;
-  /** Changes of the table are made one after the other. */
-  private applied: Promise<void> = Promise.resolve();
+  private readonly writer: TableWriter;
   private text = '';
   private modified = 0;
   private configuration: Configuration | undefined;
@@ -52,6 +54,11 @@ export class DirectorDriver {
     /** Starts, reloads and stops what `execute` names. */
     private readonly others: (order: 'start' | 'reload' | 'stop', names: readonly string[]) => void,
   ) {
+    this.writer = new TableWriter(engine, ({ message }) => {
+      log(`The table could not be changed: ${message}`);
+      // Somebody else may have changed it
+      this.readTable('table');
+    });
     this.running = runMachine(new Director(), clock, (effect) => this.execute(effect));
   }
 
@@ -59,11 +66,12 @@ export class DirectorDriver {
   async start(text: string, configuration: Configuration): Promise<void> {
     this.modified = statSync(this.file).mtimeMs;
     await this.configure(text, configuration);
-    await this.applied;
+    await this.writer.written;
   }
 
   stop(): void {
     this.others('stop', this.configuration?.others ?? []);
+    this.configuration = undefined;
     this.running.post({ kind: 'stop' });
   }
 
@@ -79,14 +87,12 @@ export class DirectorDriver {
   }
 
   private async configure(text: string, configuration: Configuration): Promise<void> {
-    await this.applied;
-    const table = await this.engine.read();
     const before = this.configuration?.others ?? [];
     const { others } = configuration;
     [this.text, this.configuration] = [text, configuration];
     for (const remark of [...configuration.remarks, ...this.engine.remarks(wholeTable(configuration))])
       this.log(remark);
-    this.running.post({ kind: 'configured', configuration, table });
+    await this.writer.read((table) => this.running.post({ kind: 'configured', configuration, table }));
     this.others(
       'stop',
       before.filter((name) => !others.includes(name)),
@@ -104,7 +110,7 @@ export class DirectorDriver {
   private execute(effect: DirectorEffect): void {
     switch (effect.kind) {
       case 'apply':
-        this.applied = this.applied.then(() => this.apply(effect.changes));
+        this.writer.write(effect.changes);
         return;
       case 'check':
         void this.check(effect);
@@ -127,26 +133,24 @@ export class DirectorDriver {
       case 'look':
         void this.look();
         return;
+      case 'inspect':
+        this.readTable('inspected');
+        return;
       case 'exit':
-        void this.applied.then(this.end);
+        void this.writer.written.then(this.end);
     }
   }
 
-  private async apply(changes: readonly TableChange[]): Promise<void> {
-    try {
-      await this.engine.apply(changes);
-    } catch (error) {
-      if (!(error instanceof CibError)) throw error;
-      this.log(`The table could not be changed: ${error.message}`);
-      // Somebody else may have changed it
-      const table = await this.engine.read().catch(() => undefined);
-      if (table) this.running.post({ kind: 'table', table });
-    }
+  private readTable(kind: 'table' | 'inspected'): void {
+    this.writer
+      .read((table) => this.running.post({ kind, table }))
+      .catch((error: Error) => this.log(`The table could not be read: ${error.message}`));
   }
 
   private async check({ id, check, negotiate }: Extract<DirectorEffect, { kind: 'check' }>): Promise<void> {
     const directory = this.configuration?.maintenance;
-    const withdrawn = directory !== undefined && (await isWithdrawn(directory, check.address, check.port));
+    const withdrawn =
+      directory !== undefined && (await isWithdrawn(directory, check.address, check.servingPort ?? check.port));
     const result = withdrawn
       ? { up: false, withdrawn, text: 'Server in maintenance' }
       : await runCheck(check, negotiate, this.env);

@@ -32,11 +32,16 @@ export function stateOf({ pidFile }: Instance): State {
   } catch {
     return { kind: 'stopped' };
   }
+  return isDirector(pid) ? { kind: 'running', pid } : { kind: 'died' };
+}
+
+/** Its number may be somebody else's by now; and who has ended has no command line, even if nobody has buried it. */
+function isDirector(pid: number): boolean {
   try {
-    // Its number may be somebody else's by now
-    if (/ldirectord/.test(readFileSync(`/proc/${pid}/cmdline`, 'utf8'))) return { kind: 'running', pid };
-  } catch {}
-  return { kind: 'died' };
+    return /ldirectord/.test(readFileSync(`/proc/${pid}/cmdline`, 'utf8'));
+  } catch {
+    return false;
+  }
 }
 
 /** What the process in the background says when it has begun. */
@@ -60,20 +65,22 @@ export async function startInstance(given: readonly string[]): Promise<void> {
   });
   for (const stream of [child.stdout, child.stderr]) stream.destroy();
   child.unref();
-  if (said !== READY) throw new CibError('ECHILD', said.trim());
+  if (said !== READY) throw new CibError('ECHILD', said.trim().replace(/^ldirectord: /, ''));
 }
 
 const PAUSE = 20;
 
-/** Ask it to end, and wait until it has. */
-export async function stopInstance(pid: number): Promise<void> {
+/** @throws CibError `EPERM` if it is somebody else's */
+export function signalInstance(pid: number, signal: NodeJS.Signals): void {
   try {
-    process.kill(pid, 'SIGTERM');
-    for (;;) {
-      await new Promise((resolve) => setTimeout(resolve, PAUSE));
-      process.kill(pid, 0);
-    }
+    process.kill(pid, signal);
   } catch {
-    // It has ended.
+    if (isDirector(pid)) throw new CibError('EPERM', `process ${pid} belongs to another user`);
   }
+}
+
+/** Ask it to end, and wait until it has. @throws CibError `EPERM` */
+export async function stopInstance(pid: number): Promise<void> {
+  signalInstance(pid, 'SIGTERM');
+  while (isDirector(pid)) await new Promise((resolve) => setTimeout(resolve, PAUSE));
 }

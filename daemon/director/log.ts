@@ -1,4 +1,5 @@
 import { appendFileSync } from 'node:fs';
+import { CibError } from '../../cib/result/error.js';
 import { harmless } from '../host/printable.js';
 import { startProgram } from '../host/program.js';
 
@@ -18,8 +19,16 @@ export function writeMoment(now: number): string {
  * Lines as `ldirectord` has always written them.
  * @param target a file, a facility of syslog, or undefined for standard output
  * @param name of the configuration
+ * @throws CibError if the file can't be written
  */
 export function openDirectorLog(target: string | undefined, name: string, now: () => number): Write {
+  // Who reads it may go away
+  if (target === undefined) process.stdout.on('error', () => {});
+  try {
+    if (target?.startsWith('/')) appendFileSync(target, '', { mode: 0o640 });
+  } catch (error) {
+    throw new CibError('EIO', `logfile: ${(error as Error).message}`);
+  }
   return (text) => {
     const told = harmless(text).replaceAll('\n', ' ');
     try {

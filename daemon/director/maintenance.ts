@@ -1,5 +1,5 @@
 import { lookupService } from 'node:dns/promises';
-import { existsSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { endpoint } from './table.js';
 
 /**
@@ -7,14 +7,21 @@ import { endpoint } from './table.js';
  * its port or for all of them.
  */
 export async function isWithdrawn(directory: string, address: string, port: number): Promise<boolean> {
-  const bare = endpoint(address, 0).slice(0, -2);
-  if (isNamed(directory, bare, port)) return true;
-  const name = await nameOf(address, port);
-  return name !== undefined && [name, name.replace(/\..*/s, '')].some((one) => isNamed(directory, one, port));
+  const files = filesIn(directory);
+  const isNamed = (name: string): boolean => files.includes(name) || files.includes(`${name}:${port}`);
+  if (isNamed(endpoint(address, 0).slice(0, -2))) return true;
+  // A slow name server would hold up every check, so it is asked only if a file may have the name of a host
+  const name = files.some((file) => /^[\w-]*[a-z]/i.test(file)) ? await nameOf(address, port) : undefined;
+  return name !== undefined && [name, name.replace(/\..*/s, '')].some(isNamed);
 }
 
-const isNamed = (directory: string, name: string, port: number): boolean =>
-  existsSync(`${directory}/${name}:${port}`) || existsSync(`${directory}/${name}`);
+function filesIn(directory: string): string[] {
+  try {
+    return readdirSync(directory);
+  } catch {
+    return [];
+  }
+}
 
 async function nameOf(address: string, port: number): Promise<string | undefined> {
   try {

@@ -25,6 +25,8 @@ class Site {
     if (effect.kind === 'apply') this.table = effect.changes.reduce(changeTable, this.table);
     if (effect.kind === 'log') this.log.push(effect.text);
     if (effect.kind === 'command') this.log.push([effect.command, ...effect.arguments].join(' '));
+    if (effect.kind === 'inspect') return this.director.step({ kind: 'inspected', table: this.table }, this.now);
+    if (effect.kind === 'alert') this.log.push(`mail: ${effect.subject}`);
     if (effect.kind !== 'check') return [];
     const result = { up: !this.broken.has(effect.check.address) };
     return this.director.step({ kind: 'checked', id: effect.id, result }, this.now);
@@ -142,4 +144,36 @@ t.test('the table is what the health of the servers asks for, whatever happens',
     }
   }
   t.pass(`from seed ${FIRST_SEED}`);
+});
+
+t.test('a service that somebody has removed is made again', async (t) => {
+  const site = new Site();
+  site.post({ kind: 'configured', configuration: await read(CONFIGURATION), table: [] });
+  site.table = [];
+  site.pass(10_000);
+  t.equal(site.servers, '10.0.0.2:80=3 10.0.0.3:80=1');
+});
+
+t.test('of a server that never worked, the log tells once and mail again and again', async (t) => {
+  const site = new Site();
+  site.broken.add('10.0.0.2');
+  site.post({
+    kind: 'configured',
+    configuration: await read(`emailalert=a@b\nemailalertfreq=3\n${CONFIGURATION}`),
+    table: [],
+  });
+  site.pass(9000);
+  t.equal(site.log.filter((line) => line.startsWith('Check failed')).length, 1);
+  t.equal(site.log.filter((line) => line.startsWith('mail: Inaccessible')).length, 3);
+});
+
+t.test('servers that are turned off go at a reload, and nothing comes back after the end', async (t) => {
+  const site = new Site();
+  const configuration = await read(CONFIGURATION);
+  site.post({ kind: 'configured', configuration, table: [] });
+  site.post({ kind: 'configured', configuration: await read(`${CONFIGURATION}  checktype=off`), table: site.table });
+  t.equal(site.servers, '127.0.0.1:80=1');
+  site.post({ kind: 'stop' });
+  site.post({ kind: 'configured', configuration, table: [] });
+  t.same(site.table, []);
 });

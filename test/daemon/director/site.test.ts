@@ -17,11 +17,11 @@ const PATIENCE = 60_000;
 const DIRECTORS = { dir1: '10.9.0.1', dir2: '10.9.0.2' } as const;
 const WEB = { web1: '10.9.0.11', web2: '10.9.0.12', web3: '10.9.0.13' } as const;
 
-/** As guides print it, without indentation, but that a dead server is given up sooner. */
-const CONFIGURATION = `checktimeout=2
-checkinterval=1
+/** As guides print it, without indentation. */
+const CONFIGURATION = `checktimeout=10
+checkinterval=2
 autoreload=yes
-logfile="local0"
+logfile="/var/log/ldirectord.log"
 quiescent=yes
 virtual=${VIRTUAL}:80
 real=${WEB.web1}:80 gate
@@ -62,6 +62,10 @@ class Site {
     writeFileSync(`${directory}/ldirectord.cf`, CONFIGURATION);
     writeFileSync(`${directory}/corosync.conf`, corosyncConf);
     this.hosts.run('client', [`${BIN}/corosync-keygen`, '-k', `${directory}/authkey`]);
+    // With IPVS, packets come to the servers with the virtual address, which these must have and keep quiet about
+    const quiet = 'cd /proc/sys/net/ipv4/conf/all && echo 1 > arp_ignore && echo 2 > arp_announce';
+    for (const host of Object.keys(WEB))
+      this.hosts.run(host, ['sh', '-c', `${quiet} && ip addr add ${VIRTUAL} dev lo`]);
   }
 
   private environment(node: string): NodeJS.ProcessEnv {
@@ -97,6 +101,11 @@ class Site {
     const more = [`DocumentRoot ${folder}/pages`, `ErrorLog ${folder}/error.log`, 'User nobody', 'Group nogroup'];
     writeFileSync(`${folder}/apache.conf`, `${[...lines, ...more].join('\n')}\n`);
     this.hosts.start(host, ['apache2', '-DFOREGROUND', '-f', `${folder}/apache.conf`]);
+  }
+
+  stopWeb(host: string): void {
+    const stop = 'pid=$(cat "$0") && kill $pid && while [ -e /proc/$pid ]; do sleep 0.05; done';
+    this.hosts.run(host, ['sh', '-c', stop, `${this.directory}/${host}/pid`]);
   }
 
   /** Wait until just these answer the client at the virtual address. @returns who answered last */
@@ -150,16 +159,18 @@ else if (inNamespace(['nft', 'apache2'])) {
     ];
     await configured(() => site.on('dir1', 'crm configure', `${commands.join('\n')}\n`));
     t.equal(site.until('web1 web2 web3'), 'web1 web2 web3', 'all take their share');
-    site.hosts.kill('web1');
+    site.stopWeb('web1');
     t.equal(site.until('web2 web3'), 'web2 web3', 'one is lost');
     const active = /address\s+\(.*Started (\w+)/.exec(site.on('dir2', 'crm_mon -1'))?.[1] as keyof typeof DIRECTORS;
     const other = active === 'dir1' ? 'dir2' : 'dir1';
     t.match(site.on(active, 'ipvsadm -ln'), new RegExp(`TCP  ${VIRTUAL}:80 rr\n  -> ${WEB.web1}:80 +Route   0 `));
     site.hosts.kill(active);
     t.equal(site.until('web2 web3'), 'web2 web3', 'the other director takes over');
-    for (const host of ['web2', 'web3']) site.hosts.kill(host);
+    for (const host of ['web2', 'web3']) site.stopWeb(host);
     t.equal(site.until('sorry'), 'sorry', 'nobody is left');
     t.match(site.on(other, 'ipvsadm -ln'), /-> 127\.0\.0\.1:80 +Route {3}1 /);
+    site.startWeb('web1');
+    t.equal(site.until('web1'), 'web1', 'one is back');
   });
 }
 

@@ -1,0 +1,82 @@
+/** `ipvsadm` and `ldirectord` as people call them, on the engine that this kernel has. */
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { appendFileSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { createInterface } from 'node:readline';
+import { fileURLToPath } from 'node:url';
+import t from 'tap';
+import { inNamespace } from '../../harness/namespace.js';
+
+const BIN = fileURLToPath(new URL('../../../../bin', import.meta.url));
+const FILE = '/run/test.cf';
+
+function run(line: string, input = '', env = process.env) {
+  const [name, ...words] = line.split(' ');
+  return spawnSync(`${BIN}/${name}`, words, { input, env, encoding: 'utf8' });
+}
+
+const COMMANDS = `-A -f 3 -6
+-A -t [2001:DB8:0::1]:80
+-a -t [2001:db8::1]:80 -r [2001:db8::2]:81 -m -w3
+-A -u 10.0.0.1:53 -s sh -b sh-port -p
+-At 10.0.0.10:0 -p 5
+`;
+
+/** As ipvsadm 1.31 shows it, below its headings. */
+const LISTING = `TCP  10.0.0.10:0 wlc persistent 5
+UDP  10.0.0.1:53 sh (sh-port) persistent 360
+TCP  [2001:db8::1]:80 wlc
+  -> [2001:db8::2]:81             Masq    3      0          0${' '.repeat(9)}
+FWM  3 IPv6 wlc
+`;
+
+if (!existsSync(`${BIN}/ipvsadm`)) t.test('the commands', { skip: `${BIN} is missing` }, async () => {});
+else if (inNamespace(['nft'])) {
+  t.setTimeout(300_000);
+
+  t.test('a table is made, shown, saved and restored', async (t) => {
+    t.match(run('ipvsadm -R', COMMANDS), { status: 0 });
+    const saved = run('ipvsadm -Sn').stdout;
+    run('ipvsadm -C');
+    t.equal(run('ipvsadm -R', saved).stderr, '');
+    t.match(run('ipvsadm -ln').stdout, LISTING);
+    t.match(run('ipvsadm -ln -f 3 -6 --stats').stdout, /^Prot.*\n.*\nFWM {2}3 IPv6( +0){5}\n$/);
+    const statuses = { '-Z': 0, '-ln -f 8': 1, '-A -t 10.0.0.1:0': 2, '-D -f 8': 255, '-C': 0 };
+    for (const [words, status] of Object.entries(statuses)) t.equal(run(`ipvsadm ${words}`).status, status, words);
+  });
+
+  t.test('a script that stands for our ipvsadm is not taken for that of IPVS', async (t) => {
+    mkdirSync('/run/bin');
+    const script = `#!/bin/sh\nmkdir /run/called || exit 0\nexec ${BIN}/ipvsadm "$@"\n`;
+    writeFileSync('/run/bin/ipvsadm', script, { mode: 0o755 });
+    t.match(run('ipvsadm -ln', '', { PATH: `/run/bin:${process.env['PATH']}` }).stdout, 'IP Virtual Server');
+  });
+
+  t.test('a director whose file has gone wrong runs on, and can be stopped', async (t) => {
+    const order = (word: string) => run(`ldirectord ${FILE} ${word}`).status;
+    writeFileSync(FILE, 'logfile="/run/log"\nvirtual=7\n');
+    t.same(['try-restart', 'status', 'reload', 'start', 'try-restart', 'reload'].map(order), [0, 3, 1, 0, 0, 0]);
+    appendFileSync(FILE, 'wrong=yes\n');
+    t.same(['reload', 'restart', 'status', 'stop', 'start'].map(order), [2, 2, 0, 0, 2]);
+    t.equal(run('ipvsadm -Sn').stdout, '');
+  });
+
+  t.test(
+    'a supervised director stays in the foreground; maintenance withdraws servers that are not checked',
+    async (t) => {
+      const service = 'virtual=10.0.0.1:80\n real=10.0.0.2:80 gate\n checktype=on\n checkport=81\n';
+      writeFileSync(FILE, `supervised=yes\ncheckinterval=1\nmaintenancedir=/run/away\n${service}`);
+      const director = spawn(`${BIN}/ldirectord`, [FILE, 'start']);
+      t.teardown(() => director.kill());
+      const ended = once(director, 'exit');
+      const log: string[] = [];
+      for await (const line of createInterface(director.stdout)) {
+        log.push(line);
+        if (line.includes('Added real')) mkdirSync('/run/away/10.0.0.2:80', { recursive: true });
+        if (line.includes('Deleted real')) director.kill();
+      }
+      t.match(log.join('\n'), 'Server in maintenance');
+      t.same(await ended, [0, null]);
+    },
+  );
+}
