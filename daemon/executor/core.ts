@@ -78,7 +78,7 @@ interface Call {
 
 interface Resource {
   agent: AgentReference;
-  /** In the order in which they are to run; the first may have to wait, and then all do. */
+  /** In the order in which they are to run; one that is delayed holds up the others, unless it recurs. */
   queue: Call[];
   running: { readonly run: number; readonly call: Call } | undefined;
   /** Recurring calls between two runs; `notBefore` is when the next is due. */
@@ -112,7 +112,7 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
       if (call && (earliest === undefined || call.notBefore < earliest)) earliest = call.notBefore;
     };
     for (const { queue, running, resting } of this.resources.values()) {
-      if (!running) consider(queue[0]);
+      if (!running) for (const call of foremost(queue)) consider(call);
       for (const call of resting) consider(call);
     }
     return earliest;
@@ -270,15 +270,21 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
       for (const call of due) call.queuedAt = now;
       resource.queue.push(...due);
     }
-    const [next] = resource.queue;
     if (resource.running) return;
-    if (!next && resource.forgotten) this.resources.delete(id);
-    if (!next || next.notBefore > now) return;
-    resource.queue.shift();
+    if (resource.queue.length === 0 && resource.forgotten) this.resources.delete(id);
+    const next = foremost(resource.queue).find(({ notBefore }) => notBefore <= now);
+    if (!next) return;
+    resource.queue.splice(resource.queue.indexOf(next), 1);
     next.startedAt = now;
     resource.running = { run: ++this.lastRun, call: next };
     this.effects.push({ kind: 'run', run: this.lastRun, call: next.call, action: next.action });
   }
+}
+
+/** Calls that wait for no other. A monitor may be hours from its first run (`interval-origin`): it holds up nothing. */
+function foremost(queue: readonly Call[]): readonly Call[] {
+  const once = queue.findIndex(({ action }) => action.interval === 0);
+  return once < 0 ? queue : queue.slice(0, once + 1);
 }
 
 const matches = (action: ResourceAction, wanted: { readonly action: string; readonly interval: number }): boolean =>

@@ -99,6 +99,14 @@ t.test('what is delayed holds up what comes after it, and can be taken back', as
   t.same(story.found, [true, false]);
 });
 
+t.test('a monitor that waits for its first run holds up nothing', async (t) => {
+  const story = new Story();
+  story.execute(action('monitor', { interval: 1000, startDelay: 500 }));
+  story.execute(action('notify', { startDelay: 20 }));
+  story.timeline.run(600);
+  t.same(story.diary, ['20 notify', '30 notify: done 0', '500 monitor', '510 monitor: done 0']);
+});
+
 t.test('the same monitor twice is one, under the new number, and runs at once', async (t) => {
   const story = new Story();
   story.execute(action('monitor', { interval: 1000 }));
