@@ -34,6 +34,8 @@ export interface FencerHost {
 /** Milliseconds until an agent that has not told anything is asked again, at first and at most. */
 const ASK_AGAIN = 10_000;
 const ASK_SELDOM = 160_000;
+/** Milliseconds that fencing waits for a changed configuration, at most. */
+const CONFIGURATION_PATIENCE = 2000;
 
 /** A fencer that runs. */
 export class FencerDriver implements Service {
@@ -43,6 +45,9 @@ export class FencerDriver implements Service {
   private readonly listeners = new Set<(event: FencingEvent) => void>();
   private readonly callers = new Map<Caller, (event: FencingEvent) => void>();
   private readonly names = new Map<number, string>();
+  /** Configurations that are being read, and what the group has said meanwhile. */
+  private readonly readings = new Set<Promise<unknown>>();
+  private readonly held: FencerEvent[] = [];
   private nextTicket = 1;
   private readonly group = new MessageGroup<Message>();
 
@@ -59,7 +64,7 @@ export class FencerDriver implements Service {
     for (const { id, name } of await membership.nodes()) driver.names.set(id, name);
     await driver.group.join(membership, 'fencer', {
       changed: (members, joined, left) =>
-        driver.running.post({
+        driver.deliver({
           kind: 'group',
           nodes: driver.namesOf(members),
           joined: driver.namesOf(joined),
@@ -67,10 +72,29 @@ export class FencerDriver implements Service {
         }),
       received: (message, from) => {
         const [name = ''] = driver.namesOf([from]);
-        driver.running.post({ kind: 'message', from: name, message });
+        driver.deliver({ kind: 'message', from: name, message });
       },
     });
     return driver;
+  }
+
+  private deliver(event: FencerEvent): void {
+    if (this.readings.size > 0) this.held.push(event);
+    else this.running.post(event);
+  }
+
+  /**
+   * A changed configuration is on its way to `configure`. The coordinator may be quicker, and have nodes
+   * unfenced because of that very change: this must not be done by the devices as they were.
+   */
+  awaitConfiguration(reading: Promise<unknown>): void {
+    const goOn = () => {
+      cancel();
+      if (this.readings.delete(reading)) for (const event of this.held.splice(0)) this.running.post(event);
+    };
+    const cancel = this.host.clock.after(CONFIGURATION_PATIENCE, goOn);
+    this.readings.add(reading);
+    reading.then(goOn, goOn);
   }
 
   private namesOf(members: readonly GroupMember[]): string[] {

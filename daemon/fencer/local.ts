@@ -87,8 +87,11 @@ export class LocalDevices {
   ) {}
 
   /** @param from who knows of it: a client, or the CIB */
-  register(registered: FencingDevice, traits: AgentTraits, from: 'client' | 'cib'): void {
-    const old = this.devices.get(registered.id);
+  register(given: FencingDevice, traits: AgentTraits, from: 'client' | 'cib'): void {
+    const old = this.devices.get(given.id);
+    // It is a meta-attribute, of which who starts the device as a resource is not told.
+    const provides = from === 'client' && old?.inCib ? old.parameters['provides'] : undefined;
+    const registered = provides === undefined ? given : { ...given, parameters: { ...given.parameters, provides } };
     const key = from === 'cib' ? 'inCib' : 'byClient';
     if (old?.agent === registered.agent && isSame(old.parameters, registered.parameters)) {
       Object.assign(old, { traits, [key]: true });

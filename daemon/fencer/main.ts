@@ -68,10 +68,11 @@ async function followCib(driver: FencerDriver, node: string): Promise<void> {
   await client.subscribe(({ patch }) => {
     if (planned || !concerns(patch, FENCING)) return;
     planned = true;
-    clock.after(SETTLING, () => {
+    const reading = new Promise<void>((settled) => clock.after(SETTLING, settled)).then(() => {
       planned = false;
-      read().catch(() => {});
+      return read();
     });
+    driver.awaitConfiguration(reading);
   }, FENCING);
   await read().catch(() => {});
   await closed;

@@ -114,3 +114,33 @@ for (const { name, devices, levels = [], request = {}, runs, ends } of CASES) {
     t.equal(end?.state === 'success' ? 'success' : `${end?.state} ${end?.status}`, ends);
   });
 }
+
+t.test(
+  'unfencing waits for a changed configuration, but not for ever, and is by all devices that provide it',
+  async (t) => {
+    const { clock, timeline } = new Host(new Timeline());
+    const ran: string[] = [];
+    let operations = 0;
+    const driver = await FencerDriver.start({
+      ...{ membership: aloneMembership({ id: 1, name: 'me' }, 1), clock, log: () => {}, panic: () => {} },
+      ...{ random: () => 0, uuid: () => `id${operations++}`, describe: async () => TRAITS },
+      run: async ({ device }) => {
+        ran.push(device);
+        return { status: 'done', exitStatus: 0, reason: '', output: '' };
+      },
+    });
+    const unfenceDuring = async (reading: Promise<unknown>) => {
+      await timeline.play(1);
+      driver.awaitConfiguration(reading);
+      driver.ask({ kind: 'fence', request: { target: 'me', action: 'on', timeout: 60_000 } }, 'test');
+      await timeline.play(5000);
+      return ran.splice(0).sort();
+    };
+    const started = ['a', 'b'].map((id) => ({ id, agent: 'fence_x', parameters: { pcmk_host_list: 'me' } }));
+    const devices = started.map((one) => ({ ...one, parameters: { ...one.parameters, provides: 'unfencing' } }));
+    const configure = () => driver.configure({ devices, levels: [], watchdog: undefined, hasAttribute: () => false });
+    t.same(await unfenceDuring(new Promise<void>((read) => clock.after(500, read)).then(configure)), ['a', 'b']);
+    for (const device of started) await driver.ask({ kind: 'register', device }, 'test');
+    t.same(await unfenceDuring(new Promise(() => {})), ['a', 'b']);
+  },
+);
