@@ -10,7 +10,7 @@ import type { Caller, Service } from '../ipc/service.js';
 import { checkRequest } from '../ipc/shape.js';
 import { AttributeManager, type AttributesEffect, type AttributesEvent, type ClientRequest } from './core.js';
 import type { Message } from './messages.js';
-import { ATTRIBUTES_REQUESTS } from './request.js';
+import { ATTRIBUTES_REQUESTS, askedOn } from './request.js';
 import type { Write } from './writes.js';
 
 /** What a manager needs of the world. */
@@ -87,7 +87,8 @@ export class AttributesDriver implements Service {
 
   request(body: unknown, caller: Caller): unknown {
     const name = `${caller.program || 'unknown'}.${caller.pid}`;
-    return this.ask(checkRequest<AttributesRequest>(body, ATTRIBUTES_REQUESTS), name);
+    const request = checkRequest<AttributesRequest>(body, ATTRIBUTES_REQUESTS);
+    return this.ask(caller.remoteNode === undefined ? request : askedOn(caller.remoteNode, request), name);
   }
 
   /** Id of a node by its name; undefined if it is no member. */

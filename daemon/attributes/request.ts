@@ -28,3 +28,11 @@ export const ATTRIBUTES_REQUESTS: Readonly<Record<AttributesRequest['kind'], Che
   'forget-node': record({ node: isName, purge: isFlag }),
   refresh: () => true,
 };
+
+/** To a client on a remote node the local node is that one, and not the one whose manager answers. */
+export function askedOn(remote: string, request: AttributesRequest): AttributesRequest {
+  const meant = (node = 'localhost'): string => (node === 'localhost' ? remote : node);
+  if (request.kind === 'query' && request.node !== undefined) return { ...request, node: meant(request.node) };
+  if (request.kind !== 'update') return request;
+  return { ...request, updates: request.updates.map((update) => ({ ...update, node: meant(update.node) })) };
+}

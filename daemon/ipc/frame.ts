@@ -12,6 +12,8 @@ export const FRAME = {
   request: 3,
   subscribe: 4,
   history: 5,
+  /** Before the hello of a client whose bytes are passed on: the name of the remote node where it runs. */
+  relayed: 7,
   // both ways: bytes on a channel, whose number stands in the place of the id
   data: 6,
   // daemon to client

@@ -28,6 +28,8 @@ export interface Caller extends Identity {
   readonly pid: number;
   /** What it calls itself. */
   readonly program: string;
+  /** The remote node where it runs, if not on this host. */
+  readonly remoteNode?: string;
   /** Tell it something that it has not asked for. */
   send(event: object): void;
   /** The same for bytes. */
@@ -90,7 +92,7 @@ export function serveTrusted(service: Service, connection: SocketConnection, log
 
 /** Deals with one client. */
 class Attendant {
-  readonly caller: Caller & { program: string };
+  readonly caller: Caller & { program: string; remoteNode?: string };
   private readonly reader: FrameReader;
   private outstanding = 0;
   /** Bytes of requests that have not been answered. */
@@ -135,6 +137,10 @@ class Attendant {
       this.caller.program = printable(text, LONGEST_NAME);
       this.reader.limit = identity.privileged ? MAX_REQUEST : MAX_USER_REQUEST;
       this.visitor.greeted();
+      return;
+    }
+    if (kind === FRAME.relayed && identity.privileged) {
+      this.caller.remoteNode = text;
       return;
     }
     // That is the answer to a ping, too.

@@ -1,6 +1,7 @@
 import { connect, type Socket } from 'node:net';
 import { CibError } from '../../../cib/result/error.js';
 import type { SocketConnection } from '../../host/socket-listener.js';
+import { encodeFrame, FRAME } from '../../ipc/frame.js';
 import { type DaemonName, type LocationEnvironment, socketPaths } from '../../ipc/location.js';
 import { secure } from '../../ipc/remote/secure-stream.js';
 import { type Connection, connectionOver } from '../connection.js';
@@ -14,6 +15,8 @@ export const REMOTE_PORT = 3121;
 export const KEY_FILE = '/etc/pacemaker/authkey';
 
 export interface RemoteNode {
+  /** What the cluster calls it; as its host if absent. */
+  readonly name?: string;
   /** Name or address. */
   readonly host: string;
   readonly port: number;
@@ -58,7 +61,7 @@ export async function connectRemoteExecutor(
 /** The connection below it. @throws CibError */
 export async function connectRemote(node: RemoteNode, env: LocationEnvironment, program: string): Promise<Connection> {
   const connection = connectionOver(streamOver(await reach(node)), program);
-  relay(connection, env);
+  relay(connection, node.name ?? node.host, env);
   // From now on, clients there are connected to this node.
   await connection.request({ kind: 'agent', resource: '' });
   return connection;
@@ -92,7 +95,7 @@ const streamOver = (connection: SocketConnection): Stream => ({
 });
 
 /** Pass on what clients on the remote node say to daemons of this one, and the answers. No bytes: it is over. */
-function relay(connection: Connection, env: LocationEnvironment): void {
+function relay(connection: Connection, node: string, env: LocationEnvironment): void {
   const channels = new Map<number, Stream>();
   const early = new Map<number, Buffer[]>();
   const open = async (channel: number, daemon: DaemonName) => {
@@ -104,6 +107,8 @@ function relay(connection: Connection, env: LocationEnvironment): void {
       const { stream } = await connectToDaemon(socketPaths(daemon, env));
       channels.set(channel, stream);
       stream.listen((data) => connection.send(channel, data), over);
+      // The CIB is the same from everywhere.
+      if (daemon !== 'cib') stream.write(encodeFrame(FRAME.relayed, 0, node));
       for (const data of early.get(channel) ?? []) pass(channel, data);
     } catch {
       connection.send(channel, Buffer.alloc(0));

@@ -10,7 +10,7 @@ import { type Agents, ExecutorDriver } from '../../../daemon/executor/driver.js'
 import { RemoteService, serveRemote } from '../../../daemon/executor/remote.js';
 import { systemAccounts } from '../../../daemon/host/accounts.js';
 import { systemClock } from '../../../daemon/host/clock.js';
-import { serve } from '../../../daemon/ipc/service.js';
+import { type Caller, serve } from '../../../daemon/ipc/service.js';
 
 const KEY = Buffer.from('a key that both have');
 const START: ResourceAction = {
@@ -38,7 +38,7 @@ t.test('a cluster node has agents run on a remote one, whose clients reach its d
   const [here, there] = [{ METRONOME_DIR: join(directory, 'c') }, { METRONOME_DIR: join(directory, 'r') }];
   for (const { METRONOME_DIR } of [here, there]) mkdirSync(join(METRONOME_DIR, 'run'), { recursive: true });
   const common = { mode: 0o600, accounts: systemAccounts, log: () => {} };
-  const request = (body: unknown) => ({ heard: body });
+  const request = (body: unknown, { remoteNode }: Caller) => ({ heard: body, remoteNode });
   const closeAttributes = await serve({ request }, { path: `${here.METRONOME_DIR}/run/attributes`, ...common });
   const driver = new ExecutorDriver({ agents, clock: systemClock, log: () => {} });
   const service = new RemoteService(driver, () => {});
@@ -57,7 +57,7 @@ t.test('a cluster node has agents run on a remote one, whose clients reach its d
     rmSync(directory, { recursive: true });
   });
 
-  const node = { host: '127.0.0.1', port: remote.port, key: KEY };
+  const node = { name: 'far', host: '127.0.0.1', port: remote.port, key: KEY };
   await t.rejects(connectRemoteExecutor({ ...node, key: Buffer.from('another') }, here, 'test'), { code: 'EACCES' });
   const orphan = await connectDaemon('attributes', there, 'agent');
   await t.rejects(orphan.request({ ask: 1 }), { code: 'ENOTCONN' }, 'no cluster node is connected');
@@ -73,7 +73,10 @@ t.test('a cluster node has agents run on a remote one, whose clients reach its d
   t.match(await result, { request: START, status: 'done', exitStatus: 0 });
 
   const client = await connectDaemon('attributes', there, 'agent');
-  t.same(await client.request({ ask: 2, long: START.userData }), { heard: { ask: 2, long: START.userData } });
+  t.same(await client.request({ ask: 2, long: START.userData }), {
+    heard: { ask: 2, long: START.userData },
+    remoteNode: 'far',
+  });
   client.close();
 
   const asked = new Promise<void>((resolve) => executor.onShutdown(resolve));
