@@ -84,7 +84,7 @@ export const crmFailcount = command({
     if (interval === undefined) warn('Unrecognized interval, using 0');
     const target: Target = {
       resource,
-      node: args.value('node') || localNode(context.env),
+      node: args.value('node') || (await localNode(context)),
       operation: args.value('operation') || undefined,
       interval: interval ?? 0,
     };
@@ -103,10 +103,10 @@ export const crmFailcount = command({
 });
 
 /** @throws UsageError where a file is in the place of the cluster: there is no local node then */
-function localNode(env: Context['env']): string {
-  const { CIB_file: file, OCF_RESKEY_CRM_meta_on_node: meant } = env;
+function localNode(context: Context): Promise<string> {
+  const { CIB_file: file, OCF_RESKEY_CRM_meta_on_node: meant } = context.env;
   if (file !== undefined && meant === undefined) throw new UsageError('node name required');
-  return targetNode(undefined, env);
+  return targetNode(undefined, context);
 }
 
 async function show(target: Target, quiet: boolean, context: Context): Promise<CommandResult<Value>> {

@@ -120,7 +120,7 @@ function pick(
   if (name === 'list') return { value: { kind: 'list', nodes: sorted } };
   if (name === 'partition') return { value: { kind: 'partition', nodes: sorted.filter(({ isMember }) => isMember) } };
   const id = name === 'name' ? self.id : Number.parseInt(value ?? '', 10) || self.id;
-  const found = nodes.find((node) => node.id === id);
+  const found = [self, ...nodes].find((node) => node.id === id);
   if (found) return { value: { kind: 'name', name: found.name } };
   return { exit: 'NOSUCH', errors: [`error: Node with ID ${id} is not known`] };
 }

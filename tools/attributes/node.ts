@@ -3,6 +3,7 @@ import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import { xpathLiteral } from '../../cib/xpath/literal.js';
 import type { CibClient } from '../../daemon/clients/cib/client.js';
+import type { Context } from '../command/context.js';
 
 export interface NodeId {
   readonly id: string;
@@ -23,12 +24,24 @@ export function meantNode(
   if (name !== undefined && !/^(auto|localhost)$/i.test(name)) return name;
   const host = env[`${META}physical_host`];
   if (host !== undefined && env[`${META}container_attribute_target`]?.toLowerCase() === 'host') return host;
-  return env[`${META}on_node`] ?? name;
+  return env[`${META}on_node`];
 }
 
-/** The same, by the host's own name if that is the local node. */
-export const targetNode = (name: string | undefined, env: Readonly<Record<string, string | undefined>>): string =>
-  meantNode(name, env) ?? hostname();
+/** The same, the local node by its name: the cluster may know it by another than the host's own. */
+export async function targetNode(name: string | undefined, context: Context): Promise<string> {
+  const meant = meantNode(name, context.env);
+  if (meant !== undefined) return meant;
+  try {
+    if ((await context.cib()).backend !== 'live') return hostname();
+    const controller = await context.controller();
+    const { self } = await controller.nodes();
+    controller.close();
+    return self.name;
+  } catch (error) {
+    if (error instanceof CibError) return hostname();
+    throw error;
+  }
+}
 
 /**
  * The id of a node by name, letter case ignored: of a cluster, remote or guest node.

@@ -1,4 +1,3 @@
-import { hostname } from 'node:os';
 import { posixPattern } from '../../cib/posix/pattern.js';
 import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
@@ -9,7 +8,7 @@ import type { Context } from '../command/context.js';
 import type { Attribute } from './attribute.js';
 import { connect, Failure } from './client.js';
 import { deleteAttribute, findAttributes, type Log, updateAttribute } from './edit.js';
-import { findNode, meantNode } from './node.js';
+import { findNode, targetNode } from './node.js';
 import type { AttributeLocation, Selection } from './place.js';
 
 /** What `crm_attribute` is asked to do; the tools built on it ask for the same. */
@@ -92,27 +91,13 @@ async function prepare(client: CibClient, request: AttributeRequest, context: Co
   };
   const job = { client, request, scope, selection: { id: request.id, name: request.name } };
   if (section === 'tickets' || section.toLowerCase() === 'crm_config') return { ...checked(job), place };
-  const name = meantNode(request.node, context.env) ?? (await localNode(client, context));
+  const name = await targetNode(request.node, context);
   try {
     const node = await findNode(client, name);
     return { ...checked(job), place: { ...place, nodeId: node.id, remote: node.remote }, node: name };
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
     throw failure(error.rc.exit, `Could not map name=${name} to a UUID`);
-  }
-}
-
-/** The cluster may know this host by another name than its own. */
-async function localNode(client: CibClient, context: Context): Promise<string> {
-  try {
-    if (client.backend !== 'live') return hostname();
-    const controller = await context.controller();
-    const { node } = await controller.status();
-    controller.close();
-    return node;
-  } catch (error) {
-    if (error instanceof CibError) return hostname();
-    throw error;
   }
 }
 
