@@ -3,9 +3,9 @@ import { CibError } from '../../cib/result/error.js';
 import { Element } from '../../cib/xml/element.js';
 import { sanitizeId } from '../../cib/xml/name.js';
 import { xpathLiteral } from '../../cib/xpath/literal.js';
-import type { ClientEnvironment, LiveClient, Notification } from '../clients/cib/client.js';
+import type { ClientEnvironment, LiveClient } from '../clients/cib/client.js';
 import { openLive } from '../clients/cib/live.js';
-import { touches } from '../clients/cib/touches.js';
+import { isOfDaemons, touches } from '../clients/cib/touches.js';
 import type { Write, WrittenValue } from './writes.js';
 
 const ALERTS = 'configuration/alerts';
@@ -61,8 +61,6 @@ function append(states: Map<string, Element>, written: WrittenValue, value: stri
   set.append(new Element('nvpair', { id: pairIdOf(written), name, value }));
 }
 
-/** Our own daemons keep to what the attribute managers hold; people's tools may not. */
-const isOurs = ({ client }: Notification): boolean => /^pacemaker-/.test(client);
 /** Who wants to know what becomes of the CIB. */
 export interface StatusWatcher {
   /** People's tools have changed the nodes or their state. */
@@ -94,7 +92,7 @@ export class StatusSection {
     await client.subscribe(
       (change) => {
         if (touches(change.patch, [ALERTS])) void read();
-        if (!isOurs(change) && touches(change.patch, VALUES)) overwritten(change.client);
+        if (!isOfDaemons(change) && touches(change.patch, VALUES)) overwritten(change.client);
       },
       { parts: [ALERTS, ...VALUES] },
     );

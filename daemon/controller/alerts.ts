@@ -53,7 +53,7 @@ export class AlertSender {
   operationEnded(result: ActionResult): void {
     const expected = readKey(result.request.userData)?.expected;
     if (expected === undefined || result.status === 'cancelled') return;
-    this.tell({ kind: 'resource', node: this.world.membership.self.name, result, expected });
+    this.tell({ kind: 'resource', node: result.request.node ?? this.world.membership.self.name, result, expected });
   }
 
   nodeFenced(action: FencingAction): void {

@@ -1,4 +1,5 @@
 import type { ControllerEffect } from './effects.js';
+import { remoteState } from './nodes.js';
 import type { GraphAction } from './transition/graph.js';
 
 /** What the coordinator does itself for a cluster action; nothing if it is for a node. */
@@ -16,3 +17,10 @@ export function clusterEffects({ task, node, resource, parameters, inCib }: Grap
   }
   return task === 'lrm_delete' && inCib ? [erase(history)] : [];
 }
+
+/** Remote nodes enter or leave maintenance: the scheduler and whoever is connected to them have to know. */
+export const maintenanceEffects = ({ maintenance = [] }: GraphAction): ControllerEffect[] =>
+  maintenance.flatMap(({ node, isOn }) => [
+    { kind: 'write', request: remoteState(node, { node_in_maintenance: isOn ? '1' : '0' }) },
+    { kind: 'send', message: { kind: 'maintenance', node, isOn } },
+  ]);

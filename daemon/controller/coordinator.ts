@@ -6,18 +6,20 @@ import { parseXml } from '../../cib/xml/parse.js';
 import type { FencingAction } from '../clients/fencer/fencer.js';
 import type { ClusterEvent } from '../host/events.js';
 import type { LogLevel } from '../host/log.js';
-import { clusterEffects } from './cluster-action.js';
+import { clusterEffects, maintenanceEffects } from './cluster-action.js';
 import { FencingOutcomes } from './fencing.js';
 import type { CoordinatorHost } from './host.js';
 import { Integration } from './integration.js';
 import { absence, clusterConfiguration, type NodeRecord, nodeStates, partState } from './nodes.js';
+import { CibObserver } from './observer.js';
 import type { Answer } from './operations/effects.js';
 import { recordLost } from './operations/lost.js';
+import { Rechecks } from './rechecks.js';
 import { type Sequel, TransitionExecution } from './transition/execution.js';
 import type { GraphAction, TransitionGraph } from './transition/graph.js';
 import { readKey, writeKey } from './transition/key.js';
-import { type Observation, observe } from './transition/observation.js';
-import { countFailure, describeLateness, describeResult, judgeResult } from './transition/result.js';
+import { observe } from './transition/observation.js';
+import { describeLateness } from './transition/result.js';
 import { TransitionStory } from './transition/story.js';
 
 /** Milliseconds in which nodes that start together arrive. */
@@ -31,19 +33,20 @@ const JOINED = 1;
  */
 export class Coordinator {
   private readonly integration: Integration;
-  private execution: TransitionExecution | undefined;
+  private readonly observer: CibObserver;
+  /** The transition that is under way, or else the last one. */
+  execution: TransitionExecution | undefined;
   private isAdvancing = false;
   /** Number of the last question to the scheduler, while its answer counts. */
   private asked: number | undefined;
   private questions = 0;
   /** Something has changed since the scheduler was asked. */
   private isStale = false;
-  /** There was no quorum to write what the configuration has to tell. */
+  /** What the configuration has to tell may be missing: there was no quorum to write it, or it was replaced. */
   private owesConfiguration = false;
   private readonly fencing: FencingOutcomes;
   private readonly story: TransitionStory;
-  /** On the monotonic clock. */
-  private recheckAt: number | undefined;
+  private readonly rechecks = new Rechecks();
 
   constructor(
     readonly name: string,
@@ -51,10 +54,11 @@ export class Coordinator {
   ) {
     this.integration = new Integration(host.nodes);
     this.fencing = new FencingOutcomes(host);
+    this.observer = new CibObserver(this, host);
     this.story = new TransitionStory(name);
   }
 
-  private log = (level: LogLevel, text: string, event?: ClusterEvent): void =>
+  readonly log = (level: LogLevel, text: string, event?: ClusterEvent): void =>
     this.host.emit({ kind: 'log', level, text, event });
 
   private write(request: Request, id?: number): void {
@@ -68,9 +72,10 @@ export class Coordinator {
     this.integration.tell(this.host.self.id, this.host.history());
   }
 
-  /** The CIB is that of another part of the cluster now, or all nodes have added to that what they know (`Recall`). */
+  /** The status in the CIB is from elsewhere now, or all nodes have added to that what they know (`Recall`). */
   cibReplaced(): void {
     this.asked = undefined;
+    this.owesConfiguration = true;
     this.writePresence();
     if (this.host.isRecalling()) this.host.enter('S_INTEGRATION', 'I_NODE_JOIN');
     this.abort('CIB replaced');
@@ -116,7 +121,7 @@ export class Coordinator {
   }
 
   private integrate(): void {
-    const request = this.integration.admit();
+    const request = this.integration.admit(this.host.options.keepsLocks);
     if (!request) return;
     this.host.enter('S_FINALIZE_JOIN', 'I_INTEGRATED');
     // Who coordinated another part of the cluster may have written until now how it saw the nodes, and itself.
@@ -146,6 +151,7 @@ export class Coordinator {
       this.lose(node);
     }
     for (const { id } of come) this.integration.expect(id);
+    this.rechecks.awaitControllers(changed, this.host.options.pendingPatience, this.host.now());
     this.writeStates(changed);
     this.integrate();
     this.advance();
@@ -173,18 +179,19 @@ export class Coordinator {
     this.owesConfiguration = true;
     // The node that brought quorum joins soon, and others with it: those must not be fenced for being later
     if (this.execution?.isComplete === false || this.asked !== undefined) this.isStale = true;
-    else this.recheckAt = Math.min(this.recheckAt ?? Number.POSITIVE_INFINITY, this.host.now() + ARRIVAL);
+    else this.rechecks.plan('time', this.host.now() + ARRIVAL);
   }
 
   /** Let the scheduler look at the CIB, unless nodes are still being taken in. */
   private decide(input: string): void {
-    this.recheckAt = undefined;
+    this.rechecks.cancel('time', 'delay');
+    this.isStale = true;
     // What still runs is waited for: its end, or that it will never come, leads back here
     if (this.integration.isUnderWay || this.host.isRecalling() || this.execution?.isComplete === false) return;
     // At the start of a cluster nobody shall be fenced, or left without resources, for being a little late
     const patience = this.host.startEnds();
     if (patience !== undefined && patience > this.host.now()) {
-      this.recheckAt = patience;
+      this.rechecks.plan('time', patience);
       return;
     }
     if (this.owesConfiguration) this.writeConfiguration();
@@ -193,6 +200,12 @@ export class Coordinator {
     this.isStale = false;
     this.asked = ++this.questions;
     this.host.emit({ kind: 'schedule', id: this.asked });
+  }
+
+  private decideSoon(): void {
+    const { transitionDelay } = this.host.options;
+    if (transitionDelay > 0) this.rechecks.plan('delay', this.host.now() + transitionDelay);
+    else this.decide('I_PE_CALC');
   }
 
   /** The scheduler is being asked about the CIB as it is now: what was told of it until now is in there. */
@@ -225,8 +238,7 @@ export class Coordinator {
     const { recheckInterval } = this.host.options;
     const recheckBy = this.execution?.graph.recheckBy ?? 0;
     const left = recheckBy > 0 ? Math.max(1, recheckBy - this.host.time()) * 1000 : 0;
-    const waits = [recheckInterval, left].filter((wait) => wait > 0);
-    this.recheckAt = waits.length > 0 ? this.host.now() + Math.min(...waits) : undefined;
+    for (const wait of [recheckInterval, left]) if (wait > 0) this.rechecks.plan('time', this.host.now() + wait);
     if (this.isStale) this.decide('I_PE_CALC');
     else this.host.enter('S_IDLE', input);
   }
@@ -241,11 +253,12 @@ export class Coordinator {
     if (execution && !execution.isComplete) {
       const isNews = execution.abort(priority, sequel, reason);
       const where = path === '' ? '' : ` | path=${path}`;
-      this.log(isNews ? 'notice' : 'info', `Transition ${execution.graph.id} aborted: ${reason}${where}`);
+      if (priority > 0)
+        this.log(isNews ? 'notice' : 'info', `Transition ${execution.graph.id} aborted: ${reason}${where}`);
     } else if (this.asked !== undefined || this.integration.isUnderWay) this.isStale = true;
     else if (sequel === 'restart') {
       this.log('info', `Something to decide: ${reason}`);
-      this.decide('I_PE_CALC');
+      this.decideSoon();
     }
   }
 
@@ -263,14 +276,19 @@ export class Coordinator {
 
   private conclude(execution: TransitionExecution): void {
     this.host.emit(this.story.end(execution));
-    if (execution.sequel === 'restart') this.decide('I_PE_CALC');
+    if (execution.sequel === 'restart') this.decideSoon();
     else if (execution.sequel === 'shutdown') this.host.stop();
     else this.rest('I_TE_SUCCESS');
   }
 
   private begin(action: GraphAction): void {
     const { kind, task, node, router } = action;
-    if (kind === 'pseudo') return;
+    if (kind === 'pseudo') {
+      // A guest node is fenced by the end of its machine, or of its host.
+      if (task === 'stonith' && node) this.fencing.markDown(node.name);
+      for (const effect of maintenanceEffects(action)) this.host.emit(effect);
+      return;
+    }
     if (kind === 'fencing') {
       this.fencing.request(action, this.execution?.graph.fencingTimeout ?? 60_000);
       return;
@@ -280,6 +298,8 @@ export class Coordinator {
     const target = this.host.nodes.byName(router ?? node?.name ?? '');
     if (effects.length > 0) {
       for (const effect of effects) this.host.emit(effect);
+      // The node would tell the next coordinator of the failure again.
+      if (task === 'clear_failcount' && target?.online) this.host.ask(target, action, this.keyOf(action));
       this.end(action, true);
     } else if (!target || target.online === 0) {
       this.log('warning', `Action ${action.id} (${action.key}) fails: ${router ?? node?.name} is not there`);
@@ -311,47 +331,8 @@ export class Coordinator {
   }
 
   observe(patch: Element): void {
-    for (const observation of observe(patch)) this.take(observation);
+    for (const observation of observe(patch)) this.observer.take(observation);
     this.advance();
-  }
-
-  private take(observation: Observation): void {
-    switch (observation.kind) {
-      case 'changed':
-        this.abort(observation.reason, observation);
-        return;
-      case 'removed':
-        // A document from elsewhere knows nothing of who is here
-        if (observation.node === String(this.host.self.id)) this.writeStates(this.host.nodes.all());
-        if (!this.execution?.takesDown(observation.node)) this.abort(observation.reason, observation);
-        return;
-      case 'result':
-        this.takeResult(observation.entry, observation.node);
-        return;
-      case 'refreshed':
-        for (const { entry, node } of observation.results) this.takeResult(entry, node);
-        return;
-      case 'forgotten': {
-        const action = this.execution?.cancellation(observation.entry, observation.node);
-        if (action) this.execution?.confirm(action.id, true);
-        else this.abort('Resource operation removal', observation);
-      }
-    }
-  }
-
-  private takeResult(entry: Element, node: string): void {
-    const verdict = judgeResult(entry, node, this.execution, this.name);
-    if (!verdict) return;
-    const { ends, abort, failure } = verdict;
-    if (ends) this.execution?.confirm(ends.action.id, ends.succeeded);
-    const name = this.host.nodes.get(Number(node))?.name ?? node;
-    if (failure) {
-      const updates = countFailure(failure, name, this.host.time(), this.execution?.graph);
-      this.host.emit({ kind: 'attributes', updates });
-    }
-    this.log(verdict.exit === verdict.expected ? 'info' : 'notice', describeResult(entry, name, verdict));
-    if (abort) this.abort(abort.reason, abort);
-    else if (ends && !ends.succeeded) this.abort('Event failed', { priority: 1 });
   }
 
   /** The fencer's answer to a request of the transition. */
@@ -365,9 +346,11 @@ export class Coordinator {
   }
 
   /** Somebody had a node fenced, be it this coordinator. */
-  fencingTold({ target, state, action }: FencingAction): void {
+  fencingTold({ target, state, action, client }: FencingAction): void {
     if (state !== 'success' || action === 'on') return;
-    if (this.execution?.takesDown(this.fencing.idOf(target))?.kind === 'fencing') return;
+    // What a person confirms counts whatever becomes of the transition's own attempt.
+    const isOwn = client.startsWith('pacemaker-controld');
+    if (isOwn && this.execution?.takesDown(this.fencing.idOf(target))?.kind === 'fencing') return;
     this.fencing.markDown(target);
     this.abort('External Fencing Operation');
     this.advance();
@@ -381,7 +364,7 @@ export class Coordinator {
   }
 
   get deadline(): number | undefined {
-    const due = [this.recheckAt, this.execution?.deadline].filter((at) => at !== undefined);
+    const due = [this.rechecks.deadline, this.execution?.deadline].filter((at) => at !== undefined);
     return due.length > 0 ? Math.min(...due) : undefined;
   }
 
@@ -393,7 +376,7 @@ export class Coordinator {
       for (const record of recordLost(action, this.keyOf(action), this.host.time())) this.write(record);
       this.abort('Action lost');
     }
-    if (this.recheckAt !== undefined && now >= this.recheckAt) this.decide('I_PE_CALC');
+    if (this.rechecks.take(now)) this.decide('I_PE_CALC');
     this.advance();
   }
 }

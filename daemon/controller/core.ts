@@ -60,7 +60,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect> {
     let writes = FIRST_WRITE;
     const nextWrite = () => writes++;
     this.local = new OperationEffects(this.operations, this.emit, answer, nextWrite);
-    this.remotes = new RemoteNodes(time, this.emit, answer, nextWrite);
+    this.remotes = new RemoteNodes(this, time, answer, nextWrite);
     const { nodes, options, operations, remotes, emit, enter } = this;
     this.departure = new Departure({
       ...{ nodes, self: this.self, options, operations, emit, enter, time },
@@ -69,7 +69,10 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect> {
     });
     this.recall = new Recall({
       ...{ self: self.id, emit, nextWrite },
-      history: () => [...replaceHistory(operations.history()), ...remotes.histories().map(addHistory)],
+      history: () => [
+        ...replaceHistory(operations.history(), options.keepsLocks),
+        ...remotes.histories().map(addHistory),
+      ],
       completed: () => this.coordinator?.cibReplaced(),
     });
   }
@@ -126,7 +129,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect> {
         if (--this.flushes === 0) this.join();
         return;
       case 'client':
-        this.requests.ask(event.id, event.request);
+        this.requests.ask(event.id, event.request, event.remote);
         return;
       case 'queried':
         coordinator?.queried(event.id);
@@ -236,6 +239,9 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect> {
       case 'recalled':
         this.recall.receive(message, from);
         return;
+      case 'maintenance':
+        this.remotes.maintain(message.node, message.isOn);
+        return;
       case 'ask':
         // One that stood still may go on with its transition before it hears that this node has been elsewhere.
         if (message.to === this.self.id && from === this.dc) this.begin(message.action, message.key);
@@ -319,6 +325,9 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect> {
   }
 
   private beWelcomed(coordinator: string): void {
+    this.operate({ kind: 'admitted' });
+    const update = { node: this.self.name, name: '#feature-set', value: this.candidate.featureSet };
+    this.emit({ kind: 'attributes', updates: [update] });
     if (this.dc === this.self.id) return;
     this.follows = coordinator;
     this.enter('S_NOT_DC', 'I_NOT_DC');
@@ -359,15 +368,17 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect> {
   private takeFencing(action: Extract<ControllerEvent, { kind: 'fencing' }>['action']): void {
     const { target, delegate, origin, state } = action;
     this.log('notice', fencingText(action));
-    if (state === 'success' && action.action !== 'on' && target === this.self.name) {
+    const isDown = state === 'success' && action.action !== 'on';
+    if (isDown && target === this.self.name) {
       this.log('error', `We were allegedly just fenced by ${delegate ?? 'the cluster'} for ${origin}!`);
       this.emit({ kind: 'exit', status: this.options.statusOfFenced });
       return;
     }
     const node = this.nodes.byName(target);
     // Whoever coordinates next must know that it need not be fenced again
-    if (state === 'success' && action.action !== 'on' && node) Object.assign(node, { join: 'down', expected: 'down' });
+    if (isDown && node) Object.assign(node, { join: 'down', expected: 'down' });
     this.coordinator?.fencingTold(action);
+    if (isDown) this.remotes.fenced(target);
   }
 
   isQuorate(): boolean {

@@ -16,12 +16,13 @@ import type { Clock } from '../host/clock.js';
 import type { Log } from '../host/log.js';
 import { type Running, runMachine } from '../host/machine.js';
 import { FATAL } from '../host/panic.js';
-import type { Service } from '../ipc/service.js';
+import type { Caller, Service } from '../ipc/service.js';
 import { AlertSender } from './alerts.js';
 import { Controller } from './core.js';
 import type { ControllerEffect, ControllerEvent, ControllerMessage } from './effects.js';
 import { loadOf, type NodeLoad, NodeLoads } from './load.js';
 import { HEEDED } from './options.js';
+import { isOverwriting } from './overwritten.js';
 import { CibProgress } from './progress.js';
 import { type RequestResult, resultOf } from './requests.js';
 import { readGraph } from './transition/graph.js';
@@ -94,9 +95,10 @@ export class ControllerDriver implements Service {
     const controller = new Controller({ self: membership.self, configured, time, uuid, about, loads });
     const driver = new ControllerDriver(world, controller);
     const { machine } = driver;
-    await cib.subscribe(({ patch, isTakeover }) => {
+    await cib.subscribe((change) => {
+      const { patch } = change;
       driver.progress.note(patch);
-      machine.post(isTakeover ? { kind: 'cib-replaced' } : { kind: 'cib', patch });
+      machine.post(isOverwriting(change) ? { kind: 'cib-replaced' } : { kind: 'cib', patch });
       if (touchesOptions(patch, HEEDED)) driver.do(driver.readOptions());
       if (touches(patch, ['configuration/alerts'])) driver.do(driver.alerts.readConfiguration());
     });
@@ -146,11 +148,11 @@ export class ControllerDriver implements Service {
   }
 
   /** Answer a client. @throws CibError */
-  async request(body: unknown): Promise<unknown> {
+  async request(body: unknown, caller?: Caller): Promise<unknown> {
     const id = ++this.requests;
     const outcome = await new Promise<RequestResult>((resolve) => {
       this.clients.set(id, resolve);
-      this.machine.post({ kind: 'client', id, request: body as ControllerRequest });
+      this.machine.post({ kind: 'client', id, request: body as ControllerRequest, remote: caller?.remoteNode });
     });
     this.clients.delete(id);
     return resultOf(outcome);

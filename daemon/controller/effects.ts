@@ -37,6 +37,8 @@ export type ControllerMessage =
   | { readonly kind: 'hello'; readonly group: string; readonly candidate: Candidate }
   /** All that a node knows of its resources, as XML, for a coordinator that does not know it. */
   | { readonly kind: 'join'; readonly to: number; readonly history: string }
+  /** A remote node enters or leaves maintenance. */
+  | { readonly kind: 'maintenance'; readonly node: string; readonly isOn: boolean }
   /** These nodes take part from now on. */
   | { readonly kind: 'welcome'; readonly coordinator: string; readonly nodes: readonly number[] }
   /** The coordinator's CIB was replaced: all write again what they know of resources, and say when they have. */
@@ -64,7 +66,7 @@ export type ControllerEvent =
   | { readonly kind: 'options'; readonly options: ReadonlyMap<string, string> }
   /** The CIB has changed: a v2 patchset. */
   | { readonly kind: 'cib'; readonly patch: Element }
-  /** The CIB is that of another part of the cluster now. What differs there has not happened here. */
+  /** The status is that of another part of the cluster now, or a tool's. What differs there has not happened here. */
   | { readonly kind: 'cib-replaced' }
   /** The end of a write that wanted to be told of. */
   | { readonly kind: 'written'; readonly id: number; readonly error: CibError | undefined }
@@ -89,7 +91,13 @@ export type ControllerEvent =
   | { readonly kind: 'remote-leaves'; readonly node: string }
   /** What had been written when `flush` asked is in the CIB, or could not be written. */
   | { readonly kind: 'flushed' }
-  | { readonly kind: 'client'; readonly id: number; readonly request: ControllerRequest }
+  /** A client asks, on this node or on a remote one behind it. */
+  | {
+      readonly kind: 'client';
+      readonly id: number;
+      readonly request: ControllerRequest;
+      readonly remote?: string | undefined;
+    }
   /** This node is to stop. */
   | { readonly kind: 'shutdown' };
 

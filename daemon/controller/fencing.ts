@@ -11,6 +11,8 @@ import type { GraphAction } from './transition/graph.js';
 /** What has become of it, for the log. */
 export function fencingText({ target, action, delegate, client, origin, state, reason }: FencingAction): string {
   const [was, how] = state === 'success' ? ['was', 'OK'] : ['was not', reason ?? 'Error'];
+  if (action === 'on')
+    return `${target} ${was} unfenced by ${delegate ?? 'the cluster'} at the request of ${client}@${origin}: ${how}`;
   return `Peer ${target} ${was} terminated (${action}) by ${delegate ?? 'the cluster'} on behalf of ${client}@${origin}: ${how}`;
 }
 
@@ -35,18 +37,19 @@ export class FencingOutcomes {
     const wanted = parameters['CRM_meta_stonith_action'];
     const action = wanted === 'off' || wanted === 'on' ? wanted : 'reboot';
     const target = node?.name ?? '';
-    const delay = Number(parameters['CRM_meta_priority-fencing-delay'] ?? 0) * 1000 || 0;
+    const delay = Number(parameters['CRM_meta_priority_fencing_delay'] ?? 0) * 1000 || 0;
     const text = `Requesting fencing (${action}) targeting node ${target} | action=${id} timeout=${timeout}`;
     this.host.emit({ kind: 'log', level: 'notice', text });
     this.host.emit({ kind: 'fence', id, request: { target, action, timeout, delay } });
   }
 
   /** @returns what follows: a new attempt, unless there were too many */
-  judge({ id, node }: GraphAction, result: FencingAction | CibError): Sequel {
+  judge({ id, node, parameters }: GraphAction, result: FencingAction | CibError): Sequel {
     const target = node?.name ?? '';
     if (!(result instanceof CibError) && result.state === 'success') {
       this.failures.delete(target);
-      if (result.action !== 'on') this.markDown(target);
+      if (result.action === 'on') this.markUnfenced(target, parameters);
+      else this.markDown(target);
       return 'done';
     }
     const reason = (result instanceof CibError ? result.message : result.reason) ?? 'unknown reason';
@@ -66,8 +69,19 @@ export class FencingOutcomes {
     return String(known?.id ?? name);
   }
 
+  /** Unless the node has these attributes, the scheduler unfences it in every transition, and restarts what runs there. */
+  private markUnfenced(node: string, parameters: GraphAction['parameters']): void {
+    const updates = [
+      { node, name: '#node-unfenced', value: String(this.host.time()) },
+      { node, name: '#digests-all', value: parameters['CRM_meta_digests_all'] },
+      { node, name: '#digests-secure', value: parameters['CRM_meta_digests_secure'] },
+    ];
+    this.host.emit({ kind: 'attributes', updates });
+  }
+
   /** A node is certainly down: what it ran may run elsewhere. */
   markDown(name: string): void {
+    this.failures.delete(name);
     const node = this.host.nodes.byName(name);
     if (node) Object.assign(node, { join: 'down', expected: 'down' });
     const id = this.idOf(name);

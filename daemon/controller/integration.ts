@@ -46,12 +46,12 @@ export class Integration {
   }
 
   /** What to write now that everybody has told; undefined if it is not time for that. */
-  admit(): Request | undefined {
+  admit(keepsLocks: boolean): Request | undefined {
     if (this.awaited.size > 0 || this.writing.length > 0 || this.told.size === 0) return undefined;
     this.writing = [...this.told.keys()];
     const requests = this.writing.flatMap((id) => {
       const node = this.nodes.get(id);
-      return node ? admission(node, this.told.get(id) as Element) : [];
+      return node ? admission(node, this.told.get(id) as Element, keepsLocks) : [];
     });
     this.told.clear();
     return { operation: 'transaction', requests };
@@ -65,10 +65,10 @@ export class Integration {
   }
 }
 
-function admission(node: NodeRecord, history: Element): Request[] {
+function admission(node: NodeRecord, history: Element, keepsLocks: boolean): Request[] {
   node.join = 'member';
   node.expected = 'member';
   const state = nodeState(node, 'do_dc_join_ack');
   for (const child of history.elements()) state.append(child.clone());
-  return replaceHistory(state);
+  return replaceHistory(state, keepsLocks);
 }

@@ -137,6 +137,14 @@ export const absence = (id: number): Request => ({
   input: new Element('node_state', { id: String(id), in_ccm: '0', crmd: '0' }),
 });
 
+/** A change of what the CIB says of a remote node. */
+export const remoteState = (name: string, values: Readonly<Record<string, string>>): Request => ({
+  operation: 'modify',
+  section: 'status',
+  input: new Element('node_state', { remote_node: 'true', id: name, uname: name, ...values }),
+  options: { canCreate: true },
+});
+
 /** What the CIB says of this part of the cluster as a whole. */
 export const partState = (coordinator: number, isQuorate: boolean): Request => {
   const about = { 'have-quorum': isQuorate ? '1' : '0', 'dc-uuid': String(coordinator) };

@@ -1,5 +1,6 @@
 import { int } from '../../cib/number/int.js';
 import { parseScore } from '../../cib/number/score.js';
+import { isTrue } from '../../cib/options/boolean.js';
 import { CibError } from '../../cib/result/error.js';
 import { parseInterval } from '../../cib/time/interval.js';
 import type { Member } from '../clients/membership/membership.js';
@@ -33,9 +34,12 @@ export const HEEDED = [
   'load-threshold',
   'no-quorum-policy',
   'node-action-limit',
+  'node-pending-timeout',
   'shutdown-escalation',
+  'shutdown-lock',
   'stonith-max-attempts',
   'stonith-watchdog-timeout',
+  'transition-delay',
 ] as const;
 
 type Name = (typeof HEEDED)[number];
@@ -79,6 +83,21 @@ export class ControllerOptions {
   /** Milliseconds that a node may take to get rid of its resources. */
   get shutdownPatience(): number {
     return this.duration('shutdown-escalation', 20 * 60_000);
+  }
+
+  /** Milliseconds that a member may be without its controller; 0 is any time. */
+  get pendingPatience(): number {
+    return this.duration('node-pending-timeout', 0);
+  }
+
+  /** Milliseconds for which further changes are waited for before the scheduler is asked. */
+  get transitionDelay(): number {
+    return this.duration('transition-delay', 0);
+  }
+
+  /** Resources wait for the node that they were shut down with. */
+  get keepsLocks(): boolean {
+    return isTrue(this.get('shutdown-lock'));
   }
 
   /** Failures to fence a node after which nobody tries any more. */

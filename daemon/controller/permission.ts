@@ -4,12 +4,14 @@ import { READING_STATES, writingState } from '../clients/cib/guard.js';
 import type { ControllerRequest } from '../clients/controller/controller.js';
 import { type Check, checkRequest, isName, optional, record } from '../ipc/shape.js';
 
+const PLACE = { node: optional(isName), remote: optional(isName) };
+
 const REQUESTS: Readonly<Record<ControllerRequest['kind'], Check>> = {
   status: record({ node: optional(isName) }),
   nodes: () => true,
-  forget: record({ node: optional(isName), resource: isName }),
+  forget: record({ ...PLACE, resource: isName }),
   fail: record({
-    node: optional(isName),
+    ...PLACE,
     resource: isName,
     agent: record({ standard: isName, provider: optional(isName), type: isName }),
   }),
@@ -27,5 +29,5 @@ export function equivalentRequests(body: unknown): readonly Request[] {
   if (request.kind === 'purge') return [writingState(request.removed)];
   const { kind, node = 'any' } = request;
   if (kind === 'shutdown') throw new CibError('EACCES');
-  return [kind === 'status' || kind === 'nodes' ? READING_STATES : writingState(node)];
+  return [request.kind === 'forget' || request.kind === 'fail' ? writingState(request.remote ?? node) : READING_STATES];
 }

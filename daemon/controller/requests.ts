@@ -12,7 +12,7 @@ interface RequestHost {
   readonly state: ControllerState;
   readonly dcName: string | undefined;
   isQuorate(): boolean;
-  operate(event: OperationEvent): void;
+  operate(event: OperationEvent, remote?: string): void;
   leave(): void;
 }
 
@@ -31,11 +31,11 @@ const knownNode = (node: NodeRecord): KnownNode => ({ id: node.id, name: node.na
 export class ClientRequests {
   constructor(private readonly host: RequestHost) {}
 
-  /** A client of this node asks. */
-  ask(id: number, request: ControllerRequest): void {
+  /** A client of this node asks. @param remote the node behind this one where it runs */
+  ask(id: number, request: ControllerRequest, remote?: string): void {
     const { self, nodes, emit } = this.host;
     const node = request.node === undefined ? self : nodes.byName(request.node);
-    if (node === self) this.perform(request, self.id, id);
+    if (node === self) this.perform(request, self.id, id, remote);
     else if (node && isMember(node)) emit({ kind: 'send', message: { kind: 'request', to: node.id, id, request } });
     else {
       const message = `node ${request.node} is not there`;
@@ -44,7 +44,7 @@ export class ClientRequests {
   }
 
   /** Do what a client wants of this node, be it a client of another. */
-  perform(request: ControllerRequest, from: number, id: number): void {
+  perform(request: ControllerRequest, from: number, id: number, remote?: string): void {
     const { host } = this;
     const reply = (value: unknown): void => this.reply(from, id, { value });
     const key = `client:${from}:${id}`;
@@ -55,14 +55,15 @@ export class ClientRequests {
         return;
       case 'nodes': {
         const nodes = host.nodes.all().map(knownNode);
-        reply({ self: knownNode(host.self), nodes, isQuorate: host.isQuorate() } satisfies KnownNodes);
+        const self = remote === undefined ? knownNode(host.self) : { id: 0, name: remote, isMember: true };
+        reply({ self, nodes, isQuorate: host.isQuorate() } satisfies KnownNodes);
         return;
       }
       case 'forget':
-        host.operate({ kind: 'forget', resource: request.resource, key });
+        host.operate({ kind: 'forget', resource: request.resource, key }, request.remote);
         return;
       case 'fail':
-        host.operate({ kind: 'fail', resource: request.resource, agent: request.agent });
+        host.operate({ kind: 'fail', resource: request.resource, agent: request.agent }, request.remote);
         reply(null);
         return;
       case 'purge':

@@ -6,14 +6,14 @@ import type { Environment } from '../agents/name.js';
 import { agentName } from '../agents/name.js';
 import { readMetadata } from '../agents/read.js';
 import { revealSecrets } from '../agents/secrets.js';
-import type { AlertRun, ResourceAction } from '../clients/executor/executor.js';
+import { type AlertRun, isRemoteNode, type ResourceAction } from '../clients/executor/executor.js';
 import { systemAccounts } from '../host/accounts.js';
 import { type ProgramEnd, startProgram } from '../host/program.js';
 import { logFacility } from '../host/settings.js';
 import { commandFolder } from '../host/subdaemon.js';
 import type { Agents } from './driver.js';
 import type { FenceDevices } from './fencing.js';
-import { isRemoteNode, type RemoteNodes } from './remote-nodes.js';
+import type { RemoteNodes } from './remote-nodes.js';
 import type { SystemdUnits } from './systemd.js';
 
 /** Agents that are no programs. */

@@ -76,7 +76,8 @@ const run = (name: string, args: readonly string[], open: Serve): Promise<number
     });
     const nodes = new RemoteNodes({
       clock: systemClock,
-      connect: (host, port) => connectRemoteExecutor({ host, port, key: readKey() }, process.env, name),
+      connect: (host, port, node) =>
+        connectRemoteExecutor({ name: node, host, port, key: readKey() }, process.env, name),
       lost: () => driver.doubt(['ocf'], 'remote'),
       ended: (result) => driver.tell({ kind: 'result', result }),
       leaving: (node) => driver.tell({ kind: 'leaving', node }),

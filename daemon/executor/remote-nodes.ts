@@ -1,6 +1,6 @@
 import { CibError } from '../../cib/result/error.js';
-import { alreadyEnded, type Execution, type RunningOperation } from '../agents/execute.js';
-import type { ActionResult, AgentReference, ResourceAction } from '../clients/executor/executor.js';
+import type { Execution, RunningOperation } from '../agents/execute.js';
+import type { ActionResult, ResourceAction } from '../clients/executor/executor.js';
 import { REMOTE_PORT, type RemoteExecutor } from '../clients/executor/remote.js';
 import type { Clock } from '../host/clock.js';
 
@@ -8,14 +8,17 @@ import type { Clock } from '../host/clock.js';
 const RETRY = 1000;
 const OK: Execution = { status: 'done', exit: 0 };
 
-/** The agent whose resources are connections to remote nodes: it is no program. */
-export const isRemoteNode = ({ standard, provider, type }: AgentReference): boolean =>
-  standard === 'ocf' && provider === 'pacemaker' && type === 'remote';
+/** An action on a connection, while it is tried. */
+interface Attempt {
+  isOver: boolean;
+  /** The reason to give if its time runs out. */
+  obstacle: string;
+}
 
 export interface RemoteNodesOptions {
   readonly clock: Clock;
   /** @throws CibError */
-  readonly connect: (host: string, port: number) => Promise<RemoteExecutor>;
+  readonly connect: (host: string, port: number, name: string) => Promise<RemoteExecutor>;
   /** A connection has ended: monitors should look again. */
   readonly lost: () => void;
   /** What an action that was passed on has come to. */
@@ -41,31 +44,34 @@ export class RemoteNodes {
 
   start(action: ResourceAction): RunningOperation {
     const { resource: node, timeout } = action;
-    let isOver = false;
+    const attempt: Attempt = { isOver: false, obstacle: `Remote node ${node} did not answer in time` };
+    let kill = () => {};
     const ended = new Promise<Execution>((resolve) => {
       const end = (execution: Execution) => {
-        isOver = true;
+        attempt.isOver = true;
         late();
         resolve(execution);
       };
       const late = this.options.clock.after(timeout, () => {
-        end({ status: 'timeout', exit: 1, reason: `Remote node ${node} did not answer in time` });
+        this.giveUp(node);
+        end({ status: 'timeout', exit: 1, reason: attempt.obstacle });
       });
-      void this.perform(action, () => isOver).then(end);
+      kill = () => end({ status: 'cancelled', exit: 0 });
+      void this.perform(action, attempt).then(end);
     });
-    return { ...alreadyEnded(OK), ended };
+    return { ended, kill };
   }
 
   close(): void {
     for (const executor of this.connected.values()) executor.close();
   }
 
-  private async perform(action: ResourceAction, isOver: () => boolean): Promise<Execution> {
+  private async perform(action: ResourceAction, attempt: Attempt): Promise<Execution> {
     const { resource: node, interval } = action;
     switch (action.action) {
       case 'start':
       case 'migrate_from':
-        return this.open(action, isOver);
+        return this.open(action, attempt);
       case 'stop':
         this.lost.delete(node);
         this.connected.get(node)?.close();
@@ -86,24 +92,27 @@ export class RemoteNodes {
     }
   }
 
-  private async open({ resource: node, parameters }: ResourceAction, isOver: () => boolean): Promise<Execution> {
+  /** Try until the time is over, also after a failed handshake: the port of a container is open before its daemon runs. */
+  private async open({ resource: node, parameters }: ResourceAction, attempt: Attempt): Promise<Execution> {
     const { server, addr, port } = parameters;
-    let reason = '';
-    while (!isOver()) {
+    while (!attempt.isOver && !this.connected.has(node)) {
       try {
-        if (!this.connected.has(node)) {
-          this.admit(node, await this.options.connect(server ?? addr ?? node, Number(port ?? REMOTE_PORT)));
-        }
-        return OK;
+        const executor = await this.options.connect(server ?? addr ?? node, Number(port ?? REMOTE_PORT), node);
+        if (attempt.isOver) executor.close();
+        else this.admit(node, executor);
       } catch (error) {
         if (!(error instanceof CibError)) throw error;
-        reason = error.message;
-        // No waiting helps against another key.
-        if (error.code === 'EACCES') break;
+        attempt.obstacle = error.message;
+        await new Promise<void>((resolve) => this.options.clock.after(RETRY, resolve));
       }
-      await new Promise<void>((resolve) => this.options.clock.after(RETRY, resolve));
     }
-    return { status: 'error', exit: 1, reason };
+    return OK;
+  }
+
+  /** Nothing more is sent to a node that does not answer. */
+  private giveUp(node: string): void {
+    this.connected.get(node)?.close();
+    if (this.connected.delete(node)) this.lost.add(node);
   }
 
   private admit(node: string, executor: RemoteExecutor): void {

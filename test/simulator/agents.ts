@@ -2,10 +2,15 @@ import { Exit } from '../../cib/cluster/history/operation.js';
 import { CibError } from '../../cib/result/error.js';
 import type { Execution, RunningOperation } from '../../daemon/agents/execute.js';
 import type { Connection } from '../../daemon/clients/connection.js';
-import type { AlertRun, Executor, ResourceAction } from '../../daemon/clients/executor/executor.js';
+import {
+  type AlertRun,
+  type Executor,
+  isRemoteNode,
+  type ResourceAction,
+} from '../../daemon/clients/executor/executor.js';
 import { executorOver } from '../../daemon/clients/executor/live.js';
 import { type Agents, ExecutorDriver } from '../../daemon/executor/driver.js';
-import { isRemoteNode, RemoteNodes } from '../../daemon/executor/remote-nodes.js';
+import { RemoteNodes } from '../../daemon/executor/remote-nodes.js';
 import type { ProgramEnd } from '../../daemon/host/program.js';
 import type { Caller, Service } from '../../daemon/ipc/service.js';
 import type { Host } from './host.js';
@@ -26,6 +31,8 @@ export class Reality {
   private readonly watchers: (() => void)[] = [];
   /** What people were told, and by which node. */
   readonly alerts: Readonly<Record<string, string>>[] = [];
+  /** What has the daemon of a remote node ask to stop, by its name. */
+  readonly shutdowns = new Map<string, () => void>();
 
   of(node: string): Map<string, Activity> {
     const known = this.byNode.get(node) ?? new Map<string, Activity>();
@@ -127,11 +134,11 @@ export function simulatedExecutor(
       const ping = async () => {
         if (reality.of(name).has(DEAF)) throw new CibError('ETIME', `${name} does not answer`);
       };
-      return { ...executor, ping, onShutdown: () => {} };
+      return { ...executor, ping, onShutdown: (listener) => void reality.shutdowns.set(name, listener) };
     },
     lost: () => {},
     ended: (result) => driver.tell({ kind: 'result', result }),
-    leaving: () => {},
+    leaving: (node) => driver.tell({ kind: 'leaving', node }),
   });
   const agents = new SimulatedAgents(node, host, random, reality, fault, nodes);
   const driver: ExecutorDriver = new ExecutorDriver({ agents, clock: host.clock, log: () => {} });

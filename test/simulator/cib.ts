@@ -36,19 +36,19 @@ export class SharedCib {
   }
 
   /** One request after the other. @throws CibError */
-  perform(request: Request): Promise<Reply> {
-    const performed = this.last.then(() => this.performNow(request));
+  perform(request: Request, client = 'pacemaker-simulated'): Promise<Reply> {
+    const performed = this.last.then(() => this.performNow(request, client));
     this.last = performed.catch(() => {});
     return performed;
   }
 
-  private async performNow(request: Request): Promise<Reply> {
+  private async performNow(request: Request, client: string): Promise<Reply> {
     const { version, output, edits } = await performNow(this.cib, request, { now: this.now() });
     if (edits) {
       const patch = writePatchset(edits.patchset());
       this.subscribers = this.subscribers.filter(({ lane }) => !lane.host.hasCrashed);
       for (const { lane, listener } of this.subscribers)
-        lane.send(() => listener({ patch, user: 'hacluster', client: 'simulated' }));
+        lane.send(() => listener({ patch, user: 'hacluster', client }));
     }
     return { version, output: output?.clone() };
   }

@@ -3,7 +3,7 @@ import { parseXml } from '../../cib/xml/parse.js';
 import { serialize } from '../../cib/xml/serialize.js';
 import type { Attributes, AttributeUpdate } from '../../daemon/clients/attributes/attributes.js';
 import type { LiveClient } from '../../daemon/clients/cib/client.js';
-import type { Fencer, FencingAction, FencingEvent } from '../../daemon/clients/fencer/fencer.js';
+import type { Fencer, FencingAction, FencingEvent, FencingRequest } from '../../daemon/clients/fencer/fencer.js';
 import type { Member } from '../../daemon/clients/membership/membership.js';
 import type { Scheduler } from '../../daemon/clients/scheduler/scheduler.js';
 import { ControllerDriver } from '../../daemon/controller/driver.js';
@@ -51,6 +51,7 @@ export class SimulatedCluster {
   events: EventRecord[] = [];
   /** Times at which nodes were fenced, by name. */
   readonly fenced: { readonly node: string; readonly at: number }[] = [];
+  readonly fencingRequests: FencingRequest[] = [];
   private readonly fencingListeners: { readonly host: Host; readonly listener: (event: FencingEvent) => void }[] = [];
   private pids = 100;
   private readonly services: ReplicatedServices | undefined;
@@ -161,27 +162,35 @@ export class SimulatedCluster {
     };
   }
 
+  /** The fencers tell all controllers of the end of an action. */
+  announce(what: Pick<FencingAction, 'target' | 'action' | 'origin' | 'client'>, works = true): FencingAction {
+    const action: FencingAction = {
+      ...what,
+      id: String(this.timeline.now),
+      delegate: what.origin,
+      state: works ? 'success' : 'failed',
+      status: works ? 'done' : 'error',
+    };
+    for (const { host, listener } of this.fencingListeners) host.after(1, () => listener({ kind: 'fenced', action }));
+    return action;
+  }
+
   private fencer(host: Host, node: string): Fencer {
     const missing = async (): Promise<never> => Promise.reject(new Error('not simulated'));
     return {
-      fence: ({ target, action }) =>
+      fence: (request) =>
         new Promise((resolve) => {
+          const { target, action } = request;
+          this.fencingRequests.push(request);
           // The power switch works even if who pressed it is gone meanwhile
           this.outside.after(this.random.between(100, 3000), () => {
             const works = this.options.fences?.(target) ?? true;
             const id = this.members.find(({ name }) => name === target)?.id ?? 0;
-            if (works) {
+            if (works && action !== 'on') {
               this.fenced.push({ node: target, at: this.timeline.now });
               this.crash(id);
             }
-            const result: FencingAction = {
-              id: String(this.timeline.now),
-              ...{ target, action, origin: node, client: 'pacemaker-controld', delegate: node },
-              state: works ? 'success' : 'failed',
-              status: works ? 'done' : 'error',
-            };
-            for (const listener of this.fencingListeners)
-              listener.host.after(1, () => listener.listener({ kind: 'fenced', action: result }));
+            const result = this.announce({ target, action, origin: node, client: 'pacemaker-controld' }, works);
             host.after(1, () => resolve(result));
           });
         }),

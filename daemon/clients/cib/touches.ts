@@ -1,5 +1,8 @@
 import type { Element } from '../../../cib/xml/element.js';
-import type { Interest } from './client.js';
+import type { Interest, Notification } from './client.js';
+
+/** Our own daemons keep to what is so in the cluster; people's tools may not. */
+export const isOfDaemons = ({ client }: Notification): boolean => client.startsWith('pacemaker-');
 
 /**
  * Whether a change concerns parts of the CIB, or puts something else in the place of what holds them.

@@ -20,22 +20,26 @@ export interface KnownNode {
 }
 
 export interface KnownNodes {
+  /** Where the client runs; a remote node has the id 0. */
   readonly self: KnownNode;
   readonly nodes: readonly KnownNode[];
   readonly isQuorate: boolean;
+}
+
+/** The way to a resource. */
+export interface ResourceRoute {
+  /** Whose controller looks after it. */
+  readonly node?: string | undefined;
+  /** The remote node behind that one, if it is there. */
+  readonly remote?: string | undefined;
 }
 
 /** What clients ask the controller; without a node, that of the local one. */
 export type ControllerRequest =
   | { readonly kind: 'status'; readonly node?: string | undefined }
   | { readonly kind: 'nodes'; readonly node?: undefined }
-  | { readonly kind: 'forget'; readonly node?: string | undefined; readonly resource: string }
-  | {
-      readonly kind: 'fail';
-      readonly node?: string | undefined;
-      readonly resource: string;
-      readonly agent: AgentReference;
-    }
+  | ({ readonly kind: 'forget'; readonly resource: string } & ResourceRoute)
+  | ({ readonly kind: 'fail'; readonly resource: string; readonly agent: AgentReference } & ResourceRoute)
   | { readonly kind: 'purge'; readonly node?: string | undefined; readonly removed: string }
   | { readonly kind: 'shutdown'; readonly node?: string | undefined };
 
@@ -45,9 +49,9 @@ export interface ControllerClient {
   status(node?: string): Promise<ControllerStatus>;
   nodes(): Promise<KnownNodes>;
   /** Forget the history of a resource on a node, so that it is looked for again. */
-  forget(resource: string, node?: string): Promise<void>;
+  forget(resource: string, route: ResourceRoute): Promise<void>;
   /** Take a resource for failed. */
-  fail(resource: string, agent: AgentReference, node?: string): Promise<void>;
+  fail(resource: string, agent: AgentReference, route: ResourceRoute): Promise<void>;
   /** Have the controller of a node forget another node, unless that is still there. */
   purge(removed: string, node?: string): Promise<void>;
   /** Move a node's resources away, then stop its controller; settles when that has begun. */
@@ -65,8 +69,8 @@ export function controllerOver(connection: Connection): ControllerClient {
   return {
     status: (node) => ask({ kind: 'status', node }),
     nodes: () => ask({ kind: 'nodes' }),
-    forget: (resource, node) => ask({ kind: 'forget', resource, node }),
-    fail: (resource, agent, node) => ask({ kind: 'fail', resource, agent, node }),
+    forget: (resource, route) => ask({ kind: 'forget', resource, ...route }),
+    fail: (resource, agent, route) => ask({ kind: 'fail', resource, agent, ...route }),
     purge: (removed, node) => ask({ kind: 'purge', removed, node }),
     shutDown: (node) => ask({ kind: 'shutdown', node }),
     close: () => connection.close(),

@@ -110,3 +110,7 @@ export interface Executor {
   onClosed(listener: () => void): void;
   close(): void;
 }
+
+/** The agent whose resources are connections to remote nodes: it is no program. */
+export const isRemoteNode = ({ standard, provider, type }: AgentReference): boolean =>
+  standard === 'ocf' && provider === 'pacemaker' && type === 'remote';

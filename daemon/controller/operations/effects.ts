@@ -12,6 +12,10 @@ export type OperationEvent =
   /** The executor did not take an action. */
   | { readonly kind: 'refused'; readonly action: ResourceAction; readonly reason: string }
   | { readonly kind: 'ended'; readonly result: ActionResult }
+  /** The history, as it was last told, has taken the place of that in the CIB. */
+  | { readonly kind: 'admitted' }
+  /** The executor of a remote node is lost: it tells no more results. */
+  | { readonly kind: 'disconnected' }
   /** A client wants a resource to be looked for anew; the key is for the answer. */
   | { readonly kind: 'forget'; readonly resource: string; readonly key: string }
   /** A client takes a resource for failed. */

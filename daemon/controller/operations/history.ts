@@ -10,7 +10,16 @@ export const addHistory = (state: Element): Request => ({
 });
 
 /** The same where that is all there is to know of the node's resources. */
-export const replaceHistory = (state: Element): Request[] => [
-  { operation: 'delete', xpath: `/cib/status/node_state[@id='${state.id}']/lrm` },
+export const replaceHistory = (state: Element, keepsLocks: boolean): Request[] => [
+  ...removeHistory(state.id ?? '', keepsLocks),
   addHistory(state),
 ];
+
+/** What the CIB says of a node's resources is old; which of them wait for it may have to stay. */
+export function removeHistory(id: string, keepsLocks: boolean): Request[] {
+  const history = `/cib/status/node_state[@id='${id}']/lrm`;
+  if (!keepsLocks) return [{ operation: 'delete', xpath: history }];
+  const resources = `${history}/lrm_resources/lrm_resource`;
+  const old = [`${resources}[not(@shutdown-lock) or @shutdown-lock='0']`, `${resources}/lrm_rsc_op`];
+  return old.map((xpath) => ({ operation: 'delete', xpath, options: { multiple: true } }));
+}

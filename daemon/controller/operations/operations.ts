@@ -19,7 +19,8 @@ interface ResourceHistory {
   lastCall: number;
   /** Attributes of the history itself. */
   container: string | undefined;
-  lockedAt: number;
+  /** Seconds since 1970-01-01 UTC; 0 once the lock is lifted, which the CIB has to be told. */
+  lockedAt: number | undefined;
 }
 
 interface Asked {
@@ -51,9 +52,11 @@ export class NodeOperations {
   private readonly traits = new Map<string, AgentTraits>();
   /** Actions that wait for an agent's description, by its name. */
   private readonly waiting = new Map<string, Asked[]>();
-  /** Calls that have not ended and do not recur. */
-  private pending = 0;
+  /** Calls that have had no result yet, by their keys. */
+  private readonly pending = new Map<string, ResourceAction>();
   private effects: OperationEffect[] = [];
+  /** Results have come since the history was told: the coordinator may write over them. */
+  private hasUntold = false;
   /** Nothing is started any more. */
   isStopping = false;
 
@@ -92,6 +95,12 @@ export class NodeOperations {
       case 'ended':
         this.end(event.result);
         break;
+      case 'admitted':
+        if (this.hasUntold) this.effects.push({ kind: 'record', state: this.history() });
+        break;
+      case 'disconnected':
+        this.abandon();
+        break;
       case 'forget':
         this.forget(event.resource, { key: event.key, exitStatus: Exit.ok });
         break;
@@ -106,7 +115,16 @@ export class NodeOperations {
 
   /** Nothing that was begun here is still to end, but for what recurs. */
   get isQuiet(): boolean {
-    return this.pending === 0 && this.waiting.size === 0;
+    return [...this.pending.values()].every(({ interval }) => interval > 0) && this.waiting.size === 0;
+  }
+
+  /** All that is under way fails now: the transition, and so recovery, would wait until its time is over. */
+  private abandon(): void {
+    const unbegun = [...this.waiting.values()].flat().map(({ action, key }) => this.requestOf(action, key));
+    this.waiting.clear();
+    for (const request of [...this.pending.values(), ...unbegun])
+      this.end(this.madeUp(request, 'notConnected', 'Lost connection to remote executor'));
+    for (const request of this.cancelling.values()) this.forgetOperation(request);
   }
 
   private log(level: LogLevel, text: string): void {
@@ -117,6 +135,8 @@ export class NodeOperations {
     const { task, resource } = asked.action;
     if (!resource) throw new Error(`action ${asked.action.id} has no resource`);
     if (task === 'cancel') this.cancel(asked);
+    else if (task === 'clear_failcount')
+      this.resources.get(resource.id)?.entries.delete(`${resource.id}_last_failure_0`);
     else if (task === 'delete') this.forget(resource.id, { key: asked.key, exitStatus: Exit.ok });
     else if (this.isStopping && task === 'start') {
       const refused = 'Not attempting start due to shutdown in progress';
@@ -147,13 +167,13 @@ export class NodeOperations {
     const history = this.historyOf(request, action);
     const what = readable(request.action, request.interval);
     this.log('notice', `Requesting local execution of ${what} operation for ${request.resource} on ${this.node.name}`);
-    history.lockedAt = action.lockedAt;
+    if (action.lockedAt > 0 || history.lockedAt) history.lockedAt = action.lockedAt;
     if (changesState(request)) this.endRecurring(request.resource, history);
     if (!UNRECORDED.has(request.action) && action.parameters['CRM_meta_record_pending'] !== 'false')
       this.record({ ...this.madeUp(request, 'done', ''), status: 'pending', exitStatus: Exit.unknown, call: -1 });
-    if (request.interval === 0) this.pending++;
+    if (!isPostponed(request)) this.pending.set(key, request);
     this.effects.push({ kind: 'execute', action: request });
-    if (request.interval > 0 && request.startDelay > LONGEST_DELAY) {
+    if (isPostponed(request)) {
       const exitStatus = action.expected;
       this.effects.push({ kind: 'answer', answer: { key, exitStatus } });
     }
@@ -194,7 +214,7 @@ export class NodeOperations {
     const known = this.resources.get(resource);
     if (known && nameOf(known.agent) === nameOf(agent)) return known;
     const container = action?.parameters['CRM_meta_container'];
-    const made = { agent, entries: new Map(), parameters: undefined, lastCall: 0, container, lockedAt: 0 };
+    const made = { agent, entries: new Map(), parameters: undefined, lastCall: 0, container, lockedAt: undefined };
     this.resources.set(resource, made);
     return made;
   }
@@ -216,7 +236,7 @@ export class NodeOperations {
       (state) => state === exitStatus,
     );
     const result: ActionResult = told.status === 'error' && isState ? { ...told, status: 'done' } : told;
-    if (interval === 0 && userData !== '') this.pending = Math.max(0, this.pending - 1);
+    this.pending.delete(userData);
     this.effects.push(...tellResult(result, this.node.name));
     if (result.status === 'cancelled') {
       if (interval > 0) this.forgetOperation({ resource, action, interval, key: userData });
@@ -239,8 +259,9 @@ export class NodeOperations {
       history.lastCall = Math.max(history.lastCall, call);
       const expected = readKey(request.userData)?.expected ?? Exit.ok;
       if (!hasFailed(result, expected) && interval === 0) this.settle(history, action, parameters);
-      if (!keepsLock(result)) history.lockedAt = 0;
+      if (!keepsLock(result)) history.lockedAt &&= 0;
     }
+    this.hasUntold = true;
     for (const entry of entries) history.entries.set(entry.id as string, entry);
     this.effects.push({ kind: 'record', state: this.stateOf([this.resourceElement(resource, history, entries)]) });
   }
@@ -258,7 +279,7 @@ export class NodeOperations {
     const element = new Element('lrm_resource', { id, class: agent.standard });
     if (agent.provider !== undefined) element.set('provider', agent.provider);
     element.set('type', agent.type);
-    if (lockedAt > 0) element.set('shutdown-lock', String(lockedAt));
+    if (lockedAt !== undefined) element.set('shutdown-lock', String(lockedAt));
     if (container !== undefined) element.set('container', container);
     for (const entry of entries) element.append(entry.clone());
     return element;
@@ -278,6 +299,7 @@ export class NodeOperations {
 
   /** All that is known of the node's resources: what the coordinator gets when the node joins. */
   history(): Element {
+    this.hasUntold = false;
     const resources = [...this.resources].map(([id, history]) => {
       const entries = [...history.entries.values()].map((entry) => {
         return entry.clone().set('crm-debug-origin', 'build_active_RAs');
@@ -334,6 +356,8 @@ export class NodeOperations {
     );
   }
 }
+
+const isPostponed = ({ interval, startDelay }: ResourceAction): boolean => interval > 0 && startDelay > LONGEST_DELAY;
 
 const changesState = ({ action, interval }: ResourceAction): boolean =>
   interval === 0 && action !== 'monitor' && action !== 'notify';

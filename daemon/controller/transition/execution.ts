@@ -29,6 +29,7 @@ interface Job {
   readonly place: number;
   readonly synapse: Synapse;
   state: State;
+  hasFailed: boolean;
   /** Inputs that are not confirmed. */
   missing: number;
   /** On the monotonic clock; only while it runs. */
@@ -62,7 +63,14 @@ export class TransitionExecution {
     private readonly limits: LoadLimits = NO_LIMITS,
   ) {
     this.jobs = graph.synapses.map((synapse, place) => {
-      return { place, synapse, state: 'waiting', missing: synapse.inputs.length, deadline: undefined };
+      return {
+        place,
+        synapse,
+        state: 'waiting',
+        hasFailed: false,
+        missing: synapse.inputs.length,
+        deadline: undefined,
+      };
     });
     this.byId = new Map(this.jobs.map((job) => [job.synapse.action.id, job]));
     for (const job of this.jobs) {
@@ -159,6 +167,7 @@ export class TransitionExecution {
       if (action.kind === 'resource' && job.deadline !== undefined) this.count(action, -1);
     }
     job.state = 'confirmed';
+    job.hasFailed = !succeeded;
     job.deadline = undefined;
     this.timed.delete(job);
     for (const next of this.dependents.get(action.id) ?? []) {
@@ -241,9 +250,11 @@ export class TransitionExecution {
     return next;
   }
 
-  /** An action that was begun and takes this node down: its fencing, if that is one of several. */
+  /** An action that was begun, has not failed, and takes this node down: its fencing, if that is one of several. */
   takesDown(node: string): GraphAction | undefined {
-    const begun = this.jobs.filter(({ state }) => state !== 'waiting').map(({ synapse }) => synapse.action);
+    const begun = this.jobs
+      .filter(({ state, hasFailed }) => state !== 'waiting' && !hasFailed)
+      .map(({ synapse }) => synapse.action);
     const actions = begun.filter(({ downed }) => downed.includes(node));
     return actions.find(({ kind }) => kind === 'fencing') ?? actions[0];
   }

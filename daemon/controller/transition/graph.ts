@@ -71,6 +71,8 @@ export interface GraphAction {
   readonly parameters: Readonly<Record<string, string>>;
   /** Ids of nodes that it takes down. */
   readonly downed: readonly string[];
+  /** Remote nodes that enter or leave maintenance by it. */
+  readonly maintenance?: readonly { readonly node: string; readonly isOn: boolean }[] | undefined;
   /** When the resource was locked to its node, in seconds since 1970-01-01 UTC. */
   readonly lockedAt: number;
   /** A history to be deleted is that in the CIB, whoever's it was. */
@@ -142,6 +144,10 @@ function readAction(element: Element): GraphAction {
         .child('downed')
         ?.elements('node')
         .flatMap(({ id }) => id ?? []) ?? [],
+    maintenance: element
+      .child('maintenance')
+      ?.elements('node')
+      .map((node) => ({ node: node.id ?? '', isOn: isTrue(node.get('node_in_maintenance')) })),
     lockedAt: int(element.get('shutdown-lock'), 0),
     inCib: element.get('mode') === 'cib',
   };

@@ -4,7 +4,7 @@ import type { Element } from '../../../cib/xml/element.js';
 export type Observation =
   /** The scheduler must look again. */
   | { readonly kind: 'changed'; readonly reason: string; readonly path: string }
-  /** The same, unless the transition itself takes the node down. */
+  /** The same, but a transition that itself takes the node down goes on. */
   | { readonly kind: 'removed'; readonly reason: string; readonly path: string; readonly node: string }
   /** An entry of a resource's history. */
   | { readonly kind: 'result'; readonly entry: Element; readonly node: string }

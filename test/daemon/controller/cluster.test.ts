@@ -58,7 +58,7 @@ t.test('what ran on a lost node runs elsewhere, be it the coordinator or another
       const dc = coordinatorOf(cluster);
       const lost = which === 'coordinator' ? dc : (cluster.members.find(({ id }) => id !== dc)?.id ?? 0);
       cluster.crash(lost);
-      await cluster.until('the others know', () => !cluster.isIdle);
+      await cluster.until('the others know', () => cluster.events.some(({ kind }) => kind === 'lost'));
       await cluster.until('all resources run again', () => allRun(cluster));
       t.notOk(
         NAMES.some((name) => nodeOf(cluster, name) === lost),
@@ -77,7 +77,7 @@ t.test('what happened can be told afterwards', async (t) => {
   const dc = coordinatorOf(cluster);
   cluster.events = [];
   cluster.crash(dc);
-  await cluster.until('the others know', () => !cluster.isIdle);
+  await cluster.until('the others know', () => cluster.events.some(({ kind }) => kind === 'lost'));
   await cluster.until('all resources run again', () => allRun(cluster));
   const logs = new Map(cluster.members.map(({ name }) => [name, cluster.events.filter(({ node }) => node === name)]));
   const { events } = tellStory(logs, [], {
@@ -89,10 +89,10 @@ t.test('what happened can be told afterwards', async (t) => {
       '2: node2 is lost',
       '1: node3 coordinates the cluster',
       '1: transition 1 begins with 8 actions (unknown): Node join, Foreign event',
-      '1: stop of c on node3 ended after 169 ms: OK',
-      '1: start of c on node1 ended after 86 ms: OK',
-      '1: start of a on node3 ended after 93 ms: OK',
-      '1: start of b on node3 ended after 13 ms: OK',
+      '1: stop of c on node3 ended after 48 ms: OK',
+      '1: start of a on node3 ended after 201 ms: OK',
+      '1: start of c on node1 ended after 204 ms: OK',
+      '1: start of b on node3 ended after 128 ms: OK',
       '1: transition 1 is complete',
     ],
   );
@@ -206,7 +206,7 @@ t.test('people are told of what happens', async (t) => {
   );
   const lost = nodeOf(cluster, 'a');
   cluster.crash(lost);
-  await cluster.until('the others know', () => !cluster.isIdle);
+  await cluster.until('the others know', () => cluster.events.some(({ kind }) => kind === 'lost'));
   await cluster.until('all resources run again', () => allRun(cluster));
   for (const kind of ['node', 'fencing']) {
     const news = told.filter((each) => each['CRM_alert_kind'] === kind && each['CRM_alert_node'] === `node${lost}`);

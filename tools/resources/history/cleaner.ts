@@ -7,6 +7,7 @@ import type { Attributes } from '../../../daemon/clients/attributes/attributes.j
 import type { CibClient } from '../../../daemon/clients/cib/client.js';
 import type { ControllerClient } from '../../../daemon/clients/controller/controller.js';
 import { Fault, type Report } from '../report.js';
+import { routeTo } from './route.js';
 
 /** The daemons of a running cluster that remember what happened to resources. */
 export interface Rememberers {
@@ -80,7 +81,7 @@ export class Cleaner {
     const xpath = `//node_state[@uname='${node.name}']//lrm_resource[@id='${name}']`;
     // Nobody on a node that is off can be asked: its history is but in the CIB.
     const reply = node.online
-      ? controller.forget(name, node.name)
+      ? controller.forget(name, routeTo(node))
       : client.call({ operation: 'delete', xpath }).then(() => undefined);
     // Looked at when all have been asked.
     reply.catch(() => undefined);

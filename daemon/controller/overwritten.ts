@@ -1,0 +1,28 @@
+import type { Element } from '../../cib/xml/element.js';
+import type { Notification } from '../clients/cib/client.js';
+import { isOfDaemons } from '../clients/cib/touches.js';
+
+/** States of nodes and the histories in them; their attributes have a manager of their own. */
+const STATE = /^\/cib\/status(?:$|\/node_state(?:\[[^\]]*\])?(?:$|\/lrm))/;
+const NODE = /^\/cib(?:\/configuration(?:\/nodes(?:\/node\[[^\]]*\])?)?)?$/;
+const OF_ROOT = ['dc-uuid', 'have-quorum'];
+
+/** Whether what only controllers know was changed by others, as when the CIB is erased, or replaced by an older copy. */
+export const isOverwriting = (change: Notification): boolean =>
+  change.isTakeover || (!isOfDaemons(change) && change.patch.elements('change').some(concernsState));
+
+function concernsState(change: Element): boolean {
+  const path = change.get('path') ?? '';
+  switch (change.get('operation')) {
+    case 'create':
+      return STATE.test(`${path}/${change.elements()[0]?.name}`);
+    case 'delete':
+      return STATE.test(path) || NODE.test(path);
+    case 'modify': {
+      const changed = change.child('change-list')?.elements() ?? [];
+      return path === '/cib' ? changed.some((one) => OF_ROOT.includes(one.get('name') ?? '')) : STATE.test(path);
+    }
+    default:
+      return false;
+  }
+}

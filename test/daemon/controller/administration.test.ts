@@ -1,0 +1,75 @@
+import t from 'tap';
+import { parseXml } from '../../../cib/xml/parse.js';
+import { meta } from '../../harness/cib.js';
+import { device, Scene, service } from './scene.js';
+
+t.test('an old copy of the status does not count', async (t) => {
+  const scene = await Scene.of();
+  const input = parseXml(scene.text).child('status')?.clone();
+  await scene.modify('<rsc_location id="a-node1" node="node2"/>');
+  await scene.pass();
+  await scene.cib.perform({ operation: 'replace', section: 'status', input }, 'cibadmin');
+  t.notMatch(await scene.pass(), /Result of (?:start|stop)/);
+  t.same(scene.reality.places('a'), ['node2']);
+  t.ok(scene.isIdle);
+});
+
+t.test('after the CIB is erased the nodes are in it again, and stop what they ran', async (t) => {
+  const scene = await Scene.of();
+  await scene.cib.perform({ operation: 'erase' }, 'cibadmin');
+  await scene.pass();
+  t.equal(scene.text.match(/<node /g)?.length, 3);
+  t.same(scene.reality.places('a'), []);
+  t.same(scene.fenced, []);
+});
+
+t.test('a failure that has expired does not come back with the next coordinator', async (t) => {
+  let failures = 1;
+  const scene = await Scene.of({
+    resources: device() + service('a', meta('a', { 'failure-timeout': '20s' })),
+    fails: (_, { resource, action }) => resource === 'a' && action === 'start' && failures-- > 0,
+  });
+  t.match(scene.text, 'a_last_failure_0');
+  await scene.pass();
+  const told = [...(scene.running.get(1)?.driver?.controller.operations.history().walk() ?? [])];
+  t.same(
+    told.filter(({ id }) => id?.startsWith('a_last')).map(({ id }) => id),
+    ['a_last_0'],
+  );
+});
+
+t.test('a locked resource waits for its node, until that is back or the lock is lifted', async (t) => {
+  const scene = await Scene.of({
+    options: { 'shutdown-lock': 'true' },
+    resources: device() + service('a', meta('a', { 'resource-stickiness': 1000 })),
+  });
+  await scene.modify('<rsc_location id="a-node1" node="node2"/>');
+  scene.shutDown(1);
+  await scene.pass();
+  t.same(scene.reality.places('a'), []);
+  scene.start(1);
+  await scene.pass();
+  t.same(scene.reality.places('a'), ['node1']);
+  t.notMatch(scene.text, /shutdown-lock="[1-9]/);
+  scene.shutDown(1);
+  await scene.pass();
+  await scene.cib.perform(
+    { operation: 'delete', xpath: "//node_state[@id='1']//lrm_resource[@id='a']" },
+    'crm_resource',
+  );
+  await scene.pass();
+  t.same(scene.reality.places('a'), ['node2']);
+});
+
+t.test('transition-delay makes one transition of changes that come close together', async (t) => {
+  const scene = await Scene.of({ options: { 'transition-delay': '3s' } });
+  await scene.set({ first: 1 });
+  t.notMatch(await scene.pass(2), 'Processing graph');
+  await scene.set({ second: 1 });
+  t.equal((await scene.pass()).match(/Processing graph/g)?.length, 1);
+});
+
+t.test('nodes tell their feature set', async (t) => {
+  const scene = await Scene.of();
+  t.equal(scene.text.match(/name="#feature-set"/g)?.length, 3);
+});

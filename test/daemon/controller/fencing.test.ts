@@ -1,0 +1,51 @@
+import t from 'tap';
+import { meta, pairs } from '../../harness/cib.js';
+import { Host } from '../../simulator/host.js';
+import { device, Scene, service } from './scene.js';
+
+t.test('nodes are unfenced when they come, and again only when the device changes', async (t) => {
+  const disk = (devices: string) => pairs('instance_attributes', 'p', { devices });
+  const scene = await Scene.of({
+    resources: device(disk('sda') + meta('fence', { provides: 'unfencing' })) + service('a'),
+  });
+  const unfenced = () => [...new Set(scene.fencingRequests.splice(0).map(({ target }) => target))].sort();
+  t.same(unfenced(), ['node1', 'node2', 'node3']);
+  await scene.set({ unrelated: 1 });
+  t.notMatch(await scene.pass(), 'Result of stop');
+  t.same(unfenced(), []);
+  await scene.modify(disk('sdb'));
+  await scene.pass();
+  t.same(unfenced(), ['node1', 'node2', 'node3']);
+});
+
+t.test('after fencing was given up, the word of a person lets resources run again', async (t) => {
+  const scene = await Scene.of({ options: { 'stonith-max-attempts': 2 }, fences: () => false });
+  scene.crash(1);
+  t.match(await scene.pass(), 'giving up');
+  t.same(scene.reality.places('a'), []);
+  scene.announce({ target: 'node1', action: 'off', origin: 'node2', client: 'stonith_admin' });
+  await scene.pass();
+  t.equal(scene.reality.places('a').length, 1);
+});
+
+t.test('of two nodes, the one that runs more is fenced later', async (t) => {
+  const scene = await Scene.of({
+    nodes: 2,
+    options: { 'priority-fencing-delay': '7s', 'no-quorum-policy': 'ignore' },
+    resources: device() + service('a', meta('a', { priority: 1 })),
+  });
+  scene.crash(1);
+  await scene.pass();
+  t.match(scene.fencingRequests, [{ target: 'node1', delay: 7000 }]);
+});
+
+t.test('a member whose controller does not come is fenced after node-pending-timeout', async (t) => {
+  const scene = await Scene.of({ options: { 'node-pending-timeout': '30s' } });
+  scene.shutDown(3);
+  await scene.pass();
+  scene.membership.start(3, new Host(scene.timeline));
+  await scene.pass(25);
+  t.same(scene.fenced, []);
+  await scene.pass();
+  t.match(scene.fenced, [{ node: 'node3' }]);
+});

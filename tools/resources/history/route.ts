@@ -1,0 +1,13 @@
+import { whereActive } from '../../../cib/cluster/kinds/status.js';
+import { isRemote, type Node } from '../../../cib/cluster/model/node.js';
+import type { ResourceRoute } from '../../../daemon/clients/controller/controller.js';
+import { Fault } from '../report.js';
+
+/** The way to the resources of a node. @throws Fault if it is a remote one that nobody is connected to */
+export function routeTo(node: Node): ResourceRoute {
+  const { name, remote } = node;
+  if (!isRemote(node)) return { node: name };
+  const connected = remote && whereActive(remote).node;
+  if (!connected) throw new Fault('NOSUCH', `No cluster connection to Pacemaker Remote node ${name} detected`);
+  return { node: connected.name, remote: name };
+}
