@@ -335,11 +335,7 @@ export class OperationInCharge {
   tick(now: number): void {
     const isDue = (time: number | undefined) => this.state !== 'over' && time !== undefined && time <= now;
     const { target, client } = this.operation;
-    if (isDue(this.selfFencedAt)) {
-      const text = `Self-fencing (${this.plan.action}) by ${target} for ${client} assumed complete`;
-      this.log('notice', text);
-      this.finish();
-    }
+    if (isDue(this.selfFencedAt)) this.concludeSelfFencing();
     if (isDue(this.totalEnds)) {
       this.timeOut(
         'Fencing did not complete within a total timeout based on the configured timeout and retries for any devices attempted',
@@ -358,6 +354,17 @@ export class OperationInCharge {
       if (this.answers.length > 0) this.request(now);
       else this.timeOut('No capable peers replied to device query within timeout');
     }
+  }
+
+  private concludeSelfFencing(): void {
+    const { target, client } = this.operation;
+    // Its daemons or its network were away for a moment only: its watchdog has had no reason to end it.
+    if (this.asked !== target && this.around.peers().includes(target)) {
+      this.fail('error', 'Target is back, and was not asked to self-fence');
+      return;
+    }
+    this.log('notice', `Self-fencing (${this.plan.action}) by ${target} for ${client} assumed complete`);
+    this.finish();
   }
 
   /** Somebody vouches that the target is down. */
