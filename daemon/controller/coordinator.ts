@@ -144,15 +144,15 @@ export class Coordinator {
     else this.decide('I_FINALIZED');
   }
 
-  /** The cluster layer, or the group, has changed: nodes came or went. */
+  /** Nodes came or went, in the cluster layer or the group. The CIB hears of it before the scheduler is asked. */
   nodesChanged(changed: readonly NodeRecord[], left: readonly NodeRecord[], come: readonly NodeRecord[] = []): void {
+    this.writeStates(changed);
     for (const node of left) {
       this.integration.leave(node.id);
       this.lose(node);
     }
     for (const { id } of come) this.integration.expect(id);
     this.rechecks.awaitControllers(changed, this.host.options.pendingPatience, this.host.now());
-    this.writeStates(changed);
     this.integrate();
     this.advance();
   }

@@ -298,3 +298,12 @@ t.test('nobody who is there is fenced because a CIB does not know of it', async 
   await cluster.until('all resources run', () => allRun(cluster));
   t.same(cluster.fenced, []);
 });
+
+t.test('the scheduler is asked about a lost controller only after the CIB has been told', async (t) => {
+  const cluster = await start({ fencing: true });
+  const dc = coordinatorOf(cluster);
+  const left = [{ node: (dc % 3) + 1, pid: 0 }];
+  const { controller } = cluster.running.get(dc)?.driver ?? {};
+  const kinds = controller?.step({ kind: 'group', members: [], left }, 0).map(({ kind }) => kind);
+  t.match(kinds?.join(' '), /write.*schedule/);
+});
