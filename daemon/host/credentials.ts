@@ -1,5 +1,5 @@
 import type { Socket } from 'node:net';
-import { loadLibc } from './libc.js';
+import { type Libc, loadLibc } from './libc.js';
 
 /** The process at the other end of a Unix socket, as the kernel knows it. */
 export interface Credentials {
@@ -24,13 +24,17 @@ interface WithDescriptor {
  * with the identity it had then. Nobody can forge or relay it.
  */
 export async function loadCredentials(): Promise<ReadCredentials> {
-  const { getsockopt } = await loadLibc();
+  const libc = await loadLibc();
   return (socket) => {
     const fd = (socket as unknown as WithDescriptor)._handle?.fd;
-    if (fd === undefined || fd < 0) return undefined;
-    const value = new Uint32Array(3);
-    if (getsockopt(fd, SOL_SOCKET, SO_PEERCRED, value, Uint32Array.of(value.byteLength)) !== 0) return undefined;
-    const [pid = 0, uid = 0, gid = 0] = value;
-    return { pid, uid, gid };
+    return fd === undefined || fd < 0 ? undefined : peerOf(libc, fd);
   };
+}
+
+/** The same of a descriptor; of a socket that listens, it is the process that does. */
+export function peerOf({ getsockopt }: Libc, fd: number): Credentials | undefined {
+  const value = new Uint32Array(3);
+  if (getsockopt(fd, SOL_SOCKET, SO_PEERCRED, value, Uint32Array.of(value.byteLength)) !== 0) return undefined;
+  const [pid = 0, uid = 0, gid = 0] = value;
+  return { pid, uid, gid };
 }

@@ -1,4 +1,5 @@
 import { CibError } from '../../../../cib/result/error.js';
+import { readable } from '../../../host/descriptor-watch.js';
 import {
   type Administration,
   type GroupProcess,
@@ -13,7 +14,6 @@ import {
 } from '../administration.js';
 import { check, isMissing, type Libraries, LONGEST_NAME, loadLibraries } from './libraries.js';
 import { addressAt, CODECS, textAt } from './values.js';
-import { readable } from './watch.js';
 
 /** `CMAP_KEYNAME_MAXLEN` and its end. */
 const LONGEST_KEY = 256;

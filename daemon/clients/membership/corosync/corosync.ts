@@ -1,11 +1,11 @@
 import type { Clock } from '../../../host/clock.js';
+import { DescriptorWatch } from '../../../host/descriptor-watch.js';
 import { untilThere } from '../../patience.js';
 import { LargeMessages } from '../large-messages.js';
 import type { Group, GroupListener, GroupMember, Member, Membership, MembershipView } from '../membership.js';
 import { CorosyncGroup } from './group.js';
 import { CS_TRY_AGAIN, check, type Libraries, loadLibraries } from './libraries.js';
 import { ConfigurationMap } from './map.js';
-import { DescriptorWatch } from './watch.js';
 
 /**
  * Bytes. Corosync would take more, but its library then sends in parts itself, sleeps meanwhile, and

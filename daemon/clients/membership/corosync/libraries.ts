@@ -3,6 +3,7 @@
  * here; the numbers in the names of the libraries are those of Corosync 3.
  */
 import { CibError, type ErrorCode } from '../../../../cib/result/error.js';
+import { declarePolling } from '../../../host/descriptor-watch.js';
 import { loadNative, type Native } from '../../../host/native.js';
 
 /** Longest name of a group, in bytes. */
@@ -33,7 +34,6 @@ function declareTypes(native: Native) {
   native.struct('cpg_address', { nodeid: 'uint32_t', pid: 'uint32_t', reason: 'uint32_t' });
   native.struct('cpg_name', { length: 'uint32_t', value: native.array('char', LONGEST_NAME, 'String') });
   native.struct('iovec', { base: 'const void *', length: 'size_t' });
-  native.struct('pollfd', { fd: 'int', events: 'short', revents: 'short' });
   native.proto(
     'void cpg_deliver(uint64_t handle, const cpg_name *group, uint32_t node, uint32_t pid, void *message, size_t length)',
   );
@@ -54,8 +54,7 @@ function declareCalls(native: Native) {
   const cmap = native.load('libcmap.so.4');
   return {
     native,
-    poll: system.func('int poll(_Inout_ pollfd *fds, unsigned long count, int timeout)'),
-    eventDescriptor: system.func('int eventfd(unsigned int initial, int flags)'),
+    ...declarePolling(native),
     sleep: system.func('int usleep(unsigned int microseconds)'),
     cpgInitialize: cpg.func('int cpg_initialize(_Out_ uint64_t *handle, cpg_callbacks *callbacks)'),
     cpgDescriptor: cpg.func('int cpg_fd_get(uint64_t handle, _Out_ int *fd)'),

@@ -1,5 +1,5 @@
 import { closeSync, readSync, writeSync } from 'node:fs';
-import type { Libraries } from './libraries.js';
+import type { Native } from './native.js';
 
 /** Of poll(2). */
 const POLLIN = 1;
@@ -12,8 +12,20 @@ interface Polled {
   readonly revents: number;
 }
 
+/** The calls of the C library by which descriptors are watched. */
+export function declarePolling(native: Native) {
+  const system = native.load('libc.so.6');
+  const polled = native.struct({ fd: 'int', events: 'short', revents: 'short' });
+  return {
+    poll: system.func('poll', 'int', [native.inout(native.pointer(polled)), 'unsigned long', 'int']),
+    eventDescriptor: system.func('int eventfd(unsigned int initial, int flags)'),
+  };
+}
+
+type Polling = ReturnType<typeof declarePolling>;
+
 /** Settles when a descriptor has something to read, however long that takes. */
-export const readable = ({ poll }: Libraries, fd: number): Promise<void> =>
+export const readable = ({ poll }: Polling, fd: number): Promise<void> =>
   new Promise((resolve, reject) => {
     poll.async([{ fd, events: POLLIN, revents: 0 }], 1, -1, (error: Error | null) =>
       error ? reject(error) : resolve(),
@@ -24,22 +36,22 @@ export const readable = ({ poll }: Libraries, fd: number): Promise<void> =>
 const ONE = Buffer.from(new BigUint64Array([1n]).buffer);
 
 /**
- * Calls back whenever one of Corosync's descriptors has something to read. Node can only watch
+ * Calls back whenever a native library's descriptor has something to read. Node can only watch
  * descriptors of its own, so poll(2) waits in a thread, one for all descriptors. Another descriptor
  * wakes it when it is to wait for others, or the process ends, which waits for its threads.
  */
 export class DescriptorWatch {
-  private readonly dispatchers = new Map<number, () => void>();
+  private readonly dispatchers = new Map<number, (events: number) => void>();
   private readonly waker: number;
   private stopped = false;
   private readonly ended: Promise<void>;
 
-  /** @param closed is called once, when Corosync has ended or a connection is broken */
+  /** @param closed is called once, when a dispatch throws: nothing is watched from then on */
   constructor(
-    private readonly libraries: Libraries,
+    private readonly polling: Polling,
     closed: () => void,
   ) {
-    this.waker = libraries.eventDescriptor(0, 0);
+    this.waker = polling.eventDescriptor(0, 0);
     this.dispatchers.set(this.waker, () => readSync(this.waker, Buffer.alloc(ONE.length)));
     process.once('exit', this.wake);
     this.ended = this.run().catch(() => {
@@ -47,8 +59,16 @@ export class DescriptorWatch {
     });
   }
 
-  /** @param dispatch takes what is there; throws if the connection is broken */
+  /** Watch a connection whose end is that of all. @param dispatch takes what is there; throws if it is broken */
   add(descriptor: number, dispatch: () => void): void {
+    this.addRaw(descriptor, (events) => {
+      if (events & POLLIN) dispatch();
+      if (events & CLOSED) throw new Error('closed');
+    });
+  }
+
+  /** @param dispatch gets the `revents` of poll(2), and has to remove a descriptor that is closed */
+  addRaw(descriptor: number, dispatch: (events: number) => void): void {
     this.dispatchers.set(descriptor, dispatch);
     this.wake();
   }
@@ -84,16 +104,12 @@ export class DescriptorWatch {
     const waiting = [...this.dispatchers];
     const polled: Polled[] = waiting.map(([fd]) => ({ fd, events: POLLIN, revents: 0 }));
     await new Promise<void>((resolve, reject) => {
-      this.libraries.poll.async(polled, polled.length, -1, (error: Error | null) =>
-        error ? reject(error) : resolve(),
-      );
+      this.polling.poll.async(polled, polled.length, -1, (error: Error | null) => (error ? reject(error) : resolve()));
     });
     for (const [index, [fd, dispatch]] of waiting.entries()) {
       const { revents = 0 } = polled[index] ?? {};
       if (this.stopped) return;
-      if (this.dispatchers.get(fd) !== dispatch) continue;
-      if (revents & POLLIN) dispatch();
-      if (revents & CLOSED) throw new Error('closed');
+      if (revents !== 0 && this.dispatchers.get(fd) === dispatch) dispatch(revents);
     }
   }
 }
