@@ -39,7 +39,7 @@ export const runController = (args: readonly string[]): Promise<number> =>
       ...{ clock, log, membership, cib, executor, exit: lifetime.end, uuid: () => crypto.randomUUID() },
       scheduler: reconnecting(() => connectScheduler(env, NAME), clock),
       fencer: reconnecting(() => connectFencer(env, NAME), clock),
-      watchdog: findSbd() === undefined ? undefined : Number(env['SBD_WATCHDOG_TIMEOUT']) || 0,
+      watchdog: findSbd(env) === undefined ? undefined : Number(env['SBD_WATCHDOG_TIMEOUT']) || 0,
       // The nodes of a lab share a host, whose load says nothing of theirs
       ...(env['METRONOME_DIR'] === undefined && {
         processors: () => ({ average: loadavg()[0] ?? 0, cores: availableParallelism() }),

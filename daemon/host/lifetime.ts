@@ -1,6 +1,7 @@
 import { CibError } from '../../cib/result/error.js';
 import { systemClock } from './clock.js';
 import type { Log } from './log.js';
+import { panicIfOrphaned } from './panic.js';
 import { onSignals } from './process.js';
 import { type DaemonSettings, readDaemonSettings } from './settings.js';
 
@@ -49,6 +50,7 @@ export async function runDaemon(name: string, args: readonly string[], start: St
     return settings.status;
   }
   const { log } = settings;
+  panicIfOrphaned(process.env, log);
   const lifetime = new Lifetime(log);
   let close: Awaited<ReturnType<Start>> = () => {};
   start(settings, lifetime).then(

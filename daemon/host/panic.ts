@@ -1,5 +1,7 @@
 import { readdirSync, readFileSync, readlinkSync, writeFileSync } from 'node:fs';
+import { isLab } from './lab.js';
 import type { Log } from './log.js';
+import { startOf } from './process.js';
 
 /** A daemon asks with this exit status that nothing be started again. */
 export const FATAL = 100;
@@ -11,19 +13,26 @@ type Environment = Readonly<Record<string, string | undefined>>;
 /** What the kernel's magic key does for a `PCMK_panic_action`; `sync-` before it saves files first. */
 const KEYS: Readonly<Record<string, string>> = { reboot: 'b', crash: 'c', off: 'o' };
 
-/** The process that feeds the watchdog of this host, if one does. */
-export function findSbd(): number | undefined {
+/** A file of proc(5) about a process; empty if that has ended. */
+function aboutProcess(pid: number, file: 'cmdline' | 'comm' | 'status'): string {
+  try {
+    return readFileSync(`/proc/${pid}/${file}`, 'utf8');
+  } catch {
+    return '';
+  }
+}
+
+/** Whether a process is one of sbd's. Anybody can take that name: only root's count. */
+export const isSbd = (pid: number): boolean =>
+  aboutProcess(pid, 'comm') === 'sbd\n' && /^Uid:\s+0\s/m.test(aboutProcess(pid, 'status'));
+
+/** The process that feeds the watchdog of this node, if one does: none of its watchers, and no `sbd list`. */
+export function findSbd(env: Environment): number | undefined {
+  if (isLab(env)) return undefined;
   return readdirSync('/proc')
     .filter((name) => /^\d+$/.test(name))
     .map(Number)
-    .find((pid) => {
-      try {
-        return readFileSync(`/proc/${pid}/comm`, 'utf8') === 'sbd\n';
-      } catch {
-        // It has ended meanwhile.
-        return false;
-      }
-    });
+    .find((pid) => isSbd(pid) && aboutProcess(pid, 'cmdline').startsWith('sbd: inquisitor'));
 }
 
 /** The processes of the host itself, on any Linux (`PROC_PID_INIT_INO`). Among others the first one is a guest, too. */
@@ -44,7 +53,7 @@ function isHostItself(): boolean {
 export function panic(env: Environment, log: Log): void {
   // A cluster in a directory of its own is a guest here: it ends itself, and nothing else.
   if (env['METRONOME_DIR'] !== undefined) return;
-  const sbd = findSbd();
+  const sbd = findSbd(env);
   if (sbd !== undefined) {
     log('error', `Signaling sbd[${sbd}] to panic the system`);
     process.kill(sbd, 'SIGKILL');
@@ -60,4 +69,14 @@ export function panic(env: Environment, log: Log): void {
   } catch (error) {
     log('error', `Could not panic the system: ${(error as Error).message}`);
   }
+}
+
+/** Only a parent learns an exit status: a daemon that has outlived its launcher sees to its `PANIC` itself. */
+export function panicIfOrphaned(env: Environment, log: Log): void {
+  if (env['METRONOME_RUN'] === undefined) return;
+  const launcher = process.ppid;
+  const start = startOf(launcher);
+  process.once('exit', (status) => {
+    if (status === PANIC && (launcher === 1 || startOf(launcher) !== start)) panic(env, log);
+  });
 }
