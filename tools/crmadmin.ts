@@ -22,6 +22,7 @@ type Value =
 
 const PACEMAKERD_STATES: Readonly<Record<LauncherState, string>> = {
   init: 'Initializing pacemaker',
+  wait_for_ping: 'Waiting for startup trigger from SBD',
   starting_daemons: 'Pacemaker daemons are starting',
   running: 'Pacemaker is running',
   shutting_down: 'Pacemaker daemons are shutting down',

@@ -27,8 +27,10 @@ export const SUBDAEMONS: readonly Subdaemon[] = [
 ];
 
 export type LauncherEvent =
-  /** With the process ids of daemons that have outlived an earlier launcher. */
-  | { readonly kind: 'start'; readonly survivors?: ReadonlyMap<string, number> }
+  /** With the process ids of daemons that have outlived an earlier launcher; and whether sbd has to ask first. */
+  | { readonly kind: 'start'; readonly survivors?: ReadonlyMap<string, number>; readonly awaitsSbd?: boolean }
+  /** sbd has asked how this node is; or it has heard that all has stopped, and has let go. */
+  | { readonly kind: 'sbd-asked' | 'sbd-left' }
   | { readonly kind: 'started'; readonly name: string; readonly pid: number }
   /** Nobody knows how a survivor has ended. */
   | { readonly kind: 'ended'; readonly name: string; readonly end: ProcessEnd | undefined }
@@ -52,6 +54,8 @@ const UNAVAILABLE = 69;
 const MOST_ENDS = 100;
 /** Milliseconds that a daemon may take to stop. The controller takes as long as the node's resources do. */
 const STOP_TIME = 180_000;
+/** Milliseconds that sbd may take to learn that all has stopped. It asks once a second, as a rule. */
+const SBD_TIME = 30_000;
 const CONTROLLER = 'pacemaker-controld';
 
 interface Child extends Subdaemon {
@@ -69,9 +73,13 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
   private readonly children: readonly Child[];
   private hasCluster = true;
   private isFatal = false;
+  /** sbd resets the host if this ends without a word to it. */
+  private isWatched = false;
+  /** The last controller has failed: resources may still run. */
+  private isAbandoned = false;
   /** The daemon that is being stopped. */
   private stopping: Child | undefined;
-  /** When it is killed, on the monotonic clock. */
+  /** When it is killed, or sbd is waited for no longer, on the monotonic clock. */
   private forceAt: number | undefined;
   private readonly liveness = new Liveness();
   private effects: LauncherEffect[] = [];
@@ -90,7 +98,14 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
     this.effects = [];
     switch (event.kind) {
       case 'start':
-        this.start(event.survivors ?? new Map(), now);
+        this.begin(event.survivors ?? new Map(), event.awaitsSbd ?? false, now);
+        break;
+      case 'sbd-asked':
+        this.isWatched = true;
+        if (this.state === 'wait_for_ping') this.start(new Map(), now);
+        break;
+      case 'sbd-left':
+        this.exit();
         break;
       case 'started':
         this.started(event.name, event.pid);
@@ -116,6 +131,17 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
 
   private log(level: LogLevel, text: string, event?: ClusterEvent): void {
     this.effects.push({ kind: 'log', level, text, event });
+  }
+
+  /** Nothing is to run that sbd does not watch. For survivors it has been waited for before. */
+  private begin(survivors: ReadonlyMap<string, number>, awaitsSbd: boolean, now: number): void {
+    if (awaitsSbd && !this.isWatched && survivors.size === 0) {
+      this.state = 'wait_for_ping';
+      this.log('notice', 'Waiting for startup-trigger from SBD');
+      return;
+    }
+    this.isWatched ||= awaitsSbd;
+    this.start(survivors, now);
   }
 
   private start(survivors: ReadonlyMap<string, number>, now: number): void {
@@ -180,6 +206,7 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
     child.pid = undefined;
     child.ends++;
     const status = end?.kind === 'exited' ? end.status : undefined;
+    if (name === CONTROLLER) this.isAbandoned = end ? status !== 0 : this.stopping !== child;
     if (status === FATAL) this.isFatal = true;
     if (status === PANIC) this.panic();
     else if (this.state === 'shutting_down') this.stopNext(now);
@@ -225,12 +252,16 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
       return;
     }
     this.log('notice', 'Cluster layer is back');
-    if (this.state === 'shutting_down') return;
+    if (this.isEnding) return;
     for (const child of this.children) if (child.waits) this.launch(child);
   }
 
+  private get isEnding(): boolean {
+    return this.state === 'shutting_down' || this.state === 'shutdown_complete';
+  }
+
   private shutDown(now: number): void {
-    if (this.state === 'shutting_down') return;
+    if (this.isEnding) return;
     this.log('notice', 'Shutting down Pacemaker', { kind: 'stopping' });
     this.state = 'shutting_down';
     this.stopNext(now);
@@ -246,15 +277,22 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
       this.state = 'shutdown_complete';
       const text = this.isFatal ? 'Shutting down and staying down after fatal error' : 'Shutdown complete';
       this.log('notice', text, { kind: 'stopped' });
-      this.effects.push({ kind: 'exit', status: this.isFatal ? FATAL : 0 });
+      // Once sbd has heard of it, it does not reset this node any more, on which others may count.
+      if (this.isWatched && !this.isFatal && !this.isAbandoned) this.forceAt = now + SBD_TIME;
+      else this.exit();
       return;
     }
     this.effects.push({ kind: 'signal', name: next.name, signal: 'SIGTERM' });
     if (next.name !== CONTROLLER) this.forceAt = now + STOP_TIME;
   }
 
+  private exit(): void {
+    this.effects.push({ kind: 'exit', status: this.isFatal ? FATAL : 0 });
+  }
+
   private force(): void {
     this.forceAt = undefined;
+    if (this.state === 'shutdown_complete') this.exit();
     if (!this.stopping) return;
     const { name } = this.stopping;
     this.log('error', `Subdaemon ${name} not terminating in a timely manner, forcing`);

@@ -9,13 +9,14 @@ import { systemAccounts } from '../host/accounts.js';
 import { systemClock as clock } from '../host/clock.js';
 import type { Log } from '../host/log.js';
 import { type Running, runMachine } from '../host/machine.js';
-import { panic } from '../host/panic.js';
+import { findSbd, panic } from '../host/panic.js';
 import { onSignals } from '../host/process.js';
 import { readDaemonSettings, rotateLogs } from '../host/settings.js';
 import { runDirectories } from '../ipc/location.js';
 import { type Caller, serve } from '../ipc/service.js';
 import { Launcher, type LauncherEffect, type LauncherEvent } from './core.js';
 import { DaemonProcesses } from './processes.js';
+import type { SbdDriver } from './sbd/driver.js';
 
 /** Exit status where what it needs does not run: whoever supervises it may start it again. */
 const UNAVAILABLE = 69;
@@ -55,25 +56,26 @@ export async function runLauncher(version: string): Promise<number> {
       }
     };
     const machine = runMachine(launcher, clock, execute);
-    const begin = () => {
+    const begin = (awaitsSbd: boolean) => {
       const roster = `${runDirectories(env)[0]}/daemons.json`;
       processes = new DaemonProcesses(roster, clock, (name, end) => machine.post({ kind: 'ended', name, end }));
-      machine.post({ kind: 'start', survivors: processes.pids });
+      machine.post({ kind: 'start', survivors: processes.pids, awaitsSbd });
     };
     attend(machine, launcher, log).then(begin, (error) => {
       if (!(error instanceof CibError)) {
         reject(error);
         return;
       }
-      log('crit', `Exiting without the cluster layer: ${error.message}`);
+      const missing = error.code === 'ELIBACC' ? 'a way to answer SBD' : 'the cluster layer';
+      log('crit', `Exiting without ${missing}: ${error.message}`);
       resolve(UNAVAILABLE);
     });
   });
   process.exit(status);
 }
 
-/** Listen to clients, signals and the cluster layer. */
-async function attend(machine: Running<LauncherEvent>, launcher: Launcher, log: Log): Promise<void> {
+/** Listen to clients, signals, the cluster layer and sbd. @returns whether daemons are to wait for sbd */
+async function attend(machine: Running<LauncherEvent>, launcher: Launcher, log: Log): Promise<boolean> {
   const { env } = process;
   const shutDown = () => machine.post({ kind: 'shutdown' });
   void onSignals(['SIGTERM', 'SIGINT']).then(shutDown);
@@ -89,17 +91,33 @@ async function attend(machine: Running<LauncherEvent>, launcher: Launcher, log: 
   };
   const path = `${runDirectories(env)[0]}/launcher`;
   await serve(service, { path, mode: 0o666, accounts: systemAccounts, log });
-  watch(await untilThere(() => openMembership(env, clock), clock), machine);
+  const membership = await untilThere(() => openMembership(env, clock), clock);
+  let sbd: SbdDriver | undefined;
+  let quorate = false;
+  watch(membership, machine, (now) => {
+    quorate = now;
+    sbd?.changed();
+  });
+  if (findSbd(env) === undefined) return false;
+  // It brings libqb and the reading of CIBs along, for which other hosts are not to pay.
+  const driver = await import('./sbd/driver.js');
+  const [state, isQuorate] = [() => launcher.state, () => quorate];
+  sbd = new driver.SbdDriver({ env, clock, log, node: membership.self.name, state, isQuorate, post: machine.post });
+  await sbd.serve();
+  return sbd.syncsStart;
 }
 
-/** Tell of the cluster layer's end, and of its return. */
-function watch(membership: Membership, machine: Running<LauncherEvent>): void {
+/** Tell of the cluster layer's quorum, of its end, and of its return. */
+function watch(membership: Membership, machine: Running<LauncherEvent>, onQuorum: (quorate: boolean) => void): void {
+  onQuorum(membership.view.quorate);
+  membership.onView(({ quorate }) => onQuorum(quorate));
   membership.onClosed(async () => {
+    onQuorum(false);
     machine.post({ kind: 'cluster', isThere: false });
     for (;;) {
       try {
         const next = await untilThere(() => openMembership(process.env, clock), clock);
-        watch(next, machine);
+        watch(next, machine, onQuorum);
         machine.post({ kind: 'cluster', isThere: true });
         return;
       } catch (error) {

@@ -2,7 +2,8 @@ import type { ClientEnvironment } from '../cib/client.js';
 import { connectDaemon } from '../connection.js';
 
 /** As `crmadmin --pacemakerd` names them. */
-export type LauncherState = 'init' | 'starting_daemons' | 'running' | 'shutting_down' | 'shutdown_complete';
+export type LauncherState =
+  'init' | 'wait_for_ping' | 'starting_daemons' | 'running' | 'shutting_down' | 'shutdown_complete';
 
 export interface LauncherStatus {
   readonly state: LauncherState;

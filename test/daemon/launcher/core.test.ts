@@ -126,3 +126,30 @@ t.test('a daemon that says so ends the host, and whatever of it may go on', asyn
   const done = ['panic', ...others.map((name) => `SIGKILL ${name}`), 'exit 100'];
   t.same(story.ended('pacemaker-fenced', 101), done);
 });
+
+t.test('daemons start when sbd has asked, unless some run already', async (t) => {
+  const [late, early, again] = [new Story(), new Story(), new Story()];
+  t.same(late.step({ kind: 'start', awaitsSbd: true }), []);
+  t.equal(late.launcher.state, 'wait_for_ping');
+  t.equal(late.step({ kind: 'sbd-asked' }).length, names.length);
+  t.same(late.step({ kind: 'sbd-asked' }), []);
+  t.same(early.step({ kind: 'sbd-asked' }), []);
+  t.equal(early.step({ kind: 'start', awaitsSbd: true }).length, names.length);
+  again.step({ kind: 'start', awaitsSbd: true, survivors: new Map([['pacemaker-execd', 7]]) });
+  t.equal(again.launcher.state, 'running');
+});
+
+t.test('sbd hears of a stop only if the controller has ended in order', async (t) => {
+  const stopped = (status: number) => {
+    const story = new Story();
+    for (const kind of ['start', 'sbd-asked', 'shutdown'] as const) story.step({ kind });
+    const done = [...names].reverse().map((name, at) => story.ended(name, at === 0 ? status : 0));
+    return { story, last: done.at(-1) };
+  };
+  const { story, last } = stopped(0);
+  t.same([last, story.launcher.state], [[], 'shutdown_complete']);
+  t.same(story.step({ kind: 'sbd-left' }), ['exit 0']);
+  t.same(stopped(0).story.until(60_000), ['30000 exit 0'], 'it is not waited for without end');
+  t.same(stopped(1).last, ['exit 0']);
+  t.same(stopped(100).last, ['exit 100']);
+});

@@ -1,0 +1,56 @@
+/**
+ * Messages of Pacemaker's client libraries, as libqb carries them: a header of 40 bytes, XML, a zero byte. Only
+ * small ones, which are neither compressed nor sent in parts.
+ */
+import { endianness } from 'node:os';
+import { CibError } from '../../../cib/result/error.js';
+import type { Element } from '../../../cib/xml/element.js';
+import { parseXml } from '../../../cib/xml/parse.js';
+import { serialize } from '../../../cib/xml/serialize.js';
+
+/** Offsets in `pcmk__ipc_header_t`, which begins with libqb's `qb_ipc_response_header`. */
+const AT = { id: 0, size: 8, textSize: 24, text: 40 } as const;
+/** Pacemaker 3.0.1 has dropped a field before these two, and has kept the version. */
+const LAYOUTS = {
+  compressing: { flags: 32, version: 36 },
+  multipart: { flags: 28, version: 32 },
+} as const;
+const VERSION = 1;
+/** `crm_ipc_client_response` */
+const WAITS = 0x200;
+const IS_LITTLE = endianness() === 'LE';
+
+export interface Packet {
+  /** A response has that of its request. */
+  readonly id: number;
+  readonly layout: keyof typeof LAYOUTS;
+  /** The client waits for a response; all else reaches it as an event. */
+  readonly waits: boolean;
+  readonly message: Element;
+}
+
+const viewOf = (bytes: Buffer): DataView => new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+
+/** @throws CibError `EPROTO`, or as `parseXml` */
+export function readPacket(bytes: Buffer): Packet {
+  const field = (at: number): number => viewOf(bytes).getInt32(at, IS_LITTLE);
+  if (bytes.length <= AT.text || field(AT.textSize) !== bytes.length - AT.text)
+    throw new CibError('EPROTO', 'the message is not as long as its header says');
+  // The newer header has nothing but padding there.
+  const layout = bytes[LAYOUTS.compressing.version] === 0 ? 'multipart' : 'compressing';
+  const { flags, version } = LAYOUTS[layout];
+  if (bytes[version] !== VERSION) throw new CibError('EPROTO', `the message is of version ${bytes[version]}`);
+  const message = parseXml(bytes.toString('utf8', AT.text, bytes.length - 1));
+  return { id: field(AT.id), layout, waits: (field(flags) & WAITS) !== 0, message };
+}
+
+/** A message for the client that has sent this request. */
+export function writePacket({ id, layout }: Packet, message: Element): Buffer {
+  const bytes = Buffer.concat([Buffer.alloc(AT.text), Buffer.from(`${serialize(message)}\0`)]);
+  const view = viewOf(bytes);
+  view.setInt32(AT.id, id, IS_LITTLE);
+  view.setInt32(AT.size, bytes.length, IS_LITTLE);
+  view.setInt32(AT.textSize, bytes.length - AT.text, IS_LITTLE);
+  bytes[LAYOUTS[layout].version] = VERSION;
+  return bytes;
+}

@@ -1,0 +1,83 @@
+import { isDeepStrictEqual } from 'node:util';
+import { CibError } from '../../../cib/result/error.js';
+import type { LiveClient } from '../../clients/cib/client.js';
+import type { Clock } from '../../host/clock.js';
+import { type Standing, standingIn, UNKNOWN } from './standing.js';
+
+/** Milliseconds between two readings of a CIB that keeps changing: at least, and at most. */
+const [PAUSE, LONGEST_PAUSE] = [100, 1000];
+/** Between those, a pause is so many times as long as the reading was. */
+const REST = 9;
+
+export type ObservedCib = Pick<LiveClient, 'call' | 'subscribe' | 'onClosed' | 'close'>;
+
+/** Keeps to what the CIB says of a node, however often its daemon ends. */
+export class Observer {
+  private known = UNKNOWN;
+  private client: ObservedCib | undefined;
+
+  /** @param changed is called when the node stands otherwise */
+  constructor(
+    private readonly node: string,
+    private readonly clock: Clock,
+    private readonly changed: () => void,
+  ) {}
+
+  get hasCib(): boolean {
+    return this.client !== undefined;
+  }
+
+  /** Does not settle while the CIB daemon hangs: then nobody must vouch for the node. */
+  async standing(): Promise<Standing> {
+    try {
+      await this.client?.call({ operation: 'query', options: { noChildren: true } });
+      return this.known;
+    } catch (error) {
+      if (!(error instanceof CibError)) throw error;
+      return UNKNOWN;
+    }
+  }
+
+  async follow(connect: () => Promise<ObservedCib>): Promise<never> {
+    for (;;) {
+      try {
+        this.client = await connect();
+        await this.read(this.client);
+      } catch (error) {
+        if (!(error instanceof CibError)) throw error;
+      }
+      await this.client?.close();
+      this.client = undefined;
+      this.learn(UNKNOWN);
+      await this.pause(PAUSE);
+    }
+  }
+
+  /** @throws CibError when the daemon has ended */
+  private async read(client: ObservedCib): Promise<never> {
+    const { clock, node } = this;
+    let wake = (): void => {};
+    client.onClosed(() => wake());
+    await client.subscribe(() => wake());
+    for (;;) {
+      const woken = new Promise<void>((resolve) => {
+        wake = resolve;
+      });
+      const began = clock.monotonic();
+      const { output } = await client.call({ operation: 'query' });
+      this.learn(output ? standingIn(output, node, clock.now()) : UNKNOWN);
+      await this.pause(Math.min(Math.max(PAUSE, REST * (clock.monotonic() - began)), LONGEST_PAUSE));
+      await woken;
+    }
+  }
+
+  private learn(standing: Standing): void {
+    if (isDeepStrictEqual(standing, this.known)) return;
+    this.known = standing;
+    this.changed();
+  }
+
+  private pause(milliseconds: number): Promise<void> {
+    return new Promise((resolve) => this.clock.after(milliseconds, resolve));
+  }
+}

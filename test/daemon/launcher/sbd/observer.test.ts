@@ -1,0 +1,45 @@
+import { setImmediate as turn } from 'node:timers/promises';
+import t from 'tap';
+import { CibError } from '../../../../cib/result/error.js';
+import type { Reply } from '../../../../daemon/clients/cib/client.js';
+import { type ObservedCib, Observer } from '../../../../daemon/launcher/sbd/observer.js';
+import { cibOf, type Standing, UNKNOWN } from '../../../../daemon/launcher/sbd/standing.js';
+
+const WELL: Standing = { hasCoordinator: true, quorate: true, state: 'online' };
+const says = (standing: Standing) => async () => ({ output: cibOf(standing, 'alice') }) as Reply;
+
+t.test('a node is vouched for only while its CIB daemon answers', async (t) => {
+  const timers: (() => void)[] = [];
+  const after = (_: number, timer: () => void) => {
+    timers.push(timer);
+    return () => {};
+  };
+  let [changes, notify, close] = [0, () => {}, () => {}];
+  const cib: ObservedCib = {
+    call: says(WELL),
+    subscribe: async (listener) => (notify = listener as () => void),
+    onClosed: (listener) => (close = listener),
+    close: async () => {},
+  };
+  const observer = new Observer('alice', { now: () => 1_800_000_000_000, monotonic: () => 0, after }, () => changes++);
+  const later = async () => {
+    for (const timer of timers.splice(0)) timer();
+    await turn();
+    return [await Promise.race([observer.standing(), turn('silence')]), changes];
+  };
+  t.same(await later(), [UNKNOWN, 0]);
+  void observer.follow(async () => cib);
+  t.same(await later(), [WELL, 1]);
+  notify();
+  t.same(await later(), [WELL, 1], 'other changes are not told of');
+  cib.call = says({ ...WELL, quorate: false });
+  notify();
+  t.same(await later(), [{ ...WELL, quorate: false }, 2], 'a change during a pause is not lost');
+  cib.call = () => new Promise(() => {});
+  t.same(await later(), ['silence', 2], 'it hangs');
+  cib.call = () => Promise.reject(new CibError('ENOTCONN'));
+  close();
+  t.same(await later(), [UNKNOWN, 3], 'it has ended');
+  cib.call = says(WELL);
+  t.same(await later(), [WELL, 4], 'it is back');
+});

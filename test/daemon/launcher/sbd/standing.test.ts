@@ -1,0 +1,38 @@
+import t from 'tap';
+import { upgradeConfigured } from '../../../../cib/upgrade/configured.js';
+import { parseXml } from '../../../../cib/xml/parse.js';
+import { cibOf, standingIn } from '../../../../daemon/launcher/sbd/standing.js';
+
+const NOW = 1_800_000_000_000;
+
+t.test("sbd's CIB says what it is to say, also once Pacemaker 3 has upgraded it", async (t) => {
+  for (const state of ['online', 'pending', 'unclean', 'offline'] as const)
+    for (const quorate of [true, false])
+      for (const hasCoordinator of [true, false]) {
+        const standing = { hasCoordinator, quorate, state };
+        const { root } = await upgradeConfigured(cibOf(standing, 'alice'), {});
+        t.same(standingIn(root, 'alice', NOW), standing);
+      }
+});
+
+const afterStop = (status: number) =>
+  parseXml(`<cib have-quorum="1" dc-uuid="2"><configuration>
+    <nodes><node id="1" uname="alice"/><node id="2" uname="bob"/></nodes>
+    <resources><primitive id="web" class="ocf" provider="pacemaker" type="Dummy"/></resources>
+  </configuration><status>
+    <node_state id="1" uname="alice" in_ccm="1700000000" crmd="1700000000" join="member" expected="member">
+      <lrm id="1"><lrm_resources><lrm_resource id="web" class="ocf" provider="pacemaker" type="Dummy">
+        <lrm_rsc_op id="web_last_0" operation="stop" call-id="1" interval="0" op-status="0" rc-code="${status}"
+          transition-key="1:1:0:00000000-0000-0000-0000-000000000000"/>
+      </lrm_resource></lrm_resources></lrm>
+    </node_state>
+    <node_state id="2" uname="bob" in_ccm="1700000000" crmd="1700000000" join="member" expected="member"/>
+  </status></cib>`);
+
+t.test('what a resource does to its node counts, though sbd sees no resources', async (t) => {
+  t.same(standingIn(afterStop(0), 'alice', NOW), { hasCoordinator: true, quorate: true, state: 'online' });
+  t.same(
+    ['alice', 'bob', 'stranger'].map((name) => standingIn(afterStop(1), name, NOW).state),
+    ['unclean', 'online', 'offline'],
+  );
+});
