@@ -63,7 +63,13 @@ async function stop(session: Session, choice: NodeChoice): Promise<CommandResult
   const running = servicesBy(await session.runner());
   const states = await onEach(nodes, (node) => isActive(running, node, MANAGER));
   if (states.some((state) => state.ok && state.value)) await needsCoordinator(session);
+  // Resources first, on all nodes, while there is quorum to stop them with: SBD resets a node that loses it.
+  const managers = await onEach(nodes, async (node) => {
+    if (await isActive(running, node, MEMBERSHIP)) await running.stop(node, MANAGER);
+  });
   return act(session, nodes, async (services, node) => {
+    const manager = managers.find((result) => result.node === node);
+    if (manager && !manager.ok) throw manager.error;
     const active = (service: string) => isActive(services, node, service);
     if (!(await active(MEMBERSHIP))) {
       if (!(await active(SBD))) return 'already stopped';
@@ -71,8 +77,6 @@ async function stop(session: Session, choice: NodeChoice): Promise<CommandResult
       await services.stop(node, MEMBERSHIP);
       return 'stopped';
     }
-    // Resources first, while there is quorum to stop them with.
-    await services.stop(node, MANAGER);
     if (await active(QDEVICE)) await services.stop(node, QDEVICE);
     await services.stop(node, MEMBERSHIP);
     return 'stopped';

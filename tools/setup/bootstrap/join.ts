@@ -10,6 +10,7 @@ import { arrangeLogins, COROSYNC_KEY, REMOTE_KEY } from './keys.js';
 import { locked } from './lock.js';
 import { linkAddresses } from './network.js';
 import { joinDevice } from './qdevice.js';
+import { joinSbd } from './sbd.js';
 import { type Setup, type Step, takeSteps } from './setup.js';
 import { pushTo } from './spread.js';
 
@@ -96,6 +97,7 @@ async function enter(setup: Setup, { seed, interfaces }: JoinOptions): Promise<v
     addNode(root, await ownAddresses(setup, root, interfaces), context.host);
     note('Adding this node to the configuration of corosync');
   }
+  await joinSbd(setup, seed);
   writeConfiguration(root, context.env);
   await forgetCib(setup);
   await pushTo(context, path, others);

@@ -1,8 +1,9 @@
 import { CibError } from '../../../cib/result/error.js';
+import { isActive } from '../../../daemon/host/services.js';
 import { clusterOptions, primitive } from '../../configuration/make.js';
 import { configure } from '../../configuration/workspace/configure.js';
 import { checkDevices, DEFAULTS, initialise } from '../sbd/disk.js';
-import { readSettings, withSettings } from '../sbd/sysconfig.js';
+import { devicesOf, readSettings, settingOf, withSettings } from '../sbd/sysconfig.js';
 import { has, type Setup } from './setup.js';
 
 /** What fencing by SBD a new cluster is to have. */
@@ -15,8 +16,10 @@ export interface SbdOptions {
 const WATCHDOG = '/dev/watchdog';
 
 /** @throws CibError if SBD is not here, or a device is none */
-export async function checkSbd(setup: Setup, { devices, watchdog }: SbdOptions): Promise<void> {
+export async function checkSbd(setup: Setup, { devices, diskless, watchdog }: SbdOptions): Promise<void> {
   if (!(await has(setup, undefined, 'sbd'))) throw new CibError('ENOENT', 'sbd is not installed');
+  if (diskless && (await setup.runner.run(undefined, ['test', '-d', '/run/systemd/system'])).status !== 0)
+    throw new CibError('ENOTSUP', 'sbd without disks needs systemd: its script in /etc/init.d does not start it');
   await checkDevices(setup.runner, devices, [undefined]);
   const device = watchdogDevice(watchdog);
   const { status } = await setup.runner.run(undefined, ['test', '-c', device]);
@@ -30,7 +33,7 @@ const watchdogDevice = (name: string | undefined): string => (name?.startsWith('
 /** Prepare the devices and the settings; SBD starts with the cluster. */
 export async function setUpSbd(setup: Setup, options: SbdOptions): Promise<void> {
   const { runner, services, confirm, note } = setup;
-  if (options.diskless) note("Without disks, sbd works with Pacemaker's own daemons only: metronome's need -s");
+  if (options.diskless) note('Without disks, a node that loses quorum resets itself: have three nodes or more');
   for (const device of options.devices) {
     const used = (await runner.run(undefined, ['sbd', '-d', device, 'dump'])).status === 0;
     const question = used
@@ -49,6 +52,16 @@ export async function setUpSbd(setup: Setup, options: SbdOptions): Promise<void>
     SBD_WATCHDOG_TIMEOUT: String(DEFAULTS.watchdog),
   });
   await runner.write(undefined, settings.path, text);
+  await services.enable(undefined, 'sbd');
+}
+
+/** A node that joins runs SBD if the others do: they count on it. @throws CibError as `checkSbd` */
+export async function joinSbd(setup: Setup, seed: string): Promise<void> {
+  const { runner, services } = setup;
+  if (!(await isActive(services, seed, 'sbd'))) return;
+  const settings = await readSettings(runner, seed);
+  const devices = devicesOf(settings);
+  await checkSbd(setup, { devices, diskless: devices.length === 0, watchdog: settingOf(settings, 'SBD_WATCHDOG_DEV') });
   await services.enable(undefined, 'sbd');
 }
 

@@ -186,6 +186,15 @@ function seeded(node: FakeNode, conf: string): void {
   for (const service of ['corosync', 'pacemaker']) node.services.set(service, { active: true, enabled: true });
 }
 
+t.test('who joins nodes that run SBD runs it, too', async (t) => {
+  const { step, conf, node } = nodes(t.testdir(), { conf: '', program: willing });
+  seeded(node('beta'), conf);
+  node('beta').services.set('sbd', { active: true, enabled: true });
+  install(node('host'), 'sbd');
+  const { log } = await step('cluster join -y -c beta');
+  t.match(log.join('\n'), /host: systemctl enable sbd.*host: systemctl start corosync/s);
+});
+
 t.test('join', async (t) => {
   const directory = t.testdir();
   const { step, conf, node } = nodes(directory, { conf: '', program: willing });
