@@ -1,17 +1,8 @@
 /** A node that has lost its cluster is reset through a disk: the distribution's sbd, fence_sbd and our fencer. */
-import { execFileSync } from 'node:child_process';
-import { truncateSync, writeFileSync } from 'node:fs';
 import t from 'tap';
 import { inNamespace } from '../harness/namespace.js';
+import { attachDisk } from './disk.js';
 import { isWanted, Site } from './site.js';
-
-/** A disk that all hosts see. */
-function attachDisk(file: string): { readonly device: string; detach(): void } {
-  writeFileSync(file, '');
-  truncateSync(file, 8 << 20);
-  const device = execFileSync('losetup', ['--find', '--show', file], { encoding: 'utf8' }).trim();
-  return { device, detach: () => void execFileSync('losetup', ['--detach', device]) };
-}
 
 if (isWanted(t) && inNamespace(['corosync', 'sbd', 'fence_sbd', 'losetup', 'sshd']))
   t.test('who is fenced is reset', async (t) => {

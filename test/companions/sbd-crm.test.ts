@@ -1,0 +1,40 @@
+/** A cluster that `crm` sets up with the distribution's sbd, and without disks. */
+import t from 'tap';
+import { inNamespace } from '../harness/namespace.js';
+import { isWanted } from './site.js';
+import { PROGRAMS, WatchedSite } from './watched.js';
+
+if (isWanted(t) && inNamespace(PROGRAMS))
+  t.test('sbd without disks, by crm', { bail: true }, async (t) => {
+    const site = new WatchedSite();
+    t.teardown(() => site.end());
+    await site.setUpByCrm(t, '-S');
+
+    for (const [name, fault] of Object.entries({
+      'who is cut off': () => site.hosts.link('node3', 'down'),
+      'who is cut off while its controller hangs': () => {
+        site.on('node3', 'kill -STOP $(pidof pacemaker-controld)');
+        site.hosts.link('node3', 'down');
+      },
+      'who is fenced': () => site.hosts.start('node1', ['stonith_admin', '--reboot', 'node3']),
+      'who is fenced after its pacemakerd was killed': () => {
+        site.on('node3', 'kill -KILL $(pidof pacemakerd)');
+        site.hosts.start('node1', ['stonith_admin', '--reboot', 'node3']);
+      },
+    }))
+      await t.test(name, async (t) => {
+        await site.failOver(t, fault);
+        await site.whole(t);
+      });
+
+    await t.test('a clean stop, for which one node takes long', async (t) => {
+      site.must(
+        t,
+        'node3',
+        'crm_resource --wait',
+        "sed -i '1a [ $1 != stop ] || sleep 15' /usr/lib/ocf/resource.d/pacemaker/Dummy",
+      );
+      site.must(t, 'node1', 'crm cluster stop --all');
+      t.same(await site.casualties(), []);
+    });
+  });
