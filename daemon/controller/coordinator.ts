@@ -9,6 +9,7 @@ import type { LogLevel } from '../host/log.js';
 import { clusterEffects, maintenanceEffects } from './cluster-action.js';
 import { FencingOutcomes } from './fencing.js';
 import type { CoordinatorHost } from './host.js';
+import { InheritedStops } from './inherited.js';
 import { Integration } from './integration.js';
 import { absence, clusterConfiguration, type NodeRecord, nodeStates, partState } from './nodes.js';
 import { CibObserver } from './observer.js';
@@ -46,6 +47,7 @@ export class Coordinator {
   private owesConfiguration = false;
   private readonly fencing: FencingOutcomes;
   private readonly story: TransitionStory;
+  private readonly inherited = new InheritedStops();
   private readonly rechecks = new Rechecks();
 
   constructor(
@@ -69,7 +71,7 @@ export class Coordinator {
   takeOver(): void {
     this.log('info', 'Taking over DC status for this partition', { kind: 'coordinator', target: this.host.self.name });
     this.writePresence();
-    this.integration.tell(this.host.self.id, this.host.history());
+    this.hear(this.host.self.id, this.host.history());
   }
 
   /** The status in the CIB is from elsewhere now, or all nodes have added to that what they know (`Recall`). */
@@ -94,7 +96,7 @@ export class Coordinator {
 
   /** Without quorum the configuration cannot be changed: then it has to wait. */
   private writeConfiguration(): void {
-    const request = clusterConfiguration(this.host.about, this.host.nodes.all());
+    const request = clusterConfiguration(this.host.about, this.host.nodes.all(), this.host.unseen());
     this.host.emit({ kind: 'write', request, isOptional: true });
   }
 
@@ -107,7 +109,7 @@ export class Coordinator {
     this.integration.await(nodes);
     if (!this.integration.isUnderWay) return;
     // With who comes, a CIB may come that knows less of this node than its own did
-    this.integration.tell(this.host.self.id, this.host.history());
+    this.hear(this.host.self.id, this.host.history());
     this.abort('Node join');
     this.host.enter('S_INTEGRATION', 'I_NODE_JOIN');
     this.integrate();
@@ -116,8 +118,13 @@ export class Coordinator {
   /** A node tells what it knows of its resources. */
   join(node: number, history: string): void {
     if (!this.integration.isAwaited(node)) return;
-    this.integration.tell(node, parseXml(history));
+    this.hear(node, parseXml(history));
     this.integrate();
+  }
+
+  private hear(node: number, history: Element): void {
+    this.integration.tell(node, history);
+    this.inherited.note(node, history, this.host.now());
   }
 
   private integrate(): void {
@@ -149,6 +156,7 @@ export class Coordinator {
     this.writeStates(changed);
     for (const node of left) {
       this.integration.leave(node.id);
+      this.inherited.leave(node.id);
       this.lose(node);
     }
     for (const { id } of come) this.integration.expect(id);
@@ -189,8 +197,8 @@ export class Coordinator {
     // What still runs is waited for: its end, or that it will never come, leads back here
     if (this.integration.isUnderWay || this.host.isRecalling() || this.execution?.isComplete === false) return;
     // At the start of a cluster nobody shall be fenced, or left without resources, for being a little late
-    const patience = this.host.startEnds();
-    if (patience !== undefined && patience > this.host.now()) {
+    const patience = Math.max(this.host.startEnds() ?? 0, this.inherited.until);
+    if (patience > this.host.now()) {
       this.rechecks.plan('time', patience);
       return;
     }
@@ -331,7 +339,10 @@ export class Coordinator {
   }
 
   observe(patch: Element): void {
-    for (const observation of observe(patch)) this.observer.take(observation);
+    for (const observation of observe(patch)) {
+      this.inherited.observe(observation);
+      this.observer.take(observation);
+    }
     this.advance();
   }
 

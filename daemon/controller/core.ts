@@ -297,7 +297,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect> {
   /** After what this node wrote. It is awaited even if a welcome to the group as it was has come meanwhile. */
   private join(): void {
     if (this.dc === undefined || (this.state !== 'S_PENDING' && this.state !== 'S_NOT_DC')) return;
-    this.send({ kind: 'join', to: this.dc, history: serialize(this.operations.history()) });
+    this.send({ kind: 'join', to: this.dc, history: serialize(this.operations.tell()) });
   }
 
   private takeOver(): void {
@@ -307,7 +307,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect> {
     this.coordinator = new Coordinator(setup.uuid(), {
       ...{ nodes, self, options, emit: this.emit, enter: this.enter, time: setup.time, about: setup.about ?? {} },
       ask: (node, action, key) => this.ask(node, action, key),
-      history: () => this.operations.history(),
+      history: () => this.operations.tell(),
       isQuorate: () => this.isQuorate(),
       unseen: () => this.unseen,
       startEnds: () => (this.unseen.length > 0 ? (this.startedAt ?? 0) + this.options.startPatience : undefined),
@@ -321,7 +321,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect> {
   }
 
   private get unseen(): readonly Member[] {
-    return this.setup.configured.filter(({ id }) => this.nodes.get(id) === undefined);
+    return this.setup.configured.filter((node) => !this.nodes.isAccountedFor(node));
   }
 
   private beWelcomed(coordinator: string): void {

@@ -29,6 +29,7 @@ export class ClusterNodes {
   private readonly byId = new Map<number, NodeRecord>();
   /** Since when controllers are there: it may be known before the name of the node. */
   private readonly onlineSince = new Map<number, number>();
+  private readonly purged = new Set<string>();
 
   constructor(private readonly time: () => number) {}
 
@@ -44,9 +45,15 @@ export class ClusterNodes {
     return [...this.byId.values()];
   }
 
+  /** Whether a node is known, or has been removed for good. */
+  isAccountedFor({ id, name }: Member): boolean {
+    return this.byId.has(id) || this.purged.has(name);
+  }
+
   /** Forget a node, unless it is still there. */
   purge(name: string): void {
     const node = this.byName(name);
+    this.purged.add(name);
     if (node?.member === 0 && node.online === 0) this.byId.delete(node.id);
   }
 
@@ -154,12 +161,19 @@ export const partState = (coordinator: number, isQuorate: boolean): Request => {
 /** Where Pacemaker's own options are. */
 const OPTIONS = 'cib-bootstrap-options';
 
-/** What the configuration tells of the cluster, and of the nodes that are in it. */
-export function clusterConfiguration(about: Readonly<Record<string, string>>, nodes: readonly NodeRecord[]): Request {
+/**
+ * What the configuration tells of the cluster, and of the nodes that are in it.
+ * @param unseen nobody knows what runs there: the scheduler has to hear of them, to fence them (`startup-fencing`)
+ */
+export function clusterConfiguration(
+  about: Readonly<Record<string, string>>,
+  nodes: readonly NodeRecord[],
+  unseen: readonly Member[],
+): Request {
   const known = Object.entries(about).filter(([, value]) => value !== '');
   const pairs = known.map(([name, value]) => new Element('nvpair', { id: `${OPTIONS}-${name}`, name, value }));
   const members = nodes.filter(({ join }) => join === 'member');
-  const entries = members.map(({ id, name }) => new Element('node', { id: String(id), uname: name }));
+  const entries = [...members, ...unseen].map(({ id, name }) => new Element('node', { id: String(id), uname: name }));
   const change = (section: string, input: Element): Request => {
     return { operation: 'modify', section, input, options: { canCreate: true } };
   };

@@ -96,7 +96,7 @@ export class NodeOperations {
         this.end(event.result);
         break;
       case 'admitted':
-        if (this.hasUntold) this.effects.push({ kind: 'record', state: this.history() });
+        if (this.hasUntold) this.effects.push({ kind: 'record', state: this.tell() });
         break;
       case 'disconnected':
         this.abandon();
@@ -297,9 +297,14 @@ export class NodeOperations {
     return this.resources.size > 0;
   }
 
-  /** All that is known of the node's resources: what the coordinator gets when the node joins. */
-  history(): Element {
+  /** The history, for a coordinator that takes this node in. */
+  tell(): Element {
     this.hasUntold = false;
+    return this.history();
+  }
+
+  /** All that is known of the node's resources. */
+  history(): Element {
     const resources = [...this.resources].map(([id, history]) => {
       const entries = [...history.entries.values()].map((entry) => {
         return entry.clone().set('crm-debug-origin', 'build_active_RAs');

@@ -1,5 +1,5 @@
 import t from 'tap';
-import { meta, pairs } from '../../harness/cib.js';
+import { cibWith, meta, pairs } from '../../harness/cib.js';
 import { Host } from '../../simulator/host.js';
 import { device, Scene, service } from './scene.js';
 
@@ -48,4 +48,13 @@ t.test('a member whose controller does not come is fenced after node-pending-tim
   t.same(scene.fenced, []);
   await scene.pass();
   t.match(scene.fenced, [{ node: 'node3' }]);
+});
+
+t.test('a node that has never joined is fenced before anything starts', async (t) => {
+  const scene = new Scene({ seed: 1, nodes: 3, cib: cibWith({ resources: device() + service('a') }) });
+  scene.reality.set('node3', 'a', 'started');
+  for (const id of [1, 2]) scene.start(id);
+  await scene.pass(60);
+  t.match(scene.fenced, [{ node: 'node3' }]);
+  t.equal(scene.reality.places('a').length, 1);
 });

@@ -198,7 +198,7 @@ t.test('a failure is recorded whatever the agent says of it', async (t) => {
 
 t.test('what has happened between telling the history and being taken in is written again', async (t) => {
   const operations = new NodeOperations({ id: '1', name: 'node1' }, false, () => 0);
-  operations.history();
+  operations.tell();
   operations.step({ kind: 'fail', resource: 'a', agent: { standard: 'lsb', type: 'a' } });
   t.match(operations.step({ kind: 'admitted' }), [{ kind: 'record' }]);
   t.same(operations.step({ kind: 'admitted' }), []);
