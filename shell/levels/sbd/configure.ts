@@ -3,6 +3,7 @@ import { clusterOptions } from '../../../tools/configuration/make.js';
 import { configure } from '../../../tools/configuration/workspace/configure.js';
 import { checkDevices, dump, initialise, type Timeouts, timeoutsIn } from '../../../tools/setup/sbd/disk.js';
 import { effectiveLines, settingOf } from '../../../tools/setup/sbd/sysconfig.js';
+import { selfFencingTime } from '../../../tools/setup/sbd/watchdog.js';
 import { text } from '../../answer/shape.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { oneOf } from '../../grammar/expectation.js';
@@ -136,7 +137,8 @@ async function change(
   const options: Record<string, string> = {};
   if (diskless) {
     if (watchdog !== undefined) updates['SBD_WATCHDOG_TIMEOUT'] = watchdog;
-    const seconds = 2 * Number(watchdog ?? settingOf(settings, 'SBD_WATCHDOG_TIMEOUT') ?? 5) + Number(dumping ?? 0);
+    const seconds =
+      selfFencingTime(Number(watchdog ?? settingOf(settings, 'SBD_WATCHDOG_TIMEOUT') ?? 5)) + Number(dumping ?? 0);
     if (watchdog !== undefined || dumping !== undefined) options['stonith-watchdog-timeout'] = `${seconds}s`;
   } else {
     await checkDevices(

@@ -13,7 +13,7 @@ import { shellLine } from '../remote/runner.js';
 import { checkRunning, forgetCib, openFirewall, startCluster, waitForCluster } from './cluster.js';
 import { arrangeLogins, makeCorosyncKey, makeRemoteKey } from './keys.js';
 import { checkFreeAddress, linkAddresses, multicastGroups } from './network.js';
-import { addDevice, checkDevice } from './qdevice.js';
+import { addDevice, checkDevice, isDeviceConfigured } from './qdevice.js';
 import { checkSbd, configureSbd, type SbdOptions, setUpSbd } from './sbd.js';
 import { must, type Setup, type Step, takeSteps } from './setup.js';
 
@@ -114,6 +114,7 @@ async function checkOptions(
 function stepsFor(setup: Setup, request: InitRequest): Step[] {
   const { context, note } = setup;
   const { nodes, sbd, device, adminAddress } = request;
+  const hasQdevice = () => device !== undefined || isDeviceConfigured(setup);
   return [
     {
       name: 'ssh',
@@ -136,7 +137,7 @@ function stepsFor(setup: Setup, request: InitRequest): Step[] {
     {
       name: 'sbd',
       async run() {
-        if (sbd) await setUpSbd(setup, sbd);
+        if (sbd) await setUpSbd(setup, sbd, hasQdevice());
       },
     },
     {
@@ -147,7 +148,7 @@ function stepsFor(setup: Setup, request: InitRequest): Step[] {
         await waitForCluster(setup);
         note('Loading initial cluster configuration');
         await configure(await context.cib(), INITIAL);
-        if (sbd) await configureSbd(setup, sbd);
+        if (sbd) await configureSbd(setup, sbd, hasQdevice());
       },
     },
     {

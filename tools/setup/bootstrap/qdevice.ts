@@ -1,12 +1,14 @@
+import { existsSync } from 'node:fs';
 import { isAbsolute } from 'node:path';
 import { CibError } from '../../../cib/result/error.js';
 import { valuesAt } from '../../../daemon/corosync/document.js';
 import { type Device, removeDevice, setDevice } from '../corosync/device.js';
-import { readConfiguration, writeConfiguration } from '../corosync/file.js';
+import { configurationFile, readConfiguration, writeConfiguration } from '../corosync/file.js';
 import { hasDevice, nodeSections } from '../corosync/nodes.js';
 import { reload } from '../corosync/reload.js';
 import { onEach } from '../remote/fanout.js';
 import { clusterNodes } from '../remote/members.js';
+import { checkSbdForQdevice } from './sbd.js';
 import { has, must, type Setup } from './setup.js';
 import { pushToOthers } from './spread.js';
 
@@ -30,6 +32,9 @@ export function checkDevice({ port, tieBreaker, heuristics, host }: Device, self
   }
 }
 
+export const isDeviceConfigured = ({ context: { env } }: Setup): boolean =>
+  existsSync(configurationFile(env)) && hasDevice(readConfiguration(env));
+
 /** Let the device vote: certificates, configuration on all nodes, the service that talks to it. */
 export async function addDevice(setup: Setup, device: Device): Promise<void> {
   const { context, runner, services, note } = setup;
@@ -38,6 +43,7 @@ export async function addDevice(setup: Setup, device: Device): Promise<void> {
   }
   const { status } = await runner.run(device.host, ['sh', '-c', 'command -v corosync-qnetd']);
   if (status !== 0) throw new CibError('ENOENT', `${device.host}: corosync-qnetd is not installed`);
+  await checkSbdForQdevice(setup);
   const root = readConfiguration(context.env);
   const isReplaced = hasDevice(root);
   if (isReplaced && !(await setup.confirm('Qdevice is already configured - overwrite?'))) return;

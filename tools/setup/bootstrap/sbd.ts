@@ -4,6 +4,7 @@ import { clusterOptions, primitive } from '../../configuration/make.js';
 import { configure } from '../../configuration/workspace/configure.js';
 import { checkDevices, DEFAULTS, initialise } from '../sbd/disk.js';
 import { devicesOf, readSettings, settingOf, withSettings } from '../sbd/sysconfig.js';
+import { DEVICE_SYNC, selfFencingTime, WITH_DEVICE } from '../sbd/watchdog.js';
 import { has, type Setup } from './setup.js';
 
 /** What fencing by SBD a new cluster is to have. */
@@ -30,8 +31,23 @@ export async function checkSbd(setup: Setup, { devices, diskless, watchdog }: Sb
 /** By its device, or by the name of its driver, which is loaded then. */
 const watchdogDevice = (name: string | undefined): string => (name?.startsWith('/') ? name : WATCHDOG);
 
+/** `SBD_WATCHDOG_TIMEOUT` of a new cluster, in seconds. */
+const watchdogTime = ({ diskless }: SbdOptions, hasQdevice: boolean): number =>
+  diskless && hasQdevice ? WITH_DEVICE : DEFAULTS.watchdog;
+
+/** @throws CibError if others would take a node for reset while it still waits for the vote of a quorum device */
+export async function checkSbdForQdevice({ runner, services }: Setup): Promise<void> {
+  if (!(await isActive(services, undefined, 'sbd'))) return;
+  const settings = await readSettings(runner, undefined);
+  if (devicesOf(settings).length > 0 || Number(settingOf(settings, 'SBD_WATCHDOG_TIMEOUT')) > DEVICE_SYNC) return;
+  throw new CibError(
+    'EINVAL',
+    `sbd without disks has to outlast the vote of a qdevice: first 'crm sbd configure watchdog-timeout=${WITH_DEVICE}'`,
+  );
+}
+
 /** Prepare the devices and the settings; SBD starts with the cluster. */
-export async function setUpSbd(setup: Setup, options: SbdOptions): Promise<void> {
+export async function setUpSbd(setup: Setup, options: SbdOptions, hasQdevice: boolean): Promise<void> {
   const { runner, services, confirm, note } = setup;
   if (options.diskless) note('Without disks, a node that loses quorum resets itself: have three nodes or more');
   for (const device of options.devices) {
@@ -49,7 +65,7 @@ export async function setUpSbd(setup: Setup, options: SbdOptions): Promise<void>
     SBD_STARTMODE: 'always',
     SBD_DELAY_START: 'no',
     SBD_WATCHDOG_DEV: watchdogDevice(options.watchdog),
-    SBD_WATCHDOG_TIMEOUT: String(DEFAULTS.watchdog),
+    SBD_WATCHDOG_TIMEOUT: String(watchdogTime(options, hasQdevice)),
   });
   await runner.write(undefined, settings.path, text);
   await services.enable(undefined, 'sbd');
@@ -66,14 +82,16 @@ export async function joinSbd(setup: Setup, seed: string): Promise<void> {
 }
 
 /** Let the cluster fence by it. Times have to be longer than those of the disks and watchdogs. */
-export async function configureSbd({ context }: Setup, { devices }: SbdOptions): Promise<void> {
-  const fencing = Math.ceil(1.2 * (devices.length > 0 ? 30 + DEFAULTS.msgwait : 2 * DEFAULTS.watchdog));
+export async function configureSbd({ context }: Setup, options: SbdOptions, hasQdevice: boolean): Promise<void> {
+  const { devices } = options;
+  const reset = selfFencingTime(watchdogTime(options, hasQdevice));
+  const fencing = Math.ceil(1.2 * (devices.length > 0 ? 30 + DEFAULTS.msgwait : reset));
   const timeout = { 'stonith-enabled': 'true', 'stonith-timeout': `${Math.max(60, fencing)}s` };
   const parameters = { devices: devices.join(','), pcmk_delay_max: '30s' };
   await configure(
     await context.cib(),
     devices.length > 0
       ? [primitive('stonith-sbd', 'stonith:fence_sbd', { parameters }), clusterOptions(timeout)]
-      : [clusterOptions({ ...timeout, 'stonith-watchdog-timeout': `${2 * DEFAULTS.watchdog}s` })],
+      : [clusterOptions({ ...timeout, 'stonith-watchdog-timeout': `${reset}s` })],
   );
 }

@@ -85,6 +85,21 @@ t.test('init with SBD', async (t) => {
   t.match(saved(), /name="stonith-enabled" value="true"/);
 });
 
+for (const [more, watchdog, fencing] of [
+  ['', 5, 15],
+  [' --qnetd-hostname gamma', 35, 70],
+])
+  t.test(`watchdogs alone have time to reset a node: -S${more}`, async (t) => {
+    const { step, node, saved } = nodes(t.testdir(), { conf: '', program: willing });
+    for (const name of ['host', 'gamma']) install(node(name), 'sbd', 'corosync-qdevice', 'corosync-qnetd');
+    await step(`cluster init -y -S${more}`);
+    t.match(String(node('host').files.get('/etc/sysconfig/sbd')), `SBD_WATCHDOG_TIMEOUT=${watchdog}\n`);
+    t.match(saved(), `name="stonith-watchdog-timeout" value="${fencing}s"`);
+    node('host').services.set('sbd', { active: true, enabled: true });
+    const { said } = await step('cluster init -y qdevice --qnetd-hostname gamma');
+    t.equal(said.includes('has to outlast'), more === '', 'a device is refused where they have not');
+  });
+
 t.test('a device that votes', async (t) => {
   const { step, conf, node } = nodes(t.testdir(), { program: willing });
   for (const name of ['host', 'beta', 'gamma']) install(node(name), 'corosync-qdevice', 'corosync-qnetd');
