@@ -137,6 +137,9 @@ function summarize(results) {
     }
   }
   for (const [reason, times] of skipped) console.log(`skipped ${times}: ${reason || 'no reason given'}`);
+  const told = results.flatMap(({ output }) => [...output.matchAll(/(\d+) stories of a cluster from (SEED=\d+)/g)]);
+  const stories = told.reduce((sum, [, number]) => sum + Number(number), 0);
+  if (stories > 0) console.log(`simulated: ${stories} stories of a cluster, from ${told[0][2]}`);
   const slowest = [...results].sort((a, b) => b.seconds - a.seconds).slice(0, 5);
   console.log(`slowest: ${slowest.map(({ name, seconds }) => `${name} ${seconds.toFixed(0)} s`).join(', ')}`);
   const failed = results.filter(({ ok }) => !ok);

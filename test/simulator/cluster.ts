@@ -12,6 +12,7 @@ import { graphXml } from '../../daemon/scheduler/graph/graph-xml.js';
 import { schedule } from '../../daemon/scheduler/schedule.js';
 import { type Fault, Reality, simulatedExecutor } from './agents.js';
 import { SharedCib } from './cib.js';
+import { type Faults, FencerTwin, PowerTwin } from './fencer.js';
 import { Host } from './host.js';
 import { MembershipTwin } from './membership.js';
 import { Random } from './random.js';
@@ -32,6 +33,8 @@ export interface ClusterOptions {
   readonly fails?: Fault;
   /** Each node has a CIB manager and an attribute manager of its own, which can be apart. */
   readonly isWhole?: boolean;
+  /** Each node has a real fencer, whose power switches misbehave so; `fences` is not asked then. */
+  readonly switches?: Faults;
   /** Whether an attempt to fence a node works. */
   readonly fences?: (target: string) => boolean;
 }
@@ -85,7 +88,9 @@ export class SimulatedCluster {
     this.membership.start(id, host);
     const node = this.nameOf(id);
     const executor = simulatedExecutor(node, host, this.random, this.reality, this.options.fails);
-    const [scheduler, fencer] = [this.scheduler(host), this.fencer(host, node)];
+    const { switches } = this.options;
+    const scheduler = this.scheduler(host);
+    const fencer = switches ? this.startFencer(id, host, switches) : this.fencer(host, node);
     const membership = this.membership.connect(id, ++this.pids);
     const { cib, attributes } = this.services?.start(id, host) ?? {
       cib: this.cib.connect(host, membership),
@@ -175,6 +180,19 @@ export class SimulatedCluster {
     return action;
   }
 
+  private switchOff(node: string): void {
+    this.fenced.push({ node, at: this.timeline.now });
+    this.crash(this.members.find(({ name }) => name === node)?.id ?? 0);
+  }
+
+  private async startFencer(id: number, host: Host, switches: Faults): Promise<Fencer> {
+    const power = new PowerTwin(this.random, switches, (node) => this.switchOff(node));
+    const twin = await FencerTwin.start(host, this.membership.connect(id, ++this.pids), this.random, power);
+    const parameters = { pcmk_host_list: this.members.map(({ name }) => name).join(' ') };
+    await twin.configure([{ id: 'fence', agent: 'fence_simulated', parameters }], []);
+    return twin.connect(host);
+  }
+
   private fencer(host: Host, node: string): Fencer {
     const missing = async (): Promise<never> => Promise.reject(new Error('not simulated'));
     return {
@@ -185,11 +203,7 @@ export class SimulatedCluster {
           // The power switch works even if who pressed it is gone meanwhile
           this.outside.after(this.random.between(100, 3000), () => {
             const works = this.options.fences?.(target) ?? true;
-            const id = this.members.find(({ name }) => name === target)?.id ?? 0;
-            if (works && action !== 'on') {
-              this.fenced.push({ node: target, at: this.timeline.now });
-              this.crash(id);
-            }
+            if (works && action !== 'on') this.switchOff(target);
             const result = this.announce({ target, action, origin: node, client: 'pacemaker-controld' }, works);
             host.after(1, () => resolve(result));
           });

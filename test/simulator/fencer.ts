@@ -5,11 +5,13 @@ import type {
   FencingDevice,
   FencingLevel,
 } from '../../daemon/clients/fencer/fencer.js';
+import { fencerOver } from '../../daemon/clients/fencer/live.js';
 import type { Membership } from '../../daemon/clients/membership/membership.js';
 import type { Configuration } from '../../daemon/fencer/configuration.js';
 import type { AgentTraits } from '../../daemon/fencer/device.js';
 import { FencerDriver } from '../../daemon/fencer/driver.js';
 import type { AgentRun } from '../../daemon/fencer/local.js';
+import { connectTo } from './agents.js';
 import type { Host } from './host.js';
 import type { Random } from './random.js';
 
@@ -85,6 +87,11 @@ export class FencerTwin {
       history: (target) => ask({ kind: 'history', target }) as Promise<readonly FencingAction[]>,
       onEvent: (listener) => this.driver.onEvent(listener),
     };
+  }
+
+  /** The same, by its protocol. */
+  connect(host: Host): Fencer {
+    return fencerOver(connectTo(this.driver, host));
   }
 
   stop(): void {

@@ -5,7 +5,7 @@ import { partAndMeet, startTogether, tell } from './story.js';
 /** `SEED=n` tells one story, `SEEDS=n` so many. */
 async function tellAll(t: Test, count: number, story: (seed: number) => Promise<unknown>): Promise<void> {
   for (let seed = FIRST; seed < FIRST + count; seed++) await story(seed);
-  t.pass(`${count} stories from SEED=${FIRST}`);
+  t.pass(`${count} stories of a cluster from SEED=${FIRST}`);
 }
 
 t.test('nodes that start within a moment come to rest', { timeout: 0 }, (t) => tellAll(t, seedsOr(60), startTogether));

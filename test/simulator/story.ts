@@ -65,6 +65,7 @@ type Happening = readonly [what: string, act: () => unknown];
 class Story {
   readonly cluster: SimulatedCluster;
   private isTroubled = true;
+  private readonly switches = { failing: 0.3, late: 0.1 };
   /** What agents do now and then. */
   private mischief: ReturnType<Fault> = false;
   /** What was said to have started, and has not, may be missed by what depends on it. */
@@ -77,6 +78,7 @@ class Story {
   ) {
     this.cluster = new SimulatedCluster({
       ...{ seed, nodes: 3 + (seed % 3), cib: configuration(true), isWhole },
+      ...(isWhole && { switches: this.switches }),
       fails: (_, action) => this.faultOf(action),
       fences: () => !this.isTroubled || this.cluster.random.chance(0.7),
     });
@@ -165,6 +167,7 @@ class Story {
     const { cluster } = this;
     const { members } = cluster;
     this.isTroubled = false;
+    Object.assign(this.switches, { failing: 0, late: 0 });
     for (const { id } of members) cluster.running.get(id)?.host.thaw();
     cluster.membership.heal();
     const requests = [maintenance(false), ...members.map((member) => standby(member, false))];
@@ -189,7 +192,7 @@ function cutOff({ membership, members }: SimulatedCluster, node: number): void {
 
 /**
  * A cluster to which things happen by chance for some simulated minutes, and then nothing more.
- * @param isWhole each node has a CIB and attributes of its own, and the network comes apart, too
+ * @param isWhole each node has a CIB, attributes and a fencer of its own, and the network comes apart, too
  * @param pause between two happenings at most, in milliseconds
  * @throws if a resource ever runs twice, or the cluster does not come to rest with all of them running
  */
