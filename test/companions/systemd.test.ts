@@ -73,10 +73,10 @@ if (isWanted(t) && inNamespace(PROGRAMS))
         site.hosts.run('node3', ['sh', '-c', `cat > ${own}/${unit}`], process.env, text);
       }
       t.equal(site.on('node3', `cd ${own}; systemd-analyze verify ${units.join(' ')}`), '');
-      site.on('node3', `systemctl daemon-reload; systemctl enable ${units.join(' ')}`);
+      site.on('node3', 'systemctl daemon-reload; systemctl enable pacemaker pcsd');
       site.hosts.kill('node3');
       site.hosts.powerOn('node3');
-      t.equal(site.on('node3', `systemctl is-active corosync ${units.join(' ')}`), 'active\nactive\nactive\n');
+      t.equal(site.on('node3', 'systemctl is-active corosync pacemaker pcsd'), 'active\nactive\nactive\n');
       t.match(site.on('node3', RUNS), `path=${BIN}/pacemakerd`);
       site.on('node3', 'systemctl stop corosync');
       t.equal(
