@@ -1,7 +1,7 @@
 /**
  * Our ldirectord beside another one, such as Debian's, in a network of their own (needs root and `npm run build`):
  * the processor time that a round of checks takes, with 200 web servers that are asked for a page every 2 seconds.
- * It is counted by rounds, as the peer rests between two of them and so makes fewer in the same time. Children
+ * It is counted by rounds and by time: the peer rests between two rounds, and so makes fewer of them. Children
  * count, the start does not. Ours works on the kernel's table. The peer has an `ipvsadm` that does nothing, so
  * that any kernel will do: it calls that only when a server comes or goes.
  *
@@ -41,7 +41,7 @@ function processorTime(pid) {
   return ticks.reduce((sum, part) => sum + part * TICK, 0);
 }
 
-/** Milliseconds for a round. */
+/** Milliseconds for a round, and in a second. */
 async function measure([program, ...words], web) {
   const director = spawn(program, [...words, FILE, 'start'], { stdio: ['ignore', 'pipe', 'ignore'] });
   const log = text(director.stdout);
@@ -51,12 +51,14 @@ async function measure([program, ...words], web) {
     return processorTime(director.pid);
   };
   const before = await after(FIRST_ROUNDS);
+  const begun = performance.now();
   const taken = (await after(ROUNDS)) - before;
+  const seconds = (performance.now() - begun) / 1000;
   director.kill();
   await ended;
   const working = new Set((await log).match(/Added real server: \S+/g)).size;
   if (working !== SERVERS) throw new Error(`${working} of ${SERVERS} servers were found working`);
-  return taken / ROUNDS;
+  return { round: taken / ROUNDS, second: taken / seconds };
 }
 
 if (inNamespace(['ipvsadm', 'nft'])) {
@@ -65,11 +67,13 @@ if (inNamespace(['ipvsadm', 'nft'])) {
     answer.end('it works');
     if (socket.localAddress === '127.0.1.1') web.emit('round');
   }).listen(80, '0.0.0.0');
-  console.log(`ms of the processor for a round of ${SERVERS} checks, ours to theirs; goal 0.5`);
+  console.log(`ms of the processor for ${SERVERS} servers, ours to theirs; goal 0.5`);
   for (let run = 0; run < RUNS; run++) {
     const ours = await measure([at('dist', 'bin', 'ldirectord')], web);
     const theirs = await measure([...WITHOUT_IPVS, PEER], web);
-    console.log(`${(ours / theirs).toFixed(2)}   ${ours.toFixed(0)} / ${theirs.toFixed(0)}`);
+    const ratio = (per) =>
+      `${(ours[per] / theirs[per]).toFixed(2)} per ${per} (${ours[per].toFixed(0)} / ${theirs[per].toFixed(0)})`;
+    console.log(`${ratio('round')}, ${ratio('second')}`);
   }
   web.close();
 }
