@@ -117,7 +117,7 @@ export class Coordinator {
 
   /** A node tells what it knows of its resources. */
   join(node: number, history: string): void {
-    if (!this.integration.isAwaited(node)) return;
+    if (!this.integration.accepts(node)) return;
     this.hear(node, parseXml(history));
     this.integrate();
   }

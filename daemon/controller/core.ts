@@ -232,6 +232,9 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect> {
       case 'join':
         if (message.to === this.self.id) this.coordinator?.join(from, message.history);
         return;
+      case 'invite':
+        if (message.to === this.self.id && from === this.dc) this.join();
+        return;
       case 'welcome':
         if (from === this.dc && message.nodes.includes(this.self.id)) this.beWelcomed(message.coordinator);
         return;

@@ -39,6 +39,8 @@ export type ControllerMessage =
   | { readonly kind: 'join'; readonly to: number; readonly history: string }
   /** A remote node enters or leaves maintenance. */
   | { readonly kind: 'maintenance'; readonly node: string; readonly isOn: boolean }
+  /** A node is to join again: the coordinator has taken it for down. */
+  | { readonly kind: 'invite'; readonly to: number }
   /** These nodes take part from now on. */
   | { readonly kind: 'welcome'; readonly coordinator: string; readonly nodes: readonly number[] }
   /** The coordinator's CIB was replaced: all write again what they know of resources, and say when they have. */

@@ -30,6 +30,9 @@ export class FencingOutcomes {
   /** Failures in a row, by the name of the node. */
   private readonly failures = new Map<string, number>();
 
+  /** When the fencing of a node was asked for last, by name; seconds since 1970-01-01 UTC. */
+  private readonly requested = new Map<string, number>();
+
   constructor(private readonly host: FencingHost) {}
 
   /** @param timeout milliseconds */
@@ -38,6 +41,7 @@ export class FencingOutcomes {
     const action = wanted === 'off' || wanted === 'on' ? wanted : 'reboot';
     const target = node?.name ?? '';
     const delay = Number(parameters['CRM_meta_priority_fencing_delay'] ?? 0) * 1000 || 0;
+    this.requested.set(target, this.host.time());
     const text = `Requesting fencing (${action}) targeting node ${target} | action=${id} timeout=${timeout}`;
     this.host.emit({ kind: 'log', level: 'notice', text });
     this.host.emit({ kind: 'fence', id, request: { target, action, timeout, delay } });
@@ -49,7 +53,10 @@ export class FencingOutcomes {
     if (!(result instanceof CibError) && result.state === 'success') {
       this.failures.delete(target);
       if (result.action === 'on') this.markUnfenced(target, parameters);
-      else this.markDown(target);
+      else {
+        this.markDown(target);
+        this.inviteIfBack(target);
+      }
       return 'done';
     }
     const reason = (result instanceof CibError ? result.message : result.reason) ?? 'unknown reason';
@@ -67,6 +74,13 @@ export class FencingOutcomes {
   idOf(name: string): string {
     const known = this.host.nodes.byName(name) ?? this.host.unseen().find((one) => one.name === name);
     return String(known?.id ?? name);
+  }
+
+  /** A node may boot and join before its switch has answered. It would then be taken for down for as long as it runs. */
+  private inviteIfBack(name: string): void {
+    const node = this.host.nodes.byName(name);
+    if (node && node.online >= (this.requested.get(name) ?? Infinity))
+      this.host.emit({ kind: 'send', message: { kind: 'invite', to: node.id } });
   }
 
   /** Unless the node has these attributes, the scheduler unfences it in every transition, and restarts what runs there. */

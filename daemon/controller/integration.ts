@@ -41,8 +41,9 @@ export class Integration {
     this.told.delete(node);
   }
 
-  isAwaited(node: number): boolean {
-    return this.awaited.has(node);
+  /** One that is taken for down is not waited for, but heard if it speaks. */
+  accepts(node: number): boolean {
+    return this.awaited.has(node) || this.nodes.get(node)?.join === 'down';
   }
 
   /** What to write now that everybody has told; undefined if it is not time for that. */

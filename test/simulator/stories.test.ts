@@ -25,3 +25,5 @@ t.test('parts that meet again know what runs where, whichever CIB wins', { timeo
 t.test('one thing after another, before the cluster has dealt with the last', { timeout: 0 }, (t) =>
   tellAll(t, seedsOr(150), (seed) => tell(seed, 0.2, true, 2500)),
 );
+
+t.test('a node is back before its fencing is confirmed', (t) => t.resolves(tell(5222, 0.2, true, 2500)));
