@@ -67,7 +67,7 @@ const COMMON = [
 function recordOrder(executable) {
   return COMMON.map(([name, ...args], i) => {
     const order = at('dist', 'order', String(i));
-    const env = { ...process.env, BUN_BYTECODE_ORDER_OUT: order, CIB_file: at('build', 'lab.xml') };
+    const env = { ...process.env, BUN_BYTECODE_ORDER_OUT: order, CIB_file: at('build', 'examples', 'lab.xml') };
     run(executable, [name, ...args], { env, stdio: ['ignore', 'ignore', 2] });
     return order;
   });
@@ -120,7 +120,7 @@ function closeBackDoors(file) {
   writeFileSync(file, content, { mode: 0o755 });
 }
 
-/** Where the executable finds koffi's native part: beside itself (daemon/host/native.ts). */
+/** Where the executable finds koffi's native part: beside itself (daemon/host/ffi/native.ts). */
 function placeNative() {
   for (const libc of ['linux', 'musl']) {
     const part = join(`${libc}_${process.arch}`, 'koffi.node');

@@ -38,7 +38,7 @@ Object.assign(env, {
   CIB_shadow_dir: at('.lab', 'shadow'),
 });
 if (isNew) {
-  crm(['-w', 'configure', 'load', 'update', at('build', 'lab.crm')]);
+  crm(['-w', 'configure', 'load', 'update', at('build', 'examples', 'lab.crm')]);
 }
 
 if (process.stdin.isTTY && process.stdout.isTTY) {

@@ -1,6 +1,6 @@
-import { isNoun, type Noun, type PcsCommand } from '../tools/pcs/command.js';
+import { isNoun, type Noun, type PcsCommand } from '../tools/pcs/cli/command.js';
+import { spelled } from '../tools/pcs/cli/options.js';
 import { NOUNS } from '../tools/pcs/nouns.js';
-import { spelled } from '../tools/pcs/options.js';
 
 /** A line of a shell's `case` for each noun and command: the words that can follow it. */
 function* cases(path: string, entry: Noun | PcsCommand): Generator<string> {

@@ -1,7 +1,7 @@
 import { hostname } from 'node:os';
 import { CibError } from '../cib/result/error.js';
 import { UsageError } from '../daemon/host/options/parse.js';
-import { useSystemZone } from '../daemon/host/zone.js';
+import { useSystemZone } from '../daemon/host/time/zone.js';
 import { shellLine } from '../tools/setup/remote/runner.js';
 import { isLevel } from './level.js';
 import { type CommandLine, parseCommandLine, USAGE } from './options.js';

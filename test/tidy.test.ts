@@ -191,7 +191,7 @@ t.test('clock and randomness are handed in', async (t) => {
 
 /** Used by tests only for the moment, and why. */
 const AWAITED: Readonly<Record<string, string>> = {
-  'daemon/scheduler/reschedule.ts': 'for who holds a live CIB; measured by build/bench-scheduler.mjs',
+  'daemon/scheduler/reschedule.ts': 'for who holds a live CIB; measured by build/bench/scheduler.mjs',
 };
 
 t.test('no file is dead', async (t) => {

@@ -1,9 +1,9 @@
 import { randomBytes } from 'node:crypto';
 import { closeSync, openSync, readSync } from 'node:fs';
 import { fromFileError } from '../cib/result/error.js';
+import { writeDurably } from '../daemon/host/fs/write.js';
 import { nodeFile } from '../daemon/host/lab.js';
 import { flag, value } from '../daemon/host/options/option.js';
-import { writeDurably } from '../daemon/host/write.js';
 import { type CommandResult, command } from './command/command.js';
 
 /** Bytes: `TOTEM_PRIVATE_KEY_LEN_MIN` and `_MAX`, and what is usual. */

@@ -11,10 +11,10 @@ import { serializePretty } from '../cib/xml/serialize.js';
 import type { CibClient } from '../daemon/clients/cib/client.js';
 import { openCib } from '../daemon/clients/cib/open.js';
 import { shadowFile } from '../daemon/clients/cib/shadow.js';
+import { readText } from '../daemon/host/fs/text.js';
+import { writeDurably } from '../daemon/host/fs/write.js';
 import { flag, value } from '../daemon/host/options/option.js';
 import { type Args, UsageError } from '../daemon/host/options/parse.js';
-import { readText } from '../daemon/host/text.js';
-import { writeDurably } from '../daemon/host/write.js';
 import { type CommandResult, command } from './command/command.js';
 import type { Context } from './command/context.js';
 

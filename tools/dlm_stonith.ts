@@ -1,7 +1,7 @@
 import { CibError } from '../cib/result/error.js';
 import { openMembership } from '../daemon/clients/membership/open.js';
-import { systemClock } from '../daemon/host/clock.js';
 import { value } from '../daemon/host/options/option.js';
+import { systemClock } from '../daemon/host/time/clock.js';
 import { type CommandResult, command } from './command/command.js';
 import type { Context } from './command/context.js';
 

@@ -1,5 +1,5 @@
 import { CibError } from '../cib/result/error.js';
-import { startProgram } from '../daemon/host/program.js';
+import { startProgram } from '../daemon/host/processes/program.js';
 import { fenceAgent } from './fencing/agent.js';
 
 /** Actions by the names that cluster-glue has for them. */

@@ -1,4 +1,4 @@
-import type { Clock } from '../daemon/host/clock.js';
+import type { Clock } from '../daemon/host/time/clock.js';
 import type { Exchange } from '../daemon/pcsd/exchange.js';
 import type { Feed } from './feed.js';
 import { SECURITY_HEADERS } from './reply.js';

@@ -4,7 +4,7 @@ import { CibError } from '../cib/result/error.js';
 import { upgradeConfigured } from '../cib/upgrade/configured.js';
 import type { LiveClient } from '../daemon/clients/cib/client.js';
 import { READING_STATES } from '../daemon/clients/cib/guard.js';
-import type { Cancel, Clock } from '../daemon/host/clock.js';
+import type { Cancel, Clock } from '../daemon/host/time/clock.js';
 import { answered, type ClusterAccess } from './access.js';
 import { viewOf } from './view/cluster.js';
 import { difference } from './view/difference.js';

@@ -1,7 +1,7 @@
 import { CibError } from '../cib/result/error.js';
 import type { LiveClient } from '../daemon/clients/cib/client.js';
 import type { Fencer } from '../daemon/clients/fencer/fencer.js';
-import type { Clock } from '../daemon/host/clock.js';
+import type { Clock } from '../daemon/host/time/clock.js';
 import { answered, type ClusterAccess } from './access.js';
 import { Feed } from './feed.js';
 

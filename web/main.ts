@@ -5,8 +5,8 @@ import type { ClientEnvironment, LiveClient } from '../daemon/clients/cib/client
 import { openLive } from '../daemon/clients/cib/live.js';
 import { connectFencer } from '../daemon/clients/fencer/live.js';
 import { systemAccounts } from '../daemon/host/accounts.js';
-import { systemClock } from '../daemon/host/clock.js';
-import { runDaemon, type Start } from '../daemon/host/lifetime.js';
+import { runDaemon, type Start } from '../daemon/host/processes/lifetime.js';
+import { systemClock } from '../daemon/host/time/clock.js';
 import { isAllowed } from '../daemon/pcsd/access.js';
 import { PATHS } from '../daemon/pcsd/host.js';
 import { runPcsd as runApi } from '../daemon/pcsd/main.js';

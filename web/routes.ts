@@ -1,6 +1,6 @@
 import { CibError } from '../cib/result/error.js';
 import type { LiveClient } from '../daemon/clients/cib/client.js';
-import type { Clock } from '../daemon/host/clock.js';
+import type { Clock } from '../daemon/host/time/clock.js';
 import type { Answer, Exchange } from '../daemon/pcsd/exchange.js';
 import type { PcsdHost, Ran } from '../daemon/pcsd/host.js';
 import { revisionOf } from '../tools/configuration/journal/past.js';

@@ -4,7 +4,7 @@
  */
 
 import type { IncomingMessage } from 'node:http';
-import type { Clock } from '../daemon/host/clock.js';
+import type { Clock } from '../daemon/host/time/clock.js';
 import type { User } from '../daemon/pcsd/access.js';
 import { type Answer, type Area, type Exchange, LARGEST_LOGIN } from '../daemon/pcsd/exchange.js';
 import type { PcsdHost, Ran } from '../daemon/pcsd/host.js';

@@ -3,7 +3,7 @@ import { constants } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fromSystemError } from '../../cib/result/error.js';
 import type { AgentReference, ExecutionStatus } from '../clients/executor/executor.js';
-import { type ProgramEnd, startProgram } from '../host/program.js';
+import { type ProgramEnd, startProgram } from '../host/processes/program.js';
 import { agentFile, ocfDirectory, unitFile } from './list.js';
 import type { Environment } from './name.js';
 

@@ -1,8 +1,8 @@
 import type { AttributeValue, SyncPoint } from '../clients/attributes/attributes.js';
 import type { AttributesRequest } from '../clients/attributes/live.js';
 import type { GroupMember, Member } from '../clients/membership/membership.js';
-import type { ClusterEvent } from '../host/events.js';
-import type { LogEffect, LogLevel } from '../host/log.js';
+import type { ClusterEvent } from '../host/logging/events.js';
+import type { LogEffect, LogLevel } from '../host/logging/log.js';
 import type { Machine, Tick } from '../host/machine.js';
 import { type AttributeChange, type AttributeTable, applyUpdate, clearedFailures, toSent } from './attribute.js';
 import { Gathering } from './gathering.js';

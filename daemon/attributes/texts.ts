@@ -1,7 +1,7 @@
 import { posixPattern } from '../../cib/posix/pattern.js';
 import { formatInterval } from '../../cib/time/interval.js';
 import type { AttributesRequest } from '../clients/attributes/live.js';
-import type { ClusterEvent } from '../host/events.js';
+import type { ClusterEvent } from '../host/logging/events.js';
 import type { AttributeChange, AttributeTable } from './attribute.js';
 
 const shown = (value: string | undefined): string => value ?? '(unset)';

@@ -1,5 +1,5 @@
 import type { AttributeSetType } from '../clients/attributes/attributes.js';
-import type { LogLevel } from '../host/log.js';
+import type { LogLevel } from '../host/logging/log.js';
 import type { Attribute, AttributeTable } from './attribute.js';
 
 /** A value as it goes into the CIB; undefined: it comes out. */

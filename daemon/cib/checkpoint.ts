@@ -10,7 +10,7 @@ import {
   unindent,
 } from '../../cib/store/disk.js';
 import { XmlCheck } from '../../cib/xml/check.js';
-import { type Files, replaceFile } from '../host/files.js';
+import { type Files, replaceFile } from '../host/fs/files.js';
 import { encodeState, stateName, statesNewestFirst } from './checkpoint-state.js';
 import { isSegmentName, superfluous } from './journal.js';
 

@@ -4,7 +4,7 @@ import { CibError } from '../../cib/result/error.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import { RequestReader, writeRequest } from '../clients/cib/protocol.js';
 import type { Group, GroupMember, Membership, MembershipView } from '../clients/membership/membership.js';
-import type { Log } from '../host/log.js';
+import type { Log } from '../host/logging/log.js';
 import {
   type DocumentState,
   type Entry,

@@ -14,7 +14,7 @@ import { Element } from '../../cib/xml/element.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import { RepeatedTag } from '../../cib/xml/repeated-tag.js';
 import { openTag, serializePretty, serializeTo } from '../../cib/xml/serialize.js';
-import type { Log } from '../host/log.js';
+import type { Log } from '../host/logging/log.js';
 import type { Snapshot } from './checkpoint.js';
 import type { CommittedUpdate, Performed } from './effects.js';
 import { daemonEnvironment, Validation } from './environment.js';

@@ -1,6 +1,6 @@
 import type { Version } from '../../cib/operations/request.js';
 import type { CibError } from '../../cib/result/error.js';
-import type { LogLevel } from '../host/log.js';
+import type { LogLevel } from '../host/logging/log.js';
 import type { Entry, Job, Ordered } from './ordering.js';
 import type { PendingConfirmation } from './pending-confirmation.js';
 

@@ -1,5 +1,5 @@
 import type { HistoryRange, JournalEntry } from '../clients/cib/client.js';
-import type { AppendFile, Files } from '../host/files.js';
+import type { AppendFile, Files } from '../host/fs/files.js';
 import {
   decodeEntry,
   decodeSegment,

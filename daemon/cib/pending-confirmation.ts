@@ -1,6 +1,6 @@
 import type { Origin, Version } from '../../cib/operations/request.js';
-import type { Files } from '../host/files.js';
-import { replaceFile } from '../host/files.js';
+import type { Files } from '../host/fs/files.js';
+import { replaceFile } from '../host/fs/files.js';
 import { readHistory } from './journal.js';
 
 /** A change that is taken back unless it is confirmed in time. */

@@ -1,10 +1,10 @@
 import { systemAccounts } from '../host/accounts.js';
-import { systemClock } from '../host/clock.js';
-import { loadCredentials } from '../host/credentials.js';
-import type { Log } from '../host/log.js';
-import { afterReading, descriptorLimit } from '../host/process.js';
-import type { SocketConnection } from '../host/socket-listener.js';
-import { listen } from '../host/sockets.js';
+import type { Log } from '../host/logging/log.js';
+import { loadCredentials } from '../host/net/credentials.js';
+import type { SocketConnection } from '../host/net/socket-listener.js';
+import { listen } from '../host/net/sockets.js';
+import { afterReading, descriptorLimit } from '../host/processes/process.js';
+import { systemClock } from '../host/time/clock.js';
 import { Admission, admissionLimits } from '../ipc/admission.js';
 import { actingAs } from '../ipc/identity.js';
 import { Turns } from '../ipc/turns.js';

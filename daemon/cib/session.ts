@@ -15,7 +15,7 @@ import {
   type Welcome,
   writeEntry,
 } from '../clients/cib/protocol.js';
-import type { SocketConnection } from '../host/socket-listener.js';
+import type { SocketConnection } from '../host/net/socket-listener.js';
 import type { Visitor } from '../ipc/admission.js';
 import { CHUNK_SIZE, encodeFrame, FRAME, FrameReader, HEADER_SIZE, writeHeader } from '../ipc/frame.js';
 import type { Identity } from '../ipc/identity.js';

@@ -1,6 +1,6 @@
 import type { ClientEnvironment } from '../clients/cib/client.js';
-import { nodeDirectories } from '../host/directories.js';
-import { LOG_LEVELS, type LogLevel } from '../host/log.js';
+import { nodeDirectories } from '../host/fs/directories.js';
+import { LOG_LEVELS, type LogLevel } from '../host/logging/log.js';
 import { readDaemonOptions, type Shown } from '../host/options/daemon.js';
 import { flag, value } from '../host/options/option.js';
 import { SYSTEM_RUN_DIRECTORY, socketIn } from '../ipc/location.js';

@@ -1,7 +1,7 @@
 import { fromSystemError } from '../../cib/result/error.js';
 import type { HistoryRange, JournalEntry } from '../clients/cib/client.js';
-import type { Files } from '../host/files.js';
-import type { Log } from '../host/log.js';
+import type { Files } from '../host/fs/files.js';
+import type { Log } from '../host/logging/log.js';
 import { type Snapshot, writeCheckpoint } from './checkpoint.js';
 import type { Event } from './effects.js';
 import { Journal, readHistory } from './journal.js';

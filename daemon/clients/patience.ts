@@ -1,5 +1,5 @@
 import { CibError } from '../../cib/result/error.js';
-import type { Clock } from '../host/clock.js';
+import type { Clock } from '../host/time/clock.js';
 
 /** Milliseconds between attempts, and until a daemon that does not come is given up. */
 const PAUSE = 50;

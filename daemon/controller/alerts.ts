@@ -5,8 +5,8 @@ import type { LiveClient } from '../clients/cib/client.js';
 import type { ActionResult, Executor } from '../clients/executor/executor.js';
 import type { FencingAction } from '../clients/fencer/fencer.js';
 import type { Member, Membership } from '../clients/membership/membership.js';
-import type { Clock } from '../host/clock.js';
-import type { Log } from '../host/log.js';
+import type { Log } from '../host/logging/log.js';
+import type { Clock } from '../host/time/clock.js';
 import { readKey } from './transition/key.js';
 
 interface AlertHost {

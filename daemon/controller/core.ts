@@ -1,10 +1,10 @@
 import { FEATURE_SET } from '../../cib/document/empty.js';
 import { serialize } from '../../cib/xml/serialize.js';
 import type { Member, MembershipView } from '../clients/membership/membership.js';
-import type { ClusterEvent } from '../host/events.js';
-import type { LogLevel } from '../host/log.js';
+import type { ClusterEvent } from '../host/logging/events.js';
+import type { LogLevel } from '../host/logging/log.js';
 import type { Machine, Tick } from '../host/machine.js';
-import { PANIC } from '../host/panic.js';
+import { PANIC } from '../host/processes/panic.js';
 import { Coordinator } from './coordinator.js';
 import { Departure } from './departure.js';
 import type { ControllerEffect, ControllerEvent, ControllerMessage, ControllerState } from './effects.js';

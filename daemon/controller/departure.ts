@@ -1,4 +1,4 @@
-import type { LogLevel } from '../host/log.js';
+import type { LogLevel } from '../host/logging/log.js';
 import type { ControllerMessage } from './effects.js';
 import type { CoordinatorHost } from './host.js';
 import type { NodeOperations } from './operations/operations.js';

@@ -2,7 +2,7 @@ import { FEATURE_SET } from '../../cib/document/empty.js';
 import type { Request } from '../../cib/operations/request.js';
 import { Element } from '../../cib/xml/element.js';
 import type { GroupMember, Member, MembershipView } from '../clients/membership/membership.js';
-import type { LogEffect } from '../host/log.js';
+import type { LogEffect } from '../host/logging/log.js';
 
 /** A node as controllers know it. Times are seconds since 1970-01-01 UTC. */
 export interface NodeRecord {

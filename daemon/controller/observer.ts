@@ -1,6 +1,6 @@
 import type { Element } from '../../cib/xml/element.js';
 import { isRemoteNode } from '../clients/executor/executor.js';
-import type { LogLevel } from '../host/log.js';
+import type { LogLevel } from '../host/logging/log.js';
 import type { CoordinatorHost } from './host.js';
 import { nodeStates } from './nodes.js';
 import type { TransitionExecution } from './transition/execution.js';

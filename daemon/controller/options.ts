@@ -4,7 +4,7 @@ import { isTrue } from '../../cib/options/boolean.js';
 import { CibError } from '../../cib/result/error.js';
 import { parseInterval } from '../../cib/time/interval.js';
 import type { Member } from '../clients/membership/membership.js';
-import { FATAL, PANIC } from '../host/panic.js';
+import { FATAL, PANIC } from '../host/processes/panic.js';
 import { NodeLoads } from './load.js';
 import type { LoadLimits } from './transition/execution.js';
 

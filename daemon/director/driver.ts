@@ -1,9 +1,9 @@
 import { appendFileSync, readFileSync, statSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { CibError } from '../../cib/result/error.js';
-import type { Clock } from '../host/clock.js';
 import { type Running, runMachine } from '../host/machine.js';
-import { startProgram } from '../host/program.js';
+import { startProgram } from '../host/processes/program.js';
+import type { Clock } from '../host/time/clock.js';
 import { runCheck } from './checks/run.js';
 import { type Configuration, readConfiguration } from './configuration/configuration.js';
 import { Director, type DirectorEffect, type DirectorEvent } from './core.js';

@@ -1,7 +1,7 @@
 import { appendFileSync } from 'node:fs';
 import { CibError } from '../../cib/result/error.js';
-import { harmless } from '../host/printable.js';
-import { startProgram } from '../host/program.js';
+import { harmless } from '../host/logging/printable.js';
+import { startProgram } from '../host/processes/program.js';
 
 export type Write = (text: string) => void;
 

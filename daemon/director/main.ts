@@ -1,7 +1,7 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
-import { systemClock as clock } from '../host/clock.js';
-import { startDaemon } from '../host/subdaemon.js';
+import { startDaemon } from '../host/processes/subdaemon.js';
+import { systemClock as clock } from '../host/time/clock.js';
 import { DirectorDriver, loadConfiguration } from './driver.js';
 import { openEngine } from './engines/open.js';
 import type { Instance } from './instance.js';

@@ -2,10 +2,10 @@ import { CibError } from '../../cib/result/error.js';
 import type { RunningOperation } from '../agents/execute.js';
 import type { AgentReference, AlertRun, Executor, ResourceAction } from '../clients/executor/executor.js';
 import type { ExecutorEvent, ExecutorRequest } from '../clients/executor/live.js';
-import type { Clock } from '../host/clock.js';
-import type { Log } from '../host/log.js';
+import type { Log } from '../host/logging/log.js';
 import { type Running, runMachine } from '../host/machine.js';
-import type { ProgramEnd } from '../host/program.js';
+import type { ProgramEnd } from '../host/processes/program.js';
+import type { Clock } from '../host/time/clock.js';
 import type { Caller, Service } from '../ipc/service.js';
 import { type CoreEffect, type CoreEvent, ExecutorCore } from './core.js';
 

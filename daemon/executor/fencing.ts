@@ -3,7 +3,7 @@ import { formatInterval } from '../../cib/time/interval.js';
 import { alreadyEnded, type Execution, type RunningOperation } from '../agents/execute.js';
 import type { ResourceAction } from '../clients/executor/executor.js';
 import type { DeviceResult, Fencer, FencingDevice } from '../clients/fencer/fencer.js';
-import type { Clock } from '../host/clock.js';
+import type { Clock } from '../host/time/clock.js';
 
 const OK: Execution = { status: 'done', exit: 0 };
 const NOT_RUNNING: Execution = { status: 'done', exit: 7 };

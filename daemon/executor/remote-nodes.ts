@@ -2,7 +2,7 @@ import { CibError } from '../../cib/result/error.js';
 import type { Execution, RunningOperation } from '../agents/execute.js';
 import type { ActionResult, ResourceAction } from '../clients/executor/executor.js';
 import { REMOTE_PORT, type RemoteExecutor } from '../clients/executor/remote.js';
-import type { Clock } from '../host/clock.js';
+import type { Clock } from '../host/time/clock.js';
 
 /** Milliseconds between two tries to reach a node that may just be starting. */
 const RETRY = 1000;

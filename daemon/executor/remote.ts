@@ -1,9 +1,9 @@
 import { type AddressInfo, createServer, type Socket } from 'node:net';
-import { systemClock } from '../host/clock.js';
-import { loadCredentials } from '../host/credentials.js';
-import type { Log } from '../host/log.js';
-import type { SocketConnection } from '../host/socket-listener.js';
-import { listen } from '../host/sockets.js';
+import type { Log } from '../host/logging/log.js';
+import { loadCredentials } from '../host/net/credentials.js';
+import type { SocketConnection } from '../host/net/socket-listener.js';
+import { listen } from '../host/net/sockets.js';
+import { systemClock } from '../host/time/clock.js';
 import { identify } from '../ipc/identity.js';
 import type { DaemonName } from '../ipc/location.js';
 import { secure } from '../ipc/remote/secure-stream.js';

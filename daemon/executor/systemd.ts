@@ -3,9 +3,9 @@ import { join } from 'node:path';
 import type { Execution, RunningOperation } from '../agents/execute.js';
 import { unitName } from '../agents/list.js';
 import type { ResourceAction } from '../clients/executor/executor.js';
-import type { Cancel, Clock } from '../host/clock.js';
 import { BUS, type Bus, BusError, type BusObject } from '../host/dbus/bus.js';
 import type { BusMessage } from '../host/dbus/message.js';
+import type { Cancel, Clock } from '../host/time/clock.js';
 
 const SERVICE = 'org.freedesktop.systemd1';
 const MANAGER: BusObject = {

@@ -6,8 +6,8 @@ import type { Environment } from '../agents/name.js';
 import { readMetadata } from '../agents/read.js';
 import { revealSecrets } from '../agents/secrets.js';
 import type { DeviceResult } from '../clients/fencer/fencer.js';
-import type { Log } from '../host/log.js';
-import { startProgram } from '../host/program.js';
+import type { Log } from '../host/logging/log.js';
+import { startProgram } from '../host/processes/program.js';
 import { type AgentTraits, traitsOf } from './device.js';
 import type { AgentRun } from './local.js';
 

@@ -1,7 +1,7 @@
 import { toSeconds } from '../../cib/cluster/interval.js';
 import type { DeviceResult, FencingAction, FencingEvent } from '../clients/fencer/fencer.js';
-import type { ClusterEvent } from '../host/events.js';
-import type { LogLevel } from '../host/log.js';
+import type { ClusterEvent } from '../host/logging/events.js';
+import type { LogLevel } from '../host/logging/log.js';
 import type { Machine, Tick } from '../host/machine.js';
 import type { Configuration } from './configuration.js';
 import { type CapableDevice, includesName } from './device.js';

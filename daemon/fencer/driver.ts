@@ -3,9 +3,9 @@ import type { DeviceResult, FencingDevice, FencingEvent } from '../clients/fence
 import type { FencerRequest } from '../clients/fencer/live.js';
 import type { GroupMember, Membership } from '../clients/membership/membership.js';
 import { MessageGroup } from '../clients/membership/messages.js';
-import type { Clock } from '../host/clock.js';
-import type { Log } from '../host/log.js';
+import type { Log } from '../host/logging/log.js';
 import { type Running, runMachine } from '../host/machine.js';
+import type { Clock } from '../host/time/clock.js';
 import type { Caller, Service } from '../ipc/service.js';
 import { checkRequest } from '../ipc/shape.js';
 import type { Configuration } from './configuration.js';

@@ -5,7 +5,7 @@ import type {
   FencingLevel,
   FencingRequest,
 } from '../clients/fencer/fencer.js';
-import type { LogEffect } from '../host/log.js';
+import type { LogEffect } from '../host/logging/log.js';
 import type { Configuration } from './configuration.js';
 import type { AgentTraits } from './device.js';
 import type { AgentRun, Panic } from './local.js';

@@ -1,5 +1,5 @@
 import type { DeviceResult, FencingActionName, FencingDevice } from '../clients/fencer/fencer.js';
-import type { LogLevel } from '../host/log.js';
+import type { LogLevel } from '../host/logging/log.js';
 import {
   type ActionTerms,
   type AgentTraits,

@@ -1,7 +1,7 @@
 import { formatInterval } from '../../cib/time/interval.js';
 import type { ExecutionStatus } from '../clients/executor/executor.js';
 import type { DeviceResult } from '../clients/fencer/fencer.js';
-import type { LogLevel } from '../host/log.js';
+import type { LogLevel } from '../host/logging/log.js';
 import {
   type Answer,
   countUsable,

@@ -1,6 +1,6 @@
 import type { ExecutionStatus } from '../clients/executor/executor.js';
 import type { DeviceResult, FencingAction } from '../clients/fencer/fencer.js';
-import type { ClusterEvent } from '../host/events.js';
+import type { ClusterEvent } from '../host/logging/events.js';
 
 /** The device that stands for nodes that end themselves, and its agent. */
 export const WATCHDOG_ID = 'watchdog';

@@ -1,6 +1,6 @@
 import { dirname, join } from 'node:path';
 import { CIB_DIRECTORY } from '../../cib/store/disk.js';
-import { nodeDirectories } from './directories.js';
+import { nodeDirectories } from './fs/directories.js';
 
 /** Nodes of a lab are processes of one host. What the host has is not theirs: they neither change it nor control it. */
 

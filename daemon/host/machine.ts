@@ -1,4 +1,4 @@
-import type { Cancel, Clock } from './clock.js';
+import type { Cancel, Clock } from './time/clock.js';
 
 /** What every machine is told when its deadline has come. */
 export interface Tick {

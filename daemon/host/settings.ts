@@ -1,15 +1,15 @@
 import { mkdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { isTrue } from '../../cib/options/boolean.js';
-import type { Clock } from './clock.js';
-import { logFile as defaultLog, isLogUnwanted } from './directories.js';
-import { EVENTS_FILE } from './events.js';
+import { logFile as defaultLog, isLogUnwanted } from './fs/directories.js';
 import { isLab } from './lab.js';
-import { type Log, type LogLevel, openLog, withSyslog } from './log.js';
-import { rotate } from './log-file.js';
+import { EVENTS_FILE } from './logging/events.js';
+import { type Log, type LogLevel, openLog, withSyslog } from './logging/log.js';
+import { rotate } from './logging/log-file.js';
+import { openSyslog } from './logging/syslog.js';
 import { readDaemonOptions, type Shown } from './options/daemon.js';
 import { count, flag, value } from './options/option.js';
-import { openSyslog } from './syslog.js';
+import type { Clock } from './time/clock.js';
 
 /** Where a daemon of a node tells what it does. */
 export interface NodeLog {

@@ -1,8 +1,8 @@
 import { CibError } from '../../cib/result/error.js';
 import type { Accounts } from '../host/accounts.js';
-import type { Clock } from '../host/clock.js';
-import type { Log, LogLevel } from '../host/log.js';
-import type { SocketConnection } from '../host/socket-listener.js';
+import type { Log, LogLevel } from '../host/logging/log.js';
+import type { SocketConnection } from '../host/net/socket-listener.js';
+import type { Clock } from '../host/time/clock.js';
 import { encodeFrame, FRAME } from './frame.js';
 import { type Identity, identify } from './identity.js';
 import { writeError } from './message.js';

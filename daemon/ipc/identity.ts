@@ -1,7 +1,7 @@
 import { isPrivileged } from '../../cib/operations/request.js';
 import { CibError } from '../../cib/result/error.js';
 import type { Accounts } from '../host/accounts.js';
-import type { Credentials } from '../host/credentials.js';
+import type { Credentials } from '../host/net/credentials.js';
 
 /** Members of this group, and nobody else, may talk to daemons without being privileged. */
 export const CLIENT_GROUP = 'haclient';

@@ -1,10 +1,10 @@
 import { exitText } from '../../cib/cluster/history/text.js';
 import type { LauncherState } from '../clients/launcher/launcher.js';
-import type { ClusterEvent } from '../host/events.js';
-import type { LogEffect, LogLevel } from '../host/log.js';
+import type { ClusterEvent } from '../host/logging/events.js';
+import type { LogEffect, LogLevel } from '../host/logging/log.js';
 import type { Machine, Tick } from '../host/machine.js';
-import { FATAL, PANIC } from '../host/panic.js';
-import type { ProcessEnd } from '../host/subdaemon.js';
+import { FATAL, PANIC } from '../host/processes/panic.js';
+import type { ProcessEnd } from '../host/processes/subdaemon.js';
 import type { DaemonName } from '../ipc/location.js';
 import { Liveness, MOST_MISSED } from './liveness.js';
 

@@ -1,7 +1,7 @@
 import { readFileSync, renameSync, writeFileSync } from 'node:fs';
-import type { Clock } from '../host/clock.js';
-import { bootId, startOf } from '../host/process.js';
-import { type ProcessEnd, startDaemon } from '../host/subdaemon.js';
+import { bootId, startOf } from '../host/processes/process.js';
+import { type ProcessEnd, startDaemon } from '../host/processes/subdaemon.js';
+import type { Clock } from '../host/time/clock.js';
 
 /** A process: its id alone may be another's later. */
 interface Known {

@@ -7,11 +7,11 @@ import type { AdministrativeRequest } from '../clients/membership/embedded-admin
 import { parseDocument, type Section, valuesAt } from '../corosync/document.js';
 import { checkOptions } from '../corosync/options.js';
 import { systemAccounts } from '../host/accounts.js';
-import { systemClock } from '../host/clock.js';
-import { type Log, openLog } from '../host/log.js';
-import { runFirst } from '../host/priority.js';
-import { onSignals } from '../host/process.js';
-import { detach } from '../host/subdaemon.js';
+import { type Log, openLog } from '../host/logging/log.js';
+import { runFirst } from '../host/processes/priority.js';
+import { onSignals } from '../host/processes/process.js';
+import { detach } from '../host/processes/subdaemon.js';
+import { systemClock } from '../host/time/clock.js';
 import { runDirectories } from '../ipc/location.js';
 import { type Caller, serve } from '../ipc/service.js';
 import { EngineAdministration } from './administration.js';

@@ -1,4 +1,4 @@
-import type { Log } from '../host/log.js';
+import type { Log } from '../host/logging/log.js';
 
 /**
  * Set in the environment of a `pcs` that root runs for somebody else. It lets no agent look at parameters: these name

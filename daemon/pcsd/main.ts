@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { hostname } from 'node:os';
-import { systemClock } from '../host/clock.js';
-import { runDaemon, type Start } from '../host/lifetime.js';
+import { runDaemon, type Start } from '../host/processes/lifetime.js';
+import { systemClock } from '../host/time/clock.js';
 import { AREAS } from './areas.js';
 import { type Certificate, selfSigned } from './certificate.js';
 import { PATHS, type PcsdHost } from './host.js';

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
-import { loadNative } from '../host/native.js';
-import { startProgram } from '../host/program.js';
-import { commandFor } from '../host/subdaemon.js';
+import { loadNative } from '../host/ffi/native.js';
+import { startProgram } from '../host/processes/program.js';
+import { commandFor } from '../host/processes/subdaemon.js';
 
 /** Do a user and a password belong together? */
 export type CheckPassword = (user: string, password: string) => Promise<boolean>;

@@ -3,11 +3,11 @@ import { dirname } from 'node:path';
 import { PACEMAKER_VERSION } from '../../cib/document/product.js';
 import { CibError, fromFileError } from '../../cib/result/error.js';
 import { systemAccounts } from '../host/accounts.js';
+import { writeDurably } from '../host/fs/write.js';
 import { isLab, nodeFile, withheld } from '../host/lab.js';
-import type { Log } from '../host/log.js';
-import { startProgram } from '../host/program.js';
-import { type Services, servicesBy } from '../host/services.js';
-import { writeDurably } from '../host/write.js';
+import type { Log } from '../host/logging/log.js';
+import { startProgram } from '../host/processes/program.js';
+import { type Services, servicesBy } from '../host/processes/services.js';
 import { ON_BEHALF, type PcsdHost, type RunOptions, type ServiceName } from './host.js';
 
 /** Milliseconds that a program may take; a cluster may need long to stop. */

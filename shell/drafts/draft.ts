@@ -5,7 +5,7 @@ import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import { serialize } from '../../cib/xml/serialize.js';
-import { writeDurably } from '../../daemon/host/write.js';
+import { writeDurably } from '../../daemon/host/fs/write.js';
 import type { Workspace } from '../../tools/configuration/workspace/workspace.js';
 import type { Environment } from '../session.js';
 

@@ -1,4 +1,4 @@
-import { harmless } from '../../daemon/host/printable.js';
+import { harmless } from '../../daemon/host/logging/printable.js';
 import { writeAll } from '../../tools/command/write.js';
 import type { Console } from '../session.js';
 import { DISPLAYS, type Display, paintFor, wantsColor } from './colors.js';

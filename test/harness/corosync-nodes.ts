@@ -4,8 +4,8 @@ import { closeSync, openSync, writeFileSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
 import { openCorosync } from '../../daemon/clients/membership/corosync/corosync.js';
 import type { Membership } from '../../daemon/clients/membership/membership.js';
-import { systemClock } from '../../daemon/host/clock.js';
-import { loadNative } from '../../daemon/host/native.js';
+import { loadNative } from '../../daemon/host/ffi/native.js';
+import { systemClock } from '../../daemon/host/time/clock.js';
 import { corosyncConfiguration } from './corosync.js';
 
 const ADDRESS = '10.9.8.1';

@@ -11,7 +11,7 @@ import {
 import { executorOver } from '../../daemon/clients/executor/live.js';
 import { type Agents, ExecutorDriver } from '../../daemon/executor/driver.js';
 import { RemoteNodes } from '../../daemon/executor/remote-nodes.js';
-import type { ProgramEnd } from '../../daemon/host/program.js';
+import type { ProgramEnd } from '../../daemon/host/processes/program.js';
 import type { Caller, Service } from '../../daemon/ipc/service.js';
 import type { Host } from './host.js';
 import type { Random } from './random.js';

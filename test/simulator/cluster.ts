@@ -7,7 +7,7 @@ import type { Fencer, FencingAction, FencingEvent, FencingRequest } from '../../
 import type { Member } from '../../daemon/clients/membership/membership.js';
 import type { Scheduler } from '../../daemon/clients/scheduler/scheduler.js';
 import { ControllerDriver } from '../../daemon/controller/driver.js';
-import type { EventRecord } from '../../daemon/host/events.js';
+import type { EventRecord } from '../../daemon/host/logging/events.js';
 import { graphXml } from '../../daemon/scheduler/graph/graph-xml.js';
 import { schedule } from '../../daemon/scheduler/schedule.js';
 import { type Fault, Reality, simulatedExecutor } from './agents.js';

@@ -1,4 +1,4 @@
-import type { Cancel } from '../../daemon/host/clock.js';
+import type { Cancel } from '../../daemon/host/time/clock.js';
 
 interface Planned {
   readonly at: number;

@@ -6,7 +6,7 @@ import t from 'tap';
 import { CibError } from '../../cib/result/error.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import type { LiveClient } from '../../daemon/clients/cib/client.js';
-import { type Clock, systemClock } from '../../daemon/host/clock.js';
+import { type Clock, systemClock } from '../../daemon/host/time/clock.js';
 import { selfSigned } from '../../daemon/pcsd/certificate.js';
 import type { Exchange } from '../../daemon/pcsd/exchange.js';
 import { PATHS } from '../../daemon/pcsd/host.js';

@@ -1,7 +1,7 @@
 import { fromSystemError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import { parseDocument } from '../../cib/xml/parse.js';
-import { readText } from '../../daemon/host/text.js';
+import { readText } from '../../daemon/host/fs/text.js';
 import type { Context } from './context.js';
 
 /**

@@ -1,8 +1,8 @@
 import { closeSync, constants, readFileSync } from 'node:fs';
 import { fromSystemError } from '../../cib/result/error.js';
 import type { CibClient } from '../../daemon/clients/cib/client.js';
-import { openUnlessPlanted } from '../../daemon/host/link.js';
-import { useSystemZone } from '../../daemon/host/zone.js';
+import { openUnlessPlanted } from '../../daemon/host/fs/link.js';
+import { useSystemZone } from '../../daemon/host/time/zone.js';
 import type { Context } from './context.js';
 import { localDaemons } from './daemons.js';
 import { type LogPolicy, logPolicy } from './log.js';
@@ -57,7 +57,7 @@ export const processContext: MakeContext = (shape): Context => {
     now: () => new Date(),
     caller,
     // Loaded when needed: most commands read nothing.
-    stdin: async () => (await import('../../daemon/host/text.js')).readText('-'),
+    stdin: async () => (await import('../../daemon/host/fs/text.js')).readText('-'),
     write: (text) => processStreams.stdout(text),
     warn: (text) => processStreams.stderr(text),
     log,

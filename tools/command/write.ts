@@ -1,5 +1,5 @@
 import { fstatSync, writeSync } from 'node:fs';
-import { harmless } from '../../daemon/host/printable.js';
+import { harmless } from '../../daemon/host/logging/printable.js';
 
 /**
  * Write it all, now: the process may exit right after, and a pipe may be full or closed. A terminal

@@ -14,7 +14,7 @@ import { basename, dirname, join } from 'node:path';
 import { CibError } from '../../cib/result/error.js';
 import { foreignPart } from '../../daemon/clients/listener.js';
 import { parseDocument, setAt, writeDocument } from '../../daemon/corosync/document.js';
-import { logFile } from '../../daemon/host/directories.js';
+import { logFile } from '../../daemon/host/fs/directories.js';
 import { addNode, nodeNamed } from '../setup/corosync/nodes.js';
 
 /** Of what kind the nodes of a lab are. */

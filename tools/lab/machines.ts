@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { CibError } from '../../cib/result/error.js';
 import { NODE_MARK } from '../../daemon/host/lab.js';
-import { commandFor } from '../../daemon/host/subdaemon.js';
+import { commandFor } from '../../daemon/host/processes/subdaemon.js';
 import { shellLine } from '../setup/remote/runner.js';
 import { CLIENT, type LabLayout } from './layout.js';
 import { insidersOf, processesOf } from './processes.js';

@@ -4,7 +4,7 @@ import { connect } from 'node:net';
 import { join } from 'node:path';
 import { CibError } from '../../cib/result/error.js';
 import { NODE_MARK } from '../../daemon/host/lab.js';
-import { startDaemon } from '../../daemon/host/subdaemon.js';
+import { startDaemon } from '../../daemon/host/processes/subdaemon.js';
 import type { LabLayout } from './layout.js';
 import { processesOf, signalNode } from './processes.js';
 

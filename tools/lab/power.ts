@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { CibError } from '../../cib/result/error.js';
 import { connectToDaemon } from '../../daemon/clients/listener.js';
-import { listen } from '../../daemon/host/sockets.js';
+import { listen } from '../../daemon/host/net/sockets.js';
 import { CLIENT, type LabLayout } from './layout.js';
 
 /** What is done with a node's power; it throws CibError if it cannot. */

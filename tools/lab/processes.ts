@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { NODE_MARK } from '../../daemon/host/lab.js';
-import { startOf } from '../../daemon/host/process.js';
+import { startOf } from '../../daemon/host/processes/process.js';
 
 const ALL = /^\d+$/;
 

@@ -1,8 +1,8 @@
 import { spawn } from 'node:child_process';
 import { CibError, fromSystemError } from '../../cib/result/error.js';
 import type { LiveClient } from '../../daemon/clients/cib/client.js';
+import { writeDurably } from '../../daemon/host/fs/write.js';
 import type { Args } from '../../daemon/host/options/parse.js';
-import { writeDurably } from '../../daemon/host/write.js';
 import type { Context } from '../command/context.js';
 import { modeOfOutput } from '../command/write.js';
 import type { Mode } from './mode.js';

@@ -1,4 +1,4 @@
-import { harmless } from '../../daemon/host/printable.js';
+import { harmless } from '../../daemon/host/logging/printable.js';
 
 /** The terminal, as far as the console needs it. */
 export interface Terminal {

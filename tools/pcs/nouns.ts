@@ -1,4 +1,4 @@
-import type { NounIndex } from './command.js';
+import type { NounIndex } from './cli/command.js';
 
 /** What follows `pcs`. Each loads only its own modules. */
 export const NOUNS: NounIndex = {

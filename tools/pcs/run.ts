@@ -9,16 +9,16 @@ import {
   type OutputFormat,
   type PcsCommand,
   standsFor,
-} from './command.js';
-import { PcsContext } from './context.js';
-import { CommandLineError, Refused } from './errors.js';
-import { jsonLines, jsonText } from './json.js';
-import { renewedLine } from './older-lines.js';
-import { type OptionName, spelled } from './options.js';
-import { type Given, type Line, parseLine } from './parse.js';
-import { lineOf, type Report } from './reports.js';
-import { listed, plural, quoted } from './text.js';
-import { usageOf } from './usage.js';
+} from './cli/command.js';
+import { PcsContext } from './cli/context.js';
+import { CommandLineError, Refused } from './cli/errors.js';
+import { renewedLine } from './cli/older-lines.js';
+import { type OptionName, spelled } from './cli/options.js';
+import { type Given, type Line, parseLine } from './cli/parse.js';
+import { usageOf } from './cli/usage.js';
+import { jsonLines, jsonText } from './output/json.js';
+import { lineOf, type Report } from './output/reports.js';
+import { listed, plural, quoted } from './output/text.js';
 
 /** The pcs whose commands and output these are. */
 const PCS_VERSION = '0.12.3';

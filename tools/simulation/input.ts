@@ -3,7 +3,7 @@ import { remarkText } from '../../cib/upgrade/report.js';
 import type { UpgradeStep } from '../../cib/upgrade/step.js';
 import { Element } from '../../cib/xml/element.js';
 import { parseDocument } from '../../cib/xml/parse.js';
-import { readText } from '../../daemon/host/text.js';
+import { readText } from '../../daemon/host/fs/text.js';
 import type { Context } from '../command/context.js';
 
 /** Where the CIB to simulate comes from. */

@@ -49,7 +49,7 @@ async function upgradedTickets(
 
 /** The same for a CIB in a file. */
 export async function ticketsInFile(file: string, warn: (line: string) => void): Promise<ReadonlyMap<string, Ticket>> {
-  const { readText } = await import('../../daemon/host/text.js');
+  const { readText } = await import('../../daemon/host/fs/text.js');
   const { parseDocument } = await import('../../cib/xml/parse.js');
   let text: string;
   try {

@@ -4,10 +4,10 @@ import { ON_BEHALF } from '../../daemon/pcsd/host.js';
 import { localDaemons } from '../../tools/command/daemons.js';
 import { quoteWords } from '../../tools/command/quote.js';
 import type { MakeContext } from '../../tools/command/run.js';
+import { renewedLine } from '../../tools/pcs/cli/older-lines.js';
+import type { OptionName } from '../../tools/pcs/cli/options.js';
+import { parseLine } from '../../tools/pcs/cli/parse.js';
 import { NOUNS } from '../../tools/pcs/nouns.js';
-import { renewedLine } from '../../tools/pcs/older-lines.js';
-import type { OptionName } from '../../tools/pcs/options.js';
-import { parseLine } from '../../tools/pcs/parse.js';
 import { routeOf, runLine } from '../../tools/pcs/run.js';
 
 /** Nouns that are about the configuration, and not about hosts and their files. */

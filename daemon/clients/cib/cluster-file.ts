@@ -15,7 +15,7 @@ import {
 import type { Element } from '../../../cib/xml/element.js';
 import { parseDocument } from '../../../cib/xml/parse.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
-import { syncDirectory, writeDurably } from '../../host/write.js';
+import { syncDirectory, writeDurably } from '../../host/fs/write.js';
 
 /** Is it the file that the cluster on this host starts from? */
 export function isClusterFile(path: string): boolean {

@@ -10,9 +10,9 @@ import type { UpgradeStep } from '../../../cib/upgrade/step.js';
 import { Element } from '../../../cib/xml/element.js';
 import { parseDocument } from '../../../cib/xml/parse.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
-import { withLock } from '../../host/lock.js';
-import { compressed, readText, STANDARD_INPUT } from '../../host/text.js';
-import { writeDurably } from '../../host/write.js';
+import { withLock } from '../../host/fs/lock.js';
+import { compressed, readText, STANDARD_INPUT } from '../../host/fs/text.js';
+import { writeDurably } from '../../host/fs/write.js';
 import type { CibClient, Log, Reply } from './client.js';
 import { fileEnvironment, validateFile } from './file-environment.js';
 

@@ -2,7 +2,7 @@ import type { CallOptions, Operation, Origin, Request, Version } from '../../../
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { serialize } from '../../../cib/xml/serialize.js';
-import { printable } from '../../host/printable.js';
+import { printable } from '../../host/logging/printable.js';
 import type { HistoryRange, Interest, JournalEntry } from './client.js';
 
 /** Raised when a message changes its meaning; what is only added is told by `FEATURES`. */

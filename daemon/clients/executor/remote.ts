@@ -1,6 +1,6 @@
 import { connect, type Socket } from 'node:net';
 import { CibError } from '../../../cib/result/error.js';
-import type { SocketConnection } from '../../host/socket-listener.js';
+import type { SocketConnection } from '../../host/net/socket-listener.js';
 import { encodeFrame, FRAME } from '../../ipc/frame.js';
 import { type DaemonName, type LocationEnvironment, socketPaths } from '../../ipc/location.js';
 import { secure } from '../../ipc/remote/secure-stream.js';

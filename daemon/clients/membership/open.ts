@@ -1,6 +1,6 @@
 import { hostname } from 'node:os';
 import { CibError } from '../../../cib/result/error.js';
-import type { Clock } from '../../host/clock.js';
+import type { Clock } from '../../host/time/clock.js';
 import { connectDaemon } from '../connection.js';
 import type { Administration } from './administration.js';
 import { aloneMembership } from './alone.js';

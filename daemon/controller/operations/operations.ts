@@ -2,7 +2,7 @@ import { Exit } from '../../../cib/cluster/history/operation.js';
 import { int } from '../../../cib/number/int.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { ActionResult, AgentReference, ResourceAction } from '../../clients/executor/executor.js';
-import type { LogLevel } from '../../host/log.js';
+import type { LogLevel } from '../../host/logging/log.js';
 import type { GraphAction, GraphNode } from '../transition/graph.js';
 import { readKey } from '../transition/key.js';
 import type { Answer, Cancellation, OperationEffect, OperationEvent } from './effects.js';

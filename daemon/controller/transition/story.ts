@@ -1,4 +1,4 @@
-import type { LogEffect } from '../../host/log.js';
+import type { LogEffect } from '../../host/logging/log.js';
 import type { TransitionExecution } from './execution.js';
 
 /** So many reasons are told. */

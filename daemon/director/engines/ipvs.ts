@@ -1,5 +1,5 @@
 import { CibError } from '../../../cib/result/error.js';
-import { type ProgramEnd, startProgram } from '../../host/program.js';
+import { type ProgramEnd, startProgram } from '../../host/processes/program.js';
 import { changeTable, serverKey, type Table, type TableChange } from '../table.js';
 import { readCommand, writeCommand } from './commands.js';
 import type { Engine } from './engine.js';

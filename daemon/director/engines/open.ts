@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { networkInterfaces } from 'node:os';
 import { CibError } from '../../../cib/result/error.js';
-import { startProgram } from '../../host/program.js';
+import { startProgram } from '../../host/processes/program.js';
 import type { Engine } from './engine.js';
 import { ipvsEngine } from './ipvs.js';
 import { type NftablesEngine, nftablesEngine, type PacketFilter } from './nftables.js';

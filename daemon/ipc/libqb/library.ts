@@ -1,7 +1,7 @@
 /** The server side of libqb 2, as qb/qbipcs.h declares it. Only what is used here. */
 import { CibError } from '../../../cib/result/error.js';
-import { declarePolling } from '../../host/descriptor-watch.js';
-import { loadNative, type Native } from '../../host/native.js';
+import { declarePolling } from '../../host/ffi/descriptor-watch.js';
+import { loadNative, type Native } from '../../host/ffi/native.js';
 
 function declare(native: Native) {
   const qb = native.load('libqb.so.100');

@@ -2,10 +2,10 @@ import { constants } from 'node:os';
 import { getSystemErrorName } from 'node:util';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { type Credentials, peerOf } from '../../host/credentials.js';
-import { DescriptorWatch } from '../../host/descriptor-watch.js';
-import { loadLibc } from '../../host/libc.js';
-import type { Log } from '../../host/log.js';
+import { DescriptorWatch } from '../../host/ffi/descriptor-watch.js';
+import { loadLibc } from '../../host/ffi/libc.js';
+import type { Log } from '../../host/logging/log.js';
+import { type Credentials, peerOf } from '../../host/net/credentials.js';
 import { type Libqb, loadLibqb } from './library.js';
 import { type Packet, readPacket, writePacket } from './packet.js';
 

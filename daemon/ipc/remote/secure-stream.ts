@@ -1,6 +1,6 @@
 import { createHash, randomBytes } from 'node:crypto';
 import type { Socket } from 'node:net';
-import type { SocketConnection } from '../../host/socket-listener.js';
+import type { SocketConnection } from '../../host/net/socket-listener.js';
 import { type Ciphers, Handshake, MAX_PLAIN } from './noise.js';
 
 /** Version of what is spoken over the connection. */

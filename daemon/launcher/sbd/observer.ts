@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { CibError } from '../../../cib/result/error.js';
 import type { LiveClient } from '../../clients/cib/client.js';
-import type { Clock } from '../../host/clock.js';
+import type { Clock } from '../../host/time/clock.js';
 import { type Standing, standingIn, UNKNOWN } from './standing.js';
 
 /** Milliseconds between two readings of a CIB that keeps changing: at least, and at most. */

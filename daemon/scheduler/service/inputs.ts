@@ -1,8 +1,8 @@
 import { mkdir, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { int } from '../../../cib/number/int.js';
-import { bzip2To } from '../../host/bzip2.js';
-import { systemFiles } from '../../host/files.js';
+import { bzip2To } from '../../host/fs/bzip2.js';
+import { systemFiles } from '../../host/fs/files.js';
 
 /** Why an input is kept: those that something is wrong with are kept longer. */
 export type Series = 'pe-error' | 'pe-warn' | 'pe-input';

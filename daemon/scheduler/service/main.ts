@@ -1,6 +1,6 @@
 import { systemAccounts } from '../../host/accounts.js';
-import { nodeDirectories } from '../../host/directories.js';
-import { runDaemon } from '../../host/lifetime.js';
+import { nodeDirectories } from '../../host/fs/directories.js';
+import { runDaemon } from '../../host/processes/lifetime.js';
 import { runDirectories } from '../../ipc/location.js';
 import { serve } from '../../ipc/service.js';
 import { SavedInputs } from './inputs.js';

@@ -5,7 +5,7 @@ import { parseXml } from '../../../cib/xml/parse.js';
 import { parsePlain } from '../../../cib/xml/plain.js';
 import { serialize } from '../../../cib/xml/serialize.js';
 import type { SchedulingReply, SchedulingRequest } from '../../clients/scheduler/scheduler.js';
-import type { Log } from '../../host/log.js';
+import type { Log } from '../../host/logging/log.js';
 import type { Service } from '../../ipc/service.js';
 import { graphXml } from '../graph/graph-xml.js';
 import { changeLog } from '../graph/summary.js';

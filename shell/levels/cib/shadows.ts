@@ -111,7 +111,7 @@ async function impactOf(session: Session, name: string): Promise<Impact> {
     import('../../../daemon/clients/cib/open.js'),
     import('../../../tools/configuration/impact/edits.js'),
     import('../../../cib/xml/parse.js'),
-    import('../../../daemon/host/text.js'),
+    import('../../../daemon/host/fs/text.js'),
   ]);
   const cib = parseDocument(await readText(shadowFile(name, session.env)));
   const client = await openCib(realEnvironment(session), 'crm', undefined, { unchecked: true });
@@ -158,8 +158,8 @@ export const IMPORT = command({
     const [{ parseDocument }, { serializePretty }, { readText }, { writeDurably }] = await Promise.all([
       import('../../../cib/xml/parse.js'),
       import('../../../cib/xml/serialize.js'),
-      import('../../../daemon/host/text.js'),
-      import('../../../daemon/host/write.js'),
+      import('../../../daemon/host/fs/text.js'),
+      import('../../../daemon/host/fs/write.js'),
     ]);
     const text = await contentOf(file, readText);
     const cib = inFile(file, () => parseDocument(text));

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
-import { writeDurably } from '../../../daemon/host/write.js';
+import { writeDurably } from '../../../daemon/host/fs/write.js';
 import { isYes } from '../../../tools/configuration/boolean.js';
 import { ELEMENT, Elements, elements } from '../../answer/elements.js';
 import { either, flag, list, object, text } from '../../answer/shape.js';

@@ -6,7 +6,7 @@ import type { Element } from '../../../cib/xml/element.js';
 import { parseDocument } from '../../../cib/xml/parse.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
 import { shadowFile } from '../../../daemon/clients/cib/shadow.js';
-import { readText } from '../../../daemon/host/text.js';
+import { readText } from '../../../daemon/host/fs/text.js';
 import type { Session } from '../../session.js';
 import { runTool } from '../../tool.js';
 

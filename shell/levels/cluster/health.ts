@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { CibError } from '../../../cib/result/error.js';
-import { type Services, servicesBy } from '../../../daemon/host/services.js';
+import { type Services, servicesBy } from '../../../daemon/host/processes/services.js';
 import { configurationFile } from '../../../tools/setup/corosync/file.js';
 import { onEach } from '../../../tools/setup/remote/fanout.js';
 import { clusterNodes } from '../../../tools/setup/remote/members.js';

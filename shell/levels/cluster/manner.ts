@@ -1,6 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
 import { isLab } from '../../../daemon/host/lab.js';
-import { servicesBy } from '../../../daemon/host/services.js';
+import { servicesBy } from '../../../daemon/host/processes/services.js';
 import type { Setup } from '../../../tools/setup/bootstrap/setup.js';
 import type { Session } from '../../session.js';
 

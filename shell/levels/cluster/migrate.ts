@@ -1,5 +1,5 @@
 import { CibError } from '../../../cib/result/error.js';
-import { commandFolder } from '../../../daemon/host/subdaemon.js';
+import { commandFolder } from '../../../daemon/host/processes/subdaemon.js';
 import { migrate } from '../../../tools/setup/migration/migrate.js';
 import { standing } from '../../../tools/setup/migration/standing.js';
 import { optionsHelp, withOptions } from '../../grammar/options.js';

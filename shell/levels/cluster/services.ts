@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { CibError } from '../../../cib/result/error.js';
 import { valuesAt } from '../../../daemon/corosync/document.js';
-import { isActive, type Services, servicesBy } from '../../../daemon/host/services.js';
+import { isActive, type Services, servicesBy } from '../../../daemon/host/processes/services.js';
 import { configurationFile, readConfiguration } from '../../../tools/setup/corosync/file.js';
 import { nodeError, onEach } from '../../../tools/setup/remote/fanout.js';
 import { type Command, type CommandResult, command, type Message } from '../../level.js';

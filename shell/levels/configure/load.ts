@@ -1,5 +1,5 @@
 import { CibError, fromFileError } from '../../../cib/result/error.js';
-import { readText as readFile } from '../../../daemon/host/text.js';
+import { readText as readFile } from '../../../daemon/host/fs/text.js';
 import { NODE } from '../../../tools/configuration/kinds.js';
 import type { PlacedDraft } from '../../../tools/configuration/objects.js';
 import { update } from '../../../tools/configuration/workspace/update.js';

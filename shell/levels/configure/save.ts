@@ -1,5 +1,5 @@
 import { fromFileError } from '../../../cib/result/error.js';
-import { writeDurably } from '../../../daemon/host/write.js';
+import { writeDurably } from '../../../daemon/host/fs/write.js';
 import { text as textShape } from '../../answer/shape.js';
 import { many, word } from '../../grammar/argument.js';
 import { FILE } from '../../grammar/expectation.js';

@@ -1,6 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
 import { valuesAt } from '../../../daemon/corosync/document.js';
-import { isActive, servicesBy } from '../../../daemon/host/services.js';
+import { isActive, servicesBy } from '../../../daemon/host/processes/services.js';
 import { nodesOf } from '../../../tools/configuration/workspace/nodes.js';
 import { readConfiguration } from '../../../tools/setup/corosync/file.js';
 import { hasDevice } from '../../../tools/setup/corosync/nodes.js';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { CibError } from '../../../cib/result/error.js';
 import { parseDocument } from '../../../cib/xml/parse.js';
 import type { CibClient } from '../../../daemon/clients/cib/client.js';
-import { readText } from '../../../daemon/host/text.js';
+import { readText } from '../../../daemon/host/fs/text.js';
 import { LIVE } from '../../../tools/report/history/report.js';
 import { Elements } from '../../answer/elements.js';
 import { either, LINES } from '../../answer/shape.js';

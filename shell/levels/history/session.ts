@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { basename, dirname, join } from 'node:path';
 import { CibError } from '../../../cib/result/error.js';
-import { writeDurably } from '../../../daemon/host/write.js';
+import { writeDurably } from '../../../daemon/host/fs/write.js';
 import {
   deleteSession,
   existing,

@@ -1,8 +1,8 @@
 import { CibError } from '../../../cib/result/error.js';
 import { parseDocument } from '../../../cib/xml/parse.js';
 import { shadowFile } from '../../../daemon/clients/cib/shadow.js';
-import { readText } from '../../../daemon/host/text.js';
-import { writeDurably } from '../../../daemon/host/write.js';
+import { readText } from '../../../daemon/host/fs/text.js';
+import { writeDurably } from '../../../daemon/host/fs/write.js';
 import { type Explorer, numberOf } from '../../../tools/report/history/explorer.js';
 import { attributesOf, shortName, type Transition } from '../../../tools/report/history/scan.js';
 import { storyLine } from '../../../tools/report/history/story.js';

@@ -1,5 +1,5 @@
 import { CibError } from '../../../cib/result/error.js';
-import { isActive, type Services, servicesBy } from '../../../daemon/host/services.js';
+import { isActive, type Services, servicesBy } from '../../../daemon/host/processes/services.js';
 import { nodeError, onEach } from '../../../tools/setup/remote/fanout.js';
 import { clusterNodes } from '../../../tools/setup/remote/members.js';
 import type { Host, Runner } from '../../../tools/setup/remote/runner.js';

@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { CibError, fromSystemError } from '../../../cib/result/error.js';
-import { writeDurably } from '../../../daemon/host/write.js';
+import { writeDurably } from '../../../daemon/host/fs/write.js';
 import { list, maybe, object, text } from '../../answer/shape.js';
 import { choice, flags, many, optional, sequence, word } from '../../grammar/argument.js';
 import { found, fromWorld } from '../../grammar/expectation.js';

@@ -1,7 +1,7 @@
 import t from 'tap';
 import { CibError, type ErrorCode } from '../../../cib/result/error.js';
 import { untilThere } from '../../../daemon/clients/patience.js';
-import type { Clock } from '../../../daemon/host/clock.js';
+import type { Clock } from '../../../daemon/host/time/clock.js';
 
 /** Time passes only when somebody waits for it. */
 function quickClock(): Clock {

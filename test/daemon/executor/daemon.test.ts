@@ -12,8 +12,8 @@ import { FenceDevices } from '../../../daemon/executor/fencing.js';
 import { RemoteNodes } from '../../../daemon/executor/remote-nodes.js';
 import { SystemdUnits } from '../../../daemon/executor/systemd.js';
 import { systemAccounts } from '../../../daemon/host/accounts.js';
-import { systemClock } from '../../../daemon/host/clock.js';
 import { BusError } from '../../../daemon/host/dbus/bus.js';
+import { systemClock } from '../../../daemon/host/time/clock.js';
 import { serve } from '../../../daemon/ipc/service.js';
 
 /** An agent that keeps its state in a file, and tells what it was given. */

@@ -9,7 +9,7 @@ import { connectRemoteExecutor } from '../../../daemon/clients/executor/remote.j
 import { type Agents, ExecutorDriver } from '../../../daemon/executor/driver.js';
 import { RemoteService, serveRemote } from '../../../daemon/executor/remote.js';
 import { systemAccounts } from '../../../daemon/host/accounts.js';
-import { systemClock } from '../../../daemon/host/clock.js';
+import { systemClock } from '../../../daemon/host/time/clock.js';
 import { type Caller, serve } from '../../../daemon/ipc/service.js';
 
 const KEY = Buffer.from('a key that both have');

@@ -5,9 +5,9 @@ import { join } from 'node:path';
 import t from 'tap';
 import type { ResourceAction } from '../../../daemon/clients/executor/executor.js';
 import { SystemdUnits } from '../../../daemon/executor/systemd.js';
-import { systemClock } from '../../../daemon/host/clock.js';
 import { connectSystemBus } from '../../../daemon/host/dbus/bus.js';
 import { type BusMessage, type BusValue, readMessage, writeMessage } from '../../../daemon/host/dbus/message.js';
+import { systemClock } from '../../../daemon/host/time/clock.js';
 
 const SYSTEMD = 'org.freedesktop.systemd1';
 

@@ -7,7 +7,7 @@ import { connectFencer } from '../../../daemon/clients/fencer/live.js';
 import { aloneMembership } from '../../../daemon/clients/membership/alone.js';
 import { FencerDriver } from '../../../daemon/fencer/driver.js';
 import { systemAccounts } from '../../../daemon/host/accounts.js';
-import { systemClock as clock } from '../../../daemon/host/clock.js';
+import { systemClock as clock } from '../../../daemon/host/time/clock.js';
 import { serve } from '../../../daemon/ipc/service.js';
 
 t.test('who listens hears of all fencing, though it has never asked for any', async (t) => {

@@ -1,5 +1,5 @@
 import t from 'tap';
-import { openDatagrams } from '../../../daemon/host/datagrams.js';
+import { openDatagrams } from '../../../daemon/host/net/datagrams.js';
 
 const ADDRESS = '127.0.0.1';
 const [FIRST, SECOND, NOBODY] = [25_701, 25_702, 25_703];

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import t from 'tap';
-import { openLog } from '../../../daemon/host/log.js';
-import { rotate } from '../../../daemon/host/log-file.js';
+import { openLog } from '../../../daemon/host/logging/log.js';
+import { rotate } from '../../../daemon/host/logging/log-file.js';
 
 t.test('events, and problems that are none, are lines of JSON that only their owner reads', async (t) => {
   const folder = t.testdir();

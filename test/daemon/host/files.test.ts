@@ -2,11 +2,11 @@ import { spawnSync } from 'node:child_process';
 import { chmodSync, lstatSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { lchown } from 'node:fs/promises';
 import t from 'tap';
-import { lockDirectory } from '../../../daemon/host/directory-lock.js';
-import { replaceFile, systemFiles } from '../../../daemon/host/files.js';
-import { withLock } from '../../../daemon/host/lock.js';
-import { LogFile } from '../../../daemon/host/log-file.js';
-import { writeDurably } from '../../../daemon/host/write.js';
+import { lockDirectory } from '../../../daemon/host/fs/directory-lock.js';
+import { replaceFile, systemFiles } from '../../../daemon/host/fs/files.js';
+import { withLock } from '../../../daemon/host/fs/lock.js';
+import { writeDurably } from '../../../daemon/host/fs/write.js';
+import { LogFile } from '../../../daemon/host/logging/log-file.js';
 
 t.test('no link leads out of a directory that others may write to', async (t) => {
   const folder = t.testdir({ victim: 'secret', cib: {} });

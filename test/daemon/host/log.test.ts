@@ -2,7 +2,7 @@ import { readFileSync, renameSync, statSync, symlinkSync } from 'node:fs';
 import { lchown } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import t from 'tap';
-import { openLog } from '../../../daemon/host/log.js';
+import { openLog } from '../../../daemon/host/logging/log.js';
 
 const NOW = new Date(2026, 0, 7, 9, 5, 3, 42).getTime();
 const logTo = (file: string) => openLog('a-daemon', 'info', () => NOW, file);

@@ -1,6 +1,6 @@
 import t from 'tap';
-import type { Clock } from '../../../daemon/host/clock.js';
 import { type Machine, runMachine, type Tick } from '../../../daemon/host/machine.js';
+import type { Clock } from '../../../daemon/host/time/clock.js';
 
 /** Time that passes only when it is told to. */
 class Hands implements Clock {

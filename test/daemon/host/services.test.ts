@@ -1,5 +1,5 @@
 import t from 'tap';
-import { IF_INSTALLED, type ProgramRunner, servicesBy } from '../../../daemon/host/services.js';
+import { IF_INSTALLED, type ProgramRunner, servicesBy } from '../../../daemon/host/processes/services.js';
 
 /** A node without systemd: what its programs answer, by the beginning of the line. */
 function scripts(answers: Record<string, Partial<Awaited<ReturnType<ProgramRunner['run']>>>>) {

@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
 import t from 'tap';
-import { LOG_LEVELS, withSyslog } from '../../../daemon/host/log.js';
+import { LOG_LEVELS, withSyslog } from '../../../daemon/host/logging/log.js';
 import { logFacility, openNodeLog } from '../../../daemon/host/settings.js';
 
 const FACILITIES = [

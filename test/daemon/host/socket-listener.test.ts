@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import t, { type Test } from 'tap';
-import * as listener from '../../../daemon/host/socket-listener.js';
+import * as listener from '../../../daemon/host/net/socket-listener.js';
 
 /** From dist/js/test/daemon/host. */
 const root = fileURLToPath(new URL('../../../../..', import.meta.url));

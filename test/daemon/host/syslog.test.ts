@@ -1,8 +1,8 @@
 import { closeSync, readSync } from 'node:fs';
 import t from 'tap';
-import { loadLibc } from '../../../daemon/host/libc.js';
-import { loadNative } from '../../../daemon/host/native.js';
-import { openSyslog } from '../../../daemon/host/syslog.js';
+import { loadLibc } from '../../../daemon/host/ffi/libc.js';
+import { loadNative } from '../../../daemon/host/ffi/native.js';
+import { openSyslog } from '../../../daemon/host/logging/syslog.js';
 
 /** Node has no sockets for datagrams within a host. @returns its descriptor, which does not wait */
 async function listenAt(path: string): Promise<number> {

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
-import { compressed, readText } from '../../../daemon/host/text.js';
+import { compressed, readText } from '../../../daemon/host/fs/text.js';
 
 const TEXT = '<cib description="café"/>\n';
 

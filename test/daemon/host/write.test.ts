@@ -59,8 +59,8 @@ t.test('a directory that cannot be written to', { skip: !isRoot && 'only root ca
   chmodSync(file, 0o666);
   chmodSync(directory, 0o755);
   // Node itself may lie where only root can read: what matters is who writes.
-  const script = `import { writeDurably } from ${JSON.stringify(join(dirname(MAIN), 'daemon', 'host', 'write.js'))};
-    import { withLock } from ${JSON.stringify(join(dirname(MAIN), 'daemon', 'host', 'lock.js'))};
+  const script = `import { writeDurably } from ${JSON.stringify(join(dirname(MAIN), 'daemon', 'host', 'fs', 'write.js'))};
+    import { withLock } from ${JSON.stringify(join(dirname(MAIN), 'daemon', 'host', 'fs', 'lock.js'))};
     process.setuid(65534); await withLock('${file}', async () => writeDurably('${file}', 'new'));`;
   // Without what the test runner has every Node do, which needs to write files of root's.
   const command = ['-i', process.execPath, '--input-type=module', '-e', script];

@@ -1,7 +1,7 @@
 import t from 'tap';
 import { readAccounts } from '../../../daemon/host/accounts.js';
-import type { Clock } from '../../../daemon/host/clock.js';
-import type { SocketConnection } from '../../../daemon/host/socket-listener.js';
+import type { SocketConnection } from '../../../daemon/host/net/socket-listener.js';
+import type { Clock } from '../../../daemon/host/time/clock.js';
 import { Admission, type AdmissionLimits } from '../../../daemon/ipc/admission.js';
 
 const [ANN, BOB, EVE] = [1000, 1001, 1002];

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
-import { compressed } from '../../../daemon/host/text.js';
+import { compressed } from '../../../daemon/host/fs/text.js';
 import { CLUSTER, clusterBench } from './cluster.js';
 
 const at = (clock: string, node: string, text: string) => `2019-03-22T${clock}+00:00 ${node} ${text}`;

@@ -1,5 +1,5 @@
 import t from 'tap';
-import { renewedLine } from '../../../tools/pcs/older-lines.js';
+import { renewedLine } from '../../../tools/pcs/cli/older-lines.js';
 
 /** What guides for older versions say, and what it is today; undefined if it still is that. */
 const LINES: Readonly<Record<string, string | undefined>> = {

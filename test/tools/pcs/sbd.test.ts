@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
-import { pack } from '../../../daemon/host/packing.js';
+import { pack } from '../../../daemon/host/fs/packing.js';
 import { PATHS } from '../../../daemon/pcsd/host.js';
 import { tar } from '../../../tools/report/collect/files.js';
 import { pcs } from '../../harness/pcs.js';

@@ -1,13 +1,13 @@
 import { isTrue } from '../../../cib/options/boolean.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { ConfigurationEditor } from '../../configuration/workspace/configuration.js';
-import type { Answer, Noun, PcsCommand } from '../command.js';
-import type { PcsContext } from '../context.js';
-import { CommandLineError } from '../errors.js';
-import { formerly } from '../older.js';
+import type { Answer, Noun, PcsCommand } from '../cli/command.js';
+import type { PcsContext } from '../cli/context.js';
+import { CommandLineError } from '../cli/errors.js';
+import { formerly } from '../cli/older.js';
+import { indented } from '../output/text.js';
 import { setProperties } from '../property/edit.js';
 import { PROPERTIES } from '../property/parameters.js';
-import { indented } from '../text.js';
 import { Acls, type Permission } from './edit.js';
 
 /** Edit the access control lists, and write them if nothing was wrong. */

@@ -1,9 +1,9 @@
 import { Element } from '../../../cib/xml/element.js';
 import type { ConfigurationEditor } from '../../configuration/workspace/configuration.js';
-import { findElement, notThere, searchProblem } from '../elements.js';
-import { idProblems, taken, wrongValue } from '../messages.js';
-import { freeId } from '../nvset.js';
-import type { Reports } from '../reports.js';
+import { findElement, notThere, searchProblem } from '../editing/elements.js';
+import { freeId } from '../editing/nvset.js';
+import { idProblems, taken, wrongValue } from '../output/messages.js';
+import type { Reports } from '../output/reports.js';
 
 export interface Permission {
   /** `read`, `write` or `deny` */

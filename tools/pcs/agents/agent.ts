@@ -2,8 +2,8 @@ import { FENCING_PARAMETERS } from '../../../cib/options/fencing.js';
 import { CibError } from '../../../cib/result/error.js';
 import { type AgentMetadata, type Parameter, parseMetadata } from '../../../daemon/agents/metadata.js';
 import { type AgentName, agentText } from '../../../daemon/agents/name.js';
-import type { PcsContext } from '../context.js';
-import { runTool } from '../tool.js';
+import type { PcsContext } from '../cli/context.js';
+import { runTool } from '../system/tool.js';
 
 /** An agent as pcs sees it: with the parameters that Pacemaker and the agents' library add. */
 export interface Agent {

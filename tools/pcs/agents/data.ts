@@ -1,5 +1,5 @@
-import type { PcsCommand } from '../command.js';
-import { CommandLineError, Refused } from '../errors.js';
+import type { PcsCommand } from '../cli/command.js';
+import { CommandLineError, Refused } from '../cli/errors.js';
 import { advisedOperations, type Operation } from '../resource/operations.js';
 import { type Agent, type AgentParameter, readAgent } from './agent.js';
 import type { ParameterData } from './describe.js';

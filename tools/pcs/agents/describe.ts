@@ -1,4 +1,4 @@
-import { indented, listed } from '../text.js';
+import { indented, listed } from '../output/text.js';
 
 /** A parameter of an agent, or an option of the cluster, in the form that JSON output has. */
 export interface ParameterData {

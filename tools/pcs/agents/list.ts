@@ -1,6 +1,6 @@
 import type { AgentName } from '../../../daemon/agents/name.js';
-import type { PcsContext } from '../context.js';
-import { runTool } from '../tool.js';
+import type { PcsContext } from '../cli/context.js';
+import { runTool } from '../system/tool.js';
 
 /** Which agents there are on this host. */
 

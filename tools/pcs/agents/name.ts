@@ -1,7 +1,7 @@
 import { type AgentName, agentText } from '../../../daemon/agents/name.js';
-import type { PcsContext } from '../context.js';
-import { Refused } from '../errors.js';
-import { enumerated } from '../messages.js';
+import type { PcsContext } from '../cli/context.js';
+import { Refused } from '../cli/errors.js';
+import { enumerated } from '../output/messages.js';
 import { agentTypes, standardsAndProviders } from './list.js';
 
 /** Classes that a CIB can name. */

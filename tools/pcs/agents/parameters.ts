@@ -1,10 +1,10 @@
 import type { Element } from '../../../cib/xml/element.js';
 import { ON_BEHALF } from '../../../daemon/pcsd/host.js';
-import { checkNames, checkNotEmpty, type Options } from '../checks.js';
-import type { PcsContext } from '../context.js';
-import { deprecatedOption, missingOptions } from '../messages.js';
-import { valueIn, valuesIn } from '../nvset.js';
-import { listed, plural, quoted } from '../text.js';
+import type { PcsContext } from '../cli/context.js';
+import { valueIn, valuesIn } from '../editing/nvset.js';
+import { deprecatedOption, missingOptions } from '../output/messages.js';
+import { listed, plural, quoted } from '../output/text.js';
+import { checkNames, checkNotEmpty, type Options } from '../validation/checks.js';
 import { type Agent, isStonith } from './agent.js';
 import { type Validation, validated, validationText } from './validate.js';
 

@@ -1,9 +1,9 @@
 import { CibError } from '../../../cib/result/error.js';
 import { parseXml } from '../../../cib/xml/parse.js';
-import type { Options } from '../checks.js';
-import type { PcsContext } from '../context.js';
-import { byCharacters, indented } from '../text.js';
-import { runTool } from '../tool.js';
+import type { PcsContext } from '../cli/context.js';
+import { byCharacters, indented } from '../output/text.js';
+import { runTool } from '../system/tool.js';
+import type { Options } from '../validation/checks.js';
 import { type Agent, isStonith } from './agent.js';
 
 /** What an agent says of its parameters. */

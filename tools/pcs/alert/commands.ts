@@ -1,14 +1,14 @@
 import { Element } from '../../../cib/xml/element.js';
 import type { ConfigurationEditor } from '../../configuration/workspace/configuration.js';
-import type { Answer, Noun, OutputFormat, PcsCommand } from '../command.js';
-import type { PcsContext } from '../context.js';
-import { findElement, searchProblem } from '../elements.js';
-import { CommandLineError } from '../errors.js';
-import { jsonText } from '../json.js';
-import { idProblems, missingOptions, taken } from '../messages.js';
-import { cleaned, freeId, setValues } from '../nvset.js';
-import { formerly } from '../older.js';
-import { byKeyword, pairs, pairsOf } from '../words.js';
+import type { Answer, Noun, OutputFormat, PcsCommand } from '../cli/command.js';
+import type { PcsContext } from '../cli/context.js';
+import { CommandLineError } from '../cli/errors.js';
+import { formerly } from '../cli/older.js';
+import { byKeyword, pairs, pairsOf } from '../cli/words.js';
+import { findElement, searchProblem } from '../editing/elements.js';
+import { cleaned, freeId, setValues } from '../editing/nvset.js';
+import { jsonText } from '../output/json.js';
+import { idProblems, missingOptions, taken } from '../output/messages.js';
 import { alertCommands, alertData, alertLines, olderData } from './show.js';
 
 const FORMATS: readonly OutputFormat[] = ['cmd', 'json'];

@@ -1,7 +1,7 @@
 import type { Element } from '../../../cib/xml/element.js';
-import { type SetData, setData, setLines } from '../nvset-text.js';
+import { type SetData, setData, setLines } from '../editing/nvset-text.js';
+import { indented, listed, shellPairs, shellWord } from '../output/text.js';
 import { unjudged } from '../rules/data.js';
-import { indented, listed, shellPairs, shellWord } from '../text.js';
 
 /** What alerts and recipients have in common, in the form that JSON output has. */
 interface Described {

@@ -1,5 +1,5 @@
-import type { Noun, PcsCommand } from '../command.js';
-import type { OptionName } from '../options.js';
+import type { Noun, PcsCommand } from '../cli/command.js';
+import type { OptionName } from '../cli/options.js';
 import { createResource, destroy, removeResource } from './cluster.js';
 import { addTicket, removeTicket, setup, switchAuthfile } from './configure.js';
 import { cleanup, hand, restart, service, stand, status } from './operate.js';

@@ -1,9 +1,9 @@
-import type { PcsContext } from '../context.js';
-import { CommandLineError, Refused } from '../errors.js';
-import { emptyValue, unknownOptions, wrongValue } from '../messages.js';
-import { isSet } from '../settings.js';
-import { byCharacters, listed } from '../text.js';
-import { byKeyword, pairs } from '../words.js';
+import type { PcsContext } from '../cli/context.js';
+import { CommandLineError, Refused } from '../cli/errors.js';
+import { byKeyword, pairs } from '../cli/words.js';
+import { emptyValue, unknownOptions, wrongValue } from '../output/messages.js';
+import { byCharacters, listed } from '../output/text.js';
+import { isSet } from '../system/settings.js';
 import { type BoothLine, hasTicket, isGlobal, TICKET_OPTIONS, withOption } from './config.js';
 import { boothFiles, createBooth, readBooth, saveBooth } from './files.js';
 

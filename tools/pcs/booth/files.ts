@@ -1,14 +1,14 @@
 import { randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, extname } from 'node:path';
+import { writeDurably } from '../../../daemon/host/fs/write.js';
 import { isLab } from '../../../daemon/host/lab.js';
-import { writeDurably } from '../../../daemon/host/write.js';
 import { PATHS } from '../../../daemon/pcsd/host.js';
-import type { PcsContext } from '../context.js';
+import type { PcsContext } from '../cli/context.js';
+import { Refused } from '../cli/errors.js';
 import { reasonOf } from '../corosync/file.js';
-import { Refused } from '../errors.js';
-import { placeOf } from '../settings.js';
-import { plural } from '../text.js';
+import { plural } from '../output/text.js';
+import { placeOf } from '../system/settings.js';
 import { type BoothLine, parseBooth, writeBooth } from './config.js';
 
 /** The configuration and key of a booth instance, or those that --booth-conf and --booth-key name. */

@@ -1,9 +1,9 @@
 import type { Element } from '../../../cib/xml/element.js';
-import type { Answer } from '../command.js';
-import type { PcsContext } from '../context.js';
-import { CommandLineError, Refused } from '../errors.js';
-import { localRunner, localServices } from '../services.js';
-import { runTool } from '../tool.js';
+import type { Answer } from '../cli/command.js';
+import type { PcsContext } from '../cli/context.js';
+import { CommandLineError, Refused } from '../cli/errors.js';
+import { localRunner, localServices } from '../system/services.js';
+import { runTool } from '../system/tool.js';
 import { foundBooth, siteAddress } from './cluster.js';
 import { hasTicket } from './config.js';
 import { installedName } from './configure.js';

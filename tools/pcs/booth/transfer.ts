@@ -1,11 +1,11 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { isFileName } from '../../../daemon/pcsd/files.js';
-import type { Answer } from '../command.js';
-import type { PcsContext } from '../context.js';
+import type { Answer } from '../cli/command.js';
+import type { PcsContext } from '../cli/context.js';
+import { CommandLineError, Refused } from '../cli/errors.js';
 import { readCorosync } from '../corosync/file.js';
 import { nodeNames } from '../corosync/save.js';
-import { CommandLineError, Refused } from '../errors.js';
 import { demand } from '../hosts/client.js';
 import { sendFiles } from '../hosts/files.js';
 import { installedName } from './configure.js';

@@ -1,7 +1,7 @@
 import { Element } from '../../../cib/xml/element.js';
-import type { Answer, Noun, PcsCommand } from '../command.js';
-import { aType, findElement, notThere, RESOURCES, typeName } from '../elements.js';
-import { CommandLineError } from '../errors.js';
+import type { Answer, Noun, PcsCommand } from '../cli/command.js';
+import { CommandLineError } from '../cli/errors.js';
+import { aType, findElement, notThere, RESOURCES, typeName } from '../editing/elements.js';
 
 /** Elements that can have a description. */
 const DESCRIBED = [...RESOURCES, 'acl_permission', 'acl_role', 'alert', 'node', 'recipient'];

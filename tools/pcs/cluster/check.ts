@@ -1,11 +1,11 @@
 import { lookup } from 'node:dns/promises';
 import { isIP } from 'node:net';
-import type { Options } from '../checks.js';
-import type { PcsContext } from '../context.js';
+import type { PcsContext } from '../cli/context.js';
 import { checkGroup, checkText, KNET_LINK, TOTEM, UDP_LINK } from '../corosync/options.js';
-import { emptyValue, wrongValue } from '../messages.js';
+import { emptyValue, wrongValue } from '../output/messages.js';
+import { listed, plural } from '../output/text.js';
 import { checkQuorumOptions } from '../quorum/quorum.js';
-import { listed, plural } from '../text.js';
+import type { Options } from '../validation/checks.js';
 import type { NewCluster, NewNode } from './new.js';
 import { checkTransport } from './update.js';
 

@@ -5,15 +5,15 @@ import { join } from 'node:path';
 import type { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { serialize } from '../../../cib/xml/serialize.js';
-import { writeDurably } from '../../../daemon/host/write.js';
-import type { Answer } from '../command.js';
-import type { PcsContext } from '../context.js';
+import { writeDurably } from '../../../daemon/host/fs/write.js';
+import type { Answer } from '../cli/command.js';
+import type { PcsContext } from '../cli/context.js';
+import { CommandLineError, Refused } from '../cli/errors.js';
+import { settle } from '../cli/wait.js';
 import { reasonOf } from '../corosync/file.js';
-import { CommandLineError, Refused } from '../errors.js';
 import { verification } from '../status/cluster.js';
-import { runTool } from '../tool.js';
-import { secondsIn } from '../values.js';
-import { settle } from '../wait.js';
+import { runTool } from '../system/tool.js';
+import { secondsIn } from '../validation/values.js';
 
 const SCOPES = [
   ...['acls', 'alerts', 'configuration', 'constraints', 'crm_config', 'fencing-topology', 'nodes', 'op_defaults'],

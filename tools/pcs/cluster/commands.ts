@@ -1,5 +1,5 @@
-import type { Noun, PcsCommand } from '../command.js';
-import { CommandLineError, Refused } from '../errors.js';
+import type { Noun, PcsCommand } from '../cli/command.js';
+import { CommandLineError, Refused } from '../cli/errors.js';
 import { authMembers } from '../hosts/auth.js';
 import { onThisHost } from '../hosts/local.js';
 import { useCertificate } from '../hosts/pcsd.js';

@@ -8,14 +8,14 @@ import {
   setValue,
   valueIn,
 } from '../../../daemon/corosync/document.js';
-import type { Options } from '../checks.js';
-import type { PcsContext } from '../context.js';
+import type { PcsContext } from '../cli/context.js';
+import { CommandLineError } from '../cli/errors.js';
+import { byKeyword, pairs } from '../cli/words.js';
 import { ensured, prune, setOptions } from '../corosync/edit.js';
 import { LINKS, linkOptions, membersOf, optionOf, transportOf } from '../corosync/facts.js';
-import { CommandLineError } from '../errors.js';
+import { listed, plural } from '../output/text.js';
 import { knownNodes } from '../resource/remote.js';
-import { listed, plural } from '../text.js';
-import { byKeyword, pairs } from '../words.js';
+import type { Options } from '../validation/checks.js';
 import { checkKnetLink, checkUdpLink, typeOf } from './check.js';
 import { broadcasting, written } from './new.js';
 import { change } from './update.js';

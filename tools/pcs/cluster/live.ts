@@ -1,13 +1,13 @@
 import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import type { PcsContext } from '../context.js';
+import type { PcsContext } from '../cli/context.js';
+import { CommandLineError, Refused } from '../cli/errors.js';
 import { readCorosync, reasonOf } from '../corosync/file.js';
 import { nodeNames, reload } from '../corosync/save.js';
-import { CommandLineError, Refused } from '../errors.js';
 import { demand } from '../hosts/client.js';
 import { sendFiles } from '../hosts/files.js';
 import { readKnownHosts } from '../hosts/known.js';
-import { listed, plural } from '../text.js';
+import { listed, plural } from '../output/text.js';
 import { untilStarted } from './operate.js';
 
 /** Hosts are made into a cluster, through their pcsd. */

@@ -1,10 +1,10 @@
 import { addSection, parseDocument, type Section, setValue } from '../../../daemon/corosync/document.js';
-import type { Options } from '../checks.js';
+import { CommandLineError } from '../cli/errors.js';
+import { byKeyword, pair, pairs } from '../cli/words.js';
 import { ensured, prune, setOptions, setQuorumOptions, settleTwoNode } from '../corosync/edit.js';
 import { LINK_NAMES } from '../corosync/options.js';
-import { CommandLineError } from '../errors.js';
-import { byCharacters, listed } from '../text.js';
-import { byKeyword, pair, pairs } from '../words.js';
+import { byCharacters, listed } from '../output/text.js';
+import type { Options } from '../validation/checks.js';
 import { setTransportOptions, setUuid, type TransportOptions } from './update.js';
 
 /** A node as it was typed; without addresses they are found out. */

@@ -1,5 +1,5 @@
-import type { Noun, PcsCommand } from '../command.js';
-import type { OptionName } from '../options.js';
+import type { Noun, PcsCommand } from '../cli/command.js';
+import type { OptionName } from '../cli/options.js';
 import { addNode, addOutside, removeNodes } from './members.js';
 import { addGuest, addRemote, clearNode, removeGuest, removeRemote } from './remote.js';
 import { renameInCib, renameInCorosync } from './rename.js';

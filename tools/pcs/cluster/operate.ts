@@ -1,20 +1,20 @@
 import { hostname, networkInterfaces } from 'node:os';
 import { PATHS } from '../../../daemon/pcsd/host.js';
 import { killPrograms } from '../../lab/processes.js';
-import type { Answer } from '../command.js';
-import type { PcsContext } from '../context.js';
+import type { Answer } from '../cli/command.js';
+import type { PcsContext } from '../cli/context.js';
+import { CommandLineError, Refused } from '../cli/errors.js';
 import { membersOf } from '../corosync/facts.js';
 import { pathOf, readCorosync, textOf } from '../corosync/file.js';
 import { nodeNames } from '../corosync/save.js';
-import { CommandLineError, Refused } from '../errors.js';
 import { askHosts, demand, problemOf } from '../hosts/client.js';
 import { isKnown } from '../hosts/known.js';
 import { labOf } from '../hosts/lab.js';
 import { askThisHost } from '../hosts/local.js';
-import { localRunner } from '../services.js';
-import { byCharacters, listed } from '../text.js';
-import { runTool } from '../tool.js';
-import { secondsIn } from '../values.js';
+import { byCharacters, listed } from '../output/text.js';
+import { localRunner } from '../system/services.js';
+import { runTool } from '../system/tool.js';
+import { secondsIn } from '../validation/values.js';
 
 /** `pcs cluster start`, `stop` and the like: on this host, on those that are named, or on all. */
 

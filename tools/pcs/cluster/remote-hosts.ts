@@ -1,11 +1,11 @@
 import { randomBytes } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { PATHS } from '../../../daemon/pcsd/host.js';
-import type { PcsContext } from '../context.js';
+import type { PcsContext } from '../cli/context.js';
 import { demand } from '../hosts/client.js';
 import { sendFiles } from '../hosts/files.js';
 import { knownAddress } from '../hosts/known.js';
-import { placeOf } from '../settings.js';
+import { placeOf } from '../system/settings.js';
 
 /** Hosts that become remote or guest nodes, or stop being that. */
 

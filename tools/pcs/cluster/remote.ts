@@ -1,20 +1,20 @@
 import type { Element } from '../../../cib/xml/element.js';
 import { readAgent } from '../agents/agent.js';
 import { namedAgent } from '../agents/name.js';
-import { checkNames, checkValue, type Options, PORT, TIME } from '../checks.js';
-import type { PcsContext } from '../context.js';
-import { searchProblem } from '../elements.js';
-import { CommandLineError } from '../errors.js';
-import { emptyValue, taken, unknownOptions } from '../messages.js';
-import { valueIn } from '../nvset.js';
-import { removeElements, reportRemoval } from '../removal.js';
+import type { PcsContext } from '../cli/context.js';
+import { CommandLineError } from '../cli/errors.js';
+import { prepareWait } from '../cli/wait.js';
+import { pairs } from '../cli/words.js';
+import { searchProblem } from '../editing/elements.js';
+import { valueIn } from '../editing/nvset.js';
+import { removeElements, reportRemoval } from '../editing/removal.js';
+import { emptyValue, taken, unknownOptions } from '../output/messages.js';
+import { listed, plural } from '../output/text.js';
 import { primitiveWords } from '../resource/create-words.js';
 import { checkedPrimitive, primitiveElement, setMeta } from '../resource/primitive.js';
 import { checkGuestConflicts, isRemoteAgent, knownNodes } from '../resource/remote.js';
-import { listed, plural } from '../text.js';
-import { runTool } from '../tool.js';
-import { prepareWait } from '../wait.js';
-import { pairs } from '../words.js';
+import { runTool } from '../system/tool.js';
+import { checkNames, checkValue, type Options, PORT, TIME } from '../validation/checks.js';
 import { addressOf, prepareHost, releaseHosts, sayUnchecked } from './remote-hosts.js';
 
 /** Nodes without Corosync: remote nodes, to which a resource connects, and guests, which a resource runs. */

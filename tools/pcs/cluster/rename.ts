@@ -1,11 +1,11 @@
 import type { Element } from '../../../cib/xml/element.js';
 import { type Section, setValue, valueIn } from '../../../daemon/corosync/document.js';
-import type { PcsContext } from '../context.js';
+import type { PcsContext } from '../cli/context.js';
+import { CommandLineError } from '../cli/errors.js';
 import { ensured, setOptions } from '../corosync/edit.js';
 import { memberSections, membersOf } from '../corosync/facts.js';
 import { readCorosync } from '../corosync/file.js';
 import { saveCorosync } from '../corosync/save.js';
-import { CommandLineError } from '../errors.js';
 import { checkClusterName } from './check.js';
 
 /** `pcs cluster rename` */

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { CibError } from '../../../cib/result/error.js';
-import { nodeDirectories } from '../../../daemon/host/directories.js';
+import { nodeDirectories } from '../../../daemon/host/fs/directories.js';
 import { PATHS } from '../../../daemon/pcsd/host.js';
 import { insideLab } from '../../lab/reach.js';
 import { CRITICAL } from '../../report/collect/analysis.js';
@@ -10,11 +10,11 @@ import { collectReport } from '../../report/collect/report.js';
 import type { ReportContext } from '../../report/context.js';
 import { parseMoment } from '../../report/moment.js';
 import { sshRunner } from '../../setup/remote/ssh.js';
+import type { PcsContext } from '../cli/context.js';
+import { CommandLineError, Refused } from '../cli/errors.js';
 import { cibLines } from '../config/show.js';
-import type { PcsContext } from '../context.js';
-import { CommandLineError, Refused } from '../errors.js';
-import { placeOf } from '../settings.js';
-import { runTool } from '../tool.js';
+import { placeOf } from '../system/settings.js';
+import { runTool } from '../system/tool.js';
 
 const DAY = 86_400_000;
 

@@ -1,12 +1,12 @@
 import { existsSync } from 'node:fs';
-import { writeDurably } from '../../../daemon/host/write.js';
-import type { PcsContext } from '../context.js';
+import { writeDurably } from '../../../daemon/host/fs/write.js';
+import type { PcsContext } from '../cli/context.js';
+import { CommandLineError, Refused } from '../cli/errors.js';
+import type { OptionName } from '../cli/options.js';
 import { layout, pathOf, reasonOf } from '../corosync/file.js';
-import { CommandLineError, Refused } from '../errors.js';
 import { readKnownHosts } from '../hosts/known.js';
 import { labOf } from '../hosts/lab.js';
-import type { OptionName } from '../options.js';
-import { quoted } from '../text.js';
+import { quoted } from '../output/text.js';
 import { checkNewCluster } from './check.js';
 import { setUpHosts } from './live.js';
 import { type NewCluster, newClusterIn, newConfiguration } from './new.js';

@@ -1,8 +1,8 @@
 import { isIP } from 'node:net';
 import type { Section } from '../../../daemon/corosync/document.js';
-import type { Options } from '../checks.js';
-import type { Answer } from '../command.js';
-import type { PcsContext } from '../context.js';
+import type { Answer } from '../cli/command.js';
+import type { PcsContext } from '../cli/context.js';
+import { CommandLineError, Refused } from '../cli/errors.js';
 import {
   compressionOptions,
   cryptoOptions,
@@ -17,8 +17,8 @@ import {
   transportOptions,
 } from '../corosync/facts.js';
 import { readCorosync } from '../corosync/file.js';
-import { CommandLineError, Refused } from '../errors.js';
-import { byCharacters, indented } from '../text.js';
+import { byCharacters, indented } from '../output/text.js';
+import type { Options } from '../validation/checks.js';
 
 /** `pcs cluster config`: as text, as JSON, and as the command that makes the same cluster. */
 export function showConfiguration(words: readonly string[], context: PcsContext): Answer {

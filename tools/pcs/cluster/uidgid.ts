@@ -1,10 +1,10 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseDocument, sectionsIn, valueIn } from '../../../daemon/corosync/document.js';
-import type { Answer } from '../command.js';
-import type { PcsContext } from '../context.js';
-import { CommandLineError, Refused } from '../errors.js';
-import { placeOf } from '../settings.js';
+import type { Answer } from '../cli/command.js';
+import type { PcsContext } from '../cli/context.js';
+import { CommandLineError, Refused } from '../cli/errors.js';
+import { placeOf } from '../system/settings.js';
 
 /** Users and groups that may speak to Corosync: a file for each in uidgid.d, see corosync.conf(5). */
 interface Permission {

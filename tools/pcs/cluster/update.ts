@@ -1,15 +1,15 @@
 import { randomUUID } from 'node:crypto';
 import type { Section } from '../../../daemon/corosync/document.js';
-import type { Options } from '../checks.js';
-import type { PcsContext } from '../context.js';
+import type { PcsContext } from '../cli/context.js';
+import { CommandLineError } from '../cli/errors.js';
+import { byKeyword, pairs } from '../cli/words.js';
 import { ensured, prune, setOptions } from '../corosync/edit.js';
 import { cryptoOptions, optionOf, transportOf } from '../corosync/facts.js';
 import { editFile, readCorosync } from '../corosync/file.js';
 import { COMPRESSION, CRYPTO, checkGroup, KNET, TOTEM, UDP } from '../corosync/options.js';
 import { type ChangeNeeds, saveCorosync } from '../corosync/save.js';
-import { CommandLineError } from '../errors.js';
-import type { Reports } from '../reports.js';
-import { byKeyword, pairs } from '../words.js';
+import type { Reports } from '../output/reports.js';
+import type { Options } from '../validation/checks.js';
 
 /** Options of the transport, as pcs groups them; corosync.conf has them all in its section totem. */
 export interface TransportOptions {

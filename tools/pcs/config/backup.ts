@@ -1,13 +1,13 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { pack } from '../../../daemon/host/packing.js';
-import { writeDurably } from '../../../daemon/host/write.js';
+import { pack } from '../../../daemon/host/fs/packing.js';
+import { writeDurably } from '../../../daemon/host/fs/write.js';
 import { PATHS } from '../../../daemon/pcsd/host.js';
 import { tar } from '../../report/collect/files.js';
-import type { PcsContext } from '../context.js';
+import type { PcsContext } from '../cli/context.js';
+import { CommandLineError, Refused } from '../cli/errors.js';
 import { pathOf, reasonOf } from '../corosync/file.js';
-import { CommandLineError, Refused } from '../errors.js';
-import { placeOf } from '../settings.js';
+import { placeOf } from '../system/settings.js';
 
 /** What an archive has in `version.txt`. */
 export const VERSION = '1';

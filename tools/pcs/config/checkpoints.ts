@@ -2,12 +2,12 @@ import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { backupName } from '../../../cib/store/disk.js';
 import { PATHS } from '../../../daemon/pcsd/host.js';
+import type { Answer } from '../cli/command.js';
+import type { PcsContext } from '../cli/context.js';
+import { CommandLineError, Refused } from '../cli/errors.js';
 import { replace } from '../cluster/cib.js';
-import type { Answer } from '../command.js';
-import type { PcsContext } from '../context.js';
 import { reasonOf } from '../corosync/file.js';
-import { CommandLineError, Refused } from '../errors.js';
-import { placeOf } from '../settings.js';
+import { placeOf } from '../system/settings.js';
 import { cibLines } from './show.js';
 
 /** Configurations that were: the CIB manager keeps one for each change, up to a number. */

@@ -4,17 +4,17 @@ import { CibError } from '../../../cib/result/error.js';
 import { signatureOf } from '../../../cib/store/disk.js';
 import { parseDocument } from '../../../daemon/corosync/document.js';
 import { systemAccounts } from '../../../daemon/host/accounts.js';
+import { unpack } from '../../../daemon/host/fs/packing.js';
+import { writeDurably } from '../../../daemon/host/fs/write.js';
 import { isLab } from '../../../daemon/host/lab.js';
-import { unpack } from '../../../daemon/host/packing.js';
-import { writeDurably } from '../../../daemon/host/write.js';
 import { type Files, untar } from '../../report/collect/files.js';
-import type { PcsContext } from '../context.js';
+import type { PcsContext } from '../cli/context.js';
+import { CommandLineError, Refused } from '../cli/errors.js';
 import { reasonOf } from '../corosync/file.js';
 import { nodeNames } from '../corosync/save.js';
-import { CommandLineError, Refused } from '../errors.js';
 import { demand } from '../hosts/client.js';
-import { localServices } from '../services.js';
-import { listed } from '../text.js';
+import { listed } from '../output/text.js';
+import { localServices } from '../system/services.js';
 import { type BackupPart, partsOf, VERSION } from './backup.js';
 
 /** What `pcs config backup` has saved makes hosts the nodes that they were. */

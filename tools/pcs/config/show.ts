@@ -1,18 +1,18 @@
 import type { Element } from '../../../cib/xml/element.js';
-import type { Answer, Noun, PcsCommand } from '../command.js';
+import type { Answer, Noun, PcsCommand } from '../cli/command.js';
+import type { PcsContext } from '../cli/context.js';
+import { CommandLineError } from '../cli/errors.js';
 import { constraintsIn } from '../constraint/data.js';
 import { constraintLines } from '../constraint/show.js';
-import type { PcsContext } from '../context.js';
 import { optionOf } from '../corosync/facts.js';
 import { hasConfiguration, readCorosync } from '../corosync/file.js';
-import { CommandLineError } from '../errors.js';
-import { setData, setLines } from '../nvset-text.js';
+import { setData, setLines } from '../editing/nvset-text.js';
+import { indented } from '../output/text.js';
 import { showConfiguration as quorum } from '../quorum/quorum.js';
 import { configuredResources } from '../resource/config/config.js';
 import { unjudged } from '../rules/data.js';
 import { nodeStatus } from '../status/nodes.js';
 import { levelLines, levelsData } from '../stonith/topology.js';
-import { indented } from '../text.js';
 
 /** What another command shows, without an exit status or messages of its own. */
 const shownBy = async (noun: Noun, context: PcsContext): Promise<readonly string[]> =>

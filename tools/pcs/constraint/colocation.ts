@@ -1,12 +1,12 @@
 import { Element } from '../../../cib/xml/element.js';
-import type { PcsCommand } from '../command.js';
-import { CommandLineError, Refused } from '../errors.js';
-import { isScore } from '../forms.js';
-import { fullPair, requireNewId, STANDALONE_SCORE } from '../ids.js';
-import { cleaned, freeId } from '../nvset.js';
-import { removeElements, reportRemoval } from '../removal.js';
-import { currentRole, roleIn, withSchema } from '../schema.js';
-import { listed } from '../text.js';
+import type { PcsCommand } from '../cli/command.js';
+import { CommandLineError, Refused } from '../cli/errors.js';
+import { cleaned, freeId } from '../editing/nvset.js';
+import { removeElements, reportRemoval } from '../editing/removal.js';
+import { listed } from '../output/text.js';
+import { isScore } from '../validation/forms.js';
+import { fullPair, requireNewId, STANDALONE_SCORE } from '../validation/ids.js';
+import { currentRole, roleIn, withSchema } from '../validation/schema.js';
 import { checkResource } from './resources.js';
 
 export const ROLES = ['Stopped', 'Started', 'Promoted', 'Unpromoted'];

@@ -1,8 +1,8 @@
-import type { Answer, PcsCommand } from '../command.js';
-import type { PcsContext } from '../context.js';
-import { CommandLineError } from '../errors.js';
+import type { Answer, PcsCommand } from '../cli/command.js';
+import type { PcsContext } from '../cli/context.js';
+import { CommandLineError } from '../cli/errors.js';
+import { indented, listed } from '../output/text.js';
 import { judgeOf } from '../rules/data.js';
-import { indented, listed } from '../text.js';
 import { type Constraints, constraintsIn, type Location, NONE } from './data.js';
 import { groupedByNode, groupedByResource } from './grouped.js';
 import { parseTarget } from './resources.js';

@@ -1,7 +1,7 @@
 import type { Element } from '../../../cib/xml/element.js';
 import { type Judge, type RuleData, ruleData } from '../rules/data.js';
-import { currentRole } from '../schema.js';
-import { isSchemaTrue } from '../values.js';
+import { currentRole } from '../validation/schema.js';
+import { isSchemaTrue } from '../validation/values.js';
 
 /** Constraints in the form that JSON output has. What is not said is null. */
 

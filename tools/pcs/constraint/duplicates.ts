@@ -1,7 +1,7 @@
 import type { Element } from '../../../cib/xml/element.js';
-import type { PcsContext } from '../context.js';
+import type { PcsContext } from '../cli/context.js';
+import { indented, plural } from '../output/text.js';
 import { unjudged } from '../rules/data.js';
-import { indented, plural } from '../text.js';
 import { constraintsIn } from './data.js';
 import { linesById } from './show.js';
 

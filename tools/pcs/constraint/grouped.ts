@@ -1,6 +1,6 @@
-import type { Reports } from '../reports.js';
+import type { Reports } from '../output/reports.js';
+import { indented } from '../output/text.js';
 import { ruleLines } from '../rules/data.js';
-import { indented } from '../text.js';
 import type { Location } from './data.js';
 import { isNegative, withoutSign } from './show.js';
 

@@ -1,14 +1,14 @@
 import { Element } from '../../../cib/xml/element.js';
-import type { PcsCommand } from '../command.js';
-import type { PcsContext } from '../context.js';
-import { CommandLineError, Refused } from '../errors.js';
-import { isScore } from '../forms.js';
-import { fullPair, STANDALONE_SCORE } from '../ids.js';
-import { idProblems } from '../messages.js';
+import type { PcsCommand } from '../cli/command.js';
+import type { PcsContext } from '../cli/context.js';
+import { CommandLineError, Refused } from '../cli/errors.js';
+import { cleaned } from '../editing/nvset.js';
 import { missingNode } from '../node/edit.js';
 import { nodeNames } from '../node/names.js';
-import { cleaned } from '../nvset.js';
-import { listed } from '../text.js';
+import { idProblems } from '../output/messages.js';
+import { listed } from '../output/text.js';
+import { isScore } from '../validation/forms.js';
+import { fullPair, STANDALONE_SCORE } from '../validation/ids.js';
 import { checkResource, parseTarget, type Target } from './resources.js';
 
 export const DISCOVERIES = ['always', 'exclusive', 'never'];

@@ -1,13 +1,13 @@
 import { booleanValue } from '../../../cib/options/boolean.js';
 import { Element } from '../../../cib/xml/element.js';
-import type { PcsCommand } from '../command.js';
-import type { PcsContext } from '../context.js';
-import { findElement } from '../elements.js';
-import { CommandLineError, Refused } from '../errors.js';
-import { fullPair, requireNewId } from '../ids.js';
-import { deprecatedOption } from '../messages.js';
-import { cleaned, freeId } from '../nvset.js';
-import { BOOLEANS } from '../values.js';
+import type { PcsCommand } from '../cli/command.js';
+import type { PcsContext } from '../cli/context.js';
+import { CommandLineError, Refused } from '../cli/errors.js';
+import { findElement } from '../editing/elements.js';
+import { cleaned, freeId } from '../editing/nvset.js';
+import { deprecatedOption } from '../output/messages.js';
+import { fullPair, requireNewId } from '../validation/ids.js';
+import { BOOLEANS } from '../validation/values.js';
 import { checkResource } from './resources.js';
 
 export const ACTIONS = ['start', 'stop', 'promote', 'demote'];

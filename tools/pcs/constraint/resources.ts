@@ -1,8 +1,8 @@
 import type { Element } from '../../../cib/xml/element.js';
-import type { PcsContext } from '../context.js';
-import { findElement, notOfType, notThere, RESOURCES, typeName } from '../elements.js';
-import { CommandLineError, Refused } from '../errors.js';
-import type { Reports } from '../reports.js';
+import type { PcsContext } from '../cli/context.js';
+import { CommandLineError, Refused } from '../cli/errors.js';
+import { findElement, notOfType, notThere, RESOURCES, typeName } from '../editing/elements.js';
+import type { Reports } from '../output/reports.js';
 
 /** What constraints are about. */
 

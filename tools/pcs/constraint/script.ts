@@ -1,5 +1,5 @@
-import type { Reports } from '../reports.js';
-import { indented, shellPairs, shellWord } from '../text.js';
+import type { Reports } from '../output/reports.js';
+import { indented, shellPairs, shellWord } from '../output/text.js';
 import type { Colocation, Constraints, Location, Order, SetOfResources, Ticket, WithSets } from './data.js';
 import { colocationOptions, locationOptions, orderOptions, type Pair, setOptions, ticketOptions } from './show.js';
 

@@ -1,5 +1,5 @@
+import { assigned, indented, quoted } from '../output/text.js';
 import { type RuleData, ruleLines } from '../rules/data.js';
-import { assigned, indented, quoted } from '../text.js';
 import type {
   Colocation,
   ColocationAttributes,

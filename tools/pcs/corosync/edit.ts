@@ -7,8 +7,8 @@ import {
   setValue,
   valuesIn,
 } from '../../../daemon/corosync/document.js';
-import type { Options } from '../checks.js';
-import { byCharacters } from '../text.js';
+import { byCharacters } from '../output/text.js';
+import type { Options } from '../validation/checks.js';
 import { deviceModel, memberSections, optionOf } from './facts.js';
 
 /**

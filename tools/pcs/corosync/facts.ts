@@ -1,5 +1,5 @@
 import { type Section, sectionsAt, sectionsIn, valueIn, valuesIn } from '../../../daemon/corosync/document.js';
-import type { Options } from '../checks.js';
+import type { Options } from '../validation/checks.js';
 import { LINK_NAMES, NAMES } from './options.js';
 
 /** What corosync.conf says, in the words of pcs. */

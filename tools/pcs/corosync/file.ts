@@ -1,11 +1,11 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { CibError } from '../../../cib/result/error.js';
 import { parseDocument, type Section, valuesIn } from '../../../daemon/corosync/document.js';
-import { writeDurably } from '../../../daemon/host/write.js';
+import { writeDurably } from '../../../daemon/host/fs/write.js';
 import { configurationFile } from '../../setup/corosync/file.js';
-import type { PcsContext } from '../context.js';
-import { CommandLineError, Refused } from '../errors.js';
-import { setting } from '../settings.js';
+import type { PcsContext } from '../cli/context.js';
+import { CommandLineError, Refused } from '../cli/errors.js';
+import { setting } from '../system/settings.js';
 
 /** corosync.conf of this host, or of --corosync_conf. */
 export const pathOf = ({ env, ...context }: PcsContext): string =>

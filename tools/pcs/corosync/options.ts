@@ -1,9 +1,18 @@
 import { isIP } from 'node:net';
-import { COUNT, checkRequired, checkValue, type Form, type Options, oneOf, PORT, POSITIVE } from '../checks.js';
-import { emptyValue, unknownOptions } from '../messages.js';
-import type { Reports } from '../reports.js';
-import { listed } from '../text.js';
-import { isInteger } from '../values.js';
+import { emptyValue, unknownOptions } from '../output/messages.js';
+import type { Reports } from '../output/reports.js';
+import { listed } from '../output/text.js';
+import {
+  COUNT,
+  checkRequired,
+  checkValue,
+  type Form,
+  type Options,
+  oneOf,
+  PORT,
+  POSITIVE,
+} from '../validation/checks.js';
+import { isInteger } from '../validation/values.js';
 
 /** Options of corosync.conf as pcs names and groups them, and what each may be. */
 

@@ -1,10 +1,10 @@
 import type { Section } from '../../../daemon/corosync/document.js';
-import { writeDurably } from '../../../daemon/host/write.js';
-import type { PcsContext } from '../context.js';
-import { Refused } from '../errors.js';
+import { writeDurably } from '../../../daemon/host/fs/write.js';
+import type { PcsContext } from '../cli/context.js';
+import { Refused } from '../cli/errors.js';
 import { demand } from '../hosts/client.js';
 import { distribute } from '../hosts/files.js';
-import { listed, plural } from '../text.js';
+import { listed, plural } from '../output/text.js';
 import { membersOf } from './facts.js';
 import { layout, pathOf, reasonOf } from './file.js';
 

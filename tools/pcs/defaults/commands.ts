@@ -1,12 +1,12 @@
 import type { Element } from '../../../cib/xml/element.js';
-import type { Answer, Noun, PcsCommand } from '../command.js';
-import { CommandLineError } from '../errors.js';
-import { type SetData, setData, setLines } from '../nvset-text.js';
-import { formerly } from '../older.js';
-import { exclusive } from '../parse.js';
+import type { Answer, Noun, PcsCommand } from '../cli/command.js';
+import { CommandLineError } from '../cli/errors.js';
+import { formerly } from '../cli/older.js';
+import { exclusive } from '../cli/parse.js';
+import { byKeyword, pairs } from '../cli/words.js';
+import { type SetData, setData, setLines } from '../editing/nvset-text.js';
+import { indented, shellPairs, shellWord, sortedPairs } from '../output/text.js';
 import { judgeOf, unjudged } from '../rules/data.js';
-import { indented, shellPairs, shellWord, sortedPairs } from '../text.js';
-import { byKeyword, pairs } from '../words.js';
 import { createSet, type Defaults, removeSets, updateOnly, updateSet } from './edit.js';
 
 const config = (defaults: Defaults): PcsCommand => ({

@@ -1,16 +1,16 @@
 import { Element } from '../../../cib/xml/element.js';
-import { checkNames } from '../checks.js';
-import type { PcsContext } from '../context.js';
-import { findElement } from '../elements.js';
-import { isScore } from '../forms.js';
-import { checkNewId } from '../ids.js';
-import { cleaned, freeId, setValue, shortLabel } from '../nvset.js';
+import type { PcsContext } from '../cli/context.js';
+import { findElement } from '../editing/elements.js';
+import { cleaned, freeId, setValue, shortLabel } from '../editing/nvset.js';
 import { checkMeta } from '../resource/meta.js';
 import { type Allowed, checkRule } from '../rules/check.js';
 import { appendRule } from '../rules/make.js';
 import { type Combined, parseRule } from '../rules/parse.js';
 import { ruleIn } from '../rules/words.js';
-import { withSchema } from '../schema.js';
+import { checkNames } from '../validation/checks.js';
+import { isScore } from '../validation/forms.js';
+import { checkNewId } from '../validation/ids.js';
+import { withSchema } from '../validation/schema.js';
 
 /** What there are defaults for. */
 export interface Defaults {

@@ -1,4 +1,4 @@
-import type { Noun } from '../command.js';
+import type { Noun } from '../cli/command.js';
 import { destroy, setRecoverySite, showSites, siteStatus } from './sites.js';
 
 export const DR: Noun = {

@@ -1,15 +1,15 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { parseDocument } from '../../../daemon/corosync/document.js';
 import { PATHS } from '../../../daemon/pcsd/host.js';
-import type { Answer } from '../command.js';
-import type { PcsContext } from '../context.js';
+import type { Answer } from '../cli/command.js';
+import type { PcsContext } from '../cli/context.js';
+import { CommandLineError, Refused } from '../cli/errors.js';
 import { readCorosync } from '../corosync/file.js';
 import { nodeNames } from '../corosync/save.js';
-import { CommandLineError, Refused } from '../errors.js';
 import { askHosts, demand } from '../hosts/client.js';
 import { sendFiles } from '../hosts/files.js';
-import { placeOf } from '../settings.js';
-import { indented } from '../text.js';
+import { indented } from '../output/text.js';
+import { placeOf } from '../system/settings.js';
 
 /** Two clusters, of which one takes over when the site of the other is lost: each knows the nodes of both. */
 

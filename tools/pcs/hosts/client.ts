@@ -1,8 +1,8 @@
 import { request } from 'node:https';
 import type { LabLayout } from '../../lab/layout.js';
-import type { PcsContext } from '../context.js';
-import { Refused } from '../errors.js';
-import { listed, plural } from '../text.js';
+import type { PcsContext } from '../cli/context.js';
+import { Refused } from '../cli/errors.js';
+import { listed, plural } from '../output/text.js';
 import { readKnownHosts } from './known.js';
 import { askNode, checkNodes, labOf } from './lab.js';
 

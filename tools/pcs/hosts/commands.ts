@@ -1,5 +1,5 @@
+import type { Noun } from '../cli/command.js';
 import { reachability } from '../cluster/operate.js';
-import type { Noun } from '../command.js';
 import { auth, authLocally, deauth } from './auth.js';
 import { acceptToken, makeCertificate, revokeTokens, syncCertificates, useCertificate } from './pcsd.js';
 

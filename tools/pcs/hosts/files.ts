@@ -1,5 +1,5 @@
-import type { PcsContext } from '../context.js';
-import { listed } from '../text.js';
+import type { PcsContext } from '../cli/context.js';
+import { listed } from '../output/text.js';
 import { askHosts, demand, problemOf } from './client.js';
 
 /**

@@ -1,13 +1,13 @@
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { writeDurably } from '../../../daemon/host/fs/write.js';
 import { isLab, nodeFile } from '../../../daemon/host/lab.js';
-import { writeDurably } from '../../../daemon/host/write.js';
 import { PATHS } from '../../../daemon/pcsd/host.js';
 import { type KnownHosts, knownHostsText, parseKnownHosts } from '../../../daemon/pcsd/known-hosts.js';
-import type { PcsContext } from '../context.js';
-import { Refused } from '../errors.js';
-import { setting } from '../settings.js';
+import type { PcsContext } from '../cli/context.js';
+import { Refused } from '../cli/errors.js';
+import { setting } from '../system/settings.js';
 import { checkNodes, labOf } from './lab.js';
 
 /** Hosts whose pcsd this one may speak to: `pcs host auth` adds them. Users other than root have their own. */

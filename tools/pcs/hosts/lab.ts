@@ -2,9 +2,9 @@ import { isUtf8 } from 'node:buffer';
 import { isLab } from '../../../daemon/host/lab.js';
 import { SUPERUSER } from '../../../daemon/pcsd/access.js';
 import { LabLayout } from '../../lab/layout.js';
-import type { PcsContext } from '../context.js';
-import { Refused } from '../errors.js';
-import { listed, plural } from '../text.js';
+import type { PcsContext } from '../cli/context.js';
+import { Refused } from '../cli/errors.js';
+import { listed, plural } from '../output/text.js';
 import type { Form, Reply } from './client.js';
 
 /**

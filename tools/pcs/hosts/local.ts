@@ -1,5 +1,5 @@
-import type { PcsContext } from '../context.js';
-import { Refused } from '../errors.js';
+import type { PcsContext } from '../cli/context.js';
+import { Refused } from '../cli/errors.js';
 
 /**
  * What pcsd does for others, done on this host without it. The pcsd of pcs runs `pcs` for these, and scripts

@@ -2,16 +2,16 @@ import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { dirname } from 'node:path';
-import { writeDurably } from '../../../daemon/host/write.js';
+import { writeDurably } from '../../../daemon/host/fs/write.js';
 import { newToken, parseTokens, type Token } from '../../../daemon/pcsd/access.js';
 import { selfSigned } from '../../../daemon/pcsd/certificate.js';
 import { PATHS } from '../../../daemon/pcsd/host.js';
-import type { PcsContext } from '../context.js';
+import type { PcsContext } from '../cli/context.js';
+import { CommandLineError, Refused } from '../cli/errors.js';
 import { readCorosync, reasonOf } from '../corosync/file.js';
 import { nodeNames } from '../corosync/save.js';
-import { CommandLineError, Refused } from '../errors.js';
-import { placeOf } from '../settings.js';
-import { listed } from '../text.js';
+import { listed } from '../output/text.js';
+import { placeOf } from '../system/settings.js';
 import { demand } from './client.js';
 
 /** What pcsd of this host keeps: its certificate and key, and the tokens of those who have logged in. */

@@ -1,13 +1,13 @@
 import type { Element } from '../../../cib/xml/element.js';
-import type { Answer, PcsCommand } from '../command.js';
-import type { PcsContext } from '../context.js';
-import { CommandLineError, Refused } from '../errors.js';
-import { type SetData, setData, setLines } from '../nvset-text.js';
+import type { Answer, PcsCommand } from '../cli/command.js';
+import type { PcsContext } from '../cli/context.js';
+import { CommandLineError, Refused } from '../cli/errors.js';
+import { pairs } from '../cli/words.js';
+import { type SetData, setData, setLines } from '../editing/nvset-text.js';
+import { indented, listed, shellPairs, shellWord } from '../output/text.js';
 import { PROPERTIES } from '../property/parameters.js';
 import { unjudged } from '../rules/data.js';
-import { indented, listed, shellPairs, shellWord } from '../text.js';
-import { isInteger } from '../values.js';
-import { pairs } from '../words.js';
+import { isInteger } from '../validation/values.js';
 import { nodeIn, setAttributes, setUtilization } from './edit.js';
 
 /** A node in the form that JSON output has. */

@@ -1,9 +1,9 @@
-import type { Noun, PcsCommand } from '../command.js';
-import type { PcsContext } from '../context.js';
-import { CommandLineError, Refused } from '../errors.js';
+import type { Noun, PcsCommand } from '../cli/command.js';
+import type { PcsContext } from '../cli/context.js';
+import { CommandLineError, Refused } from '../cli/errors.js';
+import { prepareWait } from '../cli/wait.js';
 import { onThisHost } from '../hosts/local.js';
-import { runTool } from '../tool.js';
-import { prepareWait } from '../wait.js';
+import { runTool } from '../system/tool.js';
 import { attribute, utilization } from './attributes.js';
 import { missingNode, setAttributes } from './edit.js';
 import { nodeNames } from './names.js';

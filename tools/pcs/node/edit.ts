@@ -1,8 +1,8 @@
 import { Element } from '../../../cib/xml/element.js';
 import type { ConfigurationEditor } from '../../configuration/workspace/configuration.js';
-import { Refused } from '../errors.js';
-import { freeId, setValue } from '../nvset.js';
-import { byCharacters } from '../text.js';
+import { Refused } from '../cli/errors.js';
+import { freeId, setValue } from '../editing/nvset.js';
+import { byCharacters } from '../output/text.js';
 import { nodeNames } from './names.js';
 
 export const missingNode = (name: string): string => `Node '${name}' does not appear to exist in configuration`;

@@ -1,11 +1,11 @@
 import { booleanValue } from '../../../cib/options/boolean.js';
 import type { OptionType } from '../../../cib/options/option.js';
-import { checkValue, type Form, oneOf, PORT, TIME } from '../checks.js';
-import type { PcsContext } from '../context.js';
-import { DURATION, PACEMAKER_BOOLEAN, PERCENTAGE, POSITIVE_SCORE, SCORE } from '../forms.js';
-import { deprecatedOption, unknownOptions } from '../messages.js';
-import { checkWatchdogTimeout } from '../sbd.js';
-import { listed, plural } from '../text.js';
+import type { PcsContext } from '../cli/context.js';
+import { deprecatedOption, unknownOptions } from '../output/messages.js';
+import { listed, plural } from '../output/text.js';
+import { checkWatchdogTimeout } from '../system/sbd.js';
+import { checkValue, type Form, oneOf, PORT, TIME } from '../validation/checks.js';
+import { DURATION, PACEMAKER_BOOLEAN, PERCENTAGE, POSITIVE_SCORE, SCORE } from '../validation/forms.js';
 import { PROPERTIES, READ_ONLY } from './parameters.js';
 
 /** What the values of each type are like; any text will do for the others. */

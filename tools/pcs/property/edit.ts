@@ -1,7 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { ConfigurationEditor } from '../../configuration/workspace/configuration.js';
-import { setValue, shortLabel } from '../nvset.js';
+import { setValue, shortLabel } from '../editing/nvset.js';
 
 /** The set of cluster options that counts before others. */
 const OPTIONS = 'cib-bootstrap-options';

@@ -1,5 +1,5 @@
-import type { Answer, Noun, PcsCommand } from '../command.js';
-import { CommandLineError } from '../errors.js';
+import type { Answer, Noun, PcsCommand } from '../cli/command.js';
+import { CommandLineError } from '../cli/errors.js';
 import { onThisHost } from '../hosts/local.js';
 import { destroy, kill, service, setup, status } from './qnetd.js';
 

@@ -1,13 +1,13 @@
 import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Answer } from '../command.js';
-import type { PcsContext } from '../context.js';
+import type { Answer } from '../cli/command.js';
+import type { PcsContext } from '../cli/context.js';
+import { CommandLineError, Refused } from '../cli/errors.js';
 import { reasonOf } from '../corosync/file.js';
-import { CommandLineError, Refused } from '../errors.js';
-import { wrongValue } from '../messages.js';
-import { localRunner, localServices } from '../services.js';
-import { placeOf } from '../settings.js';
-import { listed } from '../text.js';
+import { wrongValue } from '../output/messages.js';
+import { listed } from '../output/text.js';
+import { localRunner, localServices } from '../system/services.js';
+import { placeOf } from '../system/settings.js';
 
 /** The server of quorum devices on this host, which votes in clusters that it is no part of: corosync-qnetd(8). */
 

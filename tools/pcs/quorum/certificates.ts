@@ -1,10 +1,10 @@
 import { X509Certificate } from 'node:crypto';
 import type { Section } from '../../../daemon/corosync/document.js';
 import { systemHost } from '../../../daemon/pcsd/system.js';
-import type { Answer, PcsCommand } from '../command.js';
-import type { PcsContext } from '../context.js';
+import type { Answer, PcsCommand } from '../cli/command.js';
+import type { PcsContext } from '../cli/context.js';
+import { CommandLineError, Refused } from '../cli/errors.js';
 import { deviceModel, deviceOf, optionOf } from '../corosync/facts.js';
-import { CommandLineError, Refused } from '../errors.js';
 import { demand, type Form } from '../hosts/client.js';
 import { onThisHost } from '../hosts/local.js';
 

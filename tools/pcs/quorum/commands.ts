@@ -1,4 +1,4 @@
-import type { Noun, PcsCommand } from '../command.js';
+import type { Noun, PcsCommand } from '../cli/command.js';
 import { checkHere, setUpHere } from './certificates.js';
 import {
   addDeviceCommand,

@@ -1,16 +1,16 @@
 import type { Section } from '../../../daemon/corosync/document.js';
-import type { Answer } from '../command.js';
-import type { PcsContext } from '../context.js';
+import type { Answer } from '../cli/command.js';
+import type { PcsContext } from '../cli/context.js';
+import { CommandLineError, Refused } from '../cli/errors.js';
+import { byKeyword, pairs } from '../cli/words.js';
 import { addDevice, type DeviceOptions, removeDevice, removeHeuristics, updateDevice } from '../corosync/edit.js';
 import { deviceModel, deviceOf, membersOf } from '../corosync/facts.js';
 import { readCorosync } from '../corosync/file.js';
 import { checkCharacters, checkGroup, checkText, DEVICE, deviceNet, HEURISTICS } from '../corosync/options.js';
 import { nodeNames, saveCorosync } from '../corosync/save.js';
-import { CommandLineError, Refused } from '../errors.js';
 import { demand } from '../hosts/client.js';
-import { emptyValue, wrongValue } from '../messages.js';
-import { runTool } from '../tool.js';
-import { byKeyword, pairs } from '../words.js';
+import { emptyValue, wrongValue } from '../output/messages.js';
+import { runTool } from '../system/tool.js';
 import { setUpCertificates } from './certificates.js';
 
 const KEYWORDS = ['model', 'heuristics'];

@@ -1,16 +1,16 @@
-import type { Answer } from '../command.js';
-import type { PcsContext } from '../context.js';
+import type { Answer } from '../cli/command.js';
+import type { PcsContext } from '../cli/context.js';
+import { CommandLineError, Refused } from '../cli/errors.js';
+import { pairs } from '../cli/words.js';
 import { setQuorumOptions, WITHOUT_DEVICE } from '../corosync/edit.js';
 import { deviceModel, deviceOf, quorumOptions } from '../corosync/facts.js';
 import { readCorosync } from '../corosync/file.js';
 import { checkGroup, QUORUM } from '../corosync/options.js';
 import { saveCorosync } from '../corosync/save.js';
-import { CommandLineError, Refused } from '../errors.js';
-import { wrongValue } from '../messages.js';
-import { byCharacters, indented, listed } from '../text.js';
-import { runTool } from '../tool.js';
-import { isInteger } from '../values.js';
-import { pairs } from '../words.js';
+import { wrongValue } from '../output/messages.js';
+import { byCharacters, indented, listed } from '../output/text.js';
+import { runTool } from '../system/tool.js';
+import { isInteger } from '../validation/values.js';
 
 type Options = ReadonlyMap<string, string>;
 

@@ -1,10 +1,10 @@
-import type { PcsContext } from '../context.js';
+import type { PcsContext } from '../cli/context.js';
+import { CommandLineError, Refused } from '../cli/errors.js';
 import { membersOf } from '../corosync/facts.js';
 import { readCorosync } from '../corosync/file.js';
-import { CommandLineError, Refused } from '../errors.js';
+import { listed } from '../output/text.js';
 import { propertySet, setProperties } from '../property/edit.js';
-import { listed } from '../text.js';
-import { runTool } from '../tool.js';
+import { runTool } from '../system/tool.js';
 
 /**
  * `pcs quorum unblock`: a cluster that waits for all nodes goes on with those that are there. The others count as

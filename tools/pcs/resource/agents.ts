@@ -4,10 +4,10 @@ import { parameterData } from '../agents/data.js';
 import { parameterLines } from '../agents/describe.js';
 import { agentTypes, providers, standards, standardsAndProviders } from '../agents/list.js';
 import { namedAgent } from '../agents/name.js';
-import type { PcsCommand } from '../command.js';
-import type { PcsContext } from '../context.js';
-import { CommandLineError, Refused } from '../errors.js';
-import { indented } from '../text.js';
+import type { PcsCommand } from '../cli/command.js';
+import type { PcsContext } from '../cli/context.js';
+import { CommandLineError, Refused } from '../cli/errors.js';
+import { indented } from '../output/text.js';
 import { advisedOperations, type Operation } from './operations.js';
 
 /** What there is to make resources of. */

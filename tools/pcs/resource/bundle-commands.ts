@@ -1,12 +1,12 @@
 import { Element } from '../../../cib/xml/element.js';
-import type { Noun } from '../command.js';
-import type { PcsContext } from '../context.js';
-import { findElement, searchProblem } from '../elements.js';
-import { CommandLineError, Refused } from '../errors.js';
-import { newSet, setValues } from '../nvset.js';
-import { withSchema } from '../schema.js';
-import { prepareWait } from '../wait.js';
-import { byKeyword, pairs } from '../words.js';
+import type { Noun } from '../cli/command.js';
+import type { PcsContext } from '../cli/context.js';
+import { CommandLineError, Refused } from '../cli/errors.js';
+import { prepareWait } from '../cli/wait.js';
+import { byKeyword, pairs } from '../cli/words.js';
+import { findElement, searchProblem } from '../editing/elements.js';
+import { newSet, setValues } from '../editing/nvset.js';
+import { withSchema } from '../validation/schema.js';
 import {
   changeBundle,
   checkContainer,

@@ -1,5 +1,10 @@
 import { Element } from '../../../cib/xml/element.js';
 import type { ConfigurationEditor } from '../../configuration/workspace/configuration.js';
+import type { PcsContext } from '../cli/context.js';
+import { findElement, searchProblem } from '../editing/elements.js';
+import { cleaned, freeId } from '../editing/nvset.js';
+import { exclusiveOptions, idProblems, taken } from '../output/messages.js';
+import { listed } from '../output/text.js';
 import {
   COUNT,
   checkNames,
@@ -11,13 +16,8 @@ import {
   oneOf,
   PORT,
   POSITIVE,
-} from '../checks.js';
-import type { PcsContext } from '../context.js';
-import { findElement, searchProblem } from '../elements.js';
-import { exclusiveOptions, idProblems, taken } from '../messages.js';
-import { cleaned, freeId } from '../nvset.js';
-import { listed } from '../text.js';
-import { isInteger, isPort } from '../values.js';
+} from '../validation/checks.js';
+import { isInteger, isPort } from '../validation/values.js';
 import { CONTAINER_TYPES } from './config/data.js';
 import { unreachable } from './create.js';
 

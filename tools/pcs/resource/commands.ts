@@ -1,6 +1,6 @@
 import { agentAsJson } from '../agents/data.js';
 import { description } from '../cib/commands.js';
-import type { Noun, PcsCommand } from '../command.js';
+import type { Noun, PcsCommand } from '../cli/command.js';
 import { defaultsNoun } from '../defaults/commands.js';
 import { OF_OPERATIONS, OF_RESOURCES } from '../defaults/edit.js';
 import { resourceStatus } from '../status/resources.js';

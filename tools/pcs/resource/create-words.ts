@@ -1,6 +1,6 @@
-import type { PcsContext } from '../context.js';
-import { CommandLineError } from '../errors.js';
-import { byKeyword, pairs } from '../words.js';
+import type { PcsContext } from '../cli/context.js';
+import { CommandLineError } from '../cli/errors.js';
+import { byKeyword, pairs } from '../cli/words.js';
 import type { Operation } from './operations.js';
 
 /** What stands after the name and the agent of a resource that is created. */

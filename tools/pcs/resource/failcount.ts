@@ -1,9 +1,9 @@
 import type { Element } from '../../../cib/xml/element.js';
-import type { PcsCommand } from '../command.js';
-import { Refused } from '../errors.js';
-import { byCharacters } from '../text.js';
-import { secondsIn, TIMES } from '../values.js';
-import { pairsOf } from '../words.js';
+import type { PcsCommand } from '../cli/command.js';
+import { Refused } from '../cli/errors.js';
+import { pairsOf } from '../cli/words.js';
+import { byCharacters } from '../output/text.js';
+import { secondsIn, TIMES } from '../validation/values.js';
 
 interface Failure {
   readonly node: string;

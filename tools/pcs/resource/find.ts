@@ -1,8 +1,8 @@
 import type { Element } from '../../../cib/xml/element.js';
 import { CONTAINERS, RESOURCES } from '../../configuration/elements.js';
-import type { PcsContext } from '../context.js';
-import { findElement, notOfType, notThere } from '../elements.js';
-import { Refused } from '../errors.js';
+import type { PcsContext } from '../cli/context.js';
+import { Refused } from '../cli/errors.js';
+import { findElement, notOfType, notThere } from '../editing/elements.js';
 
 /** Resources that commands name, by their ids or by those of tags. */
 

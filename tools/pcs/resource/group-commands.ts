@@ -1,11 +1,11 @@
 import type { Element } from '../../../cib/xml/element.js';
-import type { Noun, PcsCommand } from '../command.js';
-import type { PcsContext } from '../context.js';
-import { findElement, notThere } from '../elements.js';
-import { CommandLineError, Refused } from '../errors.js';
-import { forgetId } from '../removal.js';
-import { listed, plural } from '../text.js';
-import { prepareWait } from '../wait.js';
+import type { Noun, PcsCommand } from '../cli/command.js';
+import type { PcsContext } from '../cli/context.js';
+import { CommandLineError, Refused } from '../cli/errors.js';
+import { prepareWait } from '../cli/wait.js';
+import { findElement, notThere } from '../editing/elements.js';
+import { forgetId } from '../editing/removal.js';
+import { listed, plural } from '../output/text.js';
 import { isClone } from './find.js';
 import { checkGroupPlace, checkMembers, groupFor, moveIntoGroup } from './group.js';
 

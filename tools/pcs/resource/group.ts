@@ -1,10 +1,10 @@
 import { Element, positionOf } from '../../../cib/xml/element.js';
 import { CONTAINERS, RESOURCES } from '../../configuration/elements.js';
 import type { ConfigurationEditor } from '../../configuration/workspace/configuration.js';
-import { checkContent } from '../containers.js';
-import { aType, findElement, notOfType, notThere, typeName } from '../elements.js';
-import { idProblems } from '../messages.js';
-import type { Reports } from '../reports.js';
+import { checkContent } from '../editing/containers.js';
+import { aType, findElement, notOfType, notThere, typeName } from '../editing/elements.js';
+import { idProblems } from '../output/messages.js';
+import type { Reports } from '../output/reports.js';
 
 /** Where resources are put into a group: after or before another one of it, else at its end. */
 export interface GroupPlace {

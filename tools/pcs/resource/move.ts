@@ -1,12 +1,12 @@
 import { isTrue } from '../../../cib/options/boolean.js';
 import type { Element } from '../../../cib/xml/element.js';
-import type { PcsCommand } from '../command.js';
-import type { PcsContext } from '../context.js';
-import { findElement, notOfType, notThere, RESOURCES } from '../elements.js';
-import { CommandLineError, Refused } from '../errors.js';
-import { valueIn } from '../nvset.js';
-import { runTool } from '../tool.js';
-import { prepareWait, rolesAmong, settle } from '../wait.js';
+import type { PcsCommand } from '../cli/command.js';
+import type { PcsContext } from '../cli/context.js';
+import { CommandLineError, Refused } from '../cli/errors.js';
+import { prepareWait, rolesAmong, settle } from '../cli/wait.js';
+import { findElement, notOfType, notThere, RESOURCES } from '../editing/elements.js';
+import { valueIn } from '../editing/nvset.js';
+import { runTool } from '../system/tool.js';
 import { containerOf, isClone } from './find.js';
 import { knownNodes } from './remote.js';
 

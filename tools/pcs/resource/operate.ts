@@ -1,10 +1,10 @@
-import type { PcsCommand } from '../command.js';
-import type { PcsContext } from '../context.js';
-import { aType, findElement, notOfType, RESOURCES } from '../elements.js';
-import { CommandLineError, Refused } from '../errors.js';
-import { runTool } from '../tool.js';
-import { secondsIn } from '../values.js';
-import { pairsOf } from '../words.js';
+import type { PcsCommand } from '../cli/command.js';
+import type { PcsContext } from '../cli/context.js';
+import { CommandLineError, Refused } from '../cli/errors.js';
+import { pairsOf } from '../cli/words.js';
+import { aType, findElement, notOfType, RESOURCES } from '../editing/elements.js';
+import { runTool } from '../system/tool.js';
+import { secondsIn } from '../validation/values.js';
 import { containerOf, isClone, refuseFencing } from './find.js';
 
 /** What is done with resources that run, by crm_resource. */

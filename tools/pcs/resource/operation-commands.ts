@@ -1,15 +1,15 @@
 import { Element } from '../../../cib/xml/element.js';
 import type { ConfigurationEditor } from '../../configuration/workspace/configuration.js';
 import { readAgent } from '../agents/agent.js';
-import type { Noun, PcsCommand } from '../command.js';
-import type { PcsContext } from '../context.js';
-import { findElement } from '../elements.js';
-import { CommandLineError, Refused } from '../errors.js';
-import { idProblems } from '../messages.js';
-import { valueIn } from '../nvset.js';
-import { CLUSTER_UPGRADED, currentRole, withSchema } from '../schema.js';
-import { byCharacters } from '../text.js';
-import { secondsIn } from '../values.js';
+import type { Noun, PcsCommand } from '../cli/command.js';
+import type { PcsContext } from '../cli/context.js';
+import { CommandLineError, Refused } from '../cli/errors.js';
+import { findElement } from '../editing/elements.js';
+import { valueIn } from '../editing/nvset.js';
+import { idProblems } from '../output/messages.js';
+import { byCharacters } from '../output/text.js';
+import { CLUSTER_UPGRADED, currentRole, withSchema } from '../validation/schema.js';
+import { secondsIn } from '../validation/values.js';
 import { refuseFencing } from './find.js';
 import { checkOperation, type Operation, operationElement, uniform, usualInterval } from './operations.js';
 

@@ -1,14 +1,14 @@
 import { Element } from '../../../cib/xml/element.js';
 import type { ConfigurationEditor } from '../../configuration/workspace/configuration.js';
 import { type Agent, isStonith } from '../agents/agent.js';
-import { checkNames, checkRequired, checkValue, oneOf, SCHEMA_BOOLEAN, TIME } from '../checks.js';
-import { Refused } from '../errors.js';
-import { exclusiveOptions, idProblems, taken } from '../messages.js';
-import { cleaned, freeId, newSet } from '../nvset.js';
-import type { Reports } from '../reports.js';
-import { roleIn } from '../schema.js';
-import { byCharacters } from '../text.js';
-import { secondsIn } from '../values.js';
+import { Refused } from '../cli/errors.js';
+import { cleaned, freeId, newSet } from '../editing/nvset.js';
+import { exclusiveOptions, idProblems, taken } from '../output/messages.js';
+import type { Reports } from '../output/reports.js';
+import { byCharacters } from '../output/text.js';
+import { checkNames, checkRequired, checkValue, oneOf, SCHEMA_BOOLEAN, TIME } from '../validation/checks.js';
+import { roleIn } from '../validation/schema.js';
+import { secondsIn } from '../validation/values.js';
 
 /**
  * Operations as they are typed: options with their values, `name` among them. What is an instance attribute

@@ -2,11 +2,11 @@ import { Element } from '../../../cib/xml/element.js';
 import type { ConfigurationEditor } from '../../configuration/workspace/configuration.js';
 import { type Agent, isStonith } from '../agents/agent.js';
 import { checkNewParameters } from '../agents/parameters.js';
-import type { PcsContext } from '../context.js';
-import { findElement } from '../elements.js';
-import { Refused } from '../errors.js';
-import { idProblems, taken } from '../messages.js';
-import { newSet, setValues } from '../nvset.js';
+import type { PcsContext } from '../cli/context.js';
+import { Refused } from '../cli/errors.js';
+import { findElement } from '../editing/elements.js';
+import { newSet, setValues } from '../editing/nvset.js';
+import { idProblems, taken } from '../output/messages.js';
 import { checkMeta } from './meta.js';
 import { appendOperations, completeOperations, type Operation } from './operations.js';
 

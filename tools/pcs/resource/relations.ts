@@ -1,8 +1,8 @@
 import type { Element } from '../../../cib/xml/element.js';
-import type { PcsCommand } from '../command.js';
-import { findElement, notOfType, notThere, RESOURCES } from '../elements.js';
-import { CommandLineError, Refused } from '../errors.js';
-import { byCharacters } from '../text.js';
+import type { PcsCommand } from '../cli/command.js';
+import { CommandLineError, Refused } from '../cli/errors.js';
+import { findElement, notOfType, notThere, RESOURCES } from '../editing/elements.js';
+import { byCharacters } from '../output/text.js';
 import { containerOf } from './find.js';
 
 /** How a resource hangs together with others: by orders, and by what contains what. Shown as a tree. */

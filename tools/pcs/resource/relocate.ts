@@ -1,12 +1,12 @@
 import { Element } from '../../../cib/xml/element.js';
 import type { Effect } from '../../configuration/impact/impact.js';
 import type { Workspace } from '../../configuration/workspace/workspace.js';
-import type { Noun } from '../command.js';
-import type { PcsContext } from '../context.js';
-import { RESOURCES } from '../elements.js';
-import { CommandLineError, Refused } from '../errors.js';
-import { freeId } from '../nvset.js';
-import { settle } from '../wait.js';
+import type { Noun } from '../cli/command.js';
+import type { PcsContext } from '../cli/context.js';
+import { CommandLineError, Refused } from '../cli/errors.js';
+import { settle } from '../cli/wait.js';
+import { RESOURCES } from '../editing/elements.js';
+import { freeId } from '../editing/nvset.js';
 import { findResources, refuseFencing } from './find.js';
 import { setMeta } from './primitive.js';
 

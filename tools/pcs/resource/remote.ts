@@ -1,8 +1,8 @@
 import type { Element } from '../../../cib/xml/element.js';
 import type { Agent } from '../agents/agent.js';
-import type { PcsContext } from '../context.js';
-import { findElement } from '../elements.js';
-import { valueIn } from '../nvset.js';
+import type { PcsContext } from '../cli/context.js';
+import { findElement } from '../editing/elements.js';
+import { valueIn } from '../editing/nvset.js';
 
 /**
  * Resources that are nodes: a connection to a remote node, and a resource that a guest node is in. Other commands
@@ -32,7 +32,7 @@ export async function knownNodes(context: PcsContext, cib: Element): Promise<Kno
     }
   }
   if (context.isLive) {
-    const { membersIn } = await import('../corosync.js');
+    const { membersIn } = await import('../system/corosync.js');
     for (const { name, addresses: own } of membersIn(context)) {
       if (name !== undefined) names.add(name);
       for (const address of own) addresses.add(address);

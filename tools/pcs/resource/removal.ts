@@ -1,10 +1,10 @@
 import type { Element } from '../../../cib/xml/element.js';
-import type { PcsContext } from '../context.js';
-import { RESOURCES } from '../elements.js';
-import { valueIn } from '../nvset.js';
-import { type Removal, removeElements, reportRemoval } from '../removal.js';
-import { byCharacters, listed, plural } from '../text.js';
-import { runningAmong } from '../wait.js';
+import type { PcsContext } from '../cli/context.js';
+import { runningAmong } from '../cli/wait.js';
+import { RESOURCES } from '../editing/elements.js';
+import { valueIn } from '../editing/nvset.js';
+import { type Removal, removeElements, reportRemoval } from '../editing/removal.js';
+import { byCharacters, listed, plural } from '../output/text.js';
 import { isRemoteAgent } from './remote.js';
 
 /**

@@ -1,9 +1,9 @@
-import type { PcsContext } from '../context.js';
-import { findElement } from '../elements.js';
-import { CommandLineError, Refused } from '../errors.js';
-import { listed, plural } from '../text.js';
-import { runningAmong, settle } from '../wait.js';
-import { distinct } from '../words.js';
+import type { PcsContext } from '../cli/context.js';
+import { CommandLineError, Refused } from '../cli/errors.js';
+import { runningAmong, settle } from '../cli/wait.js';
+import { distinct } from '../cli/words.js';
+import { findElement } from '../editing/elements.js';
+import { listed, plural } from '../output/text.js';
 import { findResources, primitivesIn } from './find.js';
 import { setDisabled } from './primitive.js';
 import { removeResources } from './removal.js';

@@ -1,11 +1,11 @@
 import { serialize } from '../../../cib/xml/serialize.js';
 import type { Workspace } from '../../configuration/workspace/workspace.js';
-import type { PcsContext } from '../context.js';
-import { CommandLineError, Refused } from '../errors.js';
-import type { OptionName } from '../options.js';
-import { byCharacters, listed, plural } from '../text.js';
-import { runTool } from '../tool.js';
-import { prepareWait } from '../wait.js';
+import type { PcsContext } from '../cli/context.js';
+import { CommandLineError, Refused } from '../cli/errors.js';
+import type { OptionName } from '../cli/options.js';
+import { prepareWait } from '../cli/wait.js';
+import { byCharacters, listed, plural } from '../output/text.js';
+import { runTool } from '../system/tool.js';
 import { findResources, refuseFencing } from './find.js';
 import { disable, stopInConfiguration } from './switches.js';
 

@@ -1,13 +1,13 @@
 import { CLUSTER_OPTIONS } from '../../../cib/options/cluster.js';
 import type { Element } from '../../../cib/xml/element.js';
-import type { PcsCommand } from '../command.js';
-import type { PcsContext } from '../context.js';
-import { findElement } from '../elements.js';
-import { Refused } from '../errors.js';
-import { setValues, valueIn, valuesIn } from '../nvset.js';
-import { byCharacters } from '../text.js';
-import { isInteger } from '../values.js';
-import { pairs } from '../words.js';
+import type { PcsCommand } from '../cli/command.js';
+import type { PcsContext } from '../cli/context.js';
+import { Refused } from '../cli/errors.js';
+import { pairs } from '../cli/words.js';
+import { findElement } from '../editing/elements.js';
+import { setValues, valueIn, valuesIn } from '../editing/nvset.js';
+import { byCharacters } from '../output/text.js';
+import { isInteger } from '../validation/values.js';
 import { refuseFencing } from './find.js';
 
 const STRATEGIES = ['balanced', 'minimal', 'utilization'];

@@ -1,5 +1,5 @@
-import type { PcsCommand } from '../command.js';
-import { CommandLineError } from '../errors.js';
+import type { PcsCommand } from '../cli/command.js';
+import { CommandLineError } from '../cli/errors.js';
 
 /** Commands of `crm` that explanations name, and what is typed here for the same. */
 const SAME: readonly (readonly [crm: RegExp, pcs: string])[] = [

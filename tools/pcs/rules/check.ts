@@ -3,11 +3,11 @@ import type { DateTime } from '../../../cib/time/date.js';
 import { TimeError } from '../../../cib/time/error.js';
 import { localFromEpoch } from '../../../cib/time/local.js';
 import { parseDate } from '../../../cib/time/parse.js';
-import { checkNames, checkValue, type Form, POSITIVE } from '../checks.js';
-import { wrongValue } from '../messages.js';
-import type { Reports } from '../reports.js';
-import { listed } from '../text.js';
-import { isInteger } from '../values.js';
+import { wrongValue } from '../output/messages.js';
+import type { Reports } from '../output/reports.js';
+import { listed } from '../output/text.js';
+import { checkNames, checkValue, type Form, POSITIVE } from '../validation/checks.js';
+import { isInteger } from '../validation/values.js';
 import type { Assignment, Condition } from './parse.js';
 
 /** Kinds of conditions that not every rule can have. */

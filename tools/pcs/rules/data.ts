@@ -2,9 +2,9 @@ import type { RuleContext } from '../../../cib/rules/context.js';
 import { judgeLifetime } from '../../../cib/rules/lifetime.js';
 import { localTime } from '../../../cib/time/local.js';
 import type { Element } from '../../../cib/xml/element.js';
-import type { PcsContext } from '../context.js';
-import { setting } from '../settings.js';
-import { assigned, indented, sortedPairs } from '../text.js';
+import type { PcsContext } from '../cli/context.js';
+import { assigned, indented, sortedPairs } from '../output/text.js';
+import { setting } from '../system/settings.js';
 import { optionsOf, partsOf, ruleText } from './text.js';
 
 export type InEffect = 'IN_EFFECT' | 'NOT_YET_IN_EFFECT' | 'EXPIRED' | 'UNKNOWN';

@@ -1,7 +1,7 @@
 import { Element } from '../../../cib/xml/element.js';
 import type { ConfigurationEditor } from '../../configuration/workspace/configuration.js';
-import { cleaned, freeId } from '../nvset.js';
-import { hasSchema } from '../schema.js';
+import { cleaned, freeId } from '../editing/nvset.js';
+import { hasSchema } from '../validation/schema.js';
 import type { Assignment, Combined, Condition } from './parse.js';
 
 /**

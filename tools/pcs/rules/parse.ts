@@ -1,4 +1,4 @@
-import type { Reports } from '../reports.js';
+import type { Reports } from '../output/reports.js';
 
 /** A rule as it is typed: `#uname eq node1 and (date gt 2030-01-01 or hours defined)`. */
 export type Condition =

@@ -1,5 +1,5 @@
 import type { Element } from '../../../cib/xml/element.js';
-import { assigned, inQuotes, sortedPairs } from '../text.js';
+import { assigned, inQuotes, sortedPairs } from '../output/text.js';
 
 /** Elements of which a rule is made. */
 export const PARTS = ['rule', 'expression', 'date_expression', 'op_expression', 'rsc_expression'] as const;

@@ -1,4 +1,4 @@
-import type { PcsContext } from '../context.js';
+import type { PcsContext } from '../cli/context.js';
 
 /** Text of a rule that may have come as several words. */
 export function ruleIn(words: readonly string[], context: PcsContext): string {

@@ -1,14 +1,14 @@
 import type { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
+import type { Answer } from '../cli/command.js';
+import type { PcsContext } from '../cli/context.js';
+import { CommandLineError, Refused } from '../cli/errors.js';
 import { pcsdStatus } from '../cluster/operate.js';
-import type { Answer } from '../command.js';
-import type { PcsContext } from '../context.js';
 import { optionOf } from '../corosync/facts.js';
 import { hasConfiguration, readCorosync } from '../corosync/file.js';
-import { CommandLineError, Refused } from '../errors.js';
-import { localServices } from '../services.js';
-import { indented } from '../text.js';
-import { runTool } from '../tool.js';
+import { indented } from '../output/text.js';
+import { localServices } from '../system/services.js';
+import { runTool } from '../system/tool.js';
 import { warningsOf } from './warnings.js';
 
 /** `pcs status`: the whole cluster. */

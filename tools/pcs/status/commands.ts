@@ -1,9 +1,9 @@
 import { status as boothStatus } from '../booth/operate.js';
+import type { Noun } from '../cli/command.js';
+import { waitNow } from '../cli/wait.js';
 import { reachability } from '../cluster/operate.js';
-import type { Noun } from '../command.js';
 import { status as qdeviceStatus } from '../qdevice/qnetd.js';
 import { status as quorumStatus } from '../quorum/quorum.js';
-import { waitNow } from '../wait.js';
 import { fullStatus, statusXml, summary } from './cluster.js';
 import { corosyncStatus, nodeStatus } from './nodes.js';
 import { QUERY } from './query/commands.js';

@@ -1,11 +1,11 @@
 import type { Element } from '../../../cib/xml/element.js';
-import type { Answer } from '../command.js';
-import type { PcsContext } from '../context.js';
+import type { Answer } from '../cli/command.js';
+import type { PcsContext } from '../cli/context.js';
+import { CommandLineError, Refused } from '../cli/errors.js';
 import { membersOf } from '../corosync/facts.js';
 import { hasConfiguration, readCorosync } from '../corosync/file.js';
-import { CommandLineError, Refused } from '../errors.js';
-import { byCharacters } from '../text.js';
-import { askTool, runTool } from '../tool.js';
+import { byCharacters } from '../output/text.js';
+import { askTool, runTool } from '../system/tool.js';
 
 /** `pcs status nodes [corosync|both|config]` */
 export async function nodeStatus(words: readonly string[], context: PcsContext): Promise<Answer> {

@@ -1,8 +1,8 @@
-import type { Answer } from '../command.js';
-import type { PcsContext } from '../context.js';
-import { CommandLineError, Refused } from '../errors.js';
-import { runTool } from '../tool.js';
-import { pairs } from '../words.js';
+import type { Answer } from '../cli/command.js';
+import type { PcsContext } from '../cli/context.js';
+import { CommandLineError, Refused } from '../cli/errors.js';
+import { pairs } from '../cli/words.js';
+import { runTool } from '../system/tool.js';
 
 /** What is shown if no resource or tag is named. */
 export type Shown = 'resources' | 'stonith';

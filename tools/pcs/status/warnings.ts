@@ -1,7 +1,7 @@
 import { evaluateRule } from '../../../cib/rules/rule.js';
 import { fromEpoch } from '../../../cib/time/arithmetic.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { listed } from '../text.js';
+import { listed } from '../output/text.js';
 
 /** What `pcs status` warns of, from the configuration alone. */
 export const warningsOf = (cib: Element, now: Date): string[] => [...fencingWarnings(cib), ...movedWarnings(cib, now)];

@@ -1,9 +1,9 @@
 import { readAgent } from '../agents/agent.js';
-import type { PcsContext } from '../context.js';
-import { CommandLineError } from '../errors.js';
+import type { PcsContext } from '../cli/context.js';
+import { CommandLineError } from '../cli/errors.js';
+import { prepareWait } from '../cli/wait.js';
 import { primitiveWords } from '../resource/create-words.js';
 import { checkedPrimitive, primitiveElement, setDisabled } from '../resource/primitive.js';
-import { prepareWait } from '../wait.js';
 
 /** `pcs stonith create` */
 export async function create([id, type, ...words]: readonly string[], context: PcsContext): Promise<void> {

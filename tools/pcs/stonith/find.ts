@@ -1,5 +1,5 @@
 import type { Element } from '../../../cib/xml/element.js';
-import { Refused } from '../errors.js';
+import { Refused } from '../cli/errors.js';
 import { findResources } from '../resource/find.js';
 
 /**

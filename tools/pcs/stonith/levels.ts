@@ -1,15 +1,15 @@
 import { Element } from '../../../cib/xml/element.js';
-import type { Answer, Noun, PcsCommand } from '../command.js';
-import type { PcsContext } from '../context.js';
-import { findElement } from '../elements.js';
-import { CommandLineError } from '../errors.js';
-import { idProblems, missingOptions, taken, wrongValue } from '../messages.js';
+import type { Answer, Noun, PcsCommand } from '../cli/command.js';
+import type { PcsContext } from '../cli/context.js';
+import { CommandLineError } from '../cli/errors.js';
+import { byKeyword, pair, pairsOf } from '../cli/words.js';
+import { findElement } from '../editing/elements.js';
+import { cleaned, freeId } from '../editing/nvset.js';
 import { missingNode } from '../node/edit.js';
 import { nodeNames } from '../node/names.js';
-import { cleaned, freeId } from '../nvset.js';
-import { listed } from '../text.js';
-import { isInteger } from '../values.js';
-import { byKeyword, pair, pairsOf } from '../words.js';
+import { idProblems, missingOptions, taken, wrongValue } from '../output/messages.js';
+import { listed } from '../output/text.js';
+import { isInteger } from '../validation/values.js';
 import { refuseResources } from './find.js';
 import { levelCommands, levelLines, levelsData } from './topology.js';
 

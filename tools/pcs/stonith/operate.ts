@@ -1,10 +1,10 @@
 import { readAgent } from '../agents/agent.js';
 import { agentTypes } from '../agents/list.js';
-import type { Answer, Noun, PcsCommand } from '../command.js';
-import type { PcsContext } from '../context.js';
-import { CommandLineError, Refused } from '../errors.js';
+import type { Answer, Noun, PcsCommand } from '../cli/command.js';
+import type { PcsContext } from '../cli/context.js';
+import { CommandLineError, Refused } from '../cli/errors.js';
 import { agentLines } from '../resource/agents.js';
-import { runTool } from '../tool.js';
+import { runTool } from '../system/tool.js';
 
 /** Fence agents, and what is done by the fencer: nodes fenced, and its memory of that. */
 

@@ -1,18 +1,18 @@
 import { isAbsolute } from 'node:path';
 import { DEFAULTS } from '../../setup/sbd/disk.js';
 import { effectiveLines, settingOf } from '../../setup/sbd/sysconfig.js';
-import { COUNT, checkNames, checkValue, type Options, oneOf } from '../checks.js';
-import type { Answer, Noun } from '../command.js';
-import type { PcsContext } from '../context.js';
+import type { Answer, Noun } from '../cli/command.js';
+import type { PcsContext } from '../cli/context.js';
+import { CommandLineError, Refused } from '../cli/errors.js';
+import { pair, pairs } from '../cli/words.js';
 import { setQuorumOptions } from '../corosync/edit.js';
 import { deviceModel, optionOf } from '../corosync/facts.js';
 import { readCorosync } from '../corosync/file.js';
 import { nodeNames, saveCorosync } from '../corosync/save.js';
-import { CommandLineError, Refused } from '../errors.js';
 import { askHosts, demand, type Form, problemOf } from '../hosts/client.js';
-import { localRunner } from '../services.js';
-import { listed } from '../text.js';
-import { pair, pairs } from '../words.js';
+import { listed } from '../output/text.js';
+import { localRunner } from '../system/services.js';
+import { COUNT, checkNames, checkValue, type Options, oneOf } from '../validation/checks.js';
 
 /** SBD on all nodes of the cluster, through their pcsd. */
 

@@ -1,14 +1,14 @@
 import { DEFAULTS, type Timeouts } from '../../setup/sbd/disk.js';
 import { effectiveLines, readSettings } from '../../setup/sbd/sysconfig.js';
-import { COUNT, checkNames, checkValue, oneOf } from '../checks.js';
-import type { Answer, Noun, PcsCommand } from '../command.js';
-import type { PcsContext } from '../context.js';
-import { CommandLineError, Refused } from '../errors.js';
-import { jsonText } from '../json.js';
-import { missingOptions, wrongValue } from '../messages.js';
-import { localRunner } from '../services.js';
-import { indented, listed, plural } from '../text.js';
-import { pair, pairs } from '../words.js';
+import type { Answer, Noun, PcsCommand } from '../cli/command.js';
+import type { PcsContext } from '../cli/context.js';
+import { CommandLineError, Refused } from '../cli/errors.js';
+import { pair, pairs } from '../cli/words.js';
+import { jsonText } from '../output/json.js';
+import { missingOptions, wrongValue } from '../output/messages.js';
+import { indented, listed, plural } from '../output/text.js';
+import { localRunner } from '../system/services.js';
+import { COUNT, checkNames, checkValue, oneOf } from '../validation/checks.js';
 import { SBD_CLUSTER } from './sbd-cluster.js';
 
 /** SBD of this host: its disks and watchdogs. */

@@ -1,16 +1,16 @@
 import { calculateDigests } from '../../../cib/cluster/operations/digest.js';
 import { unpack } from '../../../cib/cluster/unpack.js';
 import type { Element } from '../../../cib/xml/element.js';
+import type { PcsContext } from '../cli/context.js';
+import { CommandLineError, Refused } from '../cli/errors.js';
+import { byKeyword } from '../cli/words.js';
 import { patchCib, queryCib } from '../cluster/cib.js';
-import type { PcsContext } from '../context.js';
 import { readCorosync } from '../corosync/file.js';
 import { isRunning, nodeNames } from '../corosync/save.js';
-import { findElement, searchProblem } from '../elements.js';
-import { CommandLineError, Refused } from '../errors.js';
+import { findElement, searchProblem } from '../editing/elements.js';
+import { valueIn } from '../editing/nvset.js';
 import { askApi, demand } from '../hosts/client.js';
-import { valueIn } from '../nvset.js';
-import { listed, plural } from '../text.js';
-import { byKeyword } from '../words.js';
+import { listed, plural } from '../output/text.js';
 
 /**
  * Disks of fence_scsi and fence_mpath change while the cluster runs. A change of parameters would have the device

@@ -1,5 +1,5 @@
 import type { Element } from '../../../cib/xml/element.js';
-import { byCharacters } from '../text.js';
+import { byCharacters } from '../output/text.js';
 
 /** Fencing levels in the form that JSON output has. */
 

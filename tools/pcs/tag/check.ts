@@ -1,9 +1,9 @@
 import type { Element } from '../../../cib/xml/element.js';
 import { isConstraint, resourcesOf } from '../../configuration/workspace/constraints.js';
-import { findElement, RESOURCES, searchProblem } from '../elements.js';
-import { idProblems, taken } from '../messages.js';
-import type { Reports } from '../reports.js';
-import { listed, plural } from '../text.js';
+import { findElement, RESOURCES, searchProblem } from '../editing/elements.js';
+import { idProblems, taken } from '../output/messages.js';
+import type { Reports } from '../output/reports.js';
+import { listed, plural } from '../output/text.js';
 
 /** A change to what a tag is a tag of. */
 export interface TagUpdate {

@@ -1,12 +1,12 @@
 import { Element } from '../../../cib/xml/element.js';
 import type { ConfigurationEditor } from '../../configuration/workspace/configuration.js';
-import type { Answer, Noun, PcsCommand } from '../command.js';
-import type { PcsContext } from '../context.js';
-import { searchProblem } from '../elements.js';
-import { CommandLineError } from '../errors.js';
-import { formerly } from '../older.js';
-import { indented, shellWord } from '../text.js';
-import { byKeyword } from '../words.js';
+import type { Answer, Noun, PcsCommand } from '../cli/command.js';
+import type { PcsContext } from '../cli/context.js';
+import { CommandLineError } from '../cli/errors.js';
+import { formerly } from '../cli/older.js';
+import { byKeyword } from '../cli/words.js';
+import { searchProblem } from '../editing/elements.js';
+import { indented, shellWord } from '../output/text.js';
 import { checkNew, checkRemoval, checkUpdate, type TagUpdate } from './check.js';
 
 const membersOf = (tag: Element): string[] => tag.elements('obj_ref').map(({ id }) => id ?? '');

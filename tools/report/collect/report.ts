@@ -3,7 +3,7 @@ import { basename, dirname, join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { CibError, fromSystemError } from '../../../cib/result/error.js';
 import { parseXml } from '../../../cib/xml/parse.js';
-import { writeDurably } from '../../../daemon/host/write.js';
+import { writeDurably } from '../../../daemon/host/fs/write.js';
 import { nodeError, onEach } from '../../setup/remote/fanout.js';
 import { clusterNodes } from '../../setup/remote/members.js';
 import type { Runner } from '../../setup/remote/runner.js';
@@ -126,7 +126,7 @@ async function hideSecrets(context: ReportContext, files: Files, { hidden }: Rep
 
 /** Saved inputs are compressed. @throws CibError `EIO` if one cannot be read: it must not go out as it is */
 async function maskedInput(path: string, content: Buffer, hide: (text: string) => string) {
-  const { pack, unpack } = await import('../../../daemon/host/packing.js');
+  const { pack, unpack } = await import('../../../daemon/host/fs/packing.js');
   const text = Buffer.from(unpack('bzip2', content, path)).toString('utf8');
   const masked = hide(text);
   return masked === text ? content : Buffer.from(pack('bzip2', Buffer.from(masked), path));

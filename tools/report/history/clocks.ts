@@ -1,4 +1,4 @@
-import type { EventRecord } from '../../../daemon/host/events.js';
+import type { EventRecord } from '../../../daemon/host/logging/events.js';
 
 /** A record with the node whose log has it, and its time there in milliseconds since 1970. */
 export interface LoggedEvent {

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { CibError } from '../../../cib/result/error.js';
 import { parseDocument } from '../../../cib/xml/parse.js';
-import { EVENTS_FILE, type EventRecord } from '../../../daemon/host/events.js';
-import { lookBeforeWriting } from '../../../daemon/host/link.js';
+import { lookBeforeWriting } from '../../../daemon/host/fs/link.js';
+import { EVENTS_FILE, type EventRecord } from '../../../daemon/host/logging/events.js';
 import { readEvents } from './timeline.js';
 
 /** Name of the report that is made of the cluster itself. */

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { readText } from '../../../daemon/host/text.js';
+import { readText } from '../../../daemon/host/fs/text.js';
 import { EVENTS, type EventKind, expressions } from './patterns.js';
 import type { Report } from './report.js';
 import { stampOf } from './time.js';

@@ -1,4 +1,4 @@
-import type { ClusterEvent, EventRecord } from '../../../daemon/host/events.js';
+import type { ClusterEvent, EventRecord } from '../../../daemon/host/logging/events.js';
 import { lineTime } from '../collect/logs.js';
 import { namePattern } from './patterns.js';
 import { clockText, dateText, stampOf } from './time.js';

@@ -1,4 +1,4 @@
-import type { ClusterEvent, EventRecord } from '../../../daemon/host/events.js';
+import type { ClusterEvent, EventRecord } from '../../../daemon/host/logging/events.js';
 import { clockErrors, type LoggedEvent } from './clocks.js';
 
 /** An event of the cluster, once, however many nodes have seen it. */

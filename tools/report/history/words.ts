@@ -1,4 +1,4 @@
-import type { ClusterEvent } from '../../../daemon/host/events.js';
+import type { ClusterEvent } from '../../../daemon/host/logging/events.js';
 
 /** What an event is to people who look for what went wrong. */
 

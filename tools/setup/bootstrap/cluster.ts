@@ -1,7 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import { CIB_DIRECTORY } from '../../../cib/store/disk.js';
 import { logFolders } from '../../../daemon/corosync/document.js';
-import { isActive } from '../../../daemon/host/services.js';
+import { isActive } from '../../../daemon/host/processes/services.js';
 import { readConfiguration } from '../corosync/file.js';
 import { has, must, type Setup } from './setup.js';
 

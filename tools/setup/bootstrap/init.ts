@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { CibError } from '../../../cib/result/error.js';
 import { setAt } from '../../../daemon/corosync/document.js';
-import { isActive } from '../../../daemon/host/services.js';
+import { isActive } from '../../../daemon/host/processes/services.js';
 import { OP_DEFAULTS, RSC_DEFAULTS } from '../../configuration/kinds.js';
 import { clusterOptions, defaultsOf, primitive } from '../../configuration/make.js';
 import { configure } from '../../configuration/workspace/configure.js';

@@ -1,6 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
 import { parseDocument, type Section, valueIn, valuesAt } from '../../../daemon/corosync/document.js';
-import { isActive } from '../../../daemon/host/services.js';
+import { isActive } from '../../../daemon/host/processes/services.js';
 import { configurationFile, readConfiguration, writeConfiguration } from '../corosync/file.js';
 import { linksOf } from '../corosync/links.js';
 import { addNode, hasDevice, labelsOf, nodeNamed, nodeSections } from '../corosync/nodes.js';

@@ -1,5 +1,5 @@
 import { CibError } from '../../../cib/result/error.js';
-import { isActive } from '../../../daemon/host/services.js';
+import { isActive } from '../../../daemon/host/processes/services.js';
 import { deleteNode } from '../../configuration/workspace/nodes.js';
 import { readConfiguration, writeConfiguration } from '../corosync/file.js';
 import { nodeNamed, removeNode } from '../corosync/nodes.js';

@@ -1,5 +1,5 @@
 import { CibError } from '../../../cib/result/error.js';
-import { isActive } from '../../../daemon/host/services.js';
+import { isActive } from '../../../daemon/host/processes/services.js';
 import { clusterOptions, primitive } from '../../configuration/make.js';
 import { configure } from '../../configuration/workspace/configure.js';
 import { checkDevices, DEFAULTS, initialise } from '../sbd/disk.js';

@@ -1,5 +1,5 @@
 import { CibError } from '../../../cib/result/error.js';
-import type { Services } from '../../../daemon/host/services.js';
+import type { Services } from '../../../daemon/host/processes/services.js';
 import type { SetupContext } from '../context.js';
 import type { Runner } from '../remote/runner.js';
 

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { fromSystemError } from '../../../cib/result/error.js';
 import { parseDocument, type Section, writeDocument } from '../../../daemon/corosync/document.js';
+import { writeDurably } from '../../../daemon/host/fs/write.js';
 import { nodeFile } from '../../../daemon/host/lab.js';
-import { writeDurably } from '../../../daemon/host/write.js';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 

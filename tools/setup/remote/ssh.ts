@@ -3,8 +3,8 @@ import { chmodSync, mkdirSync, readFileSync, statSync } from 'node:fs';
 import { constants } from 'node:os';
 import { dirname } from 'node:path';
 import { CibError, fromSystemError } from '../../../cib/result/error.js';
+import { writeDurably } from '../../../daemon/host/fs/write.js';
 import { nodeFile, withheld } from '../../../daemon/host/lab.js';
-import { writeDurably } from '../../../daemon/host/write.js';
 import { type Host, type Ran, type Runner, shellLine } from './runner.js';
 
 export interface SshSettings {

@@ -1,5 +1,5 @@
 import { CibError } from '../../../../cib/result/error.js';
-import { readable } from '../../../host/descriptor-watch.js';
+import { readable } from '../../../host/ffi/descriptor-watch.js';
 import {
   type Administration,
   type GroupProcess,

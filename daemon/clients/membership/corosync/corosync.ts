@@ -1,5 +1,5 @@
-import type { Clock } from '../../../host/clock.js';
-import { DescriptorWatch } from '../../../host/descriptor-watch.js';
+import { DescriptorWatch } from '../../../host/ffi/descriptor-watch.js';
+import type { Clock } from '../../../host/time/clock.js';
 import { untilThere } from '../../patience.js';
 import { LargeMessages } from '../large-messages.js';
 import type { Group, GroupListener, GroupMember, Member, Membership, MembershipView } from '../membership.js';

@@ -1,5 +1,5 @@
 import { CibError } from '../../../../cib/result/error.js';
-import type { Cancel, Clock } from '../../../host/clock.js';
+import type { Cancel, Clock } from '../../../host/time/clock.js';
 import type { Group, GroupListener, GroupMember } from '../membership.js';
 import { CS_TRY_AGAIN, check, type Libraries, LONGEST_NAME } from './libraries.js';
 

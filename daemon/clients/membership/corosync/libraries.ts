@@ -3,8 +3,8 @@
  * here; the numbers in the names of the libraries are those of Corosync 3.
  */
 import { CibError, type ErrorCode } from '../../../../cib/result/error.js';
-import { declarePolling } from '../../../host/descriptor-watch.js';
-import { loadNative, type Native } from '../../../host/native.js';
+import { declarePolling } from '../../../host/ffi/descriptor-watch.js';
+import { loadNative, type Native } from '../../../host/ffi/native.js';
 
 /** Longest name of a group, in bytes. */
 export const LONGEST_NAME = 128;

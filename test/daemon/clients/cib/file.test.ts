@@ -25,9 +25,9 @@ import { parseXml } from '../../../../cib/xml/parse.js';
 import { writeClusterFile } from '../../../../daemon/clients/cib/cluster-file.js';
 import { openCib } from '../../../../daemon/clients/cib/open.js';
 import { shadowFile } from '../../../../daemon/clients/cib/shadow.js';
-import { withLock } from '../../../../daemon/host/lock.js';
-import { compressed, readText } from '../../../../daemon/host/text.js';
-import { writeDurably } from '../../../../daemon/host/write.js';
+import { withLock } from '../../../../daemon/host/fs/lock.js';
+import { compressed, readText } from '../../../../daemon/host/fs/text.js';
+import { writeDurably } from '../../../../daemon/host/fs/write.js';
 
 const directory = mkdtempSync(join(tmpdir(), 'metronome-file-'));
 t.teardown(() => rmSync(directory, { recursive: true }));
@@ -118,7 +118,7 @@ t.test('a write that fails leaves the old content', async (t) => {
 
 t.test('a full disk leaves the old content', { skip: !existsSync('/bin/sh') }, async (t) => {
   const path = file('old');
-  const module = new URL('../../../../daemon/host/write.js', import.meta.url).href;
+  const module = new URL('../../../../daemon/host/fs/write.js', import.meta.url).href;
   const script = `import('${module}').then(({ writeDurably }) => {
     try { writeDurably(${JSON.stringify(path)}, 'x'.repeat(100000)); } catch (error) { process.stdout.write(error.code); }
   })`;

@@ -1,7 +1,7 @@
 import t from 'tap';
 import { openCorosync } from '../../../../daemon/clients/membership/corosync/corosync.js';
 import { CS_TRY_AGAIN, loadLibraries } from '../../../../daemon/clients/membership/corosync/libraries.js';
-import { systemClock } from '../../../../daemon/host/clock.js';
+import { systemClock } from '../../../../daemon/host/time/clock.js';
 import { CorosyncNodes } from '../../../harness/corosync-nodes.js';
 import { inNamespace } from '../../../harness/namespace.js';
 import { type ProcessCluster, testContract, testLosses } from './contract.js';

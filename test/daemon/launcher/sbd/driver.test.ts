@@ -8,7 +8,7 @@ import { inNamespace } from '../../../harness/namespace.js';
 
 const SERVER = `
   import { SbdDriver } from '${new URL('../../../../daemon/launcher/sbd/driver.js', import.meta.url)}';
-  import { systemClock as clock } from '${new URL('../../../../daemon/host/clock.js', import.meta.url)}';
+  import { systemClock as clock } from '${new URL('../../../../daemon/host/time/clock.js', import.meta.url)}';
   const world = { env: {}, clock, node: 'alice', log() {}, post() {}, state: () => 'running', isQuorate: () => true };
   await new SbdDriver(world).serve();
   console.log('serving');`;

@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { compressed } from '../../../../daemon/host/text.js';
+import { compressed } from '../../../../daemon/host/fs/text.js';
 import { CLUSTER } from '../cluster.js';
 
 /** A cluster of two nodes. */

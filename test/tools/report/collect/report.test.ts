@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
-import { compressed, readText } from '../../../../daemon/host/text.js';
+import { compressed, readText } from '../../../../daemon/host/fs/text.js';
 import { lineOf } from '../../../../shell/main.js';
 import { decodeOptions, encodeOptions } from '../../../../tools/report/collect/report.js';
 import { nodes } from '../../../shell/levels/cluster/nodes.js';

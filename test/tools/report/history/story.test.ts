@@ -6,7 +6,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import t from 'tap';
-import type { EventRecord } from '../../../../daemon/host/events.js';
+import type { EventRecord } from '../../../../daemon/host/logging/events.js';
 import { tellStory } from '../../../../tools/report/history/story.js';
 import { readEvents } from '../../../../tools/report/history/timeline.js';
 import { repository } from '../../../harness/repository.js';

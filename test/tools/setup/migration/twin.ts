@@ -1,6 +1,6 @@
 import { dirname } from 'node:path';
 import { CibError } from '../../../../cib/result/error.js';
-import { servicesBy } from '../../../../daemon/host/services.js';
+import { servicesBy } from '../../../../daemon/host/processes/services.js';
 import { cibadmin } from '../../../../tools/cibadmin.js';
 import { crmAttribute } from '../../../../tools/crm_attribute.js';
 import type { Setup } from '../../../../tools/setup/bootstrap/setup.js';

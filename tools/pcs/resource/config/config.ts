@@ -1,8 +1,8 @@
-import type { Answer, PcsCommand } from '../../command.js';
-import type { PcsContext } from '../../context.js';
-import { CommandLineError } from '../../errors.js';
-import type { Secrets } from '../../nvset-text.js';
-import { listed } from '../../text.js';
+import type { Answer, PcsCommand } from '../../cli/command.js';
+import type { PcsContext } from '../../cli/context.js';
+import { CommandLineError } from '../../cli/errors.js';
+import type { Secrets } from '../../editing/nvset-text.js';
+import { listed } from '../../output/text.js';
 import { CONTAINER_TYPES, type ResourcesData, resourcesData } from './data.js';
 import { resourcesScript } from './script.js';
 import { select } from './select.js';

@@ -1,8 +1,8 @@
 import type { Element } from '../../../../cib/xml/element.js';
-import { type SetData, setData } from '../../nvset-text.js';
+import { type SetData, setData } from '../../editing/nvset-text.js';
 import { unjudged } from '../../rules/data.js';
-import { currentRole } from '../../schema.js';
-import { isSchemaTrue } from '../../values.js';
+import { currentRole } from '../../validation/schema.js';
+import { isSchemaTrue } from '../../validation/values.js';
 
 /** Resources as they are configured, in the form that JSON output has: names and order are pcs's. */
 export interface ResourcesData {

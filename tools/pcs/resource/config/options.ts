@@ -1,4 +1,4 @@
-import type { SetData } from '../../nvset-text.js';
+import type { SetData } from '../../editing/nvset-text.js';
 import type { BundleData, OperationData } from './data.js';
 
 /** Options of resources as they are typed and shown: names and values in the order that pcs gives them. */

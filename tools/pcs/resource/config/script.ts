@@ -1,5 +1,5 @@
-import type { Reports } from '../../reports.js';
-import { indented, listed, plural, shellPairs, shellWord } from '../../text.js';
+import type { Reports } from '../../output/reports.js';
+import { indented, listed, plural, shellPairs, shellWord } from '../../output/text.js';
 import type { BundleData, CloneData, GroupData, OperationData, PrimitiveData } from './data.js';
 import {
   containerOptions,

@@ -1,6 +1,6 @@
-import { CommandLineError } from '../../errors.js';
-import type { Reports } from '../../reports.js';
-import { byCharacters } from '../../text.js';
+import { CommandLineError } from '../../cli/errors.js';
+import type { Reports } from '../../output/reports.js';
+import { byCharacters } from '../../output/text.js';
 import type { ResourcesData } from './data.js';
 
 /** Resources that were asked for, with all that they are made of. */

@@ -1,5 +1,5 @@
-import { type Secrets, type SetData, setLines } from '../../nvset-text.js';
-import { assigned, indented } from '../../text.js';
+import { type Secrets, type SetData, setLines } from '../../editing/nvset-text.js';
+import { assigned, indented } from '../../output/text.js';
 import type { BundleData, CloneData, GroupData, OperationData, PrimitiveData } from './data.js';
 import {
   containerOptions,

@@ -1,10 +1,10 @@
 import { isTrue } from '../../../../cib/options/boolean.js';
-import type { Answer, Noun, PcsCommand } from '../../command.js';
-import type { PcsContext } from '../../context.js';
-import { CommandLineError } from '../../errors.js';
-import { wrongValue } from '../../messages.js';
-import { byCharacters, listed } from '../../text.js';
-import { byKeyword } from '../../words.js';
+import type { Answer, Noun, PcsCommand } from '../../cli/command.js';
+import type { PcsContext } from '../../cli/context.js';
+import { CommandLineError } from '../../cli/errors.js';
+import { byKeyword } from '../../cli/words.js';
+import { wrongValue } from '../../output/messages.js';
+import { byCharacters, listed } from '../../output/text.js';
 import {
   instancesOf,
   isInState,

@@ -1,8 +1,8 @@
 import { isTrue } from '../../../../cib/options/boolean.js';
 import type { Element } from '../../../../cib/xml/element.js';
-import type { PcsContext } from '../../context.js';
-import { currentRole } from '../../schema.js';
-import { askTool } from '../../tool.js';
+import type { PcsContext } from '../../cli/context.js';
+import { askTool } from '../../system/tool.js';
+import { currentRole } from '../../validation/schema.js';
 
 export const TYPES = ['primitive', 'group', 'clone', 'bundle'] as const;
 export type ResourceType = (typeof TYPES)[number];

@@ -1,0 +1,25 @@
+import { spawn } from 'node:child_process';
+import { closeSync, openSync, rmSync } from 'node:fs';
+import { CibError } from '../../../cib/result/error.js';
+
+/** Write a text to a file, compressed, while others go on. @throws CibError `compression` */
+export function bzip2To(path: string, text: string): Promise<void> {
+  return new Promise((resolve, reject) => {
+    const fail = (message: string) => reject(new CibError('compression', message, { file: path }));
+    let file: number;
+    try {
+      // What is there may be a link to another's file.
+      rmSync(path, { force: true });
+      file = openSync(path, 'wx', 0o640);
+    } catch (error) {
+      fail((error as Error).message);
+      return;
+    }
+    const child = spawn('bzip2', ['-c'], { stdio: ['pipe', file, 'ignore'] });
+    closeSync(file);
+    child.on('error', ({ message }) => fail(`cannot run bzip2: ${message}`));
+    child.on('close', (status) => (status === 0 ? resolve() : fail(`bzip2 ended with status ${status}`)));
+    child.stdin?.on('error', () => {});
+    child.stdin?.end(text);
+  });
+}

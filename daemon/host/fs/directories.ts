@@ -1,0 +1,39 @@
+import { join } from 'node:path';
+import { CIB_DIRECTORY } from '../../../cib/store/disk.js';
+
+/** Where the daemons of a node keep their files, and who looks for them finds them. */
+export interface NodeDirectories {
+  readonly cib: string;
+  /** Saved inputs of transitions. */
+  readonly inputs: string;
+  readonly logs: string;
+  /** What can be had again at any time. */
+  readonly cache: string;
+}
+
+type Environment = { readonly [name: string]: string | undefined };
+
+const SYSTEM: NodeDirectories = {
+  cib: CIB_DIRECTORY,
+  inputs: '/var/lib/pacemaker/pengine',
+  logs: '/var/log/pacemaker',
+  cache: '/var/cache/crm',
+};
+
+/** Pacemaker's directories, or those of a lab's node; to a client of several nodes, those of the first. */
+export function nodeDirectories({ METRONOME_DIR: own }: Environment): NodeDirectories {
+  const [directory] = own?.split(':') ?? [];
+  if (!directory) return SYSTEM;
+  const below = (name: string) => join(directory, name);
+  return { cib: below('cib'), inputs: below('pengine'), logs: below('log'), cache: below('cache') };
+}
+
+/** Whether the detail log is switched off. */
+export const isLogUnwanted = ({ PCMK_logfile: given }: Environment): boolean =>
+  given === 'none' || given === '/dev/null';
+
+/** The log that all daemons of a node write, unless their command line names another. */
+export function logFile(env: Environment): string {
+  const given = env['PCMK_logfile'];
+  return given && !isLogUnwanted(env) ? given : join(nodeDirectories(env).logs, 'pacemaker.log');
+}

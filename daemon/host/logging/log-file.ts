@@ -1,0 +1,68 @@
+import { closeSync, constants, fstatSync, renameSync, statSync, unlinkSync, writeSync } from 'node:fs';
+import { isForeign, openUnlessPlanted } from '../fs/link.js';
+
+/** Waits for no reader, should the file be a pipe. */
+const APPEND = constants.O_WRONLY | constants.O_APPEND | constants.O_CREAT | constants.O_NONBLOCK;
+
+/** Put a file aside that has so many bytes, in the place of the one before. Who writes to it notices. */
+export function rotate(file: string, large: number): void {
+  try {
+    if (statSync(file).size >= large) renameSync(file, `${file}.1`);
+  } catch {
+    // There is none, or it grows on.
+  }
+}
+
+/** Open from the first line on, so that a process without free descriptors can still say so. */
+export class LogFile {
+  private fd: number | undefined;
+
+  constructor(
+    private readonly path: string,
+    private readonly mode = 0o640,
+  ) {
+    // It would end the process; a file that was rotated is noticed without it.
+    if (process.listenerCount('SIGHUP') === 0) process.on('SIGHUP', () => {});
+  }
+
+  /** Errors are dropped. */
+  append(text: string): void {
+    const fd = this.descriptor();
+    if (fd === undefined) return;
+    try {
+      writeSync(fd, text);
+    } catch {}
+  }
+
+  /** Of the file that has the name now; the old one as long as there is no new one. */
+  descriptor(): number | undefined {
+    if (this.fd !== undefined && this.isInPlace(this.fd)) return this.fd;
+    const fresh = this.open();
+    if (fresh === undefined) return this.fd;
+    if (this.fd !== undefined) closeSync(this.fd);
+    this.fd = fresh;
+    return fresh;
+  }
+
+  private isInPlace(fd: number): boolean {
+    try {
+      const [named, open] = [statSync(this.path), fstatSync(fd)];
+      return named.ino === open.ino && named.dev === open.dev;
+    } catch {
+      return false;
+    }
+  }
+
+  private open(): number | undefined {
+    try {
+      const fd = openUnlessPlanted(this.path, APPEND, this.mode);
+      if ((this.mode & 0o077) !== 0 || !isForeign(this.path, fstatSync(fd))) return fd;
+      // All of haclient may make files among Pacemaker's logs: what is for the owner alone goes into none of theirs.
+      closeSync(fd);
+      unlinkSync(this.path);
+      return openUnlessPlanted(this.path, APPEND | constants.O_EXCL, this.mode);
+    } catch {
+      return undefined;
+    }
+  }
+}

@@ -1,0 +1,82 @@
+import { readdirSync, readFileSync, readlinkSync, writeFileSync } from 'node:fs';
+import { isLab } from '../lab.js';
+import type { Log } from '../logging/log.js';
+import { startOf } from './process.js';
+
+/** A daemon asks with this exit status that nothing be started again. */
+export const FATAL = 100;
+/** The same, and that the host be ended at once: what runs here may run elsewhere already. */
+export const PANIC = 101;
+
+type Environment = Readonly<Record<string, string | undefined>>;
+
+/** What the kernel's magic key does for a `PCMK_panic_action`; `sync-` before it saves files first. */
+const KEYS: Readonly<Record<string, string>> = { reboot: 'b', crash: 'c', off: 'o' };
+
+/** A file of proc(5) about a process; empty if that has ended. */
+function aboutProcess(pid: number, file: 'cmdline' | 'comm' | 'status'): string {
+  try {
+    return readFileSync(`/proc/${pid}/${file}`, 'utf8');
+  } catch {
+    return '';
+  }
+}
+
+/** Whether a process is one of sbd's. Anybody can take that name: only root's count. */
+export const isSbd = (pid: number): boolean =>
+  aboutProcess(pid, 'comm') === 'sbd\n' && /^Uid:\s+0\s/m.test(aboutProcess(pid, 'status'));
+
+/** The process that feeds the watchdog of this node, if one does: none of its watchers, and no `sbd list`. */
+export function findSbd(env: Environment): number | undefined {
+  if (isLab(env)) return undefined;
+  return readdirSync('/proc')
+    .filter((name) => /^\d+$/.test(name))
+    .map(Number)
+    .find((pid) => isSbd(pid) && aboutProcess(pid, 'cmdline').startsWith('sbd: inquisitor'));
+}
+
+/** The processes of the host itself, on any Linux (`PROC_PID_INIT_INO`). Among others the first one is a guest, too. */
+const HOST_PROCESSES = 'pid:[4026531836]';
+
+/** Whether this process is among the host's own, and on its network: a node in a namespace is a guest here. */
+function isHostItself(): boolean {
+  try {
+    if (readlinkSync('/proc/self/ns/pid') !== HOST_PROCESSES) return false;
+    return readlinkSync('/proc/self/ns/net') === readlinkSync('/proc/1/ns/net');
+  } catch {
+    // Who may not even look at it has no business to end it.
+    return false;
+  }
+}
+
+/** End this host, without a word to anybody. @returns only if nothing could */
+export function panic(env: Environment, log: Log): void {
+  // A cluster in a directory of its own is a guest here: it ends itself, and nothing else.
+  if (env['METRONOME_DIR'] !== undefined) return;
+  const sbd = findSbd(env);
+  if (sbd !== undefined) {
+    log('error', `Signaling sbd[${sbd}] to panic the system`);
+    process.kill(sbd, 'SIGKILL');
+    return;
+  }
+  if (!isHostItself()) return;
+  const wanted = env['PCMK_panic_action'] || 'reboot';
+  const action = wanted.replace(/^sync-/, '');
+  const keys = [...(wanted === action ? [] : ['s']), KEYS[action] ?? 'b'];
+  log('error', `Panicking the system directly: ${wanted}`);
+  try {
+    for (const key of keys) writeFileSync('/proc/sysrq-trigger', key);
+  } catch (error) {
+    log('error', `Could not panic the system: ${(error as Error).message}`);
+  }
+}
+
+/** Only a parent learns an exit status: a daemon that has outlived its launcher sees to its `PANIC` itself. */
+export function panicIfOrphaned(env: Environment, log: Log): void {
+  if (env['METRONOME_RUN'] === undefined) return;
+  const launcher = process.ppid;
+  const start = startOf(launcher);
+  process.once('exit', (status) => {
+    if (status === PANIC && (launcher === 1 || startOf(launcher) !== start)) panic(env, log);
+  });
+}

@@ -1,0 +1,253 @@
+import { CibError } from '../../../cib/result/error.js';
+import { NODE_MARK } from '../lab.js';
+import { commandFor } from './subdaemon.js';
+
+/** A host by its name; undefined is this one. */
+export type ServiceHost = string | undefined;
+
+interface Ran {
+  readonly status: number;
+  readonly stdout: string;
+  readonly stderr: string;
+}
+
+/** Runs a program on a host, with these words; no shell reads them. */
+export interface ProgramRunner {
+  run(host: ServiceHost, argv: readonly string[]): Promise<Ran>;
+}
+
+/** What a node says of one of its services. */
+export interface ServiceState {
+  /** `active`, `inactive`, `failed` …; `unknown` if there is no such service. */
+  readonly active: string;
+  /** `running`, `dead` … */
+  readonly sub: string;
+  /** Whether it starts with the system: `enabled`, `disabled` …; empty if there is no such service. */
+  readonly enabled: string;
+}
+
+/**
+ * The services of nodes. Every method throws CibError: `ENOTCONN` if a node cannot be reached, `EIO`
+ * if it cannot do what is asked, with the name of the node and of the service.
+ */
+export interface Services {
+  state(host: ServiceHost, service: string): Promise<ServiceState>;
+  start(host: ServiceHost, service: string): Promise<void>;
+  stop(host: ServiceHost, service: string): Promise<void>;
+  enable(host: ServiceHost, service: string): Promise<void>;
+  disable(host: ServiceHost, service: string): Promise<void>;
+}
+
+export const isActive = async (services: Services, host: ServiceHost, service: string): Promise<boolean> =>
+  (await services.state(host, service)).active === 'active';
+
+/** Tells the directory of a lab's node, and fails elsewhere: the services of its host are others. */
+const LAB = ['printenv', 'METRONOME_DIR'];
+
+const ABSENT: ServiceState = { active: 'unknown', sub: '', enabled: '' };
+
+/**
+ * Services by systemd; by scripts in /etc/init.d where that does not run; and where there are none, as in most
+ * containers and on the nodes of a lab, daemons as they are.
+ */
+export function servicesBy(runner: ProgramRunner): Services {
+  const [units, scripts, own] = [systemd(runner), initScripts(runner), daemons(runner)];
+  const inLab = new Map<ServiceHost, Promise<Services | undefined>>();
+  const withSystemd = new Map<ServiceHost, Promise<boolean>>();
+  const test = async (host: ServiceHost, ...words: string[]): Promise<boolean> =>
+    (await runner.run(host, ['test', ...words])).status === 0;
+  async function managerOf(host: ServiceHost, service: string): Promise<Services> {
+    let lab = inLab.get(host);
+    if (!lab) {
+      lab = runner
+        .run(host, LAB)
+        .then(({ status, stdout }) => (status === 0 ? daemonsOfNode(runner, stdout.trim()) : undefined));
+      inLab.set(host, lab);
+    }
+    const services = await lab;
+    if (services) return services;
+    let hasSystemd = withSystemd.get(host);
+    if (!hasSystemd) withSystemd.set(host, (hasSystemd = test(host, '-d', '/run/systemd/system')));
+    if (await hasSystemd) return units;
+    return (await test(host, '-x', `/etc/init.d/${service}`)) ? scripts : own;
+  }
+  return {
+    state: async (host, service) => (await managerOf(host, service)).state(host, service),
+    start: async (host, service) => (await managerOf(host, service)).start(host, service),
+    stop: async (host, service) => (await managerOf(host, service)).stop(host, service),
+    enable: async (host, service) => (await managerOf(host, service)).enable(host, service),
+    disable: async (host, service) => (await managerOf(host, service)).disable(host, service),
+  };
+}
+
+function systemd(runner: ProgramRunner): Services {
+  const act = (verb: string) => async (host: ServiceHost, service: string) => {
+    const done = await runner.run(host, ['systemctl', verb, unit(service)]);
+    if (done.status !== 0) throw refused(host, verb, service, done);
+  };
+  return {
+    async state(host, service) {
+      const what = ['ActiveState', 'SubState', 'UnitFileState', 'LoadState'].flatMap((name) => ['-p', name]);
+      const { status, stdout } = await runner.run(host, ['systemctl', 'show', ...what, unit(service)]);
+      const value = (name: string) => new RegExp(`^${name}=(.*)$`, 'm').exec(stdout)?.[1] ?? '';
+      if (status !== 0 || ['', 'not-found'].includes(value('LoadState'))) return ABSENT;
+      return { active: value('ActiveState'), sub: value('SubState'), enabled: value('UnitFileState') };
+    },
+    start: act('start'),
+    stop: act('stop'),
+    async enable(host, service) {
+      const done = await runner.run(host, ['systemctl', 'enable', unit(service)]);
+      if (done.status === 0) return;
+      // Debian's booth@.service has an alias that systemd refuses; it enables the unit, and fails all the same.
+      const { stdout } = await runner.run(host, ['systemctl', 'is-enabled', unit(service)]);
+      if (stdout.trim() !== 'enabled') throw refused(host, 'enable', service, done);
+    },
+    disable: act('disable'),
+  };
+}
+
+/** What can be said without systemd: whether a service runs, and whether its script is linked to start. */
+function initScripts(runner: ProgramRunner): Services {
+  const act = (verb: 'start' | 'stop') => async (host: ServiceHost, service: string) => {
+    const done = await runner.run(host, ['service', service, verb]);
+    if (done.status !== 0) throw refused(host, verb, service, done);
+  };
+  const link = (verb: 'enable' | 'disable') => async (host: ServiceHost, service: string) => {
+    const done = await runner.run(host, ['update-rc.d', service, verb]);
+    const other = done.status === 127 ? ['chkconfig', service, verb === 'enable' ? 'on' : 'off'] : undefined;
+    const last = other ? await runner.run(host, other) : done;
+    if (last.status !== 0) throw refused(host, verb, service, last);
+  };
+  return {
+    async state(host, service) {
+      const told = await runner.run(host, ['service', service, 'status']);
+      // Its script does not know of a daemon that something else has started
+      const daemon = told.status === 0 ? undefined : DAEMONS[service];
+      const { status } = daemon ? await runner.run(host, daemon.isThere) : told;
+      const linked = await runner.run(host, ['sh', '-c', `ls /etc/rc[2-5].d/S??${service} >/dev/null 2>&1`]);
+      const [active, sub] = status === 0 ? ['active', 'running'] : ['inactive', 'dead'];
+      return { active, sub, enabled: linked.status === 0 ? 'enabled' : 'disabled' };
+    },
+    start: act('start'),
+    stop: act('stop'),
+    enable: link('enable'),
+    disable: link('disable'),
+  };
+}
+
+/** Runs a command if there is a program, which is named first. */
+const NOT_INSTALLED = 127;
+export const IF_INSTALLED = `command -v "$1" >/dev/null || exit ${NOT_INSTALLED}; shift; exec "$@"`;
+
+/** How a daemon is started, found out about and stopped by what it brings along itself. */
+interface Daemon {
+  readonly program: string;
+  /** @param command runs the program */
+  start(command: readonly string[]): readonly string[];
+  readonly isThere: readonly string[];
+  readonly stop: readonly string[];
+}
+
+const inBackground = (command: readonly string[]): readonly string[] => [
+  ...['sh', '-c', 'setsid "$@" </dev/null >/dev/null 2>&1 &', 'sh'],
+  ...command,
+];
+
+const DAEMONS: Readonly<Record<string, Daemon>> = {
+  corosync: {
+    program: 'corosync',
+    start: (command) => command,
+    isThere: ['corosync-cfgtool', '-s'],
+    stop: ['corosync-cfgtool', '-H'],
+  },
+  pacemaker: {
+    program: 'pacemakerd',
+    start: inBackground,
+    isThere: ['crmadmin', '--pacemakerd', '--timeout=5s'],
+    stop: ['pacemakerd', '--shutdown'],
+  },
+};
+
+/**
+ * Daemons of the cluster where nothing else looks after services. They do not start with the host.
+ * @param commandOf how a program is run: by its name, if nothing else is said
+ */
+export function daemons(
+  runner: ProgramRunner,
+  commandOf: (program: string) => readonly string[] = (program) => [program],
+): Services {
+  const act =
+    (verb: 'start' | 'stop'): Services['start'] =>
+    async (host, service) => {
+      const daemon = DAEMONS[service];
+      const argv = verb === 'start' ? daemon?.start(commandOf(daemon.program)) : daemon?.stop;
+      const done = argv && (await runner.run(host, argv));
+      if (done?.status !== 0) throw refused(host, verb, service, done ?? NONE);
+    };
+  const link =
+    (verb: 'enable' | 'disable'): Services['enable'] =>
+    async (host, service) => {
+      if (verb === 'enable') throw refused(host, verb, service, NONE);
+    };
+  return {
+    async state(host, service) {
+      const daemon = DAEMONS[service];
+      if (!daemon) return ABSENT;
+      const { status } = await runner.run(host, ['sh', '-c', IF_INSTALLED, 'sh', daemon.program, ...daemon.isThere]);
+      if (status === NOT_INSTALLED) return ABSENT;
+      const [active, sub] = status === 0 ? ['active', 'running'] : ['inactive', 'dead'];
+      return { active, sub, enabled: 'disabled' };
+    },
+    start: act('start'),
+    stop: act('stop'),
+    enable: link('enable'),
+    disable: link('disable'),
+  };
+}
+
+/** Daemons of a lab's node. They start with the lab, and have to be known as the node's when it is to end. */
+export function daemonsOfNode(runner: ProgramRunner, directory: string): Services {
+  const own = daemons(runner);
+  const mark = ['env', `${NODE_MARK}=${directory}`];
+  // All nodes have to run the same build.
+  const marked = daemons({ run: (host, argv) => runner.run(host, [...mark, ...argv]) }, commandFor);
+  const refuse = (host: ServiceHost, verb: string, service: string, stderr: string): CibError =>
+    refused(host, verb, service, { ...NONE, stderr });
+  // Its first node would be meant by accident.
+  const isClient = directory.includes(':');
+  const checkNode = (host: ServiceHost, verb: string, service: string): void => {
+    if (isClient) throw refuse(host, verb, service, 'this is no node, but a client of the lab: name a node');
+    if (!DAEMONS[service]) throw refuse(host, verb, service, 'a node of a lab has none');
+  };
+  return {
+    ...own,
+    async state(host, service) {
+      const state = await own.state(host, service);
+      return state === ABSENT ? ABSENT : { ...state, enabled: 'enabled' };
+    },
+    async start(host, service) {
+      checkNode(host, 'start', service);
+      if (!(await isActive(own, host, service))) await marked.start(host, service);
+    },
+    async stop(host, service) {
+      checkNode(host, 'stop', service);
+      await own.stop(host, service);
+    },
+    async enable(host, service) {
+      checkNode(host, 'enable', service);
+    },
+    async disable(host, service) {
+      checkNode(host, 'disable', service);
+      throw refuse(host, 'disable', service, "'crm lab up' starts all nodes of a lab");
+    },
+  };
+}
+
+const NONE = { status: 1, stdout: '', stderr: 'neither systemd nor /etc/init.d is here to start services' };
+
+const unit = (service: string): string => (/\.(service|socket)$/.test(service) ? service : `${service}.service`);
+
+const refused = (host: ServiceHost, verb: string, service: string, { status, stderr, stdout }: Ran): CibError => {
+  const said = (stderr.trim() || stdout.trim()).split('\n').at(-1) || `exit status ${status}`;
+  return new CibError('EIO', `${host === undefined ? '' : `${host}: `}cannot ${verb} ${service}: ${said}`);
+};

@@ -1,0 +1,117 @@
+import { parseRole, roleName } from '../../../cib/cluster/model/role.js';
+import { renewedSetup } from '../cluster/older-setup.js';
+
+/** Lines as guides for pcs 0.9 and 0.10 have them, in the words of today. */
+
+/** What follows the words that a command was known by; undefined if that is right as it is. */
+type Renewal = (rest: readonly string[]) => readonly string[] | undefined;
+
+const to =
+  (...path: readonly string[]): Renewal =>
+  (rest) => [...path, ...rest];
+
+const isOption = (word: string): boolean => word.startsWith('-');
+const isName = (word: string): boolean => !isOption(word) && !word.includes('=');
+
+/** The id of what is made came first. */
+const promotable: Renewal = (rest) => {
+  const [id, resource] = rest.filter(isName);
+  const others = rest.filter((word) => !isName(word));
+  return ['resource', 'promotable', ...(resource === undefined ? [id ?? ''] : [resource, id ?? '']), ...others];
+};
+
+const forgetFailures: Renewal = ([id = '', node, ...others]) => [
+  ...['resource', 'cleanup', id, ...(node === undefined ? [] : [isName(node) ? `node=${node}` : node])],
+  ...others,
+];
+
+const KEYWORDS: ReadonlyMap<string, string> = new Map([
+  ['--clone', 'clone'],
+  ['--master', 'promotable'],
+  ['master', 'promotable'],
+]);
+
+/** With words replaced; undefined if none was. */
+const replacing =
+  (path: readonly string[], today: (word: string, at: number) => string | undefined): Renewal =>
+  (rest) => {
+    const words = rest.map((word, at) => today(word, at) ?? word);
+    return words.some((word, at) => word !== rest[at]) ? [...path, ...words] : undefined;
+  };
+
+const roleToday = (word: string): string | undefined =>
+  /^(?:master|slave)$/i.test(word) ? roleName(parseRole(word)) : undefined;
+/** `role=Master` */
+const roleOption = (word: string): string | undefined => {
+  const role = roleToday(/^role=(.*)$/.exec(word)?.[1] ?? '');
+  return role && `role=${role}`;
+};
+
+/** `property set --node n1 a=b` */
+const ofNode: Renewal = (rest) => {
+  const at = rest.findIndex((word) => /^--node(?:=|$)/.test(word));
+  if (at < 0) return undefined;
+  const attached = /^--node=(.*)$/.exec(rest[at] as string)?.[1];
+  return ['node', 'attribute', attached ?? rest[at + 1] ?? '', ...rest.toSpliced(at, attached === undefined ? 2 : 1)];
+};
+
+const SCORE = /^[-+]?(?:\d+|infinity)$/i;
+
+/** `master a with slave b 100`: where a single word stands, it is a resource. */
+const together: Renewal = (rest) => {
+  const middle = rest.indexOf('with');
+  const isRole = (at: number): boolean => {
+    const next = rest[at + 1];
+    return next !== undefined && next !== 'with' && isName(next) && !SCORE.test(next);
+  };
+  const words = rest.map((word, at) => ((at === 0 || at === middle + 1) && isRole(at) && roleToday(word)) || word);
+  return words.some((word, at) => word !== rest[at]) ? ['constraint', 'colocation', 'add', ...words] : undefined;
+};
+
+const onPromoted = (command: string): Renewal =>
+  replacing(['resource', command], (word) => (word === '--master' ? '--promoted' : undefined));
+
+const RENEWALS: Readonly<Record<string, Renewal>> = {
+  'cluster quorum': to('quorum'),
+  'cluster remote-node add': to('cluster', 'node', 'add-guest'),
+  'cluster remote-node remove': to('cluster', 'node', 'remove-guest'),
+  'cluster standby': to('node', 'standby'),
+  'cluster unstandby': to('node', 'unstandby'),
+  'cluster uidgid rm': to('cluster', 'uidgid', 'remove'),
+  'cluster verify': replacing(['cluster', 'verify'], (word) => (word === '-V' ? '--full' : undefined)),
+  'constraint colocation add': together,
+  'constraint colocation list': to('constraint', 'colocation', 'config'),
+  'constraint location': replacing(['constraint', 'location'], roleOption),
+  'constraint location list': to('constraint', 'location', 'config'),
+  'constraint order list': to('constraint', 'order', 'config'),
+  'constraint ticket list': to('constraint', 'ticket', 'config'),
+  'pcsd clear-auth': to('pcsd', 'deauth'),
+  'property set': ofNode,
+  'property show': ofNode,
+  'resource ban': onPromoted('ban'),
+  'resource clear': onPromoted('clear'),
+  'resource create': replacing(['resource', 'create'], (word, at) =>
+    // Its id may be anything.
+    at === 0 ? undefined : (KEYWORDS.get(word) ?? roleOption(word)),
+  ),
+  'resource failcount reset': forgetFailures,
+  'resource master': promotable,
+  'resource move': onPromoted('move'),
+  'resource show': (rest) => (rest.includes('--groups') ? ['resource', 'group', 'list'] : undefined),
+  'status groups': to('resource', 'group', 'list'),
+};
+
+/**
+ * @param argv what follows `pcs`
+ * @returns nothing if the line is one of today
+ */
+export function renewedLine(argv: readonly string[]): readonly string[] | undefined {
+  const start = argv.findIndex((word, at) => !isOption(word) && argv[at - 1] !== '-f');
+  if (start < 0) return undefined;
+  for (const count of [3, 2]) {
+    const name = argv.slice(start, start + count).join(' ');
+    const renewed = Object.hasOwn(RENEWALS, name) && RENEWALS[name]?.(argv.slice(start + count));
+    if (renewed) return [...argv.slice(0, start), ...renewed];
+  }
+  return renewedSetup(argv);
+}

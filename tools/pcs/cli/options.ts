@@ -1,0 +1,72 @@
+import { flag, type OptionTable, optional, value } from '../../../daemon/host/options/option.js';
+
+/**
+ * Options of `pcs`, by the names of pcs 0.12. All are known everywhere, so that they may stand anywhere
+ * in the line; each command says which of them it takes.
+ */
+export const OPTIONS = {
+  after: value('ID', 'Put it after this one'),
+  'agent-validation': flag('Let the agent check its parameters'),
+  all: flag('All of them'),
+  autodelete: flag('Remove what would be left empty'),
+  before: value('ID', 'Put it before this one'),
+  'booth-conf': value('FILE', 'Work on this booth configuration', { complete: 'file' }),
+  'booth-key': value('FILE', 'Work on this booth key', { complete: 'file' }),
+  brief: flag('Say less'),
+  config: flag('Only the configuration'),
+  corosync: flag('Only Corosync'),
+  corosync_conf: value('FILE', 'Work on this corosync.conf', { complete: 'file' }),
+  debug: flag('Say what is run and sent'),
+  defaults: flag('Defaults, not what is set'),
+  disabled: flag('Do not start it'),
+  'dry-run': flag('Show what would be changed, and what the cluster would do; change nothing'),
+  enable: flag('Start it when the host starts'),
+  expired: flag('Only what has expired'),
+  f: value('FILE', 'Work on this CIB, not on the cluster', { short: 'f', complete: 'file' }),
+  force: flag('Go on in spite of what stands against it'),
+  from: value('TIME', 'Begin of the time'),
+  full: flag('Say more'),
+  fullhelp: flag('Show the help of all commands'),
+  future: flag('Behave as the next version will'),
+  group: value('ID', 'Put it into this group'),
+  groups: flag('Only groups'),
+  help: flag('Show help', { short: 'h' }),
+  'hide-inactive': flag('Leave out what does not run'),
+  local: flag('Only on this node'),
+  monitor: flag('Monitors, too'),
+  name: value('NAME', 'Its name'),
+  'no-cluster-uuid': flag('Give the cluster no UUID'),
+  'no-default-ops': flag('Only the operations that it cannot do without'),
+  'no-expire-check': flag('Do not look whether rules have expired'),
+  'no-keys-sync': flag('Make no new keys'),
+  'no-stop': flag('Do not stop it first'),
+  'no-strict': flag('Allow effects on others'),
+  'no-watchdog-validation': flag('Do not try the watchdog'),
+  node: value('NODE', 'On this node', { complete: 'node' }),
+  nodesc: flag('Without descriptions'),
+  off: flag('Switch it off, not off and on'),
+  'output-format': value('FORMAT', 'Form of the output', { values: ['text', 'json', 'cmd', 'xml'], aliases: ['o'] }),
+  overwrite: flag('Replace files that are there'),
+  p: value('PASSWORD', 'The password', { short: 'p' }),
+  pacemaker: flag('Only Pacemaker'),
+  promoted: flag('Where it is promoted'),
+  quiet: flag('Say nothing: the exit status is the answer'),
+  'request-timeout': value('SECONDS', 'How long to wait for the answer of a host'),
+  safe: flag('Only if no other resource is affected'),
+  'show-secrets': flag('Show secret values'),
+  simulate: flag('Only show what would happen'),
+  'skip-offline': flag('Leave out hosts that do not answer'),
+  start: flag('Start it'),
+  strict: flag('Only that one, not those that depend on it'),
+  to: value('TIME', 'End of the time'),
+  token: value('FILE', 'The token', { complete: 'file' }),
+  u: value('USER', 'The name of the user', { short: 'u' }),
+  version: flag('Show the version'),
+  wait: optional('SECONDS', 'Wait until the cluster has settled'),
+  yes: flag('Do not ask'),
+} as const satisfies OptionTable;
+
+export type OptionName = keyof typeof OPTIONS;
+
+/** As it is typed: `-f`, `--force`. */
+export const spelled = (name: string): string => (name.length === 1 ? `-${name}` : `--${name}`);

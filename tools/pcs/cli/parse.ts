@@ -1,0 +1,81 @@
+import type { OptionSpec } from '../../../daemon/host/options/option.js';
+import { listed } from '../output/text.js';
+import { CommandLineError } from './errors.js';
+import { OPTIONS, type OptionName, spelled } from './options.js';
+
+/** The options of one line; a flag has the value ''. */
+export type Given = ReadonlyMap<OptionName, string>;
+
+export interface Line {
+  readonly words: readonly string[];
+  readonly given: Given;
+  /** Numbers below zero that came without `--` before them. */
+  readonly negative: readonly string[];
+}
+
+const NEGATIVE = /^-(?:infinity|\d+(?:\.\d*)?(?:e[+-]?\d+)?|\.\d+)$/i;
+
+/**
+ * Options may stand anywhere among the words, and long ones be cut short (getopt_long(3)). A number below
+ * zero is a word, unless the line has a `--`, after which all are words.
+ * @throws CommandLineError
+ */
+export function parseLine(argv: readonly string[]): Line {
+  const words: string[] = [];
+  const negative: string[] = [];
+  const given = new Map<OptionName, string>();
+  const strict = argv.includes('--');
+  const note = (name: OptionName, value: string): void => {
+    if (given.has(name)) throw new CommandLineError(`${spelled(name)} can only be used once`);
+    given.set(name, value);
+  };
+  for (let at = 0; at < argv.length; at++) {
+    const word = argv[at] as string;
+    if (word === '--') {
+      words.push(...argv.slice(at + 1));
+      break;
+    }
+    if (!strict && NEGATIVE.test(word)) {
+      negative.push(word);
+      words.push(word);
+    } else if (word.startsWith('-') && word !== '-') {
+      const [option, attached] = word.startsWith('--') ? long(word.slice(2)) : short(word.slice(1));
+      const { kind } = OPTIONS[option] as OptionSpec;
+      if (kind === 'flag' && attached !== undefined) {
+        throw new CommandLineError(`option ${spelled(option)} must not have an argument`, { usage: true });
+      }
+      if (kind === 'value' && attached === undefined && at + 1 === argv.length) {
+        throw new CommandLineError(`option ${spelled(option)} requires argument`, { usage: true });
+      }
+      note(option, attached ?? (kind === 'value' ? (argv[++at] as string) : ''));
+    } else words.push(word);
+  }
+  return { words, given, negative };
+}
+
+function long(text: string): [OptionName, string | undefined] {
+  const [typed = '', ...rest] = text.split('=');
+  const names = (Object.keys(OPTIONS) as OptionName[]).filter((name) => name.length > 1);
+  const fitting = names.includes(typed as OptionName)
+    ? [typed as OptionName]
+    : names.filter((name) => name.startsWith(typed));
+  if (fitting.length > 1) throw new CommandLineError(`option --${typed} not a unique prefix`, { usage: true });
+  const [name] = fitting;
+  if (name === undefined) throw new CommandLineError(`option --${typed} not recognized`, { usage: true });
+  return [name, rest.length > 0 ? rest.join('=') : undefined];
+}
+
+function short(text: string): [OptionName, string | undefined] {
+  const letter = text.charAt(0);
+  const found = (Object.entries(OPTIONS) as [OptionName, OptionSpec][]).find(
+    ([, { short: own, aliases }]) => own === letter || aliases?.includes(letter),
+  );
+  if (!found) throw new CommandLineError(`option -${letter} not recognized`, { usage: true });
+  return [found[0], text.length > 1 ? text.slice(1) : undefined];
+}
+
+/** @throws CommandLineError if two of them were given that exclude each other */
+export function exclusive(given: Given, ...names: readonly OptionName[]): void {
+  const found = names.filter((name) => given.has(name)).map(spelled);
+  if (found.length > 1) throw new CommandLineError(`Only one of ${listed(found)} can be used`);
+}

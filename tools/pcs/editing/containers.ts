@@ -1,0 +1,57 @@
+import type { Reports } from '../output/reports.js';
+import { listed, plural } from '../output/text.js';
+
+/** Changes to what something is made of: resources of a group, devices of a fencing level. */
+export interface ContentChange {
+  /** How the container is called, and its id. */
+  readonly container: string;
+  readonly id: string;
+  /** How one of its parts is called. */
+  readonly item: string;
+  readonly added: readonly string[];
+  readonly removed: readonly string[];
+  readonly present: readonly string[];
+  /** Beside which of them the new ones are put. */
+  readonly adjacent?: string | undefined;
+  readonly mayBeEmpty?: boolean;
+}
+
+/** Report what makes no sense about such a change. */
+export function checkContent(reports: Reports, change: ContentChange): void {
+  const { added, removed, present, adjacent, item } = change;
+  const items = plural(2, item);
+  const where = `${change.container} '${change.id}'`;
+  if (added.length + removed.length === 0) {
+    reports.error(`Cannot modify ${where}, no ${items} to add or remove specified`);
+  }
+  const twice = [...repeated(added), ...repeated(removed)];
+  if (twice.length > 0) {
+    const title = items.charAt(0).toUpperCase() + items.slice(1);
+    reports.error(`${title} to add or remove must be unique, duplicate ${items}: ${listed(new Set(twice))}`);
+  }
+  const those = (names: readonly string[]): string =>
+    `${plural(names, item)} ${listed(names)}, ${plural(names, 'it')} ${plural(names, 'is')}`;
+  const known = [...new Set(added)].filter((id) => present.includes(id));
+  if (adjacent === undefined && known.length > 0) {
+    reports.error(`Cannot add ${those(known)} already present in ${where}`);
+  }
+  const missing = [...new Set(removed)].filter((id) => !present.includes(id));
+  if (missing.length > 0) reports.error(`Cannot remove ${those(missing)} not present in ${where}`);
+  const both = [...new Set(added)].filter((id) => removed.includes(id));
+  if (both.length > 0) {
+    const word = plural(both, item);
+    const title = word.charAt(0).toUpperCase() + word.slice(1);
+    reports.error(`${title} cannot be added and removed at the same time: ${listed(both)}`);
+  }
+  if (!change.mayBeEmpty && added.length === 0 && present.every((id) => removed.includes(id))) {
+    reports.error(`Cannot remove all ${items} from ${where}`);
+  }
+  if (adjacent === undefined) return;
+  if (!present.includes(adjacent)) {
+    reports.error(`There is no ${item} '${adjacent}' in the ${where}, cannot add ${items} next to it`);
+  }
+  if (added.includes(adjacent)) reports.error(`Cannot put ${item} '${adjacent}' next to itself`);
+  if (added.length === 0) reports.error(`Cannot specify adjacent ${item} '${adjacent}' without ${items} to add`);
+}
+
+const repeated = (names: readonly string[]): string[] => names.filter((name, at) => names.indexOf(name) !== at);

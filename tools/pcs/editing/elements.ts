@@ -1,0 +1,79 @@
+import type { Element } from '../../../cib/xml/element.js';
+import { byCharacters } from '../output/text.js';
+
+/** Elements of a configuration by their ids, and how messages speak of them. */
+
+/** Elements whose id is that of another one, or a name of their own kind. */
+const WITHOUT_ID = new Set(['acl_target', 'role', 'obj_ref', 'resource_ref']);
+
+/**
+ * What has an id, wherever it stands. The name of a guest node counts as the id of its resource: the cluster
+ * makes a connection of that name.
+ */
+export function findElement(cib: Element, id: string): Element | undefined {
+  for (const element of cib.child('configuration')?.walk() ?? []) {
+    if (element.id === id ? !WITHOUT_ID.has(element.name) : isGuestOf(element, id)) return element;
+  }
+  return undefined;
+}
+
+const isGuestOf = (element: Element, name: string): boolean =>
+  element.name === 'primitive' &&
+  element
+    .elements('meta_attributes')
+    .some((set) =>
+      set.elements('nvpair').some((pair) => pair.get('name') === 'remote-node' && pair.get('value') === name),
+    );
+
+/** What can be a resource. */
+export const RESOURCES = ['bundle', 'clone', 'group', 'master', 'primitive'];
+
+const NAMES: Readonly<Record<string, string>> = {
+  acl_group: 'ACL group',
+  acl_permission: 'ACL permission',
+  acl_role: 'ACL role',
+  acl_target: 'ACL user',
+  'fencing-level': 'fencing level',
+  master: 'clone',
+  primitive: 'resource',
+  recipient: 'alert recipient',
+  resource_set: 'resource set',
+  rsc_colocation: 'colocation constraint',
+  rsc_location: 'location constraint',
+  rsc_order: 'order constraint',
+  rsc_ticket: 'ticket constraint',
+};
+
+/** How messages call elements of these names: `clone / resource`. */
+export const typeName = (...names: readonly string[]): string =>
+  [...new Set(names.map((name) => NAMES[name] ?? name))].sort(byCharacters).join(' / ');
+
+/** The same with its article: `an ACL role`. */
+export const aType = (...names: readonly string[]): string => {
+  const text = typeName(...names);
+  return `${/^(?:ACL|options set)/.test(text) ? 'an' : 'a'} ${text}`;
+};
+
+/** @param expected names of elements that it could be */
+export const notThere = (id: string, ...expected: readonly string[]): string =>
+  `${expected.length === 0 ? '' : `${typeName(...expected)} `}'${id}' does not exist`;
+
+export const notOfType = (id: string, ...expected: readonly string[]): string => `'${id}' is not ${aType(...expected)}`;
+
+/** Why no element of those names has the id, within a context or at all. */
+export function searchProblem(
+  cib: Element,
+  id: string,
+  context: Element | undefined,
+  ...expected: readonly string[]
+): string {
+  const found = findElement(cib, id);
+  const inside = context?.id === undefined ? undefined : `${typeName(context.name)} '${context.id}'`;
+  if (!found) {
+    return inside === undefined
+      ? notThere(id, ...expected)
+      : `there is no ${typeName(...expected)} '${id}' in the ${context?.name} '${context?.id}'`;
+  }
+  if (!expected.includes(found.name)) return notOfType(id, ...expected);
+  return `${typeName(found.name)} '${id}' exists but does not belong to ${inside ?? `'${typeName(context?.name ?? '')}'`}`;
+}

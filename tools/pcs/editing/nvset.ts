@@ -1,0 +1,85 @@
+import { Element } from '../../../cib/xml/element.js';
+import type { Configuration, ConfigurationEditor } from '../../configuration/workspace/configuration.js';
+import { byCharacters } from '../output/text.js';
+
+/** Sets of names and values, and the ids that pcs gives to what it makes. */
+
+/** An id that nothing has: as wanted, or with the first number that makes it free. It is taken from now on. */
+export function freeId(editor: Pick<Configuration, 'ids'>, wanted: string): string {
+  let id = wanted;
+  for (let count = 1; editor.ids.has(id); count++) id = `${wanted}-${count}`;
+  editor.ids.add(id);
+  return id;
+}
+
+/** Characters that an id cannot have are left out; it begins with a letter or `_`. */
+export const cleaned = (id: string): string => id.replace(/[^A-Za-z0-9_.-]/g, '').replace(/^[^A-Za-z_]+/, '');
+
+export type SetName = 'instance_attributes' | 'meta_attributes' | 'utilization' | 'cluster_property_set';
+
+/** Values of the first set of that kind. */
+export const valuesIn = (owner: Element, name: SetName): Map<string, string> =>
+  new Map(
+    owner
+      .child(name)
+      ?.elements('nvpair')
+      .map((pair) => [pair.get('name') ?? '', pair.get('value') ?? '']),
+  );
+
+/** The first value of that name, in any set of that kind; empty ones do not count. */
+export const valueIn = (owner: Element, set: SetName, name: string): string | undefined =>
+  owner
+    .elements(set)
+    .flatMap((each) => each.elements('nvpair'))
+    .find((pair) => pair.get('name') === name && pair.get('value'))
+    ?.get('value');
+
+/** Append a set of values, if there are any. */
+export function newSet(
+  editor: ConfigurationEditor,
+  owner: Element,
+  name: SetName,
+  values: ReadonlyMap<string, string>,
+): void {
+  if (values.size === 0) return;
+  const set = owner.append(new Element(name, { id: freeId(editor, cleaned(`${owner.id}-${name}`)) }));
+  for (const [key, value] of [...values].sort(([a], [b]) => byCharacters(a, b))) {
+    set.append(new Element('nvpair', { id: freeId(editor, cleaned(`${set.id}-${key}`)), name: key, value }));
+  }
+}
+
+/**
+ * Set values in the first set of that kind, which is made if there is none; an empty value removes what is there.
+ * @param at where a set is put that was not there
+ */
+export function setValues(
+  editor: ConfigurationEditor,
+  owner: Element,
+  name: SetName,
+  values: Iterable<readonly [name: string, value: string]>,
+  at: 'first' | 'last' = 'last',
+): void {
+  const wanted = [...values].sort(([a], [b]) => byCharacters(a, b));
+  let set = owner.child(name);
+  if (!set) {
+    if (wanted.every(([, value]) => value === '')) return;
+    set = new Element(name, { id: freeId(editor, `${owner.id ?? 'cib'}-${name}`) });
+    owner.insert(set, at === 'first' ? 0 : owner.children.length);
+  }
+  for (const [key, value] of wanted) setValue(editor, set, key, value);
+}
+
+/**
+ * Set one value of a set; an empty one removes what is there.
+ * @param label what stands for the name in the id of a new one
+ */
+export function setValue(editor: ConfigurationEditor, set: Element, name: string, value: string, label = name): void {
+  const [first, ...others] = [...set.elements('nvpair')].filter((pair) => pair.get('name') === name);
+  for (const pair of value === '' && first ? [first, ...others] : others) pair.remove();
+  if (value === '') return;
+  if (first) first.set('value', value);
+  else set.append(new Element('nvpair', { id: freeId(editor, cleaned(`${set.id}-${label}`)), name, value }));
+}
+
+/** How much of a name is in the id of a value, where any set can be changed by itself. */
+export const shortLabel = (name: string): string => name.slice(0, 20);

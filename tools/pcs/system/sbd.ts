@@ -1,0 +1,37 @@
+import { servicesBy } from '../../../daemon/host/processes/services.js';
+import { DEFAULTS } from '../../setup/sbd/disk.js';
+import { devicesOf, readSettings, settingOf } from '../../setup/sbd/sysconfig.js';
+import type { PcsContext } from '../cli/context.js';
+import { secondsIn } from '../validation/values.js';
+import { localRunner } from './services.js';
+
+const TIMEOUTS = 'fencing-watchdog-timeout / stonith-watchdog-timeout';
+
+/**
+ * Nodes may rely on the watchdog of a lost one only if SBD runs without disks, and the timeout is longer
+ * than the watchdog's own.
+ * @param value '' removes the property
+ */
+export async function checkWatchdogTimeout(context: PcsContext, value: string): Promise<void> {
+  const { reports } = context;
+  const seconds = value === '' ? 0 : secondsIn(value);
+  // A value that is no time was complained of before
+  if (seconds === undefined) return;
+  const runner = localRunner(context);
+  const { enabled } = await servicesBy(runner).state(undefined, 'sbd');
+  if (enabled !== 'enabled') {
+    if (seconds > 0) reports.error(`${TIMEOUTS} can only be unset or set to 0 while SBD is disabled`);
+    return;
+  }
+  const settings = await readSettings(runner, undefined);
+  if (devicesOf(settings).length > 0) {
+    if (seconds > 0) reports.objection(`${TIMEOUTS} can only be unset or set to 0 while SBD is enabled with devices`);
+    return;
+  }
+  const least = Number(settingOf(settings, 'SBD_WATCHDOG_TIMEOUT') ?? DEFAULTS.watchdog);
+  if (seconds === 0) {
+    reports.objection(`${TIMEOUTS} cannot be unset or set to 0 while SBD is enabled without devices`);
+  } else if (seconds <= least) {
+    reports.objection(`The ${TIMEOUTS} must be greater than SBD watchdog timeout '${least}', entered '${value}'`);
+  }
+}

@@ -1,0 +1,37 @@
+import { hostname } from 'node:os';
+import { CibError } from '../../../cib/result/error.js';
+import { isLab } from '../../../daemon/host/lab.js';
+import { daemonsOfNode, type Services, servicesBy } from '../../../daemon/host/processes/services.js';
+import type { Runner } from '../../setup/remote/runner.js';
+import { sshRunner } from '../../setup/remote/ssh.js';
+import type { PcsContext } from '../cli/context.js';
+
+/** Programs and files of this host; others are asked through their pcsd. */
+export const localRunner = ({ env }: PcsContext): Runner =>
+  sshRunner({ self: [hostname(), 'localhost'], env, users: [], disabled: true, interactive: false });
+
+export function localServices(context: PcsContext): Services {
+  const runner = localRunner(context);
+  if (!isLab(context.env)) return servicesBy(runner);
+  const services = daemonsOfNode(runner, context.env['METRONOME_DIR'] as string);
+  // Asking its daemons is quicker than having a program ask them.
+  const state: Services['state'] = async (host, service) => {
+    const connect = DAEMONS[service];
+    if (host !== undefined || !connect) return services.state(host, service);
+    try {
+      (await connect(context.env)).close();
+      return { active: 'active', sub: 'running', enabled: 'enabled' };
+    } catch (error) {
+      if (!(error instanceof CibError)) throw error;
+      return { active: 'inactive', sub: 'dead', enabled: 'enabled' };
+    }
+  };
+  return { ...services, state };
+}
+
+type Connect = (env: PcsContext['env']) => Promise<{ close(): void }>;
+
+const DAEMONS: Readonly<Record<string, Connect>> = {
+  corosync: async (env) => (await import('../../../daemon/clients/membership/open.js')).openAdministration(env, 'pcs'),
+  pacemaker: async (env) => (await import('../../../daemon/clients/launcher/launcher.js')).connectLauncher(env, 'pcs'),
+};

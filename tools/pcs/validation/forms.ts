@@ -1,0 +1,43 @@
+import { booleanValue } from '../../../cib/options/boolean.js';
+import { parseDuration } from '../../../cib/time/duration.js';
+import { TimeError } from '../../../cib/time/error.js';
+import type { Form } from './checks.js';
+import { isInteger, secondsIn } from './values.js';
+
+/** Forms of values that Pacemaker reads in its own way. */
+
+const INFINITIES = ['INFINITY', '+INFINITY', '-INFINITY'];
+
+export const isScore = (value: string): boolean => INFINITIES.includes(value) || isInteger(value);
+
+export const SCORE: Form = { fits: isScore, hint: 'an integer or INFINITY or -INFINITY' };
+
+export const POSITIVE_SCORE: Form = {
+  fits: (value) => isInteger(value, 1) || (isScore(value) && value.endsWith('INFINITY') && !value.startsWith('-')),
+  hint: 'a positive integer or INFINITY',
+};
+
+export const PACEMAKER_BOOLEAN: Form = {
+  fits: (value) => booleanValue(value) !== undefined,
+  hint: "a pacemaker boolean value: '0', '1', 'false', 'n', 'no', 'off', 'on', 'true', 'y', 'yes'",
+};
+
+export const PERCENTAGE: Form = {
+  fits: (value) => value.endsWith('%') && isInteger(value.slice(0, -1), 0),
+  hint: "a non-negative integer followed by '%' (e.g. 0%, 50%, 200%, ...)",
+};
+
+export const DURATION: Form = {
+  fits: (value) => (value.startsWith('P') ? isDuration(value) : secondsIn(value) !== undefined),
+  hint: 'time interval (e.g. 1, 2s, 3m, 4h, PT1H2M3S, ...)',
+};
+
+function isDuration(text: string): boolean {
+  try {
+    parseDuration(text);
+    return true;
+  } catch (error) {
+    if (error instanceof TimeError) return false;
+    throw error;
+  }
+}

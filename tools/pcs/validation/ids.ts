@@ -1,0 +1,31 @@
+import type { Element } from '../../../cib/xml/element.js';
+import { CommandLineError, Refused } from '../cli/errors.js';
+import { pair } from '../cli/words.js';
+import { findElement } from '../editing/elements.js';
+import { idProblems, taken } from '../output/messages.js';
+import type { Reports } from '../output/reports.js';
+
+/** Report what is wrong with the id of a new element. @param what how messages call it */
+export function checkNewId(reports: Reports, cib: Element, id: string | undefined, what = 'constraint id'): void {
+  if (id === undefined) return;
+  const problems = idProblems(id, what);
+  if (problems.length === 0 && findElement(cib, id)) problems.push(taken(id));
+  for (const problem of problems) reports.error(problem);
+}
+
+/** The same for commands that say so in their own way. @throws Refused */
+export function requireNewId(cib: Element, id: string): void {
+  const [problem] = idProblems(id, 'constraint id');
+  if (problem !== undefined) throw new Refused(problem);
+  if (findElement(cib, id)) throw new Refused(`id '${id}' is already in use, please specify another one`);
+}
+
+/** `name=value` with a value. @throws CommandLineError */
+export function fullPair(word: string): readonly [name: string, value: string] {
+  const found = pair(word);
+  if (found[1] === '') throw new CommandLineError(`value of '${found[0]}' option is empty`);
+  return found;
+}
+
+export const STANDALONE_SCORE =
+  'Specifying score as a standalone value is deprecated and might be removed in a future release, use score=value instead';

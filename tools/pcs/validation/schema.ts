@@ -1,0 +1,53 @@
+import type { Element } from '../../../cib/xml/element.js';
+import { Workspace } from '../../configuration/workspace/workspace.js';
+import { Refused } from '../cli/errors.js';
+import type { Reports } from '../output/reports.js';
+
+/** What a command needs of the schema that a CIB is written in. */
+
+/** `3.9` of `pacemaker-3.9`, as a number to compare: 3009. */
+const numberOf = (version: string): number => {
+  const [, major = '0', minor = '0'] = /(\d+)\.(\d+)/.exec(version) ?? [];
+  return Number(major) * 1000 + Number(minor);
+};
+
+const versionOf = (cib: Element): string => cib.get('validate-with')?.replace(/^pacemaker-/, '') ?? '';
+
+export const hasSchema = (cib: Element, version: string): boolean => numberOf(versionOf(cib)) >= numberOf(version);
+
+const OLD_ROLES: Readonly<Record<string, string>> = { Promoted: 'Master', Unpromoted: 'Slave' };
+const NEW_ROLES: Readonly<Record<string, string>> = { Master: 'Promoted', Slave: 'Unpromoted' };
+
+/** A role by the name that it has today. */
+export const currentRole = (role: string): string => NEW_ROLES[role] ?? role;
+
+/** A role by the name that it has in this CIB: there are new ones since schema 3.7. */
+export const roleIn = (cib: Element, role: string): string =>
+  hasSchema(cib, '3.7') ? currentRole(role) : (OLD_ROLES[role] ?? role);
+
+/** What older commands say. */
+export const CLUSTER_UPGRADED = 'Cluster CIB has been upgraded to latest version';
+
+/**
+ * The configuration in a schema that has what a command needs: `3.4`.
+ * @param said what is told if it had to be upgraded
+ * @throws Refused if it cannot be upgraded that far
+ */
+export async function withSchema(
+  workspace: Workspace,
+  version: string,
+  reports: Reports,
+  said = 'CIB has been upgraded to the latest schema version.',
+): Promise<Workspace> {
+  if (hasSchema(workspace.cib, version)) return workspace;
+  const { upgrade } = await import('../../../cib/upgrade/upgrade.js');
+  const { root, failure } = await upgrade(workspace.cib);
+  if (failure) throw new Refused(`Upgrading of CIB to the latest schema failed: ${failure.message}`);
+  if (!hasSchema(root, version)) {
+    throw new Refused(
+      `Unable to upgrade CIB to required schema version ${version} or higher. Current version is ${versionOf(root)}. Newer version of pacemaker is needed.`,
+    );
+  }
+  reports.info(said);
+  return Workspace.resumed(workspace.base, root, []);
+}
