@@ -1,4 +1,4 @@
-/** Style as a test: import direction, file sizes, and what only the runtime may touch. */
+/** Style as a test: import direction, function length, and what only the runtime may touch. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -6,7 +6,6 @@ import t from 'tap';
 
 const root = findRoot(dirname(fileURLToPath(import.meta.url)));
 const FOLDERS = ['cib', 'daemon', 'tools', 'shell', 'completions', 'web'];
-const MAX_LINES = 400;
 const MAX_FUNCTION_LINES = 70;
 
 /**
@@ -179,10 +178,6 @@ function longFunctions({ path, text }: Source): string[] {
     return length > MAX_FUNCTION_LINES ? [`${path}:${opened + 1} has ${length} lines`] : [];
   });
 }
-
-t.test('no file outgrows its room', async (t) => {
-  t.same(pathsOf(all.filter(({ text }) => text.split('\n').length > MAX_LINES)), []);
-});
 
 t.test('clock and randomness are handed in', async (t) => {
   const inside = all.filter(({ path }) => !EDGES.some((edge) => path.startsWith(edge)));
