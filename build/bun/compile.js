@@ -6,6 +6,7 @@ import { basename, join } from 'node:path';
 import { assetsModule } from '../page.mjs';
 
 const [outfile, ...order] = process.argv.slice(2);
+if (!outfile) throw new Error('usage: bun compile.js OUTFILE [ORDER…]');
 
 /** What stands in the executable for a source that is `node:` only, or reads files of the build. */
 const substitutes = {

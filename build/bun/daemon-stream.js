@@ -3,9 +3,9 @@
  * four of the eight milliseconds that a tool may take. See there for what each function does.
  */
 export async function connectTo(path) {
-  let [data, closed] = [() => {}, () => {}];
+  let [data, closed] = [(_chunk) => {}, () => {}];
   /** What the system has not taken yet. */
-  let waiting = [];
+  const waiting = [];
   let ending = false;
   const send = (socket) => {
     while (waiting.length > 0) {
@@ -32,7 +32,7 @@ export async function connectTo(path) {
   try {
     socket = await Bun.connect({ unix: path, socket: handlers });
   } catch (error) {
-    return error.code ?? 'ENOTCONN';
+    return /** @type {NodeJS.ErrnoException} */ (error).code ?? 'ENOTCONN';
   }
   return {
     listen(onData, onClosed) {

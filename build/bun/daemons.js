@@ -28,7 +28,7 @@ function linkOf(argv0) {
 function begin() {
   const { argv, argv0 } = process;
   const words = argv.slice(2);
-  if (!DAEMONS.test(basename(argv0)) || TOLD.has(words[0]) || takeBack(SETTINGS)) return;
+  if (!DAEMONS.test(basename(argv0)) || TOLD.has(words[0] ?? '') || takeBack(SETTINGS)) return;
   const file = linkOf(argv0);
   if (file !== undefined) restartWith(SETTINGS, file, ...words);
 }

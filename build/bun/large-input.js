@@ -30,7 +30,7 @@ function begin() {
   const { env, argv } = process;
   const words = argv.slice(2);
   const name = basename(env.METRONOME_ARGV0 ?? process.argv0);
-  const command = COMMANDS.has(name) ? name : words[0];
+  const command = COMMANDS.has(name) ? name : (words[0] ?? '');
   if (!COMMANDS.has(command) || takeBack(SETTINGS)) return;
   const files = [env.CIB_file, ...words.map((word) => word.replace(/^(?:--xml-file=|-x(?=.))/, ''))];
   if (files.some((file) => sizeOf(file) >= LARGE)) restartWith(SETTINGS, process.execPath, ...words);

@@ -7,7 +7,7 @@ export async function loadLibc() {
     flock: { args: [int, int], returns: int },
     getsockopt: { args: [int, int, int, 'ptr', 'ptr'], returns: int },
     sched_setscheduler: { args: [int, int, 'ptr'], returns: int },
-    sendto: { args: [int, 'ptr', 'usize', int, 'ptr', 'u32'], returns: 'isize' },
+    sendto: { args: [int, 'ptr', 'usize', int, 'ptr', 'u32'], returns: 'i64' },
     socket: { args: [int, int, int], returns: int },
   }).symbols;
 }

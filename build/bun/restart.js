@@ -10,7 +10,7 @@
 export function restartWith(settings, file, ...words) {
   const { env, argv0 } = process;
   try {
-    process.execve(file, [argv0, ...words], { ...env, ...settings });
+    process.execve?.(file, [argv0, ...words], { ...env, ...settings });
   } catch {
     // Then it takes a little more
   }

@@ -1,148 +1,128 @@
 /**
- * Runs test files: those of a folder together in one process, and each that starts processes itself in
- * one of its own.
+ * Runs test files. The files of a directory share one process, except those that start processes themselves.
  *
- * Tap's own runner would give each a process; but to start one and to load modules takes longer than
- * most tests do. It would load modules for coverage and mocks, too, which nobody here asks for.
+ * Tap's own runner starts a process per file, and loading the modules takes longer than most of our tests.
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
-import { availableParallelism } from 'node:os';
 import { relative } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
+import { Parser } from 'tap-parser';
 import { at, root } from '../bootstrap.mjs';
+import { Report } from './report.mjs';
 
-/** Seconds that a file may take. */
-const PATIENCE = 600;
-/** One more than processors: some tests wait for others more than they work. */
-const JOBS = availableParallelism() + 1;
+/** Time for tap to report its own timeout before the process is killed. */
+const KILL_GRACE_SECONDS = 30;
+/** Matches a file that starts processes, or does work before its tests begin. */
+const NEEDS_OWN_PROCESS = /from '(?:node:child_process|.*\/(?:namespace|process|pty)\.js)'|^const .* = await /m;
+/** Directories whose files run long enough that they are better run in parallel. */
+const SLOW_DIRECTORIES = new Set(['companions', 'long', 'simulator', 'system']);
 
-/** @returns whether all went well, after telling what did not */
-export async function runTests(files) {
-  const waiting = processesFor(files);
-  const results = [];
-  const work = async (_, number) => {
-    // What waits is at the end: one job begins there, so that there is work for the processors meanwhile.
-    const next = () => (number === 0 ? waiting.pop() : waiting.shift());
-    for (let process = next(); process !== undefined; process = next()) {
-      for (const result of await runProcess(process)) {
-        results.push(result);
-        if (!result.ok) console.log(`\nFAILED ${result.name}${result.ended}\n${failuresIn(result.output)}`);
-      }
-    }
+const nameOf = (file) => relative(at('dist', 'js', 'test'), file).replace(/\.test\.js$/, '');
+
+/** @returns whether every test passed or was skipped */
+export async function runTests(files, suite) {
+  const env = { ...suite.env, ...process.env, TAP_TIMEOUT: String(suite.fileTimeoutSeconds) };
+  if (env.FIRST_SEED) console.log(`To repeat this run, set FIRST_SEED=${env.FIRST_SEED}`);
+  const report = new Report(files.length);
+  const batches = batchesOf(files);
+  const work = async (_, job) => {
+    // The batches that mostly wait come last. One job starts there, while the others keep the processors busy.
+    while (batches.length > 0) await runBatch(job === 0 ? batches.pop() : batches.shift(), env, report);
   };
-  await Promise.all(Array.from({ length: JOBS }, work));
-  summarize(results);
-  return results.every(({ ok }) => ok);
+  await Promise.all(Array.from({ length: Number(env.JOBS) || suite.jobs }, work));
+  return report.finish();
 }
 
-/** A file that starts processes, or works before its tests begin. */
-const IS_ALONE = /from '(?:node:child_process|.*\/(?:namespace|process|pty)\.js)'|^const .* = await /m;
-
-/** The files of each process: first those that are many, then those that are alone. */
-function processesFor(files) {
-  const [together, alone] = [new Map(), []];
+/** The files of each process: shared processes first. */
+function batchesOf(files) {
+  const shared = new Map();
+  const single = [];
   for (const file of files) {
-    const [folder] = relative(at('dist', 'js', 'test'), file).split('/');
-    if (IS_ALONE.test(readFileSync(file, 'utf8'))) alone.push([file]);
-    else if (together.has(folder)) together.get(folder).push(file);
-    else together.set(folder, [file]);
+    const [directory] = nameOf(file).split('/');
+    if (SLOW_DIRECTORIES.has(directory) || NEEDS_OWN_PROCESS.test(readFileSync(file, 'utf8'))) single.push([file]);
+    else shared.set(directory, [...(shared.get(directory) ?? []), file]);
   }
-  return [...together.values(), ...alone];
+  return [...shared.values(), ...single];
 }
 
-/** How a process of many files tells the end of one, and where it began it if that was not well. */
-const FILE_ENDS = /^((not )?ok \d+ - (\S+\.test\.js) # time=([\d.]+)ms)$(?:\n {2}---\n[\s\S]*?\n {2}\.\.\.$)?/gm;
+class FileResult {
+  passed = 0;
+  failed = 0;
+  skips = [];
+  output = '';
+  #started = performance.now();
 
-/** @returns what came of each of these files */
-async function runProcess(files) {
-  if (files.length === 1) {
-    const { output, ended, seconds } = await runNode(files, PATIENCE);
-    // Who ends before the plan is told has not run all tests.
-    const isWhole = /^1\.\.\d+/m.test(output);
-    const reason = ended || (isWhole ? '' : ' (ended early)');
-    return [{ name: relative(root, files[0]), ok: reason === '', ended: reason, output, seconds }];
+  constructor(file) {
+    this.name = nameOf(file);
   }
-  const { output, ended } = await runNode([at('build', 'test', 'process.mjs'), ...files], files.length * PATIENCE);
-  const results = [];
-  let begin = 0;
-  for (const { 0: whole, 1: line, 2: not, 3: name, 4: time, index } of output.matchAll(FILE_ENDS)) {
-    const text = output.slice(begin, index) + line;
-    results.push({ name, ok: !not, ended: '', output: text, seconds: time / 1000 });
-    begin = index + whole.length;
+
+  count({ ok, skip, todo }) {
+    const reason = skip || todo;
+    if (reason) this.skips.push(reason === true ? 'no reason given' : reason);
+    else if (ok) this.passed++;
+    else this.failed++;
   }
-  const rest = files.slice(results.length);
-  if (results.length === 0) {
-    results.push({
-      name: relative(root, rest.shift()),
-      ok: false,
-      ended: ended || ' (ended early)',
-      output,
-      seconds: 0,
-    });
-  } else {
-    results.at(-1).output += output.slice(begin);
-    // What was left open by one of them, or such
-    if (ended && rest.length === 0 && results.every(({ ok }) => ok))
-      Object.assign(results.at(-1), { ok: false, ended });
+
+  /** @param problem why the file fails even if none of its assertions did */
+  finish(problem) {
+    this.seconds = (performance.now() - this.#started) / 1000;
+    this.problem = problem;
+    if (problem) this.failed ||= 1;
+    return this;
   }
-  // One has taken others with it, who are still to come.
-  if (rest.length > 0) results.push(...(await runProcess(rest)));
-  return results;
 }
 
-/** Run a script, for so many seconds at most. @returns what it printed, and how it ended if that was not well */
-function runNode(args, patience) {
-  const begun = performance.now();
-  const env = { ...process.env, TAP_TIMEOUT: String(PATIENCE) };
+async function runBatch(files, env, report) {
+  const waiting = [...files];
+  let current = new FileResult(waiting.shift());
+  let earlierFileFailed = false;
+  const parser = new Parser();
+  const record = (text) => {
+    current.output += text;
+  };
+  parser.on('line', record);
+  parser.on('result', (result) => current.count(result));
+  // In a shared process each top-level test is a file. The last one ends with the process.
+  parser.on('assert', ({ ok, name }) => {
+    if (waiting.length === 0 || !name.endsWith('.test.js')) return;
+    earlierFileFailed ||= !ok;
+    report.add(current.finish(ok ? undefined : `not ok: ${name}`));
+    current = new FileResult(waiting.shift());
+  });
+
+  const args = files.length === 1 ? files : [at('build', 'test', 'process.mjs'), ...files];
   const child = spawn(process.execPath, ['--enable-source-maps', ...args], {
-    ...{ cwd: root, env, stdio: ['ignore', 'pipe', 'pipe'], killSignal: 'SIGKILL' },
-    timeout: (patience + 30) * 1000,
+    cwd: root,
+    env,
+    stdio: ['ignore', 'pipe', 'pipe'],
+    killSignal: 'SIGKILL',
+    timeout: (files.length * Number(env.TAP_TIMEOUT) + KILL_GRACE_SECONDS) * 1000,
   });
-  let output = '';
-  for (const stream of [child.stdout, child.stderr]) {
-    stream.setEncoding('utf8').on('data', (text) => {
-      output += text;
-    });
-  }
-  return new Promise((resolve, reject) => {
-    child.on('error', reject);
-    child.on('exit', async (status, signal) => {
-      // What it has left running may keep its output open for ever.
-      await Promise.race([once(child, 'close'), setTimeout(1000, undefined, { ref: false })]);
-      const ended = signal ? ` (ended by ${signal})` : status === 0 ? '' : ` (status ${status})`;
-      resolve({ output, ended, seconds: (performance.now() - begun) / 1000 });
-    });
-  });
+  child.stdout.setEncoding('utf8').on('data', (text) => parser.write(text));
+  child.stderr.setEncoding('utf8').on('data', record);
+  const [status, signal] = await exitOf(child);
+  const hasPlan = parser.planEnd !== -1;
+  parser.end();
+
+  const { skipAll, skipReason } = parser.results.plan;
+  if (hasPlan && skipAll) current.count({ skip: skipReason.replace(/^SKIP\s*/, '') || true });
+  let problem;
+  if (signal) problem = `killed by ${signal}`;
+  else if (!hasPlan) problem = `exited with status ${status} before all tests had run`;
+  else if (!earlierFileFailed && (status !== 0 || !parser.ok)) problem = `exited with status ${status}`;
+  report.add(current.finish(problem));
+  // A crash leaves the remaining files to a new process.
+  if (waiting.length > 0) await runBatch(waiting, env, report);
 }
 
-/** What a file printed, without what went well. */
-const failuresIn = (output) =>
-  output
-    .split('\n')
-    .filter((line) => !/^\s*(?:ok \d|\d+\.\.\d|# Subtest|TAP version|$)/.test(line))
-    .join('\n');
-
-function summarize(results) {
-  const count = (what) =>
-    results.reduce((sum, { output }) => {
-      const [, number = 0] = new RegExp(`^# \\{.*\\b${what}: (\\d+)`, 'm').exec(output) ?? [];
-      return sum + Number(number);
-    }, 0);
-  const skipped = new Map();
-  for (const { output } of results) {
-    for (const [, reason] of output.matchAll(/^\s*ok .*# SKIP ?(.*)$/gm)) {
-      skipped.set(reason, (skipped.get(reason) ?? 0) + 1);
-    }
-  }
-  for (const [reason, times] of skipped) console.log(`skipped ${times}: ${reason || 'no reason given'}`);
-  const told = results.flatMap(({ output }) => [...output.matchAll(/(\d+) stories of a cluster from (SEED=\d+)/g)]);
-  const stories = told.reduce((sum, [, number]) => sum + Number(number), 0);
-  if (stories > 0) console.log(`simulated: ${stories} stories of a cluster, from ${told[0][2]}`);
-  const slowest = [...results].sort((a, b) => b.seconds - a.seconds).slice(0, 5);
-  console.log(`slowest: ${slowest.map(({ name, seconds }) => `${name} ${seconds.toFixed(0)} s`).join(', ')}`);
-  const failed = results.filter(({ ok }) => !ok);
-  console.log(`${results.length} files, ${count('pass')} assertions pass, ${count('fail')} fail`);
-  if (failed.length > 0) console.log(`failed: ${failed.map(({ name }) => name).join(', ')}`);
+async function exitOf(child) {
+  const closed = once(child, 'close');
+  const exit = await once(child, 'exit');
+  // A process that the test left behind can keep the pipes open forever.
+  await Promise.race([closed, setTimeout(1000, undefined, { ref: false })]);
+  child.stdout.destroy();
+  child.stderr.destroy();
+  return exit;
 }

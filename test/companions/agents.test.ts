@@ -3,7 +3,7 @@ import t from 'tap';
 import { inNamespace } from '../harness/namespace.js';
 import { follow, onEach, type Step } from './guide.js';
 import { corosyncConf } from './pacemaker.js';
-import { isWanted, Site } from './site.js';
+import { Site } from './site.js';
 
 const HOSTS = { node1: '10.8.0.1', node2: '10.8.0.2' };
 const GATEWAY = '10.8.0.254';
@@ -71,7 +71,7 @@ const metricsIn = (text: string): string[] =>
     .filter((line) => line.startsWith('ha_cluster_') && !ACCIDENTAL.test(line))
     .map((line) => line.replace(/ring_id="[^"]*"/, 'ring_id'));
 
-if (isWanted(t) && inNamespace([...PROGRAMS, 'ha_cluster_exporter'])) {
+if (inNamespace([...PROGRAMS, 'ha_cluster_exporter'])) {
   const metrics = { pacemaker: [] as string[], ours: [] as string[] };
   for (const stack of ['pacemaker', 'ours'] as const)
     t.test(`agents on ${stack}`, async (t) => {

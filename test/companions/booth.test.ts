@@ -2,7 +2,7 @@
 import t from 'tap';
 import { inNamespace } from '../harness/namespace.js';
 import { disconnect, follow, logged, onEach, RECONNECT, type Step, withPcsd } from './guide.js';
-import { isWanted, Site } from './site.js';
+import { Site } from './site.js';
 
 /** Alice and Anna are in Paris, Bob is in Berlin. */
 const HOSTS = { alice: '10.8.0.1', anna: '10.8.0.2', bob: '10.8.0.3', arbitrator: '10.8.0.9' };
@@ -140,7 +140,7 @@ const afterwards = (way: Way): Step[] => [
   ['bob', '! pidof boothd'],
 ];
 
-if (isWanted(t) && inNamespace(['systemctl', 'nft', 'corosync', 'boothd', 'fence_dummy', 'sshd']))
+if (inNamespace(['systemctl', 'nft', 'corosync', 'boothd', 'fence_dummy', 'sshd']))
   for (const [name, way] of Object.entries(WAYS))
     t.test(`${name}: a site that is cut off loses its ticket before another one gets it`, async (t) => {
       const site = new Site(HOSTS, undefined, 'ours', 'systemd');

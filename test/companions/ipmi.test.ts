@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 import { chmodSync, writeFileSync } from 'node:fs';
 import t from 'tap';
 import { inNamespace } from '../harness/namespace.js';
-import { isWanted, Site } from './site.js';
+import { Site } from './site.js';
 
 const BOARD = { address: '10.8.0.254', port: 9623, user: 'admin', password: 'secret' };
 
@@ -40,7 +40,7 @@ esac
   return spawn('ipmi_sim', [...files, '-n'], { stdio: 'ignore' });
 }
 
-if (isWanted(t) && inNamespace(['corosync', 'fence_ipmilan', 'ipmitool', 'ipmi_sim', 'sshd']))
+if (inNamespace(['corosync', 'fence_ipmilan', 'ipmitool', 'ipmi_sim', 'sshd']))
   t.test('who is silent loses its power', async (t) => {
     const site = new Site({ node1: '10.8.0.1', node2: '10.8.0.2' }, BOARD.address);
     const board = startBoard(t.testdir(), site.hosts.firstProcess('node2'));

@@ -3,9 +3,9 @@ import { once } from 'node:events';
 import t from 'tap';
 import { inNamespace } from '../harness/namespace.js';
 import { PacemakerSite } from './pacemaker.js';
-import { BIN, isWanted } from './site.js';
+import { BIN } from './site.js';
 
-if (isWanted(t) && inNamespace(['corosync', 'pacemakerd', 'crm', 'fence_dummy', 'sshd']))
+if (inNamespace(['corosync', 'pacemakerd', 'crm', 'fence_dummy', 'sshd']))
   t.test('stacks change while services go on', async (t) => {
     const site = new PacemakerSite();
     t.teardown(() => site.end());

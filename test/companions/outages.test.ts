@@ -7,7 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import t, { type Test } from 'tap';
-import { BIN, isWanted } from './site.js';
+import { BIN } from './site.js';
 
 const CONFIGURATION = fileURLToPath(new URL('../../../../build/examples/lab.crm', import.meta.url));
 const run = promisify(execFile);
@@ -81,7 +81,5 @@ async function outages(t: Test, count: number): Promise<void> {
   t.equal(most, 1, 'nothing runs twice');
 }
 
-if (isWanted(t)) {
-  t.jobs = 2;
-  for (const count of [3, 5]) t.test(`${count} nodes`, { buffered: true }, (t) => outages(t, count));
-}
+t.jobs = 2;
+for (const count of [3, 5]) t.test(`${count} nodes`, { buffered: true }, (t) => outages(t, count));

@@ -2,7 +2,7 @@
 import t from 'tap';
 import { inNamespace } from '../harness/namespace.js';
 import { disconnect, follow, logged, RECONNECT, type Step, withPcsd } from './guide.js';
-import { isWanted, Site } from './site.js';
+import { Site } from './site.js';
 
 const HOSTS = { node1: '10.8.0.1', node2: '10.8.0.2', node3: '10.8.0.3', qnetd: '10.8.0.9' };
 const PROGRAMS = ['systemctl', 'nft', 'corosync', 'corosync-qdevice', 'corosync-qnetd', 'certutil', 'sshd'];
@@ -97,7 +97,7 @@ const story = (way: Way): Step[] => [
   ['node2', 'corosync-quorumtool -s', /Expected votes: +2.*Flags: +2Node Quorate/s],
 ];
 
-if (isWanted(t) && inNamespace(PROGRAMS))
+if (inNamespace(PROGRAMS))
   for (const [name, way] of Object.entries(WAYS))
     t.test(`${name}: of two nodes that lose each other, the one with the third vote goes on`, async (t) => {
       const site = new Site(HOSTS, undefined, 'ours', 'systemd');

@@ -1,10 +1,9 @@
 /** A cluster that `crm` sets up with the distribution's sbd, and without disks. */
 import t from 'tap';
 import { inNamespace } from '../harness/namespace.js';
-import { isWanted } from './site.js';
 import { PROGRAMS, WatchedSite } from './watched.js';
 
-if (isWanted(t) && inNamespace(PROGRAMS))
+if (inNamespace(PROGRAMS))
   t.test('sbd without disks, by crm', { bail: true }, async (t) => {
     const site = new WatchedSite();
     t.teardown(() => site.end());

@@ -3,10 +3,9 @@ import { execFileSync } from 'node:child_process';
 import t from 'tap';
 import { inNamespace } from '../harness/namespace.js';
 import { attachDisk } from './disk.js';
-import { isWanted } from './site.js';
 import { NODES, PROGRAMS, WatchedSite } from './watched.js';
 
-if (isWanted(t) && inNamespace([...PROGRAMS, 'fence_sbd', 'losetup']))
+if (inNamespace([...PROGRAMS, 'fence_sbd', 'losetup']))
   t.test('who loses its disk lives as long as it has quorum', async (t) => {
     const disk = attachDisk(`${t.testdir()}/disk`);
     const site = new WatchedSite();

@@ -1,10 +1,10 @@
 /** One sbd watches Pacemaker, then metronome, then Pacemaker again. */
 import t from 'tap';
 import { inNamespace } from '../harness/namespace.js';
-import { BIN, isWanted } from './site.js';
+import { BIN } from './site.js';
 import { PROGRAMS, WatchedSite } from './watched.js';
 
-if (isWanted(t) && inNamespace([...PROGRAMS, 'pacemakerd', 'pcs']))
+if (inNamespace([...PROGRAMS, 'pacemakerd', 'pcs']))
   t.test('a migration resets nobody', { bail: true }, async (t) => {
     const site = new WatchedSite('pacemaker');
     t.teardown(() => site.end());

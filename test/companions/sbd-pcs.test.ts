@@ -1,7 +1,6 @@
 /** Nodes fence themselves by the distribution's sbd. `STACK=pacemaker` does the same to Pacemaker, to compare. */
 import t from 'tap';
 import { inNamespace } from '../harness/namespace.js';
-import { isWanted } from './site.js';
 import { PROGRAMS, WatchedSite } from './watched.js';
 
 const STACK = process.env['STACK'] === 'pacemaker' ? 'pacemaker' : 'ours';
@@ -13,7 +12,7 @@ const FAULTS = [
   ['kill -STOP $(pidof pacemaker-based)', true],
 ] as const;
 
-if (isWanted(t) && inNamespace(PROGRAMS))
+if (inNamespace(PROGRAMS))
   t.test('sbd without disks, by pcs', { bail: true }, async (t) => {
     const site = new WatchedSite(STACK);
     t.teardown(() => site.end());

@@ -2,9 +2,9 @@
 import t from 'tap';
 import { inNamespace } from '../harness/namespace.js';
 import { attachDisk } from './disk.js';
-import { isWanted, Site } from './site.js';
+import { Site } from './site.js';
 
-if (isWanted(t) && inNamespace(['corosync', 'sbd', 'fence_sbd', 'losetup', 'sshd']))
+if (inNamespace(['corosync', 'sbd', 'fence_sbd', 'losetup', 'sshd']))
   t.test('who is fenced is reset', async (t) => {
     const disk = attachDisk(`${t.testdir()}/disk`);
     const site = new Site({ node1: '10.8.0.1', node2: '10.8.0.2' });

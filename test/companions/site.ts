@@ -4,7 +4,6 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import type { Test } from 'tap';
 import { Hosts } from '../harness/hosts.js';
 import { repository } from '../harness/repository.js';
 
@@ -45,13 +44,6 @@ mkdir -p -m 700 /root/.ssh /run/sshd
 echo "$1" > /root/.ssh/authorized_keys
 echo 'StrictHostKeyChecking accept-new' > /root/.ssh/config
 if [ -d /run/systemd/system ]; then systemctl --quiet enable --now ssh; else /usr/sbin/sshd; fi`;
-
-/** Most of their time these tests wait, and each for a minute: they run when they are asked for. */
-export function isWanted(t: { test: Test['test'] }): boolean {
-  if (process.env['METRONOME_COMPANIONS']) return true;
-  t.test('companions', { skip: 'METRONOME_COMPANIONS is not set' }, async () => {});
-  return false;
-}
 
 /** Hosts as an operator has them: packages, our stack or Pacemaker, ssh. */
 export class Site {

@@ -4,12 +4,12 @@ import { join } from 'node:path';
 import t from 'tap';
 import { inNamespace } from '../harness/namespace.js';
 import { PacemakerSite } from './pacemaker.js';
-import { BIN, isWanted, UNITS } from './site.js';
+import { BIN, UNITS } from './site.js';
 
 const PROGRAMS = ['systemctl', 'systemd-analyze', 'corosync', 'pacemakerd', 'crm', 'fence_dummy', 'sshd'];
 const RUNS = 'systemctl show --property=ExecStart --value pacemaker';
 
-if (isWanted(t) && inNamespace(PROGRAMS))
+if (inNamespace(PROGRAMS))
   t.test('systemd', async (t) => {
     const site = new PacemakerSite('systemd');
     t.teardown(() => site.end());

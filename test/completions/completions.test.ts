@@ -24,7 +24,7 @@ t.test('names that others chose are quoted, and never run', async (t) => {
   const names = await complete(crm_resource, ['-r']);
   const files = await complete(cibadmin, ['--xml-file']);
   if (!names || !files) {
-    t.pass('there is no bash');
+    await t.test('in bash', { skip: 'needs bash' }, async () => {});
     return;
   }
   const typed = spawnSync('bash', ['-c', `printf '%s\\n' ${names.join(' ')}`], {

@@ -13,7 +13,7 @@ export function inNamespace(programs: readonly string[]): boolean {
   if (process.env[INSIDE]) return true;
   const missing = process.getuid?.() === 0 ? ['unshare', 'ip', ...programs].find((name) => !isInstalled(name)) : 'root';
   if (missing) {
-    process.stdout.write(`TAP version 14\n1..0 # SKIP ${missing} is missing\n`);
+    process.stdout.write(`TAP version 14\n1..0 # SKIP needs ${missing}\n`);
     return false;
   }
   const enter = 'ip link set lo up && mount -t tmpfs tmpfs /dev/shm && mount -t tmpfs tmpfs /run && exec "$@"';

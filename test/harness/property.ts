@@ -4,6 +4,6 @@
  */
 import fc from 'fast-check';
 
-fc.configureGlobal({ seed: Number(process.env['SEED'] ?? 20260701) });
+fc.configureGlobal({ seed: Number(process.env['SEED'] ?? process.env['FIRST_SEED'] ?? 20260701) });
 
 export { fc };

@@ -1,11 +1,8 @@
 /**
- * Where stories begin: `SEED=n` tells one again, `SEEDS=n` tells so many. Every run tells stories that
- * nobody has heard yet, and prints the seed of one that goes wrong; only continuous integration, which
- * judges a change by what it changes, tells the same ones each time.
+ * Seeds are fixed, so that a run is repeatable. `SEED=n` runs that seed alone, `SEEDS=n` sets how many run, and
+ * `FIRST_SEED=n` where they start: `npm run test:long` draws it at random.
  */
-export const FIRST_SEED = Number(
-  process.env['SEED'] ?? (process.env['CI'] ? 1 : Math.floor(performance.timeOrigin) % 1_000_000_000),
-);
+export const FIRST_SEED = Number(process.env['SEED'] ?? process.env['FIRST_SEED'] ?? 1);
 
 export const seedsOr = (usual: number): number =>
   Number(process.env['SEEDS'] ?? (process.env['SEED'] === undefined ? usual : 1));

@@ -1,8 +1,9 @@
 /** What is sent to the browser leads to the same view as the whole of it. */
-import fc from 'fast-check';
+
 import t from 'tap';
 import { difference, withDifference } from '../../web/view/difference.js';
 import type { ClusterView } from '../../web/view/view.js';
+import { fc } from '../harness/property.js';
 
 const entry = fc.record({ id: fc.constantFrom('a', 'b', 'c', '1', '2', 'constructor'), state: fc.nat(2) });
 const list = fc.uniqueArray(entry, { selector: ({ id }) => id });

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { ChangeRequest } from '../change/request.js';
-import type { ClusterView } from '../view/view.js';
 import type { State } from '../view/update.js';
+import type { ClusterView } from '../view/view.js';
 import { ChangeDialog, Changes } from './change.js';
 import { Clusters } from './clusters.js';
 import { CommandBar } from './command.js';
@@ -52,7 +52,11 @@ export function ClusterPage({ user, first, leave, open }: Props) {
         </nav>
         <CommandBar />
         <ThemeButton />
-        <button type="button" title={`Logged in as ${user}`} onClick={() => logOut().then(() => leave('You have logged out.'))}>
+        <button
+          type="button"
+          title={`Logged in as ${user}`}
+          onClick={() => logOut().then(() => leave('You have logged out.'))}
+        >
           Log out
         </button>
       </header>

@@ -57,7 +57,8 @@ interface CardProps {
 }
 
 function ClusterCard({ name, state, open }: CardProps) {
-  const { level, headline } = state.kind === 'view' ? verdictOn(state.view) : { level: 'critical', headline: state.message };
+  const { level, headline } =
+    state.kind === 'view' ? verdictOn(state.view) : { level: 'critical', headline: state.message };
   return (
     <button type="button" class={`verdict ${level}`} onClick={open}>
       <b>{name}</b>
@@ -85,7 +86,8 @@ async function lookAtAll(): Promise<Found[]> {
     answers.some(({ state }) => state.kind === 'view' && state.view.nodes.some(({ id }) => id === host));
   const shown = new Map<string, Found>();
   for (const answer of answers) {
-    const key = answer.state.kind === 'view' ? JSON.stringify(answer.state.view.nodes.map(({ id }) => id)) : `${answer.host}`;
+    const key =
+      answer.state.kind === 'view' ? JSON.stringify(answer.state.view.nodes.map(({ id }) => id)) : `${answer.host}`;
     // A node that does not answer is told of by its cluster
     if (!shown.has(key) && (answer.state.kind === 'view' || !isNode(answer.host))) shown.set(key, answer);
   }

@@ -1,6 +1,6 @@
 import { useContext, useState } from 'preact/hooks';
-import type { ClusterView, NodeView, Pair } from '../view/view.js';
 import { quoteWords } from '../../tools/command/quote.js';
+import type { ClusterView, NodeView, Pair } from '../view/view.js';
 import { Changes, useCommands } from './change.js';
 import { Panel } from './panel.js';
 import { linkTo } from './place.js';
@@ -15,9 +15,14 @@ export function NodePanel({ view, node }: Props) {
   const { id, kind, state, text, isDc, standby, maintenance, attributes, utilization } = node;
   const run = useCommands();
   const propose = useContext(Changes);
-  const here = view.resources.filter((each) => each.agent !== undefined && each.places.some((place) => place.node === id));
+  const here = view.resources.filter(
+    (each) => each.agent !== undefined && each.places.some((place) => place.node === id),
+  );
   return (
-    <Panel title={id} about={[text, ...(kind === 'cluster' ? [] : [`${kind} node`]), ...(isDc ? ['coordinator'] : [])].join(', ')}>
+    <Panel
+      title={id}
+      about={[text, ...(kind === 'cluster' ? [] : [`${kind} node`]), ...(isDc ? ['coordinator'] : [])].join(', ')}
+    >
       <div class="actions">
         {kind === 'cluster' && state === 'offline' && <StartButton node={id} />}
         <button type="button" onClick={() => run(`node ${standby ? 'unstandby' : 'standby'} ${id}`)}>

@@ -65,7 +65,11 @@ function Actions({ view, resource, hasFailed }: Props & { readonly hasFailed: bo
           Restart
         </button>
       )}
-      <NodeChoice label="Move to …" nodes={nodes} chosen={(node) => run(`resource move-with-constraint ${id} ${node}`)} />
+      <NodeChoice
+        label="Move to …"
+        nodes={nodes}
+        chosen={(node) => run(`resource move-with-constraint ${id} ${node}`)}
+      />
       <NodeChoice label="Keep away from …" nodes={nodes} chosen={(node) => run(`resource ban ${id} ${node}`)} />
       {isMoved && (
         <button type="button" onClick={() => run(`resource clear ${id}`)}>

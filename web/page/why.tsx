@@ -50,7 +50,8 @@ const scoreText = (score: number): string =>
 
 function Account({ account }: { readonly account: NodeAccount }) {
   const { node, score, chosen, contributions, unavailable } = account;
-  const state = unavailable.length > 0 ? unavailable.join(', ') : score === undefined ? 'not allowed' : scoreText(score);
+  const state =
+    unavailable.length > 0 ? unavailable.join(', ') : score === undefined ? 'not allowed' : scoreText(score);
   return (
     <details class="account" open={chosen}>
       <summary>

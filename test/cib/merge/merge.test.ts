@@ -1,9 +1,9 @@
-import fc from 'fast-check';
 import t from 'tap';
 import { mergeThreeWay } from '../../../cib/merge/merge.js';
 import { equal } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { serialize } from '../../../cib/xml/serialize.js';
+import { fc } from '../../harness/property.js';
 
 /** A merge of three texts: the result, and where it is in conflict. */
 function merged(base: string, mine: string, theirs: string, prefer?: 'mine' | 'theirs') {

@@ -1,8 +1,7 @@
 import { Comment, Element, type Node } from '../../../cib/xml/element.js';
 import { fc } from '../../harness/property.js';
 
-/** Properties run from this seed; a failure prints its own, to be given as SEED=… */
-export const RUNS = { seed: Number(process.env['SEED'] ?? 20260701), numRuns: 400 };
+export const RUNS = { numRuns: 400 };
 
 const attributes = fc.uniqueArray(
   fc.tuple(fc.constantFrom('a', 'b', 'c', 'd'), fc.constantFrom('1', '2', '<&">', '')),

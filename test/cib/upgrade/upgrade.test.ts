@@ -227,11 +227,15 @@ t.test('whatever the schema and its verdicts, the tree given is left alone', asy
 });
 
 const samples = conformanceCibs().filter((_, i) => i % 20 === 0);
-t.test('CIBs of real clusters reach the latest schema', { skip: samples.length === 0 }, async (t) => {
-  for (const { name, text } of samples) {
-    const { root, from, to, failure } = await upgrade(parseXml(text));
-    t.equal(to, from === 'none' ? 'none' : 'pacemaker-4.0', name);
-    t.equal(failure, undefined, name);
-    t.equal((await upgrade(root)).root, root, `${name}: nothing is left to do`);
-  }
-});
+t.test(
+  'CIBs of real clusters reach the latest schema',
+  { skip: samples.length === 0 && 'no conformance data' },
+  async (t) => {
+    for (const { name, text } of samples) {
+      const { root, from, to, failure } = await upgrade(parseXml(text));
+      t.equal(to, from === 'none' ? 'none' : 'pacemaker-4.0', name);
+      t.equal(failure, undefined, name);
+      t.equal((await upgrade(root)).root, root, `${name}: nothing is left to do`);
+    }
+  },
+);

@@ -24,9 +24,12 @@ function theirs(node: DomElement): Shape {
   return [node.nodeName, attributes, children];
 }
 
-t.test('real CIBs keep everything through parsing and printing', async (t) => {
+const samples = conformanceCibs();
+const skip = samples.length === 0 && 'no conformance data';
+
+t.test('real CIBs keep everything through parsing and printing', { skip }, async (t) => {
   const judge = new DOMParser();
-  for (const { name, text } of conformanceCibs()) {
+  for (const { name, text } of samples) {
     const tree = parseXml(text);
     const printed = serializePretty(tree);
     t.equal(serializePretty(parseXml(printed)), printed, `${name}: what is printed is printed again`);

@@ -10,6 +10,7 @@ import { Admission, admissionLimits } from '../../../daemon/ipc/admission.js';
 import { encodeFrame, FRAME, FrameReader } from '../../../daemon/ipc/frame.js';
 import { actingAs } from '../../../daemon/ipc/identity.js';
 import { readError } from '../../../daemon/ipc/message.js';
+import { FIRST_SEED } from '../../simulator/seeds.js';
 import { begin, documentOf, freshDisk, type Life, randomFrom } from './simulation.js';
 
 /** A client's end of a connection, with everything it was sent. */
@@ -232,7 +233,7 @@ t.test('mutated input neither crashes nor hangs', async (t) => {
   const count = Number(process.env['MUTATIONS'] ?? 10_000);
   const disk = freshDisk();
   const daemon = await begin(disk, randomFrom(1), { checkpointBytes: 1e9, checkpointDelay: 1e9 });
-  const random = randomFrom(Number(process.env['SEED'] ?? 1));
+  const random = randomFrom(FIRST_SEED);
   const wire = connect(daemon, 1);
   wire.hello();
   for (let i = 1; i <= count; i++) {

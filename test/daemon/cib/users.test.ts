@@ -32,11 +32,7 @@ function firstAnswer(socket: string, gid: number): Promise<string> {
   });
 }
 
-t.test('other users are who the kernel says', async (t) => {
-  if (process.getuid?.() !== 0) {
-    t.pass('only root can be somebody else');
-    return;
-  }
+t.test('other users are who the kernel says', { skip: process.getuid?.() !== 0 && 'needs root' }, async (t) => {
   // Others must get to the socket, whose path must be short: the folders of tests will not do.
   const directory = mkdtempSync('/tmp/metronome-users-');
   chmodSync(directory, 0o755);
@@ -53,11 +49,7 @@ t.test('other users are who the kernel says', async (t) => {
   }
 });
 
-t.test("nothing is said to a stranger's daemon", async (t) => {
-  if (process.getuid?.() !== 0) {
-    t.pass('only root can make files of others');
-    return;
-  }
+t.test("nothing is said to a stranger's daemon", { skip: process.getuid?.() !== 0 && 'needs root' }, async (t) => {
   const directory = mkdtempSync('/tmp/metronome-stranger-');
   mkdirSync(`${directory}/run`);
   let heard = 0;

@@ -64,12 +64,8 @@ t.test('a stream carries more than fits at once, both ways, and says why there i
   server.close();
 });
 
-t.test('that of the executable does the same', async (t) => {
-  const bun = join(root, 'node_modules', 'bun', 'bin', 'bun.exe');
-  if (!existsSync(bun)) {
-    t.pass('there is no Bun');
-    return;
-  }
+const bun = join(root, 'node_modules', 'bun', 'bin', 'bun.exe');
+t.test('that of the executable does the same', { skip: !existsSync(bun) && 'needs Bun' }, async (t) => {
   const directory = shortDirectory(t);
   const path = join(directory, 's');
   const server = await echo(path);

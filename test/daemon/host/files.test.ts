@@ -35,15 +35,18 @@ t.test('what is saved from a CIB is not for everybody', async (t) => {
   t.equal(statSync(`${folder}/shadow.x`).mode & 0o007, 0);
 });
 
-t.test("root does not write through a stranger's link", async (t) => {
-  if (process.getuid?.() !== 0) return;
-  const folder = t.testdir({ victim: 'secret' });
-  symlinkSync(`${folder}/victim`, `${folder}/page.html`);
-  writeDurably(`${folder}/page.html`, 'own link');
-  await lchown(`${folder}/page.html`, 65534, 65534);
-  t.throws(() => writeDurably(`${folder}/page.html`, 'new'), { code: 'EACCES' });
-  t.equal(readFileSync(`${folder}/victim`, 'utf8'), 'own link');
-});
+t.test(
+  "root does not write through a stranger's link",
+  { skip: process.getuid?.() !== 0 && 'needs root' },
+  async (t) => {
+    const folder = t.testdir({ victim: 'secret' });
+    symlinkSync(`${folder}/victim`, `${folder}/page.html`);
+    writeDurably(`${folder}/page.html`, 'own link');
+    await lchown(`${folder}/page.html`, 65534, 65534);
+    t.throws(() => writeDurably(`${folder}/page.html`, 'new'), { code: 'EACCES' });
+    t.equal(readFileSync(`${folder}/victim`, 'utf8'), 'own link');
+  },
+);
 
 t.test('nor into what a stranger has put in its way', { skip: process.getuid?.() !== 0 && 'needs root' }, async (t) => {
   const folder = t.testdir({ 'cib.xml': '', logs: { events: '' } });

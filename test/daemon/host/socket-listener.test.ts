@@ -86,12 +86,8 @@ t.test('clients are taken, heard, answered and seen to go', async (t) => {
   t.same(await exercise(listener, join(shortDirectory(t), 's')), EXPECTED);
 });
 
-t.test('that of the executable does the same', async (t) => {
-  const bun = join(root, 'node_modules', 'bun', 'bin', 'bun.exe');
-  if (!existsSync(bun)) {
-    t.pass('there is no Bun');
-    return;
-  }
+const bun = join(root, 'node_modules', 'bun', 'bin', 'bun.exe');
+t.test('that of the executable does the same', { skip: !existsSync(bun) && 'needs Bun' }, async (t) => {
   const directory = shortDirectory(t);
   const module = pathToFileURL(join(root, 'build', 'bun', 'socket-listener.js')).href;
   const script = `import * as listener from '${module}';\n${exercise}

@@ -4,6 +4,7 @@
  *   SEED=n   that one alone
  *   CIBS=n   so many
  */
+
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import t from 'tap';
@@ -18,10 +19,11 @@ import { type SimulationOptions, type SimulationResult, simulate } from '../../.
 import { simulationText } from '../../../tools/simulation/text.js';
 import { statusText } from '../../../tools/status/text/status.js';
 import { repository } from '../../harness/repository.js';
+import { FIRST_SEED } from '../../simulator/seeds.js';
 import { NO_INJECTIONS } from './cases.js';
 
 const SEED = process.env['SEED'];
-const FIRST = Number(SEED ?? 1);
+const FIRST = FIRST_SEED;
 const COUNT = SEED ? 1 : Number(process.env['CIBS'] ?? 10_000);
 const NOW = new Date(1_700_000_000_000);
 /** CIBs that are changed from the same one. */

@@ -39,4 +39,6 @@ for (const { name, text } of samples) {
   });
 }
 
-t.test('there are such CIBs', { skip: samples.length === 0 }, async (t) => t.ok(samples.length > 10));
+t.test('there are such CIBs', { skip: samples.length === 0 && 'no conformance data' }, async (t) =>
+  t.ok(samples.length > 10),
+);

@@ -18,27 +18,31 @@ const samples = conformanceCibs();
 const hasComment = (element: ReturnType<typeof parseXml>): boolean =>
   [...element.walk()].some(({ children }) => children.some(({ kind }) => kind === 'comment'));
 
-t.test('what show prints reads back as what was there', { skip: samples.length === 0 }, async (t) => {
-  for (const { name, text } of samples) {
-    const cib = parseXml(text);
-    const workspace = new Workspace(cib);
-    update(workspace, readText(showAll(cib), readingFor(workspace)), workspace.objects, () => {});
-    const after = new Map(
-      objectsOf(normalized(workspace.cib)).map((object) => [`${object.kind.name} ${object.id}`, object]),
-    );
-    const before = objectsOf(normalized(cib));
-    const lost = before.filter(({ kind, id, element }) => {
-      const found = after.get(`${kind.name} ${id}`);
-      return !found || !(sameMeaning(element, found.element, (child) => child) || hasComment(element));
-    });
-    t.same(
-      lost.map(({ id }) => id),
-      [],
-      name,
-    );
-    t.equal(after.size, new Set(before.map(({ kind, id }) => `${kind.name} ${id}`)).size, `${name}: as many objects`);
-  }
-});
+t.test(
+  'what show prints reads back as what was there',
+  { skip: samples.length === 0 && 'no conformance data' },
+  async (t) => {
+    for (const { name, text } of samples) {
+      const cib = parseXml(text);
+      const workspace = new Workspace(cib);
+      update(workspace, readText(showAll(cib), readingFor(workspace)), workspace.objects, () => {});
+      const after = new Map(
+        objectsOf(normalized(workspace.cib)).map((object) => [`${object.kind.name} ${object.id}`, object]),
+      );
+      const before = objectsOf(normalized(cib));
+      const lost = before.filter(({ kind, id, element }) => {
+        const found = after.get(`${kind.name} ${id}`);
+        return !found || !(sameMeaning(element, found.element, (child) => child) || hasComment(element));
+      });
+      t.same(
+        lost.map(({ id }) => id),
+        [],
+        name,
+      );
+      t.equal(after.size, new Set(before.map(({ kind, id }) => `${kind.name} ${id}`)).size, `${name}: as many objects`);
+    }
+  },
+);
 
 /** Ids that a command leaves out are made anew, and a comment is one line. */
 function withoutMadeIds(object: Element, referred: ReadonlySet<string | undefined>): Element {
@@ -58,37 +62,41 @@ const MADE = new Set([
   ...['date_expression', 'duration', 'date_spec', 'resource_set', 'fencing-level', 'acl_permission', 'recipient'],
 ]);
 
-t.test('what show prints makes the same configuration of an empty one', { skip: samples.length === 0 }, async (t) => {
-  for (const { name, text } of samples) {
-    const cib = parseXml(text);
-    const referred = new Set([...cib.walk()].map((element) => element.get('id-ref')));
-    const before = objectsOf(normalized(cib));
-    for (const way of ['crm syntax', 'XML']) {
-      const empty = cib.cloneShallow();
-      const sections = ['crm_config', 'nodes', 'resources', 'constraints'].map((section) => new Element(section));
-      empty.append(new Element('configuration', {}, sections));
-      const workspace = new Workspace(empty);
-      const drafts =
-        way === 'XML' ? draftsOfXml(xmlOf(new Workspace(cib), [])) : readText(showAll(cib), readingFor(workspace));
-      update(workspace, drafts, [], () => {});
-      const after = new Map(
-        objectsOf(normalized(workspace.cib)).map((object) => [`${object.kind.name} ${object.id}`, object.element]),
-      );
-      const lost = before.filter(({ kind, id, element }) => {
-        const found = after.get(`${kind.name} ${id}`);
-        const bare = (one: Element) => withoutMadeIds(one, referred);
-        return !found || !sameMeaning(bare(element), bare(found), (child) => child);
-      });
-      t.same(
-        lost.map(({ id }) => id),
-        [],
-        `${name}: ${way}`,
-      );
+t.test(
+  'what show prints makes the same configuration of an empty one',
+  { skip: samples.length === 0 && 'no conformance data' },
+  async (t) => {
+    for (const { name, text } of samples) {
+      const cib = parseXml(text);
+      const referred = new Set([...cib.walk()].map((element) => element.get('id-ref')));
+      const before = objectsOf(normalized(cib));
+      for (const way of ['crm syntax', 'XML']) {
+        const empty = cib.cloneShallow();
+        const sections = ['crm_config', 'nodes', 'resources', 'constraints'].map((section) => new Element(section));
+        empty.append(new Element('configuration', {}, sections));
+        const workspace = new Workspace(empty);
+        const drafts =
+          way === 'XML' ? draftsOfXml(xmlOf(new Workspace(cib), [])) : readText(showAll(cib), readingFor(workspace));
+        update(workspace, drafts, [], () => {});
+        const after = new Map(
+          objectsOf(normalized(workspace.cib)).map((object) => [`${object.kind.name} ${object.id}`, object.element]),
+        );
+        const lost = before.filter(({ kind, id, element }) => {
+          const found = after.get(`${kind.name} ${id}`);
+          const bare = (one: Element) => withoutMadeIds(one, referred);
+          return !found || !sameMeaning(bare(element), bare(found), (child) => child);
+        });
+        t.same(
+          lost.map(({ id }) => id),
+          [],
+          `${name}: ${way}`,
+        );
+      }
     }
-  }
-});
+  },
+);
 
-t.test('show leaves the CIB alone', { skip: samples.length === 0 }, async (t) => {
+t.test('show leaves the CIB alone', { skip: samples.length === 0 && 'no conformance data' }, async (t) => {
   for (const { name, text } of samples.slice(0, 50)) {
     const cib = parseXml(text);
     const copy = cib.clone();

@@ -9,10 +9,11 @@ import type { Group, Member, Membership, MembershipView } from '../../../../daem
 import { Host } from '../../../simulator/host.js';
 import { MembershipTwin } from '../../../simulator/membership.js';
 import { Random } from '../../../simulator/random.js';
+import { FIRST_SEED } from '../../../simulator/seeds.js';
 import { Timeline } from '../../../simulator/timeline.js';
 
 const SEEDS = Number(process.env['SEEDS'] ?? 200);
-const FIRST = Number(process.env['SEED'] ?? 1);
+const FIRST = FIRST_SEED;
 const STEPS = Number(process.env['STEPS'] ?? 60);
 
 /** A document that is the list of its changes. */

@@ -181,15 +181,19 @@ t.test('a status section is added, text is not kept', async (t) => {
   t.equal(readFileSync(path, 'utf8'), AFTER);
 });
 
-t.test('compressed files', { skip: spawnSync('bzip2', ['--help']).error !== undefined }, async (t) => {
-  const path = join(directory, 'cib.xml.bz2');
-  writeFileSync(path, await compressed(CIB, path));
-  await (await open(path)).call(CREATE);
-  t.equal(readFileSync(path).toString('latin1', 0, 3), 'BZh');
-  t.equal(await readText(path), AFTER);
-  const broken = await failure(open(file('BZh9 broken', '.bz2')));
-  t.equal(broken.code, 'schema_validation');
-});
+t.test(
+  'compressed files',
+  { skip: spawnSync('bzip2', ['--help']).error !== undefined && 'bzip2 is not installed' },
+  async (t) => {
+    const path = join(directory, 'cib.xml.bz2');
+    writeFileSync(path, await compressed(CIB, path));
+    await (await open(path)).call(CREATE);
+    t.equal(readFileSync(path).toString('latin1', 0, 3), 'BZh');
+    t.equal(await readText(path), AFTER);
+    const broken = await failure(open(file('BZh9 broken', '.bz2')));
+    t.equal(broken.code, 'schema_validation');
+  },
+);
 
 t.test("the cluster's own file", async (t) => {
   const place = mkdtempSync(join(directory, 'cluster-'));

@@ -76,14 +76,18 @@ t.test('what is wrong with a file is told, and nothing is done', async (t) => {
 });
 
 const samples = conformanceCibs();
-t.test('what show prints changes nothing when it is applied', { skip: samples.length === 0 }, async (t) => {
-  for (const { name, text } of samples) {
-    // Comments stand for themselves in crm syntax, before what they were in.
-    if (text.includes('<!--')) continue;
-    const cib = parseXml(text);
-    for (const status of cib.elements('status')) status.children.length = 0;
-    const workspace = new Workspace(cib);
-    declare(workspace, readText(showAll(cib), readingFor(workspace)), workspace.objects);
-    t.same(diff(cib, workspace.cib, { ignoreVersion: true, exact: true }).changes, [], name);
-  }
-});
+t.test(
+  'what show prints changes nothing when it is applied',
+  { skip: samples.length === 0 && 'no conformance data' },
+  async (t) => {
+    for (const { name, text } of samples) {
+      // Comments stand for themselves in crm syntax, before what they were in.
+      if (text.includes('<!--')) continue;
+      const cib = parseXml(text);
+      for (const status of cib.elements('status')) status.children.length = 0;
+      const workspace = new Workspace(cib);
+      declare(workspace, readText(showAll(cib), readingFor(workspace)), workspace.objects);
+      t.same(diff(cib, workspace.cib, { ignoreVersion: true, exact: true }).changes, [], name);
+    }
+  },
+);

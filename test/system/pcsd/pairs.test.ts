@@ -2,8 +2,8 @@
  * `pcs` and pcsd of both makers, in all four pairs, on both engines: machines become a cluster, get another node,
  * and are none any more. Only ours are tried by default, as the others take minutes:
  *
- *     PAIRS=all npm test -- pcsd/pairs
- *     PAIRS=theirs/ours/theirs npm test -- pcsd/pairs     # pcs/pcsd/Corosync
+ *     PAIRS=all npm run test:system -- pcsd/pairs
+ *     PAIRS=theirs/ours/theirs npm run test:system -- pcsd/pairs     # pcs/pcsd/Corosync
  */
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';

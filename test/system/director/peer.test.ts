@@ -5,8 +5,8 @@ import { createServer, type Server } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import t, { type Test } from 'tap';
+import { Recorder } from '../../daemon/director/recorder.js';
 import { inNamespace } from '../../harness/namespace.js';
-import { Recorder } from './recorder.js';
 
 const PEER = process.env['METRONOME_LDIRECTORD'];
 const MAIN = fileURLToPath(new URL('../../../main.js', import.meta.url));

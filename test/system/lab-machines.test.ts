@@ -64,7 +64,7 @@ const EVENTS = /execution of (start) operation for address on (node\d)|'(reboot)
 
 t.test('an address moves with its website, from a node that was fenced', { skip }, (t) => moveWebsite(t, 'embedded'));
 
-const noCorosync = skip || (!process.env['METRONOME_COMPANIONS'] && 'METRONOME_COMPANIONS is not set');
+const noCorosync = skip || (!existsSync('/usr/sbin/corosync') && 'needs corosync');
 t.test('so it does on a real Corosync', { skip: noCorosync }, (t) => moveWebsite(t, 'corosync'));
 
 t.test('nodes keep their configuration when they become machines, and back', { skip }, async (t) => {

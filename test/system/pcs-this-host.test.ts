@@ -1,8 +1,8 @@
 /** What root does to its own host takes no pcsd. It changes files of the system: so the host is one of the test's own. */
 import t from 'tap';
-import { MAIN } from '../../harness/crm.js';
-import { Hosts } from '../../harness/hosts.js';
-import { inNamespace } from '../../harness/namespace.js';
+import { MAIN } from '../harness/crm.js';
+import { Hosts } from '../harness/hosts.js';
+import { inNamespace } from '../harness/namespace.js';
 
 const PREPARE = `set -e
 mkdir -p /run/systemd/system /etc/corosync

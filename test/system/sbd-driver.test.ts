@@ -4,11 +4,11 @@ import { once } from 'node:events';
 import { chmodSync, lstatSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import t from 'tap';
-import { inNamespace } from '../../../harness/namespace.js';
+import { inNamespace } from '../harness/namespace.js';
 
 const SERVER = `
-  import { SbdDriver } from '${new URL('../../../../daemon/launcher/sbd/driver.js', import.meta.url)}';
-  import { systemClock as clock } from '${new URL('../../../../daemon/host/time/clock.js', import.meta.url)}';
+  import { SbdDriver } from '${new URL('../../daemon/launcher/sbd/driver.js', import.meta.url)}';
+  import { systemClock as clock } from '${new URL('../../daemon/host/time/clock.js', import.meta.url)}';
   const world = { env: {}, clock, node: 'alice', log() {}, post() {}, state: () => 'running', isQuorate: () => true };
   await new SbdDriver(world).serve();
   console.log('serving');`;
