@@ -1,6 +1,7 @@
 import { isPrivileged } from '../../cib/operations/request.js';
 import { isChange } from '../../cib/operations/table.js';
 import { CibError } from '../../cib/result/error.js';
+import { invariant } from '../host/invariant.js';
 import type { Effect, Event, Performed, Settings } from './effects.js';
 import { type Entry, type Job, NOBODY } from './ordering.js';
 import type { PendingConfirmation } from './pending-confirmation.js';
@@ -172,7 +173,7 @@ export class Core {
 
   private performed(result: Performed, now: number, effects: Effect[]): void {
     const entry = this.performing;
-    if (!entry) throw new Error('a request was performed that was not asked for');
+    invariant(entry, 'a result belongs to the entry being performed');
     this.performing = undefined;
     const job = entry.kind === 'request' ? entry.job : INSTALLATION;
     if (result.kind === 'early') {
