@@ -60,6 +60,8 @@ export const corosyncCfgtool = command({
           return { printed: `${(await engine.addresses(Number(value))).join(' ')}\n` };
         case 'shutdown':
           await engine.shutDown(args.has('force')).catch((error: unknown) => {
+            if (error instanceof CibError && error.code === 'EBUSY')
+              throw new CibError('EBUSY', 'Could not shutdown: Pacemaker is running; stop it first, or use --force');
             // It may have ended before it could say so.
             if (!(error instanceof CibError && error.code === 'ENOTCONN')) throw error;
           });

@@ -1,5 +1,6 @@
 import { exitText } from '../../cib/cluster/history/text.js';
 import type { LauncherState } from '../clients/launcher/launcher.js';
+import { invariant } from '../host/invariant.js';
 import type { ClusterEvent } from '../host/logging/events.js';
 import type { LogEffect, LogLevel } from '../host/logging/log.js';
 import type { Machine, Tick } from '../host/machine.js';
@@ -50,8 +51,11 @@ export type LauncherEffect =
 
 /** It cannot work on this host: another attempt would end the same way. */
 const UNAVAILABLE = 69;
-/** Ends of one daemon after which it is given up. */
-const MOST_ENDS = 100;
+/** A daemon that keeps exiting is respawned at once this many times, and then at intervals. It is never given up. */
+const IMMEDIATE_RESPAWNS = 10;
+const RESPAWN_INTERVAL_MS = 2000;
+/** A daemon that has run this long starts with a clean record. */
+const STABLE_UPTIME_MS = 60_000;
 /** Milliseconds that a daemon may take to stop. The controller takes as long as the node's resources do. */
 const STOP_TIME = 180_000;
 /** Milliseconds that sbd may take to learn that all has stopped. It asks once a second, as a rule. */
@@ -62,7 +66,10 @@ interface Child extends Subdaemon {
   pid: number | undefined;
   /** Launched, or running. */
   isAlive: boolean;
+  /** Exits in quick succession, and the time of the last. */
   ends: number;
+  endedAt?: number;
+  respawnAt?: number | undefined;
   /** It is to run again when the cluster layer is back. */
   waits: boolean;
 }
@@ -90,7 +97,9 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
   }
 
   get deadline(): number | undefined {
-    const due = [this.forceAt, this.liveness.deadline].filter((at) => at !== undefined);
+    const due = [this.forceAt, this.liveness.deadline, ...this.children.map(({ respawnAt }) => respawnAt)].filter(
+      (at) => at !== undefined,
+    );
     return due.length > 0 ? Math.min(...due) : undefined;
   }
 
@@ -124,6 +133,7 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
         break;
       case 'tick':
         if (this.forceAt !== undefined && now >= this.forceAt) this.force();
+        for (const child of this.children) if (now >= (child.respawnAt ?? Infinity)) this.respawn(child);
         this.checkLiveness(now);
     }
     return this.effects;
@@ -135,6 +145,7 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
 
   /** Nothing is to run that sbd does not watch. For survivors it has been waited for before. */
   private begin(survivors: ReadonlyMap<string, number>, awaitsSbd: boolean, now: number): void {
+    if (this.isEnding) return;
     if (awaitsSbd && !this.isWatched && survivors.size === 0) {
       this.state = 'wait_for_ping';
       this.log('notice', 'Waiting for startup-trigger from SBD');
@@ -148,7 +159,7 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
     this.state = 'starting_daemons';
     for (const child of this.children) {
       child.pid = survivors.get(child.name);
-      child.isAlive = true;
+      child.isAlive = child.pid !== undefined;
       if (child.pid === undefined) this.launch(child, survivors.size > 0);
       else this.log('notice', `Tracking existing ${child.name} process (pid=${child.pid})`);
     }
@@ -158,6 +169,8 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
   }
 
   private launch(child: Child, isRespawn = true): void {
+    invariant(!child.isAlive, `${child.name} runs at most once`);
+    invariant(!this.isEnding, 'no daemon is launched during shutdown');
     child.isAlive = true;
     child.waits = false;
     this.effects.push({ kind: 'launch', name: child.name, isRespawn });
@@ -204,7 +217,8 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
     this.liveness.clear(name);
     child.isAlive = false;
     child.pid = undefined;
-    child.ends++;
+    child.ends = now - (child.endedAt ?? now) < STABLE_UPTIME_MS ? child.ends + 1 : 1;
+    child.endedAt = now;
     const status = end?.kind === 'exited' ? end.status : undefined;
     if (name === CONTROLLER) this.isAbandoned = end ? status !== 0 : this.stopping !== child;
     if (status === FATAL) this.isFatal = true;
@@ -213,8 +227,15 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
     else if (this.isFatal) this.shutDown(now);
     else if (status === UNAVAILABLE) this.log('error', `Not respawning subdaemon ${name}: it cannot work here`);
     else if (this.failsFast) this.panic();
-    else if (child.ends > MOST_ENDS) this.log('error', `Subdaemon ${name} exceeded maximum respawn count`);
-    else if (child.needsCluster && !this.hasCluster) {
+    else if (child.ends > IMMEDIATE_RESPAWNS) child.respawnAt = now + RESPAWN_INTERVAL_MS;
+    else this.respawn(child);
+  }
+
+  private respawn(child: Child): void {
+    const { name } = child;
+    child.respawnAt = undefined;
+    if (this.isEnding) return;
+    if (child.needsCluster && !this.hasCluster) {
       child.waits = true;
       this.log('notice', `Not respawning subdaemon ${name} until cluster returns`);
     } else {
@@ -239,7 +260,7 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
     else if (end.kind === 'signalled')
       tell(end.signal === 9 ? 'warning' : 'error', `terminated with signal ${end.signal} (${end.name})`);
     else if (end.status === 0) this.log('info', `${who} exited with status 0 (OK)`);
-    else if (end.status === PANIC) tell('error', 'wants this node to end at once');
+    else if (end.status === PANIC) tell('error', 'requested a panic of this node');
     else if (end.status === FATAL) this.log('warning', `Shutting cluster down because ${who} had fatal failure`);
     else tell('error', `exited with status ${end.status} (${exitText(end.status)})`);
   }

@@ -1,19 +1,18 @@
 import { isTrue } from '../../cib/options/boolean.js';
 import { CibError } from '../../cib/result/error.js';
 import type { LauncherRequest, LauncherStatus } from '../clients/launcher/launcher.js';
-import type { Membership } from '../clients/membership/membership.js';
 import { openMembership } from '../clients/membership/open.js';
-import { untilThere } from '../clients/patience.js';
 import { ping } from '../clients/ping.js';
 import { systemAccounts } from '../host/accounts.js';
 import type { Log } from '../host/logging/log.js';
 import { type Running, runMachine } from '../host/machine.js';
-import { findSbd, panic } from '../host/processes/panic.js';
-import { onSignals } from '../host/processes/process.js';
+import { FATAL, findSbd, panic } from '../host/processes/panic.js';
+import { onStopSignal } from '../host/processes/process.js';
 import { readDaemonSettings, rotateLogs } from '../host/settings.js';
 import { systemClock as clock } from '../host/time/clock.js';
 import { runDirectories } from '../ipc/location.js';
 import { type Caller, serve } from '../ipc/service.js';
+import { ClusterLayer } from './cluster-layer.js';
 import { Launcher, type LauncherEffect, type LauncherEvent } from './core.js';
 import { DaemonProcesses } from './processes.js';
 import type { SbdDriver } from './sbd/driver.js';
@@ -30,6 +29,7 @@ export async function runLauncher(version: string): Promise<number> {
   rotateLogs(settings, clock);
   log('notice', `Starting Pacemaker ${version}`, { kind: 'started' });
   const launcher = new Launcher(isTrue(env['PCMK_fail_fast']));
+  const cluster = new ClusterLayer(() => openMembership(env, clock), clock, log);
   let processes: DaemonProcesses | undefined;
   const status = await new Promise<number>((resolve, reject) => {
     const execute = (effect: LauncherEffect): void => {
@@ -52,6 +52,7 @@ export async function runLauncher(version: string): Promise<number> {
           panic(env, log);
           return;
         case 'exit':
+          machine.stop();
           resolve(effect.status);
       }
     };
@@ -61,7 +62,7 @@ export async function runLauncher(version: string): Promise<number> {
       processes = new DaemonProcesses(roster, clock, (name, end) => machine.post({ kind: 'ended', name, end }));
       machine.post({ kind: 'start', survivors: processes.pids, awaitsSbd });
     };
-    attend(machine, launcher, log).then(begin, (error) => {
+    attend(machine, launcher, cluster, log).then(begin, (error) => {
       if (!(error instanceof CibError)) {
         reject(error);
         return;
@@ -71,14 +72,21 @@ export async function runLauncher(version: string): Promise<number> {
       resolve(UNAVAILABLE);
     });
   });
+  // Otherwise the node would keep its vote and stay pending, and its resources would not be recovered.
+  if (status === FATAL) await cluster.shutDown();
   process.exit(status);
 }
 
 /** Listen to clients, signals, the cluster layer and sbd. @returns whether daemons are to wait for sbd */
-async function attend(machine: Running<LauncherEvent>, launcher: Launcher, log: Log): Promise<boolean> {
+async function attend(
+  machine: Running<LauncherEvent>,
+  launcher: Launcher,
+  cluster: ClusterLayer,
+  log: Log,
+): Promise<boolean> {
   const { env } = process;
   const shutDown = () => machine.post({ kind: 'shutdown' });
-  void onSignals(['SIGTERM', 'SIGINT']).then(shutDown);
+  void onStopSignal().then(shutDown);
   const service = {
     request(body: unknown, { privileged }: Caller): LauncherStatus | undefined {
       const { kind } = body as LauncherRequest;
@@ -91,39 +99,16 @@ async function attend(machine: Running<LauncherEvent>, launcher: Launcher, log: 
   };
   const path = `${runDirectories(env)[0]}/launcher`;
   await serve(service, { path, mode: 0o666, accounts: systemAccounts, log });
-  const membership = await untilThere(() => openMembership(env, clock), clock);
   let sbd: SbdDriver | undefined;
-  let quorate = false;
-  watch(membership, machine, (now) => {
-    quorate = now;
+  const node = await cluster.connect((isThere) => {
+    machine.post({ kind: 'cluster', isThere });
     sbd?.changed();
   });
   if (findSbd(env) === undefined) return false;
   // It brings libqb and the reading of CIBs along, for which other hosts are not to pay.
   const driver = await import('./sbd/driver.js');
-  const [state, isQuorate] = [() => launcher.state, () => quorate];
-  sbd = new driver.SbdDriver({ env, clock, log, node: membership.self.name, state, isQuorate, post: machine.post });
+  const [state, isQuorate] = [() => launcher.state, () => cluster.isQuorate];
+  sbd = new driver.SbdDriver({ env, clock, log, node, state, isQuorate, post: machine.post });
   await sbd.serve();
   return sbd.syncsStart;
-}
-
-/** Tell of the cluster layer's quorum, of its end, and of its return. */
-function watch(membership: Membership, machine: Running<LauncherEvent>, onQuorum: (quorate: boolean) => void): void {
-  onQuorum(membership.view.quorate);
-  membership.onView(({ quorate }) => onQuorum(quorate));
-  membership.onClosed(async () => {
-    onQuorum(false);
-    machine.post({ kind: 'cluster', isThere: false });
-    for (;;) {
-      try {
-        const next = await untilThere(() => openMembership(process.env, clock), clock);
-        watch(next, machine, onQuorum);
-        machine.post({ kind: 'cluster', isThere: true });
-        return;
-      } catch (error) {
-        // It may be away for long.
-        if (!(error instanceof CibError)) throw error;
-      }
-    }
-  });
 }

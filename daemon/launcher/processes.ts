@@ -18,6 +18,7 @@ interface Roster {
 
 /** Milliseconds between two looks at a process that is not our child: nobody tells us of its end. */
 const LOOK = 100;
+const NOT_EXECUTED = 127;
 
 const isAlive = ({ pid, start }: Known): boolean => start !== undefined && startOf(pid) === start;
 
@@ -56,11 +57,21 @@ export class DaemonProcesses {
    */
   start(name: string, isRespawn: boolean): number | undefined {
     const environment = { ...process.env, METRONOME_RUN: this.run, ...(isRespawn && { PCMK_respawned: 'true' }) };
-    const { pid } = startDaemon(name, (end) => this.bury(name, end), { environment });
+    const pid = this.spawn(name, environment);
     if (pid === undefined) return undefined;
     this.running.set(name, { pid, start: startOf(pid) });
     writeRoster(this.file, { boot: bootId(), run: this.run, daemons: [...this.running] });
     return pid;
+  }
+
+  private spawn(name: string, environment: NodeJS.ProcessEnv): number | undefined {
+    try {
+      return startDaemon(name, (end) => this.bury(name, end), { environment }).pid;
+    } catch {
+      // Out of memory or processes, or the executable is being replaced: it is respawned like any other failure.
+      this.bury(name, { kind: 'exited', status: NOT_EXECUTED });
+      return undefined;
+    }
   }
 
   signal(name: string, signal: NodeJS.Signals): void {

@@ -30,6 +30,7 @@ interface Attached {
   readonly channels: Map<string, number>;
   /** Groups whose messages it gets: its own joining has come by. */
   readonly joined: Set<string>;
+  vetoesShutdown?: boolean;
 }
 
 /** Between the engine of a node and the processes there: who gets what. */
@@ -53,8 +54,13 @@ export class Hub {
     if (!attached) throw new CibError('EINVAL', 'not connected');
     if (request.kind === 'join') this.join(request.group, request.channel, client, attached);
     else if (request.kind === 'leave') this.leave(groupOf(attached, request.channel), client, attached);
+    else if (request.kind === 'veto-shutdown') attached.vetoesShutdown = true;
     else throw new CibError('EPROTO', 'unknown request');
     return null;
+  }
+
+  get isShutdownVetoed(): boolean {
+    return [...this.clients.values()].some(({ vetoesShutdown }) => vetoesShutdown);
   }
 
   data(channel: number, message: Buffer, client: HubClient): void {

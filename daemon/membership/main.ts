@@ -125,7 +125,9 @@ async function run(first: Settings, file: string): Promise<number> {
         // Whoever may speak in a group may change the cluster.
         if (!caller.privileged) throw new CibError('EACCES');
         const request = body as MembershipRequest | AdministrativeRequest;
-        return request.kind === 'administer' ? administration.request(request) : driver.hub.request(request, caller);
+        if (request.kind !== 'administer') return driver.hub.request(request, caller);
+        if (request.call === 'shutDown' && !request.args[0] && driver.hub.isShutdownVetoed) throw new CibError('EBUSY');
+        return administration.request(request);
       },
       data: (channel: number, body: Buffer, caller: Caller) => driver.hub.data(channel, body, caller),
       gone: (caller: Caller) => driver.hub.gone(caller),

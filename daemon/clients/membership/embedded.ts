@@ -1,5 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
 import type { Connection } from '../connection.js';
+import { administerEmbedded } from './embedded-administration.js';
 import type { GroupListener, GroupMember, Member, Membership, MembershipView } from './membership.js';
 
 /** What the embedded engine is asked. */
@@ -11,7 +12,8 @@ export type MembershipRequest =
   | { readonly kind: 'leave'; readonly channel: number }
   /** A value of the configuration map, or null. */
   | { readonly kind: 'value'; readonly key: string }
-  | { readonly kind: 'nodes' };
+  | { readonly kind: 'nodes' }
+  | { readonly kind: 'veto-shutdown' };
 
 export interface Welcome {
   readonly self: Member;
@@ -85,6 +87,10 @@ export async function embeddedMembership(connection: Connection, pid: number): P
     value: async (key) => (await ask<string | null>({ kind: 'value', key })) ?? undefined,
     nodes: () => ask({ kind: 'nodes' }),
     close: () => connection.close(),
+    async vetoShutdown() {
+      await ask({ kind: 'veto-shutdown' });
+      return async () => (await administerEmbedded(connection)).shutDown(true);
+    },
     async join(group, listener) {
       const channel = ++lastChannel;
       const joined: Joined = { listener, waiting: 0 };

@@ -56,6 +56,12 @@ export interface Membership {
   value(key: string): Promise<string | undefined>;
   /** Names of all configured nodes, also of those that are not there. */
   nodes(): Promise<readonly Member[]>;
+  /**
+   * Veto requests to shut the engine down, unless they are forced, for as long as this connection lasts.
+   * Absent if the engine is not a separate process.
+   * @returns a function that shuts the engine down
+   */
+  vetoShutdown?(): Promise<() => Promise<void>>;
   onClosed(listener: () => void): void;
   close(): void;
 }

@@ -41,7 +41,7 @@ const ONE = Buffer.from(new BigUint64Array([1n]).buffer);
  * wakes it when it is to wait for others, or the process ends, which waits for its threads.
  */
 export class DescriptorWatch {
-  private readonly dispatchers = new Map<number, (events: number) => void>();
+  private readonly dispatchers = new Map<number, (events: number) => unknown>();
   private readonly waker: number;
   private stopped = false;
   private readonly ended: Promise<void>;
@@ -59,16 +59,19 @@ export class DescriptorWatch {
     });
   }
 
-  /** Watch a connection whose end is that of all. @param dispatch takes what is there; throws if it is broken */
-  add(descriptor: number, dispatch: () => void): void {
-    this.addRaw(descriptor, (events) => {
-      if (events & POLLIN) dispatch();
+  /**
+   * Watch a connection whose end is that of all.
+   * @param dispatch takes what is there; throws if it is broken. Nothing else is dispatched until its promise settles.
+   */
+  add(descriptor: number, dispatch: () => void | Promise<void>): void {
+    this.addRaw(descriptor, async (events) => {
+      if (events & POLLIN) await dispatch();
       if (events & CLOSED) throw new Error('closed');
     });
   }
 
   /** @param dispatch gets the `revents` of poll(2), and has to remove a descriptor that is closed */
-  addRaw(descriptor: number, dispatch: (events: number) => void): void {
+  addRaw(descriptor: number, dispatch: (events: number) => unknown): void {
     this.dispatchers.set(descriptor, dispatch);
     this.wake();
   }
@@ -109,7 +112,7 @@ export class DescriptorWatch {
     for (const [index, [fd, dispatch]] of waiting.entries()) {
       const { revents = 0 } = polled[index] ?? {};
       if (this.stopped) return;
-      if (revents !== 0 && this.dispatchers.get(fd) === dispatch) dispatch(revents);
+      if (revents !== 0 && this.dispatchers.get(fd) === dispatch) await dispatch(revents);
     }
   }
 }

@@ -3,7 +3,7 @@ import type { Log } from '../logging/log.js';
 import { type DaemonSettings, readDaemonSettings } from '../settings.js';
 import { systemClock } from '../time/clock.js';
 import { panicIfOrphaned } from './panic.js';
-import { onSignals } from './process.js';
+import { onStopSignal } from './process.js';
 
 /** Exit status of a daemon that has lost what it can't do without: the launcher starts it again. */
 const DISCONNECTED = 102;
@@ -25,7 +25,7 @@ export class Lifetime {
         resolve(status);
       };
     });
-    void onSignals(['SIGTERM', 'SIGINT']).then(() => this.stop());
+    void onStopSignal().then(() => this.stop());
   }
 
   /** Something has been lost that the daemon can't do without. */

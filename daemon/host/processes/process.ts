@@ -38,3 +38,9 @@ export function onSignals(signals: readonly NodeJS.Signals[]): Promise<NodeJS.Si
     for (const signal of signals) process.once(signal, resolve);
   });
 }
+
+/** Settles when a daemon is asked to stop. A repeated SIGTERM does not cut its shutdown short, and SIGHUP is ignored. */
+export function onStopSignal(): Promise<unknown> {
+  for (const signal of ['SIGTERM', 'SIGHUP']) process.on(signal, () => {});
+  return onSignals(['SIGTERM', 'SIGINT']);
+}

@@ -158,7 +158,7 @@ const DAEMONS: Readonly<Record<string, Daemon>> = {
     program: 'corosync',
     start: (command) => command,
     isThere: ['corosync-cfgtool', '-s'],
-    stop: ['corosync-cfgtool', '-H'],
+    stop: ['corosync-cfgtool', '-H', '--force'],
   },
   pacemaker: {
     program: 'pacemakerd',

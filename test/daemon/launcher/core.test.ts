@@ -153,3 +153,16 @@ t.test('sbd hears of a stop only if the controller has ended in order', async (t
   t.same(stopped(1).last, ['exit 0']);
   t.same(stopped(100).last, ['exit 100']);
 });
+
+t.test('a daemon that keeps exiting is respawned at intervals, and never given up', async (t) => {
+  const story = new Story();
+  story.step({ kind: 'start' });
+  const exit = (now: number) => story.ended('pacemaker-execd', 127, now);
+  t.equal(Array.from({ length: 10 }, () => exit(0)).flat().length, 10);
+  const delayed = Array.from({ length: 200 }, (_, round) => [
+    ...exit(2000 * round),
+    ...story.until(2000 * (round + 1)),
+  ]);
+  t.same(delayed.at(-1), ['400000 launch pacemaker-execd']);
+  t.same(exit(500_000), ['launch pacemaker-execd'], 'at once after a stable run');
+});

@@ -49,3 +49,12 @@ t.test('a node of which some daemons are left comes back with the lab', async (t
   await lab('up');
   t.match(await lab('status'), 'node1: running (S_IDLE)');
 });
+
+t.test('Corosync cannot be shut down under a running node, but stops after a fatal exit', async (t) => {
+  await lab('sh node1 corosync-cfgtool -H').catch(() => {});
+  t.match(await lab('status'), 'node1: running');
+  // Fatal on a node without SBD
+  await lab('sh node1 crm_attribute -n stonith-watchdog-timeout -v 30').catch(() => {});
+  while (runsProgram(node, 'pacemakerd') || runsProgram(node, 'corosync')) await lab('status').catch(() => {});
+  t.match(readFileSync(join(node, 'log', 'pacemaker.log'), 'utf8'), /staying down.*Asking Corosync to shut down/s);
+});

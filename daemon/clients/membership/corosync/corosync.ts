@@ -6,6 +6,7 @@ import type { Group, GroupListener, GroupMember, Member, Membership, MembershipV
 import { CorosyncGroup } from './group.js';
 import { CS_TRY_AGAIN, check, type Libraries, loadLibraries } from './libraries.js';
 import { ConfigurationMap } from './map.js';
+import { type ShutdownVeto, vetoShutdown } from './shutdown.js';
 
 /**
  * Bytes. Corosync would take more, but its library then sends in parts itself, sleeps meanwhile, and
@@ -34,7 +35,6 @@ export async function openCorosync(clock: Clock): Promise<Membership> {
     closed = true;
     for (const listener of ends) listener();
   };
-
   let view: MembershipView = { sequence: 0, members: [], quorate: false };
   const quorum = trackQuorum(libraries, (ids, quorate) => {
     const names = nodesOf(map);
@@ -48,9 +48,8 @@ export async function openCorosync(clock: Clock): Promise<Membership> {
   const self = selfOf(map);
   const watch = new DescriptorWatch(libraries, lost);
   watch.add(quorum.descriptor, quorum.dispatch);
-  const me = { node: self.id, pid: process.pid };
-  const groups = new JoinedGroups(libraries, me, clock, watch, lost);
-
+  const groups = new JoinedGroups(libraries, { node: self.id, pid: process.pid }, clock, watch, lost);
+  let veto: ShutdownVeto | undefined;
   return {
     self,
     get view() {
@@ -68,6 +67,10 @@ export async function openCorosync(clock: Clock): Promise<Membership> {
       }),
     value: async (key) => map.get(key),
     nodes: async () => nodesOf(map),
+    async vetoShutdown() {
+      veto = await vetoShutdown(libraries, watch);
+      return veto.shutDown;
+    },
     close() {
       closed = true;
       groups.leave();
@@ -75,6 +78,7 @@ export async function openCorosync(clock: Clock): Promise<Membership> {
       void watch.stop().then(() => {
         quorum.close();
         map.close();
+        veto?.close();
       });
     },
   };

@@ -18,6 +18,7 @@ const CS_NOT_EXIST = 12;
 const ERRORS: ReadonlyMap<number, ErrorCode> = new Map([
   [CS_TRY_AGAIN, 'EAGAIN'],
   [7, 'EINVAL'],
+  [10, 'EBUSY'],
   [11, 'EACCES'],
   [CS_NOT_EXIST, 'ENXIO'],
 ]);
@@ -26,6 +27,26 @@ const ERRORS: ReadonlyMap<number, ErrorCode> = new Map([
 export function check(status: number, call: string): void {
   if (status !== CS_OK)
     throw new CibError(ERRORS.get(status) ?? 'ENOTCONN', `Corosync: ${call} failed with status ${status}`);
+}
+
+/** Pause before a call that Corosync was too busy for is repeated. */
+const RETRY_INTERVAL_MS = 5;
+
+type NativeCall = Libraries['cmapGet'];
+
+/**
+ * Make a call that waits for Corosync's reply, in a thread. Corosync replies to nothing while it synchronises a new
+ * membership, which takes up to `sync_timeout` with a quorum device. A handle takes one call at a time.
+ * @returns the status, which is never `CS_TRY_AGAIN`
+ */
+export async function request(call: NativeCall, ...args: readonly unknown[]): Promise<number> {
+  for (;;) {
+    const status = await new Promise<number>((resolve, reject) => {
+      call.async(...args, (error: Error | null, result: number) => (error ? reject(error) : resolve(result)));
+    });
+    if (status !== CS_TRY_AGAIN) return status;
+    await new Promise((resolve) => setTimeout(resolve, RETRY_INTERVAL_MS));
+  }
 }
 
 export const isMissing = (status: number): boolean => status === CS_NOT_EXIST;

@@ -1,0 +1,77 @@
+import { CibError } from '../../cib/result/error.js';
+import type { Membership } from '../clients/membership/membership.js';
+import { untilThere } from '../clients/patience.js';
+import type { Log } from '../host/logging/log.js';
+import type { Clock } from '../host/time/clock.js';
+
+const RECONNECT_INTERVAL_MS = 1000;
+/** Longer than Corosync synchronises with a quorum device. */
+const SHUTDOWN_TIMEOUT_MS = 60_000;
+
+/** The launcher's connection to Corosync: it vetoes Corosync's shutdown, and reconnects after a crash. */
+export class ClusterLayer {
+  private membership: Membership | undefined;
+  private stopEngine: (() => Promise<void>) | undefined;
+  private isEnding = false;
+
+  constructor(
+    private readonly open: () => Promise<Membership>,
+    private readonly clock: Clock,
+    private readonly log: Log,
+  ) {}
+
+  get isQuorate(): boolean {
+    return this.membership?.view.quorate ?? false;
+  }
+
+  /**
+   * @param changed called when the connection or the quorum may have changed
+   * @returns the name of the local node
+   * @throws CibError
+   */
+  async connect(changed: (isConnected: boolean) => void): Promise<string> {
+    const membership = await untilThere(this.open, this.clock);
+    this.membership = membership;
+    membership.onView(() => changed(true));
+    membership.onClosed(() => {
+      if (this.isEnding) return;
+      this.membership = undefined;
+      this.stopEngine = undefined;
+      membership.close();
+      changed(false);
+      this.reconnect(changed);
+    });
+    changed(true);
+    try {
+      this.stopEngine = await membership.vetoShutdown?.();
+    } catch (error) {
+      // An older engine has no veto; a lost one is reconnected.
+      if (!(error instanceof CibError)) throw error;
+      this.log('warning', `Could not register for Corosync shutdown requests: ${error.message}`);
+    }
+    return membership.self.name;
+  }
+
+  private reconnect(changed: (isConnected: boolean) => void): void {
+    this.connect(changed).catch((error: unknown) => {
+      if (!(error instanceof CibError)) throw error;
+      this.clock.after(RECONNECT_INTERVAL_MS, () => this.reconnect(changed));
+    });
+  }
+
+  async shutDown(): Promise<void> {
+    this.isEnding = true;
+    if (!this.stopEngine) return;
+    this.log('info', 'Asking Corosync to shut down');
+    const timeout = new Promise<never>((_, reject) => {
+      this.clock.after(SHUTDOWN_TIMEOUT_MS, () => reject(new CibError('ETIME')));
+    });
+    try {
+      await Promise.race([this.stopEngine(), timeout]);
+    } catch (error) {
+      if (!(error instanceof CibError)) throw error;
+      // It may exit before it replies.
+      if (error.code !== 'ENOTCONN') this.log('error', `Corosync shutdown failed: ${error.message}`);
+    }
+  }
+}
