@@ -1,8 +1,9 @@
-import { execFileSync, spawn } from 'node:child_process';
+import { execFile, execFileSync, spawn } from 'node:child_process';
 import { rmSync } from 'node:fs';
+import { promisify } from 'node:util';
 
 /**
- * The root of a host is a layer of its own on all files of this machine, and nothing else of it is within
+ * The root of a host is a layer of its own on an image or on this machine's files. Nothing else is within
  * reach: what systemd cleans up or sets as it boots is the host's. Its disk outlasts it, as the test's
  * `/run` does, so that the host can boot again.
  */
@@ -12,7 +13,7 @@ mount --make-rprivate /
 disk=/run/disks/$0
 [ -d $disk ] && isNew= || isNew=1
 mkdir -p $disk/upper $disk/work $disk/root
-mount -t overlay overlay -o lowerdir=/,upperdir=$disk/upper,workdir=$disk/work $disk/root
+mount -t overlay overlay -o lowerdir=$1,upperdir=$disk/upper,workdir=$disk/work $disk/root
 cd $disk/root
 mount -t proc proc proc
 mount --rbind /sys sys
@@ -24,6 +25,7 @@ ln -s /proc/self/fd dev/fd
 for device in null:3 zero:5 full:7 random:8 urandom:9 console:3; do
   mknod -m 666 dev/\${device%:*} c 1 \${device#*:}
 done
+mknod -m 666 dev/tty c 5 0
 for folder in dev/shm tmp; do mount -t tmpfs -o mode=1777 tmpfs $folder; done
 mount -t tmpfs -o mode=755 tmpfs run
 mkdir run/old
@@ -33,6 +35,8 @@ umount -R /sys/fs/cgroup 2>/dev/null || true
 mount -t cgroup2 cgroup2 /sys/fs/cgroup
 mount -o remount,bind,ro /sys
 mount --bind /proc/sys /proc/sys
+# The network settings belong to the host's own namespace
+mount --bind /proc/sys/net /proc/sys/net
 mount -o remount,bind,ro /proc/sys
 [ ! -e /proc/sysrq-trigger ] || mount --bind /dev/null /proc/sysrq-trigger
 umount -l /run/old
@@ -40,8 +44,8 @@ umount -l /run/old
 [ "$(stat -f -c %T / /tmp | xargs)" = "overlayfs tmpfs" ]
 echo "$0" > /etc/hostname
 if [ $isNew ]; then
-  # Only what the test enables starts with the host
-  rm -rf /etc/systemd/system/*.wants /etc/systemd/system/*.requires
+  # This machine's services do not start with the host
+  [ "$1" != / ] || rm -rf /etc/systemd/system/*.wants /etc/systemd/system/*.requires
   ln -sf /lib/systemd/system/multi-user.target /etc/systemd/system/default.target
   ln -sf /dev/null /etc/systemd/system/console-getty.service
 fi
@@ -55,7 +59,7 @@ top=$(findmnt -n -o TARGET -t cgroup2 | head -n 1)$(sed -n 's/^0:://p' /proc/sel
 group=$top/test-$0-$$
 mkdir "$group"
 sh -c 'echo $$ > "$0/cgroup.procs"; exec "$@"' "$group" \
-  ip netns exec "$0" unshare -C -m -u -i -p -f --kill-child sh -c "$1" "$0" 3>&2 2>/dev/null &
+  ip netns exec "$0" unshare -C -m -u -i -p -f --kill-child sh -c "$1" "$0" "$2" 3>&2 2>/dev/null &
 echo $! > "/run/power-$0"
 cat
 kill -KILL $! 2>/dev/null || true
@@ -71,9 +75,20 @@ $enter systemctl is-system-running --wait >/dev/null || true
 rm "/run/power-$0"
 echo $first`;
 
+function powerOn(name: string, layers: string): void {
+  spawn('sh', ['-c', POWER, name, BOOT, layers], { stdio: ['pipe', 'ignore', 'inherit'] }).unref();
+}
+
+/** Boots a host from the layers of an image. @returns the process id of its systemd, once the boot is complete */
+export async function bootImage(name: string, layers: string): Promise<number> {
+  powerOn(name, layers);
+  const { stdout } = await promisify(execFile)('sh', ['-c', BOOTED, name], { timeout: 180_000 });
+  return Number(stdout);
+}
+
 /** Switch a host on. @returns its first process, once all is started that starts with it */
 export function bootSystemd(name: string): number {
-  spawn('sh', ['-c', POWER, name, BOOT], { stdio: ['pipe', 'ignore', 'inherit'] }).unref();
+  powerOn(name, '/');
   return Number(execFileSync('sh', ['-c', BOOTED, name], { encoding: 'utf8', timeout: 60_000 }));
 }
 

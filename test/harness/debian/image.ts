@@ -1,0 +1,47 @@
+import { createHash } from 'node:crypto';
+import { cachedDirectory } from './cache.js';
+
+/** A minimal server. The hosts have no package mirror, so the dependencies of our package are preinstalled. */
+const BASE_PACKAGES = `systemd systemd-sysv dbus openssh-server iproute2 iputils-ping curl procps psmisc logrotate
+  corosync resource-agents pacemaker-resource-agents`.split(/\s+/);
+
+/** Installs the release that this machine runs, from this machine's mirrors. */
+const BOOTSTRAP = `. /etc/os-release
+unset TMPDIR
+apt-get indextargets --no-release-info --format 'deb $(REPO_URI) $(RELEASE) main' 'Component: main' |
+  grep -E " $VERSION_CODENAME(-security|-updates)? " | sort -u > sources.list
+apt-config dump Acquire::http Acquire::https > apt.conf
+unshare --mount mmdebstrap --mode=root --variant=apt --include="$*" --aptopt="$PWD/apt.conf" \
+  --dpkgopt=force-unsafe-io "$VERSION_CODENAME" root sources.list
+rm -f root/var/lib/dbus/machine-id root/etc/systemd/system/timers.target.wants/*
+: > root/etc/machine-id
+: > root/etc/resolv.conf`;
+
+/** Installs more packages into an overlay on the base image, without starting their services. */
+const ADD_LAYER = `mkdir root work merged
+unshare --mount --pid --fork sh -ec '
+mount -t overlay overlay -o "lowerdir=$0,upperdir=$PWD/root,workdir=$PWD/work" merged
+mount -t proc proc merged/proc
+for file in /etc/hosts /etc/resolv.conf; do touch merged$file; mount --bind -o ro $file merged$file; done
+printf "#!/bin/sh\\nexit 101\\n" > merged/usr/sbin/policy-rc.d
+chmod 755 merged/usr/sbin/policy-rc.d
+unset TMPDIR
+chroot merged apt-get update
+DEBIAN_FRONTEND=noninteractive chroot merged apt-get install -y --no-install-recommends "$@"
+chroot merged apt-get clean
+rm -r merged/usr/sbin/policy-rc.d merged/var/lib/apt/lists/*
+' "$@"`;
+
+function layer(script: string, args: readonly string[]): string {
+  const digest = createHash('sha256').update(JSON.stringify([script, args]));
+  return `${cachedDirectory(`image-${digest.digest('hex').slice(0, 12)}`, script, args)}/root`;
+}
+
+/**
+ * A Debian root file system that never had Pacemaker. The first call needs the package mirror.
+ * @returns the layers, as `lowerdir` of an overlay mount takes them
+ */
+export function debianImage(packages: readonly string[] = []): string {
+  const base = layer(BOOTSTRAP, BASE_PACKAGES);
+  return packages.length === 0 ? base : `${layer(ADD_LAYER, [base, ...[...packages].sort()])}:${base}`;
+}
