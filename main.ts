@@ -61,6 +61,10 @@ async function main(): Promise<number> {
     const { runReport } = await import('./shell/crm_report.js');
     return runReport(args);
   }
+  if (['', '--help', '-h', '--version'].includes(name)) {
+    const { runAbout } = await import('./tools/about.js');
+    return runAbout(name);
+  }
   if (name === 'complete') {
     const { runComplete } = await import('./completions/candidates.js');
     return runComplete(args, process.env);

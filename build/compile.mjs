@@ -13,7 +13,8 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
-import { at, findBun, run } from './bootstrap.mjs';
+import { at, bootstrap, findBun, run } from './bootstrap.mjs';
+import { identifyBuild } from './identity.mjs';
 import { buildPage } from './page.mjs';
 
 /** Commands that are no tools of `tools/registry.ts`. */
@@ -73,14 +74,22 @@ function recordOrder(executable) {
   });
 }
 
-function compile(bun, outfile) {
-  const compileTo = (...args) =>
-    run(bun, [at('build', 'bun', 'compile.js'), ...args], { stdio: ['ignore', 'ignore', 2] });
+const runCompiler = (bun, options) =>
+  run(bun, [at('build', 'bun', 'compile.js'), JSON.stringify(options)], { stdio: ['ignore', 'ignore', 2] });
+
+/** @param options those of build/bun/compile.js */
+export function compileExecutable(bun, options) {
+  runCompiler(bun, options);
+  closeBackDoors(options.outfile);
+}
+
+/** Compiles twice: the first executable only records the order of the bytecode for the second. */
+function compile(bun, outfile, identity) {
   rmSync(at('dist', 'order'), { recursive: true, force: true });
   mkdirSync(at('dist', 'order'));
   const first = at('dist', 'order', 'metronome');
-  compileTo(first);
-  compileTo(outfile, ...recordOrder(first));
+  runCompiler(bun, { outfile: first, identity });
+  compileExecutable(bun, { outfile, identity, order: recordOrder(first) });
   rmSync(at('dist', 'order'), { recursive: true });
 }
 
@@ -171,11 +180,12 @@ async function compileExecutables() {
   const names = [...tools, ...OTHER_COMMANDS];
   rmSync(at('dist', 'bin'), { recursive: true, force: true });
   mkdirSync(at('dist', 'bin'), { recursive: true });
+  const identity = identifyBuild();
+  writeFileSync(at('dist', 'build.json'), JSON.stringify({ ...identity, commands: names }));
   const bun = findBun();
   if (bun) {
     console.error('Compiling the executable …');
-    compile(bun, at('dist', 'metronome'));
-    closeBackDoors(at('dist', 'metronome'));
+    compile(bun, at('dist', 'metronome'), identity);
     placeNative();
     for (const name of names) symlinkSync('../metronome', at('dist', 'bin', name));
   } else {
@@ -191,4 +201,15 @@ async function compileExecutables() {
 export async function generate() {
   const { writeGenerated } = await import('../dist/js/completions/main.js');
   await writeGenerated(at('dist', 'share'));
+}
+
+/** A complete build that is named after the current commit, also if only the commit has changed. */
+export async function buildRelease() {
+  const file = at('dist', 'build.json');
+  const isCurrent = existsSync(file) && JSON.parse(readFileSync(file, 'utf8')).commit === identifyBuild().commit;
+  if (!isCurrent) rmSync(at('dist', '.compiled'), { force: true });
+  bootstrap();
+  buildJs();
+  await buildExecutables();
+  await generate();
 }

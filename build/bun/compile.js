@@ -1,12 +1,16 @@
 /**
- * Compiles the executable: `bun compile.js OUTFILE [ORDER…]`. Run by Bun, as only its API puts other modules in
+ * Compiles the executable: `bun compile.js JSON`, with the options below. Run by Bun, as only its API puts other modules in
  * the place of some.
  */
 import { basename, join } from 'node:path';
 import { assetsModule } from '../page.mjs';
 
-const [outfile, ...order] = process.argv.slice(2);
-if (!outfile) throw new Error('usage: bun compile.js OUTFILE [ORDER…]');
+/**
+ * `identity` names the build, `order` lists files that order the bytecode, `cross` is the target and the Bun
+ * executable of another architecture.
+ */
+const { outfile, identity, order = [], cross } = JSON.parse(process.argv[2] ?? '{}');
+if (!outfile) throw new Error('usage: bun compile.js JSON, with at least outfile and identity');
 
 /** What stands in the executable for a source that is `node:` only, or reads files of the build. */
 const substitutes = {
@@ -28,6 +32,7 @@ const substitutes = {
 await Bun.build({
   entrypoints: [join(import.meta.dir, 'main.js')],
   plugins: [substitutes],
+  define: { COMPILED_BUILD: JSON.stringify(identity) },
   target: 'bun',
   // ESM, because libxml2-wasm awaits at its top level; split, so that what is imported later is loaded later.
   // To each start the runtime adds a little for every module that there is: small ones are joined (bytes).
@@ -38,6 +43,7 @@ await Bun.build({
   bytecode: true,
   compile: {
     outfile,
+    ...cross,
     // Compile to machine code late: most commands end before the optimising compiler's work has paid.
     jitPolicy: 20,
     // Bun would run what a bunfig.toml in the working directory names, and take its .env: anyone's, as root

@@ -2,6 +2,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { constants } from 'node:os';
 import { basename, dirname, join } from 'node:path';
+import { BUILD } from '../build.js';
 
 /** How a process ended. */
 export type ProcessEnd =
@@ -11,30 +12,40 @@ export type ProcessEnd =
 /** A command, and what comes before its own arguments. */
 type Command = readonly [file: string, ...args: string[]];
 
-const INSTALLED = ['/usr/libexec/pacemaker', '/usr/lib/pacemaker', '/usr/sbin', '/usr/local/sbin'];
+const isScript = (): boolean => /^(?:node|bun)/.test(basename(process.execPath));
 
-const SOME_COMMAND = 'crm_attribute';
+/** Beside `PREFIX/lib/metronome`: the installer keeps a copy of each recent build there, under its id. */
+export const RETAINED_BUILDS = 'metronome-builds';
 
 /**
- * How to run one of this project's programs, so that the process has its name: an executable that
- * was compiled goes by the name of the link that started it.
+ * The directory with this build's `bin` and `agents`. The retained copy is preferred: installing another version
+ * does not touch it, so a daemon that respawns and the tools that agents call still match the running daemons.
+ */
+export function buildDirectory(): string {
+  if (isScript()) return join(process.argv[1] ?? '', '..', '..');
+  const own = dirname(process.execPath);
+  const retained = join(own, '..', RETAINED_BUILDS, BUILD.id);
+  return existsSync(retained) ? retained : own;
+}
+
+/** The prefix that this build is installed under, such as `/usr`; undefined in a checkout. */
+export const installPrefix = (): string | undefined =>
+  /^(.*)\/lib\/metronome(?:-builds\/[^/]+)?$/.exec(buildDirectory())?.[1];
+
+/**
+ * How to run one of this build's programs, never another stack's of the same name. The process is named after the
+ * link that starts it.
  */
 export function commandFor(name: string): Command {
   const { execPath, argv } = process;
-  if (/^(?:node|bun)/.test(basename(execPath))) return [execPath, argv[1] as string, name];
-  const beside = [dirname(execPath), join(dirname(execPath), 'bin'), join(dirname(execPath), '..', '..', 'sbin')];
-  const found = [...beside, ...INSTALLED].map((folder) => join(folder, name)).find((file) => existsSync(file));
-  return found === undefined ? [execPath, name] : [found];
+  if (isScript()) return [execPath, argv[1] as string, name];
+  const link = join(buildDirectory(), 'bin', name);
+  return existsSync(link) ? [link] : [execPath, name];
 }
 
-/** Where this project's commands are, for those who look for them by name; undefined if they are nowhere together. */
-export function commandFolder(): string | undefined {
-  const [file, main] = commandFor(SOME_COMMAND);
-  // As JavaScript: beside `js` in a build, in `sbin` where it was installed
-  const places =
-    main === undefined ? [dirname(file)] : ['../../bin', '../../../../../sbin'].map((at) => join(main, at));
-  return places.find((folder) => existsSync(join(folder, SOME_COMMAND)));
-}
+/** The directory of this build's commands, for a PATH. In an installation it has none that shadow Corosync's. */
+export const commandFolder = (): string | undefined =>
+  ['sbin', 'bin'].map((name) => join(buildDirectory(), name)).find((path) => existsSync(join(path, 'crm_attribute')));
 
 export interface DaemonProcess {
   readonly args?: readonly string[];

@@ -1,5 +1,5 @@
 import { CibError } from '../../../cib/result/error.js';
-import { commandFolder } from '../../../daemon/host/processes/subdaemon.js';
+import { commandFolder, installPrefix } from '../../../daemon/host/processes/subdaemon.js';
 import { migrate } from '../../../tools/setup/migration/migrate.js';
 import { standing } from '../../../tools/setup/migration/standing.js';
 import { optionsHelp, withOptions } from '../../grammar/options.js';
@@ -30,7 +30,8 @@ ${optionsHelp(OPTIONS)}`,
   misuse: 2,
   skill: 'administrator',
   async run({ options }, session): Promise<CommandResult<never>> {
-    const folder = commandFolder();
+    const prefix = installPrefix();
+    const folder = prefix === undefined ? commandFolder() : `${prefix}/sbin`;
     const pacemaker = { name: 'Pacemaker', folder: options.pacemaker ?? '/usr/sbin' };
     if (folder === undefined || folder === pacemaker.folder)
       throw new CibError('EINVAL', `metronome must be installed beside Pacemaker, and not in ${pacemaker.folder}`);

@@ -1,0 +1,142 @@
+/**
+ * What metronome installs, for every package format.
+ *
+ * An entry has a `path`, relative to the prefix unless it is absolute, and one of `source` (a file), `content` or
+ * `link`. Entries below /etc are configuration files.
+ */
+import {
+  chmodSync,
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { gzipSync } from 'node:zlib';
+import { at } from '../bootstrap.mjs';
+
+export const SUMMARY = 'Pacemaker-compatible high-availability cluster stack';
+export const DESCRIPTION = `metronome runs services on a cluster of hosts and recovers them after
+failures. It replaces Pacemaker, crmsh, pcs and ldirectord, and works with
+their configurations, resource agents and fence agents.`;
+
+const LIBRARY = 'lib/metronome';
+const OCF = '/usr/lib/ocf/resource.d';
+/** Commands for labs and tests, and those whose names belong to other packages. `metronome NAME` runs them. */
+const PRIVATE_COMMAND = /^(?:corosync|ipvsadm|fence_lab|cts-exec-helper)/;
+
+export const template = (name) => readFileSync(at('build', 'package', 'files', name), 'utf8');
+
+/** A shell script that can call the functions of scripts/functions.sh. */
+export const shellScript = (body) =>
+  `#!/bin/sh\nset -e\n\n${readFileSync(at('build', 'package', 'scripts', 'functions.sh'), 'utf8')}\n${body}\n`;
+
+const tree = (directory, path) =>
+  readdirSync(directory, { recursive: true })
+    .map((name) => ({ path: join(path, name), source: join(directory, name) }))
+    .filter(({ source }) => statSync(source).isFile());
+
+/** A build to package: its directory, and what its build.json says. */
+export function readBuild(directory) {
+  const description = JSON.parse(readFileSync(join(directory, 'build.json'), 'utf8'));
+  const arch = process.arch;
+  const executable = join(directory, 'metronome');
+  const koffi = join(directory, 'koffi', `linux_${arch}`, 'koffi.node');
+  return { ...description, directory, arch, koffi, executable: existsSync(executable) ? executable : undefined };
+}
+
+/** Where Bun does not run, the program is JavaScript for the host's Node. */
+const programOnNode = ({ directory }) => [
+  ...['js', 'page'].flatMap((name) => tree(join(directory, name), `${LIBRARY}/${name}`)),
+  ...tree(at('node_modules'), `${LIBRARY}/node_modules`),
+  { path: `${LIBRARY}/package.json`, source: at('package.json') },
+  {
+    path: `${LIBRARY}/metronome`,
+    content: '#!/bin/sh\nMETRONOME_ARGV0=$0 exec node "$(dirname "$(readlink -f "$0")")/js/main.js" "$@"\n',
+    mode: 0o755,
+  },
+];
+
+const compiledProgram = ({ executable, koffi, arch }) => [
+  { path: `${LIBRARY}/metronome`, source: executable },
+  { path: `${LIBRARY}/koffi/linux_${arch}/koffi.node`, source: koffi, mode: 0o644 },
+];
+
+/** Labs use the library's `bin`, agents its `sbin`. */
+const commandLinks = (name) => [
+  { path: `${LIBRARY}/bin/${name}`, link: '../metronome' },
+  ...(PRIVATE_COMMAND.test(name)
+    ? []
+    : [
+        { path: `${LIBRARY}/sbin/${name}`, link: '../metronome' },
+        { path: `sbin/${name}`, link: `../${LIBRARY}/metronome` },
+      ]),
+];
+
+const manualsAndCompletions = ({ directory }, { zshDirectory = 'site-functions' }) =>
+  tree(join(directory, 'share'), 'share')
+    .filter(({ path }) => !PRIVATE_COMMAND.test(basename(path).replace(/^_/, '')))
+    .map(({ path, source }) =>
+      path.startsWith('share/man/')
+        ? { path: `${path}.gz`, content: gzipSync(readFileSync(source), { level: 9 }) }
+        : { path: path.replace('site-functions', zshDirectory), source },
+    );
+
+const units = ({ sbin = '/usr/sbin', unitDirectory = 'lib/systemd/system' }) =>
+  tree(at('build', 'systemd'), unitDirectory).map(({ path, source }) => ({
+    path,
+    content: readFileSync(source, 'utf8').replaceAll('@SBIN@', sbin),
+  }));
+
+function agents({ distributionAgents = [] }) {
+  const own = at('agents', 'ocf', 'metronome');
+  const compatible = [own, at('agents', 'pacemaker')].flatMap((directory) => tree(directory, `${OCF}/pacemaker`));
+  return [
+    ...tree(own, `${LIBRARY}/agents/ocf/metronome`),
+    ...tree(own, `${OCF}/metronome`),
+    ...compatible.filter(({ path }) => !distributionAgents.includes(basename(path))),
+  ];
+}
+
+function configuration({ settingsDirectory = '/etc/default', pam = { auth: 'login', account: 'login' } }) {
+  const rules = template('pcsd.pam').replace('@AUTH@', pam.auth).replace('@ACCOUNT@', pam.account);
+  return [
+    { path: `${settingsDirectory}/pacemaker`, content: template('pacemaker.default') },
+    { path: '/etc/logrotate.d/pacemaker', content: template('pacemaker.logrotate') },
+    { path: '/etc/pam.d/pcsd', content: rules },
+  ];
+}
+
+/** @param conventions where a distribution differs: see the defaults above */
+export const contents = (build, conventions) => [
+  ...(build.executable ? compiledProgram(build) : programOnNode(build)),
+  { path: `${LIBRARY}/build-id`, content: `${build.id}\n` },
+  ...build.commands.flatMap(commandLinks),
+  ...manualsAndCompletions(build, conventions),
+  ...units(conventions),
+  ...agents(conventions),
+  ...configuration(conventions),
+  ...tree(at('docs'), 'share/doc/metronome'),
+  { path: 'share/doc/metronome/copyright', content: template('copyright') },
+];
+
+export const isConfiguration = ({ path }) => path.startsWith('/etc/');
+
+/** Writes entries: those with an absolute path below `root`, the others below `prefix`. */
+export function stage(entries, root, prefix = join(root, 'usr')) {
+  const umask = process.umask(0o022);
+  for (const { path, source, content, link, mode } of entries) {
+    const file = join(path.startsWith('/') ? root : prefix, path);
+    mkdirSync(dirname(file), { recursive: true });
+    if (link) symlinkSync(link, file);
+    else if (source) {
+      copyFileSync(source, file);
+      chmodSync(file, mode ?? (statSync(source).mode & 0o100 ? 0o755 : 0o644));
+    } else writeFileSync(file, content, { mode: mode ?? 0o644 });
+  }
+  process.umask(umask);
+}

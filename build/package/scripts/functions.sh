@@ -1,0 +1,99 @@
+# Shared by the maintainer scripts of the deb and the rpm, and by install.sh. The caller sets $prefix.
+
+# Without SSE4.2 the runtime would die of SIGILL. Argument: the file that describes the CPU.
+check_cpu() {
+    [ "$(uname -m)" = x86_64 ] && [ -r "$1" ] || return 0
+    for flag in sse4_2 popcnt; do
+        grep -qw "$flag" "$1" && continue
+        echo "metronome needs an x86-64-v2 CPU, but this one lacks $flag." >&2
+        echo "In a virtual machine, choose the CPU model 'host' or 'Nehalem' instead of 'kvm64' or 'qemu64'." >&2
+        return 1
+    done
+}
+
+create_account() {
+    getent group haclient >/dev/null || groupadd --system haclient
+    getent passwd hacluster >/dev/null ||
+        useradd --system --gid haclient --no-create-home --home-dir /var/lib/pacemaker \
+            --shell /usr/sbin/nologin --comment 'cluster user' hacluster
+}
+
+# No package owns these, so that removing metronome keeps the CIB and the logs.
+create_directories() {
+    mkdir -p /var/lib/pacemaker /var/log/cluster /var/cache/crm /etc/crm /etc/ha.d
+    install -d -o hacluster -g haclient -m 750 /var/lib/pacemaker/cib /var/lib/pacemaker/pengine
+    install -d -o hacluster -g haclient -m 770 /var/log/pacemaker
+    [ -d /etc/pacemaker ] || install -d -g haclient -m 750 /etc/pacemaker
+    [ -d /var/lib/pcsd ] || install -d -m 700 /var/lib/pcsd
+}
+
+# Hard links take no space; some file systems refuse them.
+clone_tree() {
+    rm -rf "$2.new"
+    mkdir -p "${2%/*}"
+    cp -al "$1" "$2.new" 2>/dev/null || { rm -rf "$2.new" && cp -a "$1" "$2.new"; }
+    mv "$2.new" "$2"
+}
+
+# Release 0.1.0 did not retain itself. Its launcher first looks for a daemon beside its own executable, so links
+# there keep it from respawning the daemons of the new build.
+retain_unversioned_build() {
+    old=$prefix/lib/metronome kept=$prefix/lib/metronome-builds/0.1.0
+    [ -x "$old/metronome" ] && [ ! -e "$old/build-id" ] && [ ! -d "$kept" ] || return 0
+    clone_tree "$old" "$kept"
+    mkdir -p "$kept/bin"
+    for link in "$prefix"/sbin/*; do
+        [ "$(readlink "$link")" = ../lib/metronome/metronome ] || continue
+        ln -sf ../metronome "$kept/bin/${link##*/}"
+        case ${link##*/} in pacemaker-* | pcsd) ln -sf "$kept/bin/${link##*/}" "$old/" ;; esac
+    done
+}
+
+# Daemons run from this copy, so installing the next version changes nothing under them.
+retain_build() {
+    kept=$prefix/lib/metronome-builds/$(cat "$prefix/lib/metronome/build-id")
+    [ -d "$kept" ] || clone_tree "$prefix/lib/metronome" "$kept"
+    touch "$kept"
+}
+
+is_running() {
+    [ -n "$(find -L /proc/[0-9]*/exe -maxdepth 0 -samefile "$1/metronome" 2>/dev/null)" ]
+}
+
+# Keeps the three builds installed last, and any that runs or that a unit is pinned to.
+prune_builds() {
+    ls -dt "$prefix"/lib/metronome-builds/* | tail -n +4 | while read -r build; do
+        is_running "$build" || grep -qsF "$build/" /etc/systemd/system/*.service.d/*.conf || rm -rf "$build"
+    done
+}
+
+service_manager() {
+    [ ! -d /run/systemd/system ] || systemctl "$@"
+}
+
+before_install() {
+    check_cpu /proc/cpuinfo
+    retain_unversioned_build
+}
+
+# Starts and restarts nothing: `crm cluster upgrade` does that without moving resources.
+after_install() {
+    create_account
+    create_directories
+    retain_build
+    prune_builds
+    service_manager daemon-reload || true
+}
+
+before_removal() {
+    service_manager disable --now pacemaker pacemaker_remote pcsd ldirectord
+}
+
+after_removal() {
+    rm -rf "$prefix/lib/metronome-builds" "$prefix/lib/metronome"
+    for unit in pacemaker pcsd; do
+        pin=/etc/systemd/system/$unit.service.d/stack.conf
+        if grep -qsF "=$prefix/lib/metronome" "$pin"; then rm "$pin"; fi
+    done
+    service_manager daemon-reload || true
+}

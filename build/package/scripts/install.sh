@@ -1,0 +1,76 @@
+usage() {
+    cat <<END
+Usage: install.sh [--prefix DIR] [--destdir DIR]
+
+Installs metronome. Existing configuration files and Pacemaker's agents are kept.
+
+  --prefix DIR    default: /usr/local; use /opt/metronome beside a running Pacemaker
+  --destdir DIR   only copy the files, below DIR
+END
+}
+
+refuse() {
+    echo "install.sh: $1; see --help" >&2
+    exit 64
+}
+
+prefix=/usr/local destdir=
+while [ $# -gt 0 ]; do
+    case $1 in
+    -h | --help) usage && exit ;;
+    --prefix=*) prefix=${1#*=} ;;
+    --destdir=*) destdir=${1#*=} ;;
+    --prefix | --destdir)
+        [ $# -gt 1 ] || refuse "$1 needs a directory"
+        if [ "$1" = --prefix ]; then prefix=$2; else destdir=$2; fi
+        shift
+        ;;
+    *) refuse "unknown option '$1'" ;;
+    esac
+    shift
+done
+case $prefix in
+'' | [!/]* | *[!A-Za-z0-9/._+-]*) refuse "invalid prefix '$prefix': expected an absolute path of letters, digits and ._+-" ;;
+esac
+prefix=${prefix%/}
+from=$(cd "$(dirname "$0")" && pwd)
+umask 022
+
+# Each file is renamed into place, so a command is never missing or half written.
+copy_file() {
+    [ -d "${2%/*}" ] || mkdir -p "${2%/*}"
+    cp -P --remove-destination "$1" "$2.new"
+    case $2 in *.service) sed -i "s,@SBIN@,$prefix/sbin," "$2.new" ;; esac
+    mv -fT "$2.new" "$2"
+}
+
+copy_prefix() {
+    find "$from/prefix" ! -type d -printf '%P\n' | while read -r file; do
+        copy_file "$from/prefix/$file" "$destdir$prefix/$file"
+    done
+}
+
+copy_system_files() {
+    find "$from/system" ! -type d -printf '/%P\n' | while read -r file; do
+        case $file in
+        */resource.d/metronome/*) ;;
+        *) [ ! -e "$destdir$file" ] || continue ;;
+        esac
+        copy_file "$from/system$file" "$destdir$file"
+    done
+}
+
+if [ -n "$destdir" ]; then
+    copy_prefix
+    copy_system_files
+elif [ "$(id -u)" = 0 ]; then
+    before_install
+    copy_prefix
+    copy_system_files
+    after_install
+else
+    check_cpu /proc/cpuinfo
+    copy_prefix
+    echo "Not root: skipped the hacluster account, the agents and the files in /etc." >&2
+fi
+echo "Installed metronome $(cat "$from/prefix/lib/metronome/build-id") in $destdir$prefix"

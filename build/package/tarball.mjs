@@ -1,0 +1,27 @@
+/** The tarball, whose install.sh takes any prefix. */
+import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { at } from '../bootstrap.mjs';
+import { contents, shellScript, stage } from './contents.mjs';
+
+export const installScript = () => shellScript(readFileSync(at('build', 'package', 'scripts', 'install.sh'), 'utf8'));
+
+/** Writes the unpacked tarball. */
+export function stageTarball(build, directory) {
+  // install.sh fills in the prefix
+  stage(contents(build, { sbin: '@SBIN@' }), join(directory, 'system'), join(directory, 'prefix'));
+  const extras = [
+    { path: '/install.sh', content: installScript(), mode: 0o755 },
+    { path: '/LICENSE', source: at('LICENSE') },
+  ];
+  stage(extras, directory);
+}
+
+export function writeTarball(build, { scratch, output, fast }) {
+  const name = `metronome-${build.id}-linux-${build.arch}`;
+  stageTarball(build, join(scratch, name));
+  const file = join(output, fast ? `${name}.tar` : `${name}.tar.gz`);
+  execFileSync('tar', ['--owner=0', '--group=0', '--sort=name', '-C', scratch, '-caf', file, name]);
+  return file;
+}
