@@ -1,6 +1,7 @@
 import type { Element } from '../cib/xml/element.js';
 import type { Sleep } from '../daemon/clients/cib/changes.js';
 import type { CibClient, LiveClient } from '../daemon/clients/cib/client.js';
+import { forced } from '../daemon/clients/cib/forced.js';
 import type { Workspace } from '../tools/configuration/workspace/workspace.js';
 import type { SetupContext, ToolRun } from '../tools/setup/context.js';
 import type { Login, Runner } from '../tools/setup/remote/runner.js';
@@ -113,7 +114,7 @@ export class Session implements SetupContext {
   async cib(): Promise<CibClient> {
     throwIfInterrupted();
     this.client ??= this.openCib();
-    return this.client;
+    return this.options.force ? forced(await this.client) : this.client;
   }
 
   /** A shell goes on when the node is lost that it looked at the cluster from. */

@@ -18,6 +18,8 @@ const FLOORS: readonly (readonly string[])[] = [
   ['daemon/host'],
   // corosync.conf, which daemons read and tools write.
   ['daemon/corosync'],
+  // The files of a CIB directory, which tools read too.
+  ['daemon/cib/store'],
   ['daemon/ipc'],
   ['daemon/clients'],
   ['daemon/agents'],

@@ -90,6 +90,7 @@ const OPTIONS = {
     values: ['no', 'local', 'cluster'],
   }),
   utilization: flag('Operate on a utilization attribute of the node', { short: 'z', group: 'additional' }),
+  force: flag('Change a cluster option even without quorum', { group: 'additional' }),
   'inhibit-policy-engine': flag('Has no effect', { short: '!', hidden: true, deprecated: true }),
 };
 

@@ -11,8 +11,9 @@ import {
 } from '../../cib/store/disk.js';
 import { XmlCheck } from '../../cib/xml/check.js';
 import { type Files, replaceFile } from '../host/fs/files.js';
-import { encodeState, stateName, statesNewestFirst } from './checkpoint-state.js';
-import { isSegmentName, superfluous } from './journal.js';
+import { encodeState, stateName, statesNewestFirst } from './store/checkpoint-state.js';
+import type { Lineage } from './store/entry.js';
+import { isSegmentName, superfluous } from './store/journal.js';
 
 /** The document at one point, as text in pieces that do not change any more. */
 export interface Snapshot {
@@ -21,6 +22,7 @@ export interface Snapshot {
   /** In a cluster, the present term, and that in which the configuration was last changed. */
   readonly term: number;
   readonly configurationTerm: number;
+  readonly lineage?: Lineage | undefined;
   readonly attributes: readonly string[];
   /** The document as the CIB file has it: indented, without the status, num_updates at 0. */
   readonly document: readonly string[];
@@ -58,9 +60,9 @@ export async function writeCheckpoint(
   const { files, directory } = target;
   const at = (name: string) => `${directory}/${name}`;
   const { digest, slices } = await prepare(snapshot.document, target.pause);
-  const { sequence, boot, term, configurationTerm, attributes, status } = snapshot;
+  const { sequence, boot, term, configurationTerm, lineage, attributes, status } = snapshot;
   const state = await encodeSliced(
-    { sequence, boot, digest, term, configurationTerm, attributes },
+    { sequence, boot, digest, term, configurationTerm, lineage, attributes },
     status,
     target.pause,
   );

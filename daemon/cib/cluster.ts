@@ -74,6 +74,7 @@ class ClusterOrdering implements Ordering {
   /** Changes of this node's clients that have not been performed. */
   private readonly own = new Map<number, Job>();
   private lastNumber = 0;
+  private isCountDue = false;
   private group: Group | undefined;
 
   constructor(
@@ -100,6 +101,7 @@ class ClusterOrdering implements Ordering {
   }
 
   tick(): void {
+    if (this.isCountDue) void this.countNodes();
     this.step({ kind: 'tick' });
   }
 
@@ -150,7 +152,12 @@ class ClusterOrdering implements Ordering {
   }
 
   private async countNodes(): Promise<void> {
-    this.step({ kind: 'configured', nodes: (await this.membership.nodes()).length });
+    this.isCountDue = false;
+    const nodes = await this.membership.nodes().catch((error: Error) => {
+      this.log('warning', `Could not read the node list (will retry): ${error.message}`);
+      this.isCountDue = true;
+    });
+    if (nodes) this.step({ kind: 'configured', nodes: nodes.length });
   }
 
   private step(event: ReplicationEvent<Update>): void {

@@ -5,7 +5,7 @@ import { invariant } from '../host/invariant.js';
 import type { Effect, Event, Performed, Settings } from './effects.js';
 import { type Entry, type Job, NOBODY } from './ordering.js';
 import type { PendingConfirmation } from './pending-confirmation.js';
-import { RECORD, termPayload } from './record.js';
+import { RECORD, termPayload } from './store/record.js';
 
 /** What was performed, and waits until the changes up to `sequence` are committed. */
 interface Waiting {
@@ -17,6 +17,8 @@ interface Waiting {
   readonly job: Job;
   readonly result: Exclude<Performed, { kind: 'early' }>;
 }
+
+const SLOT_RESERVATION_MS = 60_000;
 
 const DOUBTFUL = 'the change was made, but may be undone: too few nodes have stored it';
 
@@ -60,6 +62,8 @@ export class Core {
   private unsavedSince: number | undefined;
   /** It is being taken back. */
   private reverting = false;
+  /** When an administrator last asked for the slot of a user's unconfirmed change. */
+  private reservedAt: number | undefined;
 
   constructor(
     private readonly settings: Settings,
@@ -87,7 +91,12 @@ export class Core {
         this.doubt(event.sequence, effects);
         break;
       case 'uncertain':
-        fail(event.job, new CibError('ECOMM', 'the nodes lost each other: the change may have been made'), effects);
+        if (event.job.rollback) this.reverting = false;
+        fail(
+          event.job,
+          new CibError('ECOMM', 'Membership changed during the request: the change may have been applied'),
+          effects,
+        );
         break;
       case 'performed':
         this.performed(event.result, event.now, effects);
@@ -138,10 +147,20 @@ export class Core {
         continue;
       }
       if (entry.kind === 'request' && this.isAnswered(entry.job, effects)) continue;
-      if (entry.kind === 'install') this.begin(entry.sequence - 1, entry.term, effects);
+      if (entry.kind === 'install') this.install(entry, effects);
       if (entry.kind === 'request' || entry.kind === 'install') this.performing = entry;
-      effects.push({ kind: 'perform', entry });
+      const { pending } = this;
+      effects.push(pending ? { kind: 'perform', entry, pending } : { kind: 'perform', entry });
     }
+  }
+
+  /** The unconfirmed change comes with the CIB: any node may have to roll it back. */
+  private install({ document, sequence, term }: Extract<Entry, { kind: 'install' }>, effects: Effect[]): void {
+    this.begin(sequence - 1, term, effects);
+    if (!this.pending && !document.pending) return;
+    this.pending = document.pending && { ...document.pending, sequence };
+    this.reverting = false;
+    effects.push({ kind: 'pending', pending: this.pending });
   }
 
   private begin(sequence: number, term: number, effects: Effect[]): void {
@@ -155,6 +174,8 @@ export class Core {
   private isAnswered(job: Job, effects: Effect[]): boolean {
     const { operation, confirmWithin } = job.request;
     if (operation === 'confirm') this.confirm(job, effects);
+    // A confirmation was ordered before this rollback.
+    else if (job.rollback && !this.isOverdue(job.now)) this.reverting = false;
     else if (confirmWithin !== undefined && this.pending) this.turnDown(job, this.pending, effects);
     else if (this.broken && isChange(operation) && !this.settings.replicated) this.refuse(job, effects);
     else return false;
@@ -163,12 +184,31 @@ export class Core {
 
   /** One change at a time can wait to be confirmed. Nobody keeps the place from root: a user's goes at the next tick. */
   private turnDown(job: Job, pending: PendingConfirmation, effects: Effect[]): void {
-    const gives = isPrivileged(job.request.origin?.user) && !isPrivileged(pending.user);
-    if (gives) this.pending = { ...pending, deadline: Math.min(pending.deadline, job.now) };
-    const what = gives
-      ? `the change of ${pending.user} is taken back: try again`
-      : 'another change waits to be confirmed';
-    fail(job, new CibError('EBUSY', what), effects);
+    if (!isPrivileged(job.request.origin?.user) || isPrivileged(pending.user)) {
+      fail(job, new CibError('EBUSY', 'another change waits to be confirmed'), effects);
+      return;
+    }
+    this.reservedAt = job.now;
+    this.pending = { ...pending, deadline: Math.min(pending.deadline, job.now) };
+    effects.push({ kind: 'pending', pending: this.pending });
+    fail(
+      job,
+      new CibError('EBUSY', `the unconfirmed change of ${pending.user} is being rolled back: try again`),
+      effects,
+    );
+  }
+
+  /**
+   * Whether a request would take the slot that an administrator is waiting for. Asked before the request is ordered,
+   * because a node that has just joined does not know of the reservation.
+   */
+  isSlotReserved({ request, now }: Job): boolean {
+    if (request.confirmWithin === undefined || this.reservedAt === undefined) return false;
+    return !isPrivileged(request.origin?.user) && Math.abs(now - this.reservedAt) < SLOT_RESERVATION_MS;
+  }
+
+  private isOverdue(now: number): boolean {
+    return this.pending !== undefined && now >= this.pending.deadline;
   }
 
   private performed(result: Performed, now: number, effects: Effect[]): void {
@@ -199,6 +239,8 @@ export class Core {
       this.watch(job, sequence, result, effects);
       if (this.journal !== 'interrupted') effects.push({ kind: 'append', sequence, payload: change.payload });
     }
+    // The slot must become free at the same place in the order on all nodes, and commits have no such place.
+    if (job.rollback && replicated) this.reverted(result, effects);
     this.settle(effects);
     if (this.failing) this.takeBack(effects);
     if (this.isCheckpointDue(now)) this.checkpoint(effects);
@@ -241,8 +283,9 @@ export class Core {
   /** Who asked hears what became of it; subscribers hear of each change that this document has, whoever made it. */
   private release({ job, result, isDoubtful }: Waiting, effects: Effect[]): void {
     const { client, id } = job;
-    if (job.rollback) this.reverted(result.kind === 'error' ? result.error : undefined, effects);
-    else if (result.kind === 'error') fail(job, result.error, effects);
+    if (job.rollback) {
+      if (!this.settings.replicated) this.reverted(result, effects);
+    } else if (result.kind === 'error') fail(job, result.error, effects);
     else if (isDoubtful) fail(job, new CibError('no_quorum', DOUBTFUL), effects);
     else effects.push({ kind: 'reply', client, id, version: result.version, output: result.output });
     const change = result.kind === 'ok' ? result.change : undefined;
@@ -263,6 +306,8 @@ export class Core {
     const { version, change } = result;
     const deadline = now + request.confirmWithin;
     const user = request.origin?.user ?? 'root';
+    invariant(!this.pending, 'at most one change awaits confirmation');
+    if (isPrivileged(user)) this.reservedAt = undefined;
     this.pending = { sequence, version, deadline, inverse: change.inverse as string, user };
     effects.push({ kind: 'pending', pending: this.pending });
   }
@@ -271,7 +316,9 @@ export class Core {
     const { pending } = this;
     const user = job.request.origin?.user ?? 'root';
     if (!pending) fail(job, new CibError('ENXIO', 'no change waits to be confirmed'), effects);
-    else if (this.reverting) fail(job, new CibError('ETIME', 'it is too late: the change is taken back'), effects);
+    // In a cluster only the leader knows of a rollback on its way, so the order alone decides.
+    else if (this.reverting && !this.settings.replicated)
+      fail(job, new CibError('ETIME', 'Cannot confirm: the change is already being rolled back'), effects);
     else if (user !== pending.user && !isPrivileged(user)) fail(job, new CibError('EACCES'), effects);
     else {
       this.forgetPending(effects);
@@ -285,11 +332,12 @@ export class Core {
     effects.push({ kind: 'pending', pending: undefined });
   }
 
-  private reverted(error: CibError | undefined, effects: Effect[]): void {
+  private reverted(result: Performed, effects: Effect[]): void {
+    const error = result.kind === 'error' ? result.error : undefined;
     const { pending } = this;
     if (!pending) return;
-    if (error?.code === 'old_data') {
-      // Another change came in between: the next tick tries again.
+    if (error?.code === 'old_data' || error?.code === 'no_quorum') {
+      // Another change came in between, or quorum may return: the next tick tries again.
       this.reverting = false;
       return;
     }
@@ -314,6 +362,8 @@ export class Core {
   }
 
   private takeBack(effects: Effect[]): void {
+    invariant(!this.settings.replicated, 'a replica never undoes an ordered change');
+    invariant(!this.performing, 'changes are undone only between requests');
     this.failing = false;
     const lost = this.waiting;
     this.waiting = [];
@@ -362,6 +412,7 @@ export class Core {
   }
 
   private checkpoint(effects: Effect[]): void {
+    invariant(!this.checkpointing && !this.performing, 'checkpoints are taken one at a time, between requests');
     this.checkpointing = true;
     this.saving = this.appended;
     this.unsavedBytes = 0;

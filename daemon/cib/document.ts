@@ -1,5 +1,6 @@
 import { md5 } from '../../cib/digest/md5.js';
 import type { Cib } from '../../cib/document/cib.js';
+import { noticesIn } from '../../cib/document/dropped.js';
 import { Editor } from '../../cib/document/editor.js';
 import { FEATURE_SET } from '../../cib/document/empty.js';
 import { type OperationOutput, performNow } from '../../cib/operations/perform.js';
@@ -18,11 +19,13 @@ import type { Log } from '../host/logging/log.js';
 import type { Snapshot } from './checkpoint.js';
 import type { CommittedUpdate, Performed } from './effects.js';
 import { daemonEnvironment, Validation } from './environment.js';
-import type { DocumentState, Entry, Job } from './ordering.js';
-import { changePayload, signature } from './record.js';
-import type { Terms } from './recovery.js';
+import type { DocumentState, Entry } from './ordering.js';
+import type { PendingConfirmation } from './pending-confirmation.js';
 import type { ReplicaDocument } from './replication/message.js';
 import { SerializedCache } from './serialized-cache.js';
+import type { Lineage } from './store/entry.js';
+import { changePayload, signature } from './store/record.js';
+import type { Terms } from './store/recovery.js';
 
 /** The text of a CIB as it is to be saved, in pieces, most of which were printed before. */
 function takeSnapshot(
@@ -49,10 +52,27 @@ const CLUSTER: Origin = { user: 'root', client: 'cluster', command: "take over t
 /** Characters of a document beyond which users who are not privileged cannot change it. */
 const LARGEST = 64 * 1024 * 1024;
 
+const NO_QUORUM =
+  'This partition has no quorum: change the configuration in the partition that has quorum, or use --force';
+
+/** What decides at a merge, beside the version. */
+interface Rank {
+  readonly configurationTerm: number;
+  readonly lineage: Lineage;
+}
+
+const NO_LINEAGE: Lineage = { lastChanges: {} };
+
+type RequestEntry = Extract<Entry, { kind: 'request' }>;
+
+const changesConfiguration = ({ edits, from, version }: OperationOutput): boolean =>
+  edits !== undefined &&
+  (edits.changesConfiguration || from.epoch !== version.epoch || from.adminEpoch !== version.adminEpoch);
+
 /** The document in memory: requests are performed on it, and what they did is described for the journal. */
 export class LiveDocument {
   private term: number;
-  private configurationTerm: number;
+  private rank: Rank;
   private readonly serialized: SerializedCache;
   private readonly validation: Validation;
   /** Characters that the document has at most: no change adds more than its patchset has. */
@@ -63,11 +83,11 @@ export class LiveDocument {
 
   constructor(
     private readonly cib: Cib,
-    { term, configurationTerm }: Terms,
+    { term, configurationTerm, lineage = NO_LINEAGE }: Terms,
     private readonly log: Log,
   ) {
     this.term = term;
-    this.configurationTerm = configurationTerm;
+    this.rank = { configurationTerm, lineage };
     this.serialized = new SerializedCache(cib);
     this.validation = new Validation(cib);
   }
@@ -80,16 +100,24 @@ export class LiveDocument {
     return configuredOptions(this.cib.root, now);
   }
 
+  get lineage(): Lineage {
+    return this.rank.lineage;
+  }
+
+  get droppedNotices(): Element[] {
+    return noticesIn(this.cib.root);
+  }
+
   begin(term: number): void {
     this.term = term;
   }
 
   /** Perform a request. A bug in one operation is an error to who asked for it; the document is as it was. */
-  perform({ job, quorate, established }: Extract<Entry, { kind: 'request' }>): Performed | Promise<Performed> {
-    const { request, now } = job;
+  perform(entry: RequestEntry): Performed | Promise<Performed> {
+    const { request, now } = entry.job;
     if (request.operation === 'ping')
       return { kind: 'ok', version: this.cib.version, output: [serializePretty(this.pong())], change: undefined };
-    const done = (outcome: OperationOutput) => this.conclude(outcome, job, quorate, established);
+    const done = (outcome: OperationOutput) => this.conclude(outcome, entry);
     try {
       const outcome = performNow(this.cib, request, daemonEnvironment(this.validation)(now));
       return outcome instanceof Promise ? outcome.then(done).catch((error) => this.failed(error)) : done(outcome);
@@ -99,28 +127,35 @@ export class LiveDocument {
   }
 
   /** Take another document in the place of this one. What that changes can be looked up, and taken back. */
-  install({ text, configurationTerm }: ReplicaDocument, term: number, now: number): Performed {
+  install({ text, configurationTerm, lineage = NO_LINEAGE }: ReplicaDocument, term: number, now: number): Performed {
     const editor = new Editor(this.cib);
     const from = this.cib.version;
     editor.become(this.cib.root, parseXml(text));
     this.validation.reset();
     this.term = term;
-    return this.describe({ version: this.cib.version, from, edits: editor }, CLUSTER, now, configurationTerm);
+    return this.describe({ version: this.cib.version, from, edits: editor }, CLUSTER, now, {
+      configurationTerm,
+      lineage,
+    });
   }
 
-  state(sequence: number): DocumentState {
-    const { configurationTerm } = this;
-    const digest = md5().update(this.serialized.document().join('')).digest('hex');
-    return { version: this.cib.version, digest, sequence, configurationTerm };
+  state(sequence: number, pending: PendingConfirmation | undefined): DocumentState {
+    const { version } = this.cib;
+    const { configurationTerm, lineage } = this.rank;
+    const hash = md5().update(this.serialized.document().join(''));
+    // Replicas that differ in these would treat the same request differently.
+    if (pending) hash.update(`pending ${pending.deadline}`);
+    if (lineage.quorateEpoch !== undefined) hash.update(`provisional ${lineage.quorateEpoch}`);
+    const { quorateEpoch = version.epoch } = lineage;
+    return { version, digest: hash.digest('hex'), sequence, configurationTerm, quorateEpoch };
   }
 
   capture(): ReplicaDocument {
-    return { text: this.serialized.document().join(''), configurationTerm: this.configurationTerm };
+    return { text: this.serialized.document().join(''), ...this.rank };
   }
 
   snapshot(boot: string, sequence: number): Snapshot {
-    const { term, configurationTerm } = this;
-    return { ...takeSnapshot(this.cib.root, this.serialized, boot, sequence), term, configurationTerm };
+    return { ...takeSnapshot(this.cib.root, this.serialized, boot, sequence), term: this.term, ...this.rank };
   }
 
   /** Take a change back; later ones must have been taken back before. */
@@ -152,22 +187,37 @@ export class LiveDocument {
     return pong;
   }
 
-  private conclude(outcome: OperationOutput, { request, now }: Job, quorate: boolean, established: boolean): Performed {
+  private conclude(outcome: OperationOutput, entry: RequestEntry): Performed {
+    const { quorate, established } = entry;
+    const { request, now } = entry.job;
     const { edits } = outcome;
     if (edits?.changesConfiguration && !quorate && !request.options?.withoutQuorum && !this.ignoresQuorum(now)) {
       edits.rollback();
-      const advice = 'the configuration can be changed where most nodes are together, or with --force';
-      return { kind: 'error', error: new CibError('no_quorum', `This part of the cluster has no quorum: ${advice}`) };
+      return { kind: 'error', error: new CibError('no_quorum', NO_QUORUM) };
     }
-    if (edits?.changesConfiguration && !established && quorate && !request.options?.withoutQuorum) {
+    if (edits?.changesConfiguration && !established && quorate) {
       edits.rollback();
       return { kind: 'early' };
     }
-    const performed = this.describe(outcome, request.origin, now);
+    const performed = this.describe(outcome, request.origin, now, this.rankAfter(outcome, entry));
     const change = performed.kind === 'ok' ? performed.change : undefined;
     if (!change || isPrivileged(request.origin?.user) || !this.isTooLarge()) return performed;
     this.undo(change);
     return { kind: 'error', error: new CibError('EFBIG', 'the CIB is too large for more: only root can change it') };
+  }
+
+  /** Undefined if the request leaves the rank as it is. */
+  private rankAfter(outcome: OperationOutput, { job, sequence = 0, established }: RequestEntry): Rank | undefined {
+    const { configurationTerm, lineage } = this.rank;
+    if (!changesConfiguration(outcome)) {
+      // Provisional changes become final with the first write, of any kind, that has quorum.
+      if (!established || lineage.quorateEpoch === undefined) return undefined;
+      return { configurationTerm: this.term, lineage: { lastChanges: lineage.lastChanges } };
+    }
+    const node = job.request.origin?.node;
+    const lastChanges = node === undefined ? lineage.lastChanges : { ...lineage.lastChanges, [node]: sequence };
+    if (established) return { configurationTerm: this.term, lineage: { lastChanges } };
+    return { configurationTerm, lineage: { lastChanges, quorateEpoch: lineage.quorateEpoch ?? outcome.from.epoch } };
   }
 
   /** Measured only when the changes since the last time could have filled it: the answer is the same on all nodes. */
@@ -186,11 +236,12 @@ export class LiveDocument {
   }
 
   private describe(
-    { version, from, output, edits }: OperationOutput,
+    outcome: OperationOutput,
     origin: Origin | undefined,
     now: number,
-    installedTerm?: number,
+    rank: Rank | undefined,
   ): Performed {
+    const { version, from, output, edits } = outcome;
     const whole = output === this.cib.root;
     const text = output && (whole ? this.serialized.document() : [serializePretty(output)]);
     if (!edits) return { kind: 'ok', version, output: text, change: undefined };
@@ -198,19 +249,15 @@ export class LiveDocument {
     const patch = patchsetText(edits.patchset(), (element) => this.root.text(element));
     this.size += patch.length;
     const undo = edits.changesConfiguration ? this.inverse(edits) : undefined;
-    const configuration =
-      edits.changesConfiguration || from.epoch !== version.epoch || from.adminEpoch !== version.adminEpoch;
-    const before = this.configurationTerm;
-    // What is taken over is as old as it was: it must not win over what was changed since.
-    if (installedTerm !== undefined) this.configurationTerm = installedTerm;
-    else if (configuration) this.configurationTerm = this.term;
+    const before = this.rank;
+    this.rank = rank ?? before;
     const change: CommittedUpdate = {
-      payload: changePayload(this.signatureOf(origin), now, from, version, patch, undo, installedTerm),
-      configuration,
+      payload: changePayload(this.signatureOf(origin), now, from, version, patch, undo, rank),
+      configuration: changesConfiguration(outcome),
       inverse: undo,
     };
     this.rollbacks.set(change, () => {
-      this.configurationTerm = before;
+      this.rank = before;
       edits.rollback();
     });
     return { kind: 'ok', version, output: text, change };

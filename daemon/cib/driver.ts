@@ -4,16 +4,18 @@ import type { OperationOutput } from '../../cib/operations/perform.js';
 import type { Request } from '../../cib/operations/request.js';
 import { isChange } from '../../cib/operations/table.js';
 import { isTrue } from '../../cib/options/boolean.js';
-import type { CibError } from '../../cib/result/error.js';
+import { CibError } from '../../cib/result/error.js';
 import type { HistoryRange, Interest, JournalEntry } from '../clients/cib/client.js';
 import { encodeFrame, FRAME } from '../ipc/frame.js';
 import { Core } from './core.js';
 import { LiveDocument } from './document.js';
+import { DroppedChanges, hasDiverged, MAX_DROPPED_CHANGES } from './dropped.js';
 import type { CommittedUpdate, Effect, Event, Performed, Settings } from './effects.js';
 import { Interests } from './interests.js';
-import { ALONE, type Entry, type Job, localOrdering, NOBODY, type OpenOrdering, type Ordering } from './ordering.js';
+import { ALONE, type Job, localOrdering, NOBODY, type OpenOrdering, type Ordering } from './ordering.js';
 import { type PendingConfirmation, readPending, rollbackOrigin } from './pending-confirmation.js';
-import { recover } from './recovery.js';
+import { type Lineage, verbOf } from './store/entry.js';
+import { recover } from './store/recovery.js';
 import { Writer, type WriterOptions } from './writer.js';
 
 /** What the driver has from the world. */
@@ -37,6 +39,7 @@ export class Driver {
   private readonly touched = new Set<Client>();
   private readonly interests = new Interests();
   private readonly core: Core;
+  private readonly dropped: DroppedChanges;
   private ordering!: Ordering;
   private writer!: Writer;
   /** Of the last change that has been performed. */
@@ -56,6 +59,7 @@ export class Driver {
     pending: PendingConfirmation | undefined,
   ) {
     this.core = new Core(world.settings, sequence, pending);
+    this.dropped = new DroppedChanges(world);
     this.performed = sequence;
   }
 
@@ -71,6 +75,7 @@ export class Driver {
     const pending = await readPending(files, directory, sequence);
     const document = new LiveDocument(new Cib(root), terms, log);
     const driver = new Driver(world, document, sequence, pending);
+    await driver.dropped.load();
     /** Of opening the journal: the ordering is not there yet. */
     const early: Event[] = [];
     const step = (event: Event) => (driver.ordering ? driver.step(event) : void early.push(event));
@@ -101,7 +106,10 @@ export class Driver {
   /** Changes go through the cluster's order; what only looks is answered from this node's document. */
   submit(client: number, id: number, request: Request): void {
     const job: Job = { client, id, request, now: this.world.now() };
-    if (isChange(request.operation) || request.operation === 'confirm') this.ordering.submit(job);
+    if (this.core.isSlotReserved(job)) {
+      this.client(client)?.failed(id, new CibError('EBUSY', 'an administrator is waiting to commit with confirmation'));
+      this.flush();
+    } else if (isChange(request.operation) || request.operation === 'confirm') this.ordering.submit(job);
     else this.step({ kind: 'entry', entry: { kind: 'request', job, ...ALONE } });
   }
 
@@ -120,10 +128,30 @@ export class Driver {
     this.ordering.tick();
     for (const job of this.postponed.splice(0)) this.ordering.submit(job);
     this.step({ kind: 'tick', now: this.world.now(), leads: this.ordering.leads });
+    this.announceDropped();
+  }
+
+  /** At every tick, since the status section does not survive a merge or a restart of the cluster. */
+  private announceDropped(): void {
+    const { dropped } = this;
+    const request = dropped.entries.length > 0 && dropped.reconcile(this.document.droppedNotices);
+    if (request) this.submit(NOBODY, 0, request);
+    if (!dropped.isSaved) this.writer.append({ run: () => dropped.save() });
+  }
+
+  /** Save the changes that another CIB is about to replace, before the journal records the replacement. */
+  private keepDropped(winner: Lineage | undefined): void {
+    if (!winner || !hasDiverged(this.document.lineage, winner)) return;
+    const run = async () => {
+      const history = await this.writer.history({ configuration: true, last: MAX_DROPPED_CHANGES });
+      this.dropped.add(history, winner);
+      await this.dropped.save();
+    };
+    this.writer.append({ run });
   }
 
   async history(range: HistoryRange): Promise<JournalEntry[]> {
-    return this.writer.history(range);
+    return range.dropped ? [...this.dropped.entries] : this.writer.history(range);
   }
 
   /** Wait for what is under way, then write the CIB file. Nothing may be submitted any more. */
@@ -162,7 +190,7 @@ export class Driver {
   private execute(effect: Effect): void {
     switch (effect.kind) {
       case 'perform':
-        this.perform(effect.entry);
+        this.perform(effect);
         return;
       case 'append':
         this.append(effect);
@@ -222,18 +250,22 @@ export class Driver {
     return client;
   }
 
-  private perform(entry: Exclude<Entry, { kind: 'begin' }>): void {
-    const report = (result: Performed) => this.step({ kind: 'performed', result, now: this.world.now() });
+  private perform({ entry, pending }: Extract<Effect, { kind: 'perform' }>): void {
+    const report = (result: Performed) => {
+      if (result.kind === 'ok' && result.change?.configuration) this.writer.markEnd();
+      this.step({ kind: 'performed', result, now: this.world.now() });
+    };
     switch (entry.kind) {
       case 'describe':
-        this.ordering.described(this.document.state(this.performed));
+        this.ordering.described(this.document.state(this.performed, pending));
         return;
       case 'capture':
-        this.ordering.captured(entry.sequence, this.document.capture());
+        this.ordering.captured(entry.sequence, { ...this.document.capture(), pending });
         return;
       case 'install':
         this.performed = entry.sequence;
         this.world.log('notice', "taking over the cluster's CIB; what this one held is in its history");
+        this.keepDropped(entry.document.lineage);
         report(this.document.install(entry.document, entry.term, this.world.now()));
         return;
       case 'request': {
@@ -264,6 +296,3 @@ export class Driver {
     for (const id of this.interests.concerned(clients, patch)) this.client(id)?.event(frame);
   }
 }
-
-/** `crm configure load`: what follows may hold secrets, which go into no log. The journal has the whole line. */
-const verbOf = (command = ''): string => /^\S*(?: [a-z][a-z_-]*){0,2}(?= |$)/.exec(command)?.[0] ?? '';

@@ -43,7 +43,12 @@ export type Event =
 
 export type Effect =
   /** One after the other; a request and an installation end with a `performed`. */
-  | { readonly kind: 'perform'; readonly entry: Exclude<Entry, { kind: 'begin' }> }
+  | {
+      readonly kind: 'perform';
+      readonly entry: Exclude<Entry, { kind: 'begin' }>;
+      /** At this place in the order. */
+      readonly pending?: PendingConfirmation;
+    }
   /** To the journal; a change, unless `record` says otherwise. */
   | { readonly kind: 'append'; readonly record?: number; readonly sequence: number; readonly payload: string }
   | { readonly kind: 'begin'; readonly sequence: number; readonly term: number }

@@ -64,6 +64,8 @@ export interface DocumentState {
   readonly sequence: number;
   /** The term in which the configuration was last changed. */
   readonly configurationTerm: number;
+  /** The epoch without provisional changes. */
+  readonly quorateEpoch: number;
 }
 
 /**

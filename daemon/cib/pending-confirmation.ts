@@ -1,7 +1,7 @@
 import type { Origin, Version } from '../../cib/operations/request.js';
 import type { Files } from '../host/fs/files.js';
 import { replaceFile } from '../host/fs/files.js';
-import { readHistory } from './journal.js';
+import { readHistory } from './store/journal.js';
 
 /** A change that is taken back unless it is confirmed in time. */
 export interface PendingConfirmation {

@@ -4,9 +4,10 @@ import type { Files } from '../host/fs/files.js';
 import type { Log } from '../host/logging/log.js';
 import { type Snapshot, writeCheckpoint } from './checkpoint.js';
 import type { Event } from './effects.js';
-import { Journal, readHistory } from './journal.js';
 import { type PendingConfirmation, writePending } from './pending-confirmation.js';
-import type { Unwritten } from './record.js';
+import { EndMark } from './store/end-mark.js';
+import { Journal, readHistory } from './store/journal.js';
+import type { Unwritten } from './store/record.js';
 
 /** A place in the journal at which a checkpoint was taken. */
 interface CheckpointMark {
@@ -18,7 +19,12 @@ interface ConfirmationNote {
   readonly pending: PendingConfirmation | undefined;
 }
 
-type Item = Unwritten | CheckpointMark | ConfirmationNote;
+/** Work on the directory that needs the records before it on disk. */
+interface Task {
+  run(): Promise<void>;
+}
+
+type Item = Unwritten | CheckpointMark | ConfirmationNote | Task;
 
 export interface WriterOptions {
   readonly files: Files;
@@ -38,6 +44,8 @@ export class Writer {
   private queue: Item[] = [];
   private writing = false;
   private probing = false;
+  private readonly endMark: EndMark;
+  private isMarkDue = false;
   /** A checkpoint has been asked for, and not begun. There is one at a time. */
   private isCheckpointDue = false;
 
@@ -50,7 +58,9 @@ export class Writer {
     private digest: string | undefined,
     private readonly tell: (event: Event) => void,
     private readonly becameIdle: () => void,
-  ) {}
+  ) {
+    this.endMark = new EndMark(options.files, options.directory);
+  }
 
   /** A disk that cannot be written yet is told of as one that cannot be written any more. */
   static async open(
@@ -86,6 +96,11 @@ export class Writer {
     void this.write();
   }
 
+  /** Move the end mark after the next batch. Status changes are not worth the extra system call. */
+  markEnd(): void {
+    this.isMarkDue = true;
+  }
+
   history(range: HistoryRange): Promise<JournalEntry[]> {
     return readHistory(this.options.files, this.options.directory, range, this.durable);
   }
@@ -119,8 +134,11 @@ export class Writer {
     while (this.queue.length > 0) {
       const items = this.queue;
       this.queue = [];
+      const { isMarkDue } = this;
+      this.isMarkDue = false;
       try {
         await this.writeBatch(items);
+        if (isMarkDue) await this.endMark.advance(this.durable);
       } catch (error) {
         await this.fail(error);
       }
@@ -143,6 +161,10 @@ export class Writer {
         await this.writeRecords(batch);
         batch = [];
         await writePending(this.options.files, this.options.directory, item.pending);
+      } else if ('run' in item) {
+        await this.writeRecords(batch);
+        batch = [];
+        await item.run();
       } else {
         batch.push(item);
       }

@@ -1,3 +1,4 @@
+import { continuesCibFile } from '../cib/store/stored.js';
 import { logFolders, parseDocument, type Section, valuesAt } from '../corosync/document.js';
 import { PATHS, type PcsdHost, type Ran, type ServiceName } from './host.js';
 
@@ -71,7 +72,7 @@ export const enableCluster = switching('enable', 'Cluster Enabled');
 export const disableCluster = switching('disable', 'Cluster Disabled');
 
 /** What a cluster leaves of its CIB; logs and inputs of the scheduler stay. */
-const STATE = /^(?:cib[-.]|base-|journal)/;
+const isState = (name: string): boolean => /^cib[-.]/.test(name) || continuesCibFile(name);
 
 /** Make this host one that belongs to no cluster: what runs is stopped, what can't be is no reason to go on with it. */
 export async function destroyCluster(host: PcsdHost): Promise<Ran> {
@@ -82,7 +83,7 @@ export async function destroyCluster(host: PcsdHost): Promise<Ran> {
     if (enabled) await host.control(service, 'disable');
   }
   if (problems.length > 0) return { status: 1, output: problems.join('') };
-  const state = host.list(PATHS.state).filter((name) => STATE.test(name));
+  const state = host.list(PATHS.state).filter(isState);
   const files = [PATHS.corosync, PATHS.corosyncKey, PATHS.pacemakerKey, PATHS.recovery];
   for (const path of [...files, ...state.map((name) => `${PATHS.state}/${name}`)]) host.remove(path);
   forgetCertificates(host);

@@ -48,7 +48,7 @@ export const BREAKS: readonly Break[] = [
     ...{ from: 'sequences[needed - 1] ?? 0', to: 'sequences[0] ?? 0' },
   },
   {
-    ...{ name: 'a change is acknowledged before it is on disk', story: 'cib', file: 'daemon/cib/journal.js' },
+    ...{ name: 'a change is acknowledged before it is on disk', story: 'cib', file: 'daemon/cib/store/journal.js' },
     ...{ from: 'await this.file.sync();', to: '' },
   },
   {

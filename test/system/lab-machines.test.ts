@@ -11,7 +11,7 @@ const NEEDED = [
   // The nodes of a lab have their fence agent from the build.
   fileURLToPath(new URL('../../../bin/fence_lab', import.meta.url)),
   ...['/usr/lib/ocf/resource.d/heartbeat/IPaddr2', '/usr/lib/ocf/resource.d/heartbeat/apache'],
-  ...['/usr/sbin/apache2', '/usr/bin/curl', '/usr/bin/nsenter'],
+  ...['/etc/apache2/apache2.conf', '/usr/bin/curl', '/usr/bin/nsenter'],
 ];
 const missing = NEEDED.find((file) => !existsSync(file));
 const skip = process.getuid?.() !== 0 ? 'needs root' : missing !== undefined && `needs ${missing}`;

@@ -1,3 +1,4 @@
+import type { CallOptions } from '../../cib/operations/request.js';
 import { CibError } from '../../cib/result/error.js';
 import { Element } from '../../cib/xml/element.js';
 import type { CibClient } from '../../daemon/clients/cib/client.js';
@@ -43,7 +44,7 @@ export async function updateAttribute(
   const input = found[0] ? nvpair({ ...pair, id: found[0].id }, pair.value) : newAttribute(place, pair);
   try {
     const section = sectionOf(place);
-    await client.call({ operation: 'modify', section, input, options: { scoreUpdate: true } });
+    await client.call({ operation: 'modify', section, input, options: { scoreUpdate: true, ...optionsFor(place) } });
   } catch (error) {
     if (error instanceof CibError) {
       // A set that was found by its attribute is not named.
@@ -71,13 +72,22 @@ export async function deleteAttribute(
     if (found.length > 1) return noteMatches(found, selection, log);
     id = found[0]?.id;
   }
-  await client.call({ operation: 'delete', section: sectionOf(place), input: nvpair({ ...selection, id }) });
+  await client.call({
+    operation: 'delete',
+    section: sectionOf(place),
+    input: nvpair({ ...selection, id }),
+    options: optionsFor(place),
+  });
   const what = `${place.section} ${place.nodeId === undefined ? 'option' : 'attribute'}`;
   const set = place.setId === undefined ? '' : ` set=${place.setId}`;
   const name = selection.name === undefined ? '' : ` name=${selection.name}`;
   // The id is told only if it had to be looked up.
   log.note(`Deleted ${what}: id=${selection.id === undefined ? id : '(null)'}${set}${name}`);
 }
+
+/** Node attributes need no quorum: agents retry such writes until they time out, some from outside their own action. */
+const optionsFor = ({ section }: AttributeLocation): CallOptions =>
+  section === 'nodes' ? { withoutQuorum: true } : {};
 
 function noteMatches(found: readonly Element[], { name }: Selection, log: Log): void {
   if (name === undefined) return;

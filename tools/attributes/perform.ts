@@ -62,6 +62,7 @@ export async function performAttribute(
     if (!(error instanceof CibError)) throw error;
     const hint = "Please choose from one of the matches below and supply the 'id' with --attr-id";
     const message = error.code === 'ENOTUNIQ' ? hint : `Error performing operation: ${error.rc.description}`;
+    if (error.code === 'no_quorum') errors.push(error.message);
     return {
       exit: error.rc.exit,
       value: { attributes, notes },

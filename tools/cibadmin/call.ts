@@ -75,7 +75,7 @@ export class CibCall {
       operation: operation as Request['operation'],
       [place?.name === 'xpath' ? 'xpath' : 'section']: place?.value,
       input: this.name === 'replace' ? withStatus(input) : input,
-      options: { ...options?.(this.args), ...(this.args.has('force') && { withoutQuorum: true }) },
+      options: { ...options?.(this.args) },
       ...(user !== undefined && { origin: { user, client: program, command: [program, ...argv].join(' ') } }),
     };
   }

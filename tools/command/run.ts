@@ -1,5 +1,6 @@
 import { EXIT, type ExitCode, type ExitName } from '../../cib/result/codes.js';
 import { CibError } from '../../cib/result/error.js';
+import { forced } from '../../daemon/clients/cib/forced.js';
 import { type Args, parseArgs, UsageError } from '../../daemon/host/options/parse.js';
 import type { Command, CommandResult, Format } from './command.js';
 import type { Context, LogLevel } from './context.js';
@@ -64,6 +65,11 @@ export async function runCommand(
     return EXIT.ERROR.number;
   }
   const context = make({ program, argv, format, verbosity: args.count('verbose'), logs: command.logs });
+  // Resource agents expect their writes to succeed without quorum, as they do on Pacemaker.
+  if (args.has('force') || context.env['OCF_RESOURCE_INSTANCE']) {
+    const open = context.cib.bind(context);
+    context.cib = async () => forced(await open());
+  }
   const to = args.value('output-to');
   try {
     if (to !== undefined && to !== '-') streams.redirect(to, format);

@@ -128,6 +128,8 @@ function checkOptions({ options = [], formats = [], changed }: PcsCommand, given
   if (formats.length > 0) known.add('output-format');
   // Whatever works on a file edits a configuration, and can tell what it would do.
   if (known.has('f')) known.add('dry-run');
+  // On a live cluster it may also have to be forced, for lack of quorum.
+  if (known.has('f') && !given.has('f')) known.add('force');
   const others = [...given.keys()].filter((name) => !known.has(name)).map(spelled);
   if (others.length > 0) {
     const verb = plural(others.length, 'is');

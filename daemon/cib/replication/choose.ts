@@ -1,27 +1,33 @@
+import { invariant } from '../../host/invariant.js';
 import type { ReplicaState } from './message.js';
 
 /**
- * Whose document the cluster goes on with. The administrator's number decides first, as in Pacemaker.
- * Then the latest term in which the configuration was changed: only a quorate part of a cluster
- * changes it, so a later term has seen all that was acknowledged in earlier ones, even where somebody
- * who was cut off counts more changes that nobody else has. Then the version. Of equal configurations,
- * whose status was last that of a part with quorum, and else whose status more nodes have kept
- * together: one that was away learns what has happened, and brings back no ticket that was revoked.
- * @param states by member, in the order of the members, which decides at last
+ * Whose CIB the cluster continues with. In order:
+ * 1. `admin_epoch`, as in Pacemaker.
+ * 2. The term, then the epoch, of the last configuration change made with quorum. A later term has seen everything
+ *    that a majority acknowledged in earlier ones, however many changes an isolated node has made.
+ * 3. The partition that had quorum last, so that a returning node brings back no revoked ticket.
+ * 4. Provisional changes, made without quorum.
+ * 5. The status that more nodes have shared, then the one with more updates.
+ * @param states by member, in the order of the members, which breaks ties
  */
 export function chooseDocument(states: ReadonlyMap<string, ReplicaState>): string {
+  // All members must choose alike, so with an older daemon among them provisional changes count as it counts them.
+  const isMixed = [...states.values()].some(({ quorateEpoch }) => quorateEpoch === undefined);
+  const epochOf = ({ version, quorateEpoch = 0 }: ReplicaState) => (isMixed ? version.epoch : quorateEpoch);
   let best: readonly [string, ReplicaState] | undefined;
-  for (const entry of states) if (!best || compare(entry[1], best[1]) > 0) best = entry;
-  if (!best) throw new Error('nobody to choose from');
+  for (const entry of states) if (!best || compare(entry[1], best[1], epochOf) > 0) best = entry;
+  invariant(best, 'a synchronisation round has a member');
   return best[0];
 }
 
-function compare(a: ReplicaState, b: ReplicaState): number {
+function compare(a: ReplicaState, b: ReplicaState, epochOf: (state: ReplicaState) => number): number {
   return (
     a.version.adminEpoch - b.version.adminEpoch ||
     a.configurationTerm - b.configurationTerm ||
-    a.version.epoch - b.version.epoch ||
+    epochOf(a) - epochOf(b) ||
     a.establishedTerm - b.establishedTerm ||
+    a.version.epoch - b.version.epoch ||
     a.companions - b.companions ||
     a.version.numUpdates - b.version.numUpdates
   );

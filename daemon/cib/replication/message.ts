@@ -1,4 +1,6 @@
 import type { Version } from '../../../cib/operations/request.js';
+import type { PendingConfirmation } from '../pending-confirmation.js';
+import type { Lineage } from '../store/entry.js';
 
 /** What a member holds when a round of synchronisation begins. */
 export interface ReplicaState {
@@ -10,6 +12,8 @@ export interface ReplicaState {
   /** The present term, and that in which the configuration was last changed. */
   readonly term: number;
   readonly configurationTerm: number;
+  /** The epoch without provisional changes. Daemons of version 0.1.0 do not send it. */
+  readonly quorateEpoch?: number;
   /** The last term that it has seen established while it held the document; 0 for a daemon that has just started. */
   readonly establishedTerm: number;
   /** How many held the same document with it before; 0 for a daemon that has just started. */
@@ -21,6 +25,8 @@ export interface ReplicaDocument {
   readonly text: string;
   /** The term in which its configuration was last changed. */
   readonly configurationTerm: number;
+  readonly lineage?: Lineage | undefined;
+  readonly pending?: PendingConfirmation | undefined;
 }
 
 /** Who is there, as an engine knows it. */

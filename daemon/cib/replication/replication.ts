@@ -1,4 +1,5 @@
 import type { GroupMember } from '../../clients/membership/membership.js';
+import { invariant } from '../../host/invariant.js';
 import { Attendance } from './attendance.js';
 import { chooseDocument } from './choose.js';
 import type { ReplicationEffect, ReplicationEvent } from './events.js';
@@ -25,12 +26,14 @@ const keyOf = ({ node, pid }: GroupMember): string => `${node}:${pid}`;
  * chooses the same document; one of those who hold it sends it to the others. Who holds it goes on at
  * once, the others when they have it.
  *
- * Nothing acknowledged is lost, because
+ * Nothing that a majority has acknowledged is lost, because
  * - each change of the members begins a term, with a number above all that its members have seen;
  * - the configuration is changed only in a term that is established: with quorum, and on the disks of
  *   a majority. Two majorities have a node in common, so no two such terms have the same number;
  * - it is acknowledged when a majority has it on disk. Some node of every later majority has it, and the
  *   document of the latest term wins (`choose.ts`), which is this one or one that was made from it.
+ * Changes without quorum do not count in that choice. Where fewer daemons than a majority have quorum (two nodes, or
+ * daemons stopped cleanly), their disks must do, and a merge can drop their changes: see `../dropped.ts`.
  *
  * A message may be delivered after members have changed, to who takes it for a new one. So each says
  * what it is about: a number or a term, which are never used again.
@@ -63,7 +66,8 @@ export class Replication<Update> {
   /** How many held the same document when somebody joined last. */
   private companions = 0;
   private establishedTerm = 0;
-  private configured = 1;
+  /** Until the size of the cluster is known, a change needs the disks of all who are there. */
+  private configured = Number.POSITIVE_INFINITY;
   private readonly attendance = new Attendance();
   /** What this node's engine says, for the others if this node leads. */
   private presence: Presence = { quorate: false, nodes: [] };
@@ -126,6 +130,9 @@ export class Replication<Update> {
         this.configured = event.nodes;
         this.commit();
     }
+    invariant(!(this.holds && this.round), 'no replica counts as synchronised during a round');
+    invariant(!this.holds || this.expected === undefined, 'a synchronised replica expects no CIB');
+    invariant(!this.holds || this.held.length === 0, 'a synchronised replica holds back no change');
     return this.effects;
   }
 

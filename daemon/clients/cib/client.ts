@@ -1,6 +1,7 @@
 import type { Request, Version } from '../../../cib/operations/request.js';
 import type { UpgradeStep } from '../../../cib/upgrade/step.js';
 import type { Element } from '../../../cib/xml/element.js';
+import type { HistoryRange, JournalEntry } from '../../cib/store/entry.js';
 import type { LocationEnvironment } from '../../ipc/location.js';
 
 /** What a performed request gives back. */
@@ -61,33 +62,7 @@ export interface LiveClient extends CibClient {
   history(range: HistoryRange): Promise<readonly JournalEntry[]>;
 }
 
-export interface HistoryRange {
-  /** At most this many entries, the newest. */
-  readonly last?: number;
-  /** Only changes of the configuration: a cluster at work changes the status all the time. */
-  readonly configuration?: boolean;
-  /** Only changes after this version, `admin_epoch.epoch.num_updates`. */
-  readonly since?: string;
-}
-
-/** One accepted change. */
-export interface JournalEntry {
-  /** Milliseconds since 1970-01-01 UTC. */
-  readonly time: number;
-  readonly user: string;
-  readonly client: string;
-  readonly command?: string;
-  /** Where it was made. */
-  readonly node?: string;
-  readonly from: Version;
-  readonly to: Version;
-  /** v2 patchset as XML text. */
-  readonly patch: string;
-  /** The patchset that takes it back; it cannot be made of the other, which does not say what it overwrites. */
-  readonly undo?: string;
-  /** Where another document was taken over: the term in which that one's configuration was last changed. */
-  readonly configurationTerm?: number;
-}
+export type { HistoryRange, JournalEntry };
 
 /** What decides which CIB is meant. */
 export interface ClientEnvironment extends LocationEnvironment {

@@ -1,11 +1,11 @@
-import { statSync } from 'node:fs';
-import { basename } from 'node:path';
+import { existsSync, statSync } from 'node:fs';
+import { basename, dirname } from 'node:path';
 import { Cib } from '../../../cib/document/cib.js';
 import { type OperationOutput, perform } from '../../../cib/operations/perform.js';
 import type { Request } from '../../../cib/operations/request.js';
 import { isChange } from '../../../cib/operations/table.js';
 import { CibError, fromSystemError } from '../../../cib/result/error.js';
-import { CIB_FILE } from '../../../cib/store/disk.js';
+import { CIB_FILE, signatureOf } from '../../../cib/store/disk.js';
 import type { UpgradeStep } from '../../../cib/upgrade/step.js';
 import { Element } from '../../../cib/xml/element.js';
 import { parseDocument } from '../../../cib/xml/parse.js';
@@ -118,7 +118,7 @@ async function read(path: string): Promise<Loaded> {
   let text: string;
   let root: Element;
   try {
-    text = await readText(path);
+    text = await currentText(path);
     root = parseDocument(text);
   } catch (error) {
     throw unreadable(path, fromSystemError(error));
@@ -131,4 +131,11 @@ async function read(path: string): Promise<Loaded> {
 function unreadable(path: string, { message, place }: CibError): CibError {
   const { located } = new CibError('bad_xml', message, { ...place, file: path });
   return new CibError('schema_validation', undefined, {}, [located]);
+}
+
+/** The `cib.xml` of a daemon's directory is read with its journal. */
+async function currentText(path: string): Promise<string> {
+  if (basename(path) !== CIB_FILE || !existsSync(signatureOf(path))) return readText(path);
+  const { readStoredCib } = await import('../../cib/store/stored.js');
+  return readStoredCib(dirname(path));
 }

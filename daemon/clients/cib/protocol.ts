@@ -185,6 +185,7 @@ export function readRange(body: string): HistoryRange {
   return {
     ...(typeof last === 'number' && { last }),
     ...(range['configuration'] === true && { configuration: true }),
+    ...(range['dropped'] === true && { dropped: true }),
     ...(since !== undefined && { since }),
   };
 }

@@ -1,6 +1,6 @@
 import { level } from '../define.js';
 import { LOG } from './log.js';
-import { REDO } from './redo.js';
+import { DISMISS, REDO } from './redo.js';
 import { COMMIT, DELETE, IMPORT, LIST, NEW, RESET, USE } from './shadows.js';
 import { DIFF, SHOW } from './show.js';
 import { UNDO } from './undo.js';
@@ -21,6 +21,7 @@ export const CIB = level({
     LOG,
     SHOW,
     REDO,
+    DISMISS,
     UNDO,
     {
       name: 'cibstatus',

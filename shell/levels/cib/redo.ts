@@ -1,7 +1,3 @@
-import { readPatchset } from '../../../cib/patch/patchset.js';
-import { CibError } from '../../../cib/result/error.js';
-import { parseXml } from '../../../cib/xml/parse.js';
-import { revisionOf } from '../../../tools/configuration/journal/past.js';
 import { word } from '../../grammar/argument.js';
 import { free } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
@@ -9,17 +5,27 @@ import { journalOf } from './log.js';
 
 export const REDO = command({
   name: 'redo',
-  summary: 'Make a change of the history once more',
-  help: `For a change that was undone, or that this node made while it was cut off and the cluster did not take over: it is still in the history of that node. Where two changes led to the same revision, the older one is made again: the other is in effect.`,
+  summary: 'Redo a change that was undone, or dropped in a merge',
+  help: '`status` lists the changes that were dropped when partitions merged. Redo them oldest first, on the node where they were made. If two changes in the history have the same revision, the older one is redone.',
   examples: ['redo 0.12.0'],
   grammar: word(free('<revision>')),
   waits: true,
   async run(revision, session) {
-    const client = await journalOf(session);
-    const entry = (await client.history({})).find(({ to }) => revisionOf(to) === revision);
-    if (!entry) throw new CibError('ENXIO', `there is no revision ${revision} in the history`);
-    const { writeChange } = await import('../../../tools/configuration/workspace/commit.js');
-    await writeChange(client, readPatchset(parseXml(entry.patch)), () => []);
+    const { redoChange } = await import('../../../tools/configuration/journal/redo.js');
+    await redoChange(await journalOf(session), revision);
     return { messages: [{ level: 'info', text: `change ${revision} made again` }] };
+  },
+});
+
+export const DISMISS = command({
+  name: 'dismiss',
+  summary: 'Dismiss a change that was dropped in a merge',
+  help: 'Removes a dropped change from `status` without redoing it. `all` dismisses every one.',
+  examples: ['dismiss 0.12.0', 'dismiss all'],
+  grammar: word(free('<revision>')),
+  async run(revision, session) {
+    const { dismissChanges } = await import('../../../tools/configuration/journal/dropped.js');
+    const count = await dismissChanges(await journalOf(session), revision);
+    return { messages: [{ level: 'info', text: `${count} dropped ${count === 1 ? 'change' : 'changes'} dismissed` }] };
   },
 });

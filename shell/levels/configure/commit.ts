@@ -30,7 +30,7 @@ export async function commitEdits(session: Session, request: CommitRequest): Pro
   if (!(await isAcceptable(session, request)) || !(await isAgreed(session, request))) return false;
   const { commit } = await import('../../../tools/configuration/workspace/commit.js');
   try {
-    await commit(await session.cib(), workspace, request);
+    await commit(await session.cib(), workspace, { ...request, call: { withoutQuorum: request.force } });
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
     await tell(session, error);

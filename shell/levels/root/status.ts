@@ -1,8 +1,11 @@
+import { droppedWarnings } from '../../../cib/document/dropped.js';
+import { droppedChanges } from '../../../tools/configuration/journal/dropped.js';
 import { SIMULATION_OUTPUT, STATUS_OUTPUT } from '../../answer/tools.js';
 import { many, word } from '../../grammar/argument.js';
 import { oneOf } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
 import { failure, succeeded } from '../../result.js';
+import type { Session } from '../../session.js';
 import { runTool, showTool } from '../../tool.js';
 import { refuseUnknown } from '../arguments.js';
 
@@ -27,6 +30,19 @@ const WORDS: Readonly<Record<string, readonly string[]>> = {
 
 const wordsOf = (text: string): readonly string[] => (Object.hasOwn(WORDS, text) ? WORDS[text] : undefined) ?? [text];
 
+const FOR_PROGRAMS = ['html', 'xml', 'simple'];
+
+/** Report the changes that merges have dropped: as a section of the text, or else as a warning. */
+async function showDropped(session: Session, isText: boolean): Promise<void> {
+  // crm_mon has already reported a CIB that cannot be opened.
+  const client = await session.cib().catch(() => undefined);
+  if (client?.backend !== 'live') return;
+  const text = droppedWarnings(await droppedChanges(client)).join('\n');
+  if (text === '') return;
+  if (isText) session.console.out(`\n${text}\n`);
+  else session.say('warning', text);
+}
+
 export const STATUS = command({
   name: 'status',
   summary: 'Show the state of the cluster',
@@ -39,9 +55,14 @@ export const STATUS = command({
     // Words for a form are of no use where a program has asked for one.
     const asked = session.answer ? words.filter((text) => text !== 'html' && text !== 'xml') : words;
     const args = ['-1', ...(asked.length === 0 ? ['-r'] : asked.flatMap(wordsOf))];
-    if (session.answer) return succeeded(await showTool(session, 'crm_mon', args));
+    if (session.answer) {
+      const isShown = await showTool(session, 'crm_mon', args);
+      if (isShown) await showDropped(session, false);
+      return succeeded(isShown);
+    }
     const { status, output, complaints } = await runTool(session, 'crm_mon', args);
     if (output !== '') session.console.out(output);
+    if (output !== '' && status === 0) await showDropped(session, !words.some((text) => FOR_PROGRAMS.includes(text)));
     // Without a CIB, crm_mon says so and is content.
     return status === 0 && (output !== '' || complaints === '')
       ? undefined

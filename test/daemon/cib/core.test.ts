@@ -19,6 +19,7 @@ const result: Performed = {
   output: undefined,
   change: { payload: '{}\n<diff/>', configuration: true, inverse: undefined },
 };
+const OVERDUE = { sequence: 0, version: result.version, deadline: 0, inverse: '<diff/>', user: 'root' };
 const performed: Event = { kind: 'performed', result, now: 0 };
 const committed = (sequence: number): Event => ({ kind: 'committed', sequence });
 const doubtful = (sequence: number): Event => ({ kind: 'doubtful', sequence });
@@ -62,11 +63,34 @@ const STORIES: readonly {
     events: [entryOf(1, { rollback: true }), performed, committed(1)],
     told: ['notified'],
   },
+  {
+    name: 'a confirmation that is ordered before the rollback cancels it',
+    events: [
+      { kind: 'tick', now: 0, leads: true },
+      entryOf(1, { request: { operation: 'confirm' } }),
+      entryOf(2, { rollback: true }),
+      entryOf(3),
+      performed,
+      committed(3),
+    ],
+    told: ['1 is done', '3 is done', 'notified'],
+  },
+  {
+    name: 'the slot is free after a rollback, whenever this node learns of its commit',
+    events: [
+      entryOf(1, { rollback: true }),
+      performed,
+      entryOf(2, { request: { operation: 'modify', confirmWithin: 1 } }),
+      performed,
+      committed(2),
+    ],
+    told: ['notified', '2 is done', 'notified'],
+  },
 ];
 
 t.test('who asked for a change hears whether it lasts, subscribers that it was made', async (t) => {
   for (const story of STORIES) {
-    const core = new Core(SETTINGS, 0);
+    const core = new Core(SETTINGS, 0, OVERDUE);
     const events: Event[] = [{ kind: 'subscribe', client: SUBSCRIBER }, ...story.events];
     t.same(
       events.flatMap((event) => told(core.step(event))),

@@ -111,6 +111,8 @@ t.test('nobody keeps the place from root, nor a change by the name of the roll-b
   t.equal(await ask(life, option('b', '1', MINUTE)), 'EBUSY', 'at first');
   await tick(life);
   t.notMatch(await documentOf(life), 'name="a"');
+  t.equal(await ask(life, option('b', '1', MINUTE), 'bob'), 'EBUSY', 'the slot is reserved for root');
+  clock.now += MINUTE;
   t.equal(await ask(life, option('b', '1', MINUTE), 'bob'), 'done');
   const named = { ...option('c', '1'), origin: { user: 'bob', client: 'rollback' } };
   life.driver.submit(77, 1, named);

@@ -3,7 +3,7 @@ import { diskDigest } from '../../../cib/digest/digest.js';
 import type { Version } from '../../../cib/operations/request.js';
 import { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
-import { changePayload, encodeSegmentHeader, RecordEncoder, signature } from '../../../daemon/cib/record.js';
+import { changePayload, encodeSegmentHeader, RecordEncoder, signature } from '../../../daemon/cib/store/record.js';
 import type { Disk } from './disk.js';
 import {
   begin,
@@ -134,7 +134,7 @@ t.test('the configuration is kept where only the journal tells of it', async (t)
   for (const path of named(disk, 'base-')) disk.put(path, 'damaged');
   const { document, logged } = await look(disk);
   t.equal(document, before.replace(/ {2}<status>[\s\S]*<\/status>/, '  <status/>'));
-  t.match(logged.join('\n'), /error: the status is lost/);
+  t.match(logged.join('\n'), /error: Status section lost/);
   t.equal((await look(disk)).document, document, 'and at the next start');
 });
 
@@ -295,4 +295,16 @@ t.test('characters that XML has no place for cost no change', async (t) => {
   t.match(document, '<node_state id="b" value="x"/>');
   t.match(document, '<node_state id="a" value="y"/>');
   t.notMatch(logged.join('\n'), /error/);
+});
+
+t.test('a truncated journal is reported, once', async (t) => {
+  for (const share of [0, 0.5, 0.99]) {
+    const disk = freshDisk();
+    await live(disk, 6, false, NO_CHECKPOINTS);
+    const segment = named(disk, 'journal-').at(-1)!;
+    const data = Buffer.from(disk.get(segment)!);
+    disk.put(segment, data.subarray(0, Math.floor(data.length * share)));
+    t.match((await look(disk)).logged.join('\n'), /error: The journal .* is truncated: .* instead of 12;/);
+    t.notMatch((await look(disk)).logged.join('\n'), 'truncated');
+  }
 });

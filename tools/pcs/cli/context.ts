@@ -1,5 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
 import type { CibClient } from '../../../daemon/clients/cib/client.js';
+import { forced } from '../../../daemon/clients/cib/forced.js';
 import type { Context } from '../../command/context.js';
 import { commit } from '../../configuration/workspace/commit.js';
 import { Workspace } from '../../configuration/workspace/workspace.js';
@@ -50,7 +51,7 @@ export class PcsContext {
     this.client ??= this.isLive
       ? this.world.cib()
       : import('../../../daemon/clients/cib/open.js').then(({ openCib }) => openCib(this.env, 'pcs', this.world.log));
-    return this.client;
+    return this.has('force') ? this.client.then(forced) : this.client;
   }
 
   /** The configuration, to be looked at and edited; `commit` writes it. */

@@ -1,5 +1,8 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
+import { CibError } from '../../../cib/result/error.js';
+import { serializePretty } from '../../../cib/xml/serialize.js';
+import { readStoredCib } from '../../../daemon/cib/store/stored.js';
 import { pack } from '../../../daemon/host/fs/packing.js';
 import { writeDurably } from '../../../daemon/host/fs/write.js';
 import { PATHS } from '../../../daemon/pcsd/host.js';
@@ -41,12 +44,29 @@ export function partsOf(context: PcsContext): readonly BackupPart[] {
   ];
 }
 
-function filesOf(context: PcsContext): Map<string, Buffer> {
+/** The live configuration, since this node's disk may be failing or behind; with the cluster stopped, the stored one. */
+async function currentCib(context: PcsContext, directory: string): Promise<string> {
+  // Read in any case: the backup is only for those who may read the CIB directory.
+  const stored = await readStoredCib(directory);
+  try {
+    const client = await context.cib();
+    const cib = client.backend === 'live' ? (await client.call({ operation: 'query' })).output : undefined;
+    if (!cib) return stored;
+    cib.child('status')?.remove();
+    return serializePretty(cib.set('num_updates', '0'));
+  } catch (error) {
+    if (error instanceof CibError) return stored;
+    throw error;
+  }
+}
+
+async function filesOf(context: PcsContext): Promise<Map<string, Buffer>> {
   const files = new Map([['version.txt', Buffer.from(VERSION)]]);
   for (const { name, path, isRequired } of partsOf(context)) {
     if (!existsSync(path) && !isRequired) continue;
     try {
-      if (!statSync(path).isDirectory()) files.set(name, readFileSync(path));
+      if (name === 'cib.xml') files.set(name, Buffer.from(await currentCib(context, dirname(path))));
+      else if (!statSync(path).isDirectory()) files.set(name, readFileSync(path));
       else for (const each of readdirSync(path)) files.set(`${name}/${each}`, readFileSync(join(path, each)));
     } catch (error) {
       throw new Refused(`unable to create tarball: ${reasonOf(error, path)}`);
@@ -56,13 +76,13 @@ function filesOf(context: PcsContext): Map<string, Buffer> {
 }
 
 /** `pcs config backup`: to a file, which gets the ending `.tar.bz2`, or to standard output. Keys are in it. */
-export function backup([name, ...others]: readonly string[], context: PcsContext): void {
+export async function backup([name, ...others]: readonly string[], context: PcsContext): Promise<void> {
   if (others.length > 0) throw new CommandLineError();
   const path = name === undefined || name.endsWith('.tar.bz2') ? name : `${name}.tar.bz2`;
   if (path !== undefined && existsSync(path) && !context.has('force')) {
     throw new Refused(`'${path}' already exists, use --force to overwrite`);
   }
-  const archive = pack('bzip2', tar(filesOf(context), context.world.now().getTime()), path ?? 'the backup');
+  const archive = pack('bzip2', tar(await filesOf(context), context.world.now().getTime()), path ?? 'the backup');
   if (path === undefined) {
     process.stdout.write(archive);
     return;

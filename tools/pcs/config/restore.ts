@@ -1,7 +1,8 @@
-import { lchownSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { lchownSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { CibError } from '../../../cib/result/error.js';
 import { signatureOf } from '../../../cib/store/disk.js';
+import { continuesCibFile } from '../../../daemon/cib/store/stored.js';
 import { parseDocument } from '../../../daemon/corosync/document.js';
 import { systemAccounts } from '../../../daemon/host/accounts.js';
 import { unpack } from '../../../daemon/host/fs/packing.js';
@@ -93,13 +94,19 @@ async function restoreHere(context: PcsContext, files: Files): Promise<void> {
         put(join(part.path, name.slice(part.name.length)), content, part, isLab(context.env));
       }
     }
-    // It is the signature of what was there: with it the configuration would pass for damaged.
     const cib = partsOf(context).find(({ name }) => name === 'cib.xml');
-    if (cib) rmSync(signatureOf(cib.path), { force: true });
+    if (cib) detach(cib.path);
   } catch (error) {
     const text = error instanceof CibError ? error.message : (error as Error).message;
     throw new Refused(`unable to restore the cluster: ${text}`);
   }
+}
+
+/** The old signature would make a restored CIB look damaged, and the old journal would be replayed on top of it. */
+function detach(cibFile: string): void {
+  const directory = dirname(cibFile);
+  rmSync(signatureOf(cibFile), { force: true });
+  for (const name of readdirSync(directory).filter(continuesCibFile)) rmSync(join(directory, name));
 }
 
 /** @param isOwn who runs this has all files of the node */

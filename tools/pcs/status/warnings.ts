@@ -1,10 +1,15 @@
+import { droppedWarnings, noticesIn, unresolvedChanges } from '../../../cib/document/dropped.js';
 import { evaluateRule } from '../../../cib/rules/rule.js';
 import { fromEpoch } from '../../../cib/time/arithmetic.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { listed } from '../output/text.js';
 
 /** What `pcs status` warns of, from the configuration alone. */
-export const warningsOf = (cib: Element, now: Date): string[] => [...fencingWarnings(cib), ...movedWarnings(cib, now)];
+export const warningsOf = (cib: Element, now: Date): string[] => [
+  ...fencingWarnings(cib),
+  ...movedWarnings(cib, now),
+  ...droppedWarnings(unresolvedChanges(noticesIn(cib))),
+];
 
 /** Agents for which nothing else makes sense. */
 const CYCLES = ['fence_sbd', 'fence_heuristics_ping'];

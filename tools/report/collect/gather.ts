@@ -2,6 +2,7 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { arch, homedir, release, type as systemName, version } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { CibError } from '../../../cib/result/error.js';
+import { readStoredCib } from '../../../daemon/cib/store/stored.js';
 import { valuesAt } from '../../../daemon/corosync/document.js';
 import { logFile, nodeDirectories } from '../../../daemon/host/fs/directories.js';
 import { isLab } from '../../../daemon/host/lab.js';
@@ -87,7 +88,7 @@ async function cluster(gathering: Gathering): Promise<void> {
     if (!(error instanceof CibError)) throw error;
     const file = join(context.cibDirectory, 'cib.xml');
     if (!existsSync(file)) throw new CibError('ENOENT', `Cannot find cib.xml in ${context.cibDirectory}`);
-    put(gathering, 'cib.xml', readFileSync(file));
+    put(gathering, 'cib.xml', await readStoredCib(context.cibDirectory));
     put(gathering, 'STOPPED', '');
     return;
   }

@@ -1,4 +1,5 @@
 import { checksum } from './checksum.js';
+import type { Lineage } from './entry.js';
 
 /**
  * What a CIB file does not hold, for the point in the journal at which it was written: kept beside
@@ -13,6 +14,7 @@ export interface CheckpointState {
   /** In a cluster, the present term, and that in which the configuration was last changed. */
   readonly term?: number;
   readonly configurationTerm?: number;
+  readonly lineage?: Lineage | undefined;
   /** Attributes of the root: name, value, name, value … */
   readonly attributes: readonly string[];
   /** The status section, as XML. */

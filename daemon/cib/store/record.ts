@@ -1,6 +1,6 @@
-import type { Origin, Version } from '../../cib/operations/request.js';
-import type { JournalEntry } from '../clients/cib/client.js';
+import type { Origin, Version } from '../../../cib/operations/request.js';
 import { checksum } from './checksum.js';
+import type { JournalEntry } from './entry.js';
 
 /**
  * Records of the journal: `magic u32 | size u32 | crc u32 | kind u32 | sequence f64 | durable f64 |
@@ -46,7 +46,8 @@ export interface Damage {
   readonly acknowledged: boolean;
 }
 
-const versionText = ({ adminEpoch, epoch, numUpdates }: Version): string => `${adminEpoch}.${epoch}.${numUpdates}`;
+export const versionText = ({ adminEpoch, epoch, numUpdates }: Version): string =>
+  `${adminEpoch}.${epoch}.${numUpdates}`;
 
 /** The constant part of the JSON of one client's records. */
 export function signature({ user, client, command, node }: Origin): string {
@@ -55,7 +56,7 @@ export function signature({ user, client, command, node }: Origin): string {
 
 /**
  * Payload of a change; `signed` is the client's `signature`, `undo` the patchset that takes it back.
- * @param configurationTerm of a document that is taken over: when its configuration was last changed
+ * @param rank of the configuration afterwards, if the change affects it
  */
 export function changePayload(
   signed: string,
@@ -64,7 +65,7 @@ export function changePayload(
   to: Version,
   patch: string,
   undo?: string,
-  configurationTerm?: number,
+  rank?: Pick<JournalEntry, 'configurationTerm' | 'lineage'>,
 ): string {
   const inverse = undo === undefined ? '' : `"undo":${JSON.stringify(undo)},`;
   // Joined, so that it is one text at once: it is to be encoded anyway.
@@ -75,7 +76,7 @@ export function changePayload(
     versionText(to),
     '",',
     inverse,
-    configurationTerm === undefined ? '' : `"configurationTerm":${configurationTerm},`,
+    rank === undefined ? '' : `${JSON.stringify(rank).slice(1, -1)},`,
     signed,
     '\n',
     patch,

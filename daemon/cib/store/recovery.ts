@@ -1,16 +1,17 @@
-import { diskDigest } from '../../cib/digest/digest.js';
-import { emptyCib } from '../../cib/document/empty.js';
-import { applyPatch } from '../../cib/patch/apply.js';
-import { type VersionTriple, versionOf } from '../../cib/patch/patchset.js';
-import { CibError } from '../../cib/result/error.js';
-import { backupsNewestFirst, CIB_FILE, readSeries, SERIES_FILE, signatureOf } from '../../cib/store/disk.js';
-import { Element } from '../../cib/xml/element.js';
-import { parseXml } from '../../cib/xml/parse.js';
-import { serializePretty } from '../../cib/xml/serialize.js';
-import type { JournalEntry } from '../clients/cib/client.js';
-import type { Files } from '../host/fs/files.js';
-import type { Log } from '../host/logging/log.js';
+import { diskDigest } from '../../../cib/digest/digest.js';
+import { emptyCib } from '../../../cib/document/empty.js';
+import { applyPatch } from '../../../cib/patch/apply.js';
+import { type VersionTriple, versionOf } from '../../../cib/patch/patchset.js';
+import { CibError } from '../../../cib/result/error.js';
+import { backupsNewestFirst, CIB_FILE, readSeries, SERIES_FILE, signatureOf } from '../../../cib/store/disk.js';
+import { Element } from '../../../cib/xml/element.js';
+import { parseXml } from '../../../cib/xml/parse.js';
+import { serializePretty } from '../../../cib/xml/serialize.js';
+import type { Files } from '../../host/fs/files.js';
+import type { Log } from '../../host/logging/log.js';
 import { type CheckpointState, decodeState, type StateName, statesNewestFirst } from './checkpoint-state.js';
+import { endMarksIn, markedEnd } from './end-mark.js';
+import type { JournalEntry, Lineage } from './entry.js';
 import { type ReadSegment, readSegments } from './journal.js';
 import { decodeEntry, RECORD, readTerm } from './record.js';
 
@@ -30,6 +31,7 @@ export interface Recovered {
 export interface Terms {
   readonly term: number;
   readonly configurationTerm: number;
+  readonly lineage?: Lineage | undefined;
 }
 
 interface Candidate {
@@ -65,6 +67,7 @@ export async function recover(files: Files, directory: string, boot: string, log
     ...folder.states.map((state) => state.sequence),
     ...segments.map(({ after, changes }) => changes.at(-1)?.sequence ?? after),
   );
+  await tolerating(folder, () => reportTruncation(folder, sequence));
   const current = await readCurrent(folder);
   const candidate = current ?? (await readBackup(folder));
   if (!candidate) {
@@ -79,11 +82,33 @@ export async function recover(files: Files, directory: string, boot: string, log
     section(root, 'status');
     return { root, sequence, terms: NO_TERMS, digest, unsaved: true };
   }
-  const { root, replayed, boot: last, term, configurationTerm, isCut } = reached;
+  const { root, replayed, boot: last, term, configurationTerm, lineage, isCut } = reached;
   if (last !== boot && dropStatus(root)) log('info', 'the host has been restarted: the status section was dropped');
   log('info', `loaded version ${versionOf(root, ZERO).join('.')} (${replayed} changes from the journal)`);
   const unsaved = replayed > 0 || isCut || digest === undefined || !candidate.state || last !== boot;
-  return { root, sequence, terms: { term, configurationTerm }, digest, unsaved };
+  return { root, sequence, terms: { term, configurationTerm, lineage }, digest, unsaved };
+}
+
+/** `cib.xml` with the journal applied, without repairing anything; undefined if the journal adds nothing to it. */
+export async function peek(files: Files, directory: string): Promise<Element | undefined> {
+  const current = async (): Promise<Folder> => {
+    const names = await files.list(directory);
+    return { files, directory, names, states: statesNewestFirst(names), log: () => {} };
+  };
+  const candidate = await readCandidate(await current(), CIB_FILE).catch(ignoringDamage);
+  if (!candidate) return undefined;
+  // Listed again: a running daemon may have started another segment.
+  const folder = await current();
+  const reached = await continued(folder, candidate, await readSegments(files, directory, folder.names));
+  return reached && reached.replayed > 0 ? reached.root : undefined;
+}
+
+async function reportTruncation({ files, directory, names, log }: Folder, sequence: number): Promise<void> {
+  const end = markedEnd(names);
+  if (end <= sequence) return;
+  const loss = 'acknowledged changes are lost unless another node has them';
+  log('error', `The journal in ${directory} is truncated: it ends at record ${sequence} instead of ${end}; ${loss}`);
+  for (const name of endMarksIn(names)) await files.remove(`${directory}/${name}`);
 }
 
 /** A CIB directory that is being read. */
@@ -230,7 +255,7 @@ async function continued(
     if (reached) return reached;
   }
   if (!lost) return undefined;
-  folder.log('error', 'the status is lost with it; the journal tells of the configuration');
+  folder.log('error', 'Status section lost; recovering the configuration from the journal');
   section(root, 'status');
   return replay(root, { ...lost, boot: '', configurationOnly: true }, segments, folder.log);
 }
@@ -283,11 +308,11 @@ function section(root: Element, name: string): Element {
 /** Apply what the journal holds after a checkpoint, as far as it goes without a gap. */
 function replay(
   root: Element,
-  { sequence, boot, term = 0, configurationTerm = 0, configurationOnly = false }: Start,
+  { sequence, boot, term = 0, configurationTerm = 0, lineage, configurationOnly = false }: Start,
   segments: readonly ReadSegment[],
   log: Log,
 ): Reached {
-  const state = { root, replayed: 0, boot, term, configurationTerm, sequence, isCut: false };
+  const state = { root, replayed: 0, boot, term, configurationTerm, lineage, sequence, isCut: false };
   const cut = (at: string, problem: string): Reached => {
     log('error', `the journal cannot be applied from ${at} on: ${problem}`);
     return { ...state, isCut: true };
@@ -308,6 +333,7 @@ function replay(
       const problem = entry ? apply(root, entry, configurationOnly) : 'the record makes no sense';
       if (problem !== undefined) return cut(`change ${record.sequence} in ${name}`, problem);
       state.replayed++;
+      state.lineage = entry?.lineage ?? state.lineage;
       if (entry) state.configurationTerm = configurationTermAfter(entry, state);
     }
   }

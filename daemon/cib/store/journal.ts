@@ -1,5 +1,5 @@
-import type { HistoryRange, JournalEntry } from '../clients/cib/client.js';
-import type { AppendFile, Files } from '../host/fs/files.js';
+import type { AppendFile, Files } from '../../host/fs/files.js';
+import type { HistoryRange, JournalEntry } from './entry.js';
 import {
   decodeEntry,
   decodeSegment,
@@ -132,7 +132,12 @@ export async function readHistory(
   const found: JournalEntry[] = [];
   let limit = durable;
   for (const name of names) {
-    const { header, changes } = decodeSegment(await files.read(`${directory}/${name}`));
+    const data = await files.read(`${directory}/${name}`).catch((error: NodeJS.ErrnoException) => {
+      if (error.code !== 'ENOENT') throw error;
+    });
+    // A checkpoint has pruned it meanwhile.
+    if (!data) break;
+    const { header, changes } = decodeSegment(data);
     for (const change of [...changes].reverse()) {
       if (range.last !== undefined && found.length >= range.last) return found.reverse();
       if (change.kind !== RECORD.change || change.sequence > limit) continue;

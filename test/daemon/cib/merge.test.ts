@@ -1,0 +1,176 @@
+/** What partitions that changed the configuration make of it when they merge. */
+import t from 'tap';
+import { noticesIn, resolveRequest, unresolvedChanges } from '../../../cib/document/dropped.js';
+import type { Request } from '../../../cib/operations/request.js';
+import { parseXml } from '../../../cib/xml/parse.js';
+import { Host } from '../../simulator/host.js';
+import { MembershipTwin } from '../../simulator/membership.js';
+import { Random } from '../../simulator/random.js';
+import { type SimulatedCib, startCib } from '../../simulator/replicated-cib.js';
+import { FIRST_SEED } from '../../simulator/seeds.js';
+import { Timeline } from '../../simulator/timeline.js';
+import type { Disk } from './disk.js';
+import { freshDisk } from './simulation.js';
+
+const IDS = [1, 2, 3];
+const FORCE = { options: { withoutQuorum: true } };
+const SETTLE_MS = 15_000;
+const TRIAL_MS = 600_000;
+
+class Replicas {
+  readonly timeline = new Timeline();
+  private readonly random = new Random(FIRST_SEED);
+  private readonly membership = new MembershipTwin(
+    this.timeline,
+    this.random,
+    IDS.map((id) => ({ id, name: `node${id}` })),
+  );
+  private readonly disks = new Map<number, Disk>(IDS.map((id) => [id, freshDisk()]));
+  private readonly running = new Map<number, { host: Host; cib: SimulatedCib }>();
+  private pid = 0;
+
+  async start(...ids: number[]): Promise<this> {
+    for (const id of ids) {
+      const host = new Host(this.timeline);
+      const pid = ++this.pid;
+      this.membership.start(id, host);
+      const connection = this.membership.connect(id, pid);
+      const starting = startCib(host, this.random, this.disks.get(id)!, `boot-${pid}`, connection, pid, () => {});
+      await this.timeline.play(SETTLE_MS);
+      this.running.set(id, { host, cib: await starting });
+    }
+    return this;
+  }
+
+  async crash(...ids: number[]): Promise<void> {
+    for (const id of ids) {
+      this.running.get(id)?.host.crash();
+      this.membership.stop(id);
+      this.disks.set(
+        id,
+        this.disks.get(id)!.cut(() => 0),
+      );
+    }
+    await this.timeline.play(SETTLE_MS);
+  }
+
+  /** The node will boot from its disk as it is now. */
+  loseWritesFromNow(id: number): void {
+    this.disks.set(
+      id,
+      this.disks.get(id)!.cut(() => 0),
+    );
+  }
+
+  async isolate(id: number): Promise<void> {
+    this.membership.partition(
+      [id],
+      IDS.filter((other) => other !== id),
+    );
+    await this.timeline.play(SETTLE_MS);
+  }
+
+  async heal(): Promise<void> {
+    this.membership.heal();
+    await this.timeline.play(SETTLE_MS);
+  }
+
+  /** @returns the output, or the error code */
+  async ask(id: number, request: Request): Promise<string> {
+    const asking = this.running.get(id)!.cib.ask(request);
+    await this.timeline.play(2000);
+    const answer = await asking;
+    return answer instanceof Error ? answer.code : answer.text;
+  }
+
+  add(id: number, name: string, more: Partial<Request> = {}): Promise<string> {
+    const input = parseXml(`<cluster_property_set id="set-${name}"/>`);
+    const origin = { user: 'root', client: 'test', node: `node${id}`, command: `add ${name} password=x` };
+    return this.ask(id, { operation: 'create', section: 'crm_config', input, origin, ...more });
+  }
+
+  async notices(id: number) {
+    return unresolvedChanges(noticesIn(parseXml(await this.ask(id, { operation: 'query' }))));
+  }
+
+  async state(id: number) {
+    const kept = (await this.ask(id, { operation: 'query' })).match(/(?<="set-)\w+/g) ?? [];
+    return { kept, dropped: (await this.notices(id)).map(({ command }) => command) };
+  }
+}
+
+t.test('forced changes lose to the majority, and are reported until dismissed', async (t) => {
+  const cluster = await new Replicas().start(1, 2, 3);
+  await cluster.add(3, 'before');
+  await cluster.isolate(3);
+  t.equal(await cluster.add(3, 'refused'), 'no_quorum');
+  await cluster.add(1, 'majority');
+  // Each restart raises the isolated node's term.
+  for (const name of ['a', 'b']) {
+    t.equal(await cluster.add(3, name, FORCE), '');
+    await cluster.crash(3);
+    await cluster.start(3);
+  }
+  await cluster.heal();
+  const merged = { kept: ['before', 'majority'], dropped: ['add a', 'add b'] };
+  for (const id of IDS) t.same(await cluster.state(id), merged);
+
+  await cluster.crash(...IDS);
+  await cluster.start(...IDS);
+  t.same(await cluster.state(1), merged, 'also after a restart of the cluster');
+
+  await cluster.ask(1, resolveRequest([(await cluster.notices(1))[0]!.id], 'dismissed'));
+  await cluster.crash(...IDS);
+  await cluster.start(...IDS);
+  await cluster.isolate(3);
+  await cluster.add(3, 'c', FORCE);
+  await cluster.heal();
+  t.same((await cluster.state(2)).dropped, ['add b', 'add c'], 'a dismissed change does not return');
+});
+
+t.test('forced changes do not make up for a missed change of the same term', async (t) => {
+  const cluster = await new Replicas().start(1, 2, 3);
+  await cluster.add(1, 'before');
+  cluster.loseWritesFromNow(3);
+  await cluster.add(1, 'majority');
+  await cluster.crash(...IDS);
+  await cluster.start(3);
+  for (const name of ['a', 'b']) await cluster.add(3, name, FORCE);
+  await cluster.start(1);
+  t.same(await cluster.state(1), { kept: ['before', 'majority'], dropped: ['add a', 'add b'] });
+});
+
+t.test('a change forced on the first node to start is kept, and then is final', async (t) => {
+  const cluster = await new Replicas().start(1, 2, 3);
+  await cluster.add(1, 'before');
+  await cluster.crash(...IDS);
+  await cluster.start(3);
+  await cluster.add(3, 'forced', FORCE);
+  await cluster.start(2);
+  t.same(await cluster.state(2), { kept: ['before', 'forced'], dropped: [] });
+
+  await cluster.ask(2, { operation: 'create', section: 'status', input: parseXml('<node_state id="9"/>') });
+  await cluster.crash(2, 3);
+  await cluster.start(1);
+  for (const name of ['a', 'b']) await cluster.add(1, name, FORCE);
+  await cluster.start(2);
+  t.same(await cluster.state(2), { kept: ['before', 'forced'], dropped: ['add a', 'add b'] });
+});
+
+t.test('a node that joins learns of the unconfirmed change', async (t) => {
+  const cluster = await new Replicas().start(2, 3);
+  await cluster.add(2, 'trial', { confirmWithin: TRIAL_MS });
+  await cluster.start(1);
+  t.equal(await cluster.add(1, 'second', { confirmWithin: TRIAL_MS }), 'EBUSY');
+  await cluster.timeline.play(TRIAL_MS);
+  for (const id of IDS) t.same((await cluster.state(id)).kept, [], 'as the new leader it rolls the change back');
+});
+
+t.test('a rollback waits for quorum', async (t) => {
+  const cluster = await new Replicas().start(1, 2);
+  await cluster.add(1, 'trial', { confirmWithin: TRIAL_MS });
+  await cluster.crash(2);
+  await cluster.timeline.play(TRIAL_MS);
+  await cluster.start(3);
+  t.same((await cluster.state(3)).kept, []);
+});
