@@ -18,6 +18,8 @@ export interface Console {
   err(text: string): void;
   /** Wait for yes or no. Absent if there is nobody to ask. */
   ask?(question: string): Promise<boolean>;
+  /** Read a line; undefined at the end of input. Absent without a terminal. */
+  prompt?(question: string): Promise<string | undefined>;
   /** Let another program have the terminal; its exit status. Absent if there is none. */
   runInTerminal?(program: string, args: readonly string[]): Promise<number>;
   /** Lines of the screen, if there is one. */
@@ -113,14 +115,13 @@ export class Session implements SetupContext {
   /** The CIB that the environment names. */
   async cib(): Promise<CibClient> {
     throwIfInterrupted();
-    this.client ??= this.openCib();
+    this.client ??= this.openCib({ ...this.env });
     return this.options.force ? forced(await this.client) : this.client;
   }
 
   /** A shell goes on when the node is lost that it looked at the cluster from. */
-  private async openCib(): Promise<CibClient> {
+  async openCib(env: Environment): Promise<CibClient> {
     const { openCib } = await import('../daemon/clients/cib/open.js');
-    const env = { ...this.env };
     const open = () => openCib(env, 'crm', undefined, { unchecked: true });
     const first = await open();
     if (first.backend !== 'live') return first;
@@ -304,6 +305,28 @@ export class Session implements SetupContext {
       const answer = (await prompter(text)).trim().toLowerCase()[0];
       if (answer === 'y' || answer === 'n') return answer === 'y';
     }
+  }
+
+  /** Ask for one of some words, or its beginning. @returns undefined if the user aborts */
+  async choose<Word extends string>(question: string, words: readonly Word[]): Promise<Word | undefined> {
+    for (;;) {
+      const answer = (await (this.prompter ?? this.console.prompt)?.(question))?.trim().toLowerCase();
+      if (answer === '') continue;
+      // The line editor answers `n` at the end of input.
+      if (answer === undefined || answer === 'n' || 'abort'.startsWith(answer)) return undefined;
+      const word = words.find((each) => each.startsWith(answer));
+      if (word) return word;
+    }
+  }
+
+  /** `--force` and `--no` mean that no question is asked, and neither implies a choice. */
+  get canChoose(): boolean {
+    return (this.prompter ?? this.console.prompt) !== undefined && !this.options.force && !this.options.no;
+  }
+
+  /** Output is text for a terminal, so it may differ from what scripts parse. */
+  get isOnTerminal(): boolean {
+    return this.console.rows !== undefined && this.options.format === 'text' && !this.options.regression;
   }
 
   /** There is somebody who can answer. */

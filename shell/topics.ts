@@ -21,7 +21,7 @@ A line that ends in a backslash goes on in the next one. Lines that begin with #
   {
     name: 'Shadows',
     summary: 'Working on a copy of the configuration',
-    text: `A shadow copy is a CIB in a file. \`cib new NAME\` makes one from the cluster's and goes over to it; from then on everything is done to the copy, and the prompt names it. \`cib diff\` shows what would change, \`cib commit\` makes the copy the configuration of the cluster, \`cib use live\` goes back.`,
+    text: `A shadow copy is a CIB in a file. \`cib new NAME\` makes one from the cluster's and goes over to it; from then on everything is done to the copy, and the prompt names it. \`cib status\` shows what changed in the copy and in the cluster, \`cib rebase\` brings the copy up to date, \`cib commit\` merges its edits into the cluster, \`cib use live\` goes back.`,
   },
   {
     name: 'RuleExpressions',

@@ -1,22 +1,23 @@
 import { spawnSync } from 'node:child_process';
-import { statSync, unlinkSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { emptyCib } from '../cib/document/empty.js';
 import { describePatchset } from '../cib/patch/describe.js';
 import { diff } from '../cib/patch/diff.js';
 import { type Patchset, writePatchset } from '../cib/patch/patchset.js';
-import { CibError, fromSystemError } from '../cib/result/error.js';
+import { CibError, fromSystemError, isIllegible } from '../cib/result/error.js';
 import { Element, Text } from '../cib/xml/element.js';
 import { parseDocument } from '../cib/xml/parse.js';
 import { serializePretty } from '../cib/xml/serialize.js';
 import type { CibClient } from '../daemon/clients/cib/client.js';
+import { forced } from '../daemon/clients/cib/forced.js';
 import { openCib } from '../daemon/clients/cib/open.js';
 import { shadowFile } from '../daemon/clients/cib/shadow.js';
 import { readText } from '../daemon/host/fs/text.js';
-import { writeDurably } from '../daemon/host/fs/write.js';
 import { flag, value } from '../daemon/host/options/option.js';
 import { type Args, UsageError } from '../daemon/host/options/parse.js';
 import { type CommandResult, command } from './command/command.js';
 import type { Context } from './command/context.js';
+import { type Shadow, ShadowStore } from './configuration/shadow/store.js';
 
 /** What a query or command on a shadow copy has to show. */
 interface Value {
@@ -46,11 +47,15 @@ const OPTIONS = {
     short: 'e',
     group: 'commands',
   }),
-  commit: value('name', 'Make the shadow copy the configuration of the cluster', {
-    short: 'C',
-    group: 'commands',
-    complete: 'shadow',
-  }),
+  commit: value(
+    'name',
+    'Commit the shadow copy to the cluster; needs --merge, or --force to replace the configuration',
+    {
+      short: 'C',
+      group: 'commands',
+      complete: 'shadow',
+    },
+  ),
   delete: value('name', 'Delete the shadow copy', { short: 'D', group: 'commands', complete: 'shadow' }),
   edit: flag('Open the active shadow copy in $EDITOR', { short: 'E', group: 'commands' }),
   reset: value('name', 'Make the shadow copy anew from the cluster; needs --force', {
@@ -60,6 +65,9 @@ const OPTIONS = {
   }),
   switch: value('name', '(Advanced) Go over to the shadow copy', { short: 's', group: 'commands', complete: 'shadow' }),
   force: flag('(Advanced) Do it even where something would be overwritten', { short: 'f', group: 'additional' }),
+  merge: flag("With --commit: merge the copy's edits and keep the cluster's newer changes; fail on a conflict", {
+    group: 'additional',
+  }),
   batch: flag('(Advanced) Start no shell', { short: 'b', group: 'additional' }),
   all: flag('(Advanced) With --commit: the whole CIB, status included', { short: 'a', group: 'additional' }),
   'validate-with': value('schema', '(Advanced) Schema for --create-empty', {
@@ -118,20 +126,14 @@ class Run {
       throw prefixed('Could not connect to CIB', error);
     }
     try {
-      return await use(client);
+      return await use(this.args.has('force') ? forced(client) : client);
     } finally {
       await client.close();
     }
   }
 
-  query(): Promise<Element> {
-    return this.real(async (client) => {
-      try {
-        return (await client.call({ operation: 'query' })).output as Element;
-      } catch (error) {
-        throw prefixed('Could not query the non-shadow CIB', error);
-      }
-    });
+  get store(): ShadowStore {
+    return new ShadowStore(this.instance, this.context.env);
   }
 
   /** @throws CibError if there is no such shadow copy */
@@ -144,29 +146,42 @@ class Run {
   }
 
   async read(): Promise<Element> {
+    return this.parsing(async () => parseDocument(await readText(this.file)));
+  }
+
+  readWithBase(): Promise<Shadow> {
+    return this.parsing(() => this.store.read());
+  }
+
+  private async parsing<T>(read: () => Promise<T>): Promise<T> {
     try {
-      return parseDocument(await readText(this.file));
+      return await read();
     } catch (error) {
-      if (!(error instanceof CibError)) throw fromSystemError(error);
+      if (!(error instanceof CibError) || !(error.code === 'bad_xml' || isIllegible(error)))
+        throw fromSystemError(error);
       const where = { ...error.place, file: this.file };
       throw new CibError('no_input', `Could not parse XML from input file '${this.file}'`, {}, [
         new CibError('bad_xml', error.message, where).located,
       ]);
     }
   }
-
-  write(cib: Element, verb: 'create' | 'reset'): void {
-    try {
-      writeDurably(this.file, serializePretty(cib));
-    } catch (error) {
-      throw prefixed(`Could not ${verb} the shadow instance '${this.instance}'`, fromSystemError(error));
-    }
-  }
 }
 
 function prefixed(message: string, error: unknown): CibError {
   if (!(error instanceof CibError)) throw error;
-  return new CibError(error.code, `${message}: ${error.rc.description}`);
+  const reason = error.code === 'EPROTONOSUPPORT' ? error.located : error.rc.description;
+  return new CibError(error.code, `${message}: ${reason}`);
+}
+
+const failWith =
+  (message: string) =>
+  (error: unknown): never => {
+    throw prefixed(message, error);
+  };
+
+async function query(client: CibClient): Promise<Element> {
+  const { output } = await client.call({ operation: 'query' }).catch(failWith('Could not query the non-shadow CIB'));
+  return output as Element;
 }
 
 /** Refuse what would destroy something, and say how to insist. */
@@ -194,14 +209,18 @@ async function create(run: Run, reset: boolean): Promise<CommandResult<Value>> {
     if (reset) return danger(run, 'The reset command overwrites the active shadow configuration', 'shadow file');
     if (exists(run.file)) return alreadyExists(run);
   }
-  run.write(await run.query(), reset ? 'reset' : 'create');
+  const { createShadow } = await import('./configuration/shadow/branch.js');
+  const fail = failWith(`Could not ${reset ? 'reset' : 'create'} the shadow instance '${run.instance}'`);
+  await run.real(async (client) => createShadow(run.store, client, await query(client), run.context.now()).catch(fail));
   return enter(run, 'A new shadow instance was created. To begin using it');
 }
 
-function createEmpty(run: Run): CommandResult<Value> {
+async function createEmpty(run: Run): Promise<CommandResult<Value>> {
   if (!run.args.has('force') && exists(run.file)) return alreadyExists(run);
   const cib = emptyCib(run.args.value('validate-with'));
-  run.write(cib, 'create');
+  await run.store
+    .write(serializePretty(cib), undefined)
+    .catch(failWith(`Could not create the shadow instance '${run.instance}'`));
   return enter(run, 'A new shadow instance was created. To begin using it', [
     `Created new ${cib.get('validate-with')} configuration`,
   ]);
@@ -227,31 +246,53 @@ function enter(run: Run, prefix: string, notes: readonly string[] = []): Command
 }
 
 async function commit(run: Run): Promise<CommandResult<Value>> {
+  if (run.args.has('merge')) return merge(run);
   if (!run.args.has('force')) {
     return danger(run, 'The commit command overwrites the active cluster configuration', 'cluster');
   }
   run.mustExist();
-  await run.real(async (client) => {
-    const cib = await run.read();
-    const whole = run.args.has('all');
-    const input = whole ? cib : cib.child('configuration');
-    try {
-      await client.call({ operation: 'replace', section: whole ? undefined : 'configuration', input });
-    } catch (error) {
-      throw prefixed(`Could not commit shadow instance '${run.instance}' to the CIB`, error);
-    }
-  });
+  const { commitByReplace } = await import('./configuration/shadow/commit.js');
+  const fail = failWith(`Could not commit shadow instance '${run.instance}' to the CIB`);
+  const { warnings } = await run.real(async (client) =>
+    commitByReplace(await run.readWithBase(), client, { whole: run.args.has('all') }).catch(fail),
+  );
+  return committed(run, warnings);
+}
+
+/** As `crm` does by default, hide these values in conflicts. */
+const SECRET_NAMES = /^passw/;
+
+async function merge(run: Run): Promise<CommandResult<Value>> {
+  run.mustExist();
+  const [{ Branch }, { commitByMerge }, { verifyMerge }] = await Promise.all([
+    import('./configuration/shadow/branch.js'),
+    import('./configuration/shadow/commit.js'),
+    import('./configuration/workspace/verify.js'),
+  ]);
+  let findings: string[] = [];
+  const { warnings } = await run.real(async (client) =>
+    commitByMerge(await Branch.require(await run.readWithBase(), client), {
+      secret: SECRET_NAMES,
+      advice: `Resolve the conflicts with: crm cib rebase ${run.instance}`,
+      async review(merged) {
+        const found = await verifyMerge(merged, run.context.now().getTime());
+        findings = found.map(({ text }) => text);
+        if (run.args.has('force') || !found.some(({ level }) => level === 'error')) return;
+        throw new CibError('schema_validation', 'Verification failed; --force commits anyway', {}, findings);
+      },
+    }),
+  );
+  return committed(run, [...findings, ...warnings]);
+}
+
+function committed({ context }: Run, warnings: readonly string[]): CommandResult<Value> {
+  for (const warning of warnings) context.warn(`${context.program}: warning: ${warning}\n`);
   return { value: { shows: 'nothing' } };
 }
 
-function remove(run: Run): CommandResult<Value> {
+async function remove(run: Run): Promise<CommandResult<Value>> {
   if (!run.args.has('force')) return danger(run, 'The delete command removes the specified shadow file', 'shadow file');
-  try {
-    unlinkSync(run.file);
-  } catch (error) {
-    const fault = fromSystemError(error);
-    if (fault.code !== 'ENOENT') throw prefixed(`Could not remove shadow instance '${run.instance}'`, fault);
-  }
+  await run.store.delete().catch(failWith(`Could not remove shadow instance '${run.instance}'`));
   if (run.active !== run.instance) return { value: { shows: 'nothing' } };
   const inShell = run.context.env['PS1'] === `shadow[${run.instance.slice(0, 40)}] # `;
   const instruction = inShell
@@ -279,7 +320,7 @@ function edit(run: Run): CommandResult<Value> {
 
 async function showDiff(run: Run): Promise<CommandResult<Value>> {
   run.mustExist();
-  const patch: Patchset = diff(await run.query(), await run.read());
+  const patch: Patchset = diff(await run.real(query), await run.read());
   if (patch.changes.length === 0) return { value: { shows: 'diff', instance: run.instance } };
   const patchset = serializePretty(writePatchset(patch));
   // Like diff(1): an exit status other than 0 tells that there is a difference.
@@ -323,13 +364,17 @@ export const crmShadow = command<Value, typeof OPTIONS>({
     { text: "Try something on a copy of the cluster's configuration", command: 'crm_shadow --create test' },
     { text: 'Start from an empty configuration', command: 'crm_shadow --create-empty test' },
     { text: 'See what the copy would change', command: 'crm_shadow --diff' },
-    { text: 'Make the copy the configuration of the cluster', command: 'crm_shadow --commit test --force' },
+    { text: "Merge the copy's edits into the cluster", command: 'crm_shadow --commit test --merge' },
+    { text: "Replace the cluster's configuration with the copy", command: 'crm_shadow --commit test --force' },
     { text: 'Throw the copy away', command: 'crm_shadow --delete test --force' },
   ],
   async run(args, context) {
     if (args.positional.length > 0) throw new UsageError(`non-option ARGV-elements: ${args.positional.join(' ')}`);
     const chosen = args.last(...COMMANDS);
     if (!chosen) throw new UsageError('Must specify a query or command option');
+    if (args.has('merge') && (chosen.name !== 'commit' || args.has('all'))) {
+      throw new UsageError('--merge requires --commit and cannot be combined with --all');
+    }
     const run = new Run(args, context, chosen.value);
     return RUNNERS[chosen.name](run);
   },

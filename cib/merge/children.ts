@@ -1,7 +1,7 @@
 import type { Element, Node } from '../xml/element.js';
 
 /** What tells a child from its siblings, in all versions of its parent. */
-export function keyOf(node: Node, seen: Map<string, number>): string {
+function keyOf(node: Node, seen: Map<string, number>): string {
   const base = baseKey(node);
   if (base.startsWith('#')) return base;
   // Without an id, siblings of a name are told by their order.
@@ -22,23 +22,6 @@ export function childrenOf(element: Element | undefined): Map<string, Node> {
   const seen = new Map<string, number>();
   for (const node of element?.children ?? []) children.set(keyOf(node, seen), node);
   return children;
-}
-
-/** Every element that has an id, by name and id: references to others have no id of their own. */
-export function identified(root: Element): Map<string, Element> {
-  const found = new Map<string, Element>();
-  for (const element of root.walk()) {
-    const key = identityOf(element);
-    if (key !== undefined && !found.has(key)) found.set(key, element);
-  }
-  return found;
-}
-
-const REFERENCES = new Set(['resource_ref', 'obj_ref', 'role', 'role_ref']);
-
-export function identityOf(element: Element): string | undefined {
-  const id = element.get('id');
-  return id === undefined || REFERENCES.has(element.name) ? undefined : `${element.name} @${id}`;
 }
 
 /** Of two orders of the same things, is one what the other is? */

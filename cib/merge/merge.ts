@@ -1,199 +1,287 @@
-import { Element, equal, type Node } from '../xml/element.js';
+import { ownId, targetsOf } from '../references/targets.js';
+import { type Element, equal, type Node } from '../xml/element.js';
 import { pathOf } from '../xml/path.js';
-import { childrenOf, identified, identityOf, interleaved, sameOrder } from './children.js';
-import { type Conflict, nearestId, type Side } from './conflict.js';
+import { sameOrder } from './children.js';
+import { type Conflict, nearestId, type Party, type Side, type Versions } from './conflict.js';
+import { contradicts, mergeOrder, ORDERED } from './order.js';
+import { isCollection, settingOf } from './settings.js';
+import { childKeys, type Entry, elementAt, indexVersion, ROOT, type Version } from './version.js';
 
 export interface Merged {
-  /** Both sides' changes; where they are in conflict, what was preferred. */
+  /** Both sides' changes; where they conflict, those of the preferred side. */
   readonly element: Element;
   readonly conflicts: readonly Conflict[];
 }
 
 export interface MergeOptions {
-  /** Whose version goes into the result where both changed the same. */
-  readonly prefer?: 'mine' | 'theirs';
+  /** The side that wins all conflicts, or a choice for each; mine if absent. */
+  readonly prefer?: Party | ((conflict: Conflict) => Party);
   /** Attributes of the root that are no part of the merge: theirs are kept. */
   readonly ignored?: ReadonlySet<string>;
 }
 
-/** Three versions of an element; some of them may have none. */
-interface Versions {
-  readonly base: Element | undefined;
-  readonly mine: Element | undefined;
-  readonly theirs: Element | undefined;
-}
-
-/** Where the order of children has a meaning. */
-export const ORDERED: ReadonlySet<string> = new Set(['group', 'resource_set', 'fencing-topology', 'recipient']);
-
 /**
- * Merge two versions of a tree that come of the same ancestor. Elements are the same if they have the
- * same name and id, wherever they are; attributes are merged one by one. Only what both sides changed,
- * and changed differently, is a conflict. None of the trees is changed.
+ * Merge two versions of a tree that have the same ancestor. Elements are the same if they have the same name
+ * and id, wherever they are. The merge decides which nodes exist, then the parent of each, then attributes and
+ * order. None of the trees is changed.
  */
 export function mergeThreeWay(base: Element, mine: Element, theirs: Element, options: MergeOptions = {}): Merged {
-  const merger = new Merger(base, mine, theirs, options);
+  const versions = { base: indexVersion(base), mine: indexVersion(mine), theirs: indexVersion(theirs) };
+  const merger = new Merger(versions, options);
   return { element: merger.run(), conflicts: merger.conflicts };
 }
 
+const NEVER_EMPTY = new Set(['group', 'tag', 'resource_set']);
+
+const other = (party: Party): Party => (party === 'mine' ? 'theirs' : 'mine');
+
 class Merger {
   readonly conflicts: Conflict[] = [];
-  private readonly everywhere: Readonly<Record<keyof Versions, ReadonlyMap<string, Element>>>;
-  private readonly preferMine: boolean;
+  /** Nodes that are as one side has them, or absent if it lacks them. */
+  private readonly takenFrom = new Map<string, Party>();
+  /** Nodes that are merged as usual, but under the parent that one side gives them. */
+  private readonly placedBy = new Map<string, Party>();
+  /** Collections that go unless something is left in them. */
+  private readonly dispensable = new Set<string>();
+  private readonly referrers: Partial<Record<Party, Map<string, Element>>> = {};
 
   constructor(
-    private readonly base: Element,
-    private readonly mine: Element,
-    private readonly theirs: Element,
+    private readonly versions: Versions<Version>,
     private readonly options: MergeOptions,
-  ) {
-    this.everywhere = { base: identified(base), mine: identified(mine), theirs: identified(theirs) };
-    this.preferMine = options.prefer !== 'theirs';
-  }
+  ) {}
 
   run(): Element {
-    const { base, mine, theirs } = this;
-    return this.element({ base, mine, theirs }, this.options.ignored);
+    this.mergeEmptied();
+    this.mergeDeletions('mine');
+    this.mergeDeletions('theirs');
+    this.mergeCreations();
+    this.mergeSettings();
+    return this.build(ROOT) as Element;
   }
 
-  private element(versions: Versions, ignored?: ReadonlySet<string>): Element {
-    const { mine, theirs } = versions;
-    const model = (theirs ?? mine) as Element;
-    const result = new Element(model.name);
-    result.line = model.line;
-    this.attributes(versions, result, ignored);
-    this.children(versions, result);
+  /** Each side took different members out of a container, and together they would leave it empty. */
+  private mergeEmptied(): void {
+    for (const [key, { node }] of this.versions.base) {
+      if (node.kind !== 'element' || !NEVER_EMPTY.has(node.name)) continue;
+      const members = this.each((version) => memberKeys(version, key));
+      const areAllTaken = (party: Party): boolean =>
+        members[party].length > 0 &&
+        members[party].every((member) => members.base.includes(member) && !members[other(party)].includes(member));
+      if (!areAllTaken('mine') || !areAllTaken('theirs')) continue;
+      const winner = this.memberConflict(key);
+      const isDeleted = (part: string): boolean => !this.versions[other(winner)].has(part);
+      for (const member of members[winner]) {
+        if (isDeleted(member)) this.award(member, winner, isDeleted);
+        else this.placedBy.set(member, winner);
+      }
+    }
+  }
+
+  /** Decide about everything that `keeper` still has and the other side deleted. */
+  private mergeDeletions(keeper: Party): void {
+    const deleter = other(keeper);
+    const { base, [keeper]: kept, [deleter]: remaining } = this.versions;
+    const isDeleted = (key: string): boolean => !remaining.has(key) && base.has(key);
+    const subtree = (key: string): string[] => [key, ...childKeys(kept, key).filter(isDeleted).flatMap(subtree)];
+    for (const key of kept.keys()) {
+      if (!isDeleted(key) || this.takenFrom.has(key)) continue;
+      const elements = this.elements(key);
+      const element = elements[keeper];
+      const hasMoved = kept.get(key)?.parent !== base.get(key)?.parent;
+      const isPlainCollection = element && isCollection(element) && isCollection(elements.base as Element);
+      if (isPlainCollection && !hasMoved && !this.referrer(keeper, key)) {
+        this.dispensable.add(key);
+        continue;
+      }
+      const parts = subtree(key);
+      const referrer = parts.map((part) => this.referrer(keeper, part)).find(Boolean);
+      const isContested = referrer !== undefined || parts.some((part) => this.isChanged(keeper, part));
+      const winner = isContested ? this.conflict(key, elements, referrer && { referrer }) : deleter;
+      this.award(key, winner, (part) => !remaining.has(part));
+    }
+  }
+
+  /** Two different objects created under one id are not blended into a third. */
+  private mergeCreations(): void {
+    const isNew = (key: string): boolean => !this.versions.base.has(key);
+    for (const key of this.versions.mine.keys()) {
+      if (!isNew(key) || this.takenFrom.has(key)) continue;
+      const elements = this.elements(key);
+      const { mine, theirs } = elements;
+      if (!mine || !theirs || equal(mine, theirs) || isBlendable(mine, theirs)) continue;
+      this.award(key, this.conflict(key, elements), isNew);
+    }
+  }
+
+  /** Keep one definition of a setting that both sides added under different ids. */
+  private mergeSettings(): void {
+    const theirSettings = this.addedSettings('theirs');
+    for (const [setting, myKey] of this.addedSettings('mine')) {
+      const theirKey = theirSettings.get(setting);
+      if (theirKey === undefined) continue;
+      const mine = elementAt(this.versions.mine, myKey) as Element;
+      const theirs = elementAt(this.versions.theirs, theirKey) as Element;
+      const isSame = equal(mine.clone().set('id', theirs.id ?? ''), theirs);
+      const winner = isSame ? 'theirs' : this.conflict(myKey, { base: undefined, mine, theirs });
+      const loser = winner === 'mine' ? theirKey : myKey;
+      this.takenFrom.set(loser, winner);
+      this.dispensable.add(this.versions[other(winner)].get(loser)?.parent as string);
+    }
+  }
+
+  private addedSettings(party: Party): Map<string, string> {
+    const { base, [party]: own, [other(party)]: others } = this.versions;
+    const keys = new Map<string, string>();
+    for (const [key, { node, parent = ROOT }] of own) {
+      if (base.has(key) || others.has(key) || this.takenFrom.has(key) || node.kind !== 'element') continue;
+      const setting = settingOf(node);
+      if (setting !== undefined) keys.set(`${own.get(parent)?.parent} ${setting}`, key);
+    }
+    return keys;
+  }
+
+  /** Take a subtree from one side. Children that are not part of it, such as a group's members, are only placed. */
+  private award(key: string, winner: Party, isPart: (key: string) => boolean): void {
+    this.takenFrom.set(key, winner);
+    this.placedBy.set(key, winner);
+    for (const child of new Set([...childKeys(this.versions.mine, key), ...childKeys(this.versions.theirs, key)])) {
+      if (!isPart(child)) this.placedBy.set(child, winner);
+      else if (!this.takenFrom.has(child)) this.award(child, winner, isPart);
+    }
+  }
+
+  /** Has a side changed this node itself: its attributes, its parent or its list of children? */
+  private isChanged(party: Party, key: string): boolean {
+    const [before, after] = [this.versions.base.get(key), this.versions[party].get(key)] as [Entry, Entry];
+    if (before.node.kind !== 'element' || after.node.kind !== 'element') return false;
+    return (
+      before.parent !== after.parent ||
+      !sameOrder(before.children, after.children) ||
+      !equal(before.node.cloneShallow(), after.node.cloneShallow())
+    );
+  }
+
+  /** An element by which a side has started to refer to a node. */
+  private referrer(party: Party, key: string): Element | undefined {
+    const element = elementAt(this.versions[party], key);
+    const id = element && ownId(element);
+    if (id === undefined) return undefined;
+    this.referrers[party] ??= addedReferences(this.versions.base, this.versions[party]);
+    return this.referrers[party].get(id);
+  }
+
+  private exists(key: string): boolean {
+    const party = this.takenFrom.get(key);
+    return party === undefined || this.versions[party].has(key);
+  }
+
+  private parentOf(key: string): string | undefined {
+    const parents = this.each((version) => version.get(key)?.parent);
+    const { base, mine, theirs } = parents;
+    if (mine === theirs || mine === undefined || theirs === undefined) return mine ?? theirs;
+    let party = this.placedBy.get(key);
+    if (!party && (mine === base || theirs === base)) party = mine === base ? 'theirs' : 'mine';
+    party ??= this.conflict(
+      key,
+      this.each((version) => placeOf(elementAt(version, key))),
+    );
+    this.placedBy.set(key, party);
+    // Both sides still have this node, so it must not disappear with a container.
+    return this.exists(parents[party] as string) ? parents[party] : parents[other(party)];
+  }
+
+  private build(key: string): Node | undefined {
+    const { node } = (this.versions.theirs.get(key) ?? this.versions.mine.get(key)) as Entry;
+    if (node.kind !== 'element') return node.clone();
+    const result = this.mergeAttributes(key);
+    for (const child of this.mergeChildren(key, node.name)) {
+      const built = this.build(child);
+      if (built) result.append(built);
+    }
+    return result.children.length === 0 && this.dispensable.has(key) ? undefined : result;
+  }
+
+  private mergeAttributes(key: string): Element {
+    const elements = this.elements(key);
+    const { base, mine, theirs } = elements;
+    const party = this.takenFrom.get(key);
+    const result = ((party ? elements[party] : (theirs ?? mine)) as Element).cloneShallow();
+    if (party || !mine || !theirs || sameOrder(mine.flat, theirs.flat)) return result;
+    for (const attribute of new Set([...theirs.attributeNames(), ...mine.attributeNames()])) {
+      if (key === ROOT && this.options.ignored?.has(attribute)) continue;
+      const values = { base: base?.get(attribute), mine: mine.get(attribute), theirs: theirs.get(attribute) };
+      if (values.mine === values.base || values.mine === values.theirs) continue;
+      if (values.theirs !== values.base && this.conflict(key, values, { attribute }) === 'theirs') continue;
+      if (values.mine === undefined) result.unset(attribute);
+      else result.set(attribute, values.mine);
+    }
     return result;
   }
 
-  private attributes({ base, mine, theirs }: Versions, result: Element, ignored?: ReadonlySet<string>): void {
-    const names = new Set([...(theirs?.attributeNames() ?? []), ...(mine?.attributeNames() ?? [])]);
-    for (const name of names) {
-      const [was, my, their] = [base?.get(name), mine?.get(name), theirs?.get(name)];
-      // What only one side has at all is that side's.
-      const [ours, others] = [mine ? my : their, theirs ? their : my];
-      let value = ours === was || ours === others ? others : ours;
-      if (ignored?.has(name)) value = others;
-      else if (ours !== others && ours !== was && others !== was) {
-        value = this.preferMine ? ours : others;
-        this.conflict((mine ?? theirs) as Element, { attribute: name }, was, ours, others);
-      }
-      if (value !== undefined) result.set(name, value);
-    }
+  private mergeChildren(key: string, name: string): readonly string[] {
+    const orders = this.each((version) => childKeys(version, key));
+    if (sameOrder(orders.mine, orders.theirs)) return orders.mine;
+    const belongs = (child: string): boolean => this.exists(child) && this.parentOf(child) === key;
+    const wanted = new Set([...orders.mine, ...orders.theirs].filter(belongs));
+    const merged = mergeOrder(orders, wanted, this.takenFrom.get(key));
+    if (!ORDERED.has(name) || this.takenFrom.has(key)) return merged;
+    const members = this.each((version) => memberKeys(version, key));
+    return contradicts(merged, members) ? mergeOrder(orders, wanted, this.memberConflict(key)) : merged;
   }
 
-  private children({ base, mine, theirs }: Versions, result: Element): void {
-    const [was, my, their] = [childrenOf(base), childrenOf(mine), childrenOf(theirs)];
-    const kept = new Map<string, Node>();
-    for (const key of new Set([...their.keys(), ...my.keys(), ...was.keys()])) {
-      const node = this.child(was.get(key), my.get(key), their.get(key));
-      if (node) kept.set(key, node);
-    }
-    for (const key of this.order({ base, mine, theirs }, kept)) result.append(kept.get(key) as Node);
+  private memberConflict(key: string): Party {
+    const ids = this.each((version) => memberKeys(version, key).map((child) => elementAt(version, child)?.id ?? ''));
+    return this.conflict(key, ids);
   }
 
-  /** One child, as it is in each of the versions of this parent. */
-  private child(was: Node | undefined, my: Node | undefined, their: Node | undefined): Node | undefined {
-    const example = (my ?? their ?? was) as Node;
-    if (example.kind !== 'element') return this.leaf(was, my, their);
-    const identity = identityOf(example);
-    const [base, mine, theirs] = [was, my, their] as (Element | undefined)[];
-    const elsewhere = (side: keyof Versions) =>
-      identity === undefined ? undefined : this.everywhere[side].get(identity);
-    const wasAnywhere = base ?? elsewhere('base');
-    if (mine && theirs) return this.element({ base: wasAnywhere, mine, theirs });
-    if (mine) return this.onlyMine(base, wasAnywhere, mine, elsewhere('theirs'));
-    if (theirs) return this.onlyTheirs(base, wasAnywhere, theirs, elsewhere('mine'));
-    return undefined;
+  /** Record a conflict. @returns the side that wins it */
+  private conflict(key: string, sides: Versions<Side>, details?: Pick<Conflict, 'attribute' | 'referrer'>): Party {
+    const { mine, theirs } = this.elements(key);
+    const element = (mine ?? theirs) as Element;
+    const conflict = { element, path: pathOf(element), id: nearestId(element), ...details, ...sides };
+    this.conflicts.push(conflict);
+    const { prefer = 'mine' } = this.options;
+    return typeof prefer === 'string' ? prefer : prefer(conflict);
   }
 
-  /** White space and comments have no parts that could be merged. */
-  private leaf(was: Node | undefined, my: Node | undefined, their: Node | undefined): Node | undefined {
-    const wanted = was ? my && their : (my ?? their);
-    return wanted?.clone();
+  private elements(key: string): Versions<Element | undefined> {
+    return this.each((version) => elementAt(version, key));
   }
 
-  private onlyMine(
-    here: Element | undefined,
-    base: Element | undefined,
-    mine: Element,
-    theirs: Element | undefined,
-  ): Element | undefined {
-    // They have moved it: it goes where they have put it, unless I have moved it, too.
-    if (theirs) {
-      if (here) return undefined;
-      const both = base === undefined || !samePlace(base, theirs);
-      if (both) this.conflict(mine, {}, base && pathOf(base), pathOf(mine), pathOf(theirs));
-      return both && !this.preferMine ? undefined : this.element({ base, mine, theirs });
-    }
-    const own = () => this.element({ base: undefined, mine, theirs: undefined });
-    if (!base) return own();
-    // They have deleted it. If I have only moved it, that is a change all the same.
-    if (here && this.isUntouched(base, mine, 'theirs')) return undefined;
-    this.conflict(mine, {}, base, mine, undefined);
-    return this.preferMine ? own() : undefined;
-  }
-
-  private onlyTheirs(
-    here: Element | undefined,
-    base: Element | undefined,
-    theirs: Element,
-    mine: Element | undefined,
-  ): Element | undefined {
-    if (mine) {
-      if (here) return undefined;
-      // Where both have moved it, the conflict is told from my side.
-      const both = base === undefined || !samePlace(base, mine);
-      return both && this.preferMine ? undefined : this.element({ base, mine, theirs });
-    }
-    const own = () => this.element({ base: undefined, mine: undefined, theirs });
-    if (!base) return own();
-    // I have deleted it.
-    if (here && this.isUntouched(base, theirs, 'mine')) return undefined;
-    this.conflict(theirs, {}, base, undefined, theirs);
-    return this.preferMine ? undefined : own();
-  }
-
-  /** What one side has deleted is as it was on the other, apart from what lives on elsewhere. */
-  private isUntouched(base: Element, kept: Element, deleter: keyof Versions): boolean {
-    if (base.flat.length !== kept.flat.length) return false;
-    for (const [name, value] of base.attributes()) if (kept.get(name) !== value) return false;
-    const [before, after] = [childrenOf(base), childrenOf(kept)];
-    if (before.size !== after.size) return false;
-    return [...after].every(([key, node]) => {
-      const identity = node.kind === 'element' ? identityOf(node) : undefined;
-      if (identity !== undefined && this.everywhere[deleter].has(identity)) return true;
-      const was = before.get(key);
-      return was !== undefined && equal(was, node);
-    });
-  }
-
-  private order({ base, mine, theirs }: Versions, kept: ReadonlyMap<string, Node>): string[] {
-    const wanted = new Set(kept.keys());
-    const [was, my, their] = [base, mine, theirs].map((version) => [...childrenOf(version).keys()]) as [
-      string[],
-      string[],
-      string[],
-    ];
-    const [inMine, inTheirs] = [new Set(my), new Set(their)];
-    const common = new Set(was.filter((key) => inMine.has(key) && inTheirs.has(key)));
-    const ofCommon = (order: readonly string[]) => order.filter((key) => common.has(key));
-    const [wasOrder, myOrder, theirOrder] = [ofCommon(was), ofCommon(my), ofCommon(their)];
-    const mineMoved = !sameOrder(wasOrder, myOrder);
-    const theirsMoved = !sameOrder(wasOrder, theirOrder);
-    if (mineMoved && theirsMoved && !sameOrder(myOrder, theirOrder) && ORDERED.has(mine?.name ?? '')) {
-      this.conflict(mine as Element, {}, wasOrder.map(idOfKey), myOrder.map(idOfKey), theirOrder.map(idOfKey));
-    }
-    const [first, second] = mineMoved && (this.preferMine || !theirsMoved) ? [my, their] : [their, my];
-    return interleaved(first, second, wanted);
-  }
-
-  private conflict(at: Element, more: Pick<Conflict, 'attribute'>, base: Side, mine: Side, theirs: Side): void {
-    this.conflicts.push({ path: pathOf(at), id: nearestId(at), ...more, base, mine, theirs });
+  private each<T>(read: (version: Version) => T): Versions<T> {
+    const { base, mine, theirs } = this.versions;
+    return { base: read(base), mine: read(mine), theirs: read(theirs) };
   }
 }
 
-const samePlace = (a: Element, b: Element): boolean =>
-  a.parent === b.parent || (a.parent !== null && b.parent !== null && pathOf(a.parent) === pathOf(b.parent));
+/** Children other than comments and attribute sets. */
+const memberKeys = (version: Version, key: string): string[] =>
+  childKeys(version, key).filter((child) => {
+    const element = elementAt(version, child);
+    return element !== undefined && !isCollection(element);
+  });
 
-const idOfKey = (key: string): string => key.split('@')[1] ?? key;
+function placeOf(element: Element | undefined): string | undefined {
+  const parent = element?.parent;
+  return parent ? `in ${parent.name} ${parent.id ?? ''}`.trimEnd() : undefined;
+}
+
+/** Can two elements that were created independently be merged part by part? */
+function isBlendable(mine: Element, theirs: Element): boolean {
+  if (mine.name === 'node' || (isCollection(mine) && isCollection(theirs))) return true;
+  const areLeaves = mine.children.length + theirs.children.length === 0;
+  return areLeaves && sameOrder(mine.attributeNames().sort(), theirs.attributeNames().sort());
+}
+
+/** The references that a version has and its base does not: the referring element, by target id. */
+function addedReferences(base: Version, version: Version): Map<string, Element> {
+  const found = new Map<string, Element>();
+  for (const [key, { node }] of version) {
+    if (node.kind !== 'element') continue;
+    for (const target of targetsOf(node)) {
+      const before = elementAt(base, key);
+      if (!before || !targetsOf(before).includes(target)) found.set(target, node);
+    }
+  }
+  return found;
+}

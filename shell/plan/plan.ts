@@ -1,7 +1,8 @@
-import type { Element } from '../../cib/xml/element.js';
+import { type Element, equal } from '../../cib/xml/element.js';
 import type { ConfiguredObject } from '../../tools/configuration/objects.js';
 import { objectKey } from '../../tools/configuration/objects.js';
 import { list, maybe, object, oneOf, type Shape, text } from '../answer/shape.js';
+import { type Paint, PLAIN } from '../syntax/paint.js';
 import { ConfigurationPrinter } from '../syntax/printer.js';
 
 /** What becomes of one object. */
@@ -46,6 +47,7 @@ export async function planOf(before: Element, after: Element, secret?: RegExp): 
     ...gone.map((object) => planned(object, old.text(object), undefined)),
     ...made.sorted().flatMap((object) => {
       const was = known.get(objectKey(object));
+      if (was && equal(was.element, object.element)) return [];
       const [earlier, text] = [was && old.text(was), made.text(object)];
       return earlier === text ? [] : [planned(object, earlier, text)];
     }),
@@ -58,8 +60,13 @@ const linesOf = (text: string | undefined): string[] => text?.split(/ \\\n|\n/) 
 const MARKS = { create: '+', update: '~', delete: '-' } as const;
 
 /** For people: what goes is marked -, what comes +. */
-export const planText = (changes: readonly PlannedChange[]): string =>
-  changes
-    .map(({ change, kind, id, lines }) => [`${MARKS[change]} ${kind} ${id}`, ...lines.map((line) => `    ${line}`)])
-    .flatMap((lines) => lines.map((line) => `${line}\n`))
+export function planText(changes: readonly PlannedChange[], { state, id: heading }: Paint = PLAIN): string {
+  const colored = (line: string): string => (line.startsWith('+') ? state.ok(line) : state.error(line));
+  return changes
+    .flatMap(({ change, kind, id, lines }) => [
+      heading(`${MARKS[change]} ${kind} ${id}`),
+      ...lines.map((line) => `    ${colored(line)}`),
+    ])
+    .map((line) => `${line}\n`)
     .join('');
+}

@@ -1,5 +1,5 @@
 import { childrenOf, interleaved, sameOrder } from '../../cib/merge/children.js';
-import { ORDERED } from '../../cib/merge/merge.js';
+import { ORDERED } from '../../cib/merge/order.js';
 import type { Element, Node } from '../../cib/xml/element.js';
 import { ATTRIBUTE_SETS } from '../../tools/configuration/elements.js';
 import { DEFAULT_ATTRIBUTES } from '../../tools/configuration/objects.js';

@@ -24,6 +24,7 @@ export function processConsole(env: Environment, display: Display | undefined): 
   return {
     ...base,
     ask,
+    prompt: (question) => prompt(question, /\S/),
     runInTerminal,
     page,
     get rows() {
@@ -33,15 +34,18 @@ export function processConsole(env: Environment, display: Display | undefined): 
 }
 
 async function ask(question: string): Promise<boolean> {
+  return /^\s*y/i.test((await prompt(question, /^\s*[yn]/i)) ?? '');
+}
+
+/** Ask until the answer matches. @returns undefined after Ctrl-C, or if the terminal has gone */
+async function prompt(question: string, expected: RegExp): Promise<string | undefined> {
   const { Editor } = await import('./editor/editor.js');
   const editor = new Editor(process.stdin, process.stdout);
   try {
     for (;;) {
       const answer = await editor.read(question);
-      // The terminal has gone, or Ctrl-C: neither is a yes.
-      if (typeof answer === 'string') return false;
-      const [first] = answer.line.trim().toLowerCase();
-      if (first === 'y' || first === 'n') return first === 'y';
+      if (typeof answer === 'string') return undefined;
+      if (expected.test(answer.line)) return answer.line;
     }
   } finally {
     editor.close();

@@ -144,3 +144,16 @@ export const inDisplayOrder = (
   objects: readonly ConfiguredObject[],
   among: CompareObjects = byId,
 ): ConfiguredObject[] => [...objects].sort((a, b) => a.kind.rank - b.kind.rank || among(a, b));
+
+/** The innermost object that an element is part of. */
+export function enclosingObject(part: Element): ConfiguredObject | undefined {
+  for (let element: Element | null = part; element; element = element.parent) {
+    const kind = kindOf(element);
+    if (kind) return { kind, id: idOf(kind, element), element };
+  }
+  return undefined;
+}
+
+/** An object as messages name it: `primitive vip`, `node alpha`. */
+export const objectName = ({ kind, id, element }: ConfiguredObject): string =>
+  `${kind.name} ${element.get('uname') ?? id}`;

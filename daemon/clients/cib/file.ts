@@ -54,16 +54,24 @@ export class FileClient implements CibClient {
 
   async call(request: Request): Promise<Reply> {
     if (isChange(request.operation)) return this.change(request);
+    await this.refresh();
     const { output, version } = await this.perform(request);
     return { output: output?.clone(), version };
   }
 
   async queryText(request: Request): Promise<string> {
+    await this.refresh();
     const { output } = await this.perform(request);
     return output ? serializePretty(output) : '';
   }
 
   async close(): Promise<void> {}
+
+  /** Other tools edit a shadow copy while a shell has it open. */
+  private async refresh(): Promise<void> {
+    if (this.backend !== 'shadow' || stampOf(this.location) === this.loaded.stamp) return;
+    this.loaded = await read(this.location);
+  }
 
   private async change(request: Request): Promise<Reply> {
     try {

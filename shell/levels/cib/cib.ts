@@ -1,8 +1,11 @@
+import { CONFIRM } from '../configure/confirm.js';
 import { level } from '../define.js';
+import { COMMIT, REBASE } from './commit.js';
 import { LOG } from './log.js';
 import { DISMISS, REDO } from './redo.js';
-import { COMMIT, DELETE, IMPORT, LIST, NEW, RESET, USE } from './shadows.js';
+import { DELETE, IMPORT, NEW, RESET, USE } from './shadows.js';
 import { DIFF, SHOW } from './show.js';
+import { LIST, STATUS } from './status.js';
 import { UNDO } from './undo.js';
 
 export const CIB = level({
@@ -13,7 +16,10 @@ export const CIB = level({
     NEW,
     USE,
     RESET,
+    STATUS,
+    REBASE,
     COMMIT,
+    CONFIRM,
     DIFF,
     LIST,
     DELETE,

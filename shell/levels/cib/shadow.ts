@@ -1,4 +1,8 @@
+import { accessSync } from 'node:fs';
 import { CibError } from '../../../cib/result/error.js';
+import type { CibClient } from '../../../daemon/clients/cib/client.js';
+import { shadowFile } from '../../../daemon/clients/cib/shadow.js';
+import type { Shadow } from '../../../tools/configuration/shadow/store.js';
 import { fromWorld } from '../../grammar/expectation.js';
 import type { Session } from '../../session.js';
 import { runTool } from '../../tool.js';
@@ -20,10 +24,39 @@ export function checkNewName(name: string): string {
   return checkName(name);
 }
 
-/** The environment without a shadow copy: the CIB that copies are made of and committed to. */
-export function realEnvironment({ env }: Session): Session['env'] {
-  const { CIB_shadow: _, ...rest } = env;
-  return rest;
+/** Work on the CIB that copies are made from and committed to, even while a copy is in use. */
+export async function withCluster<T>(session: Session, use: (client: CibClient) => Promise<T>): Promise<T> {
+  const client = await session.openCib({ ...session.env, CIB_shadow: undefined });
+  try {
+    return await use(client);
+  } finally {
+    await client.close();
+  }
+}
+
+/** Read the named shadow copy, or the one in use. */
+export async function readShadow(session: Session, name = session.env['CIB_shadow']): Promise<Shadow> {
+  if (!name) throw new CibError('EINVAL', 'no shadow copy is in use: name one (`cib list` shows them)');
+  mustExist(checkName(name), session);
+  const { ShadowStore } = await import('../../../tools/configuration/shadow/store.js');
+  return new ShadowStore(name, session.env).read();
+}
+
+/** Go over to another CIB. A copy without a name is of no use once it is left. */
+export async function leaveFor(session: Session, other: string | undefined): Promise<void> {
+  const name = session.env['CIB_shadow'];
+  await session.useShadow(other);
+  if (!session.temporaryShadow || !name || name === other) return;
+  session.temporaryShadow = false;
+  await crmShadow(session, ['--delete', name, '--force'], `failed to delete ${name} shadow CIB`);
+}
+
+export function mustExist(name: string, { env }: Session): void {
+  try {
+    accessSync(shadowFile(name, env));
+  } catch {
+    throw new CibError('ENXIO', `${name}: no such shadow CIB`);
+  }
 }
 
 /** Run `crm_shadow` in this process. @returns what it printed @throws CibError with what it complained of */

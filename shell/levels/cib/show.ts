@@ -8,12 +8,14 @@ import { list, text } from '../../answer/shape.js';
 import { choice, optional, sequence, word } from '../../grammar/argument.js';
 import { free } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
+import { planOf, planText } from '../../plan/plan.js';
 import type { Session } from '../../session.js';
 import { ConfigurationPrinter, showAll } from '../../syntax/printer.js';
 import { CONFIGURATION, type Described, definitions, described, describedCib } from '../description.js';
 import { secretNames } from '../secrets.js';
 import { journalOf } from './log.js';
 import { crmShadow } from './shadow.js';
+import { commitPreview } from './status.js';
 
 const REVISION = free('<revision>');
 export const SHOW = command({
@@ -53,17 +55,23 @@ async function currentOf(session: Session): Promise<Element> {
 export const DIFF = command({
   name: 'diff',
   summary: 'Show what differs between two revisions, or between the shadow copy in use and the cluster',
-  help: 'With one revision, what has changed since. With none, what the shadow copy in use would change.',
+  help: 'With one revision, what has changed since. With none, a terminal shows what committing the shadow copy in use would change, in crm syntax; a pipe gets the XML differences between the cluster and the copy.',
   examples: ['diff', 'diff 0.12.0', 'diff 0.12.0 0.15.0'],
   grammar: sequence({ from: optional(word(REVISION)), to: optional(word(REVISION)) }),
   async run({ from, to }, session) {
     if (from === undefined) {
-      const text = await crmShadow(session, ['--diff'], 'there is no shadow copy to compare');
+      const text = session.isOnTerminal
+        ? await commitPreview(session)
+        : await crmShadow(session, ['--diff'], 'there is no shadow copy to compare');
       return { value: text.split('\n').slice(0, -1) };
     }
     const client = await journalOf(session);
     const before = await configurationAt(client, from);
     const after = to === undefined ? withoutStatus(await currentOf(session)) : await configurationAt(client, to);
+    if (session.isOnTerminal) {
+      const text = planText(await planOf(before, after, await secretNames(session)), session.console.paint);
+      return { value: text.split('\n').slice(0, -1) };
+    }
     return { value: describePatchset(diff(before, after, { ignoreVersion: true })) };
   },
   output: list('line', text(), 'Lines that describe the patchset'),

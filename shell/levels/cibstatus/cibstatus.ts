@@ -4,6 +4,7 @@ import type { Element } from '../../../cib/xml/element.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
 import { writeDurably } from '../../../daemon/host/fs/write.js';
 import { isYes } from '../../../tools/configuration/boolean.js';
+import { ShadowStore } from '../../../tools/configuration/shadow/store.js';
 import { ELEMENT, Elements, elements } from '../../answer/elements.js';
 import { either, flag, list, object, text } from '../../answer/shape.js';
 import { SIMULATION_OUTPUT } from '../../answer/tools.js';
@@ -60,7 +61,9 @@ const SAVE = command({
       cib.child('status')?.remove();
       cib.append(changed.child('status') as Element);
     }
-    writeDurably(path, serializePretty(cib));
+    if (cib === changed && target.startsWith('shadow:')) {
+      await new ShadowStore(target.slice('shadow:'.length), session.env).write(serializePretty(cib), undefined);
+    } else writeDurably(path, serializePretty(cib));
     return undefined;
   },
 });

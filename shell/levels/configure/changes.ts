@@ -28,6 +28,7 @@ export const CHANGES = command({
     patch: maybe(list('line', text(), 'Lines that describe the patchset')),
   }),
   render: {
-    text: ({ changes, patch = [] }) => (changes ? planText(changes) : patch.map((line) => `${line}\n`).join('')),
+    text: ({ changes, patch = [] }, { console }) =>
+      changes ? planText(changes, console.paint) : patch.map((line) => `${line}\n`).join(''),
   },
 });

@@ -1,17 +1,13 @@
 import { CibError } from '../../../cib/result/error.js';
-import type { CommitOptions } from '../../../tools/configuration/workspace/commit.js';
 import type { Grammar } from '../../grammar/argument.js';
-import { free } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
 import { report } from '../../report.js';
 import type { Session } from '../../session.js';
+import { type CommitWords, checkConfirmable, commitWords, sayDeadline } from '../commit-words.js';
 import { impactNow, isWanted, verifyAsSet } from '../edits.js';
+import { secretNames } from '../secrets.js';
 
-const MINUTE = 60_000;
-
-interface CommitRequest extends Pick<CommitOptions, 'prefer' | 'confirmWithin'> {
-  /** Whatever is found to be wrong. */
-  readonly force: boolean;
+interface CommitRequest extends CommitWords {
   /** Whatever it interrupts. */
   readonly agreed?: boolean;
 }
@@ -38,10 +34,7 @@ export async function commitEdits(session: Session, request: CommitRequest): Pro
   }
   session.dropWorkspace();
   if (workspace.isResumed) await forgetDraft(session);
-  const { confirmWithin } = request;
-  if (confirmWithin !== undefined) {
-    session.say('info', `taken back in ${confirmWithin / MINUTE} minutes, unless you \`confirm\``);
-  }
+  sayDeadline(session, request);
   return true;
 }
 
@@ -76,17 +69,15 @@ async function isAgreed(session: Session, { force, agreed }: CommitRequest): Pro
 }
 
 async function tell(session: Session, error: CibError): Promise<void> {
-  const { MergeConflict, reportConflicts, reportText } = await import(
-    '../../../tools/configuration/workspace/merge-conflict.js'
-  );
+  const { MergeConflict, describeConflicts } = await import('../../../tools/configuration/workspace/merge-conflict.js');
   if (!(error instanceof MergeConflict)) {
     report(session, error);
     return;
   }
   const { base } = await session.workspace();
-  const conflicts = await reportConflicts(await session.cib(), base, error);
+  const conflicts = await describeConflicts(await session.cib(), base, error.conflicts, await secretNames(session));
   session.say('error', error.message);
-  for (const conflict of conflicts) session.say('error', reportText(conflict));
+  for (const conflict of conflicts) session.say('error', conflict);
   session.say('info', '`commit mine` or `commit theirs` settles it; what is not in conflict is merged');
 }
 
@@ -94,25 +85,7 @@ const WORDS = ['force', 'replace', 'mine', 'theirs', 'confirm'];
 
 const REQUEST: Grammar<CommitRequest> = {
   usage: '[force] [replace] [mine|theirs] [confirm [<minutes>]]',
-  read(reader, session) {
-    let [force, prefer, confirmWithin]: [boolean, CommitRequest['prefer'], number | undefined] = [
-      session.options.force,
-      undefined,
-      undefined,
-    ];
-    const given = new Set<string>();
-    for (;;) {
-      const word = reader.keyword(...WORDS.filter((name) => !given.has(name)));
-      if (word !== undefined) given.add(word);
-      if (word === undefined) return { force, prefer, confirmWithin };
-      if (word === 'force') force = true;
-      if (word === 'mine' || word === 'theirs') prefer = word;
-      if (word !== 'confirm') continue;
-      const minutes = reader.take(/\d+(\.\d+)?/, free('<minutes>'))?.[0] ?? '10';
-      if (!(Number(minutes) > 0)) reader.fail('Expected a number of minutes', reader.at - 1);
-      confirmWithin = Number(minutes) * MINUTE;
-    }
-  },
+  read: (reader, session) => commitWords(reader, session, WORDS),
 };
 
 export const COMMIT = command({
@@ -123,9 +96,7 @@ export const COMMIT = command({
   grammar: REQUEST,
   waits: true,
   async run(request, session) {
-    if (request.confirmWithin !== undefined && (await session.cib()).backend !== 'live') {
-      throw new CibError('ENOTSUP', 'only a running cluster takes changes back by itself');
-    }
+    checkConfirmable(await session.cib(), request);
     return (await commitEdits(session, request)) ? undefined : { failed: true };
   },
 });

@@ -1,13 +1,17 @@
+import { CibError } from '../../../cib/result/error.js';
 import { nothing } from '../../grammar/argument.js';
 import { command } from '../../level.js';
+import { withCluster } from '../cib/shadow.js';
 
 export const CONFIRM = command({
   name: 'confirm',
-  summary: 'Let a change stay that was committed with `commit confirm`',
+  summary: 'Confirm a `commit confirm`, so that it is not rolled back',
   grammar: nothing,
-  needsLive: true,
   async run(_, session) {
-    await (await session.cib()).call({ operation: 'confirm' });
+    await withCluster(session, (client) => {
+      if (client.backend !== 'live') throw new CibError('ENOTCONN', 'this needs a running cluster');
+      return client.call({ operation: 'confirm' });
+    });
     return { messages: [{ level: 'info', text: 'confirmed: the change stays' }] };
   },
 });

@@ -1,8 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import { parseDocument } from '../../../cib/xml/parse.js';
-import { shadowFile } from '../../../daemon/clients/cib/shadow.js';
 import { readText } from '../../../daemon/host/fs/text.js';
-import { writeDurably } from '../../../daemon/host/fs/write.js';
+import { ShadowStore } from '../../../tools/configuration/shadow/store.js';
 import { type Explorer, numberOf } from '../../../tools/report/history/explorer.js';
 import { attributesOf, shortName, type Transition } from '../../../tools/report/history/scan.js';
 import { storyLine } from '../../../tools/report/history/story.js';
@@ -251,7 +250,7 @@ async function showDot(session: Session, { path }: Transition): Promise<undefine
 
 async function save(session: Session, { path, file }: Transition, name = shortName(file)): Promise<CommandResult> {
   if (!/^[\w.-]+$/.test(name)) throw new CibError('EINVAL', `Bad filename: ${name}`);
-  writeDurably(shadowFile(name, session.env), await readText(path));
+  await new ShadowStore(name, session.env).write(await readText(path), undefined);
   return remarks(`transition ${path} saved to shadow ${name}`);
 }
 

@@ -35,7 +35,7 @@ const CLEAN: readonly (readonly [name: string, base: string, mine: string, their
     r(p('a', ' x="1" y="1"')),
   ],
   ['an attribute goes', r(p('a', ' x="0"')), r(p('a')), r(p('a', ' x="0" y="1"')), r(p('a', ' y="1"'))],
-  ['additions of both', r(p('a')), r(p('a') + p('m')), r(p('a') + p('t')), r(p('a') + p('m') + p('t'))],
+  ['additions of both', r(p('a')), r(p('a') + p('m')), r(p('a') + p('t')), r(p('a') + p('t') + p('m'))],
   ['a deletion', r(p('a') + p('b')), r(p('b')), r(p('a') + p('b', ' x="1"')), r(p('b', ' x="1"'))],
   ['a deletion of both', r(p('a') + p('b')), r(p('b')), r(p('b')), r(p('b'))],
   [

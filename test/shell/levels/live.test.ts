@@ -128,14 +128,14 @@ t.test('a cluster has a history', async (t) => {
     await other.session.disconnect();
     output();
     t.notOk(await run('commit'));
-    t.match(output(), /batch-limit value: was \(none\), mine is 5, theirs is 6 \(\S+ by 'crm.*' on \d{4}-/);
+    t.match(output(), /batch-limit value: was not set, mine is 5, theirs is 6 \(\S+ by 'crm.*' on \d{4}-/);
     t.ok(await run('commit mine', 'cd /', 'configure get_property batch-limit'));
     t.match(output(), /^5$/m);
   });
 
   t.test('a change may want to be confirmed', async (t) => {
     t.ok(await run('configure', 'property batch-limit=7', 'commit confirm 0.5'));
-    t.match(output(), 'taken back in 0.5 minutes');
+    t.match(output(), 'rolled back in 0.5 minutes');
     t.ok(await run('property batch-limit=8'));
     t.notOk(await run('commit confirm 1'));
     t.match(output(), 'another change waits to be confirmed');

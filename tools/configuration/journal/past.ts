@@ -1,11 +1,24 @@
 import { applyPatch } from '../../../cib/patch/apply.js';
-import { readPatchset } from '../../../cib/patch/patchset.js';
+import { readPatchset, VERSION_ATTRIBUTES } from '../../../cib/patch/patchset.js';
 import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
-import type { JournalEntry, LiveClient } from '../../../daemon/clients/cib/client.js';
+import type { CibClient, JournalEntry, LiveClient } from '../../../daemon/clients/cib/client.js';
 
 export const revisionOf = (version: JournalEntry['to']): string => Object.values(version).join('.');
+
+export const revisionIn = (cib: Element): string => VERSION_ATTRIBUTES.map((name) => cib.get(name) ?? '0').join('.');
+
+/** Configuration changes after a revision. Empty for a file, and for a user whom ACLs deny the journal. */
+export async function changesSince(client: CibClient, since: string): Promise<readonly JournalEntry[]> {
+  if (client.backend !== 'live') return [];
+  try {
+    return await (client as LiveClient).history({ since, configuration: true });
+  } catch (error) {
+    if (error instanceof CibError && error.code === 'EACCES') return [];
+    throw error;
+  }
+}
 
 /**
  * The configuration as it was at a revision: the current one, with what came later taken back. There
@@ -19,7 +32,7 @@ export async function configurationAt(client: LiveClient, revision: string): Pro
   const at = entries.findIndex(({ to }) => revisionOf(to) === revision);
   const first = entries[0];
   const before = first !== undefined && revisionOf(first.from) === revision;
-  const now = ['admin_epoch', 'epoch', 'num_updates'].map((name) => current.get(name) ?? '0').join('.');
+  const now = revisionIn(current);
   if (at < 0 && !before && now !== revision) {
     throw new CibError('ENXIO', `there is no revision ${revision} in the history`);
   }

@@ -1,11 +1,11 @@
-import { mergeThreeWay } from '../../../cib/merge/merge.js';
-import type { CallOptions } from '../../../cib/operations/request.js';
+import type { CallOptions, Request, Version } from '../../../cib/operations/request.js';
 import { diff } from '../../../cib/patch/diff.js';
-import { type Patchset, writePatchset } from '../../../cib/patch/patchset.js';
+import { type PatchChange, type Patchset, writePatchset } from '../../../cib/patch/patchset.js';
 import { BOOKKEEPING, rebase } from '../../../cib/patch/rebase.js';
 import { CibError } from '../../../cib/result/error.js';
-import { Element, equal } from '../../../cib/xml/element.js';
+import { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../../daemon/clients/cib/client.js';
+import { configurationOf, mergeConfigurations } from './merge.js';
 import { MergeConflict } from './merge-conflict.js';
 import { Workspace } from './workspace.js';
 
@@ -26,7 +26,7 @@ const pathsOf = ({ changes }: Patchset): string[] =>
   });
 
 /** How often to start over when the CIB changes between reading and writing it. */
-const TRIES = 10;
+const TRIES = 50;
 
 export interface CommitOptions {
   /** Whose version it is to be where others changed the same. */
@@ -39,18 +39,57 @@ export interface CommitOptions {
 /**
  * Write the edits to the CIB as one change. What others changed meanwhile is merged with them, element
  * by element; changes of status never stand in the way.
- * @returns false if there was nothing to write
+ * @returns the new version, or undefined if there was nothing to write
  * @throws MergeConflict if others changed the same, and no side is preferred
  */
 export async function commit(
   client: CibClient,
   { base, cib }: Pick<Workspace, 'base' | 'cib'>,
   { prefer, confirmWithin, call }: CommitOptions = {},
-): Promise<boolean> {
-  return writing(client, configurationIn, (current) => {
-    const patch = diff(current, mergedInto(current, base, cib, prefer), { exact: true });
-    return isEmpty(patch) ? undefined : { input: writePatchset(patch), confirmWithin, options: call };
+): Promise<Version | undefined> {
+  return retrying(async () => {
+    // If the configuration changes between these queries, the patch is for an old version and is refused.
+    const { output: root, version } = await client.call({ operation: 'query', options: { noChildren: true } });
+    const { output: configuration } = await client.call({ operation: 'query', section: 'configuration' });
+    const current = (root as Element).cloneShallow();
+    if (configuration) current.append(configuration);
+    const wanted = withBookkeepingOf(current, mergeConfigurations(base, cib, current, prefer));
+    const { changes } = diff(current, wanted, { exact: true });
+    return changes.length === 0 ? undefined : patchAt(client, version, changes, { confirmWithin, options: call });
   });
+}
+
+/**
+ * Apply changes if the configuration is still that of a version.
+ * @throws CibError `old_data` or `diff_failed` if it is not
+ */
+async function patchAt(
+  client: CibClient,
+  { adminEpoch, epoch, numUpdates }: Version,
+  changes: Patchset['changes'],
+  terms: Pick<Request, 'confirmWithin' | 'options'>,
+): Promise<Version> {
+  try {
+    const input = writePatchset({
+      source: [adminEpoch, epoch, numUpdates],
+      target: [adminEpoch, epoch + 1, 0],
+      changes,
+    });
+    return (await client.call({ operation: 'patch', input, ...terms })).version;
+  } catch (error) {
+    if (!isOutdated(error) || changes.some(({ path }) => !path.startsWith('/cib/configuration'))) throw error;
+  }
+  // A patchset is also tied to the status, which a busy cluster updates faster than we could retry.
+  const guard = `/cib[@admin_epoch='${adminEpoch}'][@epoch='${epoch}']`;
+  const requests: Request[] = [
+    { operation: 'modify', xpath: guard, input: new Element('cib') },
+    { operation: 'patch', input: writePatchset({ changes }) },
+  ];
+  try {
+    return (await client.call({ operation: 'transaction', requests, ...terms })).version;
+  } catch (error) {
+    throw error instanceof CibError && error.code === 'ENXIO' ? new CibError('old_data') : error;
+  }
 }
 
 /**
@@ -58,7 +97,7 @@ export async function commit(
  * @throws MergeConflict if that has something else in the places that were edited
  */
 export function takenOver({ base, cib, changed }: Workspace, other: Element): Workspace {
-  const result = merged(base, cib, configurationOf(other), undefined);
+  const result = mergeConfigurations(base, cib, other);
   const edited = result.cloneShallow();
   const configuration = result.child('configuration');
   if (configuration) edited.append(configuration.clone());
@@ -66,48 +105,13 @@ export function takenOver({ base, cib, changed }: Workspace, other: Element): Wo
   return Workspace.resumed(other, edited, [...changed]);
 }
 
-/** Nothing but the version is changed. */
-const isEmpty = ({ changes }: Patchset): boolean =>
-  changes.every(
-    (change) =>
-      change.operation === 'modify' &&
-      change.path === '/cib' &&
-      change.attributes.every(({ name }) => BOOKKEEPING.has(name)),
-  );
-
-/** The CIB as it is to be: a copy of the current one with the edits merged in. */
-function mergedInto(current: Element, base: Element, mine: Element, prefer: CommitOptions['prefer']): Element {
-  const result = merged(base, mine, configurationOf(current), prefer);
+/** A merged CIB with the version and last writer of the current one: ACL users may not write those. */
+function withBookkeepingOf(current: Element, merged: Element): Element {
   const wanted = current.cloneShallow();
-  for (const name of wanted.attributeNames()) if (!result.has(name) && !BOOKKEEPING.has(name)) wanted.unset(name);
-  for (const [name, value] of result.attributes()) if (!BOOKKEEPING.has(name)) wanted.set(name, value);
-  const configuration = result.child('configuration');
-  // Shared with what they come from: nothing of it is changed here.
-  for (const child of current.children) {
-    if (child.kind !== 'element' || child.name !== 'configuration') wanted.children.push(child);
-    else if (configuration) wanted.children.push(configuration);
-  }
-  // A patchset tied to a version has to lead to a newer one; performing it then raises the epoch.
-  return wanted.set('num_updates', String(Number(current.get('num_updates') ?? 0) + 1));
-}
-
-function merged(base: Element, mine: Element, theirs: Element, prefer: CommitOptions['prefer']): Element {
-  // Nobody changed the configuration meanwhile: mine is what is wanted.
-  if (unchanged(base, theirs)) return mine;
-  const { element, conflicts } = mergeThreeWay(configurationOf(base), configurationOf(mine), theirs, {
-    ignored: BOOKKEEPING,
-    ...(prefer ? { prefer } : {}),
-  });
-  if (conflicts.length > 0 && !prefer) throw new MergeConflict(conflicts);
-  return element;
-}
-
-/** The same configuration, and nothing said of it in the root but who wrote it. */
-function unchanged(before: Element, after: Element): boolean {
-  const [left, right] = [before.child('configuration'), after.child('configuration')];
-  const names = new Set([...before.attributeNames(), ...after.attributeNames()]);
-  for (const name of names) if (!BOOKKEEPING.has(name) && before.get(name) !== after.get(name)) return false;
-  return left !== undefined && right !== undefined && equal(left, right);
+  for (const name of wanted.attributeNames()) if (!merged.has(name) && !BOOKKEEPING.has(name)) wanted.unset(name);
+  for (const [name, value] of merged.attributes()) if (!BOOKKEEPING.has(name)) wanted.set(name, value);
+  wanted.children.push(...configurationOf(merged).children);
+  return wanted;
 }
 
 /**
@@ -120,56 +124,40 @@ export async function writeChange(
   change: Patchset,
   since: (current: Element) => readonly Patchset[],
 ): Promise<void> {
-  await writing(client, wholeOf, (current) => {
+  await retrying(async () => {
+    const { output, version } = await client.call({ operation: 'query' });
+    const current = output as Element;
     for (const theirs of since(current)) {
       const path = conflict(change, theirs);
-      if (path === undefined) continue;
-      throw new CibError('old_data', `the CIB was changed in the same place by someone else: ${path}`);
+      if (path !== undefined) throw new Overlap(path);
     }
-    return { input: writePatchset(rebase(current, change)) };
+    const changes = rebase(current, change).changes.filter((each) => !isBookkeeping(each));
+    await patchAt(client, version, changes, {});
   });
 }
 
-interface Write {
-  readonly input: Element;
-  readonly confirmWithin?: number | undefined;
-  readonly options?: CallOptions | undefined;
-}
+const isBookkeeping = (change: PatchChange): boolean =>
+  change.operation === 'modify' &&
+  change.path === '/cib' &&
+  change.attributes.every(({ name }) => BOOKKEEPING.has(name));
 
-type Read = (client: CibClient) => Promise<Element>;
-
-const wholeOf: Read = async (client) => (await client.call({ operation: 'query' })).output as Element;
-
-/**
- * The CIB without its status, which may be much larger than all the rest. If it moves on between the
- * two queries, the patch is for a version that is no more, and is refused.
- */
-const configurationIn: Read = async (client) => {
-  const { output } = await client.call({ operation: 'query', options: { noChildren: true } });
-  const { output: configuration } = await client.call({ operation: 'query', section: 'configuration' });
-  const cib = (output as Element).cloneShallow();
-  if (configuration) cib.append(configuration);
-  return cib;
-};
-
-/** Read the CIB and write a patch made for it, again if it changes in between. @returns false if none was to be written */
-async function writing(client: CibClient, read: Read, make: (current: Element) => Write | undefined): Promise<boolean> {
-  for (let tries = 1; ; tries++) {
-    const write = make(await read(client));
-    if (!write) return false;
-    try {
-      await client.call({ operation: 'patch', ...write });
-      return true;
-    } catch (error) {
-      const moved = error instanceof CibError && (error.code === 'old_data' || error.code === 'diff_failed');
-      if (!moved || tries === TRIES) throw error;
-    }
+class Overlap extends CibError {
+  constructor(path: string) {
+    super('old_data', `the CIB was changed in the same place by someone else: ${path}`);
   }
 }
 
-function configurationOf(cib: Element): Element {
-  const copy = cib.cloneShallow();
-  const configuration = cib.child('configuration');
-  if (configuration) copy.children.push(configuration);
-  return copy;
+const isOutdated = (error: unknown): boolean =>
+  error instanceof CibError && (error.code === 'old_data' || error.code === 'diff_failed');
+
+/** Repeat a read and a write while the CIB changes between the two. */
+async function retrying<T>(attempt: () => Promise<T>): Promise<T> {
+  for (let tries = 1; ; tries++) {
+    try {
+      return await attempt();
+    } catch (error) {
+      const isConflict = error instanceof MergeConflict || error instanceof Overlap;
+      if (isConflict || !isOutdated(error) || tries === TRIES) throw error;
+    }
+  }
 }

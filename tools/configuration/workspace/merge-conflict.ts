@@ -1,9 +1,14 @@
 import type { Conflict, Side } from '../../../cib/merge/conflict.js';
+import { isCollection } from '../../../cib/merge/settings.js';
+import { REFERENCE_ELEMENTS } from '../../../cib/references/targets.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { serialize } from '../../../cib/xml/serialize.js';
-import type { CibClient, JournalEntry, LiveClient } from '../../../daemon/clients/cib/client.js';
+import type { CibClient, JournalEntry } from '../../../daemon/clients/cib/client.js';
+import { CONTAINERS, MEMBERS } from '../elements.js';
 import { changedIds } from '../journal/changed-ids.js';
+import { changesSince, revisionIn } from '../journal/past.js';
+import { enclosingObject, objectName } from '../objects.js';
+import { HIDDEN } from './hidden.js';
 
 /** Others changed what the edits change, too. */
 export class MergeConflict extends CibError {
@@ -17,18 +22,6 @@ export class MergeConflict extends CibError {
   }
 }
 
-/** One conflict as plain data. */
-export interface ConflictReport {
-  readonly path: string;
-  readonly id: string | undefined;
-  readonly attribute: string | undefined;
-  readonly base: string | undefined;
-  readonly mine: string | undefined;
-  readonly theirs: string | undefined;
-  /** Who changed it last, where there is a journal. */
-  readonly by?: Author;
-}
-
 export interface Author {
   readonly user: string;
   /** Command line, or the client's name. */
@@ -38,26 +31,34 @@ export interface Author {
   readonly revision: string;
 }
 
-/** Conflicts with who changed what is theirs. */
-export async function reportConflicts(
+/**
+ * A line for each conflict: the object, both values and, if the journal is readable, who changed theirs when.
+ * @param secret names of attributes whose values are hidden
+ */
+export async function describeConflicts(
   client: CibClient,
   base: Element,
-  { conflicts }: MergeConflict,
-): Promise<ConflictReport[]> {
-  const since = ['admin_epoch', 'epoch', 'num_updates'].map((name) => base.get(name) ?? '0').join('.');
-  const journal = client.backend === 'live' ? await (client as LiveClient).history({ since }) : [];
+  conflicts: readonly Conflict[],
+  secret?: RegExp,
+): Promise<string[]> {
+  const journal = await changesSince(client, revisionIn(base));
   return conflicts.map((conflict) => {
-    const entry = journal.findLast((change) => conflict.id !== undefined && changedIds(change).has(conflict.id));
-    return {
-      path: conflict.path,
-      id: conflict.id,
-      attribute: conflict.attribute,
-      base: sideText(conflict.base),
-      mine: sideText(conflict.mine),
-      theirs: sideText(conflict.theirs),
-      ...(entry ? { by: authorOf(entry) } : {}),
-    };
+    const ids = idsInvolved(conflict);
+    const entry = journal.findLast((change) => ids.some((id) => changedIds(change).has(id)));
+    return conflictText(conflict, secret) + (entry ? ` (${authorText(authorOf(entry))})` : '');
   });
+}
+
+/** The ids under which the journal may have recorded their side of a conflict. */
+function idsInvolved({ id, attribute, base, theirs, referrer }: Conflict): string[] {
+  const idsIn = (side: Side): readonly (string | undefined)[] => {
+    if (side === undefined || typeof side === 'string') return [];
+    return 'kind' in side ? [...side.walk()].map((part) => part.id) : side;
+  };
+  const ids = [id, ...idsIn(base), ...idsIn(theirs), ...idsIn(referrer)];
+  if (theirs === undefined && attribute === undefined)
+    ids.push(typeof base === 'object' && 'kind' in base ? base.parent?.id : undefined);
+  return ids.filter((each) => each !== undefined);
 }
 
 export const authorOf = ({ user, client, command, time, to }: JournalEntry): Author => ({
@@ -70,17 +71,37 @@ export const authorOf = ({ user, client, command, time, to }: JournalEntry): Aut
 export const authorText = ({ user, command, time }: Author): string =>
   `${user} by '${command}' on ${time.slice(0, 19).replace('T', ' ')}`;
 
-export function reportText({ id, path, attribute, base, mine, theirs, by }: ConflictReport): string {
-  const what = `${id ?? path}${attribute === undefined ? '' : ` ${attribute}`}`;
-  const side = (text: string | undefined) => text ?? '(none)';
-  const author = by ? ` (${authorText(by)})` : '';
-  return `${what}: was ${side(base)}, mine is ${side(mine)}, theirs is ${side(theirs)}${author}`;
+export function conflictText(conflict: Conflict, secret?: RegExp): string {
+  const { element, id, path, attribute, base, mine, theirs, referrer } = conflict;
+  const object = enclosingObject(element);
+  const part = [object?.element === element ? undefined : (id ?? path), attribute].filter(Boolean).join(' ');
+  const subject = [object && objectName(object), part].filter(Boolean).join(': ');
+  const show = (side: Side): string => {
+    if (side === undefined) return base === undefined ? 'not set' : 'deleted';
+    if (typeof side === 'string') return attribute === 'value' && isSecret(element, secret) ? HIDDEN : side;
+    if (!('kind' in side)) return side.join(' ');
+    if (side.name === 'nvpair') return settingText(side, secret);
+    const container = side.parent && CONTAINERS.has(side.parent.name) ? ` in ${side.parent.id}` : '';
+    return summary(side, secret) + container;
+  };
+  const user = referrer && enclosingObject(referrer);
+  const use = user ? `; ${objectName(user)} now refers to it` : '';
+  return `${subject}: was ${show(base)}, mine is ${show(mine)}, theirs is ${show(theirs)}${use}`;
 }
 
-const conflictText = ({ path, id, attribute, base, mine, theirs }: Conflict): string =>
-  reportText({ path, id, attribute, base: sideText(base), mine: sideText(mine), theirs: sideText(theirs) });
+const isSecret = (pair: Element, secret: RegExp | undefined): boolean => secret?.test(pair.get('name') ?? '') === true;
 
-function sideText(side: Side): string | undefined {
-  if (side === undefined || typeof side === 'string') return side;
-  return 'kind' in side ? serialize(side) : side.join(' ');
+const settingText = (pair: Element, secret: RegExp | undefined): string =>
+  `${pair.get('name')}=${isSecret(pair, secret) ? HIDDEN : (pair.get('value') ?? '')}`;
+
+/** An element on one line, without generated ids: `[type=Dummy state=/run/a op[name=monitor interval=10s]]`. */
+function summary(element: Element, secret: RegExp | undefined): string {
+  const words = (part: Element): string[] => {
+    if (part.name === 'nvpair') return [settingText(part, secret)];
+    if (isCollection(part)) return part.elements().flatMap(words);
+    return [REFERENCE_ELEMENTS.has(part.name) ? (part.id ?? '') : label(part) + summary(part, secret)];
+  };
+  const label = (part: Element): string => (MEMBERS.has(part.name) ? (part.id ?? '') : part.name);
+  const attributes = element.attributes().flatMap(([name, value]) => (name === 'id' ? [] : `${name}=${value}`));
+  return `[${[...attributes, ...element.elements().flatMap(words)].join(' ')}]`;
 }

@@ -1,11 +1,13 @@
+import { retarget } from '../../../cib/references/targets.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { CONTAINERS, RESOURCES_AND_TEMPLATES } from '../elements.js';
 import { assignIds } from '../identity.js';
-import { TAG, TEMPLATE } from '../kinds.js';
-import { type ConfiguredObject, inDisplayOrder } from '../objects.js';
+import { kindOf, TEMPLATE } from '../kinds.js';
+import { type ConfiguredObject, enclosingObject, inDisplayOrder } from '../objects.js';
 import type { ConfigurationEditor } from './configuration.js';
 import { constraintsOn, forgetIn, isPointless, renameIn, replaceByMembers } from './constraints.js';
+import { deleteWithDependants, referableIds, referrersIn } from './dependants.js';
 
 /** What else happened, a line each. */
 export type Remark = (text: string) => void;
@@ -61,13 +63,11 @@ function removeOne(editor: ConfigurationEditor, object: ConfiguredObject, remark
     editor.section('resources').append(member);
   }
   const related = RESOURCES_AND_TEMPLATES.has(element.name) ? constraintsOn(editor.objects, id) : [];
-  const tags = editor.objects.filter(
-    ({ kind, element: tag }) => kind === TAG && [...tag.elements()].some((reference) => reference.get('id') === id),
-  );
+  const goneIds = referableIds(element);
   element.remove();
   editor.gone(id);
   editor.forget();
-  for (const tag of tags) forgetInTag(editor, tag, id, remark);
+  // As in crmsh, constraints pass to the members of a container and shrink rather than go.
   for (const constraint of related) {
     if (!constraint.element.parent) continue;
     const heirs = idsOf(isPreference(constraint.element) ? members.slice(0, 1) : members);
@@ -83,18 +83,25 @@ function removeOne(editor: ConfigurationEditor, object: ConfiguredObject, remark
     } else if (heirs.length === 0) remark(`constraint ${describe(constraint)} updated`);
     else remark(`modified ${describe(constraint)} from ${id} to ${heirs.join(' ')}`);
   }
+  dropReferences(editor, goneIds, remark);
 }
 
 /** It goes to the first member alone, as with crmsh; what forbids a group something holds for all of them. */
 const isPreference = (constraint: Element): boolean =>
   constraint.name === 'rsc_location' && constraint.has('rsc') && /^\+?[\di]/i.test(constraint.get('score') ?? '');
 
-function forgetInTag(editor: ConfigurationEditor, tag: ConfiguredObject, id: string, remark: Remark): void {
-  for (const reference of [...tag.element.elements()]) if (reference.get('id') === id) reference.remove();
-  editor.changed.add(tag.id);
-  if ([...tag.element.elements('obj_ref')].length > 0) return;
-  removeOne(editor, tag, remark);
-  remark(`hanging ${describe(tag)} deleted`);
+/** Take deleted ids out of tags, ACLs and fencing levels. */
+function dropReferences(editor: ConfigurationEditor, ids: readonly string[], remark: Remark): void {
+  const { removed, holders } = deleteWithDependants(editor.cib, [], ids);
+  for (const [id, element] of removed) {
+    editor.gone(id);
+    remark(`hanging ${kindOf(element)?.name ?? element.name}:${id} deleted`);
+  }
+  for (const holder of [...holders.values()].flat()) {
+    const object = enclosingObject(holder);
+    if (object) editor.changed.add(object.id);
+  }
+  editor.forget();
 }
 
 /** Give an object another id, wherever it is referred to. @returns ids of what changed */
@@ -111,12 +118,10 @@ export function rename(editor: ConfigurationEditor, from: string, to: string, re
     remark(`modified ${describe(constraint)} from ${from} to ${to}`);
     changed.push(constraint.id);
   }
-  for (const { kind, element, id } of editor.objects) {
-    if (element.get('template') === from) element.set('template', to);
-    else if (kind === TAG && [...element.elements()].some((reference) => reference.get('id') === from)) {
-      for (const reference of element.elements()) if (reference.get('id') === from) reference.set('id', to);
-    } else continue;
-    changed.push(id);
+  const referrers = referableIds(object.element).includes(from) ? referrersIn(editor.cib).get(from) : undefined;
+  for (const referrer of referrers ?? []) {
+    retarget(referrer, from, to);
+    changed.push(enclosingObject(referrer)?.id ?? to);
   }
   object.element.set('id', to);
   editor.gone(from);

@@ -1,9 +1,13 @@
+import { ownId } from '../../../cib/references/targets.js';
+import { CibError } from '../../../cib/result/error.js';
 import { isKnown, versionOf } from '../../../cib/schema/versions.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { pathOf } from '../../../cib/xml/path.js';
 import type { Environment } from '../../../daemon/agents/name.js';
 import type { CheckFinding } from '../checks/finding.js';
 import { impossibleValues } from '../checks/values.js';
+import { enclosingObject, objectName } from '../objects.js';
+import { referrersIn } from './dependants.js';
 import type { Workspace } from './workspace.js';
 
 export interface Verdict {
@@ -16,12 +20,33 @@ export interface Verdict {
 }
 
 /** Does the edited configuration conform to its schema, and do its references resolve? A line for each that does not. */
-export async function validate(workspace: Workspace): Promise<string[]> {
+export async function validate(workspace: Pick<Workspace, 'cib'>): Promise<string[]> {
   const { validateConfigured } = await import('../../../cib/schema/validate.js');
   const findings = await validateConfigured(workspace.cib);
   if (findings.length === 0) return [];
-  const told = [...(await idsTakenTwice(workspace.cib)), ...impossibleValues(workspace.cib)];
+  const told = [
+    ...(await idsTakenTwice(workspace.cib)),
+    ...impossibleValues(workspace.cib),
+    ...missingTargets(workspace.cib),
+  ];
   return told.length > 0 ? told : findings.map(({ path, message }) => `${path}: ${message}`);
+}
+
+/**
+ * @returns false if the cluster's CIB is invalid too, as the part that an ACL user sees may be; the daemon decides then
+ * @throws CibError if only the merged configuration is invalid
+ */
+export async function validateMerge(current: Element, merged: Element): Promise<boolean> {
+  if (!isKnown(merged.get('validate-with'))) return false;
+  const errors = await validate({ cib: merged });
+  if (errors.length === 0) return true;
+  if ((await validate({ cib: current })).length > 0) return false;
+  throw new CibError('schema_validation', 'the merged configuration is invalid; nothing was changed', {}, errors);
+}
+
+/** What `crm_verify` finds in a merged configuration and not in the cluster's. @throws as `validateMerge` */
+export async function verifyMerge(merged: Workspace, now: number): Promise<CheckFinding[]> {
+  return (await validateMerge(merged.base, merged.cib)) ? findingsOfCluster(merged, now, true) : [];
 }
 
 /**
@@ -58,6 +83,17 @@ async function idsTakenTwice(cib: Element): Promise<string[]> {
   return ReferenceIndex.of(cib, version)
     .repeated()
     .map(({ id, element, first }) => `${pathOf(element)}: the id ${id} is that of ${pathOf(first)}`);
+}
+
+/** References that the schema would report as unknown IDREFs. */
+function missingTargets(cib: Element): string[] {
+  const ids = new Set([...cib.walk()].map(ownId));
+  return [...referrersIn(cib)].flatMap(([id, referrers]) =>
+    referrers.flatMap((referrer) => {
+      const object = ids.has(id) || referrer.name === 'fencing-level' ? undefined : enclosingObject(referrer);
+      return object ? `${objectName(object)} refers to '${id}', which does not exist` : [];
+    }),
+  );
 }
 
 export interface VerifyOptions {

@@ -15,7 +15,7 @@ export async function removeResources(context: PcsContext, ids: readonly string[
   const { reports } = context;
   const workspace = await context.workspace();
   const before = workspace.cib;
-  let removal: Removal = { removed: new Map(), asked: ids, references: new Map() };
+  let removal: Removal = { removed: new Map(), asked: ids, holders: new Map() };
   workspace.edit((editor) => {
     removal = removeElements(editor, ids, reports);
     return [];

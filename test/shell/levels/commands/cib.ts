@@ -28,6 +28,15 @@ export const CIB_ROWS: LevelRows = {
       },
       { run: 'cib commit nope', fails: true, prints: 'ERROR: cib.commit: nope: no such shadow CIB\n' },
     ],
+    status: [
+      { run: ['cib new test', 'cib status'], prints: /Changes in the copy: none\n.*none\nThe copy is a snapshot/ },
+      { run: 'cib status', fails: true, prints: /no shadow copy is in use/ },
+    ],
+    rebase: [
+      { run: ['cib new test', 'cib rebase'], prints: "INFO: cib.rebase: rebased 'test' on revision 0.5.0\n" },
+      { run: ['cib new test empty', 'cib rebase'], fails: true, prints: /has no base/ },
+    ],
+    confirm: [{ run: 'cib confirm', fails: true, prints: 'ERROR: cib.confirm: this needs a running cluster\n' }],
     diff: [
       {
         run: ['cib new test', 'configure property batch-limit=7', 'cib diff'],

@@ -216,8 +216,7 @@ export const OBJECT_ROWS: LevelRows = {
       {
         run: 'configure acl_target joe nope',
         fails: true,
-        prints:
-          "ERROR: /cib/configuration/acls/acl_target[@id='joe']/role[@id='nope']: IDREF attribute id references an unknown ID \"nope\"\n",
+        prints: "ERROR: acl_target joe refers to 'nope', which does not exist\n",
       },
     ],
     acl_group: [

@@ -53,7 +53,7 @@ t.test('they outlast other edits that are committed, and are replaced aloud', as
   const other = bench(directory, { cib: first.saved(), answers: [] });
   t.ok(await other.run('configure', 'property maintenance-mode=true', 'commit force', 'refresh', 'resume'));
   t.ok(await other.run('commit force'), other.output());
-  t.match(other.saved(), /batch-limit[\s\S]*maintenance-mode/);
+  t.match(other.saved(), /maintenance-mode[\s\S]*batch-limit/);
   for (const expected of [/are kept/, /that were kept are replaced[\s\S]*are kept/]) {
     const again = bench(directory, { cib: other.saved(), answers: [false] });
     await again.run('configure', 'property batch-limit=7', 'up');

@@ -125,10 +125,10 @@ scene('a change that is not confirmed is taken back, also when its author has go
     [`configure property batch-limit=5${ENTER}`, PROMPT],
     [`configure${ENTER}`, CONFIGURE],
     [`property batch-limit=6${ENTER}`, CONFIGURE],
-    [`commit confirm 5${ENTER}`, /taken back in 5 minutes.*configure# $/s],
+    [`commit confirm 5${ENTER}`, /rolled back in 5 minutes.*configure# $/s],
     [`confirm${ENTER}`, CONFIGURE],
     [`property batch-limit=7${ENTER}`, CONFIGURE],
-    [`commit confirm 0.01${ENTER}`, /taken back in 0\.01 minutes.*configure# $/s],
+    [`commit confirm 0.01${ENTER}`, /rolled back in 0\.01 minutes.*configure# $/s],
   );
   first.hangUp();
   const second = await person.begin({ env });

@@ -1,0 +1,155 @@
+import { statSync } from 'node:fs';
+import { CibError } from '../../../cib/result/error.js';
+import type { Element } from '../../../cib/xml/element.js';
+import type { CibClient } from '../../../daemon/clients/cib/client.js';
+import { changedObjects } from '../../../tools/configuration/changes.js';
+import { revisionIn } from '../../../tools/configuration/journal/past.js';
+import { Branch } from '../../../tools/configuration/shadow/branch.js';
+import { ShadowStore } from '../../../tools/configuration/shadow/store.js';
+import { Workspace } from '../../../tools/configuration/workspace/workspace.js';
+import { list, maybe, object, oneOf, text } from '../../answer/shape.js';
+import { shadowNames } from '../../complete/shadows.js';
+import { nothing, optional, word } from '../../grammar/argument.js';
+import { command } from '../../level.js';
+import { PLANNED_CHANGE, type PlannedChange, planOf, planText } from '../../plan/plan.js';
+import type { Session } from '../../session.js';
+import { loadTables, table } from '../../terminal/table.js';
+import { secretNames } from '../secrets.js';
+import { readShadow, SHADOW, withCluster } from './shadow.js';
+
+interface Status {
+  readonly shadow: string;
+  readonly base?: string;
+  readonly cluster: string;
+  readonly commit: 'merge' | 'replace';
+  readonly mine: readonly PlannedChange[];
+  readonly theirs: readonly PlannedChange[];
+  readonly conflicts: readonly string[];
+}
+
+async function statusOf(session: Session, name: string | undefined): Promise<Status> {
+  const shadow = await readShadow(session, name);
+  const secret = await secretNames(session);
+  return withCluster(session, async (client) => {
+    const branch = await Branch.open(shadow, client);
+    const { base: current } = await Workspace.open(client);
+    const base = branch?.base.cib ?? current;
+    return {
+      shadow: shadow.store.name,
+      ...(branch && { base: revisionIn(base) }),
+      cluster: revisionIn(current),
+      commit: !branch || branch.isSnapshot ? 'replace' : 'merge',
+      mine: await planOf(base, shadow.cib, secret),
+      theirs: await planOf(base, current, secret),
+      conflicts: branch?.hasEdits ? await branch.conflicts(current, secret) : [],
+    };
+  });
+}
+
+function statusText({ shadow, base, cluster, commit, mine, theirs, conflicts }: Status, { console }: Session): string {
+  const section = (title: string, changes: readonly PlannedChange[]): string =>
+    changes.length === 0 ? `${title}: none\n` : `${title}:\n${planText(changes, console.paint)}`;
+  if (base === undefined) {
+    const heading = `Shadow copy '${shadow}' has no base: committing it replaces the cluster's configuration.\n`;
+    return heading + section('Differences from the cluster', mine);
+  }
+  return [
+    `Shadow copy '${shadow}' is based on revision ${base}; the cluster is at ${cluster}.\n`,
+    section('Changes in the copy', mine),
+    section('Changes in the cluster', theirs),
+    ...conflicts.map((conflict) => `${console.paint.state.warn('Conflict')} in ${conflict}\n`),
+    commit === 'replace' ? "The copy is a snapshot: committing it reverts the cluster's changes.\n" : '',
+  ].join('');
+}
+
+export const STATUS = command({
+  name: 'status',
+  summary: 'Show what changed in a shadow copy, and in the cluster, since the copy was made',
+  help: 'Without a name, the copy in use. Also lists the conflicts that `commit` or `rebase` would meet.',
+  examples: ['status', 'status test'],
+  grammar: optional(word(SHADOW)),
+  run: async (name, session) => ({ value: await statusOf(session, name) }),
+  output: object({
+    shadow: text(),
+    base: maybe(text('Revision that the copy was made from or rebased on')),
+    cluster: text('Current revision of the cluster'),
+    commit: oneOf(['merge', 'replace'], 'What a plain commit does'),
+    mine: list('change', PLANNED_CHANGE, "The copy's changes; without a base, its differences from the cluster"),
+    theirs: list('change', PLANNED_CHANGE, "The cluster's changes since the base"),
+    conflicts: list('conflict', text()),
+  }),
+  render: { text: statusText },
+});
+
+/** What committing the copy in use would change in the cluster, in crm syntax. In conflicts the copy wins. */
+export async function commitPreview(session: Session): Promise<string> {
+  const shadow = await readShadow(session, undefined);
+  const secret = await secretNames(session);
+  return withCluster(session, async (client) => {
+    const branch = await Branch.open(shadow, client);
+    const { base: current } = await Workspace.open(client);
+    const merges = branch && !branch.isSnapshot;
+    for (const line of merges ? await branch.conflicts(current, secret) : [])
+      session.say('warning', `conflict in ${line}`);
+    const result = merges ? await branch.merge(current, { prefer: 'mine', advice: '' }) : shadow.cib;
+    return planText(await planOf(current, result, secret), session.console.paint);
+  });
+}
+
+export const LIST = command({
+  name: 'list',
+  summary: 'List the shadow copies',
+  help: 'On a terminal, with the age of each copy and the number of objects changed in it (ahead) and in the cluster (behind).',
+  grammar: nothing,
+  async run(_, session): Promise<{ value: string | string[] }> {
+    const names = shadowNames(session.env);
+    return { value: session.isOnTerminal && names.length > 0 ? await shadowTable(session, names) : names };
+  },
+  output: list('shadow', text()),
+  render: { text: (value) => (typeof value === 'string' ? value : value.map((name) => `${name}\n`).join('')) },
+});
+
+async function shadowTable(session: Session, names: readonly string[]): Promise<string> {
+  await loadTables(session);
+  const unknown = (name: string, error: unknown): string[] => {
+    if (!(error instanceof CibError)) throw error;
+    return [name, '?', '?', '?', error.message];
+  };
+  const rows = await withCluster(session, async (client) => {
+    const { base: current } = await Workspace.open(client);
+    return Promise.all(
+      names.map((name) => rowOf(session, name, client, current).catch((error) => unknown(name, error))),
+    );
+  }).catch((error) => names.map((name) => unknown(name, error)));
+  return table(['NAME', 'AGE', 'AHEAD', 'BEHIND', 'NOTE'], rows);
+}
+
+async function rowOf(session: Session, name: string, client: CibClient, current: Element): Promise<string[]> {
+  const shadow = await new ShadowStore(name, session.env).read();
+  const branch = await Branch.open(shadow, client);
+  const created = Date.parse(shadow.base?.created ?? '') || statSync(shadow.store.file).mtimeMs;
+  const count = (cib: Element): string => (branch ? String(changedObjects(branch.base.cib, cib).length) : '-');
+  const notes = [
+    session.env['CIB_shadow'] === name && 'in use',
+    !branch && 'no base',
+    branch?.isSnapshot && 'snapshot',
+  ];
+  return [
+    name,
+    ageText(session.now().getTime() - created),
+    count(shadow.cib),
+    count(current),
+    notes.filter(Boolean).join(', '),
+  ];
+}
+
+const UNITS = [
+  ['d', 86_400_000],
+  ['h', 3_600_000],
+  ['m', 60_000],
+] as const;
+
+function ageText(milliseconds: number): string {
+  const [unit, size] = UNITS.find(([, size]) => milliseconds >= size) ?? ['s', 1000];
+  return `${Math.max(0, Math.floor(milliseconds / size))}${unit}`;
+}

@@ -1,0 +1,54 @@
+/** The options that `configure commit` and `cib commit` share. */
+import type { Party } from '../../cib/merge/conflict.js';
+import { CibError } from '../../cib/result/error.js';
+import type { CibClient } from '../../daemon/clients/cib/client.js';
+import { free } from '../grammar/expectation.js';
+import type { Reader } from '../grammar/reader.js';
+import type { Session } from '../session.js';
+
+const MINUTE_MS = 60_000;
+
+export interface CommitWords {
+  /** Commit despite verification errors, and without questions. */
+  force: boolean;
+  mode?: 'merge' | 'replace';
+  prefer?: Party;
+  /** Milliseconds. */
+  confirmWithin?: number;
+}
+
+const OPPOSITES: Readonly<Record<string, string>> = {
+  mine: 'theirs',
+  theirs: 'mine',
+  merge: 'replace',
+  replace: 'merge',
+};
+
+export function commitWords(reader: Reader, session: Session, allowed: readonly string[]): CommitWords {
+  const words: CommitWords = { force: session.options.force };
+  let open = allowed;
+  for (;;) {
+    const word = reader.keyword(...open);
+    if (word === undefined) return words;
+    open = open.filter((other) => other !== word && other !== OPPOSITES[word]);
+    if (word === 'force') words.force = true;
+    else if (word === 'mine' || word === 'theirs') words.prefer = word;
+    else if (word === 'merge' || word === 'replace') words.mode = word;
+    else {
+      const minutes = Number(reader.take(/\d+(\.\d+)?/, free('<minutes>'))?.[0] ?? '10');
+      if (minutes === 0) reader.fail('Expected a number of minutes', reader.at - 1);
+      words.confirmWithin = minutes * MINUTE_MS;
+    }
+  }
+}
+
+export function checkConfirmable({ backend }: CibClient, { confirmWithin }: CommitWords): void {
+  if (confirmWithin === undefined || backend === 'live') return;
+  const hint = backend === 'shadow' ? '; for a shadow copy, use `cib commit confirm`' : '';
+  throw new CibError('ENOTSUP', `only a running cluster can roll back an unconfirmed commit${hint}`);
+}
+
+export function sayDeadline(session: Session, { confirmWithin }: CommitWords): void {
+  if (confirmWithin === undefined) return;
+  session.say('info', `will be rolled back in ${confirmWithin / MINUTE_MS} minutes unless you \`confirm\``);
+}

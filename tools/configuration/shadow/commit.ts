@@ -1,0 +1,99 @@
+import type { Element } from '../../../cib/xml/element.js';
+import { serializePretty } from '../../../cib/xml/serialize.js';
+import type { CibClient } from '../../../daemon/clients/cib/client.js';
+import { changedObjects } from '../changes.js';
+import { revisionOf } from '../journal/past.js';
+import { objectKey, objectName } from '../objects.js';
+import { type CommitOptions, commit } from '../workspace/commit.js';
+import { validateMerge } from '../workspace/verify.js';
+import { Workspace } from '../workspace/workspace.js';
+import { Branch, type ConflictPolicy } from './branch.js';
+import type { Shadow } from './store.js';
+
+/** How often a merge is reviewed again because the configuration changed during the review. */
+const MAX_REVIEWS = 3;
+
+type Terms = Pick<CommitOptions, 'confirmWithin'>;
+
+export interface Committed {
+  /** The cluster's new revision; undefined if it needed no change. */
+  readonly revision: string | undefined;
+  readonly warnings: readonly string[];
+}
+
+export interface MergeRequest extends ConflictPolicy, Terms {
+  /** Verify the merged configuration, given as edits of the cluster's. @throws CibError to cancel the commit */
+  review(merged: Workspace): Promise<void>;
+}
+
+/** Merge a copy's edits into the cluster as one change. @throws CibError, with nothing changed */
+export async function commitByMerge(branch: Branch, request: MergeRequest): Promise<Committed> {
+  if (!branch.hasEdits) return { revision: undefined, warnings: [] };
+  const version = await commit(branch.client, await reviewedMerge(branch, request), request);
+  const revision = version && revisionOf(version);
+  return { revision, warnings: await branch.markCommitted(request.confirmWithin ? revision : undefined) };
+}
+
+async function reviewedMerge(branch: Branch, request: MergeRequest): Promise<Workspace> {
+  for (let reviews = 1; ; reviews++) {
+    const { base: current } = await Workspace.open(branch.client);
+    const cib = await branch.merge(current, request);
+    const changed = changedObjects(current, cib).map(({ id }) => id);
+    const merged = Workspace.resumed(current, cib, changed);
+    await request.review(merged);
+    const { output: root } = await branch.client.call({ operation: 'query', options: { noChildren: true } });
+    // Changes after the last review are not lost: commit() merges them, and the daemon validates the result.
+    if (reviews === MAX_REVIEWS || root?.get('epoch') === current.get('epoch')) return merged;
+  }
+}
+
+export interface ReplaceRequest extends Terms {
+  /** Replace the status too. */
+  readonly whole?: boolean;
+}
+
+/** Replace the cluster's configuration with a copy's. The warnings name what that overwrote. */
+export async function commitByReplace(shadow: Shadow, client: CibClient, request: ReplaceRequest): Promise<Committed> {
+  const { whole, confirmWithin } = request;
+  const isUsable = !shadow.damage && shadow.cib.child('configuration') !== undefined;
+  const branch = isUsable ? await Branch.open(shadow, client) : undefined;
+  const { base: current } = await Workspace.open(client);
+  const { version } = await client.call({
+    operation: 'replace',
+    section: whole ? undefined : 'configuration',
+    input: whole ? shadow.cib : shadow.cib.child('configuration'),
+    confirmWithin,
+  });
+  const revision = String(version.epoch) === current.get('epoch') ? undefined : revisionOf(version);
+  const warnings = (await branch?.markCommitted(confirmWithin ? revision : undefined)) ?? [];
+  const overwritten = overwrittenBy(shadow.cib, branch?.base.cib, current);
+  if (overwritten.length > 0) {
+    warnings.push(`overwrote ${branch ? 'newer changes to' : "the cluster's version of"} ${overwritten.join(', ')}`);
+    if (client.backend === 'live') warnings.push(`to revert this commit: crm cib undo ${revision}`);
+  }
+  return { revision, warnings };
+}
+
+/** Names of the objects whose changes since the base a replacement discards; without a base, all that it alters. */
+export function overwrittenBy(copy: Element, base: Element | undefined, current: Element): string[] {
+  const newer = base && new Set(changedObjects(base, current).map(objectKey));
+  return changedObjects(current, copy)
+    .filter((object) => newer?.has(objectKey(object)) ?? object.change !== 'create')
+    .map(objectName);
+}
+
+/** Bring the cluster's changes and status into a copy, keeping its edits. @returns the revision of the new base */
+export async function rebaseShadow(branch: Branch, policy: ConflictPolicy): Promise<string> {
+  const { shadow, base, client } = branch;
+  const { output, version } = await client.call({ operation: 'query' });
+  const current = output as Element;
+  const merged = await branch.merge(current, policy);
+  await validateMerge(current, merged);
+  const copy = current.cloneShallow();
+  const schema = merged.get('validate-with');
+  if (schema !== undefined) copy.set('validate-with', schema);
+  copy.children.push(...merged.elements('configuration'), ...current.elements('status'));
+  const rebased = { ...base, cib: current, wasEdited: !branch.isSnapshot, trial: undefined };
+  await shadow.store.write(serializePretty(copy), rebased, shadow);
+  return revisionOf(version);
+}

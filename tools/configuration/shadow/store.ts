@@ -1,0 +1,149 @@
+/**
+ * The files of a shadow copy: `shadow.NAME`, a plain CIB that any tool may edit, and `.base.NAME` beside it.
+ *
+ * To replace both, the new copy and then the new base are staged, and renamed in the same order. The rename of the
+ * copy is the commit point: a staged base counts if and only if no staged copy is left. That holds even if another
+ * tool edits the copy after a crash.
+ */
+import { chmodSync, chownSync, existsSync, readFileSync, renameSync, rmSync, statSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { CibError, fromFileError, inFile } from '../../../cib/result/error.js';
+import type { Element } from '../../../cib/xml/element.js';
+import { parseDocument } from '../../../cib/xml/parse.js';
+import type { ClientEnvironment } from '../../../daemon/clients/cib/client.js';
+import { shadowFile } from '../../../daemon/clients/cib/shadow.js';
+import { withLock } from '../../../daemon/host/fs/lock.js';
+import { readText } from '../../../daemon/host/fs/text.js';
+import { syncDirectory, writeDurably } from '../../../daemon/host/fs/write.js';
+import { type Base, checkFormat, formatBase, parseBase } from './base.js';
+
+/** A copy and its base, as they were at one moment. */
+export interface Shadow {
+  readonly store: ShadowStore;
+  readonly cib: Element;
+  readonly base: Base | undefined;
+  /** Why the base cannot be read. Such a copy must not be mistaken for one that never had a base. */
+  readonly damage?: CibError;
+  readonly texts: Texts;
+}
+
+interface Texts {
+  readonly copy: string;
+  readonly base: string | undefined;
+}
+
+export class ShadowStore {
+  readonly file: string;
+  private readonly baseFile: string;
+  private readonly stagedCopy: string;
+  private readonly stagedBase: string;
+
+  constructor(
+    readonly name: string,
+    env: ClientEnvironment,
+  ) {
+    this.file = shadowFile(name, env);
+    const beside = (prefix: string): string =>
+      join(dirname(this.file), basename(this.file).replace(/^(shadow)?/, prefix));
+    this.baseFile = beside('.base');
+    this.stagedCopy = beside('.next-copy');
+    this.stagedBase = beside('.next-base');
+  }
+
+  /** @throws CibError if the copy is unreadable, or its base has a newer format */
+  async read(): Promise<Shadow> {
+    const texts = await this.locked(async (base) => ({ copy: await readText(this.file), base }));
+    const cib = inFile(this.file, () => parseDocument(texts.copy));
+    try {
+      const base = texts.base === undefined ? undefined : parseBase(texts.base, this.baseFile);
+      return { store: this, cib, base, texts };
+    } catch (damage) {
+      if (!(damage instanceof CibError)) throw damage;
+      return { store: this, cib, base: undefined, damage, texts };
+    }
+  }
+
+  /**
+   * Create or replace the copy and its base.
+   * @throws CibError `EAGAIN` if `expected` is given and the files have changed since it was read
+   */
+  write(copy: string, base: Base | undefined, expected?: Shadow): Promise<void> {
+    return this.locked(async (baseText) => {
+      if (expected && (baseText !== expected.texts.base || (await readText(this.file)) !== expected.texts.copy)) {
+        throw new CibError('EAGAIN', `shadow copy '${this.name}' was changed by another process; try again`);
+      }
+      this.recover();
+      try {
+        this.writeLikeCopy(this.stagedCopy, copy);
+        this.writeLikeCopy(this.stagedBase, formatBase(base));
+        this.rename(this.stagedCopy, this.file);
+      } finally {
+        this.recover();
+      }
+    });
+  }
+
+  /** Replace the base alone, unless the copy was reset, rebased or deleted since `expected` was read. */
+  writeBase(base: Base, expected: Shadow): Promise<void> {
+    return this.locked(async (baseText) => {
+      if (baseText !== expected.texts.base) return;
+      this.recover();
+      this.writeLikeCopy(this.baseFile, formatBase(base));
+    });
+  }
+
+  delete(): Promise<void> {
+    return this.locked(async () => {
+      for (const file of [this.file, this.stagedBase, this.stagedCopy, this.baseFile]) rmSync(file, { force: true });
+    });
+  }
+
+  /** Run under the lock that every tool takes to change the copy. */
+  private async locked<T>(use: (baseText: string | undefined) => Promise<T>): Promise<T> {
+    const run = (): Promise<T> => use(this.readBaseText());
+    try {
+      return await (existsSync(this.file) ? withLock(this.file, run) : run());
+    } catch (error) {
+      throw fromFileError(error);
+    }
+  }
+
+  private get isBaseStaged(): boolean {
+    return existsSync(this.stagedBase) && !existsSync(this.stagedCopy);
+  }
+
+  private readBaseText(): string | undefined {
+    const file = this.isBaseStaged ? this.stagedBase : this.baseFile;
+    if (!existsSync(file)) return undefined;
+    const text = readFileSync(file, 'utf8');
+    checkFormat(text, file);
+    return text;
+  }
+
+  /** Finish a replacement that has passed its commit point, or discard one that has not. */
+  private recover(): void {
+    if (this.isBaseStaged) this.rename(this.stagedBase, this.baseFile);
+    if (!existsSync(this.stagedCopy)) return;
+    rmSync(this.stagedBase, { force: true });
+    syncDirectory(dirname(this.file));
+    rmSync(this.stagedCopy);
+  }
+
+  private rename(from: string, to: string): void {
+    renameSync(from, to);
+    syncDirectory(dirname(to));
+  }
+
+  /** Write a file with the owner and mode of the copy: it holds the same passwords. */
+  private writeLikeCopy(file: string, text: string): void {
+    const copy = statSync(this.file, { throwIfNoEntry: false });
+    writeDurably(file, text, copy && copy.mode & 0o666);
+    if (!copy) return;
+    try {
+      chmodSync(file, copy.mode & 0o666);
+      chownSync(file, copy.uid, copy.gid);
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code !== 'EPERM') throw error;
+    }
+  }
+}

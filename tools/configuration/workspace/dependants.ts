@@ -1,0 +1,87 @@
+/** Deletion with dependants, for crm, pcs and merges. */
+import { ownId, REFERENCE_ELEMENTS, targetsOf } from '../../../cib/references/targets.js';
+import type { Element } from '../../../cib/xml/element.js';
+import { RESOURCES } from '../elements.js';
+import { isConstraint } from './constraints.js';
+
+export interface Deletion {
+  /** The requested elements and those that cannot exist without them, by id. */
+  readonly removed: ReadonlyMap<string, Element>;
+  /** By the id of a removed element: the surviving elements that contained or referred to it. */
+  readonly holders: ReadonlyMap<string, readonly Element[]>;
+}
+
+/** The elements that refer to each id, in document order. */
+export function referrersIn(cib: Element): Map<string, Element[]> {
+  const referrers = new Map<string, Element[]>();
+  for (const element of cib.child('configuration')?.walk() ?? []) {
+    for (const id of new Set(targetsOf(element))) addTo(referrers, id, element);
+  }
+  return referrers;
+}
+
+function addTo(lists: Map<string, Element[]>, id: string, element: Element): void {
+  const list = lists.get(id);
+  if (list) list.push(element);
+  else lists.set(id, [element]);
+}
+
+/**
+ * Delete elements with their members, the references to them, and the containers and constraints left empty.
+ * @param goneIds ids of elements that are already gone, whose references are deleted in the same way
+ */
+export function deleteWithDependants(
+  cib: Element,
+  elements: readonly Element[],
+  goneIds: readonly string[] = [],
+): Deletion {
+  const referrers = referrersIn(cib);
+  const removed = new Map<string, Element>();
+  const holders = new Map<string, Element[]>();
+  const doomed = new Set(elements);
+  const dropReferences = (id: string): void => {
+    for (const referrer of referrers.get(id) ?? []) {
+      if (referrer.name === 'fencing-level') {
+        addTo(holders, id, referrer);
+        const devices = targetsOf(referrer).filter((device) => device !== id);
+        referrer.set('devices', devices.join(','));
+        if (devices.length === 0) doomed.add(referrer);
+      } else if (!isBorrower(referrer)) doomed.add(referrer);
+    }
+  };
+  goneIds.forEach(dropReferences);
+  for (const element of doomed) {
+    const { id = '', parent } = element;
+    if (!REFERENCE_ELEMENTS.has(element.name)) removed.set(id, element);
+    referableIds(element).forEach(dropReferences);
+    for (const member of element.elements()) if (RESOURCES.has(member.name)) doomed.add(member);
+    if (!parent) continue;
+    element.remove();
+    if (isHollow(parent, element.name)) doomed.add(parent);
+    addTo(holders, id, parent);
+  }
+  for (const [id, all] of holders) {
+    const surviving = all.filter((holder) => holder.id !== undefined && !doomed.has(holder));
+    if (surviving.length > 0) holders.set(id, surviving);
+    else holders.delete(id);
+  }
+  return { removed, holders };
+}
+
+/** It takes its definition from its target. Deleting it would reconfigure a resource, so validation refuses instead. */
+const isBorrower = (referrer: Element): boolean => referrer.has('id-ref') || referrer.has('template');
+
+/** Nodes and ACL users have ids of another namespace: a resource or a role may share them. */
+const FOREIGN_IDS = new Set(['node', 'acl_target', 'acl_group']);
+
+/** The ids in a subtree that references can point to. */
+export const referableIds = (root: Element): string[] =>
+  [...root.walk()].flatMap((element) => (FOREIGN_IDS.has(element.name) ? [] : (ownId(element) ?? [])));
+
+/** Has an element lost the last child of a kind that it needs? */
+export function isHollow(element: Element, lost: string): boolean {
+  if (['group', 'clone', 'master'].includes(element.name)) {
+    return RESOURCES.has(lost) && !element.elements().some(({ name }) => RESOURCES.has(name));
+  }
+  return (['tag', 'resource_set'].includes(element.name) || isConstraint(element)) && !element.child(lost);
+}
