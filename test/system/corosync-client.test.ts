@@ -31,15 +31,27 @@ if (inNamespace(['corosync'])) {
     const [membership, libraries] = [await nodes.connect(1), await loadLibraries()];
     t.teardown(() => membership.close());
     const { cpgJoin } = libraries;
-    const busyOnce = () => {
+    const busyOnce = (_handle: bigint, _name: unknown, done: (error: null, status: number) => void) => {
+      busy.async = cpgJoin.async;
       libraries.cpgJoin = cpgJoin;
-      return CS_TRY_AGAIN;
+      done(null, CS_TRY_AGAIN);
     };
-    Object.assign(libraries, { cpgJoin: busyOnce });
+    const busy = { async: busyOnce };
+    Object.assign(libraries, { cpgJoin: busy });
     const sizes: number[] = [];
     await membership.join('patient', { received() {}, changed: (members) => void sizes.push(members.length) });
     await nodes.until('it is a member', () => sizes.length > 0);
     t.same(sizes, [1]);
+  });
+  t.test('the event loop runs while Corosync does not reply', async (t) => {
+    const nodes = await (shared as Promise<CorosyncNodes>);
+    const membership = await nodes.connect(1);
+    t.teardown(() => membership.close());
+    await nodes.signal(1, 'SIGSTOP');
+    const listed = membership.nodes();
+    await new Promise((resolve) => setImmediate(resolve));
+    await nodes.signal(1, 'SIGCONT');
+    t.equal((await listed).length, 3);
   });
   t.test('where there is none, that is said', async (t) => {
     await t.rejects(openCorosync(systemClock), { code: 'ENOTCONN' });

@@ -1,4 +1,5 @@
 import { closeSync, readSync, writeSync } from 'node:fs';
+import { CibError } from '../../../cib/result/error.js';
 import type { Native } from './native.js';
 
 /** Of poll(2). */
@@ -49,13 +50,13 @@ export class DescriptorWatch {
   /** @param closed is called once, when a dispatch throws: nothing is watched from then on */
   constructor(
     private readonly polling: Polling,
-    closed: () => void,
+    closed: (error: unknown) => void,
   ) {
     this.waker = polling.eventDescriptor(0, 0);
     this.dispatchers.set(this.waker, () => readSync(this.waker, Buffer.alloc(ONE.length)));
     process.once('exit', this.wake);
-    this.ended = this.run().catch(() => {
-      if (!this.stopped) closed();
+    this.ended = this.run().catch((error: unknown) => {
+      if (!this.stopped) closed(error);
     });
   }
 
@@ -66,7 +67,7 @@ export class DescriptorWatch {
   add(descriptor: number, dispatch: () => void | Promise<void>): void {
     this.addRaw(descriptor, async (events) => {
       if (events & POLLIN) await dispatch();
-      if (events & CLOSED) throw new Error('closed');
+      if (events & CLOSED) throw new CibError('ENOTCONN');
     });
   }
 

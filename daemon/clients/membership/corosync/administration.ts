@@ -12,7 +12,8 @@ import {
   type QuorumStatus,
   type Votes,
 } from '../administration.js';
-import { check, isMissing, type Libraries, LONGEST_NAME, loadLibraries } from './libraries.js';
+import { listProcesses } from './group.js';
+import { check, isMissing, type Libraries, loadLibraries } from './libraries.js';
 import { addressAt, CODECS, textAt } from './values.js';
 
 /** `CMAP_KEYNAME_MAXLEN` and its end. */
@@ -38,10 +39,6 @@ const VOTES_SIZE = 9 * 4 + 256;
 const LINKS = { count: 8, from: 16, size: 520, hostname: 256 } as const;
 const ADDRESS = { count: 8, size: 32 } as const;
 
-/** `struct cpg_iteration_description_t`. */
-const PROCESS_SIZE = 4 + LONGEST_NAME + 8;
-const ALL_PROCESSES = 3;
-
 type Declared = ReturnType<typeof declare>;
 
 /** Calls that only administrators need. */
@@ -50,7 +47,6 @@ function declare({ native }: Libraries) {
   const votes = native.load('libvotequorum.so.8');
   const cfg = native.load('libcfg.so.7');
   const cmap = native.load('libcmap.so.4');
-  const cpg = native.load('libcpg.so.4');
   return {
     isQuorate: quorum.func('int quorum_getquorate(uint64_t handle, _Out_ int *quorate)'),
     votesInitialize: votes.func('int votequorum_initialize(_Out_ uint64_t *handle, void *callbacks)'),
@@ -75,11 +71,6 @@ function declare({ native }: Libraries) {
     mapInitialize: cmap.func('int cmap_initialize_map(_Out_ uint64_t *handle, int map)'),
     mapSet: cmap.func('int cmap_set(uint64_t handle, const char *key, const void *value, size_t length, int type)'),
     mapDelete: cmap.func('int cmap_delete(uint64_t handle, const char *key)'),
-    processes: cpg.func(
-      'int cpg_iteration_initialize(uint64_t handle, int type, void *group, _Out_ uint64_t *iteration)',
-    ),
-    nextProcess: cpg.func('int cpg_iteration_next(uint64_t iteration, void *description)'),
-    processesEnd: cpg.func('int cpg_iteration_finalize(uint64_t iteration)'),
   };
 }
 
@@ -216,26 +207,8 @@ class CorosyncAdministration implements Administration {
     return links;
   }
 
-  async groups(): Promise<GroupProcess[]> {
-    const [cpg, iteration] = [[0n], [0n]];
-    check(this.libraries.cpgInitialize(cpg, null), 'cpg_initialize');
-    try {
-      check(this.calls.processes(cpg[0], ALL_PROCESSES, null, iteration), 'cpg_iteration_initialize');
-      const found: GroupProcess[] = [];
-      const item = Buffer.alloc(PROCESS_SIZE);
-      while (this.calls.nextProcess(iteration[0], item) === 1) {
-        const end = 4 + LONGEST_NAME;
-        found.push({
-          group: item.toString('latin1', 4, 4 + item.readUInt32LE(0)),
-          node: item.readUInt32LE(end),
-          pid: item.readUInt32LE(end + 4),
-        });
-      }
-      this.calls.processesEnd(iteration[0]);
-      return found;
-    } finally {
-      this.libraries.cpgFinalize(cpg[0]);
-    }
+  groups(): Promise<GroupProcess[]> {
+    return listProcesses(this.libraries);
   }
 
   async keys(prefix: string, map: MapName = 'icmap'): Promise<string[]> {

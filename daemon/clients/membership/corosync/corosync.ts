@@ -1,11 +1,14 @@
+import { CibError } from '../../../../cib/result/error.js';
 import { DescriptorWatch } from '../../../host/ffi/descriptor-watch.js';
 import type { Clock } from '../../../host/time/clock.js';
 import { untilThere } from '../../patience.js';
 import { LargeMessages } from '../large-messages.js';
-import type { Group, GroupListener, GroupMember, Member, Membership, MembershipView } from '../membership.js';
-import { CorosyncGroup } from './group.js';
-import { CS_TRY_AGAIN, check, type Libraries, loadLibraries } from './libraries.js';
+import type { Group, GroupListener, Member, Membership, MembershipView } from '../membership.js';
+import { CorosyncGroup, listProcesses } from './group.js';
+import { type Libraries, loadLibraries } from './libraries.js';
 import { ConfigurationMap } from './map.js';
+import { HOST_SOURCES, NodeList } from './nodes.js';
+import { type QuorumChange, QuorumTracker } from './quorum.js';
 import { type ShutdownVeto, vetoShutdown } from './shutdown.js';
 
 /**
@@ -13,167 +16,171 @@ import { type ShutdownVeto, vetoShutdown } from './shutdown.js';
  * writes to the standard output.
  */
 const LARGEST_PART = 256 * 1024;
-const DISPATCH_ALL = 2;
-/** How often Corosync is asked while it is busy with itself, and microseconds between. */
-const SYNC_TRIES = 200;
-const SYNC_PAUSE = 500;
-/** `CS_TRACK_CURRENT` and `CS_TRACK_CHANGES`. */
-const TRACK = 3;
 
 /**
  * The engine of sites with more than one machine: a running Corosync 3, through its own libraries.
  * @throws CibError `ENOTCONN` if Corosync does not run or is not installed
  */
 export async function openCorosync(clock: Clock): Promise<Membership> {
-  const libraries = await loadLibraries();
-  const map = ConfigurationMap.open(libraries);
-  const views: ((view: MembershipView) => void)[] = [];
-  const ends: (() => void)[] = [];
-  let closed = false;
-  const lost = () => {
-    if (closed) return;
-    closed = true;
-    for (const listener of ends) listener();
-  };
-  let view: MembershipView = { sequence: 0, members: [], quorate: false };
-  const quorum = trackQuorum(libraries, (ids, quorate) => {
-    const names = nodesOf(map);
-    const members = ids
-      .sort((a, b) => a - b)
-      .map((id) => names.find((node) => node.id === id) ?? { id, name: String(id) });
-    view = { sequence: view.sequence + 1, members, quorate };
-    for (const listener of views) listener(view);
-  });
-  quorum.dispatch();
-  const self = selfOf(map);
-  const watch = new DescriptorWatch(libraries, lost);
-  watch.add(quorum.descriptor, quorum.dispatch);
-  const groups = new JoinedGroups(libraries, { node: self.id, pid: process.pid }, clock, watch, lost);
-  let veto: ShutdownVeto | undefined;
-  return {
-    self,
-    get view() {
-      return view;
-    },
-    onView: (listener) => void views.push(listener),
-    onClosed: (listener) => void ends.push(listener),
-    join: (name, listener) =>
-      groups.join(name, {
-        received: (message, from) => listener.received(message, from),
-        changed(members, joined, left) {
-          quorum.refresh();
-          listener.changed(members, joined, left);
-        },
-      }),
-    value: async (key) => map.get(key),
-    nodes: async () => nodesOf(map),
-    async vetoShutdown() {
-      veto = await vetoShutdown(libraries, watch);
-      return veto.shutDown;
-    },
-    close() {
-      closed = true;
-      groups.leave();
-      // Memory that a thread still looks at must not be taken away.
-      void watch.stop().then(() => {
-        quorum.close();
-        map.close();
-        veto?.close();
-      });
-    },
-  };
+  const membership = new CorosyncMembership(await loadLibraries(), clock);
+  try {
+    await membership.open();
+  } catch (error) {
+    membership.close();
+    throw error;
+  }
+  return membership;
 }
 
-/** The groups that this process has joined. */
-class JoinedGroups {
-  private readonly joined = new Set<CorosyncGroup>();
+/**
+ * Corosync reports a group change when a new membership forms, but the quorum only once it has synchronised. The
+ * change, and all that follows it, is held back until then; the event loop keeps serving local clients meanwhile.
+ */
+class CorosyncMembership implements Membership {
+  self: Member = { id: 0, name: '' };
+  view: MembershipView = { sequence: 0, members: [], quorate: false };
+  private readonly map: ConfigurationMap;
+  private readonly quorum: QuorumTracker;
+  private readonly watch: DescriptorWatch;
+  private readonly list: NodeList;
+  private readonly groups = new Set<CorosyncGroup>();
+  private readonly views: ((view: MembershipView) => void)[] = [];
+  private readonly ends: (() => void)[] = [];
+  private veto: ShutdownVeto | undefined;
+  private lastCall: Promise<unknown> = Promise.resolve();
+  private isClosed = false;
 
   constructor(
     private readonly libraries: Libraries,
-    private readonly me: GroupMember,
     private readonly clock: Clock,
-    private readonly watch: DescriptorWatch,
-    private readonly lost: () => void,
-  ) {}
-
-  /** Corosync lets nobody join while nodes agree on a new configuration, which takes seconds with a quorum device. */
-  join(name: string, listener: GroupListener): Promise<Group> {
-    return untilThere(async () => this.joinNow(name, listener), this.clock);
+  ) {
+    this.map = ConfigurationMap.open(libraries);
+    try {
+      this.quorum = new QuorumTracker(libraries);
+    } catch (error) {
+      this.map.close();
+      throw error;
+    }
+    this.watch = new DescriptorWatch(libraries, this.lost);
+    this.list = new NodeList({
+      ...HOST_SOURCES,
+      value: (key) => this.map.get(key),
+      processes: () => listProcesses(libraries),
+      announce: (group) => this.announce(group),
+    });
   }
 
-  private joinNow(name: string, listener: GroupListener): Group {
-    const messages = new LargeMessages(this.me, LARGEST_PART, (part) => group.send(part), listener);
-    const group = CorosyncGroup.join(this.libraries, name, messages, this.clock, this.lost);
-    this.joined.add(group);
-    this.watch.add(group.descriptor, () => group.dispatch());
+  async open(): Promise<void> {
+    this.self = await this.list.identify();
+    await this.quorum.track();
+    for (const change of this.quorum.take()) this.publish(change);
+    this.watch.add(this.quorum.descriptor, () => this.updateView());
+  }
+
+  onView = (listener: (view: MembershipView) => void): void => void this.views.push(listener);
+  onClosed = (listener: () => void): void => void this.ends.push(listener);
+  value = (key: string): Promise<string | undefined> => this.inTurn(() => this.map.get(key));
+  nodes = (): Promise<readonly Member[]> => this.inTurn(() => this.list.read());
+
+  join = async (name: string, listener: GroupListener): Promise<Group> => {
+    const held: (() => void)[] = [];
+    let hasChanged = false;
+    const me = { node: this.self.id, pid: process.pid };
+    const messages: LargeMessages = new LargeMessages(me, LARGEST_PART, (part) => group.send(part), {
+      received: (message, from) => held.push(() => listener.received(message, from)),
+      changed(members, joined, left) {
+        hasChanged = true;
+        held.push(() => listener.changed(members, joined, left));
+      },
+    });
+    const group = await this.connect(name, messages);
+    this.watch.add(group.descriptor, async () => {
+      hasChanged = false;
+      group.dispatch();
+      if (hasChanged) await this.catchUp();
+      for (const deliver of held.splice(0)) if (this.groups.has(group)) deliver();
+    });
     return {
       get backlog() {
         return messages.backlog + group.backlog;
       },
       send: (message) => messages.send(message),
-      leave: () => this.leave([group]),
+      leave: () => this.leave(group),
     };
+  };
+
+  vetoShutdown = async (): Promise<() => Promise<void>> => {
+    this.veto = await vetoShutdown(this.libraries, this.watch);
+    return this.veto.shutDown;
+  };
+
+  close = (): void => {
+    if (this.isClosed) return;
+    this.isClosed = true;
+    this.ends.length = 0;
+    this.views.length = 0;
+    for (const group of this.groups) this.leave(group);
+    // Memory that a thread still looks at must not be taken away.
+    void this.watch.stop().then(() =>
+      this.inTurn(async () => {
+        this.quorum.close();
+        this.map.close();
+        this.veto?.close();
+      }),
+    );
+  };
+
+  private readonly lost = (error?: unknown): void => {
+    // A listener's bug must not pass for the loss of Corosync.
+    if (error !== undefined && !(error instanceof CibError)) throw error;
+    for (const listener of this.ends.splice(0)) listener();
+  };
+
+  /** One call at a time waits for Corosync: a handle takes no more, and the threads also serve file I/O. */
+  private inTurn<Result>(call: () => Promise<Result>): Promise<Result> {
+    const result = this.lastCall.then(call);
+    this.lastCall = result.catch(() => {});
+    return result;
   }
 
-  leave(groups: Iterable<CorosyncGroup> = this.joined): void {
-    for (const group of groups) {
-      if (!this.joined.delete(group)) continue;
-      this.watch.remove(group.descriptor);
-      group.leave();
+  private async connect(name: string, listener: GroupListener): Promise<CorosyncGroup> {
+    const { libraries, clock, lost } = this;
+    const group = await untilThere(() => CorosyncGroup.join(libraries, name, listener, clock, lost), clock);
+    this.groups.add(group);
+    return group;
+  }
+
+  private async announce(name: string): Promise<void> {
+    const group = await this.connect(name, { received() {}, changed() {} });
+    this.watch.add(group.descriptor, () => group.dispatch());
+  }
+
+  private leave(group: CorosyncGroup): void {
+    if (!this.groups.delete(group)) return;
+    this.watch.remove(group.descriptor);
+    group.leave();
+  }
+
+  /** Make the view, names included, as new as the group changes that have arrived. */
+  private async catchUp(): Promise<void> {
+    await this.inTurn(() => this.quorum.synchronise());
+    await this.updateView();
+    const { members, quorate } = this.view;
+    if (members.some(({ id }) => this.list.unannounced.has(id))) await this.nodes();
+    if (members.some(({ id, name }) => this.list.memberOf(id).name !== name))
+      this.publish({ ids: members.map(({ id }) => id), quorate });
+  }
+
+  private async updateView(): Promise<void> {
+    for (const change of this.quorum.take()) {
+      // A joining node may be new to the node list. A loss is published without another call to Corosync.
+      if (change.ids.some((id) => !this.view.members.some((member) => member.id === id))) await this.nodes();
+      this.publish(change);
     }
   }
-}
 
-function trackQuorum(libraries: Libraries, changed: (members: number[], quorate: boolean) => void) {
-  const { native } = libraries;
-  const notify = native.register(
-    (_handle: bigint, quorate: number, _ring: bigint, count: number, members: unknown) =>
-      changed(count === 0 ? [] : [...(native.decode(members, 'uint32_t', count) as number[])], quorate !== 0),
-    'quorum_notify *',
-  );
-  const [handles, fd] = [[0n], [0]];
-  check(libraries.quorumInitialize(handles, { notify }, [0]), 'quorum_initialize');
-  const handle = handles[0] as bigint;
-  check(libraries.quorumDescriptor(handle, fd), 'quorum_fd_get');
-  check(libraries.quorumTrack(handle, TRACK), 'quorum_trackstart');
-  const dispatch = () => {
-    const status = libraries.quorumDispatch(handle, DISPATCH_ALL);
-    if (status !== CS_TRY_AGAIN) check(status, 'quorum_dispatch');
-  };
-  return {
-    descriptor: fd[0] as number,
-    dispatch,
-    /**
-     * Take in what has changed before now. Groups are told over connections of their own, which may be
-     * quicker: an answer of Corosync's comes after what it has told before. It gives none while its
-     * services agree on a new configuration, which is soon done.
-     */
-    refresh() {
-      for (let tries = 0; tries < SYNC_TRIES; tries++) {
-        if (libraries.quorumIsQuorate(handle, [0]) !== CS_TRY_AGAIN) break;
-        libraries.sleep(SYNC_PAUSE);
-      }
-      dispatch();
-    },
-    close() {
-      libraries.quorumFinalize(handle);
-      native.unregister(notify);
-    },
-  };
-}
-
-/** The configured nodes, by id. One without a name is called by its first address, as Pacemaker does. */
-function nodesOf(map: ConfigurationMap): Member[] {
-  const places = map.keys('nodelist.node.').filter((key) => /^nodelist\.node\.\d+\.nodeid$/.test(key));
-  return places
-    .map((key) => {
-      const place = key.slice(0, key.lastIndexOf('.'));
-      return { id: Number(map.get(key)), name: map.get(`${place}.name`) ?? map.get(`${place}.ring0_addr`) ?? '' };
-    })
-    .sort((a, b) => a.id - b.id);
-}
-
-function selfOf(map: ConfigurationMap): Member {
-  const id = Number(map.get(`nodelist.node.${map.get('nodelist.local_node_pos')}.nodeid`));
-  return nodesOf(map).find((node) => node.id === id) ?? { id, name: '' };
+  private publish({ ids, quorate }: QuorumChange): void {
+    this.view = { sequence: this.view.sequence + 1, members: ids.map((id) => this.list.memberOf(id)), quorate };
+    for (const listener of this.views) listener(this.view);
+  }
 }

@@ -1,7 +1,8 @@
 import { CibError } from '../../../../cib/result/error.js';
 import type { Cancel, Clock } from '../../../host/time/clock.js';
+import type { GroupProcess } from '../administration.js';
 import type { Group, GroupListener, GroupMember } from '../membership.js';
-import { CS_TRY_AGAIN, check, type Libraries, LONGEST_NAME } from './libraries.js';
+import { CS_TRY_AGAIN, check, type Libraries, LONGEST_NAME, request } from './libraries.js';
 
 const CPG_AGREED = 2;
 const DISPATCH_ALL = 2;
@@ -33,13 +34,13 @@ export class CorosyncGroup implements Group {
    * @param lost is called when Corosync refuses a message for good
    * @throws CibError, `EAGAIN` while Corosync is busy; nothing stays open then
    */
-  static join(
+  static async join(
     libraries: Libraries,
     name: string,
     listener: GroupListener,
     clock: Clock,
     lost: () => void,
-  ): CorosyncGroup {
+  ): Promise<CorosyncGroup> {
     const length = Buffer.byteLength(name);
     if (length > LONGEST_NAME) throw new CibError('EINVAL', `the name of group ${name} is too long`);
     const { native } = libraries;
@@ -64,7 +65,7 @@ export class CorosyncGroup implements Group {
     const group = new CorosyncGroup(libraries, handle[0] as bigint, clock, lost, [deliver, confchg]);
     try {
       check(status, 'cpg_initialize');
-      check(libraries.cpgJoin(group.handle, { length, value: name }), 'cpg_join');
+      check(await request(libraries.cpgJoin, group.handle, { length, value: name }), 'cpg_join');
     } catch (error) {
       group.leave();
       throw error;
@@ -117,4 +118,35 @@ export class CorosyncGroup implements Group {
       this.backlog -= message.length;
     }
   }
+}
+
+/** `struct cpg_iteration_description_t`: the length of the name, the name, the node and the process. */
+const NAME_END = 4 + LONGEST_NAME;
+const ALL_PROCESSES = 3;
+
+/** The members of all groups, on all nodes. @throws CibError */
+export async function listProcesses(libraries: Libraries): Promise<GroupProcess[]> {
+  const handle = [0n];
+  check(libraries.cpgInitialize(handle, null), 'cpg_initialize');
+  try {
+    return await iterate(libraries, handle[0] as bigint);
+  } finally {
+    await request(libraries.cpgFinalize, handle[0]);
+  }
+}
+
+async function iterate(libraries: Libraries, handle: bigint): Promise<GroupProcess[]> {
+  const iteration = [0n];
+  check(await request(libraries.cpgIterate, handle, ALL_PROCESSES, null, iteration), 'cpg_iteration_initialize');
+  const found: GroupProcess[] = [];
+  const item = Buffer.alloc(NAME_END + 8);
+  while ((await request(libraries.cpgNext, iteration[0], item)) === 1) {
+    found.push({
+      group: item.toString('latin1', 4, 4 + item.readUInt32LE(0)),
+      node: item.readUInt32LE(NAME_END),
+      pid: item.readUInt32LE(NAME_END + 4),
+    });
+  }
+  await request(libraries.cpgIterated, iteration[0]);
+  return found;
 }

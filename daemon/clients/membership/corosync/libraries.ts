@@ -69,19 +69,22 @@ function declareTypes(native: Native) {
 }
 
 function declareCalls(native: Native) {
-  const system = native.load('libc.so.6');
   const cpg = native.load('libcpg.so.4');
   const quorum = native.load('libquorum.so.5');
   const cmap = native.load('libcmap.so.4');
   return {
     native,
     ...declarePolling(native),
-    sleep: system.func('int usleep(unsigned int microseconds)'),
     cpgInitialize: cpg.func('int cpg_initialize(_Out_ uint64_t *handle, cpg_callbacks *callbacks)'),
     cpgDescriptor: cpg.func('int cpg_fd_get(uint64_t handle, _Out_ int *fd)'),
     cpgDispatch: cpg.func('int cpg_dispatch(uint64_t handle, int how)'),
     cpgJoin: cpg.func('int cpg_join(uint64_t handle, const cpg_name *group)'),
     cpgSend: cpg.func('int cpg_mcast_joined(uint64_t handle, int guarantee, const iovec *parts, unsigned int count)'),
+    cpgIterate: cpg.func(
+      'int cpg_iteration_initialize(uint64_t handle, int type, void *group, _Out_ uint64_t *iteration)',
+    ),
+    cpgNext: cpg.func('int cpg_iteration_next(uint64_t iteration, void *description)'),
+    cpgIterated: cpg.func('int cpg_iteration_finalize(uint64_t iteration)'),
     cpgFinalize: cpg.func('int cpg_finalize(uint64_t handle)'),
     quorumInitialize: quorum.func(
       'int quorum_initialize(_Out_ uint64_t *handle, quorum_callbacks *callbacks, _Out_ uint32_t *type)',

@@ -1,7 +1,5 @@
-import { check, isMissing, type Libraries } from './libraries.js';
+import { check, isMissing, type Libraries, request } from './libraries.js';
 
-/** `CMAP_KEYNAME_MAXLEN` and its end. */
-const LONGEST_KEY = 256;
 /** Values of a configuration are short. */
 const LONGEST_VALUE = 64 * 1024;
 const CMAP_STRING = 11;
@@ -21,8 +19,10 @@ const NUMBERS: readonly ((bytes: Buffer) => number | bigint)[] = [
   (bytes) => bytes.readDoubleLE(),
 ];
 
-/** Corosync's configuration map, read while it is at hand: `nodelist.node.0.name` … */
+/** Corosync's configuration map, one call at a time: `nodelist.node.0.name` … */
 export class ConfigurationMap {
+  private readonly value = Buffer.alloc(LONGEST_VALUE);
+
   private constructor(
     private readonly libraries: Libraries,
     private readonly handle: bigint,
@@ -36,10 +36,10 @@ export class ConfigurationMap {
   }
 
   /** Numbers as digits. */
-  get(key: string): string | undefined {
-    const value = Buffer.alloc(LONGEST_VALUE);
+  async get(key: string): Promise<string | undefined> {
+    const { value } = this;
     const [length, type] = [[LONGEST_VALUE], [0]];
-    const status = this.libraries.cmapGet(this.handle, key, value, length, type);
+    const status = await request(this.libraries.cmapGet, this.handle, key, value, length, type);
     if (isMissing(status)) return undefined;
     check(status, `cmap_get ${key}`);
     const bytes = value.subarray(0, length[0]);
@@ -47,17 +47,6 @@ export class ConfigurationMap {
     if (kind === CMAP_STRING) return bytes.toString('utf8').replace(/\0.*$/s, '');
     if (kind === CMAP_BINARY) return bytes.toString('hex');
     return String(NUMBERS[kind - 1]?.(bytes));
-  }
-
-  keys(prefix: string): string[] {
-    const iteration = [0n];
-    check(this.libraries.cmapIterate(this.handle, prefix, iteration), 'cmap_iter_init');
-    const found: string[] = [];
-    const key = Buffer.alloc(LONGEST_KEY);
-    while (this.libraries.cmapNext(this.handle, iteration[0], key, [0], [0]) === 1)
-      found.push(key.toString('utf8', 0, key.indexOf(0)));
-    this.libraries.cmapIterated(this.handle, iteration[0]);
-    return found;
   }
 
   close(): void {
