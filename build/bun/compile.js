@@ -16,7 +16,7 @@ if (!outfile) throw new Error('usage: bun compile.js JSON, with at least outfile
 const substitutes = {
   name: 'substitutes',
   setup(build) {
-    build.onResolve({ filter: /\/(?:daemon-stream|libc|md5|socket-listener)\.js$/ }, ({ path }) => ({
+    build.onResolve({ filter: /\/(?:daemon-stream|libc|md5|socket-listener|spawn)\.js$/ }, ({ path }) => ({
       path: join(import.meta.dir, basename(path)),
     }));
     // koffi asks for its native part by a package's name, which Bun looks for from the working directory upwards:

@@ -4,6 +4,13 @@ import { dlopen } from 'bun:ffi';
 export async function loadLibc() {
   const int = 'i32';
   return dlopen('libc.so.6', {
+    fcntl: { args: [int, int, int], returns: int },
+    mlockall: { args: [int], returns: int },
+    pipe2: { args: ['ptr', int], returns: int },
+    prlimit: { args: [int, int, 'ptr', 'ptr'], returns: int },
+    read: { args: [int, 'ptr', 'usize'], returns: int },
+    reboot: { args: [int], returns: int },
+    sync: { args: [], returns: 'void' },
     flock: { args: [int, int], returns: int },
     getsockopt: { args: [int, int, int, 'ptr', 'ptr'], returns: int },
     sched_setscheduler: { args: [int, int, 'ptr'], returns: int },

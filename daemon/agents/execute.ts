@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path';
 import { fromSystemError } from '../../cib/result/error.js';
 import type { AgentReference, ExecutionStatus } from '../clients/executor/executor.js';
 import { type ProgramEnd, startProgram } from '../host/processes/program.js';
+import { agentLimits } from './environment.js';
 import { agentFile, ocfDirectory, unitFile } from './list.js';
 import type { Environment } from './name.js';
 
@@ -47,6 +48,13 @@ export const alreadyEnded = (execution: Execution): RunningOperation => ({
   kill: () => {},
 });
 
+/** An operation whose execution threw. It fails alone: the daemon goes on. */
+export const failureOf = (error: unknown): Execution => ({
+  status: 'error',
+  exit: ERROR,
+  reason: error instanceof Error ? error.message : String(error),
+});
+
 /** Run an operation of an agent on this host, as the cluster would. */
 export const execute = (agent: AgentReference, operation: Operation, env: Environment): Promise<Execution> =>
   startOperation(agent, operation, env).ended;
@@ -54,9 +62,9 @@ export const execute = (agent: AgentReference, operation: Operation, env: Enviro
 /** Begin an operation of an agent that is a program: of an OCF agent, or an init script. */
 export function startOperation(agent: AgentReference, operation: Operation, env: Environment): RunningOperation {
   const standard = agent.standard.toLowerCase() === 'service' ? serviceClass(agent.type, env) : agent.standard;
-  const kind = standard?.toLowerCase();
+  const kind = standard.toLowerCase();
   if (kind !== 'ocf' && kind !== 'lsb') {
-    const reason = `Manual execution of the ${standard ?? 'unspecified'} standard is unsupported`;
+    const reason = `Manual execution of the ${standard} standard is unsupported`;
     return alreadyEnded({ status: 'error', exit: UNIMPLEMENTED, reason });
   }
   const action = kind === 'lsb' && operation.action === 'monitor' ? 'status' : operation.action;
@@ -67,6 +75,7 @@ export function startOperation(agent: AgentReference, operation: Operation, env:
   const program = startProgram(file, [action], {
     env: kind === 'ocf' ? { ...env, ...ocfVariables(agent, operation, env) } : env,
     timeout: operation.timeoutMs,
+    limits: agentLimits(env),
     alone: operation.spareGroup,
   });
   const ended = program.ended.then((end) => {
@@ -75,14 +84,18 @@ export function startOperation(agent: AgentReference, operation: Operation, env:
     const exit = kind === 'lsb' ? lsbExit(action, execution.exit) : ocfExit(execution.exit);
     return { ...execution, exit, reason: kind === 'ocf' ? reasonIn(execution.stderr) : undefined };
   });
-  return { pid: program.pid, ended, kill: program.kill };
+  return {
+    get pid() {
+      return program.pid;
+    },
+    ended,
+    kill: program.kill,
+  };
 }
 
-/** What a `service` is on this host; undefined if there is none of this name. */
-export function serviceClass(type: string, env: Environment): 'lsb' | 'systemd' | undefined {
-  if (agentFile({ standard: 'lsb', type }, env) !== undefined) return 'lsb';
-  return unitFile(type) === undefined ? undefined : 'systemd';
-}
+/** What a `service` is on this host. One that is missing is a missing init script: not installed. */
+export const serviceClass = (type: string, env: Environment): 'lsb' | 'systemd' =>
+  agentFile({ standard: 'lsb', type }, env) === undefined && unitFile(type) !== undefined ? 'systemd' : 'lsb';
 
 function problemOf(file: string): string | undefined {
   try {
@@ -93,10 +106,14 @@ function problemOf(file: string): string | undefined {
   }
 }
 
-function refused(file: string, code: string | undefined): Execution {
+/** Only these mean that the agent is missing, which bans the resource from the node and passes a probe as stopped. */
+const MISSING: ReadonlySet<string> = new Set(['ENOENT', 'EISDIR', 'ENOTDIR', 'EINVAL', 'ENOEXEC', 'ENAMETOOLONG']);
+
+function refused(file: string, code: string): Execution {
   const text = fromSystemError({ code }).rc.description;
   const reason = `${file}: ${text}`;
   if (code === 'EACCES' || code === 'EPERM') return { status: 'error', exit: DENIED, reason };
+  if (!MISSING.has(code)) return { status: 'error', exit: ERROR, reason };
   return { status: 'notInstalled', exit: NOT_INSTALLED, reason };
 }
 
@@ -127,7 +144,7 @@ function executionOf(file: string, { stdout, stderr, ...end }: ProgramEnd): Exec
     const reason = 'Resource agent did not exit within specified timeout';
     return { status: 'timeout', exit: ERROR, reason, ...said };
   }
-  const name = SIGNALS[end.signal] ?? `signal ${constants.signals[end.signal]}`;
+  const name = SIGNALS[end.signal] ?? `signal ${constants.signals[end.signal] ?? end.signal}`;
   return { status: 'error', exit: ERROR, reason: `Resource agent interrupted by ${name} signal`, ...said };
 }
 

@@ -1,4 +1,4 @@
-import { spawn } from 'node:child_process';
+import { endText, startProgram } from '../host/processes/program.js';
 
 /** How an action of a fence agent ended. */
 export interface FenceRun {
@@ -14,39 +14,18 @@ export interface FenceRun {
  * @param file of the agent
  * @param parameters of the device, without those that only Pacemaker heeds
  */
-export function runFenceAgent(
+export async function runFenceAgent(
   file: string,
   action: string,
   parameters: ReadonlyMap<string, string>,
   timeoutMs: number,
 ): Promise<FenceRun> {
-  const given = [['action', action], ...[...parameters].filter(([name]) => name !== 'action')];
-  return new Promise((resolve) => {
-    const child = spawn(file, [], { stdio: ['pipe', 'pipe', 'pipe'] });
-    const output = { stdout: '', stderr: '' };
-    for (const name of ['stdout', 'stderr'] as const) {
-      child[name].setEncoding('utf8').on('data', (text: string) => {
-        output[name] += text;
-      });
-    }
-    const finish = (exit: number | undefined): void => {
-      clearTimeout(timer);
-      resolve({ exit, ...output });
-    };
-    const timer = setTimeout(() => {
-      child.kill('SIGKILL');
-      // What the agent started may hold these open
-      child.stdout.destroy();
-      child.stderr.destroy();
-      finish(undefined);
-    }, timeoutMs);
-    child.on('error', ({ message }) => {
-      output.stderr += message;
-      finish(1);
-    });
-    child.on('close', (exit) => finish(exit ?? undefined));
-    // An agent that does not read them is no error
-    child.stdin.on('error', () => undefined);
-    child.stdin.end(given.map(([name, value]) => `${name}=${value}\n`).join(''));
-  });
+  const input = fenceInput([['action', action], ...[...parameters].filter(([name]) => name !== 'action')]);
+  const end = await startProgram(file, [], { env: process.env, timeout: timeoutMs, input }).ended;
+  if (end.kind === 'refused') return { exit: 1, stdout: '', stderr: `${file} ${endText(end)}` };
+  return { exit: end.kind === 'exited' ? end.status : undefined, stdout: end.stdout, stderr: end.stderr };
 }
+
+/** A line for each parameter: a value cannot smuggle in another. */
+export const fenceInput = (parameters: Iterable<readonly [name: string, value: string]>): string =>
+  [...parameters].map(([name, value]) => `${name}=${value.replaceAll('\n', ' ')}\n`).join('');

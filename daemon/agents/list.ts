@@ -5,8 +5,20 @@ import { pluginFile, pluginNames } from './plugins.js';
 
 const INIT_DIRECTORY = '/etc/init.d';
 const FENCE_DIRECTORY = '/usr/sbin';
-/** Where systemd looks for units, as far as administrators and packages put them there. */
-const UNIT_DIRECTORIES = ['/etc/systemd/system', '/run/systemd/system', '/usr/lib/systemd/system'];
+/** Where systemd looks for units, in its order (systemd.unit(5)). */
+const UNIT_DIRECTORIES = [
+  '/run/systemd/transient',
+  '/run/systemd/generator.early',
+  '/etc/systemd/system',
+  '/etc/systemd/system.attached',
+  '/run/systemd/system',
+  '/run/systemd/system.attached',
+  '/run/systemd/generator',
+  '/usr/local/lib/systemd/system',
+  '/usr/lib/systemd/system',
+  '/lib/systemd/system',
+  '/run/systemd/generator.late',
+];
 /** Is there only where systemd was booted, and so can start units. */
 const SYSTEMD_RUNS = '/run/systemd/system';
 const UNIT = /^(.+)\.(service|socket|target|timer|mount|path)$/;
@@ -68,6 +80,7 @@ function foldersOf({ standard, provider }: AgentName, env: Environment): string[
 /** The file that is an agent, if it is there. Units of systemd are none. */
 export function agentFile(agent: AgentName, env: Environment): string | undefined {
   const { standard, provider, type } = agent;
+  if ((standard === 'lsb' || standard === 'service') && type.startsWith('/')) return [type].find(isProgram);
   const path = standard === 'stonith' ? type.replace(/^external\//, '') : type;
   if (path === '' || path.startsWith('.') || /[\0/]/.test(path + (provider ?? ''))) return undefined;
   // Beside the fence agents are programs that must not be run to ask what they are
@@ -80,11 +93,12 @@ export function agentFile(agent: AgentName, env: Environment): string | undefine
 /** A systemd unit as systemd names it: a service if the name says no other kind. */
 export const unitName = (name: string): string => (UNIT.test(name) ? name : `${name}.service`);
 
-/** The file of a systemd unit. */
-export function unitFile(name: string): string | undefined {
+/** The file of a systemd unit; for an instance without one of its own, that of its template. */
+export function unitFile(name: string, directories: readonly string[] = UNIT_DIRECTORIES): string | undefined {
   if (name.includes('/')) return undefined;
   const file = unitName(name);
-  return UNIT_DIRECTORIES.map((directory) => join(directory, file)).find(isFile);
+  const names = new Set([file, file.replace(/@.*(?=\.)/, '@')]);
+  return [...names].flatMap((each) => directories.map((directory) => join(directory, each))).find(isFile);
 }
 
 const fenceAgents = (): string[] =>

@@ -1,6 +1,6 @@
-import { execFile } from 'node:child_process';
 import { dirname } from 'node:path';
 import { CibError } from '../../cib/result/error.js';
+import { endText, startProgram } from '../host/processes/program.js';
 import { keep, recall } from './cache.js';
 import { agentFile, ocfDirectory } from './list.js';
 import { type AgentMetadata, parseMetadata } from './metadata.js';
@@ -10,7 +10,9 @@ import { scriptMetadata, unitMetadata } from './service-metadata.js';
 
 /** Milliseconds an agent may take to answer. */
 const PATIENCE = 30_000;
-const LIMIT = 16 * 1024 * 1024;
+
+/** An answer without it is not reused: an agent may print nothing while a disk is full, and still exit with 0. */
+const COMPLETE = '</resource-agent>';
 
 const parsed = new Map<string, Promise<AgentMetadata>>();
 
@@ -37,29 +39,32 @@ export async function readMetadata(agent: AgentName, env: Environment): Promise<
   }
   if (agent.standard === 'lsb' || agent.standard === 'service') return scriptMetadata(agent.type, file);
   const kept = recall(name, file, env);
-  if (kept !== undefined) return kept;
+  if (kept?.includes(COMPLETE)) return kept;
   const fencing = agent.standard === 'stonith';
   const isPlugin = fencing && !agent.type.startsWith('fence_');
-  const args = fencing ? ['-o', 'metadata'] : ['meta-data'];
   // Some agents put the name of the resource into their answer.
   const surroundings = { ...env, OCF_ROOT: dirname(ocfDirectory(env)), OCF_RESOURCE_INSTANCE: agent.type };
   const answer = isPlugin
     ? await pluginMetadata(agent.type, file, surroundings, ask)
-    : await ask(file, args, surroundings);
+    : await (fencing ? askFenceAgent(file, surroundings) : ask(file, ['meta-data'], surroundings));
   const metadata = fencing && !isPlugin ? completed(answer) : answer;
   keep(name, file, metadata, env);
   return metadata;
 }
 
-function ask(file: string, args: readonly string[], env: Environment): Promise<string> {
-  return new Promise((resolve, reject) => {
-    const options = { env: { ...env }, timeout: PATIENCE, maxBuffer: LIMIT };
-    const child = execFile(file, args, options, (error, stdout) => {
-      if (!error) resolve(stdout);
-      else reject(new CibError('EIO', `${file} ${args.join(' ')} failed: ${error.message.split('\n')[0]}`));
-    });
-    child.stdin?.end();
-  });
+async function ask(file: string, args: readonly string[], env: Environment, input?: string): Promise<string> {
+  const end = await startProgram(file, args, { env, timeout: PATIENCE, input }).ended;
+  if (end.kind === 'exited' && end.status === 0) return end.stdout;
+  throw new CibError('EIO', `${[file, ...args].join(' ')} failed: ${endText(end)}`);
+}
+
+/** On standard input, as Pacemaker asks. Release 0.1.0 asked by option, which is all that some agents may know. */
+async function askFenceAgent(file: string, env: Environment): Promise<string> {
+  const input = 'action=metadata\n';
+  const end = await startProgram(file, [], { env, timeout: PATIENCE, input }).ended;
+  if (end.kind !== 'exited') throw new CibError('EIO', `${file} failed: ${endText(end)}`);
+  if (end.status === 0 && end.stdout.includes('<resource-agent')) return end.stdout;
+  return ask(file, ['-o', 'metadata'], env, input);
 }
 
 /** Parameters that Pacemaker itself gives to a fence agent. */

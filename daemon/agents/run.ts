@@ -1,6 +1,6 @@
-import { spawn } from 'node:child_process';
 import { dirname } from 'node:path';
 import { CibError } from '../../cib/result/error.js';
+import { endText, startProgram } from '../host/processes/program.js';
 import { agentFile, ocfDirectory } from './list.js';
 import { type AgentName, agentText, type Environment } from './name.js';
 
@@ -18,7 +18,7 @@ export interface AgentRun {
  * @throws CibError `ENOENT` if there is no such agent, `ENOTSUP` if we cannot run agents of its class,
  * `ETIME` if it takes too long
  */
-export function runAgent(
+export async function runAgent(
   agent: AgentName,
   action: string,
   parameters: Iterable<readonly [string, string]>,
@@ -41,18 +41,8 @@ export function runAgent(
     OCF_RESOURCE_PROVIDER: agent.provider,
   };
   for (const [key, value] of parameters) surroundings[`OCF_RESKEY_${key}`] = value;
-  return new Promise((resolve, reject) => {
-    const child = spawn(file, [action], { env: surroundings, stdio: ['ignore', 'pipe', 'pipe'], timeout: patience });
-    let output = '';
-    for (const stream of [child.stdout, child.stderr]) {
-      stream.setEncoding('utf8').on('data', (text: string) => {
-        output += text;
-      });
-    }
-    child.on('error', (error) => reject(new CibError('EIO', `${name}: ${error.message}`)));
-    child.on('close', (status, signal) => {
-      if (signal !== null) reject(new CibError('ETIME', `${name}: ${action} took too long`));
-      else resolve({ status: status ?? 1, lines: output.split('\n').filter(Boolean) });
-    });
-  });
+  const end = await startProgram(file, [action], { env: surroundings, timeout: patience, mergesOutput: true }).ended;
+  if (end.kind !== 'exited')
+    throw new CibError(end.kind === 'timeout' ? 'ETIME' : 'EIO', `${name}: ${action} ${endText(end)}`);
+  return { status: end.status, lines: end.stdout.split('\n').filter(Boolean) };
 }

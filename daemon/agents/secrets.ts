@@ -61,7 +61,8 @@ export class SecretStore {
   }
 }
 
-const NOT_CONFIGURED = 6;
+/** Unlike "not configured", it bans the resource from this node only: others may have the secret. */
+const INVALID_PARAMETER = 2;
 
 /**
  * Put the values of secrets in the place of the hints that the configuration has for them.
@@ -80,7 +81,8 @@ export function revealSecrets(
     const value = store.check(resource, name) === 'good' ? store.get(resource, name) : undefined;
     if (value !== undefined) values.set(name, value);
     // What cannot be configured can be stopped all the same.
-    else if (action !== 'stop') return { status: 'done', exit: NOT_CONFIGURED, reason: 'Unable to load CIB secrets' };
+    else if (action !== 'stop')
+      return { status: 'done', exit: INVALID_PARAMETER, reason: 'Unable to load CIB secrets' };
   }
   return undefined;
 }

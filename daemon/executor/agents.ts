@@ -1,6 +1,8 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { isTrue } from '../../cib/options/boolean.js';
 import { formatInterval } from '../../cib/time/interval.js';
+import { agentLimits, daemonEnvironment } from '../agents/environment.js';
 import { alreadyEnded, type RunningOperation, serviceClass, startOperation } from '../agents/execute.js';
 import type { Environment } from '../agents/name.js';
 import { agentName } from '../agents/name.js';
@@ -27,11 +29,15 @@ export interface OtherAgents {
 export function hostAgents(env: Environment, { devices, units, nodes }: OtherAgents): Agents {
   return {
     start(action) {
-      const { standard, type } = action.agent;
-      const kind = standard === 'service' ? (serviceClass(type, env) ?? 'lsb') : standard;
+      const { type } = action.agent;
+      const standard = action.agent.standard.toLowerCase();
+      const kind = standard === 'service' ? serviceClass(type, env) : standard;
       if (isRemoteNode(action.agent)) return nodes.start(action);
       if (kind === 'stonith') return devices.start(action);
-      return kind === 'systemd' ? units.start(action) : startProgramAgent(action, env);
+      if (kind === 'systemd') return units.start(action);
+      if (kind === 'ocf' || kind === 'lsb') return startProgramAgent(action, env);
+      // Any other failure of the probe would be followed by a failed stop, and so by fencing.
+      return alreadyEnded({ status: 'notInstalled', exit: 5, reason: `Unsupported resource standard '${standard}'` });
     },
     executorOf: (node) => nodes.executorOf(node),
     alert: (alert, sequence) => runAlert(alert, sequence, env),
@@ -57,7 +63,13 @@ function startProgramAgent(action: ResourceAction, env: Environment): RunningOpe
       ? { ...execution, reason: `Resource agent did not complete within ${formatInterval(timeout)}` }
       : execution,
   );
-  return { ...running, ended };
+  return {
+    get pid() {
+      return running.pid;
+    },
+    ended,
+    kill: running.kill,
+  };
 }
 
 /** Alert agents have no business with what only root may do. */
@@ -66,7 +78,12 @@ const ALERT_USER = 'hacluster';
 function runAlert({ path, timeout, variables }: AlertRun, sequence: number, env: Environment): Promise<ProgramEnd> {
   const user = process.getuid?.() === 0 ? systemAccounts().byName(ALERT_USER) : undefined;
   const surroundings = { ...env, ...variables, CRM_alert_node_sequence: String(sequence) };
-  return startProgram(path, [], { env: surroundings, timeout, user: user && { uid: user.uid, gid: user.gid } }).ended;
+  return startProgram(path, [], {
+    env: surroundings,
+    timeout,
+    limits: agentLimits(env),
+    user: user && { uid: user.uid, gid: user.gid },
+  }).ended;
 }
 
 const USUAL_PATH = '/usr/sbin:/usr/bin:/sbin:/bin';
@@ -77,9 +94,8 @@ const SYSTEM_TEMPORARY = '/run/resource-agents';
  * (`ocf-shellfuncs` and `ocf-directories` of the resource-agents read it).
  * @param logFile of this daemon
  */
-export function agentEnvironment(env: Environment, logFile: string): Environment {
-  // They would speak for us: of readiness to systemd, and what we are called to our own commands.
-  const { NOTIFY_SOCKET: _, METRONOME_ARGV0: __, ...rest } = env;
+export function agentEnvironment(env: Environment, logFile: string, daemon = 'pacemaker-execd'): Environment {
+  const debug = env['PCMK_debug'] ?? '';
   const lab = env['METRONOME_DIR'];
   const commands = commandFolder();
   const facility = logFacility(env);
@@ -90,13 +106,11 @@ export function agentEnvironment(env: Environment, logFile: string): Environment
     // Agents that need it say so.
   }
   return {
-    ...rest,
-    // People and programs read what agents say.
-    LC_ALL: 'C',
+    ...daemonEnvironment(env, daemon),
     PCMK_logfile: logFile,
     HA_logfile: logFile,
     HA_LOGFILE: logFile,
-    HA_debug: rest['PCMK_debug'] ?? '0',
+    HA_debug: isTrue(debug) || debug.split(',').includes(daemon) ? '1' : '0',
     ...(facility === undefined ? {} : { HA_LOGFACILITY: facility, HA_logfacility: facility }),
     // They talk to the cluster by its commands, of which there may be others' on this host.
     ...(commands === undefined

@@ -5,6 +5,7 @@ import type {
   ExecutionStatus,
   ResourceAction,
 } from '../clients/executor/executor.js';
+import { invariant } from '../host/invariant.js';
 import type { Machine, Tick } from '../host/machine.js';
 
 /** How one run of an agent ended. */
@@ -228,7 +229,7 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
   private ended(event: CoreEvent & { readonly kind: 'ended' }, now: number): void {
     const resource = [...this.resources.values()].find(({ running }) => running?.run === event.run);
     const call = resource?.running?.call;
-    if (!resource || !call) return;
+    invariant(resource && call, 'a run ends once, and its resource is kept until then');
     resource.running = undefined;
     if (call.cancelled) {
       this.tell(call, { ...CANCELLED, exitStatus: call.exitStatus }, now);
@@ -242,6 +243,10 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
     this.tell(call, outcome, now);
     if (call.action.interval === 0) return;
     call.notBefore = now + call.action.interval;
+    invariant(
+      !resource.resting.some(({ action }) => matches(action, call.action)),
+      'a recurring action is scheduled once',
+    );
     resource.resting.push(call);
   }
 
@@ -275,6 +280,8 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
     const next = foremost(resource.queue).find(({ notBefore }) => notBefore <= now);
     if (!next) return;
     resource.queue.splice(resource.queue.indexOf(next), 1);
+    invariant(!next.cancelled && !resource.forgotten, 'a cancelled action never runs');
+    invariant(sameAgent(next.action.agent, resource.agent), 'an action runs with the registered agent');
     next.startedAt = now;
     resource.running = { run: ++this.lastRun, call: next };
     this.effects.push({ kind: 'run', run: this.lastRun, call: next.call, action: next.action });

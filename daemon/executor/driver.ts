@@ -1,10 +1,11 @@
 import { CibError } from '../../cib/result/error.js';
-import type { RunningOperation } from '../agents/execute.js';
+import { alreadyEnded, failureOf, type RunningOperation } from '../agents/execute.js';
 import type { AgentReference, AlertRun, Executor, ResourceAction } from '../clients/executor/executor.js';
 import type { ExecutorEvent, ExecutorRequest } from '../clients/executor/live.js';
 import type { Log } from '../host/logging/log.js';
+import { printable } from '../host/logging/printable.js';
 import { type Running, runMachine } from '../host/machine.js';
-import type { ProgramEnd } from '../host/processes/program.js';
+import { endText, type ProgramEnd } from '../host/processes/program.js';
 import type { Clock } from '../host/time/clock.js';
 import type { Caller, Service } from '../ipc/service.js';
 import { type CoreEffect, type CoreEvent, ExecutorCore } from './core.js';
@@ -28,6 +29,9 @@ export interface DriverOptions {
 
 /** Characters of an agent's output that its result carries: the last. */
 const OUTPUT_LIMIT = 16 * 1024;
+
+/** An exit reason is stored in the CIB, which takes no control characters. */
+const MAX_REASON_LENGTH = 1024;
 
 const seconds = (milliseconds: number) => Math.floor(milliseconds / 1000);
 
@@ -80,7 +84,7 @@ export class ExecutorDriver implements Service {
         this.tell({ kind: 'forgotten', resource: request.resource });
         return undefined;
       case 'alert':
-        void this.alert(request.alert);
+        this.alert(request.alert).catch((error: Error) => this.options.log('error', `Alert failed: ${error.message}`));
         return undefined;
       case 'metadata':
         return this.options.agents.metadata(request.agent);
@@ -137,7 +141,7 @@ export class ExecutorDriver implements Service {
       log('debug', `Alert ${alert.id} completed`);
       return;
     }
-    const how = end.kind === 'exited' ? `exited with status ${end.status}` : `was not carried out: ${end.kind}`;
+    const how = endText(end);
     log(
       'notice',
       `Alert ${alert.id} ${how}${end.stderr === '' ? '' : ` (${end.stderr.trimEnd().split('\n').at(-1)})`}`,
@@ -170,27 +174,35 @@ export class ExecutorDriver implements Service {
     }
   }
 
+  private start(action: ResourceAction): RunningOperation {
+    try {
+      return this.options.agents.start(action);
+    } catch (error) {
+      return alreadyEnded(failureOf(error));
+    }
+  }
+
   private run({ run, call, action }: CoreEffect & { readonly kind: 'run' }): void {
-    const { agents, clock, log } = this.options;
+    const { clock, log } = this.options;
     const { resource, action: name, interval } = action;
     const level = name === 'monitor' ? 'debug' : 'info';
     log(level, `executing - rsc:${resource} action:${name} call_id:${call}`);
     const began = clock.monotonic();
     const startedAt = seconds(clock.now());
-    const operation = agents.start(action);
+    const operation = this.start(action);
     this.runs.set(run, operation);
-    void operation.ended.then(({ status, exit, reason = '', stdout, stderr }) => {
+    void operation.ended.catch(failureOf).then(({ status, exit, reason = '', stdout, stderr }) => {
       this.runs.delete(run);
       const how = status === 'done' ? `exited with status ${exit}` : `could not be executed: ${status}`;
       const pid = operation.pid === undefined ? '' : `, PID ${operation.pid}`;
       const why = reason === '' ? '' : ` (${reason})`;
       const took = Math.round(clock.monotonic() - began);
       log(level, `${resource} ${name} (call ${call}${pid}) ${how}${why} (execution time ${took}ms)`);
-      for (const line of (stderr ?? '').trimEnd().split('\n'))
+      for (const line of (stderr ?? '').slice(-OUTPUT_LIMIT).trimEnd().split('\n'))
         if (line !== '')
           log('info', `${resource}_${name}_${interval}${pid.replace(', PID ', '[')}] error output [ ${line} ]`);
       const output = (stderr ?? stdout ?? '').slice(-OUTPUT_LIMIT);
-      const outcome = { status, exitStatus: exit, exitReason: reason, output };
+      const outcome = { status, exitStatus: exit, exitReason: printable(reason, MAX_REASON_LENGTH), output };
       this.machine.post({ kind: 'ended', run, outcome, startedAt, endedAt: seconds(clock.now()) });
     });
   }

@@ -1,6 +1,6 @@
 import { CibError } from '../../cib/result/error.js';
 import { formatInterval } from '../../cib/time/interval.js';
-import { alreadyEnded, type Execution, type RunningOperation } from '../agents/execute.js';
+import { alreadyEnded, type Execution, failureOf, type RunningOperation } from '../agents/execute.js';
 import type { ResourceAction } from '../clients/executor/executor.js';
 import type { DeviceResult, Fencer, FencingDevice } from '../clients/fencer/fencer.js';
 import type { Clock } from '../host/time/clock.js';
@@ -47,6 +47,7 @@ export class FenceDevices {
       );
       kill = () => resolve(KILLED);
       void this.perform(action)
+        .catch(failureOf)
         .then(resolve)
         .finally(() => late());
     });
@@ -58,6 +59,7 @@ export class FenceDevices {
   }
 
   private async perform({ resource: id, agent, action, parameters, timeout }: ResourceAction): Promise<Execution> {
+    if (action === 'stop') return this.stop(id);
     const fencer = await this.reach();
     if (!fencer) return NO_FENCER;
     try {
@@ -69,10 +71,6 @@ export class FenceDevices {
           if (execution.status === 'done' && execution.exit === 0) this.started.set(id, 'sure');
           return execution;
         }
-        case 'stop':
-          await fencer.deregister(id);
-          this.started.delete(id);
-          return OK;
         default:
           return { status: 'error', exit: 3, reason: `Fence devices have no action '${action}'` };
       }
@@ -80,6 +78,17 @@ export class FenceDevices {
       if (!(error instanceof CibError)) throw error;
       return { status: 'error', exit: 1, reason: error.message };
     }
+  }
+
+  /** A registration ends with its fencer, so a lost fencer is no reason for a failed stop, and so for fencing. */
+  private async stop(id: string): Promise<Execution> {
+    try {
+      await (await this.reach())?.deregister(id);
+    } catch (error) {
+      if (!(error instanceof CibError && error.code === 'ENOTCONN')) throw error;
+    }
+    this.started.delete(id);
+    return OK;
   }
 
   /** One connection for all, made when it is needed. */

@@ -71,6 +71,7 @@ const run = (name: string, args: readonly string[], open: Serve): Promise<number
     );
     const units = new SystemdUnits({
       clock: systemClock,
+      log,
       connect: () => connectSystemBus(process.env),
       changed: (type) => driver.doubt(['systemd', 'service'], type),
     });
@@ -82,7 +83,7 @@ const run = (name: string, args: readonly string[], open: Serve): Promise<number
       ended: (result) => driver.tell({ kind: 'result', result }),
       leaving: (node) => driver.tell({ kind: 'leaving', node }),
     });
-    const agents = hostAgents(agentEnvironment(process.env, logFile), { devices, units, nodes });
+    const agents = hostAgents(agentEnvironment(process.env, logFile, name), { devices, units, nodes });
     const driver: ExecutorDriver = new ExecutorDriver({ agents, clock: systemClock, log });
     const close = await open(settings, driver, runDirectories(process.env)[0] as string);
     return async () => {

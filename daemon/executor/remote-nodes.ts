@@ -1,5 +1,5 @@
 import { CibError } from '../../cib/result/error.js';
-import type { Execution, RunningOperation } from '../agents/execute.js';
+import { type Execution, failureOf, type RunningOperation } from '../agents/execute.js';
 import type { ActionResult, ResourceAction } from '../clients/executor/executor.js';
 import { REMOTE_PORT, type RemoteExecutor } from '../clients/executor/remote.js';
 import type { Clock } from '../host/time/clock.js';
@@ -57,7 +57,7 @@ export class RemoteNodes {
         end({ status: 'timeout', exit: 1, reason: attempt.obstacle });
       });
       kill = () => end({ status: 'cancelled', exit: 0 });
-      void this.perform(action, attempt).then(end);
+      void this.perform(action, attempt).catch(failureOf).then(end);
     });
     return { ended, kill };
   }

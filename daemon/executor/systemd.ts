@@ -1,20 +1,20 @@
-import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Execution, RunningOperation } from '../agents/execute.js';
 import { unitName } from '../agents/list.js';
 import type { ResourceAction } from '../clients/executor/executor.js';
-import { BUS, type Bus, BusError, type BusObject } from '../host/dbus/bus.js';
-import type { BusMessage } from '../host/dbus/message.js';
-import type { Cancel, Clock } from '../host/time/clock.js';
+import { BUS, type Bus, BusError } from '../host/dbus/bus.js';
+import type { Log } from '../host/logging/log.js';
+import type { Clock } from '../host/time/clock.js';
+import { isUnreachable, MANAGER, PROPERTIES, SERVICE, SystemdSession, subscribe } from './systemd-bus.js';
 
-const SERVICE = 'org.freedesktop.systemd1';
-const MANAGER: BusObject = {
-  destination: SERVICE,
-  path: '/org/freedesktop/systemd1',
-  interface: 'org.freedesktop.systemd1.Manager',
-};
-const PROPERTIES = 'org.freedesktop.DBus.Properties';
-const UNKNOWN_UNIT = new Set(['InvalidName', 'LoadFailed', 'NoSuchUnit'].map((name) => `${SERVICE}.${name}`));
+const ACTIVE: ReadonlySet<string> = new Set(['active', 'reloading', 'refreshing']);
+/** How long a stop waits for its turn in the shutdown of the host, at most. */
+const SHUTDOWN_ORDER_TIMEOUT_MS = 15_000;
+const UNKNOWN_UNIT = new Set([
+  ...['InvalidName', 'LoadFailed', 'NoSuchUnit'].map((name) => `${SERVICE}.${name}`),
+  'org.freedesktop.DBus.Error.InvalidArgs',
+]);
 
 /** Where drop-ins of units lie until the next boot. */
 const DROP_INS = '/run/systemd/system';
@@ -34,6 +34,7 @@ const failed = (reason: string): Execution => ({ status: 'error', exit: 1, reaso
 
 export interface UnitOptions {
   readonly clock: Clock;
+  readonly log: Log;
   /** @throws BusError */
   readonly connect: () => Promise<Bus>;
   /** The state of a unit, by the name of the agent, has changed: its monitors should look again. */
@@ -45,24 +46,31 @@ export interface UnitOptions {
 /** Units of systemd as resources, by its interface on the system bus (org.freedesktop.systemd1(5)). */
 export class SystemdUnits {
   private bus: Promise<Bus> | undefined;
-  /** What waits for signals. */
-  private readonly listeners = new Set<(signal: BusMessage) => void>();
+  private readonly sessions = new Set<SystemdSession>();
   /** Names of agents by the object paths of their units, once they are watched. */
   private readonly watched = new Map<string, string>();
 
   constructor(private readonly options: UnitOptions) {}
 
   start(action: ResourceAction): RunningOperation {
-    const { timeout, agent } = action;
+    const { clock, directory = DROP_INS } = this.options;
+    const session = new SystemdSession({ clock, reach: () => this.reach(), isBooted: () => existsSync(directory) });
+    this.sessions.add(session);
     let end: (execution: Execution) => void = () => {};
-    let late: Cancel = () => {};
-    const ended = new Promise<Execution>((resolve) => {
-      end = resolve;
-      const reason = `${action.action} action for systemd unit ${agent.type} did not complete in time`;
-      late = this.options.clock.after(timeout, () => resolve({ status: 'timeout', exit: 1, reason }));
+    const cancel = clock.after(action.timeout, () => {
+      const why = session.obstacle === undefined ? '' : ` (${session.obstacle})`;
+      const reason = `${action.action} action for systemd unit ${action.agent.type} did not complete in time${why}`;
+      end({ status: 'timeout', exit: 1, reason });
     });
-    void this.perform(action, ended).then(end);
-    void ended.then(() => late());
+    const ended = new Promise<Execution>((resolve) => {
+      end = (execution) => {
+        cancel();
+        session.end();
+        this.sessions.delete(session);
+        resolve(execution);
+      };
+    });
+    void this.perform(session, action).then(end);
     return { ended, kill: () => end({ status: 'cancelled', exit: 0 }) };
   }
 
@@ -70,27 +78,29 @@ export class SystemdUnits {
     void this.bus?.then((bus) => bus.close()).catch(() => {});
   }
 
-  private async perform({ action, agent }: ResourceAction, ended: Promise<unknown>): Promise<Execution> {
+  private async perform(session: SystemdSession, request: ResourceAction): Promise<Execution> {
+    const { action, agent } = request;
     try {
-      const bus = await this.reach();
+      // The name becomes part of a path.
+      if (agent.type.includes('/')) throw new BusError(`${SERVICE}.InvalidName`, agent.type);
       switch (action) {
         case 'start':
-          this.writeDropIn(agent.type);
-          await bus.call(MANAGER, 'Reload');
-          return await this.runJob(bus, 'StartUnit', agent.type, ended);
         case 'stop':
-          rmSync(join(this.dropIns(agent.type), DROP_IN), { force: true });
-          await bus.call(MANAGER, 'Reload');
-          return await this.runJob(bus, 'StopUnit', agent.type, ended);
+          await this.override(session, unitName(agent.type), action === 'start');
+          return await this.runJob(session, request);
         case 'monitor':
-        case 'status':
-          return await this.examine(bus, agent.type, ended);
+        case 'status': {
+          const state = await this.settledState(session, agent.type);
+          return ACTIVE.has(state) ? OK : { status: 'done', exit: 7, reason: state };
+        }
         default:
           return { status: 'error', exit: 3, reason: `Action ${action} not implemented for systemd resources` };
       }
     } catch (error) {
       if (!(error instanceof BusError)) return failed((error as Error).message);
-      if (!UNKNOWN_UNIT.has(error.code)) return failed(`Unable to invoke systemd DBus method: ${error.message}`);
+      // Unreachable here means that this host does not run systemd.
+      if (!UNKNOWN_UNIT.has(error.code) && !isUnreachable(error))
+        return failed(`Unable to invoke systemd DBus method: ${error.message}`);
       if (action === 'stop') return OK;
       return { status: 'notInstalled', exit: 5, reason: `systemd unit ${agent.type} not found` };
     }
@@ -106,82 +116,95 @@ export class SystemdUnits {
 
   private async open(): Promise<Bus> {
     const bus = await this.options.connect();
+    try {
+      await subscribe(bus);
+    } catch (error) {
+      bus.close();
+      throw error;
+    }
     bus.onClosed(() => {
       this.bus = undefined;
       this.watched.clear();
     });
     bus.onSignal((signal) => {
-      for (const listener of this.listeners) listener(signal);
+      for (const session of this.sessions) session.receive(signal);
       const type = signal.member === 'PropertiesChanged' ? this.watched.get(signal.path ?? '') : undefined;
       if (type !== undefined) this.options.changed(type);
     });
-    await bus.call(BUS, 'AddMatch', `type='signal',sender='${SERVICE}',member='JobRemoved'`);
-    // systemd tells nobody who has not asked it to.
-    await bus.call(MANAGER, 'Subscribe');
     return bus;
   }
 
-  /** Starting and stopping is a job: the call answers when it is queued, a signal tells when it is over. */
-  private async runJob(bus: Bus, method: string, type: string, ended: Promise<unknown>): Promise<Execution> {
-    const unit = unitName(type);
-    const results = new Map<string, string>();
-    let heard = () => {};
-    const listener = ({ member, body }: BusMessage) => {
-      if (member !== 'JobRemoved') return;
-      results.set(String(body[1]), String(body[3]));
-      heard();
-    };
-    this.listen(listener, ended);
-    const [job] = await bus.call(MANAGER, method, unit, 'replace');
-    while (!results.has(String(job))) await new Promise<void>((resolve) => (heard = resolve));
-    const result = results.get(String(job));
-    this.listeners.delete(listener);
-    const verb = method === 'StartUnit' ? 'start' : 'stop';
-    if (result === 'done') return OK;
-    if (result === 'timeout') {
-      return { status: 'timeout', exit: 1, reason: `systemd ${verb} job for ${unit} timed out` };
+  /** Add or remove the drop-in. If /run is full or systemd refuses to reload, the action goes ahead without. */
+  private async override(session: SystemdSession, unit: string, isWanted: boolean): Promise<void> {
+    const { directory: parent = DROP_INS, log } = this.options;
+    const directory = join(parent, `${unit}.d`);
+    try {
+      // Never the parent, whose presence means that systemd is running.
+      if (isWanted && !existsSync(directory)) mkdirSync(directory, { mode: 0o755 });
+      if (isWanted) writeFileSync(join(directory, DROP_IN), dropIn(unit), { mode: 0o644 });
+      else rmSync(join(directory, DROP_IN), { force: true });
+      await session.call(MANAGER, 'Reload');
+    } catch (error) {
+      log(
+        'warning',
+        `Could not ${isWanted ? 'add' : 'remove'} the systemd override of ${unit}: ${(error as Error).message}`,
+      );
     }
-    return failed(`systemd ${verb} job for ${unit} failed with result '${result}'`);
+  }
+
+  /** Starting and stopping is a job: the call returns when it is queued, and a signal reports its result. */
+  private async runJob(session: SystemdSession, { action, agent, timeout }: ResourceAction): Promise<Execution> {
+    const { clock } = this.options;
+    const unit = unitName(agent.type);
+    const isStop = action === 'stop';
+    const queue = async (mode: string) =>
+      String((await session.call(MANAGER, isStop ? 'StopUnit' : 'StartUnit', unit, mode))[0]);
+    const overdueAt = isStop ? clock.monotonic() + Math.min(timeout / 2, SHUTDOWN_ORDER_TIMEOUT_MS) : Infinity;
+    let job = await queue('replace');
+    while (!session.jobs.has(job)) {
+      await session.change(job);
+      const state = session.jobs.has(job) ? undefined : await jobState(session, job);
+      if (state === undefined) break;
+      if (state !== 'waiting' || clock.monotonic() < overdueAt) continue;
+      // At shutdown systemd stops mounts and sockets only after pacemaker.service, which waits for this stop.
+      if ((await session.property(MANAGER.path, 'Manager', 'SystemState')) === 'stopping')
+        job = await queue('ignore-dependencies');
+    }
+    const result = session.jobs.get(job);
+    if (result === 'done') return OK;
+    if (result === 'timeout')
+      return { status: 'timeout', exit: 1, reason: `systemd ${action} job for ${unit} timed out` };
+    if (result !== undefined) return failed(`systemd ${action} job for ${unit} failed with result '${result}'`);
+    // The signal was lost.
+    const state = await this.settledState(session, agent.type);
+    return ACTIVE.has(state) === isStop ? failed(`systemd ${action} job left ${unit} ${state}`) : OK;
   }
 
   /** A unit that is being started or stopped is not judged before it has settled. */
-  private async examine(bus: Bus, type: string, ended: Promise<unknown>): Promise<Execution> {
-    const [path] = (await bus.call(MANAGER, 'LoadUnit', unitName(type))) as [string];
-    let changed = () => {};
-    const listener = (signal: BusMessage) => {
-      if (signal.path === path) changed();
-    };
-    this.listen(listener, ended);
+  private async settledState(session: SystemdSession, type: string): Promise<string> {
+    const [path] = (await session.call(MANAGER, 'LoadUnit', unitName(type))) as [string];
     if (!this.watched.has(path)) {
       this.watched.set(path, type);
       const rule = `type='signal',interface='${PROPERTIES}',path='${path}',arg0='${SERVICE}.Unit'`;
-      await bus.call(BUS, 'AddMatch', rule);
+      // The bus limits the rules of a connection: without one, a change is noticed by the next monitor.
+      await session.call(BUS, 'AddMatch', rule).catch(() => {});
     }
     for (;;) {
-      const change = new Promise<void>((resolve) => (changed = resolve));
-      const object = { destination: SERVICE, path, interface: PROPERTIES };
-      const [state] = await bus.call(object, 'Get', `${SERVICE}.Unit`, 'ActiveState');
-      if (state === 'activating' || state === 'deactivating') {
-        await change;
-        continue;
-      }
-      this.listeners.delete(listener);
-      return state === 'active' || state === 'reloading' ? OK : { status: 'done', exit: 7, reason: String(state) };
+      const change = session.change(path);
+      const state = await session.property(path, 'Unit', 'ActiveState');
+      if (state !== 'activating' && state !== 'deactivating') return state;
+      await change;
     }
   }
+}
 
-  /** @param ended settles when nobody waits any more */
-  private listen(listener: (signal: BusMessage) => void, ended: Promise<unknown>): void {
-    this.listeners.add(listener);
-    void ended.then(() => this.listeners.delete(listener));
-  }
-
-  private dropIns(type: string): string {
-    return join(this.options.directory ?? DROP_INS, `${unitName(type)}.d`);
-  }
-
-  private writeDropIn(type: string): void {
-    mkdirSync(this.dropIns(type), { recursive: true, mode: 0o755 });
-    writeFileSync(join(this.dropIns(type), DROP_IN), dropIn(unitName(type)), { mode: 0o644 });
+/** `waiting` or `running`; undefined if the job has finished. */
+async function jobState(session: SystemdSession, job: string): Promise<string | undefined> {
+  try {
+    return await session.property(job, 'Job', 'State');
+  } catch (error) {
+    if (error instanceof BusError && /\.(?:UnknownObject|UnknownInterface|NoSuchJob)$/.test(error.code))
+      return undefined;
+    throw error;
   }
 }

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
-import { CibError } from '../../cib/result/error.js';
 import { parseXml } from '../../cib/xml/parse.js';
+import { agentLimits, daemonEnvironment } from '../agents/environment.js';
+import { fenceInput } from '../agents/fence.js';
 import { agentFile } from '../agents/list.js';
 import type { Environment } from '../agents/name.js';
 import { readMetadata } from '../agents/read.js';
@@ -14,13 +15,14 @@ import type { AgentRun } from './local.js';
 /** Runs the plugins of cluster-glue, which are no fence agents: `external/ssh`, `ibmhmc` … */
 const LEGACY = 'fence_legacy';
 
+const MAX_LOGGED_LINES = 500;
+
 const fileOf = (agent: string, env: Environment): string | undefined =>
   agentFile({ standard: 'stonith', type: agent.startsWith('fence_') ? agent : LEGACY }, env);
 
 /** Fence agents of this host. */
 export function hostFenceAgents(env: Environment, log: Log) {
-  // What we are called is not what agents are called that are commands of ours.
-  const { NOTIFY_SOCKET: _, METRONOME_ARGV0: __, ...surroundings } = env;
+  const surroundings = daemonEnvironment(env, 'pacemaker-fenced');
   return {
     async run({ device, agent, parameters, timeout }: AgentRun): Promise<DeviceResult> {
       const file = fileOf(agent, env);
@@ -32,9 +34,10 @@ export function hostFenceAgents(env: Environment, log: Log) {
       if (unreadable) return { status: 'noSecrets', exitStatus: 1, reason: 'Failed to get CIB secrets', output: '' };
       if (!agent.startsWith('fence_')) known.set('plugin', agent);
       // Parameters go by standard input, where lists of processes do not show them.
-      const input = [...known].map(([name, value]) => `${name}=${value.replaceAll('\n', ' ')}\n`).join('');
-      const ended = await startProgram(file, [], { env: { ...surroundings, LC_ALL: 'C' }, timeout, input }).ended;
-      for (const line of ended.stderr.split('\n').filter(Boolean)) log('warning', `${agent} stderr: [ ${line} ]`);
+      const options = { env: surroundings, timeout, input: fenceInput(known), limits: agentLimits(env) };
+      const ended = await startProgram(file, [], options).ended;
+      for (const line of ended.stderr.split('\n').filter(Boolean).slice(-MAX_LOGGED_LINES))
+        log('warning', `${agent} stderr: [ ${line} ]`);
       const output = ended.stdout;
       switch (ended.kind) {
         case 'exited':
@@ -42,7 +45,7 @@ export function hostFenceAgents(env: Environment, log: Log) {
         case 'timeout':
           return { status: 'timeout', exitStatus: 1, reason: 'Fence agent did not complete in time', output };
         case 'signalled':
-          return { status: 'error', exitStatus: 1, reason: `Fence agent was ended by ${ended.signal}`, output };
+          return { status: 'error', exitStatus: 1, reason: `Fence agent was terminated by ${ended.signal}`, output };
         case 'refused':
           return { status: 'error', exitStatus: 4, reason: `Fence agent cannot be run: ${ended.code}`, output };
       }
@@ -54,8 +57,7 @@ export function hostFenceAgents(env: Environment, log: Log) {
         const metadata = await readMetadata({ standard: 'stonith', type: agent }, surroundings);
         return traitsOf(parseXml(metadata.replace(/<!DOCTYPE[^>]*>/, '')));
       } catch (error) {
-        if (!(error instanceof CibError)) throw error;
-        log('error', `Could not retrieve metadata for fencing agent ${agent}: ${error.message}`);
+        log('error', `Could not retrieve metadata for fencing agent ${agent}: ${(error as Error).message}`);
         return undefined;
       }
     },

@@ -2,6 +2,13 @@ import { loadNative } from './native.js';
 
 /** Calls of the C library that Node does not have, each as its man page tells. */
 export interface Libc {
+  fcntl(fd: number, command: number, value: number): number;
+  mlockall(flags: number): number;
+  pipe2(fds: Int32Array, flags: number): number;
+  prlimit(pid: number, resource: number, limits: BigUint64Array | null, old: BigUint64Array | null): number;
+  read(fd: number, buffer: Buffer, size: number): number;
+  reboot(command: number): number;
+  sync(): void;
   flock(fd: number, operation: number): number;
   getsockopt(fd: number, level: number, name: number, value: Uint32Array, length: Uint32Array): number;
   sched_setscheduler(pid: number, policy: number, parameters: Int32Array): number;
@@ -16,6 +23,13 @@ export interface Libc {
 export async function loadLibc(): Promise<Libc> {
   const libc = (await loadNative()).load('libc.so.6');
   return {
+    fcntl: libc.func('int fcntl(int fd, int command, int value)'),
+    mlockall: libc.func('int mlockall(int flags)'),
+    pipe2: libc.func('int pipe2(void *fds, int flags)'),
+    prlimit: libc.func('int prlimit(int pid, int resource, const void *limits, void *old)'),
+    read: libc.func('int read(int fd, void *buffer, size_t size)'),
+    reboot: libc.func('int reboot(int command)'),
+    sync: libc.func('void sync()'),
     flock: libc.func('int flock(int fd, int operation)'),
     getsockopt: libc.func(
       'int getsockopt(int fd, int level, int name, _Inout_ uint32_t *value, _Inout_ uint32_t *length)',

@@ -39,8 +39,8 @@ export function onSignals(signals: readonly NodeJS.Signals[]): Promise<NodeJS.Si
   });
 }
 
-/** Settles when a daemon is asked to stop. A repeated SIGTERM does not cut its shutdown short, and SIGHUP is ignored. */
+/** Settles when a daemon is asked to stop. A repeated SIGTERM does not cut its shutdown short. */
 export function onStopSignal(): Promise<unknown> {
-  for (const signal of ['SIGTERM', 'SIGHUP']) process.on(signal, () => {});
+  process.on('SIGTERM', () => {});
   return onSignals(['SIGTERM', 'SIGINT']);
 }

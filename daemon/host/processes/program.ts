@@ -1,14 +1,24 @@
-import { type ChildProcess, spawn } from 'node:child_process';
+import { closeSync } from 'node:fs';
+import { type Libc, loadLibc } from '../ffi/libc.js';
+import { Pipe } from './pipes.js';
+import { spawnProcess } from './spawn.js';
 
 /** How a program ended. */
-export type ProgramEnd = { readonly stdout: string; readonly stderr: string } & (
+export type ProgramEnd = { readonly stdout: string; readonly stderr: string } & Outcome;
+
+type Outcome =
   | { readonly kind: 'exited'; readonly status: number }
   | { readonly kind: 'signalled'; readonly signal: NodeJS.Signals }
   /** Its time was over, and it was killed. */
   | { readonly kind: 'timeout' }
   /** The system did not start it: `ENOENT`, `EACCES` … */
-  | { readonly kind: 'refused'; readonly code: string }
-);
+  | { readonly kind: 'refused'; readonly code: string };
+
+export function endText(end: Outcome): string {
+  if (end.kind === 'exited') return `exited with status ${end.status}`;
+  if (end.kind === 'signalled') return `terminated by ${end.signal}`;
+  return end.kind === 'timeout' ? 'timed out' : `could not be executed (${end.code})`;
+}
 
 export interface ProgramOptions {
   readonly env: Readonly<Record<string, string | undefined>>;
@@ -16,13 +26,18 @@ export interface ProgramOptions {
   readonly timeout: number;
   /** For its standard input, which is empty otherwise. */
   readonly input?: string | Uint8Array | undefined;
+  /** Standard error goes to standard output, in the order of writing. */
+  readonly mergesOutput?: boolean | undefined;
   /** Kill only the program itself, not what it has started. */
   readonly alone?: boolean | undefined;
+  /** Instead of this process's umask and soft limit of open files. */
+  readonly limits?: { readonly umask: number; readonly openFiles: number } | undefined;
   /** Whom it runs as. */
   readonly user?: { readonly uid: number; readonly gid: number } | undefined;
 }
 
 export interface Program {
+  /** Undefined until it has been started. */
   readonly pid: number | undefined;
   readonly ended: Promise<ProgramEnd>;
   /** End it, and what it has started. */
@@ -35,76 +50,181 @@ const GRACE = 1000;
 const LAST_WAIT = 5000;
 /** Milliseconds in which the last output arrives. What a program leaves running may keep its pipes open for ever. */
 const DRAIN = 20;
-/** Characters that are kept of each output: the last. */
-const LIMIT = 1024 * 1024;
+/** Pipes are polled at the shortest interval while data flows, and ever less often while none does. */
+const POLL_MS = { shortest: 1, first: 50, longest: 250 } as const;
+const RETRY_INTERVAL_MS = 100;
+/** Shortages that pass, and an executable that is being written. */
+const TRANSIENT_ERRORS: ReadonlySet<string> = new Set(['EAGAIN', 'EMFILE', 'ENFILE', 'ENOMEM', 'ETXTBSY']);
+const RLIMIT_NOFILE = 7;
+/** Descriptors that the runtime may open in order to spawn. */
+const SPARE_DESCRIPTORS = 16;
 
-/** Start a program in a process group of its own. */
-export function startProgram(file: string, args: readonly string[], options: ProgramOptions): Program {
-  const child = spawn(file, args, {
-    env: { ...options.env },
-    stdio: [options.input === undefined ? 'ignore' : 'pipe', 'pipe', 'pipe'],
-    detached: true,
-    ...options.user,
-  });
-  // It need not read what it is given.
-  child.stdin?.on('error', () => {});
-  child.stdin?.end(options.input);
-  const signal = (name: NodeJS.Signals, group = !options.alone) => {
-    if (child.pid === undefined) return;
+let loading: Promise<Libc> | undefined;
+
+/**
+ * Start a program in a process group of its own. Never throws: a transient failure to start it is retried until its
+ * timeout, and any other is its end.
+ */
+export const startProgram = (file: string, args: readonly string[], options: ProgramOptions): Program =>
+  new RunningProgram(file, args, options);
+
+class RunningProgram implements Program {
+  pid: number | undefined;
+  readonly ended: Promise<ProgramEnd>;
+  private resolve: (end: ProgramEnd) => void = () => {};
+  /** Standard output, standard error and, if there is any, input. */
+  private pipes: Pipe[] = [];
+  private readonly timers = new Set<NodeJS.Timeout>();
+  private state: 'running' | 'killed' | 'timeout' | 'ended' = 'running';
+  private obstacle = 'ETIME';
+
+  constructor(
+    file: string,
+    args: readonly string[],
+    private readonly options: ProgramOptions,
+  ) {
+    this.ended = new Promise((resolve) => {
+      this.resolve = resolve;
+    });
+    loading ??= loadLibc();
+    loading.then(
+      (libc) => {
+        if (this.state !== 'running') return;
+        this.later(Math.min(options.timeout, 0x7fff_ffff), () => this.terminate('timeout'));
+        this.attempt(libc, file, args);
+      },
+      () => {
+        loading = undefined;
+        this.finish({ kind: 'refused', code: 'ELIBACC' });
+      },
+    );
+  }
+
+  kill = (): void => this.terminate('killed');
+
+  private attempt(libc: Libc, file: string, args: readonly string[]): void {
+    const failed = (error: unknown) => {
+      const { code = 'EIO' } = error as NodeJS.ErrnoException;
+      for (const pipe of this.pipes) pipe.close();
+      if (this.state !== 'running') return;
+      this.obstacle = code;
+      // As execvp(3) does for a script without #!
+      if (code === 'ENOEXEC' && file !== '/bin/sh') this.attempt(libc, '/bin/sh', [file, ...args]);
+      else if (TRANSIENT_ERRORS.has(code)) this.later(RETRY_INTERVAL_MS, () => this.attempt(libc, file, args));
+      else this.finish({ kind: 'refused', code });
+    };
     try {
-      process.kill(group ? -child.pid : child.pid, name);
+      this.spawn(libc, file, args, failed);
+    } catch (error) {
+      failed(error);
+    }
+  }
+
+  private spawn(libc: Libc, file: string, args: readonly string[], failed: (error: unknown) => void): void {
+    const { env, input, user, limits } = this.options;
+    this.pipes = [];
+    try {
+      const open = (data?: Uint8Array) => {
+        const pipe = new Pipe(libc, data);
+        this.pipes.push(pipe);
+        if (user) pipe.giveTo(user.uid, user.gid);
+        if (data) pipe.transfer();
+        return pipe.childEnd;
+      };
+      const [stdout, own] = [open(), open()];
+      const stderr = this.options.mergesOutput ? stdout : own;
+      const stdio = [input === undefined ? 'ignore' : open(Buffer.from(input)), stdout, stderr] as const;
+      const start = () => spawnProcess(file, args, { env, stdio, user, exited: this.exited, failed });
+      this.pid = limits ? withLimits(libc, limits, stderr, start) : start();
+    } finally {
+      for (const { childEnd } of this.pipes) closeSync(childEnd);
+    }
+    if (this.pid !== undefined) this.poll(POLL_MS.first);
+  }
+
+  private transfer(): boolean {
+    return this.pipes.filter((pipe) => pipe.transfer()).length > 0;
+  }
+
+  private poll(delay: number): void {
+    this.later(delay, () => this.poll(this.transfer() ? POLL_MS.shortest : Math.min(2 * delay, POLL_MS.longest)));
+  }
+
+  private terminate(why: 'killed' | 'timeout'): void {
+    if (this.state !== 'running') return;
+    this.state = why;
+    if (this.pid === undefined) {
+      this.finish({ kind: 'refused', code: why === 'killed' ? 'ECANCELED' : this.obstacle });
+      return;
+    }
+    this.signal('SIGTERM');
+    this.later(GRACE, () => this.signal('SIGKILL'));
+    this.later(GRACE + LAST_WAIT, () => this.exited(null, 'SIGKILL'));
+  }
+
+  private signal(name: NodeJS.Signals): void {
+    try {
+      if (this.pid !== undefined) process.kill(this.options.alone ? this.pid : -this.pid, name);
     } catch {
       // It has ended.
     }
+  }
+
+  private readonly exited = (status: number | null, signal: NodeJS.Signals | null): void => {
+    const { state } = this;
+    if (state === 'ended') return;
+    this.state = 'ended';
+    // What it left in its group would go on with what was given up.
+    if (state !== 'running' && !this.options.alone) this.signal('SIGKILL');
+    const own: Outcome = signal === null ? { kind: 'exited', status: status ?? 1 } : { kind: 'signalled', signal };
+    const outcome: Outcome = state === 'timeout' ? { kind: 'timeout' } : own;
+    this.transfer();
+    if (this.pipes.some(({ isOpen }) => isOpen)) this.later(DRAIN, () => this.finish(outcome));
+    else this.finish(outcome);
   };
-  const timers: NodeJS.Timeout[] = [];
-  const later = (delay: number, callback: () => void) => void timers.push(setTimeout(callback, delay));
-  let timedOut = false;
-  let giveUp = () => {};
-  const kill = () => {
-    signal('SIGTERM');
-    later(GRACE, () => signal('SIGKILL'));
-    later(GRACE + LAST_WAIT, () => giveUp());
-  };
-  const ended = new Promise<ProgramEnd>((resolve) => {
-    const output = collect(child);
-    const end = (how: { kind: 'exited'; status: number } | { kind: 'signalled'; signal: NodeJS.Signals }) => {
-      for (const timer of timers) clearTimeout(timer);
-      // What it left in its group would go on with what was given up.
-      if (timedOut) signal('SIGKILL');
-      const finish = () => {
-        resolve(timedOut ? { kind: 'timeout', ...output } : { ...how, ...output });
-        child.stdout?.destroy();
-        child.stderr?.destroy();
-      };
-      const draining = setTimeout(() => setImmediate(finish), DRAIN);
-      child.once('close', () => {
-        clearTimeout(draining);
-        finish();
-      });
-    };
-    giveUp = () => end({ kind: 'signalled', signal: 'SIGKILL' });
-    child.once('exit', (status, by) =>
-      end(by === null ? { kind: 'exited', status: status ?? 1 } : { kind: 'signalled', signal: by }),
-    );
-    child.once('error', ({ code = 'EIO' }: NodeJS.ErrnoException) => {
-      for (const timer of timers) clearTimeout(timer);
-      resolve({ kind: 'refused', code, ...output });
-    });
-  });
-  later(Math.min(options.timeout, 0x7fff_ffff), () => {
-    timedOut = true;
-    kill();
-  });
-  return { pid: child.pid, ended, kill };
+
+  private finish(outcome: Outcome): void {
+    this.state = 'ended';
+    for (const timer of this.timers) clearTimeout(timer);
+    this.transfer();
+    for (const pipe of this.pipes) pipe.close();
+    const [stdout, stderr] = this.pipes;
+    this.resolve({ ...outcome, stdout: stdout?.text ?? '', stderr: stderr?.text ?? '' });
+  }
+
+  private later(delay: number, callback: () => void): void {
+    const timer = setTimeout(() => {
+      this.timers.delete(timer);
+      callback();
+    }, delay);
+    this.timers.add(timer);
+  }
 }
 
-function collect(child: ChildProcess): { stdout: string; stderr: string } {
-  const output = { stdout: '', stderr: '' };
-  for (const name of ['stdout', 'stderr'] as const) {
-    child[name]?.setEncoding('utf8').on('data', (text: string) => {
-      output[name] = (output[name] + text).slice(-LIMIT);
-    });
+/**
+ * A child inherits its limits, so this process takes them on while it spawns. If it has too many files open for that,
+ * the child's limit is lowered right after its start.
+ * @param lastOpened the descriptor that was opened last: no lower one is free
+ */
+function withLimits(
+  libc: Libc,
+  { umask, openFiles }: NonNullable<ProgramOptions['limits']>,
+  lastOpened: number,
+  start: () => number | undefined,
+): number | undefined {
+  const own = new BigUint64Array(2);
+  libc.prlimit(0, RLIMIT_NOFILE, null, own);
+  const hard = own[1] as bigint;
+  const wanted = BigUint64Array.of(openFiles < hard ? BigInt(openFiles) : hard, hard);
+  const hasRoom = 2 * (lastOpened + SPARE_DESCRIPTORS) < openFiles;
+  const ownUmask = process.umask(umask);
+  if (hasRoom) libc.prlimit(0, RLIMIT_NOFILE, wanted, null);
+  try {
+    const pid = start();
+    if (!hasRoom && pid !== undefined) libc.prlimit(pid, RLIMIT_NOFILE, wanted, null);
+    return pid;
+  } finally {
+    if (hasRoom) libc.prlimit(0, RLIMIT_NOFILE, own, null);
+    process.umask(ownUmask);
   }
-  return output;
 }

@@ -1,7 +1,8 @@
 /** Which files are agents. */
+
 import { readdirSync } from 'node:fs';
 import t from 'tap';
-import { agentFile } from '../../../daemon/agents/list.js';
+import { agentFile, unitFile } from '../../../daemon/agents/list.js';
 
 t.test('programs beside the fence agents are none, and are never run as such', async (t) => {
   const others = readdirSync('/usr/sbin').filter((name) => !name.startsWith('fence_'));
@@ -17,4 +18,12 @@ t.test('no name leads to another directory', async (t) => {
       t.equal(agentFile({ standard, provider: 'heartbeat', type }, {}), undefined, `${standard}:${type}`);
     }
   }
+});
+
+t.test('an instance of a unit is found by its template', async (t) => {
+  const directory = t.testdir({ 'db@.service': '', 'db@own.service': '', 'dump@.timer': '' });
+  const found = ['db@9.6-main', 'db@own', 'dump@a.timer', 'db', 'dump@a'].map((name) =>
+    unitFile(name, [directory])?.slice(directory.length),
+  );
+  t.same(found, ['/db@.service', '/db@own.service', '/dump@.timer', undefined, undefined]);
 });

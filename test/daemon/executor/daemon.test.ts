@@ -26,6 +26,7 @@ monitor)
   [ -e "$state" ] && exit 0
   echo "\${OCF_EXIT_REASON_PREFIX}no state" >&2
   exit 7 ;;
+inspect) echo $(umask) $HA_debug $HA_cluster_type >/dev/stderr ;;
 hang) trap '' TERM; sleep 60 & wait; sleep 60 ;;
 *) exit 3 ;;
 esac
@@ -41,6 +42,7 @@ t.test('an agent is started, monitored and stopped through the socket', async (t
 
   const env = {
     ...process.env,
+    PCMK_debug: 'no',
     METRONOME_DIR: directory,
     OCF_ROOT: join(directory, 'ocf'),
     PCMK_secrets_dir: join(directory, 'secrets'),
@@ -50,8 +52,14 @@ t.test('an agent is started, monitored and stopped through the socket', async (t
     () => Promise.reject(new CibError('ENOTCONN')),
     () => {},
   );
-  const connect = () => Promise.reject(new BusError('NoServer', 'no bus'));
-  const units = new SystemdUnits({ clock: systemClock, connect, changed: () => {} });
+  const connect = () => Promise.reject(new BusError('org.freedesktop.DBus.Error.NoServer', 'no bus'));
+  const units = new SystemdUnits({
+    clock: systemClock,
+    connect,
+    changed: () => {},
+    log: () => {},
+    directory: join(directory, 'no-systemd'),
+  });
   const nodes = new RemoteNodes({
     clock: systemClock,
     connect: () => Promise.reject(new CibError('ENOTCONN')),
@@ -99,7 +107,7 @@ t.test('an agent is started, monitored and stopped through the socket', async (t
   t.match(await perform('monitor'), down);
 
   const secret = { color: 'lrm://' };
-  t.match(await perform('start', { parameters: secret }), { exitStatus: 6, exitReason: 'Unable to load CIB secrets' });
+  t.match(await perform('start', { parameters: secret }), { exitStatus: 2, exitReason: 'Unable to load CIB secrets' });
   new SecretStore(env.PCMK_secrets_dir).set('thing', 'color', 'blue');
   t.match(await perform('start', { parameters: secret }), { exitStatus: 0 });
   t.equal(readFileSync(join(directory, 'run', 'resource-agents', 'thing'), 'utf8'), 'blue  \n');
@@ -108,6 +116,23 @@ t.test('an agent is started, monitored and stopped through the socket', async (t
     status: 'notInstalled',
     exitStatus: 5,
   });
+
+  for (const standard of ['service', 'lsb', 'systemd', 'upstart']) {
+    const agent = { standard, type: 'not-on-this-node' };
+    t.match(
+      await perform('monitor', { agent }),
+      { status: 'notInstalled', exitStatus: 5 },
+      `a missing ${standard} agent`,
+    );
+  }
+  writeFileSync(join(directory, 'init'), 'exit 3', { mode: 0o755 });
+  for (const standard of ['service', 'lsb']) {
+    const agent = { standard, type: join(directory, 'init') };
+    t.match(await perform('monitor', { agent }), { status: 'done', exitStatus: 7 }, 'an absolute path, without #!');
+  }
+  for (const color of ['x'.repeat(3_000_000), '\0'])
+    t.match(await perform('start', { parameters: { color } }), { status: 'error', exitStatus: 1 }, 'cannot be passed');
+  t.match(await perform('inspect'), { output: '0026 0 corosync\n' });
 
   // Alert agents run as another user, if there is one.
   const out = join(directory, 'alerts');

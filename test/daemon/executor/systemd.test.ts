@@ -15,6 +15,9 @@ const SYSTEMD = 'org.freedesktop.systemd1';
 class FakeSystemd {
   state = 'inactive';
   readonly calls: string[] = [];
+  /** The errors that the next calls of a method get. */
+  errors: Record<string, string[]> = {};
+  losesSignals = false;
   private socket: Socket | undefined;
   private serial = 0;
 
@@ -47,11 +50,15 @@ class FakeSystemd {
     this.send({ kind: 'signal', path, ...common, body: [`${SYSTEMD}.Unit`] });
   }
 
-  private answer({ serial, member = '', body }: BusMessage): void {
+  private answer({ serial, member = '', path, body }: BusMessage): void {
     this.calls.push([member, ...body.map(String)].join(' '));
     const reply = (signature: string | undefined, ...values: BusValue[]) =>
       this.send({ kind: 'reply', replyTo: serial, signature, body: values });
-    if (member === 'LoadUnit') reply('o', '/unit/web');
+    const error = path === '/job/7' ? 'UnknownObject' : this.errors[member]?.shift();
+    if (error === 'Disconnected') this.socket?.destroy();
+    else if (error)
+      this.send({ kind: 'error', replyTo: serial, errorName: `org.freedesktop.DBus.Error.${error}`, body: [] });
+    else if (member === 'LoadUnit') reply('o', '/unit/web');
     else if (member === 'Get') reply('v', ['s', this.state]);
     else if (member === 'StartUnit' || member === 'StopUnit') {
       if (body[0] !== 'web.service') {
@@ -61,6 +68,7 @@ class FakeSystemd {
       }
       this.state = member === 'StartUnit' ? 'active' : 'inactive';
       reply('o', '/job/7');
+      if (this.losesSignals) return;
       const about = { path: '/org/freedesktop/systemd1', interface: `${SYSTEMD}.Manager`, member: 'JobRemoved' };
       for (const job of ['/job/6', '/job/7'])
         this.send({ kind: 'signal', ...about, signature: 'uoss', body: [7, job, 'web.service', 'done'] });
@@ -80,6 +88,7 @@ t.test('units are started, watched and stopped by the system bus', async (t) => 
     connect: () => connectSystemBus({ DBUS_SYSTEM_BUS_ADDRESS: `unix:path=${path}` }),
     changed: (type) => changes.push(type),
     directory,
+    log: () => {},
   });
   t.teardown(() => {
     units.close();
@@ -110,5 +119,25 @@ t.test('units are started, watched and stopped by the system bus', async (t) => 
   t.match(await perform('start', 'db'), { status: 'notInstalled', exit: 5 });
   t.match(await perform('stop', 'db'), { status: 'done', exit: 0 }, 'what does not exist is stopped');
   t.match(await perform('reload'), { status: 'error', exit: 3 });
+
+  const ok = { status: 'done', exit: 0 };
+  systemd.errors = {
+    Reload: ['NoReply'],
+    StartUnit: ['ServiceUnknown'],
+    Get: ['Disconnected'],
+    Subscribe: ['NoReply'],
+  };
+  t.same([await perform('start'), await perform('monitor')], [ok, ok], 'systemd and the bus may restart');
+  systemd.state = 'refreshing';
+  t.same(await perform('monitor'), ok);
+  systemd.errors = { Reload: ['LimitsExceeded'] };
+  t.same([await perform('stop'), systemd.state], [ok, 'inactive'], 'a refused reload does not fail a stop');
+  systemd.errors = { Reload: ['NoReply'] };
+  systemd.calls.length = 0;
+  t.match(await perform('start', 'web', 30), { status: 'timeout' });
+  systemd.errors = {};
+  systemd.losesSignals = true;
+  t.same(await perform('stop'), ok, 'the end of a job is noticed without its signal');
+  t.notMatch(systemd.calls.join(), 'StartUnit', 'a start that timed out is not sent later');
   server.close();
 });

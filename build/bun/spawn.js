@@ -1,0 +1,11 @@
+/** `daemon/host/processes/spawn.ts` without the overhead of `node:child_process`, which every agent action would pay. */
+
+/** @type {typeof import('../../daemon/host/processes/spawn.js').spawnProcess} */
+export const spawnProcess = (file, args, { env, stdio, user, exited }) =>
+  Bun.spawn([file, ...args], {
+    env,
+    stdio: [...stdio],
+    detached: true,
+    ...user,
+    onExit: (child) => queueMicrotask(() => exited(child.exitCode, child.signalCode)),
+  }).pid;

@@ -1,0 +1,106 @@
+import { BUS, type Bus, BusError, type BusObject } from '../host/dbus/bus.js';
+import type { BusMessage, BusValue } from '../host/dbus/message.js';
+import type { Clock } from '../host/time/clock.js';
+
+export const SERVICE = 'org.freedesktop.systemd1';
+export const MANAGER: BusObject = {
+  destination: SERVICE,
+  path: '/org/freedesktop/systemd1',
+  interface: `${SERVICE}.Manager`,
+};
+export const PROPERTIES = 'org.freedesktop.DBus.Properties';
+
+/** systemd is re-executing itself, or the bus is restarting. */
+const UNREACHABLE =
+  /^org\.freedesktop\.DBus\.Error\.(?:NoReply|Disconnected|NoServer|ServiceUnknown|NameHasNoOwner|TimedOut|Timeout|NoMemory|Spawn\..*)$/;
+const RETRY_INTERVAL_MS = 100;
+/** Signals are lost while systemd is off the bus, so whatever is awaited is also polled. */
+const POLL_INTERVAL_MS = 500;
+
+export const isUnreachable = (error: unknown): boolean => error instanceof BusError && UNREACHABLE.test(error.code);
+
+export interface SystemdLink {
+  readonly clock: Clock;
+  /** @throws BusError */
+  reach(): Promise<Bus>;
+  /** Whether this host runs systemd at all. */
+  isBooted(): boolean;
+}
+
+/** The calls of one action to systemd. They are repeated while systemd is unreachable, until the action is over. */
+export class SystemdSession {
+  /** Why systemd is unreachable, while it is. */
+  obstacle: string | undefined;
+  /** Results of the jobs that have finished, by path. */
+  readonly jobs = new Map<string, string>();
+  private isOver = false;
+  private awaited: { readonly path: string; readonly wake: () => void } | undefined;
+
+  constructor(private readonly link: SystemdLink) {}
+
+  end(): void {
+    this.isOver = true;
+    this.awaited?.wake();
+  }
+
+  receive({ member, path, body }: BusMessage): void {
+    const job = member === 'JobRemoved' ? String(body[1]) : undefined;
+    if (job !== undefined) this.jobs.set(job, String(body[3]));
+    if ((job ?? path) === this.awaited?.path) this.awaited?.wake();
+  }
+
+  /** @throws BusError; an Error once the action is over, so that a late start cannot follow the next stop */
+  async call(object: BusObject, method: string, ...texts: readonly string[]): Promise<readonly BusValue[]> {
+    while (!this.isOver) {
+      try {
+        const bus = await this.link.reach();
+        if (this.isOver) break;
+        const reply = await bus.call(object, method, ...texts);
+        this.obstacle = undefined;
+        return reply;
+      } catch (error) {
+        if (!isUnreachable(error) || !this.link.isBooted()) throw error;
+        this.obstacle = (error as BusError).message;
+      }
+      await new Promise<void>((resolve) => this.link.clock.after(RETRY_INTERVAL_MS, resolve));
+    }
+    throw new Error('The action is over');
+  }
+
+  async property(path: string, kind: 'Job' | 'Manager' | 'Unit', name: string): Promise<string> {
+    const [value] = await this.call(
+      { destination: SERVICE, path, interface: PROPERTIES },
+      'Get',
+      `${SERVICE}.${kind}`,
+      name,
+    );
+    return String(value);
+  }
+
+  /** Settles at the next signal about a unit or job, or when it is time to poll. */
+  change(path: string): Promise<void> {
+    return new Promise((resolve) => {
+      const cancel = this.link.clock.after(POLL_INTERVAL_MS, resolve);
+      const wake = () => {
+        cancel();
+        resolve();
+      };
+      this.awaited = { path, wake };
+    });
+  }
+}
+
+/** Ask for systemd's signals, and again whenever it returns to the bus. @throws BusError */
+export async function subscribe(bus: Bus): Promise<void> {
+  bus.onSignal(({ member, body }) => {
+    // It fails if the subscription has survived.
+    if (member === 'NameOwnerChanged' && body[2] !== '') bus.call(MANAGER, 'Subscribe').catch(() => {});
+  });
+  await bus.call(BUS, 'AddMatch', `type='signal',sender='${SERVICE}',member='JobRemoved'`);
+  await bus.call(MANAGER, 'Subscribe');
+  await bus.call(
+    BUS,
+    'AddMatch',
+    `type='signal',sender='${BUS.destination}',member='NameOwnerChanged',arg0='${SERVICE}'`,
+  );
+}

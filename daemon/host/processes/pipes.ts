@@ -1,0 +1,83 @@
+import { closeSync, constants, fchownSync, writeSync } from 'node:fs';
+import type { Libc } from '../ffi/libc.js';
+
+const O_CLOEXEC = 0x80000;
+const F_SETFL = 4;
+/** Only the end of longer output is kept. */
+const MAX_OUTPUT_BYTES = 1024 * 1024;
+/** Reads in one go, so that a program that floods its output does not starve the event loop. */
+const MAX_READS = 17;
+
+const scratch = Buffer.allocUnsafeSlow(64 * 1024);
+
+/**
+ * A pipe to or from a child process. The runtimes would give it a socket, which cannot be opened as /dev/stdout.
+ * Our end does not block and is polled: most output fits into the pipe, and so costs one read after the exit.
+ */
+export class Pipe {
+  readonly childEnd: number;
+  private ownEnd: number | undefined;
+  private readonly chunks: Buffer[] = [];
+  private size = 0;
+
+  /** @param input what the child is to read; if absent, the child writes @throws system errors */
+  constructor(
+    private readonly libc: Libc,
+    private input?: Uint8Array,
+  ) {
+    const fds = new Int32Array(2);
+    if (libc.pipe2(fds, O_CLOEXEC) !== 0) throw Object.assign(new Error('pipe2 failed'), { code: 'EMFILE' });
+    const [reading = -1, writing = -1] = fds;
+    this.childEnd = input ? reading : writing;
+    this.ownEnd = input ? writing : reading;
+    libc.fcntl(this.ownEnd, F_SETFL, constants.O_NONBLOCK);
+  }
+
+  get isOpen(): boolean {
+    return this.ownEnd !== undefined;
+  }
+
+  get text(): string {
+    return this.size === 0 ? '' : Buffer.concat(this.chunks).subarray(-MAX_OUTPUT_BYTES).toString();
+  }
+
+  /** Only its owner can reopen a pipe. */
+  giveTo(uid: number, gid: number): void {
+    fchownSync(this.childEnd, uid, gid);
+  }
+
+  /** Read or write as much as is possible now. @returns whether any data has moved */
+  transfer(): boolean {
+    if (this.ownEnd === undefined) return false;
+    return this.input ? this.write(this.ownEnd, this.input) : this.read(this.ownEnd);
+  }
+
+  close(): void {
+    if (this.ownEnd !== undefined) closeSync(this.ownEnd);
+    this.ownEnd = undefined;
+  }
+
+  private read(fd: number): boolean {
+    for (let reads = 0; reads < MAX_READS; reads++) {
+      const count = this.libc.read(fd, scratch, scratch.length);
+      if (count === 0) this.close();
+      if (count <= 0) return reads > 0;
+      this.chunks.push(Buffer.from(scratch.subarray(0, count)));
+      this.size += count;
+      while (this.size > MAX_OUTPUT_BYTES + scratch.length) this.size -= (this.chunks.shift() as Buffer).length;
+    }
+    return true;
+  }
+
+  private write(fd: number, input: Uint8Array): boolean {
+    try {
+      this.input = input.subarray(writeSync(fd, input));
+      if (this.input.length === 0) this.close();
+      return true;
+    } catch (error) {
+      // The child need not read its input.
+      if ((error as NodeJS.ErrnoException).code !== 'EAGAIN') this.close();
+      return false;
+    }
+  }
+}
