@@ -1,14 +1,8 @@
 import type { Request } from '../../cib/operations/request.js';
 import { CibError } from '../../cib/result/error.js';
-import { Element } from '../../cib/xml/element.js';
-import type { Member } from '../clients/membership/membership.js';
+import { STANDBY, setStandby } from '../clients/cib/start-state.js';
 import type { ControllerHost } from './driver.js';
 
-/** The node attribute `standby`, by state. */
-const STANDBY: ReadonlyMap<string, string> = new Map([
-  ['standby', 'on'],
-  ['online', 'off'],
-]);
 /** Milliseconds between attempts: the CIB manager may hear of quorum a moment after the controller. */
 const PAUSE = 20;
 
@@ -49,18 +43,4 @@ async function write(request: Request, { cib, clock, membership }: Host): Promis
     if (!membership.view.quorate) return false;
     await new Promise<void>((next) => clock.after(PAUSE, next));
   }
-}
-
-function setStandby({ id, name }: Member, value: string): Request {
-  const pair = new Element('nvpair', { id: `nodes-${id}-standby`, name: 'standby', value });
-  const set = new Element('instance_attributes', { id: `nodes-${id}` }, [pair]);
-  const input = new Element('node', { id: String(id), uname: name }, [set]);
-  const others = `/cib/configuration/nodes/node[@id='${id}']/instance_attributes/nvpair[@name='standby' and @id!='${pair.id}']`;
-  return {
-    operation: 'transaction',
-    requests: [
-      { operation: 'delete', xpath: others },
-      { operation: 'modify', section: 'nodes', input, options: { canCreate: true } },
-    ],
-  };
 }

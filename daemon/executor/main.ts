@@ -44,7 +44,7 @@ export function runRemoteExecutor(args: readonly string[]): Promise<number> {
     rotateLogs(settings, systemClock);
     if (!existsSync(keyFile())) log('warning', `No cluster can connect before its key is in ${keyFile()}`);
     const port = settings.port ?? Number(env['PCMK_remote_port'] || REMOTE_PORT);
-    const service = new RemoteService(driver, log);
+    const service = new RemoteService(driver, log, systemClock, env['PCMK_node_start_state']);
     const common = { mode: 0o600, accounts: systemAccounts, log };
     const closeLocal = await serve(driver, { path: `${directory}/executor`, ...common });
     const address = env['PCMK_remote_address'] || undefined;
@@ -77,8 +77,17 @@ const run = (name: string, args: readonly string[], open: Serve): Promise<number
     });
     const nodes = new RemoteNodes({
       clock: systemClock,
-      connect: (host, port, node) =>
-        connectRemoteExecutor({ name: node, host, port, key: readKey() }, process.env, name),
+      async connect(host, port, node) {
+        const remote = await connectRemoteExecutor({ name: node, host, port, key: readKey() }, process.env, name);
+        try {
+          // It brings the CIB client along, which most executors never need.
+          if (remote.startState) await (await import('./start-state.js')).applyStartState(node, remote.startState, log);
+        } catch (error) {
+          remote.close();
+          throw error;
+        }
+        return remote;
+      },
       lost: () => driver.doubt(['ocf'], 'remote'),
       ended: (result) => driver.tell({ kind: 'result', result }),
       leaving: (node) => driver.tell({ kind: 'leaving', node }),

@@ -7,6 +7,8 @@ import type { Clock } from '../host/time/clock.js';
 /** Milliseconds between two tries to reach a node that may just be starting. */
 const RETRY = 1000;
 const OK: Execution = { status: 'done', exit: 0 };
+/** The output tells the controller that the node has not restarted, so that its attributes still hold. */
+const RESUMED: Execution = { ...OK, stdout: 'resumed' };
 
 /** An action on a connection, while it is tried. */
 interface Attempt {
@@ -106,7 +108,7 @@ export class RemoteNodes {
         await new Promise<void>((resolve) => this.options.clock.after(RETRY, resolve));
       }
     }
-    return OK;
+    return this.connected.get(node)?.isResumed ? RESUMED : OK;
   }
 
   /** Nothing more is sent to a node that does not answer. */

@@ -1,9 +1,10 @@
 import { type AddressInfo, createServer, type Socket } from 'node:net';
+import type { RemoteGreeting } from '../clients/executor/live.js';
 import type { Log } from '../host/logging/log.js';
 import { loadCredentials } from '../host/net/credentials.js';
 import type { SocketConnection } from '../host/net/socket-listener.js';
 import { listen } from '../host/net/sockets.js';
-import { systemClock } from '../host/time/clock.js';
+import { type Clock, systemClock } from '../host/time/clock.js';
 import { identify } from '../ipc/identity.js';
 import type { DaemonName } from '../ipc/location.js';
 import { secure } from '../ipc/remote/secure-stream.js';
@@ -13,21 +14,40 @@ import type { ExecutorDriver } from './driver.js';
 /** Daemons that agents and administrators talk to: on a remote node those of the cluster node answer. */
 const PROXIED: readonly DaemonName[] = ['attributes', 'cib', 'controller', 'fencer'];
 
+/** A shutdown request is repeated at this interval; a cluster node that has not acknowledged the last one is dropped. */
+const SHUTDOWN_RETRY_INTERVAL_MS = 20_000;
+
 /** The executor of a remote node, to the cluster node that is connected: it also passes on what clients here say. */
 export class RemoteService implements Service {
   /** Connected cluster nodes, the newest last: it is the one that clients here talk to. */
   private readonly hosts: Caller[] = [];
   private readonly channels = new Map<number, { readonly connection: SocketConnection; readonly host: Caller }>();
+  /** Cluster nodes that acknowledge shutdown requests, and those that have yet to. */
+  private readonly greeted = new WeakSet<Caller>();
+  private readonly silent = new WeakSet<Caller>();
+  private hasServed = false;
   private lastChannel = 0;
   private ending: (() => void) | undefined;
 
   constructor(
     private readonly driver: ExecutorDriver,
     private readonly log: Log,
+    private readonly clock: Clock = systemClock,
+    private readonly startState?: string,
   ) {}
 
   request(body: unknown, caller: Caller): unknown {
     if (!this.hosts.includes(caller)) this.hosts.push(caller);
+    this.silent.delete(caller);
+    const kind = (body as { kind?: unknown } | null)?.kind;
+    if (kind === 'greet') {
+      this.greeted.add(caller);
+      return {
+        isResumed: this.hasServed,
+        startState: this.hasServed ? undefined : this.startState,
+      } satisfies RemoteGreeting;
+    }
+    if (kind === 'listen') this.hasServed = true;
     return this.driver.request(body, caller);
   }
 
@@ -74,8 +94,29 @@ export class RemoteService implements Service {
   leave(): Promise<void> {
     if (this.hosts.length === 0) return Promise.resolve();
     this.log('info', 'Sending shutdown request to cluster');
-    for (const host of this.hosts) host.send({ kind: 'shutdown' });
-    return new Promise((resolve) => (this.ending = resolve));
+    return new Promise((resolve) => {
+      let cancel = () => {};
+      this.ending = () => {
+        cancel();
+        resolve();
+      };
+      const round = () => {
+        cancel = this.clock.after(SHUTDOWN_RETRY_INTERVAL_MS, round);
+        for (const host of [...this.hosts]) this.requestShutdown(host);
+      };
+      round();
+    });
+  }
+
+  /** A cluster node that has lost power never closes its connection. */
+  private requestShutdown(host: Caller): void {
+    if (this.silent.has(host)) {
+      this.log('warning', 'A cluster node did not acknowledge the shutdown request; no longer waiting for it');
+      this.gone(host);
+      return;
+    }
+    if (this.greeted.has(host)) this.silent.add(host);
+    host.send({ kind: 'shutdown' });
   }
 }
 

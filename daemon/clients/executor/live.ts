@@ -35,6 +35,14 @@ export type ExecutorEvent =
   | { readonly kind: 'registered' | 'forgotten'; readonly resource: string }
   | { readonly kind: 'leaving'; readonly node: string };
 
+/** The reply of a remote node to the request `greet`. A client that greets also answers each `shutdown` with a request. */
+export interface RemoteGreeting {
+  /** This process has served a cluster node before: the node has not restarted. */
+  readonly isResumed?: boolean;
+  /** Its `PCMK_node_start_state`, on the first connection. */
+  readonly startState?: string | undefined;
+}
+
 /** What the executor of a remote node tells besides. */
 export type RemoteEvent =
   /** A client there wants to speak with a daemon of the cluster node, on a channel of the connection. */

@@ -8,7 +8,7 @@ import { type Connection, connectionOver } from '../connection.js';
 import type { Stream } from '../daemon-stream.js';
 import { connectToDaemon } from '../listener.js';
 import type { Executor } from './executor.js';
-import { executorOver, type RemoteEvent } from './live.js';
+import { executorOver, type RemoteEvent, type RemoteGreeting } from './live.js';
 
 export const REMOTE_PORT = 3121;
 /** Where the cluster's key is, on all nodes. */
@@ -25,7 +25,7 @@ export interface RemoteNode {
 }
 
 /** The executor of a node without the cluster stack (`pacemaker-remoted`). */
-export interface RemoteExecutor extends Executor {
+export interface RemoteExecutor extends Executor, RemoteGreeting {
   /** Settles if the node still answers. @throws CibError */
   ping(): Promise<void>;
   /** The node wants to stop: it does so when this connection is closed. */
@@ -47,12 +47,22 @@ export async function connectRemoteExecutor(
   const ping = async () => {
     await connection.request({ kind: 'agent', resource: '' });
   };
+  const greeting = await connection.request<RemoteGreeting>({ kind: 'greet' }).catch((error: unknown) => {
+    // Release 0.1.0 does not know the request.
+    if (error instanceof CibError && error.code === 'EINVAL') return { isResumed: false };
+    connection.close();
+    throw error;
+  });
   return {
+    ...greeting,
     ...executorOver(connection),
     ping,
     onShutdown(listener) {
       connection.onEvent((event) => {
-        if ((event as RemoteEvent).kind === 'shutdown') listener();
+        if ((event as RemoteEvent).kind !== 'shutdown') return;
+        // The acknowledgement. A lost connection is reported by `onClosed`.
+        ping().catch(() => {});
+        listener();
       });
     },
   };

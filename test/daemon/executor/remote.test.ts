@@ -8,9 +8,12 @@ import type { ActionResult, ResourceAction } from '../../../daemon/clients/execu
 import { connectRemoteExecutor } from '../../../daemon/clients/executor/remote.js';
 import { type Agents, ExecutorDriver } from '../../../daemon/executor/driver.js';
 import { RemoteService, serveRemote } from '../../../daemon/executor/remote.js';
+import { RemoteNodes } from '../../../daemon/executor/remote-nodes.js';
 import { systemAccounts } from '../../../daemon/host/accounts.js';
 import { systemClock } from '../../../daemon/host/time/clock.js';
 import { type Caller, serve } from '../../../daemon/ipc/service.js';
+import { Host } from '../../simulator/host.js';
+import { Timeline } from '../../simulator/timeline.js';
 
 const KEY = Buffer.from('a key that both have');
 const START: ResourceAction = {
@@ -41,7 +44,7 @@ t.test('a cluster node has agents run on a remote one, whose clients reach its d
   const request = (body: unknown, { remoteNode }: Caller) => ({ heard: body, remoteNode });
   const closeAttributes = await serve({ request }, { path: `${here.METRONOME_DIR}/run/attributes`, ...common });
   const driver = new ExecutorDriver({ agents, clock: systemClock, log: () => {} });
-  const service = new RemoteService(driver, () => {});
+  const service = new RemoteService(driver, () => {}, systemClock, 'standby');
   const run = `${there.METRONOME_DIR}/run`;
   const remote = await serveRemote(service, {
     directory: run,
@@ -79,6 +82,20 @@ t.test('a cluster node has agents run on a remote one, whose clients reach its d
   });
   client.close();
 
+  t.match(executor, { isResumed: false, startState: 'standby' });
+  const nodes = new RemoteNodes({
+    clock: systemClock,
+    connect: (_, port) => connectRemoteExecutor({ ...node, port }, here, 'test'),
+    lost() {},
+    ended() {},
+    leaving() {},
+  });
+  const start = (port: string) => nodes.start({ ...START, resource: 'far', parameters: { port } }).ended;
+  t.match(await start('99999'), { status: 'error' }, 'an invalid port fails the action alone');
+  t.match(await start(String(remote.port)), { exit: 0, stdout: 'resumed' });
+  t.equal(nodes.executorOf('far').startState, undefined);
+  nodes.close();
+
   const asked = new Promise<void>((resolve) => executor.onShutdown(resolve));
   const left = service.leave();
   await asked;
@@ -86,4 +103,22 @@ t.test('a cluster node has agents run on a remote one, whose clients reach its d
   executor.close();
   await left;
   t.pass('it stops once the cluster has let it go');
+});
+
+t.test('a shutdown request is repeated, and a dead cluster node is not waited for', async (t) => {
+  const { clock, timeline } = new Host(new Timeline());
+  const service = new RemoteService(new ExecutorDriver({ agents, clock, log() {} }), () => {}, clock);
+  let [requests, hasLeft] = [0, false];
+  const callerWith = (send: () => void) => ({ privileged: true, send }) as unknown as Caller;
+  const alive = callerWith(() => {
+    requests++;
+    service.request({ kind: 'agent', resource: '' }, alive);
+  });
+  for (const host of [callerWith(() => {}), alive]) service.request({ kind: 'greet' }, host);
+  void service.leave().then(() => (hasLeft = true));
+  await timeline.play(50_000);
+  t.same([requests, hasLeft], [3, false]);
+  service.gone(alive);
+  await Promise.resolve();
+  t.ok(hasLeft);
 });

@@ -1,0 +1,29 @@
+import type { Request } from '../../../cib/operations/request.js';
+import { Element } from '../../../cib/xml/element.js';
+
+/** The node attribute `standby`, by the value of `PCMK_node_start_state`. */
+export const STANDBY: ReadonlyMap<string, string> = new Map([
+  ['standby', 'on'],
+  ['online', 'off'],
+]);
+
+/** A remote node has its name for an id. */
+interface NodeIdentity {
+  readonly id: number | string;
+  readonly name: string;
+}
+
+export function setStandby({ id, name }: NodeIdentity, value: string): Request {
+  const pair = new Element('nvpair', { id: `nodes-${id}-standby`, name: 'standby', value });
+  const set = new Element('instance_attributes', { id: `nodes-${id}` }, [pair]);
+  const input = new Element('node', { id: String(id), uname: name }, [set]);
+  if (id === name) input.set('type', 'remote');
+  const others = `/cib/configuration/nodes/node[@id='${id}']/instance_attributes/nvpair[@name='standby' and @id!='${pair.id}']`;
+  return {
+    operation: 'transaction',
+    requests: [
+      { operation: 'delete', xpath: others },
+      { operation: 'modify', section: 'nodes', input, options: { canCreate: true } },
+    ],
+  };
+}

@@ -1,0 +1,17 @@
+import { openLive } from '../clients/cib/live.js';
+import { STANDBY, setStandby } from '../clients/cib/start-state.js';
+import type { Log } from '../host/logging/log.js';
+
+/** Put a remote node in standby or online, as it has asked, before its connection counts as started. @throws CibError */
+export async function applyStartState(node: string, state: string, log: Log): Promise<void> {
+  if (state === 'default') return;
+  const standby = STANDBY.get(state.toLowerCase());
+  if (standby === undefined) return log('warning', `Unrecognized start state '${state}' of ${node}, using 'default'`);
+  log('notice', `Forcing node ${node} to join in ${state} state per configured environment`);
+  const cib = await openLive(process.env, 'pacemaker-execd', {});
+  try {
+    await cib.call(setStandby({ id: node, name: node }, standby));
+  } finally {
+    await cib.close();
+  }
+}
