@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs';
+import { WATCHDOG_AGENT } from '../../cib/options/watchdog.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import { agentLimits, daemonEnvironment } from '../agents/environment.js';
 import { fenceInput } from '../agents/fence.js';
@@ -52,6 +53,7 @@ export function hostFenceAgents(env: Environment, log: Log) {
     },
 
     async describe(agent: string): Promise<AgentTraits | undefined> {
+      if (agent === WATCHDOG_AGENT) return { ...LEGACY_TRAITS, actions: ['off', 'reboot', 'monitor'] };
       if (!agent.startsWith('fence_')) return LEGACY_TRAITS;
       try {
         const metadata = await readMetadata({ standard: 'stonith', type: agent }, surroundings);

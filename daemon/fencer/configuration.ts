@@ -2,21 +2,25 @@ import { parameters } from '../../cib/cluster/meta.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { groupOf, isClone, isPrimitive, printableId } from '../../cib/cluster/model/relations.js';
 import type { Resource } from '../../cib/cluster/model/resource.js';
-import { CibError } from '../../cib/result/error.js';
-import { parseInterval } from '../../cib/time/interval.js';
-import type { Element } from '../../cib/xml/element.js';
+import {
+  fencingWatchdogSeconds,
+  selfFences,
+  WATCHDOG_AGENT,
+  WATCHDOG_ID,
+  watchdogNodes,
+} from '../../cib/options/watchdog.js';
+import { Element } from '../../cib/xml/element.js';
 import type { Interest } from '../clients/cib/client.js';
 import type { FencingDevice, FencingLevel, LevelTarget } from '../clients/fencer/fencer.js';
 import { schedule } from '../scheduler/schedule.js';
-import { readTargets } from './device.js';
-import { WATCHDOG_AGENT, WATCHDOG_ID } from './texts.js';
+import { sameName } from './device.js';
 
 /** What the CIB says of fencing, as far as it concerns one node. */
 export interface Configuration {
   /** Devices that this node may use. */
   readonly devices: readonly FencingDevice[];
   readonly levels: readonly FencingLevel[];
-  /** Nodes that end themselves by their watchdogs within so many milliseconds; none named: all. */
+  /** Cluster nodes that self-fence within so many milliseconds. Never remote nodes: nothing resets one that is cut off. */
   readonly watchdog: { readonly timeout: number; readonly nodes: readonly string[] } | undefined;
   /** Has a node this permanent attribute? */
   hasAttribute(node: string, name: string, value: string): boolean;
@@ -42,30 +46,44 @@ export const FENCING: Interest = {
   ],
 };
 
-/** Read a whole CIB. */
+/** Read a whole CIB. The local node is added to it if it has not joined yet. */
 export function readConfiguration(cib: Element, { node, now, watchdogSeconds }: Reader): Configuration {
-  const cluster = schedule(cib, { now, locationOnly: true, localNode: node });
   const configuration = cib.child('configuration');
-  const timeout = watchdogTimeout(cluster.options.text.get('fencing-watchdog-timeout') ?? '0', watchdogSeconds);
-  const devices = cluster.resources.flatMap((resource) => devicesIn(cluster, resource, node));
-  const own = devices.find(({ id }) => id === WATCHDOG_ID);
-  const nodes = readTargets(own?.parameters['pcmk_host_list'] ?? '');
-  const isMine = timeout !== undefined && (nodes.length === 0 || nodes.includes(node));
+  const localNode = ensureNode(configuration?.child('nodes'), node);
+  const cluster = schedule(cib, { now, locationOnly: true, localNode });
+  const seconds = fencingWatchdogSeconds(cluster.options.text.get('fencing-watchdog-timeout') ?? '0', watchdogSeconds);
+  const devices = cluster.resources.flatMap((resource) => devicesIn(cluster, resource, localNode));
+  const listed = watchdogNodes(configuration?.child('resources'));
+  const nodes = cluster.nodes
+    .filter(({ kind, name }) => kind === 'cluster' && selfFences(listed, name))
+    .map(({ name }) => name);
+  const isMine = seconds !== undefined && nodes.includes(localNode);
   const self = { id: WATCHDOG_ID, agent: WATCHDOG_AGENT, parameters: { pcmk_host_list: node } };
   return {
-    devices: [...devices.filter(({ id }) => id !== WATCHDOG_ID), ...(isMine ? [self] : [])],
+    devices: [
+      ...devices.filter(({ id, agent }) => id !== WATCHDOG_ID && agent !== WATCHDOG_AGENT),
+      ...(isMine ? [self] : []),
+    ],
     levels: [...(configuration?.child('fencing-topology')?.elements('fencing-level') ?? [])].flatMap(levelOf),
-    watchdog: timeout === undefined ? undefined : { timeout, nodes },
+    watchdog: seconds === undefined ? undefined : { timeout: 1000 * seconds, nodes },
     hasAttribute: (name, attribute, value) =>
       attributesOf(configuration, name).some((pair) => pair.get('name') === attribute && pair.get('value') === value),
   };
+}
+
+/** @returns the name as the CIB spells it */
+function ensureNode(nodes: Element | undefined, name: string): string {
+  const known = [...(nodes?.elements('node') ?? [])].find((node) => sameName(node.get('uname'), name));
+  if (!known) nodes?.append(new Element('node', { id: name, uname: name }));
+  return known?.get('uname') ?? name;
 }
 
 function devicesIn(cluster: Cluster, resource: Resource, node: string): FencingDevice[] {
   // Instances of a clone are all the same device.
   const inside = isClone(resource) ? resource.children.slice(0, 1) : resource.children;
   if (inside.length > 0) return inside.flatMap((child) => devicesIn(cluster, child, node));
-  if (!resource.fenceDevice || !isPrimitive(resource) || resource.meta.get('target-role') === 'Stopped') return [];
+  if (!resource.fenceDevice || !isPrimitive(resource) || resource.meta.get('target-role')?.toLowerCase() === 'stopped')
+    return [];
   const local = cluster.nodes.find(({ name }) => name === node);
   const isAllowed = (one: Resource) => local !== undefined && (one.candidates.scoreOn(local) ?? -1) >= 0;
   const group = groupOf(resource);
@@ -99,18 +117,7 @@ function targetOf(level: Element): LevelTarget | undefined {
 function attributesOf(configuration: Element | undefined, name: string): Element[] {
   const nodes = [...(configuration?.child('nodes')?.elements('node') ?? [])];
   const sets = nodes
-    .filter((node) => node.get('uname') === name)
+    .filter((node) => sameName(node.get('uname'), name))
     .flatMap((node) => [...node.elements('instance_attributes')]);
   return sets.flatMap((set) => [...set.elements('nvpair')]);
-}
-
-/** Milliseconds; a negative value of the option stands for twice what the host's watchdog takes. */
-function watchdogTimeout(text: string, seconds: number | undefined): number | undefined {
-  if (text.trim().startsWith('-')) return seconds === undefined ? undefined : 2000 * seconds;
-  try {
-    return parseInterval(text) || undefined;
-  } catch (error) {
-    if (error instanceof CibError) return undefined;
-    throw error;
-  }
 }

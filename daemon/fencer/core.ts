@@ -1,10 +1,11 @@
 import { toSeconds } from '../../cib/cluster/interval.js';
 import type { DeviceResult, FencingAction, FencingEvent } from '../clients/fencer/fencer.js';
+import { invariant } from '../host/invariant.js';
 import type { ClusterEvent } from '../host/logging/events.js';
 import type { LogLevel } from '../host/logging/log.js';
 import type { Machine, Tick } from '../host/machine.js';
 import type { Configuration } from './configuration.js';
-import { type CapableDevice, includesName } from './device.js';
+import { type CapableDevice, includesName, sameName } from './device.js';
 import type { FencerEffect, FencerEvent, FencerSettings } from './events.js';
 import { type Entry, FencingHistory, pendingAction } from './history.js';
 import { LocalDevices } from './local.js';
@@ -27,6 +28,8 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
   private nodes: readonly string[] = [];
   private readonly inCharge = new Map<string, OperationInCharge>();
   private readonly tickets = new Map<string, number>();
+  /** The time of the current step, for searches that began in an earlier one. */
+  private now = 0;
   private effects: FencerEffect[] = [];
 
   constructor(private readonly settings: FencerSettings) {
@@ -50,6 +53,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
 
   step(event: FencerEvent | Tick, now: number): readonly FencerEffect[] {
     this.effects = [];
+    this.now = now;
     this.take(event, now);
     return this.effects;
   }
@@ -82,7 +86,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
         if (event.from === 'client') this.notify({ kind: 'device', change: 'added', id: event.device.id });
         break;
       case 'deregister':
-        this.local.deregister(event.device, 'client');
+        this.local.deregister(event.device, 'client', now);
         this.notify({ kind: 'device', change: 'removed', id: event.device });
         break;
       case 'level':
@@ -118,7 +122,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     this.configuration = configuration;
     const known = new Set(configuration.devices.map(({ id }) => id));
     for (const { id, inCib } of this.local.devices.values())
-      if (inCib && !known.has(id)) this.local.deregister(id, 'cib');
+      if (inCib && !known.has(id)) this.local.deregister(id, 'cib', this.now);
     this.topology.clear();
     for (const level of configuration.levels) this.topology.add(level);
   }
@@ -146,7 +150,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
   /** A node cannot see its own end through. */
   private ownerFor(target: string): string {
     const { node } = this.settings;
-    if (target !== node) return node;
+    if (!sameName(target, node)) return node;
     const other = this.nodes.find((peer) => peer !== node);
     if (other === undefined) this.log('warning', 'Will handle own fencing because no peer can');
     else this.log('notice', `Forwarding self-fencing request to ${other}`);
@@ -285,7 +289,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
 
   private watchdogOf(target: string): number | undefined {
     const { watchdog } = this.configuration;
-    const isMeant = watchdog && (watchdog.nodes.length === 0 || includesName(watchdog.nodes, target));
+    const isMeant = watchdog && includesName(watchdog.nodes, target);
     return isMeant ? watchdog.timeout : undefined;
   }
 
@@ -294,8 +298,11 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
       this.send({ kind: 'performed', id, result, ...((device ?? used) !== undefined && { device: device ?? used }) });
     const missing = (reason: string) => done({ status: 'noFenceDevice', exitStatus: 1, reason, output: '' }, undefined);
     const client = this.history.get(id)?.operation.client ?? 'unknown';
-    const begin = (ids: readonly string[]) =>
-      this.local.start({ target, action, timeout, delay, client }, ids, done, now);
+    const begin = (ids: readonly string[]) => {
+      const isOver = (this.history.get(id)?.action.state ?? 'pending') !== 'pending';
+      if (!isOver || action === 'on')
+        this.local.start({ target, action, timeout, delay, client, operation: id }, ids, done, this.now);
+    };
     if (device !== undefined) {
       if (this.local.devices.has(device)) begin([device]);
       else missing(`Requested device '${device}' not found`);
@@ -321,6 +328,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     if (known && known.action.state !== 'pending') return;
     const waiting = this.history.mergedInto(id);
     this.end(action);
+    this.local.cancel(id);
     if (orphaned) {
       const [first, ...others] = waiting.filter(({ owner }) => this.nodes.includes(owner));
       if (!first) return;
@@ -332,7 +340,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     for (const entry of waiting) if (entry.owner === this.settings.node) this.concludeMerged(entry, action);
     if (delegate !== HUMAN) return;
     for (const charge of [...this.inCharge.values()])
-      if (charge.operation.target === target && charge.operation.action !== 'on') charge.confirmed();
+      if (sameName(charge.operation.target, target) && charge.operation.action !== 'on') charge.confirmed();
   }
 
   /** It is over, for one who asked. */
@@ -352,6 +360,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
   private answer(action: FencingAction): void {
     const ticket = this.tickets.get(action.id);
     this.tickets.delete(action.id);
+    invariant(action.state !== 'pending', 'a client is answered only with a final result');
     if (ticket !== undefined) this.reply(ticket, action);
   }
 
@@ -383,5 +392,5 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
 const LOST: Partial<FencingAction> & Pick<FencingAction, 'state'> = {
   state: 'failed',
   status: 'invalid',
-  reason: 'What it was merged with is over',
+  reason: 'The result of the operation it was merged with is unknown',
 };

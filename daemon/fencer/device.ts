@@ -57,11 +57,13 @@ export function makeDevice(registered: FencingDevice, traits: AgentTraits): Devi
   };
 }
 
-/** `node1:1;node2:2,3`: also with blanks between, and the equals sign of old configurations. */
+/** `node1:1;node2:2,3`: also with blanks between, and the equals sign of old configurations. A backslash escapes. */
 function readAliases(map = ''): ReadonlyMap<string, string> {
-  const pairs = map.split(/[;\s]+/).flatMap((mapping) => {
+  const pairs = (map.match(/(?:\\.|[^;\s])+/g) ?? []).flatMap((mapping) => {
     const [, node, port] = /^([^:=]+)[:=](.+)$/.exec(mapping) ?? [];
-    return node === undefined || port === undefined ? [] : [[node.toLowerCase(), port] as const];
+    return node === undefined || port === undefined
+      ? []
+      : [[node.toLowerCase(), port.replace(/\\(.)/g, '$1')] as const];
   });
   return new Map(pairs);
 }
@@ -75,8 +77,11 @@ export function readTargets(text: string): string[] {
     .filter((entry) => entry !== '' && !/^(?:on|off)$/i.test(entry));
 }
 
+/** Node names match without regard to case. */
+export const sameName = (a: string | undefined, b: string): boolean => a?.toLowerCase() === b.toLowerCase();
+
 export const includesName = (names: readonly string[], name: string): boolean =>
-  names.some((one) => one.toLowerCase() === name.toLowerCase());
+  names.some((one) => sameName(one, name));
 
 export const supports = ({ traits }: Device, action: string): boolean => traits.actions.includes(action);
 
@@ -115,7 +120,7 @@ function seconds(text: string | undefined): number | undefined {
 export function ownTimeout(device: Device, action: string): number | undefined {
   const meant = action === 'reboot' && !supports(device, 'reboot') ? 'off' : action;
   const own = seconds(device.parameters[`pcmk_${meant}_timeout`]);
-  return own === undefined ? undefined : toSeconds(own);
+  return toSeconds(own ?? 0) || undefined;
 }
 
 const isFencing = (action: string): boolean => action === 'off' || action === 'reboot';
@@ -130,7 +135,7 @@ export function delaysOf({ parameters }: Device, action: string, target: string 
   if (!isFencing(action)) return { base: 0, max: 0 };
   const text = parameters['pcmk_delay_base']?.trim();
   const own = text?.includes(':') ? new Map(text.split(/[;\s]+/).map((one) => splitAtColon(one))) : undefined;
-  const base = own?.get(target?.toLowerCase() ?? '') ?? text;
+  const base = own ? own.get(target?.toLowerCase() ?? '') : text;
   const whole = (value: string | undefined) => Math.floor((seconds(value) ?? 0) / 1000);
   return { base: whole(base), max: whole(parameters['pcmk_delay_max']) };
 }

@@ -48,6 +48,11 @@ export class FencerDriver implements Service {
   /** Configurations that are being read, and what the group has said meanwhile. */
   private readonly readings = new Set<Promise<unknown>>();
   private readonly held: FencerEvent[] = [];
+  /** Agents whose metadata is being requested again. */
+  private readonly undescribed = new Set<string>();
+  /** Numbers of the newest configuration, and of the one in effect. */
+  private configurations = 0;
+  private applied = 0;
   private nextTicket = 1;
   private readonly group = new MessageGroup<Message>();
 
@@ -94,7 +99,7 @@ export class FencerDriver implements Service {
     };
     const cancel = this.host.clock.after(CONFIGURATION_PATIENCE, goOn);
     this.readings.add(reading);
-    reading.then(goOn, goOn);
+    void reading.finally(goOn);
   }
 
   private namesOf(members: readonly GroupMember[]): string[] {
@@ -118,7 +123,12 @@ export class FencerDriver implements Service {
         for (const listener of this.listeners) listener(effect.event);
         break;
       case 'run':
-        void this.host.run(effect).then((result) => this.running.post({ kind: 'ran', run: effect.run, result }));
+        void this.host
+          .run(effect)
+          .catch(
+            ({ message }: Error): DeviceResult => ({ status: 'error', exitStatus: 1, reason: message, output: '' }),
+          )
+          .then((result) => this.running.post({ kind: 'ran', run: effect.run, result }));
         break;
       case 'panic':
         this.host.panic();
@@ -174,7 +184,9 @@ export class FencerDriver implements Service {
         this.running.post({ kind: 'forget-history', target: request.target });
         return undefined;
       case 'register':
-        return this.register(request.device, 'client');
+        return this.host
+          .describe(request.device.agent)
+          .then((traits) => this.register(request.device, traits, 'client'));
       case 'deregister':
         return this.running.post({ kind: 'deregister', device: request.device });
       case 'register-level':
@@ -186,15 +198,17 @@ export class FencerDriver implements Service {
     }
   }
 
-  private async register(device: FencingDevice, from: 'client' | 'cib'): Promise<void> {
-    const traits = await this.host.describe(device.agent);
+  private register(device: FencingDevice, traits: AgentTraits | undefined, from: 'client' | 'cib'): void {
     this.running.post({ kind: 'register', device, traits: traits ?? UNKNOWN_AGENT, from });
     if (!traits) this.askAgain(device.agent, ASK_AGAIN);
   }
 
   /** Without knowing what an agent can do, a reboot would only be an off. */
   private askAgain(agent: string, delay: number): void {
+    if (this.undescribed.has(agent)) return;
+    this.undescribed.add(agent);
     this.host.clock.after(delay, async () => {
+      this.undescribed.delete(agent);
       if (![...this.core.local.devices.values()].some((device) => device.agent === agent)) return;
       const traits = await this.host.describe(agent);
       if (traits) this.running.post({ kind: 'learnt', agent, traits });
@@ -202,9 +216,15 @@ export class FencerDriver implements Service {
     });
   }
 
-  /** What the CIB says has changed. */
+  /** The CIB has changed. Devices and levels take effect together: without its level, a device would fence alone. */
   async configure(configuration: Configuration): Promise<void> {
-    await Promise.all(configuration.devices.map((device) => this.register(device, 'cib')));
+    const { devices } = configuration;
+    const number = ++this.configurations;
+    const agents = [...new Set(devices.map(({ agent }) => agent))];
+    const traits = await Promise.all(agents.map((agent) => this.host.describe(agent)));
+    if (number < this.applied) return;
+    this.applied = number;
+    for (const device of devices) this.register(device, traits[agents.indexOf(device.agent)], 'cib');
     this.running.post({ kind: 'configured', configuration });
   }
 

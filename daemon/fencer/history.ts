@@ -1,4 +1,5 @@
 import type { FencingAction } from '../clients/fencer/fencer.js';
+import { sameName } from './device.js';
 import type { Operation } from './messages.js';
 
 /** An operation as all nodes know it. */
@@ -48,18 +49,18 @@ export class FencingHistory {
 
   list(target?: string): FencingAction[] {
     const all = this.sorted().map(({ action }) => action);
-    return target === undefined ? all : all.filter((action) => action.target === target);
+    return target === undefined ? all : all.filter((action) => sameName(action.target, target));
   }
 
   /** Of one that waits for the same: itself, or the one it was merged into. */
-  findEqual({ id, target, action, client }: Operation): Entry | undefined {
+  findEqual({ id, target, action, client, origin }: Operation): Entry | undefined {
     return this.pending.find(
       ({ operation, mergedInto }) =>
         mergedInto === undefined &&
         operation.id !== id &&
-        operation.target.toLowerCase() === target.toLowerCase() &&
+        sameName(operation.target, target) &&
         operation.action === action &&
-        operation.client !== client,
+        (operation.client !== client || operation.origin !== origin),
     );
   }
 
@@ -77,7 +78,7 @@ export class FencingHistory {
   /** Forget what is over. */
   forget(target?: string): void {
     for (const entry of this.entries.values()) {
-      const isMeant = target === undefined || entry.operation.target === target;
+      const isMeant = target === undefined || sameName(entry.operation.target, target);
       if (isMeant && !isPending(entry)) this.entries.delete(entry.operation.id);
     }
   }

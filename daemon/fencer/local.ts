@@ -1,4 +1,6 @@
+import { WATCHDOG_AGENT } from '../../cib/options/watchdog.js';
 import type { DeviceResult, FencingActionName, FencingDevice } from '../clients/fencer/fencer.js';
+import { invariant } from '../host/invariant.js';
 import type { LogLevel } from '../host/logging/log.js';
 import {
   type ActionTerms,
@@ -11,10 +13,12 @@ import {
   delaysOf,
   makeDevice,
   ownTimeout,
+  sameName,
   supports,
+  UNKNOWN_AGENT,
   unfences,
 } from './device.js';
-import { resultText, WATCHDOG_AGENT } from './texts.js';
+import { resultText } from './texts.js';
 
 /** An agent is to be run; the answer goes by the number. */
 export interface AgentRun {
@@ -42,6 +46,8 @@ export interface DeviceRequest {
   readonly delay: number;
   /** For the log. */
   readonly client: string;
+  /** Id of the fencing operation that it is part of. */
+  readonly operation?: string;
 }
 
 /** @param device the last one that was tried */
@@ -49,6 +55,7 @@ export type Done = (result: DeviceResult, device: string) => void;
 
 interface Command extends DeviceRequest {
   device: string;
+  delay: number;
   /** Others that can be tried. */
   readonly others: string[];
   readonly done: Done;
@@ -60,6 +67,8 @@ interface Command extends DeviceRequest {
   startedAt: number;
   tries: number;
   run: number | undefined;
+  /** Its operation is over: it is not tried again. */
+  isObsolete?: boolean;
 }
 
 export interface LocalOutput {
@@ -87,8 +96,9 @@ export class LocalDevices {
   ) {}
 
   /** @param from who knows of it: a client, or the CIB */
-  register(given: FencingDevice, traits: AgentTraits, from: 'client' | 'cib'): void {
+  register(given: FencingDevice, described: AgentTraits, from: 'client' | 'cib'): void {
     const old = this.devices.get(given.id);
+    const traits = described === UNKNOWN_AGENT && old?.agent === given.agent ? old.traits : described;
     // It is a meta-attribute, of which who starts the device as a resource is not told.
     const provides = from === 'client' && old?.inCib ? old.parameters['provides'] : undefined;
     const registered = provides === undefined ? given : { ...given, parameters: { ...given.parameters, provides } };
@@ -116,7 +126,7 @@ export class LocalDevices {
     for (const device of this.devices.values()) if (device.agent === agent) device.traits = traits;
   }
 
-  deregister(id: string, from: 'client' | 'cib'): void {
+  deregister(id: string, from: 'client' | 'cib', now: number): void {
     const device = this.devices.get(id);
     if (!device) return;
     if (from === 'cib') device.inCib = false;
@@ -125,9 +135,16 @@ export class LocalDevices {
     this.devices.delete(id);
     this.output.log('info', `Removed '${id}' from device list (${this.count()})`);
     const orphans = this.commands.filter((command) => command.device === id && command.run === undefined);
-    this.commands = this.commands.filter((command) => !orphans.includes(command));
     const reason = 'Device was removed before action could be executed';
-    for (const { done } of orphans) done({ status: 'noFenceDevice', exitStatus: 1, reason, output: '' }, id);
+    for (const command of orphans)
+      this.proceed(command, device, { status: 'noFenceDevice', exitStatus: 1, reason, output: '' }, now);
+  }
+
+  /** An operation is over: fencing that still waits would hit a node that may be back by then. */
+  cancel(operation: string): void {
+    const isObsolete = (command: Command) => command.operation === operation && command.action !== 'on';
+    for (const command of this.commands) if (isObsolete(command)) command.isObsolete = true;
+    this.commands = this.commands.filter((command) => !command.isObsolete || command.run !== undefined);
   }
 
   /** Use the first of these devices; others are tried if it fails, and those that must be used all are. */
@@ -141,11 +158,14 @@ export class LocalDevices {
   }
 
   private prepare(command: Command, id: string, now: number): void {
-    const device = this.devices.get(id) as Device;
+    const device = this.devices.get(id);
+    invariant(device, 'a command is given to a registered device');
     const { action, target, delay: requested } = command;
     const timeout = ownTimeout(device, action) ?? command.timeout;
     const delay = requested < 0 ? 0 : requested + this.ownDelay(device, command);
     Object.assign(command, { device: id, deviceTimeout: timeout, tries: 0, run: undefined });
+    // The requested delay is for the first device only.
+    command.delay = Math.min(0, requested);
     command.readyAt = now + delay * 1000;
     command.isReady = false;
     if (delay > 0 && requested >= 0) {
@@ -170,7 +190,7 @@ export class LocalDevices {
   /** Run what can run now. */
   dispatch(now: number): void {
     for (const command of [...this.commands]) {
-      if (command.run !== undefined || command.readyAt > now) continue;
+      if (command.run !== undefined || command.readyAt > now || !this.commands.includes(command)) continue;
       command.isReady = true;
       const device = this.devices.get(command.device);
       const busy = this.commands.filter((one) => one.device === command.device && one.run !== undefined).length;
@@ -183,8 +203,10 @@ export class LocalDevices {
     const run = this.nextRun++;
     command.run = run;
     if (device.agent === WATCHDOG_AGENT) {
-      if (action === 'off' || action === 'reboot') this.output.effect({ kind: 'panic' });
-      else this.ended(run, { status: 'done', exitStatus: 0, reason: '', output: '' }, now);
+      const fences = action === 'off' || action === 'reboot';
+      const reason = fences ? 'A watchdog can only fence its own node' : '';
+      if (fences && sameName(target, this.node)) this.output.effect({ kind: 'panic' });
+      else this.ended(run, { status: 'done', exitStatus: fences ? 1 : 0, reason, output: '' }, now);
       return;
     }
     const remapped = action === 'reboot' && !supports(device, 'reboot');
@@ -208,18 +230,24 @@ export class LocalDevices {
   /** An agent has ended. */
   ended(run: number, result: DeviceResult, now: number): void {
     const command = this.commands.find((one) => one.run === run);
-    if (!command) return;
+    invariant(command, 'a command is kept until its agent has exited');
     command.run = undefined;
-    const isGood = result.status === 'done' && result.exitStatus === 0;
+    const isGood = succeeded(result);
     const device = this.devices.get(command.device);
-    if (!isGood && device && this.triesAgain(command, device, result, now)) {
+    if (!isGood && device && !command.isObsolete && this.triesAgain(command, device, result, now)) {
       command.readyAt = now + PAUSE;
       command.isReady = false;
       this.dispatch(now);
       return;
     }
     if (isGood && device && PROOFS.has(command.action)) device.isVerified = true;
-    const next = this.nextDevice(command, device, isGood);
+    this.proceed(command, device, result, now);
+  }
+
+  /** Go on to the next device, or report the result. */
+  private proceed(command: Command, device: Device | undefined, result: DeviceResult, now: number): void {
+    const isGood = succeeded(result);
+    const next = command.isObsolete ? undefined : this.nextDevice(command, device, isGood);
     this.output.log(levelOf(command, isGood), resultText(command, result, next));
     if (next !== undefined) {
       this.prepare(command, next, now);
@@ -277,6 +305,8 @@ export class LocalDevices {
     };
   }
 }
+
+export const succeeded = ({ status, exitStatus }: DeviceResult): boolean => status === 'done' && exitStatus === 0;
 
 /** May this node run an action of a device? */
 export const isEligible = ({ traits }: Device, action: string, isSelf: boolean): boolean =>

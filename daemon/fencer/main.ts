@@ -1,3 +1,4 @@
+import { judgeWatchdogTimeout, selfFencingTime, watchdogSeconds } from '../../cib/options/watchdog.js';
 import type { LiveClient } from '../clients/cib/client.js';
 import { guarded } from '../clients/cib/guard.js';
 import { openLive } from '../clients/cib/live.js';
@@ -5,6 +6,7 @@ import { concerns } from '../clients/cib/touches.js';
 import { openMembership } from '../clients/membership/open.js';
 import { untilThere } from '../clients/patience.js';
 import { systemAccounts } from '../host/accounts.js';
+import { InvariantViolation } from '../host/invariant.js';
 import type { Log } from '../host/logging/log.js';
 import { runDaemon } from '../host/processes/lifetime.js';
 import { PANIC } from '../host/processes/panic.js';
@@ -40,7 +42,7 @@ export const runFencer = (args: readonly string[]): Promise<number> =>
     membership.onClosed(() => lifetime.lose('cluster layer'));
     // A new process reads the CIB anew; but first what has been begun comes to its end.
     if (!standAlone)
-      void followCib(driver, membership.self.name).then(() =>
+      void followCib(driver, membership.self.name, log).then(() =>
         driver.idle().then(() => lifetime.lose('the CIB manager')),
       );
     return () => {
@@ -52,29 +54,50 @@ export const runFencer = (args: readonly string[]): Promise<number> =>
 
 /** Milliseconds in which further changes of the configuration come together. */
 const SETTLING = 50;
+const RETRY_INTERVAL_MS = 2000;
+
+const pause = (milliseconds: number) => new Promise<void>((resolve) => clock.after(milliseconds, resolve));
 
 /** Keep to what the CIB says. Settles when its daemon has ended. */
-async function followCib(driver: FencerDriver, node: string): Promise<void> {
+async function followCib(driver: FencerDriver, node: string, log: Log): Promise<void> {
   // It brings the scheduler along, which would hold up the start.
   const { FENCING, readConfiguration } = await import('./configuration.js');
-  const watchdogSeconds = Number(process.env['SBD_WATCHDOG_TIMEOUT'] ?? '') || undefined;
+  const sbd = watchdogSeconds(process.env['SBD_WATCHDOG_TIMEOUT']);
   const client = await openWhenThere();
   const closed = new Promise<void>((resolve) => client.onClosed(resolve));
-  const read = async () => {
-    const { output } = await client.call({ operation: 'query' });
-    if (output) await driver.configure(readConfiguration(output, { node, now: clock.now(), watchdogSeconds }));
+  let isPlanned = false;
+  let lastTimeout: number | undefined;
+  const read = async (delay: number): Promise<void> => {
+    isPlanned = true;
+    await pause(delay);
+    isPlanned = false;
+    try {
+      const { output } = await client.call({ operation: 'query' });
+      if (!output) return;
+      const configuration = readConfiguration(output, { node, now: clock.now(), watchdogSeconds: sbd });
+      const timeout = configuration.watchdog?.timeout;
+      if (sbd && timeout && timeout !== lastTimeout && judgeWatchdogTimeout(timeout / 1000, sbd) !== 'safe')
+        log(
+          'warning',
+          `fencing-watchdog-timeout should be at least ${selfFencingTime(sbd)}s with SBD_WATCHDOG_TIMEOUT=${sbd}`,
+        );
+      lastTimeout = timeout;
+      await driver.configure(configuration);
+    } catch (error) {
+      if (error instanceof InvariantViolation) throw error;
+      log('warning', `Could not read the fencing configuration (will retry): ${(error as Error).message}`);
+      if (!isPlanned) void read(RETRY_INTERVAL_MS);
+    }
   };
-  let planned = false;
-  await client.subscribe(({ patch }) => {
-    if (planned || !concerns(patch, FENCING)) return;
-    planned = true;
-    const reading = new Promise<void>((settled) => clock.after(SETTLING, settled)).then(() => {
-      planned = false;
-      return read();
-    });
-    driver.awaitConfiguration(reading);
-  }, FENCING);
-  await read().catch(() => {});
+  try {
+    await client.subscribe(({ patch }) => {
+      if (!isPlanned && concerns(patch, FENCING)) driver.awaitConfiguration(read(SETTLING));
+    }, FENCING);
+  } catch {
+    // The caller exits, and the next process subscribes anew.
+    return;
+  }
+  driver.awaitConfiguration(read(0));
   await closed;
 }
 
@@ -83,7 +106,9 @@ async function openWhenThere(): Promise<LiveClient> {
   for (;;) {
     try {
       return await untilThere(() => openLive(process.env, NAME, { command: NAME }), clock);
-    } catch {}
+    } catch {
+      await pause(RETRY_INTERVAL_MS);
+    }
   }
 }
 

@@ -1,6 +1,8 @@
+import { WATCHDOG_ID } from '../../cib/options/watchdog.js';
 import { formatInterval } from '../../cib/time/interval.js';
 import type { ExecutionStatus } from '../clients/executor/executor.js';
 import type { DeviceResult } from '../clients/fencer/fencer.js';
+import { invariant } from '../host/invariant.js';
 import type { LogLevel } from '../host/logging/log.js';
 import {
   type Answer,
@@ -13,10 +15,11 @@ import {
   usable,
   use,
 } from './answers.js';
-import type { CapableDevice, Device } from './device.js';
+import { type CapableDevice, type Device, includesName, sameName } from './device.js';
+import { succeeded } from './local.js';
 import type { Operation, Order } from './messages.js';
 import { Plan } from './plan.js';
-import { HUMAN, statusText, WATCHDOG_ID } from './texts.js';
+import { HUMAN, statusText } from './texts.js';
 import type { Levels } from './topology.js';
 
 export interface Verdict {
@@ -41,7 +44,6 @@ export interface Surroundings {
 
 /** Nodes and networks are not as quick as sums: each is given a fifth more. */
 const allowance = (seconds: number): number => Math.trunc(seconds * 1.2);
-const isGood = ({ status, exitStatus }: DeviceResult): boolean => status === 'done' && exitStatus === 0;
 
 /**
  * The work of the node that is in charge of an operation: find out who can do what, ask one after the
@@ -65,6 +67,8 @@ export class OperationInCharge {
   private totalEnds: number | undefined;
   private oneEnds: number | undefined;
   private selfFencedAt: number | undefined;
+  /** The target was asked to self-fence, and has left since. */
+  private selfFencing: 'requested' | 'begun' | undefined;
 
   constructor(
     readonly operation: Operation,
@@ -89,11 +93,8 @@ export class OperationInCharge {
     return true;
   }
 
-  /** The delay that was asked for is that of the first level. */
   private nextLevel(): boolean {
-    const isNext = this.plan.nextLevel(this.around.watchdog() === undefined ? 'fencing' : 'non-watchdog fencing');
-    if (isNext && this.plan.level > 1 && this.delay > 0) this.delay = 0;
-    return isNext;
+    return this.plan.nextLevel(this.around.watchdog() === undefined ? 'fencing' : 'non-watchdog fencing');
   }
 
   private log(level: LogLevel, text: string): void {
@@ -141,6 +142,13 @@ export class OperationInCharge {
   /** A node is gone: what it was asked for somebody else has to do. */
   lost(node: string, now: number): void {
     this.answers = this.answers.filter((answer) => answer.node !== node);
+    const watchdog = sameName(node, this.operation.target) ? this.around.watchdog() : undefined;
+    if (watchdog !== undefined && (this.selfFencing === 'requested' || this.selfFencedAt !== undefined)) {
+      // Up to now the target may have been waiting out a delay or trying devices, and feeding its watchdog.
+      this.selfFencing &&= 'begun';
+      this.awaitSelfFencing(watchdog, now);
+      return;
+    }
     const wasAsked = this.state === 'executing' && this.asked === node && this.selfFencedAt === undefined;
     if (wasAsked || (this.state === 'query' && !this.isWaiting())) this.request(now);
   }
@@ -237,11 +245,16 @@ export class OperationInCharge {
     const using = device === undefined ? '' : ` using ${device}`;
     const text = `Requesting that ${answer.node} perform '${action}' action targeting ${target}${using}`;
     this.log('notice', `${text} | for client ${client} (${one}s)`);
+    invariant(this.state !== 'over', 'nothing is ordered for an operation that is over');
     this.state = 'executing';
+    // The requested delay is for the first attempt only.
+    this.delay = Math.min(0, delay);
     answer.isTried = true;
     this.asked = answer.node;
     const watchdog = device === undefined || device === WATCHDOG_ID ? this.around.watchdog() : undefined;
-    if (watchdog !== undefined && action !== 'on') this.awaitSelfFencing(watchdog, now);
+    const usesWatchdog = watchdog !== undefined && action !== 'on';
+    this.selfFencing = usesWatchdog && isTarget(answer, need) ? 'requested' : undefined;
+    if (usesWatchdog && !includesName(this.around.peers(), target)) this.awaitSelfFencing(watchdog, now);
     else this.oneEnds = now + one * 1000;
     const timeout = device === undefined ? base : deviceTimeout(answer, device, need, false);
     this.around.order({ ...{ id, to: answer.node, target, action, timeout, delay }, ...(device && { device }) });
@@ -254,27 +267,26 @@ export class OperationInCharge {
     this.state = 'executing';
     this.oneEnds = undefined;
     this.selfFencedAt = now + timeout;
+    this.totalEnds = Math.max(this.totalEnds ?? 0, this.selfFencedAt);
   }
 
   /** There is nobody to ask now. */
   private nobody(now: number): void {
     const { target, client } = this.operation;
     const what = `capable of fencing (${this.plan.action}) ${target} for client ${client}`;
+    const watchdog = this.plan.action === 'on' ? undefined : this.around.watchdog();
     if (this.plan.phase === 'on') {
       const text = `Ignoring ${this.plan.device} 'on' failure (no capable peers) targeting ${target} after successful 'off'`;
       this.log('warning', text);
       this.deviceDone(now);
+    } else if (watchdog !== undefined && (this.queryEnds === undefined || !this.isWaiting())) {
+      this.awaitSelfFencing(watchdog, now);
     } else if (this.queryEnds === undefined) {
       this.log('info', `No remaining peers ${what}`);
       this.fail('timeout', 'All nodes failed, or are unable, to fence target');
     } else if (this.isWaiting()) {
       this.log('info', `Waiting for additional peers ${what}`);
     } else {
-      const watchdog = this.plan.action === 'on' ? undefined : this.around.watchdog();
-      if (watchdog !== undefined) {
-        this.awaitSelfFencing(watchdog, now);
-        return;
-      }
       const hasTried = this.state === 'executing' && !this.plan.hasLevels && this.last;
       this.log('info', `No peers (out of ${this.replied.size}) ${hasTried ? 'are' : 'have devices'} ${what}`);
       if (hasTried) this.fail(hasTried.status === 'done' ? 'error' : hasTried.status, hasTried.reason);
@@ -295,21 +307,23 @@ export class OperationInCharge {
       );
       return;
     }
+    // That peer had timed out, and another is at work.
+    if (node !== this.asked && !succeeded(result)) return;
     this.last = result;
     this.delegate = node;
     const how = `${statusText(result.status)}${result.reason === '' ? '' : ` (${result.reason})`}`;
     if (!this.plan.hasLevels) {
-      if (isGood(result)) this.finish();
-      else if (result.status === 'timeout') this.fail('timeout', result.reason);
+      if (succeeded(result)) this.finish();
+      else if (result.status === 'timeout' && this.selfFencedAt === undefined) this.fail('timeout', result.reason);
       else this.request(now);
-    } else if (this.plan.phase === 'on' && !isGood(result)) {
+    } else if (this.plan.phase === 'on' && !succeeded(result)) {
       const text = `Ignoring ${device} 'on' failure (${statusText(result.status)}) targeting ${target} after successful 'off'`;
       this.log('warning', text);
       this.deviceDone(now);
     } else {
       const what = `Action '${this.plan.action}' targeting ${target} using ${device} on behalf of ${client}@${origin}`;
       this.log('notice', `${what}: ${how}`);
-      if (isGood(result)) this.deviceDone(now);
+      if (succeeded(result)) this.deviceDone(now);
       else if (this.nextLevel()) this.request(now);
       else this.fail(result.status === 'done' ? 'error' : result.status, result.reason);
     }
@@ -321,7 +335,6 @@ export class OperationInCharge {
       this.finish();
       return;
     }
-    if (this.delay > 0) this.delay = 0;
     this.request(now);
   }
 
@@ -345,7 +358,6 @@ export class OperationInCharge {
       this.oneEnds = undefined;
       const text = `Peer's '${this.plan.action}' action targeting ${target} for client ${client} timed out`;
       this.log('notice', text);
-      if (this.delay > 0) this.delay = 0;
       this.request(now);
     }
     if (isDue(this.queryEnds)) {
@@ -359,8 +371,8 @@ export class OperationInCharge {
   private concludeSelfFencing(): void {
     const { target, client } = this.operation;
     // Its daemons or its network were away for a moment only: its watchdog has had no reason to end it.
-    if (this.asked !== target && this.around.peers().includes(target)) {
-      this.fail('error', 'Target is back, and was not asked to self-fence');
+    if (this.selfFencing !== 'begun' && includesName(this.around.peers(), target)) {
+      this.fail('error', 'Target is a cluster member and has not self-fenced');
       return;
     }
     this.log('notice', `Self-fencing (${this.plan.action}) by ${target} for ${client} assumed complete`);
@@ -380,14 +392,17 @@ export class OperationInCharge {
   }
 
   private finish(): void {
-    this.state = 'over';
-    this.plan.undoRemap();
-    this.around.finish({ isGood: true, status: 'done', delegate: this.delegate });
+    this.conclude({ isGood: true, status: 'done' });
   }
 
   private fail(status: ExecutionStatus, reason: string | undefined): void {
+    this.conclude({ isGood: false, status, ...(reason && { reason }) });
+  }
+
+  private conclude(verdict: Verdict): void {
+    invariant(this.state !== 'over', 'an operation has one result');
     this.state = 'over';
     this.plan.undoRemap();
-    this.around.finish({ isGood: false, status, ...(reason && { reason }), delegate: this.delegate });
+    this.around.finish({ ...verdict, delegate: this.delegate });
   }
 }

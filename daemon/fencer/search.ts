@@ -1,3 +1,4 @@
+import { WATCHDOG_AGENT } from '../../cib/options/watchdog.js';
 import { type Device, hostCheck, includesName, listsStatically, readTargets, supports } from './device.js';
 import { isEligible, type LocalDevices, type LocalOutput } from './local.js';
 
@@ -37,7 +38,7 @@ export function findDevices(
   const settle = (id: string, can: boolean, why: string) => {
     log('info', `${id} is${can ? '' : ' not'} eligible to fence (${action}) ${target}: ${why}`);
     if (can) able.add(id);
-    if (--missing === 0) found(devices.map((device) => device.id).filter((one) => able.has(one)));
+    if (--missing === 0) found([...local.devices.keys()].filter((one) => able.has(one)));
   };
   if (devices.length === 0) found([]);
   for (const device of devices) {
@@ -48,7 +49,11 @@ export function findDevices(
     }
     const question = { action: finding.action, target: finding.target, timeout, delay: 0, client: 'pacemaker-fenced' };
     const answered = (exit: number, output: string) =>
-      settle(device.id, heed(device, wanted, exit, output, now), hostCheck(device));
+      settle(
+        device.id,
+        finding.action === 'status' ? KNOWN_TARGET.has(exit) : heed(device, wanted, exit, output, now),
+        hostCheck(device),
+      );
     local.start(
       question,
       [device.id],
@@ -64,6 +69,7 @@ const lists = (device: Device, target: string): boolean =>
 function judge(device: Device, node: string, { target, action }: Wanted, now: number): Finding {
   const known = (can: boolean, why: string): Finding => ({ kind: 'known', can, why });
   const isSelf = target.toLowerCase() === node.toLowerCase();
+  if (device.agent === WATCHDOG_AGENT) return known(isSelf && device.inCib && action !== 'on', 'self-fencing');
   if (action === 'on' && !supports(device, 'on')) return known(false, "Agent does not support 'on'");
   const forms = action === 'reboot' ? ['reboot', 'off', 'on'] : [action];
   if (!forms.some((form) => isEligible(device, form, isSelf))) {
@@ -85,9 +91,8 @@ function judge(device: Device, node: string, { target, action }: Wanted, now: nu
   }
 }
 
-/** What a device has answered. @returns whether it can fence the target */
+/** What a device has answered to `list`. @returns whether it can fence the target */
 function heed(device: Device, { target }: Wanted, exit: number, output: string, now: number): boolean {
-  if (hostCheck(device) === 'status') return KNOWN_TARGET.has(exit);
   if (exit === 0) device.listed = { targets: readTargets(output), at: now };
   // A device that cannot list may still know the one that is meant.
   else if (!device.listed && device.parameters['pcmk_host_check'] === undefined) device.asksStatus = true;

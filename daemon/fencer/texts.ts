@@ -2,10 +2,6 @@ import type { ExecutionStatus } from '../clients/executor/executor.js';
 import type { DeviceResult, FencingAction } from '../clients/fencer/fencer.js';
 import type { ClusterEvent } from '../host/logging/events.js';
 
-/** The device that stands for nodes that end themselves, and its agent. */
-export const WATCHDOG_ID = 'watchdog';
-export const WATCHDOG_AGENT = 'fence_watchdog';
-
 /** Who vouches for a node that no device has fenced. */
 export const HUMAN = 'a human';
 

@@ -18,6 +18,9 @@ export function targetText(target: LevelTarget): string {
   }
 }
 
+const keyOf = (target: LevelTarget): string =>
+  target.kind === 'name' ? target.name.toLowerCase() : targetText(target);
+
 /** Which devices fence which nodes, and in which order. */
 export class Topology {
   private readonly entries = new Map<
@@ -27,7 +30,7 @@ export class Topology {
 
   /** Devices of a level that is there already are added to it. */
   add({ target, index, devices }: FencingLevel): number {
-    const key = targetText(target);
+    const key = keyOf(target);
     const entry = this.entries.get(key) ?? { target, levels: new Map<number, string[]>() };
     this.entries.set(key, entry);
     entry.levels.set(index, [...(entry.levels.get(index) ?? []), ...devices]);
@@ -36,7 +39,7 @@ export class Topology {
 
   /** @param index 0: all levels */
   remove(target: LevelTarget, index: number): void {
-    const key = targetText(target);
+    const key = keyOf(target);
     if (index === 0) this.entries.delete(key);
     else this.entries.get(key)?.levels.delete(index);
   }
@@ -55,7 +58,8 @@ export class Topology {
       if (target.kind === 'attribute') return hasAttribute(node, target.name, target.value);
       return posixPattern(target.pattern)?.test(node) === true;
     };
-    const entry = this.entries.get(node) ?? [...this.entries.values()].find(({ target }) => matches(target));
+    const entry =
+      this.entries.get(node.toLowerCase()) ?? [...this.entries.values()].find(({ target }) => matches(target));
     const used = [...(entry?.levels ?? [])].filter(([, devices]) => devices.length > 0).sort(([a], [b]) => a - b);
     return used.length === 0 ? undefined : new Map(used);
   }

@@ -1,9 +1,9 @@
+import { selfFencingTime, watchdogSeconds } from '../../../cib/options/watchdog.js';
 import { CibError } from '../../../cib/result/error.js';
 import { clusterOptions } from '../../../tools/configuration/make.js';
 import { configure } from '../../../tools/configuration/workspace/configure.js';
 import { checkDevices, dump, initialise, type Timeouts, timeoutsIn } from '../../../tools/setup/sbd/disk.js';
 import { effectiveLines, settingOf } from '../../../tools/setup/sbd/sysconfig.js';
-import { selfFencingTime } from '../../../tools/setup/sbd/watchdog.js';
 import { text } from '../../answer/shape.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { oneOf } from '../../grammar/expectation.js';
@@ -138,7 +138,8 @@ async function change(
   if (diskless) {
     if (watchdog !== undefined) updates['SBD_WATCHDOG_TIMEOUT'] = watchdog;
     const seconds =
-      selfFencingTime(Number(watchdog ?? settingOf(settings, 'SBD_WATCHDOG_TIMEOUT') ?? 5)) + Number(dumping ?? 0);
+      selfFencingTime(watchdogSeconds(watchdog ?? settingOf(settings, 'SBD_WATCHDOG_TIMEOUT')) ?? 5) +
+      Number(dumping ?? 0);
     if (watchdog !== undefined || dumping !== undefined) options['stonith-watchdog-timeout'] = `${seconds}s`;
   } else {
     await checkDevices(

@@ -54,9 +54,9 @@ t.test('levels, and whom they are for', async (t) => {
 t.test('nodes that end themselves', async (t) => {
   const option = (value: string) => `<nvpair id="w" name="stonith-watchdog-timeout" value="${value}"/>`;
   t.equal(read('n1').watchdog, undefined);
-  t.same(read('n1', option('10s')).watchdog, { timeout: 10_000, nodes: [] });
+  t.same(read('n1', option('10s')).watchdog, { timeout: 10_000, nodes: ['n1', 'n2'] });
   t.equal(read('n1', option('-1')).watchdog, undefined);
-  t.same(read('n1', option('-1'), 5).watchdog, { timeout: 10_000, nodes: [] });
+  t.same(read('n1', option('-1'), 5).watchdog, { timeout: 10_000, nodes: ['n1', 'n2'] });
   t.match(read('n1', option('10s')).devices.at(-1), { id: 'watchdog', agent: 'fence_watchdog' });
 });
 

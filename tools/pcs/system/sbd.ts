@@ -1,3 +1,4 @@
+import { judgeWatchdogTimeout, watchdogSeconds } from '../../../cib/options/watchdog.js';
 import { servicesBy } from '../../../daemon/host/processes/services.js';
 import { DEFAULTS } from '../../setup/sbd/disk.js';
 import { devicesOf, readSettings, settingOf } from '../../setup/sbd/sysconfig.js';
@@ -28,10 +29,11 @@ export async function checkWatchdogTimeout(context: PcsContext, value: string): 
     if (seconds > 0) reports.objection(`${TIMEOUTS} can only be unset or set to 0 while SBD is enabled with devices`);
     return;
   }
-  const least = Number(settingOf(settings, 'SBD_WATCHDOG_TIMEOUT') ?? DEFAULTS.watchdog);
+  const least = watchdogSeconds(settingOf(settings, 'SBD_WATCHDOG_TIMEOUT')) ?? DEFAULTS.watchdog;
+  const verdict = judgeWatchdogTimeout(seconds, least);
   if (seconds === 0) {
     reports.objection(`${TIMEOUTS} cannot be unset or set to 0 while SBD is enabled without devices`);
-  } else if (seconds <= least) {
+  } else if (verdict === 'too-short' || verdict === 'no-margin') {
     reports.objection(`The ${TIMEOUTS} must be greater than SBD watchdog timeout '${least}', entered '${value}'`);
   }
 }

@@ -1,10 +1,10 @@
+import { DEVICE_SYNC, selfFencingTime, WITH_DEVICE, watchdogSeconds } from '../../../cib/options/watchdog.js';
 import { CibError } from '../../../cib/result/error.js';
 import { isActive } from '../../../daemon/host/processes/services.js';
 import { clusterOptions, primitive } from '../../configuration/make.js';
 import { configure } from '../../configuration/workspace/configure.js';
 import { checkDevices, DEFAULTS, initialise } from '../sbd/disk.js';
 import { devicesOf, readSettings, settingOf, withSettings } from '../sbd/sysconfig.js';
-import { DEVICE_SYNC, selfFencingTime, WITH_DEVICE } from '../sbd/watchdog.js';
 import { has, type Setup } from './setup.js';
 
 /** What fencing by SBD a new cluster is to have. */
@@ -39,7 +39,11 @@ const watchdogTime = ({ diskless }: SbdOptions, hasQdevice: boolean): number =>
 export async function checkSbdForQdevice({ runner, services }: Setup): Promise<void> {
   if (!(await isActive(services, undefined, 'sbd'))) return;
   const settings = await readSettings(runner, undefined);
-  if (devicesOf(settings).length > 0 || Number(settingOf(settings, 'SBD_WATCHDOG_TIMEOUT')) > DEVICE_SYNC) return;
+  if (
+    devicesOf(settings).length > 0 ||
+    (watchdogSeconds(settingOf(settings, 'SBD_WATCHDOG_TIMEOUT')) ?? 0) > DEVICE_SYNC
+  )
+    return;
   throw new CibError(
     'EINVAL',
     `sbd without disks has to outlast the vote of a qdevice: first 'crm sbd configure watchdog-timeout=${WITH_DEVICE}'`,

@@ -1,0 +1,72 @@
+/** Fencing by watchdogs alone (diskless SBD): the one rule for its timeouts. All times are in seconds. */
+import { CibError } from '../result/error.js';
+import { parseInterval } from '../time/interval.js';
+import type { Element } from '../xml/element.js';
+
+/** The fence device whose host list names the nodes that self-fence, and its agent. */
+export const WATCHDOG_ID = 'watchdog';
+export const WATCHDOG_AGENT = 'fence_watchdog';
+
+/** For how long a partitioned node may believe that it has quorum, with a quorum device: its default `sync_timeout`. */
+export const DEVICE_SYNC = 30;
+/** `SBD_WATCHDOG_TIMEOUT` with a quorum device. */
+export const WITH_DEVICE = DEVICE_SYNC + 5;
+
+/** A time as sbd and Pacemaker read it: `30`, `30s`, `1min`. Undefined if it is absent, zero or invalid. */
+export function watchdogSeconds(text: string | undefined): number | undefined {
+  try {
+    return parseInterval(text ?? '0') / 1000 || undefined;
+  } catch (error) {
+    if (error instanceof CibError) return undefined;
+    throw error;
+  }
+}
+
+/**
+ * How long the cluster waits for a node to self-fence; undefined if it does not.
+ * @param option `fencing-watchdog-timeout`: a negative value stands for twice `SBD_WATCHDOG_TIMEOUT`
+ */
+export function fencingWatchdogSeconds(option: string, sbd: number | undefined): number | undefined {
+  return option.trim().startsWith('-') ? 2 * (sbd ?? 0) || undefined : watchdogSeconds(option);
+}
+
+/** The safe `fencing-watchdog-timeout`: sbd takes some seconds to notice before its own timeout begins. */
+export const selfFencingTime = (sbd: number): number => sbd + Math.max(sbd, 10);
+
+/**
+ * - `too-short`: resources would be recovered before the watchdog fires. A node refuses to run.
+ * - `no-margin`: equal to `SBD_WATCHDOG_TIMEOUT`. Tools refuse to set it; a node runs, as Pacemaker's does, and warns.
+ * - `tight`: shorter than `selfFencingTime`. A node warns.
+ */
+export type WatchdogVerdict = 'too-short' | 'no-margin' | 'tight' | 'safe';
+
+export function judgeWatchdogTimeout(fencing: number, sbd: number): WatchdogVerdict {
+  if (fencing <= sbd) return fencing < sbd ? 'too-short' : 'no-margin';
+  return fencing < selfFencingTime(sbd) ? 'tight' : 'safe';
+}
+
+/**
+ * The host list of the watchdog device, in lower case; empty if all nodes self-fence. It holds wherever the device
+ * may run, since all nodes must agree on it.
+ * @param parent the CIB's `resources`
+ */
+export function watchdogNodes(parent: Element | undefined): string[] {
+  const nested = ['clone', 'group'].flatMap((tag) => [...(parent?.elements(tag) ?? [])]).flatMap(watchdogNodes);
+  const own = [...(parent?.elements('primitive') ?? [])]
+    .filter((primitive) => primitive.id === WATCHDOG_ID && primitive.get('type') === WATCHDOG_AGENT)
+    .flatMap((device) => [...device.elements('instance_attributes')])
+    .flatMap((set) => [...set.elements('nvpair')])
+    .filter((pair) => pair.get('name') === 'pcmk_host_list')
+    .flatMap(
+      (pair) =>
+        pair
+          .get('value')
+          ?.toLowerCase()
+          .match(/[^\s,;]+/g) ?? [],
+    );
+  return [...own, ...nested];
+}
+
+/** @param nodes of `watchdogNodes` */
+export const selfFences = (nodes: readonly string[], node: string): boolean =>
+  nodes.length === 0 || nodes.includes(node.toLowerCase());

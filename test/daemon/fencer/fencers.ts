@@ -1,0 +1,156 @@
+import { parseXml } from '../../../cib/xml/parse.js';
+import type { FencingAction, FencingRequest } from '../../../daemon/clients/fencer/fencer.js';
+import { aloneMembership } from '../../../daemon/clients/membership/alone.js';
+import type { GroupListener, Membership } from '../../../daemon/clients/membership/membership.js';
+import { readConfiguration } from '../../../daemon/fencer/configuration.js';
+import type { AgentTraits } from '../../../daemon/fencer/device.js';
+import { FencerDriver } from '../../../daemon/fencer/driver.js';
+import type { AgentRun } from '../../../daemon/fencer/local.js';
+import { Host } from '../../simulator/host.js';
+import { Timeline } from '../../simulator/timeline.js';
+
+type Pairs = Readonly<Record<string, string>>;
+
+export const TRAITS: AgentTraits = {
+  actions: ['on', 'off', 'reboot'],
+  unfences: false,
+  onTarget: [],
+  targetParameter: 'plug',
+};
+const MEMBERS = [1, 2, 3].map((id) => ({ id, name: `n${id}` }));
+
+export interface Setup {
+  /** Parameters by device. `takes_ACTION` (seconds), `fails` (an action) and `lists` steer the fake agent. */
+  readonly devices?: Readonly<Record<string, Pairs>>;
+  /** The devices of each level of n3. */
+  readonly levels?: readonly string[];
+  readonly watchdog?: string;
+  readonly defaults?: Pairs;
+  /** XML. */
+  readonly resources?: string;
+  readonly constraints?: string;
+  readonly topology?: string;
+  readonly nodes?: string;
+}
+
+const set = (tag: string, id: string, pairs: Pairs = {}): string => {
+  const inner = Object.entries(pairs).map(
+    ([name, value]) => `<nvpair id="${id}-${name}" name="${name}" value="${value}"/>`,
+  );
+  return `<${tag} id="${id}-set">${inner.join('')}</${tag}>`;
+};
+
+function cibOf({ devices = {}, levels = [], watchdog = '0', ...more }: Setup): string {
+  const nodes = MEMBERS.map(
+    ({ id, name }) => `<node id="${id}" uname="${name}">${set('instance_attributes', name, { rack: `${id}` })}</node>`,
+  );
+  const primitives = Object.entries(devices).map(([id, pairs]) => {
+    const type = id.startsWith('watchdog') ? 'fence_watchdog' : `fence_${id}`;
+    return `<primitive id="${id}" class="stonith" type="${type}">${set('instance_attributes', id, pairs)}</primitive>`;
+  });
+  const topology = levels.map(
+    (ids, at) => `<fencing-level id="l${at}" target="n3" index="${at + 1}" devices="${ids}"/>`,
+  );
+  return `<cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0"><configuration>
+    <crm_config>${set('cluster_property_set', 'o', { 'stonith-watchdog-timeout': watchdog })}</crm_config>
+    <nodes>${more.nodes ?? nodes.join('')}</nodes><resources>${primitives.join('')}${more.resources ?? ''}</resources>
+    <constraints>${more.constraints ?? ''}</constraints>
+    <rsc_defaults>${set('meta_attributes', 'd', more.defaults)}</rsc_defaults>
+    <fencing-topology>${more.topology ?? topology.join('')}</fencing-topology></configuration><status/></cib>`;
+}
+
+/** The fencers of up to three nodes on simulated time, configured by a CIB. */
+export class Fencers {
+  readonly host = new Host(new Timeline());
+  /** Agent runs, panics and results, each after its time in seconds. */
+  readonly events: string[] = [];
+  readonly drivers = new Map<number, FencerDriver>();
+  describe = async (_agent: string): Promise<AgentTraits | undefined> => TRAITS;
+  private readonly listeners = new Map<number, GroupListener>();
+  private operations = 0;
+
+  async start(id: number): Promise<void> {
+    const driver = await FencerDriver.start({
+      membership: this.membershipOf(id),
+      clock: this.host.clock,
+      log: () => {},
+      random: () => 0.999,
+      uuid: () => `operation${++this.operations}`,
+      describe: (agent) => this.describe(agent),
+      run: (run) => this.run(id, run),
+      panic: () => {
+        this.note(`n${id} panics`);
+        this.lose(id);
+      },
+    });
+    this.drivers.set(id, driver);
+  }
+
+  configure(setup: Setup): void {
+    for (const [id, driver] of this.drivers)
+      void driver.configure(
+        readConfiguration(parseXml(cibOf(setup)), { node: `n${id}`, now: Date.UTC(2026, 0), watchdogSeconds: 5 }),
+      );
+  }
+
+  lose(id: number): void {
+    this.drivers.get(id)?.stop();
+    this.drivers.delete(id);
+    this.listeners.delete(id);
+    this.regroup([], [id]);
+  }
+
+  ask(request: Parameters<FencerDriver['ask']>[0], node = 1): unknown {
+    return this.drivers.get(node)?.ask(request, 'client.1');
+  }
+
+  fence(more: Partial<FencingRequest> = {}, node = 1): void {
+    const request = { target: 'n3', action: 'reboot', timeout: 20_000, ...more } as const;
+    void (this.ask({ kind: 'fence', request }, node) as Promise<FencingAction>).then(({ state }) => this.note(state));
+  }
+
+  at(seconds: number, act: () => unknown): void {
+    this.host.after(1000 * seconds, () => void act());
+  }
+
+  note(event: string): void {
+    this.events.push(`${Math.floor(this.host.timeline.now / 1000)} ${event}`);
+  }
+
+  private run(id: number, { device, parameters, timeout }: AgentRun) {
+    const { action, plug = '', fails, lists = '' } = parameters;
+    this.note(`n${id} ${device} ${action} ${plug}`.trim());
+    if (fails === 'spawn') return Promise.reject(new Error('ENOMEM'));
+    const duration = 1000 * Number(parameters[`takes_${action}`] ?? 0);
+    const result = {
+      status: duration > timeout ? 'timeout' : 'done',
+      exitStatus: fails === action ? 1 : 0,
+      reason: '',
+      output: lists,
+    } as const;
+    return new Promise<typeof result>((resolve) => this.host.after(Math.min(duration, timeout), () => resolve(result)));
+  }
+
+  private broadcast(deliver: (listener: GroupListener) => void): void {
+    for (const listener of this.listeners.values()) this.host.after(1, () => deliver(listener));
+  }
+
+  private regroup(joined: number[], left: number[]): void {
+    const processes = (ids: Iterable<number>) => [...ids].map((node) => ({ node, pid: 1 }));
+    const members = processes(this.listeners.keys());
+    this.broadcast((listener) => listener.changed(members, processes(joined), processes(left)));
+  }
+
+  private membershipOf(id: number): Membership {
+    return {
+      ...aloneMembership({ id, name: `n${id}` }, 1),
+      nodes: async () => MEMBERS,
+      join: async (_, listener) => {
+        this.listeners.set(id, listener);
+        this.regroup([id], []);
+        const send = (message: Buffer) => this.broadcast((each) => each.received(message, { node: id, pid: 1 }));
+        return { send, backlog: 0, leave() {} };
+      },
+    };
+  }
+}

@@ -1,0 +1,273 @@
+/** Situations in which fencers are known to go wrong; many are from Pacemaker's ChangeLog. */
+import t from 'tap';
+import type { FencingAction, FencingRequest } from '../../../daemon/clients/fencer/fencer.js';
+import { Fencers, type Setup, TRAITS } from './fencers.js';
+
+interface Scenario extends Setup {
+  /** Nodes that are up; n1 alone if absent. */
+  readonly up?: readonly number[];
+  /** n1 requests it: a reboot of n3 within 20 s, unless this differs. */
+  readonly request?: Partial<FencingRequest>;
+  /** Done right before the request. */
+  readonly act?: (fencers: Fencers) => unknown;
+  readonly events: string;
+}
+
+const ban = (device: string, node: string) =>
+  `<rsc_location id="${device}-${node}" rsc="${device}" node="${node}" score="-INFINITY"/>`;
+const noteHistory = (fencers: Fencers, node: number, target?: string) =>
+  fencers.note(
+    `history [${(fencers.ask({ kind: 'history', target }, node) as FencingAction[]).map(({ state }) => state)}]`,
+  );
+const DYNAMIC = { pcmk_host_check: 'dynamic-list', lists: 'n3' };
+const AT_ONCE = '0 n1 a reboot n3, 0 success';
+
+const SCENARIOS: Readonly<Record<string, Scenario>> = {
+  'escapes in a host map': {
+    devices: { a: { pcmk_host_map: 'n2:2;n3:VM\\ one\\;b n1:1' } },
+    events: '0 n1 a reboot VM one;b, 0 success',
+  },
+  'malformed entries in a host map': {
+    devices: { a: { pcmk_host_map: ':1;;n2:;x n3:3' } },
+    events: '0 n1 a reboot 3, 0 success',
+  },
+  'a host map with a dynamic list': {
+    devices: { a: { ...DYNAMIC, pcmk_host_map: 'n3:7' }, b: { ...DYNAMIC, pcmk_host_map: 'n3:7', lists: '7' } },
+    events: '0 n1 a list, 0 n1 b list, 0 n1 b reboot 7, 0 success',
+  },
+  'no host argument': { devices: { a: { pcmk_host_argument: 'none' } }, events: '0 n1 a reboot, 0 success' },
+  'a random delay reaches its maximum': {
+    devices: { a: { pcmk_delay_max: '3' } },
+    events: '3 n1 a reboot n3, 3 success',
+  },
+  'a delay per node, in ISO 8601': {
+    devices: { a: { pcmk_delay_base: 'n2:1;N3:PT4S' } },
+    events: '4 n1 a reboot n3, 4 success',
+  },
+  'a delay for another node only': { devices: { a: { pcmk_delay_base: '5host:9' } }, events: AT_ONCE },
+  'delays do not count against timeouts': {
+    devices: { a: { pcmk_delay_base: '40' } },
+    levels: ['a'],
+    request: { delay: 50_000 },
+    events: '90 n1 a reboot n3, 90 success',
+  },
+  'a requested delay applies to the first device only': {
+    devices: { a: { fails: 'reboot', pcmk_reboot_retries: '1' }, b: {} },
+    request: { delay: 9000 },
+    events: '9 n1 a reboot n3, 9 n1 b reboot n3, 9 success',
+  },
+  'and to the first node only': {
+    up: [1, 2],
+    devices: { a: { fails: 'reboot', pcmk_reboot_retries: '1' } },
+    request: { delay: 9000 },
+    events: '9 n1 a reboot n3, 9 n2 a reboot n3, 9 failed',
+  },
+  'and to the first level, whatever its index': {
+    devices: { a: {} },
+    topology: '<fencing-level id="l" target="n3" index="2" devices="a"/>',
+    request: { delay: 9000 },
+    events: '9 n1 a reboot n3, 9 success',
+  },
+  'a delay starts after the device search': {
+    devices: { a: { pcmk_host_check: 'status', takes_status: '4', pcmk_delay_base: '5' } },
+    events: '0 n1 a status n3, 4 n1 a status n3, 13 n1 a reboot n3, 13 success',
+  },
+  'a delayed action does not block others': {
+    devices: { a: {} },
+    act: (fencers) => fencers.fence({ target: 'n2', delay: 9000 }),
+    events: `${AT_ONCE}, 9 n1 a reboot n2, 9 success`,
+  },
+  'a delayed action is dropped after a manual confirmation': {
+    devices: { a: { pcmk_delay_base: '30' } },
+    act: (fencers) => fencers.at(2, () => fencers.ask({ kind: 'confirm', target: 'N3' })),
+    events: '2 success',
+  },
+  'concurrent actions up to the limit': {
+    devices: { a: { pcmk_action_limit: '2', takes_reboot: '3' } },
+    act: (fencers) => ['x', 'y'].map((target) => fencers.fence({ target })),
+    events: '0 n1 a reboot x, 0 n1 a reboot y, 3 n1 a reboot n3, 3 success, 3 success, 6 success',
+  },
+  'a timeout in minutes': {
+    devices: { a: { pcmk_reboot_timeout: '2min', takes_reboot: '100' } },
+    events: '0 n1 a reboot n3, 100 success',
+  },
+  'a huge timeout': {
+    devices: { a: { pcmk_reboot_timeout: '99999999999', takes_reboot: '100' } },
+    events: '0 n1 a reboot n3, 100 success',
+  },
+  'a negative timeout is ignored': {
+    devices: { a: { pcmk_reboot_timeout: '-5', takes_reboot: '3' } },
+    events: '0 n1 a reboot n3, 3 success',
+  },
+  'a remapped on that times out': {
+    devices: { a: { takes_on: '999' }, b: {} },
+    levels: ['a,b'],
+    events: '0 n1 a off n3, 0 n1 b off n3, 0 n1 a on n3, 20 n1 b on n3, 20 success',
+  },
+  'an agent that cannot be spawned': {
+    devices: { a: { fails: 'spawn' } },
+    events: '0 n1 a reboot n3, 1 n1 a reboot n3, 1 failed',
+  },
+  'a list that fails': {
+    devices: { a: { ...DYNAMIC, fails: 'list', pcmk_list_retries: '1' } },
+    events: '0 n1 a list, 0 failed',
+  },
+  'a device is removed while it waits': {
+    devices: { a: { pcmk_delay_base: '9' }, b: {} },
+    act: (fencers) => fencers.at(2, () => fencers.configure({ devices: { b: {} } })),
+    events: '2 n1 b reboot n3, 2 success',
+  },
+  'a device is removed while it is queried': {
+    devices: { a: { pcmk_host_check: 'status', takes_status: '4' } },
+    act: (fencers) => fencers.at(6, () => fencers.configure({})),
+    events: '0 n1 a status n3, 4 n1 a status n3, 8 failed',
+  },
+  'a device is disabled by resource defaults': {
+    devices: { a: {} },
+    defaults: { 'target-role': 'stopped' },
+    events: '0 failed',
+  },
+  'the local node is not in the CIB': { devices: { a: {} }, nodes: '', events: AT_ONCE },
+  'the CIB has the local node in another case': {
+    devices: { a: {} },
+    nodes: '<node id="1" uname="N1"/>',
+    events: AT_ONCE,
+  },
+  'a level by attribute': {
+    devices: { a: {}, b: {} },
+    topology: '<fencing-level id="l" target-attribute="rack" target-value="3" index="1" devices="b"/>',
+    request: { target: 'N3' },
+    events: '0 n1 b reboot N3, 0 success',
+  },
+  'levels that name a node in different cases': {
+    devices: { a: {}, b: {} },
+    topology:
+      '<fencing-level id="l" target="N3" index="1" devices="a"/><fencing-level id="m" target="n3" index="2" devices="b"/>',
+    events: AT_ONCE,
+  },
+  'metadata that fails once does not turn a reboot into an off': {
+    devices: { a: {} },
+    act(fencers) {
+      fencers.describe = async () => undefined;
+      fencers.configure({ devices: { a: { ip: 'new' } } });
+    },
+    events: AT_ONCE,
+  },
+  'metadata is requested again': {
+    act(fencers) {
+      fencers.describe = async () => (fencers.host.timeline.now > 5000 ? TRAITS : undefined);
+      fencers.configure({ devices: { a: { pcmk_delay_base: '15' } } });
+    },
+    events: '15 n1 a reboot n3, 15 success',
+  },
+  'slow metadata does not bring back an older configuration': {
+    act(fencers) {
+      fencers.describe = () => new Promise((resolve) => fencers.at(3, () => resolve(TRAITS)));
+      fencers.configure({ devices: { a: {} } });
+      fencers.configure({});
+      fencers.at(5, () => fencers.fence());
+    },
+    events: '0 failed, 5 failed',
+  },
+  'slow metadata does not let one device of a level fence alone': {
+    act(fencers) {
+      fencers.describe = (agent) =>
+        new Promise((resolve) => fencers.at(agent === 'fence_b' ? 9 : 0, () => resolve(TRAITS)));
+      fencers.configure({ devices: { a: {}, b: {} }, levels: ['a,b'] });
+    },
+    events: '0 failed',
+  },
+  'requests of two nodes are merged, though their clients have one name': {
+    up: [1, 2],
+    devices: { a: { takes_reboot: '3' } },
+    act: (fencers) => fencers.fence({}, 2),
+    events: '0 n1 a reboot n3, 3 success, 3 success',
+  },
+  'a peer sees self-fencing through': {
+    up: [1, 2],
+    devices: { a: { takes_reboot: '3' } },
+    topology: '<fencing-level id="l" target="n1" index="1" devices="a"/>',
+    request: { target: 'N1' },
+    act(fencers) {
+      fencers.at(2, () => fencers.lose(1));
+      fencers.at(5, () => noteHistory(fencers, 2, 'n1'));
+    },
+    events: '0 n2 a reboot N1, 5 history [success]',
+  },
+  'nothing stays pending when a fencer restarts, and it learns the history': {
+    up: [1, 2],
+    devices: { a: { takes_reboot: '9' } },
+    act(fencers) {
+      fencers.at(2, () => fencers.lose(1));
+      fencers.at(3, () => fencers.start(1));
+      fencers.at(5, () => noteHistory(fencers, 1));
+    },
+    events: '0 n1 a reboot n3, 5 history [failed]',
+  },
+  'no self-fencing without a watchdog timeout': { up: [1, 3], devices: { watchdog: {} }, events: '0 failed' },
+  'a watchdog timeout longer than all others': { watchdog: '70', events: '70 success' },
+  'the same for a target that is up': { up: [1, 3], watchdog: '70', events: '0 n3 panics, 70 success' },
+  'the watchdog as the last level, after a slow one': {
+    watchdog: '70',
+    devices: { a: { pcmk_reboot_timeout: '50', takes_reboot: '99' } },
+    levels: ['a', 'watchdog'],
+    events: '0 n1 a reboot n3, 120 success',
+  },
+  'the watchdog timeout runs after the delay': {
+    up: [1, 3],
+    watchdog: '10',
+    request: { delay: 15_000 },
+    events: '15 n3 panics, 25 success',
+  },
+  'a device may be slower than the watchdog': {
+    up: [1, 3],
+    watchdog: '10',
+    devices: { a: { takes_reboot: '15' } },
+    events: '0 n1 a reboot n3, 15 success',
+  },
+  'a target that has not left has not self-fenced': {
+    up: [1, 3],
+    watchdog: '10',
+    devices: { a: { takes_reboot: '99' } },
+    constraints: ban('a', 'n1'),
+    events: '0 n3 a reboot n3, 20 n3 panics, 30 success',
+  },
+  'a started watchdog device never resets the wrong node': {
+    watchdog: '10',
+    devices: { watchdog: {} },
+    act: (fencers) =>
+      fencers.ask({
+        kind: 'register',
+        device: { id: 'watchdog', agent: 'fence_watchdog', parameters: { pcmk_host_list: 'n1 n3' } },
+      }),
+    events: '10 success',
+  },
+  'nor does one with another id': { devices: { watchdog2: {} }, events: '0 failed' },
+  'the watchdog host list holds where its device is banned': {
+    watchdog: '10',
+    devices: { watchdog: { pcmk_host_list: 'n2' } },
+    constraints: ban('watchdog', 'n1'),
+    events: '0 failed',
+  },
+  'a remote node is not assumed to self-fence': {
+    watchdog: '10',
+    resources: '<primitive id="far" class="ocf" provider="pacemaker" type="remote"/>',
+    request: { target: 'far' },
+    events: '0 failed',
+  },
+};
+
+for (const [name, { up = [1], request, act, events, ...setup }] of Object.entries(SCENARIOS)) {
+  t.test(name, async (t) => {
+    const fencers = new Fencers();
+    const { timeline } = fencers.host;
+    for (const id of up) await fencers.start(id);
+    fencers.configure(setup);
+    await timeline.play(10);
+    act?.(fencers);
+    await timeline.play(10);
+    fencers.fence(request);
+    await timeline.play(300_000);
+    t.equal(fencers.events.join(', '), events);
+  });
+}
