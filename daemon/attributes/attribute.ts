@@ -1,6 +1,7 @@
 import { INFINITY_SCORE, parseScore } from '../../cib/number/score.js';
 import { posixPattern } from '../../cib/posix/pattern.js';
 import type { AttributeSetType, AttributeUpdate, FailureFilter } from '../clients/attributes/attributes.js';
+import { isSameName } from '../clients/membership/registry.js';
 
 /** What one node's value of an attribute is; undefined once it has been unset. */
 export interface NodeValue {
@@ -40,12 +41,21 @@ export type AttributeChange =
 /** All attributes by name. Every manager applies the same changes in the same order. */
 export type AttributeTable = Map<string, Attribute>;
 
+/** The attributes that an update is about. */
+export function namesOf(table: AttributeTable, { name, pattern }: SentUpdate): string[] {
+  if (!pattern) return [name];
+  const expression = posixPattern(name);
+  return [...table.keys()].filter((known) => expression?.test(known));
+}
+
+/** The spelling under which an attribute has, or would have, a node's value. */
+export const keyOf = ({ values }: Attribute, node: string): string =>
+  values.has(node) ? node : ([...values.keys()].find((known) => isSameName(known, node)) ?? node);
+
 /** Carry out an update, and say what it changes. */
 export function applyUpdate(table: AttributeTable, update: SentUpdate): AttributeChange[] {
   if (update.pattern) {
-    const pattern = posixPattern(update.name);
-    const names = [...table.keys()].filter((name) => pattern?.test(name));
-    return names.flatMap((name) => applyUpdate(table, { ...update, name, pattern: false }));
+    return namesOf(table, update).flatMap((name) => applyUpdate(table, { ...update, name, pattern: false }));
   }
   const { changes = 'value' } = update;
   const known = table.get(update.name);
@@ -57,7 +67,7 @@ export function applyUpdate(table: AttributeTable, update: SentUpdate): Attribut
     changed.push({ kind: 'dampening', attribute });
   }
   if (changes === 'dampening') return changed;
-  for (const node of update.node === undefined ? [...attribute.values.keys()] : [update.node]) {
+  for (const node of update.node === undefined ? [...attribute.values.keys()] : [keyOf(attribute, update.node)]) {
     const before = attribute.values.get(node);
     const after = countOn(update.value, before?.value);
     attribute.values.set(node, { value: after, remote: update.remote ?? before?.remote ?? false });
@@ -99,7 +109,10 @@ export function clearedFailures(table: AttributeTable, filter: FailureFilter): S
   const about = resource === undefined ? '.+' : escaped(resource);
   const which = operation === undefined ? '#.+_[0-9]+' : `#${escaped(operation)}_${interval}`;
   const pattern = new RegExp(`^(?:fail-count|last-failure)-${about}${which}$`, 's');
-  return [...table.keys()].filter((name) => pattern.test(name)).map((name) => ({ name, node }));
+  const hasValue = (attribute: Attribute) => node === undefined || attribute.values.has(keyOf(attribute, node));
+  return [...table.values()]
+    .filter((attribute) => pattern.test(attribute.name) && hasValue(attribute))
+    .map(({ name }) => ({ name, node }));
 }
 
 /** An attribute as managers tell each other. */

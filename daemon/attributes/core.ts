@@ -1,14 +1,17 @@
 import type { AttributeValue, SyncPoint } from '../clients/attributes/attributes.js';
 import type { AttributesRequest } from '../clients/attributes/live.js';
 import type { GroupMember, Member } from '../clients/membership/membership.js';
+import { invariant } from '../host/invariant.js';
 import type { ClusterEvent } from '../host/logging/events.js';
 import type { LogEffect, LogLevel } from '../host/logging/log.js';
 import type { Machine, Tick } from '../host/machine.js';
-import { type AttributeChange, type AttributeTable, applyUpdate, clearedFailures, toSent } from './attribute.js';
+import { type AttributeChange, type AttributeTable, applyUpdate, clearedFailures, keyOf, toSent } from './attribute.js';
 import { Gathering } from './gathering.js';
 import { merge } from './merge.js';
 import { type ChangeMessage, type Contribution, type MemberKey, type Message, memberKey } from './messages.js';
-import { changeEvent, changeText, refusal } from './texts.js';
+import { KnownNodes } from './nodes.js';
+import { Quota } from './quota.js';
+import { changeEvent, changeText, refusal, refusedUpdate } from './texts.js';
 import { type Write, Writes } from './writes.js';
 
 /** A request of a client; its ticket is the number that its answer goes by. */
@@ -17,6 +20,7 @@ export interface ClientRequest {
   readonly ticket: number;
   /** For the log. */
   readonly client: string;
+  readonly isPrivileged: boolean;
   readonly request: Exclude<AttributesRequest, { kind: 'query' }>;
 }
 
@@ -31,6 +35,7 @@ export type AttributesEvent =
   | { readonly kind: 'message'; readonly from: GroupMember; readonly message: Message }
   /** Ids of the nodes that are there now. */
   | { readonly kind: 'view'; readonly nodes: readonly number[]; readonly quorate: boolean }
+  | { readonly kind: 'nodelist'; readonly nodes: readonly Member[] }
   /** The change of the CIB that was asked for is made, or cannot be. */
   | { readonly kind: 'written'; readonly error?: string | undefined }
   /** Somebody has changed the CIB's status without us: what it holds may not be what we do. */
@@ -76,7 +81,8 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
   private isQuorate = false;
   /** Ever since members came together there was quorum here: nobody else can have written the CIB. */
   private knowsCib = false;
-  private readonly names = new Map<number, string>();
+  private readonly nodes = new KnownNodes();
+  private readonly quota = new Quota();
   private readonly self: MemberKey;
   private readonly gathering: Gathering;
   private readonly writes: Writes;
@@ -89,7 +95,8 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
   constructor(private readonly settings: AttributesSettings) {
     const { self, pid, nodes, standAlone } = settings;
     this.self = memberKey({ node: self.id, pid });
-    for (const { id, name } of [...nodes, self]) this.names.set(id, name);
+    this.nodes.update('nodelist', nodes);
+    this.nodes.update('membership', [self]);
     this.gathering = new Gathering(this.self);
     this.writes = new Writes(this.log, (name) => this.idOf(name), standAlone);
   }
@@ -97,6 +104,10 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
   step(event: AttributesEvent | Tick, now: number): readonly AttributesEffect[] {
     this.effects = [];
     this.take(event, now);
+    invariant(
+      this.gathering.isUnderWay || this.held.length === 0,
+      'changes are held back only while peers synchronise',
+    );
     const write = this.writer === this.self ? this.writes.next(this.table, now) : undefined;
     if (write) this.effects.push({ kind: 'write', write });
     return this.effects;
@@ -112,7 +123,7 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
   query(name: string, node?: string): readonly AttributeValue[] | undefined {
     const attribute = this.table.get(name);
     if (!attribute) return undefined;
-    const wanted = node === 'localhost' ? this.settings.self.name : node;
+    const wanted = node === undefined ? undefined : keyOf(attribute, this.hostOf(node));
     // Agents such as mariadb take an error for a fault of the cluster: a node without a value has an empty one.
     if (wanted !== undefined) return [{ name, node: wanted, value: attribute.values.get(wanted)?.value ?? '' }];
     return [...attribute.values]
@@ -120,8 +131,11 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
       .sort((a, b) => (a.node < b.node ? -1 : 1));
   }
 
-  /** Is it a node of the cluster? */
-  knows = (node: string): boolean => node === 'localhost' || this.idOf(node) !== undefined;
+  /** Whether it is a cluster node now. The name of a former one may be that of a remote node today. */
+  knows(node: string): boolean {
+    const id = Number(this.idOf(this.hostOf(node)));
+    return this.present.has(id) || this.nodes.from('nodelist').some((listed) => listed.id === id);
+  }
 
   private take(event: AttributesEvent | Tick, now: number): void {
     switch (event.kind) {
@@ -143,6 +157,9 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
         this.knowsCib &&= event.quorate;
         this.declareLost();
         break;
+      case 'nodelist':
+        this.nodes.update('nodelist', event.nodes);
+        break;
       case 'message':
         this.receive(event.message, event.from, now);
         break;
@@ -157,33 +174,41 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
     }
   }
 
-  private ask({ ticket, client, request }: ClientRequest): void {
-    const error = refusal(request, this.table);
-    if (error !== undefined) this.log('warning', error.text(client));
+  private ask({ ticket, client, isPrivileged, request }: ClientRequest): void {
+    invariant(!this.waiting.has(ticket), 'each request has its own ticket');
+    const given = request.kind === 'update' ? request.updates : [];
+    const updates = given.map((update) => ({ ...update, node: this.hostOf(update.node) }));
+    const excess = this.quota.check(this.table, updates, isPrivileged);
+    const error = excess === undefined ? refusal(request, this.table) : refusedUpdate(excess);
+    if (error) {
+      this.log('warning', error.text(client));
+      this.effects.push({ kind: 'reply', ticket, error: error.told });
+      return;
+    }
     const until = request.kind === 'update' ? request.wait : 'no';
-    if (until === 'no' || error) this.effects.push({ kind: 'reply', ticket, error: error?.told });
-    else this.waiting.set(ticket, { until, client, missing: new Set() });
-    if (error) return;
     const awaited = until === 'no' ? {} : { ticket, ...(until === 'cluster' && { confirm: true }) };
     switch (request.kind) {
-      case 'update': {
-        const updates = request.updates.map((update) => ({ ...update, node: this.hostOf(update.node) }));
+      case 'update':
         this.send({ kind: 'update', updates, ...awaited });
         break;
-      }
       case 'clear-failures':
         this.send({ kind: 'clear-failures', filter: request.filter });
         break;
       case 'forget-node':
-        this.send({ kind: 'forget-node', node: this.hostOf(request.node), source: client });
+        this.send({ kind: 'forget-node', node: this.hostOf(request.node), source: client, purge: request.purge });
         break;
       case 'refresh':
         this.send({ kind: 'refresh' });
         break;
     }
+    // After sending: if this process dies in between, the client must see an error and retry.
+    if (until === 'no') this.effects.push({ kind: 'reply', ticket });
+    else this.waiting.set(ticket, { until, client, missing: new Set() });
   }
 
-  private hostOf = (node = 'localhost'): string => (node === 'localhost' ? this.settings.self.name : node);
+  private hostOf(node = 'localhost'): string {
+    return node === 'localhost' ? this.settings.self.name : (this.nodes.resolve(node)?.name ?? node);
+  }
 
   private regroup({ members, joined, left }: AttributesEvent & { kind: 'group' }, now: number): void {
     // Who comes now has not got what is held back: it counts as what this one holds.
@@ -215,8 +240,8 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
       members: key,
       covers: alike.map(memberKey),
       host: self.name,
-      names: [...this.names],
-      speaksFor: isFirst && isRespawned ? [] : alike.map(({ node }) => this.names.get(node) ?? ''),
+      names: this.nodes.clusterNodes.map(({ id, name }) => [id, name]),
+      speaksFor: isFirst && isRespawned ? [] : alike.map(({ node }) => this.nodes.nameOf(node) ?? ''),
       isFresh: isFirst && !isRespawned,
       knowsCib: this.knowsCib,
       changes: this.changes,
@@ -246,7 +271,7 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
   }
 
   private hear(contribution: Contribution, from: GroupMember, now: number): void {
-    for (const [id, name] of contribution.names) this.names.set(id, name);
+    this.nodes.learn(contribution);
     const told = this.gathering.hear(contribution, from);
     if (!told) return;
     this.hasTakenPart = true;
@@ -259,15 +284,16 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
   private adopt(told: readonly Contribution[], now: number): void {
     const { table, changes, writer, departed } = merge(told);
     this.table = table;
+    this.quota.reset();
     this.changes = changes;
     this.departed = new Set([...departed].filter((id) => !this.members.some(({ node }) => node === id)));
     this.appoint(this.members.find((member) => memberKey(member) === writer) ?? this.members[0], now);
-    const kept = new Set([...departed].map((id) => this.names.get(id)));
+    const kept = new Set([...departed].map((id) => this.nodes.nameOf(id)));
     this.stale = new Set(told.flatMap(({ stale }) => stale));
     for (const { isFresh, host, speaksFor } of told)
       if (isFresh || (speaksFor.length === 0 && !kept.has(host))) this.stale.add(host);
     // Those who wrote last may all be gone, with what they knew.
-    if (!told.some(({ knowsCib }) => knowsCib)) for (const name of this.names.values()) this.stale.add(name);
+    if (!told.some(({ knowsCib }) => knowsCib)) for (const { name } of this.nodes.clusterNodes) this.stale.add(name);
     this.knowsCib = this.isQuorate;
     // The CIB, too, may now be that of others.
     if (this.writer === this.self) this.writeAll(now);
@@ -293,7 +319,7 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
   }
 
   private nameOf(key: MemberKey | undefined): string | undefined {
-    return key === undefined ? undefined : this.names.get(Number(key.split(':')[0]));
+    return key === undefined ? undefined : this.nodes.nameOf(Number(key.split(':')[0]));
   }
 
   private writeAll(now: number): void {
@@ -310,7 +336,10 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
     this.changes++;
     switch (message.kind) {
       case 'update':
-        for (const update of message.updates) this.note(applyUpdate(this.table, update), from, now);
+        for (const update of message.updates) {
+          this.quota.charge(this.table, update);
+          this.note(applyUpdate(this.table, update), from, now);
+        }
         break;
       case 'clear-failures':
         for (const update of clearedFailures(this.table, message.filter))
@@ -318,10 +347,11 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
         break;
       case 'forget-node':
         this.forget(message.node, message.source);
+        if (message.purge && !this.present.has(Number(this.idOf(message.node)))) this.nodes.purge(message.node);
         break;
       case 'lost':
         if (!this.departed.delete(message.node)) return;
-        this.forget(this.names.get(message.node) ?? '', 'loss');
+        this.forget(this.nodes.nameOf(message.node) ?? '', 'loss');
         break;
       case 'refresh':
         this.log('info', 'Updating all attributes');
@@ -334,11 +364,13 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
   }
 
   private note(changes: readonly AttributeChange[], from: GroupMember, now: number): void {
-    const source = this.names.get(from.node) ?? `node ${from.node}`;
+    const source = this.nodes.nameOf(from.node) ?? `node ${from.node}`;
     const isOwn = memberKey(from) === this.self;
     for (const change of changes) {
       const event = isOwn ? changeEvent(change) : undefined;
       this.log(change.kind === 'value' ? 'notice' : 'info', changeText(change, source, this.idOf), event);
+      // A new writer starts by writing everything.
+      if (this.writer !== this.self) continue;
       if (change.kind === 'value') this.writes.change(change.attribute, change.node, now);
       // A change of the delay writes at once: repeated, it would otherwise put writing off for ever.
       else this.writes.add(change.attribute, now, 0);
@@ -348,18 +380,16 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
   private forget(node: string, source: string): void {
     this.log('notice', `Removing all ${node} attributes for node ${node} | ${source}`);
     // Unset, not deleted: should this writer end before the CIB is written, the next one knows what to take out.
-    for (const { values } of this.table.values()) {
-      const known = values.get(node);
-      if (known) values.set(node, { ...known, value: undefined });
+    for (const attribute of this.table.values()) {
+      const key = keyOf(attribute, node);
+      const known = attribute.values.get(key);
+      if (known) attribute.values.set(key, { ...known, value: undefined });
     }
     this.stale.add(node);
     if (this.writer === this.self) this.writes.erase(node);
   }
 
-  idOf = (name: string): string | undefined => {
-    for (const [id, known] of this.names) if (known === name) return String(id);
-    return undefined;
-  };
+  idOf = (name: string): string | undefined => this.nodes.resolve(name)?.id;
 
   /** A request's change is made here: say so to who waits for it. */
   private done(ticket: number, from: GroupMember, confirm: boolean | undefined): void {

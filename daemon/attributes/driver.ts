@@ -23,8 +23,8 @@ export interface AttributesHost {
   readonly standAlone: boolean;
   /** Change the CIB. @throws CibError */
   write(write: Write): Promise<void>;
-  /** Is it a remote or guest node? Tools that run there do not know. */
-  isRemote(node: string): Promise<boolean>;
+  /** The configured spelling of a remote or guest node's name; undefined if there is no such node. */
+  findRemote(node: string): Promise<string | undefined>;
 }
 
 /** An attribute manager that runs. */
@@ -53,7 +53,14 @@ export class AttributesDriver implements Service {
       const { members, quorate } = membership.view;
       running.post({ kind: 'view', nodes: members.map(({ id }) => id), quorate });
     };
-    membership.onView(view);
+    membership.onView(() => {
+      view();
+      membership.nodes().then(
+        (nodes) => running.post({ kind: 'nodelist', nodes }),
+        // Peers also tell their names when they join.
+        (error: Error) => host.log('info', `Could not read the node list: ${error.message}`),
+      );
+    });
     view();
     await driver.group.join(membership, 'attributes', {
       changed: (members, joined, left) => running.post({ kind: 'group', members, joined, left }),
@@ -88,7 +95,11 @@ export class AttributesDriver implements Service {
   request(body: unknown, caller: Caller): unknown {
     const name = `${caller.program || 'unknown'}.${caller.pid}`;
     const request = checkRequest<AttributesRequest>(body, ATTRIBUTES_REQUESTS);
-    return this.ask(caller.remoteNode === undefined ? request : askedOn(caller.remoteNode, request), name);
+    return this.ask(
+      caller.remoteNode === undefined ? request : askedOn(caller.remoteNode, request),
+      name,
+      caller.privileged,
+    );
   }
 
   /** Id of a node by its name; undefined if it is no member. */
@@ -101,16 +112,18 @@ export class AttributesDriver implements Service {
     return this.manager.query(name)?.map(({ node }) => node) ?? [];
   }
 
-  ask(request: AttributesRequest, client: string): unknown {
+  ask(request: AttributesRequest, client: string, isPrivileged = true): unknown {
     if (request.kind === 'query') {
       const values = this.manager.query(request.name, request.node);
       if (!values) throw new CibError('ENXIO');
       return values;
     }
     if (request.kind === 'update' && request.updates.some((update) => this.isUnknown(update))) {
-      return this.identify(request.updates).then((updates) => this.submit({ ...request, updates }, client));
+      return this.identify(request.updates).then((updates) =>
+        this.submit({ ...request, updates }, client, isPrivileged),
+      );
     }
-    return this.submit(request, client);
+    return this.submit(request, client, isPrivileged);
   }
 
   private isUnknown = ({ node, remote }: AttributeUpdate): boolean =>
@@ -119,17 +132,17 @@ export class AttributesDriver implements Service {
   private identify(updates: readonly AttributeUpdate[]): Promise<AttributeUpdate[]> {
     return Promise.all(
       updates.map(async (update) => {
-        const isRemote = this.isUnknown(update) && (await this.host.isRemote(update.node ?? ''));
-        return isRemote ? { ...update, remote: true } : update;
+        const node = this.isUnknown(update) ? await this.host.findRemote(update.node ?? '') : undefined;
+        return node === undefined ? update : { ...update, node, remote: true };
       }),
     );
   }
 
-  private submit(request: ClientRequest['request'], client: string): Promise<void> {
+  private submit(request: ClientRequest['request'], client: string, isPrivileged: boolean): Promise<void> {
     const ticket = this.nextTicket++;
     return new Promise<void>((done, failed) => {
       this.tickets.set(ticket, { done, failed });
-      this.running.post({ kind: 'request', ticket, client, request });
+      this.running.post({ kind: 'request', ticket, client, isPrivileged, request });
     });
   }
 

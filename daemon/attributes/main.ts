@@ -1,3 +1,4 @@
+import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import { alertsFor } from '../agents/alerts/alert.js';
 import { type Recipient, readRecipients } from '../agents/alerts/recipients.js';
@@ -32,8 +33,14 @@ export const runAttributes = (args: readonly string[]): Promise<number> =>
     };
     const executor = reconnecting(() => connectExecutor(env, NAME), systemClock);
     const alert = async (news: AttributeNews) => {
-      for (const run of alertsFor({ kind: 'attribute', ...news }, recipients, new Date(systemClock.now())))
-        await (await executor()).alert(run);
+      for (const run of alertsFor({ kind: 'attribute', ...news }, recipients, new Date(systemClock.now()))) {
+        const send = async () => (await executor()).alert(run);
+        // If the executor dies with the request, its successor gets it.
+        await send().catch((error: unknown) => {
+          if (error instanceof CibError && error.code === 'ENOTCONN') return send();
+          throw error;
+        });
+      }
     };
     const closed = () => {
       // By Pacemaker's name for the socket, which people look for.
@@ -46,7 +53,7 @@ export const runAttributes = (args: readonly string[]): Promise<number> =>
     const driver = await AttributesDriver.start({
       ...{ membership, log, standAlone, clock: systemClock, pid: process.pid },
       isRespawned: env['PCMK_respawned'] === 'true',
-      isRemote: async (node) => !standAlone && section.isRemote(node),
+      findRemote: async (node) => (standAlone ? undefined : section.findRemote(node)),
       write: async (write) => {
         await section.write(write);
         for (const news of write.news)

@@ -18,7 +18,12 @@ export type ChangeMessage =
   | ({ readonly kind: 'update'; readonly updates: readonly SentUpdate[] } & Awaited)
   | ({ readonly kind: 'clear-failures'; readonly filter: FailureFilter } & Awaited)
   /** All values of a node are forgotten, because somebody asks for it or the node is lost. */
-  | ({ readonly kind: 'forget-node'; readonly node: string; readonly source: string } & Awaited)
+  | ({
+      readonly kind: 'forget-node';
+      readonly node: string;
+      readonly source: string;
+      readonly purge?: boolean;
+    } & Awaited)
   | { readonly kind: 'lost'; readonly node: number }
   /** The writer writes everything again. */
   | { readonly kind: 'refresh' }

@@ -6,11 +6,19 @@ import { xpathLiteral } from '../../cib/xpath/literal.js';
 import type { ClientEnvironment, LiveClient } from '../clients/cib/client.js';
 import { openLive } from '../clients/cib/live.js';
 import { isOfDaemons, touches } from '../clients/cib/touches.js';
+import { isSameName } from '../clients/membership/registry.js';
 import type { Write, WrittenValue } from './writes.js';
 
 const ALERTS = 'configuration/alerts';
 /** Where attributes are kept. */
 const VALUES = ['status', 'configuration/nodes'];
+
+/** Where the CIB names remote and guest nodes. */
+const REMOTE_NAMES = [
+  ["/cib/status/node_state[@remote_node='true']", 'id'],
+  ["//primitive[@class='ocf' and @provider='pacemaker' and @type='remote']", 'id'],
+  ["//nvpair[@name='remote-node']", 'value'],
+] as const;
 
 /** The change of the CIB that a write stands for. */
 export function writeRequest({ erased, values }: Write): Request {
@@ -105,23 +113,20 @@ export class StatusSection {
     await (await this.client()).call(writeRequest(write));
   }
 
-  /** Remote and guest nodes are resources, or have a state of their own. */
-  async isRemote(node: string): Promise<boolean> {
-    const name = xpathLiteral(node);
+  /** The configured spelling of a remote or guest node's name. */
+  async findRemote(node: string): Promise<string | undefined> {
     const client = await this.client();
-    for (const xpath of [
-      `/cib/status/node_state[@id=${name} and @remote_node='true']`,
-      `//primitive[@id=${name} and @class='ocf' and @provider='pacemaker' and @type='remote']`,
-      `//nvpair[@name='remote-node' and @value=${name}]`,
-    ]) {
+    for (const [xpath, attribute] of REMOTE_NAMES) {
       try {
-        await client.call({ operation: 'query', xpath, options: { noChildren: true } });
-        return true;
+        const { output } = await client.call({ operation: 'query', xpath, options: { noChildren: true } });
+        const found = output?.name === 'xpath-query' ? output.elements() : [output];
+        const name = found.map((element) => element?.get(attribute) ?? '').find((name) => isSameName(name, node));
+        if (name !== undefined) return name;
       } catch (error) {
         if (!(error instanceof CibError) || error.code !== 'ENXIO') throw error;
       }
     }
-    return false;
+    return undefined;
   }
 
   private client(): Promise<LiveClient> {

@@ -34,6 +34,11 @@ export interface Refusal {
   readonly told?: string;
 }
 
+export const refusedUpdate = (told: string): Refusal => ({
+  told,
+  text: (client) => `Processed update request from client ${client}: Error (${told})`,
+});
+
 /** Why a request cannot be carried out, if that can be told beforehand. */
 export function refusal(
   request: Exclude<AttributesRequest, { kind: 'query' }>,
@@ -41,10 +46,7 @@ export function refusal(
 ): Refusal | undefined {
   if (request.kind !== 'update') return undefined;
   for (const { name, pattern, changes } of request.updates) {
-    if (pattern && !posixPattern(name)) {
-      const told = `Bad regex '${name}'`;
-      return { told, text: (client) => `Processed update request from client ${client}: Error (${told})` };
-    }
+    if (pattern && !posixPattern(name)) return refusedUpdate(`Bad regex '${name}'`);
     if (!pattern && changes === 'dampening' && !table.has(name)) {
       const reason = `Attribute ${name} does not exist`;
       return { text: (client) => `Processed update-delay request from client ${client}: Error (${reason})` };

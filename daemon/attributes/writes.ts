@@ -1,4 +1,5 @@
 import type { AttributeSetType } from '../clients/attributes/attributes.js';
+import { invariant } from '../host/invariant.js';
 import type { LogLevel } from '../host/logging/log.js';
 import type { Attribute, AttributeTable } from './attribute.js';
 
@@ -42,7 +43,7 @@ export class Writes {
   /** Nodes whose values have changed, by attribute. */
   private readonly changed = new Map<string, Set<string>>();
   private readonly erased = new Set<string>();
-  private underWay: { readonly names: readonly string[]; readonly erased: readonly string[] } | undefined;
+  private underWay: ({ readonly names: readonly string[] } & Pick<Write, 'erased' | 'news'>) | undefined;
   private retryAt: number | undefined;
 
   constructor(
@@ -60,9 +61,12 @@ export class Writes {
 
   /** As `add`, for a change that is news. */
   change(attribute: Attribute, node: string, now: number): void {
-    const nodes = this.changed.get(attribute.name) ?? new Set();
-    this.changed.set(attribute.name, nodes.add(node));
+    this.markChanged(attribute.name, node);
     this.add(attribute, now);
+  }
+
+  private markChanged(name: string, node: string): void {
+    this.changed.set(name, (this.changed.get(name) ?? new Set()).add(node));
   }
 
   erase(node: string): void {
@@ -92,6 +96,7 @@ export class Writes {
   next(table: AttributeTable, now: number): Write | undefined {
     const { deadline } = this;
     if (deadline === undefined || deadline > now) return undefined;
+    invariant(!this.underWay, 'one write is under way at a time');
     this.retryAt = undefined;
     const ready = [...this.due]
       .filter(([, at]) => at <= now)
@@ -106,7 +111,7 @@ export class Writes {
     const erased = [...this.erased];
     this.erased.clear();
     if (values.length === 0 && erased.length === 0) return this.due.size > 0 ? this.next(table, now) : undefined;
-    this.underWay = { names: ready.map(({ name }) => name), erased };
+    this.underWay = { names: ready.map(({ name }) => name), erased, news };
     return { erased, values, news };
   }
 
@@ -145,10 +150,13 @@ export class Writes {
   done(error: string | undefined, table: AttributeTable, now: number): readonly string[] {
     const { underWay } = this;
     this.underWay = undefined;
-    if (!underWay || error === undefined) return underWay?.erased ?? [];
+    invariant(underWay, 'a result belongs to the write under way');
+    if (error === undefined) return underWay.erased;
     this.log('warning', `Could not write ${underWay.names.join(', ') || 'to the CIB'}: ${error}`);
     this.retryAt = now + RETRY;
     for (const node of underWay.erased) this.erased.add(node);
+    // Their alerts are sent after the write that succeeds.
+    for (const { name, node } of underWay.news) this.markChanged(name, node);
     for (const name of underWay.names) {
       const attribute = table.get(name);
       if (attribute && !this.due.has(name)) this.add(attribute, now);

@@ -17,6 +17,7 @@ import type { Configuration } from './configuration.js';
 import type { EngineEvent } from './core.js';
 import type { Process } from './groups.js';
 import type { Quorum, QuorumOptions } from './quorum.js';
+import { CANCEL_WAIT_KEY, runtimeKeys } from './runtime-keys.js';
 
 /** The engine as administrators see it. */
 export interface Administered {
@@ -118,7 +119,7 @@ export class EngineAdministration implements Omit<Administration, 'self' | 'clos
 
   async keys(prefix: string, map?: MapName): Promise<string[]> {
     if (map === 'stats') return [];
-    const keys = new Set([...this.engine.map.keys(), ...this.overlay.keys()]);
+    const keys = new Set([...this.engine.map.keys(), ...this.overlay.keys(), ...this.runtime.keys()]);
     const found = [...keys].filter((key) => key.startsWith(prefix) && this.valueOf(key));
     return found.sort();
   }
@@ -128,6 +129,11 @@ export class EngineAdministration implements Omit<Administration, 'self' | 'clos
   }
 
   async set(key: string, value: MapValue): Promise<void> {
+    if (this.runtime.has(key)) throw new CibError('EACCES', `Key ${key} is read-only`);
+    if (key === CANCEL_WAIT_KEY && Number(value.value) > 0) {
+      this.engine.post({ kind: 'expect', votes: this.engine.quorum.expectedVotes, cancelsWait: true });
+      return this.set(key, { ...value, value: '0' });
+    }
     const kind = this.valueOf(key) ? 'modify' : 'create';
     this.overlay.set(key, value);
     if (key === IGNORED_NODES) this.engine.ignore(value.value.split(' ').filter(Boolean).map(Number));
@@ -165,6 +171,10 @@ export class EngineAdministration implements Omit<Administration, 'self' | 'clos
     return new Promise(() => {});
   }
 
+  private get runtime(): ReadonlyMap<string, MapValue> {
+    return runtimeKeys(this.engine.configuration, this.engine.quorum);
+  }
+
   private nodeOf(id: number) {
     const node = this.engine.configuration.nodes.find((one) => one.id === id);
     if (!node) throw new CibError('ENXIO', `Could not get node address for nodeid ${id}`);
@@ -174,7 +184,7 @@ export class EngineAdministration implements Omit<Administration, 'self' | 'clos
   private valueOf(key: string): MapValue | undefined {
     if (this.overlay.has(key)) return this.overlay.get(key);
     const value = this.engine.map.get(key);
-    if (value === undefined) return undefined;
+    if (value === undefined) return this.runtime.get(key);
     const type: MapType = isNumber(key, value) ? 'u32' : 'str';
     return { type, value };
   }

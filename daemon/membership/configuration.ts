@@ -19,6 +19,7 @@ export interface Host {
   /** The node's name where it is not the host's, as in a lab with many nodes on one. */
   readonly node?: string | undefined;
   readonly name: string;
+  /** Local addresses, and names that resolve to one. */
   readonly addresses: readonly string[];
 }
 
@@ -46,6 +47,24 @@ export function readConfiguration(document: Section, file: string, host: Host): 
   const totem = readTotem(document, file, nodes);
   const quorum = readQuorum(document, file, nodes);
   return { nodes, self, engine: { self: self.id, nodes: ids, votes: self.votes, totem, quorum } };
+}
+
+/** The host with the `ring0_addr` names that resolve to it. Nothing is looked up if it is found without them. */
+export async function withResolvedNames(
+  document: Section,
+  file: string,
+  host: Host,
+  resolve: (name: string) => Promise<readonly string[]>,
+): Promise<Host> {
+  const nodes = readNodes(document, file);
+  if (findSelf(nodes, host)) return host;
+  const names = await Promise.all(
+    nodes.map(async ({ address: name }) => {
+      const resolved = await resolve(name).catch(() => []);
+      return resolved.some((address) => host.addresses.includes(address)) ? [name] : [];
+    }),
+  );
+  return { ...host, addresses: [...host.addresses, ...names.flat()] };
 }
 
 function readNodes(document: Section, file: string): ConfiguredNode[] {
@@ -78,7 +97,7 @@ function readNodes(document: Section, file: string): ConfiguredNode[] {
 
 function findSelf(nodes: readonly ConfiguredNode[], { node, name, addresses }: Host): ConfiguredNode | undefined {
   if (node !== undefined) return nodes.find((one) => one.name === node || String(one.id) === node);
-  const short = (text: string) => text.split('.')[0];
+  const short = (text: string) => text.split('.')[0]?.toLowerCase();
   return (
     nodes.find((one) => one.name === name) ??
     nodes.find((one) => short(one.name) === short(name) && !/^[\d.]+$/.test(one.name)) ??

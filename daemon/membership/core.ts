@@ -39,7 +39,7 @@ export type EngineEvent =
   | { readonly kind: 'packet'; readonly packet: Packet }
   | { readonly kind: 'join' | 'leave'; readonly group: string; readonly pid: number }
   | { readonly kind: 'send'; readonly group: string; readonly pid: number; readonly message: Buffer }
-  | { readonly kind: 'expect'; readonly votes: number }
+  | { readonly kind: 'expect'; readonly votes: number; readonly cancelsWait?: boolean }
   | { readonly kind: 'device'; readonly votes: boolean }
   | { readonly kind: 'reload' }
   | { readonly kind: 'kill'; readonly node: NodeId }
@@ -189,8 +189,10 @@ export class Engine implements Machine<EngineEvent, EngineEffect> {
       this.effects.push({ kind: 'message', group, from: { node: from, pid }, message: data });
     } else if (message.kind === 'join') this.tell(this.groups.join({ ...message, node: from }));
     else if (message.kind === 'leave') this.tell(this.groups.leave({ ...message, node: from }));
-    else if (message.kind === 'expect') this.change(expectVotes(options, this.quorum, message.votes));
-    else if (message.kind === 'device') this.countDevice(from, message);
+    else if (message.kind === 'expect') {
+      const waiting = this.quorum.waiting && !message.cancelsWait;
+      this.change(expectVotes(options, { ...this.quorum, waiting }, message.votes));
+    } else if (message.kind === 'device') this.countDevice(from, message);
     else if (message.kind === 'reload') this.effects.push({ kind: 'reload' });
     else if (message.kind === 'kill') this.kill(message.node, from);
     else {

@@ -1,4 +1,5 @@
 import { randomBytes } from 'node:crypto';
+import { lookup } from 'node:dns/promises';
 import { readFileSync } from 'node:fs';
 import { hostname, networkInterfaces } from 'node:os';
 import { CibError, fromFileError } from '../../cib/result/error.js';
@@ -15,7 +16,13 @@ import { systemClock } from '../host/time/clock.js';
 import { runDirectories } from '../ipc/location.js';
 import { type Caller, serve } from '../ipc/service.js';
 import { EngineAdministration } from './administration.js';
-import { type Configuration, configurationMap, readConfiguration } from './configuration.js';
+import {
+  type Configuration,
+  configurationMap,
+  type Host,
+  readConfiguration,
+  withResolvedNames,
+} from './configuration.js';
 import { Driver } from './driver.js';
 import type { Known } from './hub.js';
 import { readKey } from './key.js';
@@ -34,7 +41,7 @@ export async function runCorosync(args: readonly string[]): Promise<number> {
     return options.status;
   }
   try {
-    const settings = readSettings(options.file);
+    const settings = readSettings(options.file, await findHost(options.file));
     if (options.kind === 'test') return 0;
     // By the time that a start in the background returns, there is a log to be watched.
     settings.log('notice', '[MAIN  ] Corosync Cluster Engine starting up');
@@ -49,6 +56,7 @@ export async function runCorosync(args: readonly string[]): Promise<number> {
 }
 
 interface Settings extends Configuration {
+  readonly host: Host;
   readonly known: Known;
   readonly authkey: Buffer;
   /** `system.sched_rr` */
@@ -58,19 +66,30 @@ interface Settings extends Configuration {
   readonly map: ReadonlyMap<string, string>;
 }
 
-/** @throws CibError for what is wrong with the file, or the key */
-function readSettings(file: string): Settings {
+function readDocument(file: string): Section {
   const document = parseDocument(read(file).toString(), file);
   checkOptions(document, file);
+  return document;
+}
+
+/** Asked once: a reload must not depend on the resolver. */
+function findHost(file: string): Promise<Host> {
   const addresses = Object.values(networkInterfaces()).flatMap((list) => (list ?? []).map(({ address }) => address));
   const host = { node: process.env['METRONOME_NODE'], name: hostname(), addresses };
+  const resolve = async (name: string) => (await lookup(name, { all: true })).map(({ address }) => address);
+  return withResolvedNames(readDocument(file), file, host, resolve);
+}
+
+/** @throws CibError for what is wrong with the file, or the key */
+function readSettings(file: string, host: Host): Settings {
+  const document = readDocument(file);
   const configuration = readConfiguration(document, file, host);
   const map = configurationMap(document);
   const { self, nodes } = configuration;
   const known = { self, nodes: nodes.map(({ id, name }) => ({ id, name })), value: (key: string) => map.get(key) };
   const authkey = readKey(document, file, configuration);
   const realTime = valuesAt(document, 'system.sched_rr').at(-1) !== 'no';
-  return { ...configuration, known, map, authkey, realTime, log: logOf(document) };
+  return { ...configuration, host, known, map, authkey, realTime, log: logOf(document) };
 }
 
 function read(file: string): Buffer {
@@ -95,7 +114,7 @@ async function run(first: Settings, file: string): Promise<number> {
   const stopped = onSignals(['SIGTERM', 'SIGINT']);
   try {
     const reload = () => {
-      settings = reconfigure(driver, file, log) ?? settings;
+      settings = reconfigure(driver, file, first) ?? settings;
     };
     const world = { clock: systemClock, log, random: randomBytes };
     log('notice', '[TOTEM ] Initializing transport (UDP/IP Unicast).');
@@ -154,9 +173,9 @@ async function run(first: Settings, file: string): Promise<number> {
 }
 
 /** Read the configuration again; a wrong one changes nothing. */
-function reconfigure(driver: Driver, file: string, log: Log): Settings | undefined {
+function reconfigure(driver: Driver, file: string, { host, log }: Settings): Settings | undefined {
   try {
-    const settings = readSettings(file);
+    const settings = readSettings(file, host);
     driver.configure(settings, settings.known);
     log('notice', '[CFG   ] Config reload requested');
     return settings;

@@ -9,8 +9,8 @@ export type EngineMessage =
   | { readonly kind: 'join' | 'leave'; readonly group: string; readonly pid: number }
   /** The node goes in order. */
   | { readonly kind: 'leaving' }
-  /** The administrator says how many votes to expect. */
-  | { readonly kind: 'expect'; readonly votes: number }
+  /** The administrator says how many votes to expect, or cancels `wait_for_all`. */
+  | { readonly kind: 'expect'; readonly votes: number; readonly cancelsWait?: boolean }
   /** All nodes are to read their configuration again. */
   | { readonly kind: 'reload' }
   /** The engine of this node is to end. */

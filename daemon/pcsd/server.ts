@@ -1,5 +1,6 @@
 import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
 import { createServer, type Server } from 'node:https';
+import type { Socket } from 'node:net';
 import { AREAS } from './areas.js';
 import type { Certificate } from './certificate.js';
 import type { Answer, Area } from './exchange.js';
@@ -9,6 +10,8 @@ import type { CheckPassword } from './passwords.js';
 
 /** Bytes of a request; the largest are configurations. */
 const LARGEST = 4 * 1024 * 1024;
+const HANDSHAKE_TIMEOUT_MS = 10_000;
+export const MAX_CONNECTIONS_PER_ADDRESS = 128;
 const HEADERS = {
   'Content-Type': 'text/plain; charset=utf-8',
   'Cache-Control': 'no-store, no-cache',
@@ -34,12 +37,31 @@ export function servePcsd(
   areas: Areas = AREAS,
 ): Server {
   const logIn = loginTo(host, checkPassword);
-  const server = createServer({ cert: certificate, key, minVersion: 'TLSv1.2' }, answering(host, logIn, areas));
+  const server = createServer(
+    { cert: certificate, key, minVersion: 'TLSv1.2', handshakeTimeout: HANDSHAKE_TIMEOUT_MS },
+    answering(host, logIn, areas),
+  );
   // Who is slow must not keep others out.
   Object.assign(server, { headersTimeout: 10_000, requestTimeout: 60_000, maxConnections: 2000 });
-  server.on('tlsClientError', () => {});
+  limitPerAddress(server);
+  server.on('tlsClientError', (_, socket) => socket.destroy());
   server.on('clientError', (_, socket) => socket.destroy());
   return server;
+}
+
+/** One client must not use up the connections that other nodes need. */
+function limitPerAddress(server: Server): void {
+  const open = new Map<string, Set<Socket>>();
+  server.on('connection', (socket: Socket) => {
+    const address = socket.remoteAddress ?? '';
+    const sockets = open.get(address) ?? new Set();
+    if (sockets.size >= MAX_CONNECTIONS_PER_ADDRESS) return void socket.destroy();
+    open.set(address, sockets.add(socket));
+    socket.once('close', () => {
+      sockets.delete(socket);
+      if (sockets.size === 0) open.delete(address);
+    });
+  });
 }
 
 /** Answers requests, whatever they come over. */

@@ -51,7 +51,7 @@ export class AttributesTwin {
           write,
           log: () => {},
           standAlone: false,
-          isRemote: async () => false,
+          findRemote: async () => undefined,
         },
       }),
     );

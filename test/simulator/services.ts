@@ -61,7 +61,7 @@ export class ReplicatedServices {
     const { membership, pid } = this.connect(id);
     const starting = AttributesDriver.start({
       ...{ membership, pid, clock: host.clock, log: () => {}, isRespawned: false, standAlone: false },
-      isRemote: async () => false,
+      findRemote: async () => undefined,
       write: async (write) => void (await cib.call(writeRequest(write))),
     });
     return attributesOver(connectTo(starting, host));

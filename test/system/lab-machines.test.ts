@@ -97,3 +97,11 @@ t.test('cuts of a network', async (t) => {
   const together = ['node1', 'node2', 'node3'].map((name) => `link set ${name} master lan\n`);
   t.equal(partLinks(links, 'together'), `${together.join('')}link del lan1\n`);
 });
+
+t.test('a node whose cluster was restarted can be frozen and killed', { skip }, async (t) => {
+  const { lab, onNode1 } = labFor(t);
+  await lab('up', '1', '--netns');
+  await onNode1('pacemakerd', '--shutdown');
+  for (const verb of ['start', 'freeze', 'thaw', 'freeze']) await lab(verb, 'node1');
+  await t.resolves(lab('kill', 'node1'));
+});

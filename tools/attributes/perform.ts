@@ -95,7 +95,11 @@ async function prepare(client: CibClient, request: AttributeRequest, context: Co
   const name = await targetNode(request.node, context);
   try {
     const node = await findNode(client, name);
-    return { ...checked(job), place: { ...place, nodeId: node.id, remote: node.remote }, node: name };
+    return {
+      ...checked(job),
+      place: { ...place, nodeId: node.id, remote: node.remote },
+      node: node.remote ? node.id : name,
+    };
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
     throw failure(error.rc.exit, `Could not map name=${name} to a UUID`);

@@ -1,8 +1,10 @@
 import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
+import { CibError } from '../../cib/result/error.js';
 import { NODE_MARK } from '../../daemon/host/lab.js';
 import { startOf } from '../../daemon/host/processes/process.js';
 
+const KILL_TIMEOUT_MS = 30_000;
 const ALL = /^\d+$/;
 
 /** Of which processes it can know: a machine of its own has a number for itself. */
@@ -25,11 +27,14 @@ function environmentOf(pid: number): readonly string[] {
 }
 
 /** Anybody can wear the mark of a node: root must not take their namespaces for its machine, and enter them. */
-function isOwn(pid: number): boolean {
+const isOwn = (pid: number): boolean => statusField(pid, 'Uid') === process.getuid?.();
+
+/** NaN if the process has exited. */
+function statusField(pid: number, name: 'Uid' | 'PPid'): number {
   try {
-    return Number(/^Uid:\s+(\d+)/m.exec(readFileSync(`/proc/${pid}/status`, 'latin1'))?.[1]) === process.getuid?.();
+    return Number(new RegExp(`^${name}:\\s+(\\d+)`, 'm').exec(readFileSync(`/proc/${pid}/status`, 'latin1'))?.[1]);
   } catch {
-    return false;
+    return Number.NaN;
   }
 }
 
@@ -90,8 +95,13 @@ export function killPrograms(directory: string, programs: readonly string[]): vo
 export function signalNode(directory: string, signal: NodeJS.Signals): number {
   const processes = processesOf(directory);
   send(processes, signal);
+  if (signal === 'SIGCONT') send(enterersOf(processes), signal);
   return processes.length;
 }
+
+/** The nsenter of a command on a node stops when that command does, and then would never reap it. */
+const enterersOf = (processes: readonly number[]): number[] =>
+  processes.map((pid) => statusField(pid, 'PPid')).filter((pid) => isProgram(pid, ['nsenter']));
 
 function send(processes: readonly number[], signal: NodeJS.Signals): void {
   for (const pid of processes) {
@@ -111,8 +121,14 @@ export function killNode(directory: string): void {
 function killAll(find: () => readonly number[]): void {
   // What a process starts while others are being killed, as the launcher does, goes with the next look.
   for (let found = find(); found.length > 0; found = find()) {
+    const waiting = enterersOf(found);
     send(found, 'SIGKILL');
+    send(waiting, 'SIGCONT');
     // One that is dying has no environment any more, but still its sockets
-    while (found.some(startOf)) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1);
+    for (let waitedMs = 0; found.some(startOf); waitedMs++) {
+      if (waitedMs === KILL_TIMEOUT_MS)
+        throw new CibError('ETIME', `Timed out killing processes ${found.filter(startOf).join(', ')}`);
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1);
+    }
   }
 }

@@ -14,7 +14,9 @@ export interface Names {
 const HOST = String.raw`\[[^\]\s]+\]|[\w.+-]+?`;
 const VIRTUAL = new RegExp(`^(${HOST}):([\\w-]+)$`);
 const REAL = new RegExp(
-  String.raw`^(${HOST})(?:->(${HOST}))?(?::([\w-]+))?\s+(gate|masq|ipip)(?:\s+(\d+))?` +
+  String.raw`^(${HOST})(?:->(${HOST}))?(?::([\w-]+))?\s+(gate|masq|ipip)` +
+    // Words before the weight are ignored: people write `-w 2`, as for ipvsadm.
+    String.raw`(?:(?:\s+-{0,2}[A-Za-z]+)*\s+(\d+))?` +
     String.raw`(?:\s+"(.*?)"\s*[,\s]\s*"(.*)")?((?:\s+"?[lu]:\d+"?)*)$`,
 );
 const FALLBACK = new RegExp(`^(${HOST})(?::([\\w-]+))?(?:\\s+(gate|masq|ipip))?$`);

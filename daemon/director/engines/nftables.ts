@@ -123,10 +123,10 @@ export function nftablesEngine(filter: PacketFilter): NftablesEngine {
       const rules = await filter.list(TABLE);
       const before = readRules(rules ?? '');
       const after = changes.reduce(changeTable, before);
-      await filter.run((rules === undefined ? BASE : '') + writeRules(before, after, changes, filter.isLocal));
-      // IPVS needs no leave for this, and guides don't speak of it
+      // IPVS works without forwarding, so guides do not enable it. Done first: a failure must leave no rules behind.
       for (const { family, servers } of after)
         if (servers.some(({ address }) => !filter.isLocal(address))) filter.allowForwarding(family);
+      await filter.run((rules === undefined ? BASE : '') + writeRules(before, after, changes, filter.isLocal));
     },
     remarks: (table) => table.flatMap((service) => remarksOn(service, filter.isLocal)),
   };

@@ -67,8 +67,13 @@ function packetFilter(nft: string, env: Environment): PacketFilter {
     },
     allowForwarding(family) {
       const file = FORWARDING[family];
-      // Written only if need be: it resets other settings of the interfaces
-      if (readFileSync(file, 'utf8').trim() === '0') writeFileSync(file, '1');
+      try {
+        // Written only if need be: it resets other settings of the interfaces
+        if (readFileSync(file, 'utf8').trim() === '0') writeFileSync(file, '1');
+      } catch (error) {
+        const { code } = error as NodeJS.ErrnoException;
+        throw new CibError('EIO', `Cannot enable IPv${family} forwarding (${code}): set ${file} to 1 on the host`);
+      }
     },
     connections() {
       try {

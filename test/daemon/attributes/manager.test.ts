@@ -24,7 +24,7 @@ async function start() {
     clock: systemClock,
     log: (_level, text) => void log.push(text),
     ...{ pid: 1, isRespawned: false, standAlone: false },
-    isRemote: async (node) => node === 'guest',
+    findRemote: async (node) => (node.toLowerCase() === 'guest' ? 'guest' : undefined),
     write: async (write) => {
       await perform(cib, writeRequest(write), { now: 0 });
     },

@@ -1,12 +1,16 @@
 /** What pcsd keeps: certificates and tokens; and log-ins of users other than root. */
+
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import t from 'tap';
+import { AREAS } from '../../../daemon/pcsd/areas.js';
 import { selfSigned } from '../../../daemon/pcsd/certificate.js';
-import { servePcsd } from '../../../daemon/pcsd/server.js';
+import type { LogIn } from '../../../daemon/pcsd/login.js';
+import { answering } from '../../../daemon/pcsd/server.js';
 import { pcs } from '../../harness/pcs.js';
 import { FakeHost, NOW } from '../../harness/pcsd-host.js';
 
@@ -54,7 +58,10 @@ t.test('pcs client cert-key-gen', async (t) => {
 });
 
 t.test('pcs client local-auth', async (t) => {
-  const server = servePcsd(new FakeHost(), async (_user, password) => password === 'right', own);
+  // The real log-in needs the account on this machine.
+  const logIn: LogIn = async (name, password) =>
+    password === 'right' ? { kind: 'accepted', user: { name, groups: ['haclient'] } } : { kind: 'refused' };
+  const server = createServer({ cert: own.certificate, key: own.key }, answering(new FakeHost(), logIn, AREAS));
   t.teardown(() => server.close());
   server.listen(0, 'localhost');
   await once(server, 'listening');

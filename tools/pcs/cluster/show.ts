@@ -49,16 +49,23 @@ const section = (title: string, options: Options | undefined): string[] =>
     ? [`${title}:`, ...indented(sorted(options).map(([name, value]) => `${name}: ${value}`))]
     : [];
 
+/** Files written for Corosync 2 may lack `name`: the cluster then calls a node by its first address. */
+const namedMembers = (root: Section): Member[] =>
+  membersOf(root).map((member) => ({ ...member, name: member.name ?? [...member.addresses.values()][0] ?? '' }));
+
 const nodeLines = ({ name, id, addresses }: Member): string[] => [
   `${name}:`,
-  ...indented([...[...addresses].map(([link, address]) => `Link ${link} address: ${address}`), `nodeid: ${id}`]),
+  ...indented([
+    ...[...addresses].map(([link, address]) => `Link ${link} address: ${address}`),
+    ...(id === undefined ? [] : [`nodeid: ${id}`]),
+  ]),
 ];
 
 function textOf(root: Section): string[] {
   const uuid = optionOf(root, 'totem', 'cluster_uuid');
   const links = [...linkOptions(root)].sort(([a], [b]) => byCharacters(a, b));
   const device = deviceOf(root);
-  const members = [...membersOf(root)].sort((a, b) => byCharacters(a.name ?? '', b.name ?? ''));
+  const members = [...namedMembers(root)].sort((a, b) => byCharacters(a.name ?? '', b.name ?? ''));
   return [
     `Cluster Name: ${optionOf(root, 'totem', 'cluster_name') ?? ''}`,
     ...(uuid ? [`Cluster UUID: ${uuid}`] : []),
@@ -93,7 +100,7 @@ function dataOf(root: Section): unknown {
     transport_options: Object.fromEntries(transportOptions(root)),
     compression_options: Object.fromEntries(compressionOptions(root)),
     crypto_options: Object.fromEntries(cryptoOptions(root)),
-    nodes: membersOf(root).map(({ name, id, addresses }) => ({
+    nodes: namedMembers(root).map(({ name, id, addresses }) => ({
       name,
       nodeid: id,
       addrs: [...addresses].map(([link, addr]) => ({ addr, link: String(link), type: typeOf(addr) })),
@@ -123,7 +130,7 @@ const group = (options: Options, keyword?: string): string[] =>
 
 /** Lines of one command, without the marks that join them. */
 function commandOf(root: Section): string[] {
-  const members = [...membersOf(root)].sort((a, b) => byCharacters(a.id ?? '', b.id ?? ''));
+  const members = [...namedMembers(root)].sort((a, b) => byCharacters(a.id ?? '', b.id ?? ''));
   const links = [...linkOptions(root)].sort(([a], [b]) => byCharacters(a, b));
   return [
     `pcs cluster setup ${optionOf(root, 'totem', 'cluster_name') ?? ''}`,

@@ -1,3 +1,5 @@
+import { forced } from '../../../daemon/clients/cib/forced.js';
+import { commit } from '../../configuration/workspace/commit.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { membersOf } from '../corosync/facts.js';
@@ -49,6 +51,8 @@ export async function unblock(words: readonly string[], context: PcsContext): Pr
 async function missingNodes(context: PcsContext): Promise<string[]> {
   const { output } = await runTool(context, 'corosync-cmapctl', []);
   const joined = new Set([...output.matchAll(/^runtime\.members\.(\d+)\.status .*= joined$/gm)].map(([, id]) => id));
+  // Otherwise this node would be confirmed as fenced too.
+  if (joined.size === 0) throw new Refused('unable to check quorum status');
   return membersOf(readCorosync(context)).flatMap(({ name, id }) => (name === undefined || joined.has(id) ? [] : name));
 }
 
@@ -65,6 +69,7 @@ async function wakeScheduler(context: PcsContext): Promise<void> {
   for (const value of [other, before]) {
     const workspace = await context.workspace();
     workspace.edit((editor) => setProperties(editor, new Map([[name, value]])));
-    await context.commit(workspace);
+    // The CIB manager may not have heard of the quorum yet.
+    await commit(forced(await context.cib()), workspace);
   }
 }

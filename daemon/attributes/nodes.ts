@@ -1,0 +1,33 @@
+import type { Member } from '../clients/membership/membership.js';
+import { isSameName, NodeRegistry } from '../clients/membership/registry.js';
+import type { Contribution } from './messages.js';
+
+/** The cluster nodes that an attribute manager knows, from the node list and from its peers. */
+export class KnownNodes extends NodeRegistry {
+  /** A peer is the authority on the nodes that it speaks for. Its other names may be out of date. */
+  learn({ names, covers }: Contribution): void {
+    const nodes = names.map(([id, name]) => ({ id, name }));
+    const covered = new Set(covers.map((key) => Number.parseInt(key, 10)));
+    this.add('cib', nodes);
+    this.add(
+      'membership',
+      nodes.filter(({ id }) => covered.has(id)),
+    );
+  }
+
+  /** The node was removed from the cluster. */
+  purge(name: string): void {
+    for (const source of ['cib', 'nodelist', 'membership'] as const) {
+      this.update(
+        source,
+        this.from(source).filter((node) => !isSameName(node.name, name)),
+      );
+    }
+    this.forget(name);
+  }
+
+  private add(source: 'cib' | 'membership', nodes: readonly Member[]): void {
+    const others = this.from(source).filter(({ id }) => !nodes.some((node) => node.id === id));
+    this.update(source, [...others, ...nodes]);
+  }
+}
