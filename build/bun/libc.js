@@ -5,7 +5,7 @@ export async function loadLibc() {
   const int = 'i32';
   return dlopen('libc.so.6', {
     fcntl: { args: [int, int, int], returns: int },
-    mlockall: { args: [int], returns: int },
+    mlock: { args: ['usize', 'usize'], returns: int },
     pipe2: { args: ['ptr', int], returns: int },
     prlimit: { args: [int, int, 'ptr', 'ptr'], returns: int },
     read: { args: [int, 'ptr', 'usize'], returns: int },

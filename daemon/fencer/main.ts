@@ -10,6 +10,7 @@ import { InvariantViolation } from '../host/invariant.js';
 import type { Log } from '../host/logging/log.js';
 import { runDaemon } from '../host/processes/lifetime.js';
 import { PANIC } from '../host/processes/panic.js';
+import { prepareReset } from '../host/processes/reset.js';
 import { systemClock as clock } from '../host/time/clock.js';
 import { runDirectories } from '../ipc/location.js';
 import { serve } from '../ipc/service.js';
@@ -24,6 +25,7 @@ export const runFencer = (args: readonly string[]): Promise<number> =>
   runDaemon(NAME, args, async ({ log, standAlone }, lifetime) => {
     const { env } = process;
     log('notice', 'Starting Pacemaker fencer');
+    await prepareReset();
     const engine = standAlone ? { METRONOME_ENGINE: 'alone' } : {};
     const membership = await untilThere(() => openMembership({ ...env, ...engine }, clock), clock);
     const { run, describe } = hostFenceAgents(env, log);

@@ -9,7 +9,7 @@ import { parseDocument, type Section, valuesAt } from '../corosync/document.js';
 import { checkOptions } from '../corosync/options.js';
 import { systemAccounts } from '../host/accounts.js';
 import { type Log, openLog } from '../host/logging/log.js';
-import { runFirst } from '../host/processes/priority.js';
+import { lockCode, runFirst } from '../host/processes/priority.js';
 import { onSignals } from '../host/processes/process.js';
 import { detach } from '../host/processes/subdaemon.js';
 import { systemClock } from '../host/time/clock.js';
@@ -111,6 +111,7 @@ async function run(first: Settings, file: string): Promise<number> {
   let settings = first;
   if (!(await runFirst(settings.realTime)))
     log('info', '[MAIN  ] not scheduled in real time: a busy host may delay the token');
+  if (!(await lockCode())) log('info', '[MAIN  ] could not lock memory: paging may delay the token');
   const stopped = onSignals(['SIGTERM', 'SIGINT']);
   try {
     const reload = () => {

@@ -3,7 +3,7 @@ import { loadNative } from './native.js';
 /** Calls of the C library that Node does not have, each as its man page tells. */
 export interface Libc {
   fcntl(fd: number, command: number, value: number): number;
-  mlockall(flags: number): number;
+  mlock(address: bigint, length: bigint): number;
   pipe2(fds: Int32Array, flags: number): number;
   prlimit(pid: number, resource: number, limits: BigUint64Array | null, old: BigUint64Array | null): number;
   read(fd: number, buffer: Buffer, size: number): number;
@@ -24,7 +24,7 @@ export async function loadLibc(): Promise<Libc> {
   const libc = (await loadNative()).load('libc.so.6');
   return {
     fcntl: libc.func('int fcntl(int fd, int command, int value)'),
-    mlockall: libc.func('int mlockall(int flags)'),
+    mlock: libc.func('int mlock(uintptr_t address, size_t length)'),
     pipe2: libc.func('int pipe2(void *fds, int flags)'),
     prlimit: libc.func('int prlimit(int pid, int resource, const void *limits, void *old)'),
     read: libc.func('int read(int fd, void *buffer, size_t size)'),

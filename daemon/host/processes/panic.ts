@@ -1,7 +1,8 @@
-import { readdirSync, readFileSync, readlinkSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { isLab } from '../lab.js';
 import type { Log } from '../logging/log.js';
 import { startOf } from './process.js';
+import { hostKernel, resetHost } from './reset.js';
 
 /** A daemon asks with this exit status that nothing be started again. */
 export const FATAL = 100;
@@ -9,9 +10,6 @@ export const FATAL = 100;
 export const PANIC = 101;
 
 type Environment = Readonly<Record<string, string | undefined>>;
-
-/** What the kernel's magic key does for a `PCMK_panic_action`; `sync-` before it saves files first. */
-const KEYS: Readonly<Record<string, string>> = { reboot: 'b', crash: 'c', off: 'o' };
 
 /** A file of proc(5) about a process; empty if that has ended. */
 function aboutProcess(pid: number, file: 'cmdline' | 'comm' | 'status'): string {
@@ -56,19 +54,15 @@ export function panic(env: Environment, log: Log): void {
   const sbd = findSbd(env);
   if (sbd !== undefined) {
     log('error', `Signaling sbd[${sbd}] to panic the system`);
-    process.kill(sbd, 'SIGKILL');
-    return;
+    try {
+      process.kill(sbd, 'SIGKILL');
+      return;
+    } catch (error) {
+      log('error', `Could not signal sbd: ${(error as Error).message}`);
+    }
   }
   if (!isHostItself()) return;
-  const wanted = env['PCMK_panic_action'] || 'reboot';
-  const action = wanted.replace(/^sync-/, '');
-  const keys = [...(wanted === action ? [] : ['s']), KEYS[action] ?? 'b'];
-  log('error', `Panicking the system directly: ${wanted}`);
-  try {
-    for (const key of keys) writeFileSync('/proc/sysrq-trigger', key);
-  } catch (error) {
-    log('error', `Could not panic the system: ${(error as Error).message}`);
-  }
+  resetHost(env['PCMK_panic_action'] || 'reboot', hostKernel, log);
 }
 
 /** Only a parent learns an exit status: a daemon that has outlived its launcher sees to its `PANIC` itself. */

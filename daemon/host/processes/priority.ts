@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { constants, setPriority } from 'node:os';
 import { loadLibc } from '../ffi/libc.js';
 
@@ -21,4 +22,19 @@ export async function runFirst(realTime: boolean): Promise<boolean> {
     setPriority(constants.priority.PRIORITY_HIGHEST);
   } catch {}
   return false;
+}
+
+/**
+ * Lock the program's code and libraries in memory, so that memory pressure does not make it wait for a disk. The
+ * heap cannot be locked, since the garbage collector must be able to discard pages: `MemorySwapMax=0` on the unit
+ * keeps it out of swap.
+ * @returns whether all of it is locked
+ */
+export async function lockCode(): Promise<boolean> {
+  const libc = await loadLibc();
+  const mappings = readFileSync('/proc/self/maps', 'utf8').matchAll(/^(\w+)-(\w+) r-.p .* \//gm);
+  const results = [...mappings].map(([, start, end]) =>
+    libc.mlock(BigInt(`0x${start}`), BigInt(`0x${end}`) - BigInt(`0x${start}`)),
+  );
+  return results.every((result) => result === 0);
 }

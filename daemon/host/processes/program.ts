@@ -134,6 +134,10 @@ class RunningProgram implements Program {
       const [stdout, own] = [open(), open()];
       const stderr = this.options.mergesOutput ? stdout : own;
       const stdio = [input === undefined ? 'ignore' : open(Buffer.from(input)), stdout, stderr] as const;
+      // Bun takes a descriptor after the fork. If none were left, a program that has run would be tried again.
+      const spare = new Pipe(libc);
+      spare.close();
+      closeSync(spare.childEnd);
       const start = () => spawnProcess(file, args, { env, stdio, user, exited: this.exited, failed });
       this.pid = limits ? withLimits(libc, limits, stderr, start) : start();
     } finally {

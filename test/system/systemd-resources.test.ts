@@ -1,0 +1,38 @@
+/** Units of a real systemd as resources, on a node that corosync.conf gives no name. */
+import t from 'tap';
+import { follow, logged, type Step } from '../companions/guide.js';
+import { Site } from '../companions/site.js';
+import { inNamespace } from '../harness/namespace.js';
+
+const FILES = {
+  'corosync/corosync.conf':
+    'totem {\nversion: 2\ncluster_name: site\n}\nquorum {\nprovider: corosync_votequorum\n}\nnodelist {\nnode {\nring0_addr: 10.8.0.1\nnodeid: 1\n}\n}',
+  'systemd/system/web@.service': '[Service]\nExecStart=/bin/tail -f /dev/null',
+};
+const REEXEC = 'for i in 1 2 3 4 5 6; do systemctl daemon-reexec || true; done';
+
+const STEPS: readonly Step[] = [
+  ...Object.entries(FILES).map(([path, text]): Step => ['node1', `echo '${text}' > /etc/${path}`]),
+  ['node1', 'systemctl start pacemaker'],
+  ['node1', 'crm_mon -1', /Online: . node1 /],
+  ['node1', 'crm configure property stonith-enabled=false'],
+  ['node1', 'crm configure op_defaults timeout=200s'],
+  ['node1', 'crm configure primitive web systemd:web@one op monitor interval=100ms timeout=200s'],
+  ['node1', logged('monitor', 'web'), /OK/],
+  ['node1', REEXEC],
+  ['node1', `${REEXEC} & crm resource stop web; wait`],
+  ['node1', 'crm_mon -1r', /web.*Stopped/],
+  ['node1', '! crm_mon -1f | grep -i fail'],
+  ['node1', `test $(${logged('start', 'web')} | wc -l) = 1`],
+  // Corosync's shutdown is vetoed, until the node exits for good.
+  ['node1', 'corosync-cfgtool -H', /Could not shutdown/],
+  ['node1', 'crm_attribute -n stonith-watchdog-timeout -v 30 || true'],
+  ['node1', 'systemctl is-active corosync pacemaker', /^(?:(?:inactive|failed)\n){2}$/],
+];
+
+if (inNamespace(['systemctl', 'corosync', 'sshd', 'dbus-daemon']))
+  t.test('a template instance is monitored and stopped while systemd re-executes itself', async (t) => {
+    const site = new Site({ node1: '10.8.0.1' }, undefined, 'ours', 'systemd');
+    t.teardown(() => site.end());
+    await follow(t, site, STEPS);
+  });
