@@ -2,6 +2,7 @@ import { CibError } from '../cib/result/error.js';
 import { parseInterval } from '../cib/time/interval.js';
 import { xpathLiteral } from '../cib/xpath/literal.js';
 import type { CibClient } from '../daemon/clients/cib/client.js';
+import { isSameName } from '../daemon/clients/membership/registry.js';
 import { flag, value } from '../daemon/host/options/option.js';
 import { parseArgs, UsageError } from '../daemon/host/options/parse.js';
 import { attributeXml } from './attributes/attribute.js';
@@ -144,7 +145,9 @@ function intervalOf(text: string): number | undefined {
 
 /** Sum of the fail counts whose names begin with a prefix; those that are no scores are not counted. */
 async function sum(client: CibClient, node: string, prefix: string): Promise<string> {
-  const path = `/cib/status/node_state[@uname=${xpathLiteral(node)}]/transient_attributes/instance_attributes/nvpair`;
+  const names = (await query(client, '/cib/status/node_state', true)).flatMap((state) => state.get('uname') ?? []);
+  const name = names.find((known) => isSameName(known, node)) ?? node;
+  const path = `/cib/status/node_state[@uname=${xpathLiteral(name)}]/transient_attributes/instance_attributes/nvpair`;
   let total = 0;
   for (const pair of await query(client, path)) {
     const value = pair.get('value') ?? '';

@@ -5,10 +5,11 @@ import { type CommandResult, command } from './command/command.js';
 import type { Context } from './command/context.js';
 import { asData } from './command/data.js';
 import { helpText } from './command/help.js';
-import { chosenBy, type Look, lookAt, Unusable } from './monitor/look.js';
+import { chosenBy, isFile, type Look, lookAt, Unusable } from './monitor/look.js';
 import { type Mode, modeOf } from './monitor/mode.js';
 import { type Name, OPTIONS } from './monitor/options.js';
 import { BAD_HISTORY } from './monitor/sections.js';
+import { STACK_STATES } from './status/stack-state.js';
 import { statusText } from './status/text/status.js';
 import { installedApi, isPcs, reduceTo } from './status/xml/older.js';
 import { statusXml } from './status/xml/status.js';
@@ -28,15 +29,15 @@ async function readCib(args: Args<Name>, context: Context): Promise<Element> {
   return (await client.call({ operation: 'query' })).output as Element;
 }
 
-const isFile = (args: Args<Name>, { env }: Context): boolean =>
-  args.has('xml-file') || env['CIB_file'] !== undefined || env['CIB_shadow'] !== undefined;
-
 /** Why there is no status. That of a file that cannot be used is no failure, by Pacemaker's exit status. */
-function unreachable(error: unknown, args: Args<Name>, context: Context): CommandResult<Value> {
+async function unreachable(error: unknown, args: Args<Name>, context: Context): Promise<CommandResult<Value>> {
   if (!(error instanceof CibError)) throw error;
   const { description, exit } = error.rc;
   if (isFile(args, context)) return { errors: [`Could not connect to the CIB: ${description}`, ...error.details] };
-  return { exit, errors: [`${context.program}: Connection to cluster failed: ${description}`] };
+  const errors = [`${context.program}: Connection to cluster failed: ${description}`];
+  const state = await (await import('./monitor/live.js')).launcherState(context);
+  if (state !== undefined && state !== 'running') errors.push(`Status of pacemakerd: '${STACK_STATES[state]}'`);
+  return { exit, errors };
 }
 
 /** What is chosen by default depends on the format; the console shows what text does. */
@@ -87,7 +88,7 @@ async function showStatus(mode: Mode, args: Args<Name>, context: Context): Promi
   try {
     look = await lookAt(await readCib(args, context), choice, args, context);
   } catch (error) {
-    const outcome = error instanceof Unusable ? { errors: error.lines } : unreachable(error, args, context);
+    const outcome = error instanceof Unusable ? { errors: error.lines } : await unreachable(error, args, context);
     return mode.format === 'html' ? failurePage(outcome, mode, args) : outcome;
   }
   if (args.has('simple-status')) return { printed: (await import('./status/simple.js')).simpleStatus(look.cluster) };

@@ -1,6 +1,7 @@
 import type { Request } from '../cib/operations/request.js';
 import { CibError } from '../cib/result/error.js';
 import { Element } from '../cib/xml/element.js';
+import { xpathLiteral } from '../cib/xpath/literal.js';
 import { connectAttributes } from '../daemon/clients/attributes/live.js';
 import {
   type ControllerClient,
@@ -8,7 +9,9 @@ import {
   type KnownNode,
   type KnownNodes,
 } from '../daemon/clients/controller/controller.js';
+import { isSameName } from '../daemon/clients/membership/registry.js';
 import { flag, value } from '../daemon/host/options/option.js';
+import { query } from './attributes/node.js';
 import { type CommandResult, command } from './command/command.js';
 import type { Context } from './command/context.js';
 import { helpText } from './command/help.js';
@@ -57,8 +60,7 @@ export const crmNode = command({
       const danger = 'The supplied command is considered dangerous.  To prevent accidental destruction of the cluster,';
       return { exit: 'USAGE', errors: [`${program}: ${danger} the --force flag is required in order to proceed.`] };
     }
-    const local =
-      given.name === 'name' || (given.name === 'name-for-id' && Number.parseInt(given.value ?? '', 10) === 0);
+    const local = given.name === 'name' || (given.name === 'name-for-id' && nodeIdOf(given.value) === 0);
     const name = env['OCF_RESKEY_CRM_meta_on_node'];
     if (local && name !== undefined) return { value: { kind: 'name', name } };
     let controller: ControllerClient;
@@ -105,6 +107,9 @@ export const crmNode = command({
   },
 });
 
+/** 0 is the local node. */
+const nodeIdOf = (text = ''): number => Math.max(0, Number.parseInt(text, 10) || 0);
+
 const stateOf = ({ isMember }: KnownNode): string => (isMember ? 'member' : 'lost');
 const nodeElement = (node: KnownNode): Element =>
   new Element('node', { id: String(node.id), name: node.name, state: stateOf(node) });
@@ -119,7 +124,7 @@ function pick(
   if (name === 'quorum') return { value: { kind: 'quorum', isQuorate } };
   if (name === 'list') return { value: { kind: 'list', nodes: sorted } };
   if (name === 'partition') return { value: { kind: 'partition', nodes: sorted.filter(({ isMember }) => isMember) } };
-  const id = name === 'name' ? self.id : Number.parseInt(value ?? '', 10) || self.id;
+  const id = name === 'name' ? self.id : nodeIdOf(value) || self.id;
   const found = [self, ...nodes].find((node) => node.id === id);
   if (found) return { value: { kind: 'name', name: found.name } };
   return { exit: 'NOSUCH', errors: [`error: Node with ID ${id} is not known`] };
@@ -128,18 +133,24 @@ function pick(
 /** Forget a node that is gone for good. */
 async function remove(which: string, controller: ControllerClient, context: Context): Promise<CommandResult<Value>> {
   const { nodes } = await controller.nodes();
-  const node = nodes.find(({ id, name }) => name === which || String(id) === which);
-  if (node?.isMember) {
-    const error = `${context.program}: Node ${which} is active: stop the cluster on it first`;
-    return { exit: 'ERROR', errors: [error] };
-  }
-  const name = node?.name ?? which;
+  const node = nodes.find(({ id, name }) => isSameName(name, which) || String(id) === which);
+  const error = `${context.program}: Node ${which} is active: stop the cluster on it first`;
+  const stillActive = { exit: 'ERROR', errors: [error] } as const;
+  if (node?.isMember) return stillActive;
+  const client = await context.cib();
+  // The controller does not know remote nodes, nor those that left before it started.
+  const entries = [
+    ...(await query(client, '/cib/configuration/nodes/node', true)),
+    ...(await query(client, '/cib/status/node_state', true)),
+  ];
+  const entry = entries.find((each) => each.id === which || isSameName(each.get('uname') ?? '', which));
+  const name = entry?.get('uname') ?? node?.name ?? which;
+  if (nodes.some((each) => each.isMember && isSameName(each.name, name))) return stillActive;
   // A controller that remembers the node would write its state into the CIB again.
   for (const member of nodes.filter(({ isMember }) => isMember)) await controller.purge(name, member.name);
-  const client = await context.cib();
   const requests: Request[] = [
-    { operation: 'delete', xpath: `/cib/configuration/nodes/node[@uname='${name}']` },
-    { operation: 'delete', xpath: `/cib/status/node_state[@uname='${name}']` },
+    { operation: 'delete', xpath: `/cib/configuration/nodes/node[@uname=${xpathLiteral(name)}]` },
+    { operation: 'delete', xpath: `/cib/status/node_state[@uname=${xpathLiteral(name)}]` },
   ];
   await client.call({ operation: 'transaction', requests });
   const attributes = await connectAttributes(context.env, context.program);

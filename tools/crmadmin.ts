@@ -4,13 +4,15 @@ import { parseInterval } from '../cib/time/interval.js';
 import { localFromEpoch } from '../cib/time/local.js';
 import { Element } from '../cib/xml/element.js';
 import { type ControllerStatus, connectController } from '../daemon/clients/controller/controller.js';
-import { connectLauncher, type LauncherState, type LauncherStatus } from '../daemon/clients/launcher/launcher.js';
+import { connectLauncher, type LauncherStatus } from '../daemon/clients/launcher/launcher.js';
 import { flag, optional, value } from '../daemon/host/options/option.js';
 import { UsageError } from '../daemon/host/options/parse.js';
+import { askWithin } from './command/ask.js';
 import { type CommandResult, command } from './command/command.js';
 import type { Context } from './command/context.js';
 import { helpText } from './command/help.js';
 import { listNodes, type NodeEntry } from './nodes/list.js';
+import { STACK_STATES } from './status/stack-state.js';
 
 type Style = 'lines' | 'names' | 'exports';
 
@@ -20,14 +22,7 @@ type Value =
   | { readonly kind: 'dc'; readonly dc: string | undefined; readonly quiet: boolean }
   | { readonly kind: 'pacemakerd'; readonly status: LauncherStatus; readonly quiet: boolean };
 
-const PACEMAKERD_STATES: Readonly<Record<LauncherState, string>> = {
-  init: 'Initializing pacemaker',
-  wait_for_ping: 'Waiting for startup trigger from SBD',
-  starting_daemons: 'Pacemaker daemons are starting',
-  running: 'Pacemaker is running',
-  shutting_down: 'Pacemaker daemons are shutting down',
-  shutdown_complete: 'Pacemaker daemons are shut down (reporting to SBD)',
-};
+const DEFAULT_TIMEOUT = '30s';
 
 export const crmadmin = command({
   name: 'crmadmin',
@@ -47,7 +42,7 @@ export const crmadmin = command({
       complete: 'node',
     }),
     pacemakerd: flag('Show the state of the local daemons', { short: 'P', group: 'command' }),
-    dc_lookup: flag('Show which node coordinates the cluster', { short: 'D', group: 'command' }),
+    dc_lookup: flag('Show the DC (Designated Controller)', { short: 'D', group: 'command' }),
     nodes: optional('TYPE', 'Show the nodes, all or those of some types: cluster, guest, remote (comma-separated)', {
       short: 'N',
       group: 'command',
@@ -64,8 +59,7 @@ export const crmadmin = command({
     'ipc-name': value('NAME', 'Name to introduce this program by (with -P)', { short: 'i', group: 'additional' }),
   },
   async run(args, context): Promise<CommandResult<Value>> {
-    const timeout = args.value('timeout');
-    if (timeout !== undefined) checkDuration(timeout);
+    const timeoutMs = parseTimeout(args.value('timeout') ?? DEFAULT_TIMEOUT);
     const command = args.last('status', 'pacemakerd', 'dc_lookup', 'nodes');
     const misuse = [
       ...(args.has('health') ? ['Cluster-wide health option not supported'] : []),
@@ -76,7 +70,7 @@ export const crmadmin = command({
     }
     const quiet = args.has('quiet');
     // Everything but the configured nodes is known to the daemons alone.
-    if (command.name !== 'nodes') return askDaemon(command, quiet, context);
+    if (command.name !== 'nodes') return askDaemon(command, quiet, timeoutMs, context);
     const style = quiet ? 'names' : args.has('bash-export') ? 'exports' : 'lines';
     return showNodes(command.value, style, context);
   },
@@ -93,7 +87,7 @@ export const crmadmin = command({
       }
       const { state, updatedAt } = found.status;
       if (found.quiet) return `${state}\n`;
-      return `Status of pacemakerd: '${PACEMAKERD_STATES[state]}' (last updated ${timeText(updatedAt)})\n`;
+      return `Status of pacemakerd: '${STACK_STATES[state]}' (last updated ${timeText(updatedAt)})\n`;
     },
     xml(found) {
       switch (found.kind) {
@@ -127,16 +121,21 @@ function nodesText({ nodes, style }: Extract<Value, { kind: 'nodes' }>): string 
 async function askDaemon(
   { name, value }: { readonly name: string; readonly value?: string | undefined },
   quiet: boolean,
+  timeoutMs: number,
   { env, program }: Context,
 ): Promise<CommandResult<Value>> {
   try {
     if (name === 'pacemakerd') {
-      const launcher = await connectLauncher(env, program);
-      return { value: { kind: 'pacemakerd', status: await launcher.status(), quiet } };
+      const status = await askWithin(timeoutMs, connectLauncher(env, program), (launcher) => launcher.status());
+      return { value: { kind: 'pacemakerd', status, quiet } };
     }
-    const controller = await connectController(env, program);
-    if (name === 'status') return { value: { kind: 'controller', status: await controller.status(value), quiet } };
-    return { value: { kind: 'dc', dc: (await controller.status()).dc, quiet } };
+    const node = name === 'status' ? value : undefined;
+    const status = await askWithin(timeoutMs, connectController(env, program), (controller) => controller.status(node));
+    if (name === 'status') return { value: { kind: 'controller', status, quiet } };
+    const found = { value: { kind: 'dc', dc: status.dc, quiet } } as const;
+    if (status.dc !== undefined) return found;
+    const { exit, description } = new CibError('no_dc').rc;
+    return { ...found, exit, errors: [`error: Command failed: ${description}`] };
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
     if (error.code !== 'ENOTCONN') return { exit: error.rc.exit, errors: [`error: Command failed: ${error.message}`] };
@@ -147,9 +146,9 @@ async function askDaemon(
 const timeText = (milliseconds: number): string =>
   formatDate(localFromEpoch(Math.floor(milliseconds / 1000)), { zone: true });
 
-function checkDuration(text: string): void {
+function parseTimeout(text: string): number {
   try {
-    parseInterval(text);
+    return parseInterval(text);
   } catch (error) {
     if (error instanceof CibError) throw new UsageError(`Error parsing option -t`);
     throw error;

@@ -97,6 +97,8 @@ class StreamConnection implements Connection {
   close(): void {
     this.closed ??= new CibError('ENOTCONN');
     this.stream.end();
+    // A daemon that hangs never closes its end.
+    if (this.waiting.size > 0) this.stream.unref();
   }
 
   private receive(kind: number, id: number, body: Buffer): void {

@@ -87,6 +87,7 @@ export class DirectorDriver {
   }
 
   private async configure(text: string, configuration: Configuration): Promise<void> {
+    this.engine.prepare?.(wholeTable(configuration));
     const before = this.configuration?.others ?? [];
     const { others } = configuration;
     [this.text, this.configuration] = [text, configuration];

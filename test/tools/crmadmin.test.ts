@@ -1,4 +1,9 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import t from 'tap';
+import { systemAccounts } from '../../daemon/host/accounts.js';
+import { serve } from '../../daemon/ipc/service.js';
 import { crmadmin } from '../../tools/crmadmin.js';
 import { CibFile } from '../harness/cib-file.js';
 
@@ -40,4 +45,15 @@ t.test('the rest is known to the daemons', async (t) => {
     code: 105,
     stderr: 'Could not connect to the CIB: No such device or address\n',
   });
+});
+
+t.test('a controller that knows no DC, and one that hangs', async (t) => {
+  const env = { METRONOME_DIR: mkdtempSync(join(tmpdir(), 'crmadmin-')) };
+  t.teardown(() => rmSync(env.METRONOME_DIR, { recursive: true }));
+  let reply: unknown = { node: 'n1', state: 'S_ELECTION' };
+  const options = { path: `${env.METRONOME_DIR}/run/controller`, mode: 0o600, accounts: systemAccounts, log() {} };
+  t.teardown(await serve({ request: () => reply }, options));
+  t.match(await cib.run(crmadmin, '-D', { env }), { code: 114, stdout: /not yet elected/ });
+  reply = new Promise(() => {});
+  t.match(await cib.run(crmadmin, '-D -t 10ms', { env }), { code: 124 });
 });

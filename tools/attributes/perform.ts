@@ -192,8 +192,6 @@ async function remove({ client, request, place, selection }: Job, log: Log): Pro
 
 async function namesMatching(client: CibClient, place: AttributeLocation, pattern: string): Promise<string[]> {
   const found = await findAttributes(client, place, {});
-  // Pacemaker looks below what it found, where it found a list of several; a single one it leaves as it is.
-  if (found.length === 1) return [];
   const matches = matcher(pattern);
   return found.flatMap((pair) => (matches(pair.get('name')) ? [pair.get('name') as string] : []));
 }

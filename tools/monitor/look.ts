@@ -2,7 +2,6 @@ import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { CibError } from '../../cib/result/error.js';
 import { remarkText } from '../../cib/upgrade/report.js';
 import type { Element } from '../../cib/xml/element.js';
-import type { FencingAction } from '../../daemon/clients/fencer/fencer.js';
 import type { Args } from '../../daemon/host/options/parse.js';
 import type { Context } from '../command/context.js';
 import { reduceHistory } from '../status/fencing.js';
@@ -70,6 +69,7 @@ export async function lookAt(cib: Element, choice: Choice, args: Args<Name>, con
     unpackConstraints(cluster);
   }
   for (const { level, source, text } of cluster.log) context.log(level, source, text);
+  const live = isFile(args, context) ? {} : await (await import('./live.js')).liveFacts(sections, context);
   const view: View = {
     sections: cluster.dc ? sections : new Set<Section>([...sections, 'dc']),
     show,
@@ -77,28 +77,11 @@ export async function lookAt(cib: Element, choice: Choice, args: Args<Name>, con
     onlyResources: resourcesNamed(cluster, args.value('resource')),
     banPrefix,
     now,
-    fencing: await fencingHistory(sections, args, context),
+    ...live,
+    fencing: live.fencing && args.value('fence-history') !== '3' ? reduceHistory(live.fencing) : live.fencing,
   };
   return { cluster, view };
 }
 
-/** A file has no fencers; a cluster without them has nothing to show. */
-async function fencingHistory(
-  sections: ReadonlySet<Section>,
-  args: Args<Name>,
-  { env, fencer }: Context,
-): Promise<readonly FencingAction[] | undefined> {
-  const isWanted = [...sections].some((section) => section.startsWith('fencing'));
-  if (!isWanted || args.has('xml-file') || env['CIB_file'] !== undefined || env['CIB_shadow'] !== undefined) {
-    return undefined;
-  }
-  try {
-    const client = await fencer();
-    const history = await client.history();
-    client.close();
-    return args.value('fence-history') === '3' ? history : reduceHistory(history);
-  } catch (error) {
-    if (error instanceof CibError) return undefined;
-    throw error;
-  }
-}
+export const isFile = (args: Args<Name>, { env }: Context): boolean =>
+  args.has('xml-file') || env['CIB_file'] !== undefined || env['CIB_shadow'] !== undefined;

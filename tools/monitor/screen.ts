@@ -47,6 +47,7 @@ export function processTerminal(): Terminal {
       });
       // A terminal that has gone must not leave the process behind
       stdin.on('end', () => onKey('quit'));
+      for (const stream of [stdin, stdout]) stream.on('error', () => onKey('quit'));
       stdin.resume();
       stdout.on('resize', () => {
         draw();

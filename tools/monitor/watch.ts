@@ -1,8 +1,10 @@
+import { EXIT } from '../../cib/result/codes.js';
 import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { LiveClient } from '../../daemon/clients/cib/client.js';
 import type { Args } from '../../daemon/host/options/parse.js';
 import type { Context } from '../command/context.js';
+import { renderXml } from '../command/render.js';
 import { agentEnvironment, eventsOf } from './agent.js';
 import { helpText, press, type Screen, screenOf } from './keys.js';
 import { type Choice, lookAt, Unusable } from './look.js';
@@ -141,7 +143,12 @@ export class Watch {
 
   private async connect(): Promise<LiveClient> {
     const client = await this.outlet.connect();
-    await client.subscribe(({ patch }) => this.changed(patch));
+    try {
+      await client.subscribe(({ patch }) => this.changed(patch));
+    } catch (error) {
+      // A user under ACLs gets no notifications: the status is refreshed at each interval.
+      if (!(error instanceof CibError) || error.code !== 'EACCES') throw error;
+    }
     return client;
   }
 
@@ -157,6 +164,13 @@ export class Watch {
     if (this.outlet.terminal) this.outlet.terminal.show(`${text}\n`);
     else if (this.mode.format === 'text') this.outlet.write(`${text}\n`);
     else if (this.mode.format === 'html') void this.htmlMessage(text);
+    else if (this.mode.format !== 'none') this.outlet.write(this.failureDocument(text));
+  }
+
+  /** Programs that read the file must not take the last status for the current one. */
+  private failureDocument(text: string): string {
+    const command = { render: { text: () => '', xml: () => [] } };
+    return renderXml(command, { errors: [text] }, EXIT.DISCONNECT, this.context).stdout;
   }
 
   private async htmlMessage(text: string): Promise<void> {

@@ -7,6 +7,7 @@ import type { View } from './view.js';
 /** What there is to say of a cluster as a whole. */
 export interface Summary {
   readonly stack: string;
+  readonly stackState: View['stackState'];
   readonly dc: Node | undefined;
   readonly dcVersion: string | undefined;
   readonly quorum: boolean;
@@ -26,6 +27,7 @@ export function summaryOf(cluster: Cluster, view: View): Summary {
   const { cib, options } = cluster;
   return {
     stack: options.text.get('cluster-infrastructure') ?? 'unknown',
+    stackState: view.stackState,
     dc: cluster.dc,
     dcVersion: options.text.get('dc-version'),
     quorum: isTrue(cib.get('have-quorum')),

@@ -4,6 +4,7 @@ import type { Node } from '../../cib/cluster/model/node.js';
 import { printableId } from '../../cib/cluster/model/relations.js';
 import type { Resource } from '../../cib/cluster/model/resource.js';
 import type { FencingAction } from '../../daemon/clients/fencer/fencer.js';
+import type { StackState } from './stack-state.js';
 
 /** Ids that a tag stands for; none if there is no such tag. */
 const tagged = (cluster: Cluster, tag: string): readonly string[] => cluster.tags.get(tag)?.members ?? [];
@@ -69,6 +70,7 @@ export interface View {
   /** Milliseconds since 1970, for "Last updated". */
   readonly now: number;
   readonly localNode?: string | undefined;
+  readonly stackState?: StackState | undefined;
   /** What the fencers know; absent if there are none to ask. */
   readonly fencing?: readonly FencingAction[] | undefined;
 }

@@ -40,4 +40,5 @@ export interface JournalEntry {
 }
 
 /** `crm configure load`: what follows may hold secrets, which go into no log. The journal has the whole line. */
-export const verbOf = (command = ''): string => /^\S*(?: [a-z][a-z_-]*){0,2}(?= |$)/.exec(command)?.[0] ?? '';
+export const verbOf = (command = ''): string =>
+  /^\S*(?: [a-z][a-z_-]*){0,2}(?= |$)/.exec(command.replace(/ (?:-F|--force)(?= )/, ''))?.[0] ?? '';

@@ -29,4 +29,6 @@ export interface Engine {
   apply(changes: readonly TableChange[]): Promise<void>;
   /** What it does in another way than was asked for; for the log. */
   remarks(table: Table): readonly string[];
+  /** Set the host up for a table, before any of it is written. @throws CibError */
+  prepare?(table: Table): void;
 }

@@ -123,13 +123,19 @@ export function nftablesEngine(filter: PacketFilter): NftablesEngine {
       const rules = await filter.list(TABLE);
       const before = readRules(rules ?? '');
       const after = changes.reduce(changeTable, before);
-      // IPVS works without forwarding, so guides do not enable it. Done first: a failure must leave no rules behind.
-      for (const { family, servers } of after)
-        if (servers.some(({ address }) => !filter.isLocal(address))) filter.allowForwarding(family);
+      // First, so that a failure leaves no rules behind.
+      allowForwarding(after, filter);
       await filter.run((rules === undefined ? BASE : '') + writeRules(before, after, changes, filter.isLocal));
     },
+    prepare: (table) => allowForwarding(table, filter),
     remarks: (table) => table.flatMap((service) => remarksOn(service, filter.isLocal)),
   };
+}
+
+/** IPVS works without forwarding, so guides do not enable it. */
+function allowForwarding(table: Table, filter: PacketFilter): void {
+  for (const { family, servers } of table)
+    if (servers.some(({ address }) => !filter.isLocal(address))) filter.allowForwarding(family);
 }
 
 /** Names of chains take letters, digits, dots, slashes and underscores. */

@@ -3,8 +3,11 @@ import { Cib } from '../../../cib/document/cib.js';
 import { perform } from '../../../cib/operations/perform.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { serialize } from '../../../cib/xml/serialize.js';
+import { type AttributeTable, applyUpdate } from '../../../daemon/attributes/attribute.js';
 import { AttributesDriver } from '../../../daemon/attributes/driver.js';
+import { KnownNodes } from '../../../daemon/attributes/nodes.js';
 import { writeRequest } from '../../../daemon/attributes/status.js';
+import { Writes } from '../../../daemon/attributes/writes.js';
 import type { AttributeUpdate } from '../../../daemon/clients/attributes/attributes.js';
 import { aloneMembership } from '../../../daemon/clients/membership/alone.js';
 import { systemClock } from '../../../daemon/host/time/clock.js';
@@ -117,4 +120,53 @@ t.test('the log says what changes, as people look for it', async (t) => {
     ],
   );
   driver.stop();
+});
+
+t.test('node names match in any case', async (t) => {
+  const { driver, set, status } = await start();
+  await set({ name: 'k', value: '1', node: 'NODE7' }, { name: 'k', value: '2', node: 'GUEST' });
+  t.match(status(), /status-7-k.*status-guest-k/);
+  t.same(driver.ask({ kind: 'query', name: 'k', node: 'Guest' }, 'test'), [{ name: 'k', node: 'guest', value: '2' }]);
+  driver.stop();
+});
+
+t.test('a node that takes over an id is known by its own name, whatever others remember', async (t) => {
+  const nodes = new KnownNodes();
+  nodes.update('nodelist', [{ id: 3, name: 'old' }]);
+  nodes.learn({ covers: ['3:9'], names: [[3, 'new']] });
+  nodes.learn({ covers: ['1:9'], names: [[3, 'old']] });
+  t.equal(nodes.nameOf(3), 'new');
+  nodes.purge('NEW');
+  t.equal(nodes.resolve('new'), undefined);
+});
+
+t.test('the table is bounded, except for the attributes that the cluster depends on', async (t) => {
+  const { driver, set, status } = await start();
+  const large = (name: string) => ({ name, value: 'x'.repeat(6 << 20), private: true });
+  const asUser = async (update: AttributeUpdate) =>
+    driver.ask({ kind: 'update', updates: [update], wait: 'local' }, 'test', false);
+  await asUser(large('a'));
+  await t.rejects(asUser(large('b')), /limit of 8 MiB/);
+  await set(large('b'));
+  await t.rejects(set(large('c')), /limit of 16 MiB/);
+  await set({ name: 'shutdown', value: '1' });
+  t.match(status(), 'shutdown');
+  await asUser({ name: 'a' });
+  await t.resolves(set(large('c')), 'deleting makes room');
+  driver.stop();
+});
+
+t.test('a failed write is retried with its alerts', async (t) => {
+  const table: AttributeTable = new Map();
+  const writes = new Writes(
+    () => {},
+    () => '7',
+    false,
+  );
+  for (const { attribute } of applyUpdate(table, { name: 'k', value: '1', node: 'node7' }))
+    writes.change(attribute, 'node7', 0);
+  const first = writes.next(table, 0);
+  t.equal(first?.news.length, 1);
+  writes.done('busy', table, 0);
+  t.same(writes.next(table, writes.deadline ?? 0), first);
 });

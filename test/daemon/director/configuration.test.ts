@@ -52,6 +52,10 @@ t.test('virtual servers and real ones', async (t) => {
       ['virtual6=[2001:db8::1]:53', ' service=none', ' real6=[2001:db8::2]:53 masq 0', 'quiescent=no'],
       ['-A -u [2001:db8::1]:53 -s wrr', '-a -u [2001:db8::1]:53 -r [2001:db8::2]:53 -m -w 0'],
     ],
+    [
+      ['virtual=10.0.0.1:80', ' real=10.0.0.2:80 gate -w 2'],
+      ['-A -t 10.0.0.1:80 -s wrr', '-a -t 10.0.0.1:80 -r 10.0.0.2:80 -g -w 2'],
+    ],
     // As the kernel gives it back
     [
       ['virtual6=[2001:DB8:0::01]:22', ' service=tcp', ' persistent=5', ' netmask=128'],

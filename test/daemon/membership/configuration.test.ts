@@ -2,7 +2,7 @@ import t from 'tap';
 import type { CibError } from '../../../cib/result/error.js';
 import { parseDocument } from '../../../daemon/corosync/document.js';
 import { checkOptions } from '../../../daemon/corosync/options.js';
-import { readConfiguration } from '../../../daemon/membership/configuration.js';
+import { readConfiguration, withResolvedNames } from '../../../daemon/membership/configuration.js';
 
 const HOST = { name: 'two.example.org', addresses: ['192.0.2.2'] };
 
@@ -79,4 +79,13 @@ t.test('mistakes are told with their line', async (t) => {
   for (const [text, located] of mistakes) t.equal(mistake(text), located);
   const elsewhere = { name: 'elsewhere', addresses: [] };
   t.equal(mistake(NODES, elsewhere), 'corosync.conf:1: no node of the nodelist is this one, elsewhere');
+});
+
+t.test('a node finds itself by a name that resolves to one of its addresses', async (t) => {
+  const text = 'nodelist {\n node {\n ring0_addr: a-private\n }\n node {\n ring0_addr: b-private\n }\n}';
+  const resolve = (name: string) =>
+    name === 'b-private' ? Promise.resolve(HOST.addresses) : Promise.reject(new Error('ENOTFOUND'));
+  const host = await withResolvedNames(parseDocument(text, 'corosync.conf'), 'corosync.conf', HOST, resolve);
+  t.match(read(text, host).self, { id: 2, name: 'b-private' });
+  t.match(read(NODES, { name: 'ONE', addresses: [] }).self, { name: 'one' }, 'or by its host name in any case');
 });

@@ -1,14 +1,14 @@
 /** Requests to pcsd over TLS, on a host that is made up: who may do what, and that nothing else changes it. */
 import { X509Certificate } from 'node:crypto';
-import { once } from 'node:events';
+import { on, once } from 'node:events';
 import { request } from 'node:https';
-import type { AddressInfo } from 'node:net';
+import { type AddressInfo, connect } from 'node:net';
 import t from 'tap';
 import { type Attempts, failed, waitOf } from '../../../daemon/pcsd/attempts.js';
 import { selfSigned } from '../../../daemon/pcsd/certificate.js';
 import { PATHS, type PcsdHost } from '../../../daemon/pcsd/host.js';
 import { ROUTES } from '../../../daemon/pcsd/routes/table.js';
-import { servePcsd } from '../../../daemon/pcsd/server.js';
+import { MAX_CONNECTIONS_PER_ADDRESS, servePcsd } from '../../../daemon/pcsd/server.js';
 import { FakeHost, NOW } from '../../harness/pcsd-host.js';
 
 const TOKENS = JSON.stringify([
@@ -132,4 +132,18 @@ t.test('a cluster is started, stopped and destroyed', async (t) => {
   t.same([...host.running], ['corosync']);
   t.equal((await ask('cluster_destroy', {}, 'token=super'))[0], 200);
   t.same([[...host.running], [...host.files.keys()]], [[], [PATHS.tokens]]);
+});
+
+t.test('one address cannot use up the connections', async (t) => {
+  const { port } = server.address() as AddressInfo;
+  const clients = Array.from({ length: MAX_CONNECTIONS_PER_ADDRESS + 5 }, () =>
+    connect({ host: '127.0.0.1', port, localAddress: '127.0.0.9' }).on('error', () => {}),
+  );
+  t.teardown(() => {
+    for (const client of clients) client.destroy();
+  });
+  const kept: boolean[] = [];
+  for await (const [socket] of on(server, 'connection')) if (kept.push(!socket.destroyed) === clients.length) break;
+  t.equal(kept.filter(Boolean).length, MAX_CONNECTIONS_PER_ADDRESS);
+  t.equal((await ask('check_auth', {}, 'token=super'))[0], 200, 'others are served');
 });

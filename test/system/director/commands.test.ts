@@ -52,6 +52,18 @@ else if (inNamespace(['nft'])) {
     t.match(run('ipvsadm -ln', '', { PATH: `/run/bin:${process.env['PATH']}` }).stdout, 'IP Virtual Server');
   });
 
+  const hasIpvs = existsSync('/proc/net/ip_vs') && existsSync('/sbin/ipvsadm');
+  t.test('a director that cannot enable forwarding', { skip: hasIpvs && 'IPVS needs no forwarding' }, async (t) => {
+    writeFileSync('/proc/sys/net/ipv4/ip_forward', '0');
+    spawnSync('mount', ['--bind', '-o', 'ro', '/proc/sys', '/proc/sys']);
+    t.teardown(() => spawnSync('umount', ['/proc/sys']));
+    writeFileSync(FILE, 'logfile="/run/log"\nvirtual=10.0.0.1:80\n real=10.0.0.2:80 masq\n');
+    const { status, stderr } = run(`ldirectord ${FILE} start`);
+    t.not(status, 0);
+    t.match(stderr, /^ldirectord: Cannot enable IPv4 forwarding \(EROFS\).*\n$/);
+    t.equal(run('ipvsadm -Sn').stdout, '');
+  });
+
   t.test('a director whose file has gone wrong runs on, and can be stopped', async (t) => {
     const order = (word: string) => run(`ldirectord ${FILE} ${word}`).status;
     writeFileSync(FILE, 'logfile="/run/log"\nvirtual=7\n');

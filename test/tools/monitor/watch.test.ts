@@ -52,11 +52,24 @@ function bench(line: string) {
     end: (): void => {},
     wrote: (): void => {},
   };
-  const context = { env: {}, terminal: false, format: args.value('output-as' as Name) ?? 'text' } as Context;
+  const context = {
+    env: { METRONOME_DIR: '/nonexistent' } as Context['env'],
+    terminal: false,
+    format: args.value('output-as' as Name) ?? 'text',
+  } as Context;
   const fencer = async () => {
     throw new CibError('ENOTCONN');
   };
-  const whole: Context = { ...context, fencer, now: () => new Date(state.now), log: () => {}, warn: () => {} };
+  const whole: Context = {
+    ...context,
+    program: 'crm_mon',
+    argv: [],
+    fencer,
+    controller: fencer,
+    now: () => new Date(state.now),
+    log: () => {},
+    warn: () => {},
+  };
   const client = {
     backend: 'live',
     async call() {
@@ -144,6 +157,18 @@ t.test('the external agent', async (t) => {
       CRM_notify_task: 'start',
     },
   ]);
+  state.end();
+  await ended;
+});
+
+t.test('an XML file does not keep the last status when the cluster is gone', async (t) => {
+  const { state, watch, page } = bench('--daemonize --output-as=xml --output-to=f --interval=60s');
+  const ended = watch.run();
+  await page((text) => text.includes('<nodes>'));
+  state.now += 100_000;
+  state.lost = true;
+  state.change(PATCH);
+  t.match(await page((text) => text.includes('Transport endpoint')), '<status code="102"');
   state.end();
   await ended;
 });

@@ -46,3 +46,9 @@ t.test('pcs config backup', { skip }, async (t) => {
   const { stdout } = spawnSync('tar', ['-tjf', at('new.tar.bz2')], { encoding: 'utf8' });
   t.equal(stdout, 'version.txt\ncib.xml\ncorosync.conf\nuidgid.d/\nuidgid.d/a\n');
 });
+
+t.test('pcs cluster config calls a node without a name by its address', async (t) => {
+  const directory = t.testdir({ conf: 'totem {\ncluster_name: c\n}\nnodelist {\nnode {\nring0_addr: one\n}\n}\n' });
+  const { stdout } = await pcs(`cluster config --corosync_conf ${directory}/conf`);
+  t.match(stdout, /Nodes:\n {2}one:\n {4}Link 0 address: one\n$/);
+});

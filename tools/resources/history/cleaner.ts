@@ -3,11 +3,12 @@ import type { Node } from '../../../cib/cluster/model/node.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { CibError } from '../../../cib/result/error.js';
 import { parseInterval } from '../../../cib/time/interval.js';
+import { xpathLiteral } from '../../../cib/xpath/literal.js';
 import type { Attributes } from '../../../daemon/clients/attributes/attributes.js';
 import type { CibClient } from '../../../daemon/clients/cib/client.js';
 import type { ControllerClient } from '../../../daemon/clients/controller/controller.js';
 import { Fault, type Report } from '../report.js';
-import { routeTo } from './route.js';
+import { historyName, routeTo } from './route.js';
 
 /** The daemons of a running cluster that remember what happened to resources. */
 export interface Rememberers {
@@ -34,7 +35,7 @@ export class Cleaner {
 
   /** Forget a primitive on a node; with `failures`, only where one of them is in its history. */
   async forget(resource: Resource, node: Node, failures?: Failures): Promise<void> {
-    await this.forgetCounts(node.name, resource.historyId ?? resource.id, failures);
+    await this.forgetCounts(node.name, historyName(resource), failures);
     if (!failures || failuresOn(this.cluster, node, failures, resource).length > 0) this.forgetHistory(resource, node);
     this.report.note(`Cleaned up ${resource.id} on ${node.name}`);
   }
@@ -50,7 +51,8 @@ export class Cleaner {
   /** Forget all that is known of resources on these nodes, so that they are looked for anew. */
   async forgetAll(nodes: readonly Node[], only: Node | undefined): Promise<void> {
     await this.forgetCounts(only?.name, undefined, undefined);
-    for (const node of nodes)
+    // A node that is lost cannot be probed, and its history is the only record of what may still run there.
+    for (const node of nodes.filter(({ online }) => online))
       for (const resource of this.cluster.resourcesById.values())
         if (resource.children.length === 0 && resource.probed.has(node)) this.forgetHistory(resource, node);
   }
@@ -77,8 +79,8 @@ export class Cleaner {
 
   private forgetHistory(resource: Resource, node: Node): void {
     const { client, controller } = this.daemons;
-    const name = resource.historyId ?? resource.id;
-    const xpath = `//node_state[@uname='${node.name}']//lrm_resource[@id='${name}']`;
+    const name = historyName(resource);
+    const xpath = `//node_state[@uname=${xpathLiteral(node.name)}]//lrm_resource[@id=${xpathLiteral(name)}]`;
     // Nobody on a node that is off can be asked: its history is but in the CIB.
     const reply = node.online
       ? controller.forget(name, routeTo(node))

@@ -1,12 +1,21 @@
+import { CibError } from '../../../cib/result/error.js';
 import type { ResourceJob } from '../job.js';
-import { routeTo } from './route.js';
+import { historyName, routeTo } from './route.js';
 
 /** Tell the cluster that a resource has failed: in a file there is nobody to tell. */
 export async function fail({ request, node, report, resource, daemons }: ResourceJob): Promise<undefined> {
   if (daemons) {
+    if (resource.xml.name !== 'primitive') {
+      report.error(`We can only process primitive resources, not ${request.resource}`);
+      throw new CibError('EINVAL');
+    }
+    if (node && !node.online) {
+      report.error(`Node ${node.name} is not online`);
+      throw new CibError('ENOTCONN');
+    }
     const { controller } = daemons;
     const [standard = '', provider, type = ''] = ['class', 'provider', 'type'].map((name) => resource.xml.get(name));
-    await controller.fail(resource.historyId ?? resource.id, { standard, provider, type }, node ? routeTo(node) : {});
+    await controller.fail(historyName(resource), { standard, provider, type }, node ? routeTo(node) : {});
     return;
   }
   report.error(`Dry run: skipping fail of ${request.resource} on ${node?.name} due to CIB_file`);

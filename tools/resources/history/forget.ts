@@ -29,7 +29,7 @@ export async function forget(
     }
   } catch (error) {
     // Pacemaker ends well even so
-    if (error instanceof CibError) return;
+    if (error instanceof CibError && error.code === 'ENOTSUP') return;
     throw error;
   }
   if (!report.quiet) report.show(checksView(checksOf(resource, node)));

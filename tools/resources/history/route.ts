@@ -1,5 +1,8 @@
+import { withoutInstance } from '../../../cib/cluster/find.js';
 import { whereActive } from '../../../cib/cluster/kinds/status.js';
 import { isRemote, type Node } from '../../../cib/cluster/model/node.js';
+import { cloneOf } from '../../../cib/cluster/model/relations.js';
+import type { Resource } from '../../../cib/cluster/model/resource.js';
 import type { ResourceRoute } from '../../../daemon/clients/controller/controller.js';
 import { Fault } from '../report.js';
 
@@ -10,4 +13,10 @@ export function routeTo(node: Node): ResourceRoute {
   const connected = remote && whereActive(remote).node;
   if (!connected) throw new Fault('NOSUCH', `No cluster connection to Pacemaker Remote node ${name} detected`);
   return { node: connected.name, remote: name };
+}
+
+/** The name by which the daemons know a resource. Instances of an anonymous clone have no number there. */
+export function historyName(resource: Resource): string {
+  const clone = cloneOf(resource);
+  return resource.historyId ?? (clone && !clone.unique ? withoutInstance(resource.id) : resource.id);
 }

@@ -8,7 +8,8 @@ import { schedule } from '../../../daemon/scheduler/schedule.js';
 import { type CibJob, readInput } from '../job.js';
 import { toSeconds } from './active.js';
 
-const PATIENCE = 60 * 60;
+const DEFAULT_TIMEOUT_SECONDS = 60 * 60;
+const MAX_AWAITED_START_DELAY_MS = 5 * 60 * 1000;
 
 /** Wait until the cluster has nothing more to do. @throws CibError `ETIME` if it takes too long */
 export async function waitUntilStable(job: CibJob): Promise<undefined> {
@@ -22,7 +23,7 @@ export async function waitUntilStable(job: CibJob): Promise<undefined> {
 
 async function untilStable({ client, context, report, request }: CibJob, changes: Changes): Promise<void> {
   const seconds = (): number => Math.floor(context.now().getTime() / 1000);
-  const end = seconds() + (request.timeoutMs === 0 ? PATIENCE : toSeconds(request.timeoutMs));
+  const end = seconds() + (request.timeoutMs === 0 ? DEFAULT_TIMEOUT_SECONDS : toSeconds(request.timeoutMs));
   let warned = report.quiet;
   for (;;) {
     const { root } = await readInput({ client, context, report });
@@ -44,10 +45,16 @@ async function untilStable({ client, context, report, request }: CibJob, changes
 }
 
 /** Whether a cluster that was decided on has nothing more to do, and nothing is under way. */
-export const isSettled = (cluster: Cluster): boolean => !cluster.actions.some(isPending) && !isUnderWay(cluster.cib);
+export const isSettled = (cluster: Cluster): boolean => !cluster.actions.some(isPending) && !isUnderWay(cluster);
 
-const isPending = ({ optional, pseudo, runnable, task }: Action): boolean =>
-  !optional && !pseudo && runnable && task.toLowerCase() !== 'notify';
+function isPending(action: Action): boolean {
+  const { optional, pseudo, runnable, task } = action;
+  return !optional && !pseudo && runnable && task.toLowerCase() !== 'notify' && !isPostponed(action);
+}
+
+/** Transitions do not wait for such a monitor either. */
+const isPostponed = ({ meta }: Action): boolean =>
+  Number(meta.get('interval')) > 0 && Number(meta.get('start-delay')) > MAX_AWAITED_START_DELAY_MS;
 
 const actionText = ({ id, key, node }: Action): string => `\tAction ${id}: ${key}${node ? `\ton ${node.name}` : ''}`;
 
@@ -55,14 +62,16 @@ const actionText = ({ id, key, node }: Action): string => `\tAction ${id}: ${key
  * Whether an operation is under way. A recurring monitor that has failed stays so in the history:
  * nobody waits for it.
  */
-function isUnderWay(cib: Element): boolean {
+function isUnderWay({ cib, actions }: Cluster): boolean {
+  // History names the instances of anonymous clones without their numbers.
+  const postponed = new Set(actions.filter(isPostponed).flatMap(({ key }) => [key, key.replace(/:\d+/, '')]));
   const entries = [...(cib.child('status')?.walk() ?? [])].filter(({ name }) => name === 'lrm_rsc_op');
   const failed = new Set(entries.filter(({ id }) => id?.endsWith('_last_failure_0')).map(keyOf));
   return entries.some((entry) => {
     if (entry.get('rc-code') !== '193') return false;
     if (entry.get('operation') !== 'monitor' || (entry.get('interval') ?? '0') === '0') return true;
     const key = keyOf(entry);
-    return key === undefined || !failed.has(key);
+    return key === undefined || !(failed.has(key) || postponed.has(key));
   });
 }
 

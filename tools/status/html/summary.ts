@@ -2,6 +2,7 @@ import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { ctime } from '../../../cib/time/ctime.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { displayName } from '../node-state.js';
+import { stackText } from '../stack-state.js';
 import { type Summary, summaryOf } from '../summary.js';
 import { NO_QUORUM, plural, writtenText } from '../text/summary.js';
 import type { View } from '../view.js';
@@ -13,7 +14,7 @@ export function summaryHtml(cluster: Cluster, view: View): Element[] {
   const { sections, show } = view;
   const summary = summaryOf(cluster, view);
   const points: Element[] = [];
-  if (sections.has('stack')) points.push(point(['Stack: ', 'bold'], [summary.stack]));
+  if (sections.has('stack')) points.push(point(['Stack: ', 'bold'], [stackText(summary.stack, summary.stackState)]));
   if (sections.has('dc')) points.push(dcPoint(summary, show.nodeId));
   if (sections.has('times')) {
     const local = summary.localNode;

@@ -2,6 +2,7 @@ import type { Cluster, ClusterOptions } from '../../../cib/cluster/model/cluster
 import { ctime } from '../../../cib/time/ctime.js';
 import { item, type Outline } from '../../command/outline.js';
 import { displayName } from '../node-state.js';
+import { stackText } from '../stack-state.js';
 import { type Summary, summaryOf } from '../summary.js';
 import type { View } from '../view.js';
 
@@ -9,7 +10,7 @@ export function summaryText(cluster: Cluster, view: View): Outline[] {
   const { sections, show } = view;
   const summary = summaryOf(cluster, view);
   const entries: string[] = [];
-  if (sections.has('stack')) entries.push(`Stack: ${summary.stack}`);
+  if (sections.has('stack')) entries.push(`Stack: ${stackText(summary.stack, summary.stackState)}`);
   if (sections.has('dc')) entries.push(`Current DC: ${dcText(summary, show.nodeId)}`);
   if (sections.has('times')) {
     const on = summary.localNode === undefined ? '' : ` on ${summary.localNode}`;

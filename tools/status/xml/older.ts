@@ -16,8 +16,10 @@ const SINCE: Readonly<Record<string, Readonly<Record<string, number>>>> = {
   clone: { maintenance: 28 },
   cluster_options: { 'fencing-enabled': 42, 'fencing-timeout-ms': 42 },
   group: { maintenance: 28 },
+  last_update: { origin: 27 },
   resource: { maintenance: 28, removed: 41 },
   resource_history: { removed: 41 },
+  stack: { 'pacemakerd-state': 26 },
 };
 /** Before this version a ticket was shown without attributes of its own. */
 const TICKET_ATTRIBUTES = 35;

@@ -9,7 +9,8 @@ export function summaryXml(cluster: Cluster, view: View): Element[] {
   const { sections } = view;
   const summary = summaryOf(cluster, view);
   const parts: Element[] = [];
-  if (sections.has('stack')) parts.push(element('stack', { type: summary.stack }));
+  if (sections.has('stack'))
+    parts.push(element('stack', { type: summary.stack, 'pacemakerd-state': summary.stackState }));
   if (sections.has('dc')) parts.push(dcXml(summary));
   if (sections.has('times')) parts.push(...timesXml(summary));
   if (sections.has('counts')) {
