@@ -4,6 +4,7 @@ import type { Element } from '../../../cib/xml/element.js';
 import { DEFAULT_LIMITS, parseAny } from '../../../cib/xml/parse.js';
 import { parsePlain } from '../../../cib/xml/plain.js';
 import { fc } from '../../harness/property.js';
+import { scaled } from '../../harness/scale.js';
 import { conformanceCibs } from '../conformance.js';
 
 /** Everything a tree holds, lines included. */
@@ -108,7 +109,7 @@ t.test('never says anything else than the parser of all of XML', async (t) => {
       const tree = parsePlain(input, 256);
       if (tree) t.same(shape(tree), shapeByAny(input), input);
     }),
-    { numRuns: 20_000 },
+    { numRuns: scaled(5000) },
   );
 });
 

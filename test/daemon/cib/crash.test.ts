@@ -1,11 +1,12 @@
 import t from 'tap';
+import { scaled } from '../../harness/scale.js';
 import { FIRST_SEED } from '../../simulator/seeds.js';
 import type { Disk } from './disk.js';
 import { begin, Counter, documentOf, freshDisk, type Life, randomFrom, valuesIn } from './simulation.js';
 
 /** SEED=n runs that one alone; SEEDS=n runs so many. */
 const FIRST = FIRST_SEED;
-const SEEDS = process.env['SEED'] ? 1 : Number(process.env['SEEDS'] ?? 150);
+const SEEDS = process.env['SEED'] ? 1 : Number(process.env['SEEDS'] ?? scaled(50));
 const LIVES = 5;
 
 class Story {

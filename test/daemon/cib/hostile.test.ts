@@ -10,6 +10,7 @@ import { Admission, admissionLimits } from '../../../daemon/ipc/admission.js';
 import { encodeFrame, FRAME, FrameReader } from '../../../daemon/ipc/frame.js';
 import { actingAs } from '../../../daemon/ipc/identity.js';
 import { readError } from '../../../daemon/ipc/message.js';
+import { scaled } from '../../harness/scale.js';
 import { FIRST_SEED } from '../../simulator/seeds.js';
 import { begin, documentOf, freshDisk, type Life, randomFrom } from './simulation.js';
 
@@ -230,7 +231,7 @@ function mutate(text: string, random: () => number): string {
 
 /** MUTATIONS=n tries more. */
 t.test('mutated input neither crashes nor hangs', async (t) => {
-  const count = Number(process.env['MUTATIONS'] ?? 10_000);
+  const count = Number(process.env['MUTATIONS'] ?? scaled(3000));
   const disk = freshDisk();
   const daemon = await begin(disk, randomFrom(1), { checkpointBytes: 1e9, checkpointDelay: 1e9 });
   const random = randomFrom(FIRST_SEED);

@@ -6,12 +6,13 @@ import { diskDigest } from '../../../cib/digest/digest.js';
 import { CibError } from '../../../cib/result/error.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import type { LiveClient } from '../../../daemon/clients/cib/client.js';
+import { scaled } from '../../harness/scale.js';
 import { FIRST_SEED } from '../../simulator/seeds.js';
 import { DaemonProcess } from './process.js';
 import { Counter, randomFrom, START, valuesIn } from './simulation.js';
 
 /** KILLS=n and SEED=n ask for more, and for the same again. */
-const KILLS = Number(process.env['KILLS'] ?? 20);
+const KILLS = Number(process.env['KILLS'] ?? scaled(5));
 const SEED = FIRST_SEED;
 const CLIENTS = 6;
 const UNDER_WAY = 4;

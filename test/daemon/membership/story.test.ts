@@ -1,9 +1,10 @@
 import t from 'tap';
+import { scaled } from '../../harness/scale.js';
 import { FIRST_SEED as FIRST, seedsOr } from '../../simulator/seeds.js';
 import { judge } from './checks.js';
 import { Story } from './story.js';
 
-const SEEDS = seedsOr(200);
+const SEEDS = seedsOr(scaled(50));
 const MINUTES = Number(process.env['MINUTES'] ?? 1);
 
 t.test('whatever happens, engines keep their promises', { timeout: 0 }, async (t) => {

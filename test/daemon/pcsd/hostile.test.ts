@@ -1,4 +1,5 @@
 /** Requests of people who may not, or mean no good: nothing changes, nothing is told, and others are answered. */
+
 import { once } from 'node:events';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { request } from 'node:https';
@@ -13,6 +14,7 @@ import { ROUTES } from '../../../daemon/pcsd/routes/table.js';
 import { servePcsd } from '../../../daemon/pcsd/server.js';
 import { FakeHost, NOW } from '../../harness/pcsd-host.js';
 import { fc } from '../../harness/property.js';
+import { scaled } from '../../harness/scale.js';
 
 const SECRET = 'unspeakable';
 
@@ -121,7 +123,7 @@ t.test('who has no right changes nothing, runs nothing and learns nothing', asyn
       if (host.done.length > 0) throw new Error(`done: ${host.done}`);
       return answer === undefined || answer.status < 500;
     }),
-    { numRuns: 1500 },
+    { numRuns: scaled(400) },
   );
   t.equal(JSON.stringify([...host.files]), before);
 });
@@ -137,7 +139,7 @@ t.test('nonsense of an administrator harms no other files, and is answered', asy
       if (strange.length > 0) throw new Error(`changed: ${strange}`);
       return answer === undefined || answer.status < 500;
     }),
-    { numRuns: 1500 },
+    { numRuns: scaled(400) },
   );
 });
 

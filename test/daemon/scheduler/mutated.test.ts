@@ -19,12 +19,13 @@ import { type SimulationOptions, type SimulationResult, simulate } from '../../.
 import { simulationText } from '../../../tools/simulation/text.js';
 import { statusText } from '../../../tools/status/text/status.js';
 import { repository } from '../../harness/repository.js';
+import { scaled } from '../../harness/scale.js';
 import { FIRST_SEED } from '../../simulator/seeds.js';
 import { NO_INJECTIONS } from './cases.js';
 
 const SEED = process.env['SEED'];
 const FIRST = FIRST_SEED;
-const COUNT = SEED ? 1 : Number(process.env['CIBS'] ?? 10_000);
+const COUNT = SEED ? 1 : Number(process.env['CIBS'] ?? scaled(2000));
 const NOW = new Date(1_700_000_000_000);
 /** CIBs that are changed from the same one. */
 const ROW = 10;

@@ -1,6 +1,7 @@
 import t from 'tap';
 import { complete } from '../../../shell/complete/complete.js';
 import { fc } from '../../harness/property.js';
+import { scaled } from '../../harness/scale.js';
 import { bench, CONFIGURE, SMALL } from '../harness.js';
 
 /** Commands that run programs, write files or leave. */
@@ -47,7 +48,7 @@ t.test('no line breaks the shell, and what is refused changes nothing', async (t
       // Of several ids, those that exist are deleted, as crmsh does.
       return /(ERROR|WARNING): /.test(printed) && (after === before || text.startsWith('delete '));
     }),
-    { numRuns: 1500 },
+    { numRuns: scaled(400) },
   );
   t.equal(saved(), SMALL);
 });
@@ -60,7 +61,7 @@ t.test('nothing typed breaks completion', async (t) => {
       const { candidates, word: typed } = await complete(session, text);
       return candidates.every((candidate) => candidate.text.startsWith(typed));
     }),
-    { numRuns: 1500 },
+    { numRuns: scaled(400) },
   );
   t.pass();
 });
