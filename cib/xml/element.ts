@@ -29,6 +29,12 @@ export class Text {
   }
 }
 
+function flatten(attributes: Readonly<Record<string, string>>): string[] {
+  const flat: string[] = [];
+  for (const name of Object.keys(attributes)) flat.push(name, attributes[name] as string);
+  return flat;
+}
+
 export class Element {
   readonly kind = 'element';
   parent: Element | null = null;
@@ -44,7 +50,7 @@ export class Element {
     attributes?: Readonly<Record<string, string>> | string[],
     children?: readonly Node[],
   ) {
-    this.flat = Array.isArray(attributes) ? attributes : attributes ? Object.entries(attributes).flat() : [];
+    this.flat = Array.isArray(attributes) ? attributes : attributes ? flatten(attributes) : [];
     if (children) for (const child of children) this.append(child);
   }
 

@@ -44,15 +44,24 @@ interface Shape {
 const SLASH = '/'.charCodeAt(0);
 
 /** As many shapes are tried for a tag, the one met last first. */
-const SHAPES = 4;
+const SHAPES = 6;
 /** Names and values of a tag, and tags of a document, that are worth a shape. */
 const LONGEST = 80;
 const MOST = 400;
 /** Names and values beyond which looking for each among the others takes long. */
 const CROWD = 400;
 
+/** Characters of a tag beyond which its shape is not kept. */
+const MAX_TAG_LENGTH = 4096;
+
+/** By tag name. They outlive a document, since a daemon parses the same few tags in thousands of small ones. */
+const knownShapes = new Map<string, Shape[]>();
+
+/** A copy that does not keep the parsed text in memory, as a substring would. */
+const interned = (name: string): string => Object.keys({ [name]: 0 })[0] as string;
+
 function shapeOf({ flat }: Element): Shape {
-  const names = flat.filter((_, i) => i % 2 === 0);
+  const names = flat.filter((_, i) => i % 2 === 0).map(interned);
   const attributes = names.map((name) => `${SPACE}+${name.replaceAll('.', '\\.')}=${VALUE('"')}`);
   return {
     flat: names.flatMap((name) => [name, '']),
@@ -61,8 +70,6 @@ function shapeOf({ flat }: Element): Shape {
 }
 
 class Scanner {
-  /** By the name of the tag: a CIB has few, and thousands of each. */
-  private readonly shapes = new Map<string, Shape[]>();
   private learned = 0;
   private at = 0;
   private line = 1;
@@ -107,7 +114,7 @@ class Scanner {
 
   /** The rest of a tag that is like an earlier one. */
   private alike(name: string): Element | undefined {
-    const shapes = this.shapes.get(name);
+    const shapes = knownShapes.get(name);
     if (!shapes) return undefined;
     for (let i = 0; i < shapes.length; i++) {
       const shape = shapes[i] as Shape;
@@ -133,6 +140,7 @@ class Scanner {
 
   private other(name: string): Element | undefined {
     const element = new Element(name);
+    const begin = this.at - name.length;
     for (let found = this.match(ATTRIBUTE); found; found = this.match(ATTRIBUTE)) {
       const attribute = found[1] as string;
       const meant = resolved((found[2] ?? found[3]) as string);
@@ -140,8 +148,9 @@ class Scanner {
       element.flat.push(attribute, meant);
     }
     if (!this.match(END)) return undefined;
-    if (element.flat.length <= LONGEST && this.learned++ < MOST) {
-      this.shapes.set(name, [shapeOf(element), ...(this.shapes.get(name) ?? []).slice(0, SHAPES - 1)]);
+    if (element.flat.length <= LONGEST && this.at - begin <= MAX_TAG_LENGTH && this.learned++ < MOST) {
+      if (knownShapes.size >= MOST) knownShapes.clear();
+      knownShapes.set(interned(name), [shapeOf(element), ...(knownShapes.get(name) ?? []).slice(0, SHAPES - 1)]);
     }
     return element;
   }

@@ -102,7 +102,7 @@ export class StatusSection {
         if (touches(change.patch, [ALERTS])) void read();
         if (!isOfDaemons(change) && touches(change.patch, VALUES)) overwritten(change.client);
       },
-      { parts: [ALERTS, ...VALUES] },
+      { parts: [ALERTS, ...VALUES], skipsRoutine: true },
     );
     client.onClosed(closed);
     await read();

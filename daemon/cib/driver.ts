@@ -291,8 +291,11 @@ export class Driver {
     // A tool that waits for its reply gets it first.
     if (this.touched.size === 1) this.flush();
     const patch = payload.slice(payload.indexOf('\n') + 1);
+    const isRoutine = !configuration && !job.isTakeover && client.startsWith('pacemaker-');
+    const concerned = this.interests.concerned(clients, patch, isRoutine);
+    if (concerned.length === 0) return;
     const head = JSON.stringify({ user, client, isTakeover: job.isTakeover });
     const frame = encodeFrame(FRAME.event, 0, `${head}\n${patch}`);
-    for (const id of this.interests.concerned(clients, patch)) this.client(id)?.event(frame);
+    for (const id of concerned) this.client(id)?.event(frame);
   }
 }

@@ -50,6 +50,10 @@ export class AlertSender {
     this.members = members;
   }
 
+  remoteChanged(node: string, state: string): void {
+    this.tell({ kind: 'node', node, nodeId: 0, state });
+  }
+
   operationEnded(result: ActionResult): void {
     const expected = readKey(result.request.userData)?.expected;
     if (expected === undefined || result.status === 'cancelled') return;

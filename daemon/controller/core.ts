@@ -1,398 +1,481 @@
 import { FEATURE_SET } from '../../cib/document/empty.js';
-import { serialize } from '../../cib/xml/serialize.js';
-import type { Member, MembershipView } from '../clients/membership/membership.js';
-import type { ClusterEvent } from '../host/logging/events.js';
-import type { LogLevel } from '../host/logging/log.js';
-import type { Machine, Tick } from '../host/machine.js';
+import type { Request } from '../../cib/operations/request.js';
+import type { FencingAction } from '../clients/fencer/fencer.js';
+import type { GroupMember, MembershipView } from '../clients/membership/membership.js';
+import { isSameName } from '../clients/membership/registry.js';
+import { InvariantViolation, invariant } from '../host/invariant.js';
+import type { Log } from '../host/logging/log.js';
+import { earliest, type Machine, type Tick } from '../host/machine.js';
 import { PANIC } from '../host/processes/panic.js';
-import { Coordinator } from './coordinator.js';
+import { Dc } from './dc/dc.js';
+import type { DcHost } from './dc/host.js';
 import { Departure } from './departure.js';
-import type { ControllerEffect, ControllerEvent, ControllerMessage, ControllerState } from './effects.js';
+import type { ControllerEffect, ControllerEvent } from './effects.js';
 import { type Candidate, Electorate, elect } from './election.js';
-import { fencingText } from './fencing.js';
+import { FencingLedger, fencingText, isPowerOff } from './fencing-ledger.js';
+import { Join } from './join.js';
+import type { ControllerMessage, DcOrder } from './messages.js';
 import { ClusterNodes, type NodeRecord, tellPresence } from './nodes.js';
 import type { Answer, OperationEvent } from './operations/effects.js';
-import { addHistory, replaceHistory } from './operations/history.js';
-import { OperationEffects } from './operations/local.js';
-import { NodeOperations } from './operations/operations.js';
-import { RemoteNodes } from './operations/remote.js';
+import { HostedResources } from './operations/hosted.js';
+import type { NodeOperations } from './operations/operations.js';
 import { ControllerOptions, type ControllerSetup } from './options.js';
-import { Recall } from './recall.js';
 import { ClientRequests } from './requests.js';
+import { Standing } from './standing.js';
+import { type ControllerState, DC_STATES, TRANSITIONS } from './states.js';
+import { type Authority, isStale } from './term.js';
 import type { GraphAction } from './transition/graph.js';
 
+/** Between a resignation and the election, so that a fault on all nodes causes no election storm. */
+const REELECTION_DELAY_MS = 1000;
+/** How long other nodes are preferred as DC after a resignation. */
+const UNFIT_PERIOD_MS = 60_000;
+
 /**
- * The controller of a node: it looks after the node's resources, agrees with the others on who
- * coordinates the cluster, and does that if it is the one. All it knows comes as events; what it
- * wants done are effects.
+ * The controller of a node. It tracks the other nodes, elects a DC with them, joins that DC and executes its orders.
+ * While it is the DC itself, it passes events on to that role (`dc/`).
  */
-export class Controller implements Machine<ControllerEvent, ControllerEffect> {
+export class Controller implements Machine<ControllerEvent, ControllerEffect>, DcHost, Authority {
   state: ControllerState = 'S_STARTING';
+  now = 0;
+  startedAt = Number.POSITIVE_INFINITY;
+  dcNode: number | undefined;
   readonly nodes: ClusterNodes;
+  readonly ledger: FencingLedger;
   readonly self: NodeRecord;
-  readonly operations: NodeOperations;
-  private readonly local: OperationEffects;
-  private readonly remotes: RemoteNodes;
-  private readonly requests = new ClientRequests(this);
   readonly options: ControllerOptions;
+  readonly about: Readonly<Record<string, string>>;
+  readonly time: () => number;
   private effects: ControllerEffect[] = [];
-  private now = 0;
-  private startedAt: number | undefined;
   private view: MembershipView;
+  private dc: Dc | undefined;
+  private readonly resources: HostedResources;
+  private readonly standing: Standing;
   private readonly electorate = new Electorate();
-  private coordinator: Coordinator | undefined;
-  private dc: number | undefined;
-  /** The coordinator that has taken this node in. */
-  private follows: string | undefined;
-  private flushes = 0;
-  private readonly departure: Departure;
-  private readonly recall: Recall;
+  private readonly requests = new ClientRequests(this);
+  private readonly join = new Join(this);
+  private readonly departure = new Departure(this);
+  /** This node may be running resources, or has executed an action for a quorate partition. */
+  private hasServed: boolean;
+  /** No controller has arrived since this node last joined a DC. */
+  private isGroupUnmixed = false;
+  private quorumChangedAt = 0;
+  private electAt: number | undefined;
+  private unfitUntil = 0;
 
   constructor(private readonly setup: ControllerSetup) {
-    const { self, time, loads } = setup;
+    const { self, time, loads, configured } = setup;
+    this.time = time;
+    this.about = setup.about ?? {};
+    this.hasServed = setup.isRespawned ?? false;
     this.options = new ControllerOptions(loads);
-    this.nodes = new ClusterNodes(time);
+    this.nodes = new ClusterNodes(configured, time);
+    this.ledger = new FencingLedger(this.nodes);
+    this.standing = new Standing(this.nodes, this.ledger);
     this.view = { sequence: 0, members: [self], quorate: false };
     this.nodes.see(this.view);
     this.self = this.nodes.get(self.id) as NodeRecord;
-    this.operations = new NodeOperations({ id: String(self.id), name: self.name }, false, time);
-    const answer = (told: Answer) => this.answer(told);
-    let writes = FIRST_WRITE;
-    const nextWrite = () => writes++;
-    this.local = new OperationEffects(this.operations, this.emit, answer, nextWrite);
-    this.remotes = new RemoteNodes(this, time, answer, nextWrite);
-    const { nodes, options, operations, remotes, emit, enter } = this;
-    this.departure = new Departure({
-      ...{ nodes, self: this.self, options, operations, emit, enter, time },
-      isQuorate: () => this.isQuorate(),
-      role: () => (this.coordinator ? 'coordinator' : this.follows === undefined ? undefined : 'follower'),
-    });
-    this.recall = new Recall({
-      ...{ self: self.id, emit, nextWrite },
-      history: () => [
-        ...replaceHistory(operations.history(), options.keepsLocks),
-        ...remotes.histories().map(addHistory),
-      ],
-      completed: () => this.coordinator?.cibReplaced(),
-    });
+    this.resources = new HostedResources(self, this.options, this.emit, time, (answer) => this.answer(answer));
   }
 
-  /** Name of the node that coordinates the cluster. */
   get dcName(): string | undefined {
-    return this.dc === undefined ? undefined : this.nodes.get(this.dc)?.name;
+    return this.dcNode === undefined ? undefined : this.nodes.get(this.dcNode)?.name;
   }
 
-  step(event: ControllerEvent | Tick, now: number): readonly ControllerEffect[] {
-    this.now = now;
-    this.startedAt ??= now;
-    this.effects = [];
-    this.take(event);
-    return this.effects;
+  get ownTerm(): string | undefined {
+    return this.dc?.term;
+  }
+
+  get followedTerm(): string | undefined {
+    return this.join.term;
+  }
+
+  get operations(): NodeOperations {
+    return this.resources.local.operations;
   }
 
   get deadline(): number | undefined {
-    const due = [this.departure.deadline, this.coordinator?.deadline].filter((at) => at !== undefined);
-    return due.length > 0 ? Math.min(...due) : undefined;
-  }
-
-  private take(event: ControllerEvent | Tick): void {
-    const { coordinator, now } = this;
-    switch (event.kind) {
-      case 'tick':
-        this.departure.tick(now);
-        coordinator?.tick();
-        return;
-      case 'view':
-        this.takeView(event.view);
-        return;
-      case 'group':
-        this.takeGroup(event);
-        return;
-      case 'message':
-        this.receive(event.message, event.from);
-        return;
-      case 'options':
-        this.options.update(event.options);
-        return;
-      case 'cib':
-        coordinator?.observe(event.patch);
-        return;
-      case 'cib-replaced':
-        if (coordinator) this.recall.begin(this.electorate.nodes);
-        coordinator?.cibReplaced();
-        return;
-      case 'written':
-        if (![this.local, this.remotes, this.recall].some((writer) => writer.written(event.id, event.error)))
-          coordinator?.written(event.id, event.error);
-        return;
-      case 'flushed':
-        if (--this.flushes === 0) this.join();
-        return;
-      case 'client':
-        this.requests.ask(event.id, event.request, event.remote);
-        return;
-      case 'queried':
-        coordinator?.queried(event.id);
-        return;
-      case 'scheduled':
-        coordinator?.scheduled(event.id, event.graph, event.inputFile);
-        return;
-      case 'unscheduled':
-        coordinator?.unscheduled(event.id, event.error);
-        return;
-      case 'fenced':
-        coordinator?.fenced(event.id, event.result);
-        return;
-      case 'fencing':
-        this.takeFencing(event.action);
-        return;
-      case 'fencer-lost':
-        coordinator?.fencerLost();
-        return;
-      case 'operation':
-        this.operate(event.event, event.node);
-        return;
-      case 'remote-leaves':
-        this.remotes.leave(event.node);
-        return;
-      case 'shutdown':
-        this.leave();
-    }
-  }
-
-  readonly emit = (effect: ControllerEffect): void => void this.effects.push(effect);
-
-  private log(level: LogLevel, text: string, event?: ClusterEvent): void {
-    this.emit({ kind: 'log', level, text, event });
-  }
-
-  private send(message: ControllerMessage): void {
-    this.emit({ kind: 'send', message });
-  }
-
-  private enter = (state: ControllerState, input: string): void => {
-    if (state === this.state) return;
-    this.log('notice', `State transition ${this.state} -> ${state} | input=${input}`);
-    this.state = state;
-  };
-
-  private takeView(view: MembershipView): void {
-    const { quorate, sequence } = this.view;
-    this.view = view;
-    // This node has been known from the start, but nobody was told.
-    const changed = [...(sequence === 0 ? [this.self] : []), ...this.nodes.see(view)];
-    for (const node of changed) this.emit(tellPresence(node));
-    this.coordinator?.nodesChanged(changed, []);
-    if (quorate !== view.quorate) {
-      this.log('notice', `Quorum ${view.quorate ? 'acquired' : 'lost'}`, { kind: 'quorum', quorate: view.quorate });
-      this.coordinator?.quorumChanged();
-      const hasWatchdog = this.setup.about?.['have-watchdog'] === 'true';
-      if (hasWatchdog && !view.quorate && this.options.fencesWithoutQuorum) this.emit({ kind: 'exit', status: PANIC });
-    }
-  }
-
-  /** The group has changed: all its members say anew who they are, and agree on a coordinator. */
-  private takeGroup({ members, left }: Extract<ControllerEvent, { kind: 'group' }>): void {
-    const group = this.electorate.begin(members);
-    const gone = this.nodes.vanish(left);
-    for (const { name } of gone) this.log('info', `Node ${name} is no longer a peer`);
-    const come = this.nodes.appear(members);
-    this.coordinator?.nodesChanged([...come, ...gone], gone, come);
-    for (const { node } of left) this.recall.excuse(node);
-    if (this.state === 'S_STARTING') {
-      this.log('notice', 'Pacemaker controller successfully started and accepting connections');
-      this.enter('S_PENDING', 'I_PENDING');
-    }
-    if (gone.some(({ id }) => id === this.dc)) {
-      this.log('notice', `Our peer on the DC (${this.dcName}) is dead`);
-      // If it is back already, it has to take this node in anew
-      [this.dc, this.follows] = [undefined, undefined];
-      this.enter('S_ELECTION', 'I_ELECTION');
-    }
-    this.send({ kind: 'hello', group, candidate: this.candidate });
-  }
-
-  private get candidate(): Candidate {
-    return {
-      node: this.self.id,
-      name: this.self.name,
-      featureSet: this.setup.featureSet ?? FEATURE_SET,
-      uptime: this.now - (this.startedAt ?? this.now),
-      coordinates: this.coordinator?.name,
-      follows: this.follows,
-      isLeaving: this.departure.isLeaving,
-    };
-  }
-
-  private receive(message: ControllerMessage, from: number): void {
-    switch (message.kind) {
-      case 'hello':
-        this.settle(this.electorate.hear(message.group, from, message.candidate) ?? []);
-        return;
-      case 'join':
-        if (message.to === this.self.id) this.coordinator?.join(from, message.history);
-        return;
-      case 'invite':
-        if (message.to === this.self.id && from === this.dc) this.join();
-        return;
-      case 'welcome':
-        if (from === this.dc && message.nodes.includes(this.self.id)) this.beWelcomed(message.coordinator);
-        return;
-      case 'recall':
-      case 'recalled':
-        this.recall.receive(message, from);
-        return;
-      case 'maintenance':
-        this.remotes.maintain(message.node, message.isOn);
-        return;
-      case 'ask':
-        // One that stood still may go on with its transition before it hears that this node has been elsewhere.
-        if (message.to === this.self.id && from === this.dc) this.begin(message.action, message.key);
-        return;
-      case 'answer':
-        if (message.to === this.self.id) this.coordinator?.answer(message.answer);
-        return;
-      case 'request':
-        if (message.to === this.self.id) this.requests.perform(message.request, from, message.id);
-        return;
-      case 'response':
-        if (message.to === this.self.id) this.emit({ kind: 'reply', id: message.id, outcome: message.outcome });
-        return;
-      case 'leave':
-        if (this.coordinator) this.departure.letGo(from);
-        return;
-      case 'stop': {
-        const node = this.nodes.get(message.node);
-        if (node) node.expected = 'down';
-        if (node === this.self) this.departure.stop();
-      }
-    }
-  }
-
-  /** Everybody has spoken: all controllers come to the same end here. */
-  private settle(candidates: readonly Candidate[]): void {
-    const chosen = elect(candidates);
-    if (!chosen) return;
-    const isNew = chosen.node !== this.dc;
-    this.dc = chosen.node;
-    if (chosen.node === this.self.id) {
-      if (!this.coordinator) this.takeOver();
-      const others = candidates.filter(({ node }) => node !== this.self.id);
-      const strangers = others.filter(({ follows }) => follows === undefined || follows !== chosen.coordinates);
-      const awaited = strangers.map(({ node }) => node);
-      this.coordinator?.await(awaited);
-      return;
-    }
-    if (this.coordinator) {
-      this.log('notice', `Another DC detected: ${chosen.name}`);
-      this.coordinator = undefined;
-    }
-    if (isNew) this.log('info', `Set DC to ${chosen.name} (${chosen.featureSet})`);
-    // As this node has told it: the coordinator counts by that, whatever came meanwhile
-    const told = candidates.find(({ node }) => node === this.self.id)?.follows;
-    if (told !== undefined && told === chosen.coordinates) return;
-    this.follows = undefined;
-    this.enter('S_PENDING', 'I_JOIN_OFFER');
-    this.flushes++;
-    this.emit({ kind: 'flush' });
-  }
-
-  /** After what this node wrote. It is awaited even if a welcome to the group as it was has come meanwhile. */
-  private join(): void {
-    if (this.dc === undefined || (this.state !== 'S_PENDING' && this.state !== 'S_NOT_DC')) return;
-    this.send({ kind: 'join', to: this.dc, history: serialize(this.operations.tell()) });
-  }
-
-  private takeOver(): void {
-    this.follows = undefined;
-    this.enter('S_ELECTION', 'I_ELECTION');
-    const { nodes, self, options, setup } = this;
-    this.coordinator = new Coordinator(setup.uuid(), {
-      ...{ nodes, self, options, emit: this.emit, enter: this.enter, time: setup.time, about: setup.about ?? {} },
-      ask: (node, action, key) => this.ask(node, action, key),
-      history: () => this.operations.tell(),
-      isQuorate: () => this.isQuorate(),
-      unseen: () => this.unseen,
-      startEnds: () => (this.unseen.length > 0 ? (this.startedAt ?? 0) + this.options.startPatience : undefined),
-      now: () => this.now,
-      isRecalling: () => this.recall.isUnderWay,
-      stop: () => this.departure.stop(),
-    });
-    this.enter('S_INTEGRATION', 'I_ELECTION_DC');
-    this.coordinator.takeOver();
-    this.departure.ask();
-  }
-
-  private get unseen(): readonly Member[] {
-    return this.setup.configured.filter((node) => !this.nodes.isAccountedFor(node));
-  }
-
-  private beWelcomed(coordinator: string): void {
-    this.operate({ kind: 'admitted' });
-    const update = { node: this.self.name, name: '#feature-set', value: this.candidate.featureSet };
-    this.emit({ kind: 'attributes', updates: [update] });
-    if (this.dc === this.self.id) return;
-    this.follows = coordinator;
-    this.enter('S_NOT_DC', 'I_NOT_DC');
-    this.departure.ask();
-  }
-
-  private ask(node: NodeRecord, action: GraphAction, key: string): void {
-    if (node === this.self) this.begin(action, key);
-    else {
-      this.log('notice', `Asking ${node.name} to execute ${action.key} on ${action.node?.name}`);
-      this.send({ kind: 'ask', to: node.id, action, key });
-    }
-  }
-
-  private begin(action: GraphAction, key: string): void {
-    this.operate({ kind: 'asked', action, key }, action.router === undefined ? undefined : action.node?.name);
-  }
-
-  /** @param remote node behind this one */
-  operate(event: OperationEvent, remote?: string): void {
-    if (remote !== undefined) {
-      this.remotes.step(remote, event);
-      return;
-    }
-    this.remotes.watch(event);
-    this.local.step(event);
-    this.departure.exitIfQuiet();
-  }
-
-  private answer(answer: Answer): void {
-    if (this.requests.answered(answer)) return;
-    // Whoever wants a start from a node that is leaving does not know that: the request was lost
-    if (answer.refused !== undefined) this.departure.ask();
-    if (this.coordinator) this.coordinator.answer(answer);
-    else if (this.dc !== undefined) this.send({ kind: 'answer', to: this.dc, answer });
-  }
-
-  private takeFencing(action: Extract<ControllerEvent, { kind: 'fencing' }>['action']): void {
-    const { target, delegate, origin, state } = action;
-    this.log('notice', fencingText(action));
-    const isDown = state === 'success' && action.action !== 'on';
-    if (isDown && target === this.self.name) {
-      this.log('error', `We were allegedly just fenced by ${delegate ?? 'the cluster'} for ${origin}!`);
-      this.emit({ kind: 'exit', status: this.options.statusOfFenced });
-      return;
-    }
-    const node = this.nodes.byName(target);
-    // Whoever coordinates next must know that it need not be fenced again
-    if (isDown && node) Object.assign(node, { join: 'down', expected: 'down' });
-    this.coordinator?.fencingTold(action);
-    if (isDown) this.remotes.fenced(target);
+    return earliest(this.departure.deadline, this.join.deadline, this.dc?.deadline, this.electAt);
   }
 
   isQuorate(): boolean {
     return this.view.quorate;
   }
 
-  /** This node is to stop: first its resources are moved away, as the coordinator decides. */
+  readonly emit = (effect: ControllerEffect): void => void this.effects.push(effect);
+  readonly log: Log = (level, text, event) => this.emit({ kind: 'log', level, text, event });
+
+  private send(message: ControllerMessage): void {
+    this.emit({ kind: 'send', message });
+  }
+
+  enter(state: ControllerState, input: string): void {
+    if (state === this.state) return;
+    invariant(TRANSITIONS[this.state].includes(state), () => `${this.state} -> ${state} is a legal transition`);
+    this.log('notice', `State transition ${this.state} -> ${state} | input=${input}`);
+    this.state = state;
+  }
+
+  step(event: ControllerEvent | Tick, now: number): readonly ControllerEffect[] {
+    this.now = now;
+    this.startedAt = Math.min(this.startedAt, now);
+    this.effects = [];
+    try {
+      if (event.kind === 'tick') this.tick();
+      else if (!isStale(event, this)) this.take(event);
+      this.dc?.proceed();
+    } catch (error) {
+      // A new term rebuilds all of the DC's state, and unlike an exit it gets no node fenced.
+      if (!(error instanceof InvariantViolation) || !this.dc) throw error;
+      this.resign(error.message);
+    }
+    this.join.proceed();
+    this.departure.proceed();
+    this.check();
+    return this.effects;
+  }
+
+  private check(): void {
+    const isDc = this.dc !== undefined;
+    invariant(isDc === DC_STATES.has(this.state), 'the DC role exists exactly in the DC states');
+    invariant(!isDc || this.dcNode === this.self.id, 'only the elected node acts as DC');
+    invariant(this.state !== 'S_NOT_DC' || this.join.term !== undefined, 'a joined node follows a term');
+    this.nodes.check();
+  }
+
+  private tick(): void {
+    this.dc?.tick();
+    if (this.now < (this.electAt ?? Infinity)) return;
+    this.electAt = undefined;
+    this.send({ kind: 'elect' });
+  }
+
+  private take(event: ControllerEvent): void {
+    switch (event.kind) {
+      case 'view':
+        this.takeView(event.view);
+        return;
+      case 'group':
+        this.takeGroup(event.members, event.left);
+        return;
+      case 'message':
+        this.receive(event.message, event.from);
+        return;
+      case 'nodes':
+        if (this.nodes.configure(event.nodes)) this.dc?.nodesChanged(this.nodes.all());
+        return;
+      case 'options':
+        this.options.update(event.options);
+        return;
+      case 'cib':
+        this.dc?.observe(event.patch);
+        return;
+      case 'cib-replaced':
+        if (event.isMerge) this.standing.adoptedCib();
+        this.join.invalidate();
+        this.dc?.cibReplaced();
+        return;
+      case 'written':
+        if (event.id !== undefined) this.resources.written(event.id, event.error);
+        if (event.error) this.join.writeFailed(event.error);
+        return;
+      case 'flushed':
+        this.join.flushed(event.id);
+        return;
+      case 'client':
+        this.requests.ask(event.id, event.request, event.remote);
+        return;
+      case 'fencing':
+        this.log('notice', fencingText(event.action));
+        this.noteFencing(event.action);
+        return;
+      case 'fencing-pending':
+        this.ledger.setPending(event.actions);
+        return;
+      case 'operation':
+        this.operate(event.event, event.node);
+        return;
+      case 'remote-leaves':
+        this.resources.remotes.leave(event.node);
+        return;
+      case 'shutdown':
+        this.leave();
+        return;
+      default:
+        this.dc?.takeReply(event);
+    }
+  }
+
+  private takeView(view: MembershipView): void {
+    const { quorate, sequence } = this.view;
+    this.view = view;
+    // This node has been known from the start, but that was not logged.
+    const changed = [...(sequence === 0 ? [this.self] : []), ...this.nodes.see(view)];
+    for (const node of changed) this.emit(tellPresence(node));
+    this.dc?.nodesChanged(changed);
+    if (quorate === view.quorate) return;
+    this.log('notice', `Quorum ${view.quorate ? 'acquired' : 'lost'}`, { kind: 'quorum', quorate: view.quorate });
+    this.quorumChangedAt = this.now;
+    this.dc?.quorumChanged(this.now);
+    if (view.quorate) return;
+    this.standing.enteredMinority();
+    if (this.about['have-watchdog'] === 'true' && this.options.fencesWithoutQuorum)
+      this.emit({ kind: 'exit', status: PANIC });
+  }
+
+  private takeGroup(members: readonly GroupMember[], leavers: readonly GroupMember[]): void {
+    const left = this.nodes.vanish(leavers);
+    const joined = this.nodes.appear(members);
+    // A node that was frozen sees the others leave and return in one change, and never a loss of quorum.
+    if (left.length * 2 > this.electorate.size) this.standing.enteredMinority();
+    if (joined.length > 0) this.isGroupUnmixed = false;
+    for (const node of left) {
+      this.log('info', `Node ${node.name} is no longer a peer`);
+      this.requests.lose(node);
+    }
+    this.dc?.controllersChanged(joined, left);
+    if (this.state === 'S_STARTING') {
+      this.log('notice', 'Pacemaker controller successfully started and accepting connections');
+      this.enter('S_PENDING', 'I_PENDING');
+    }
+    if (left.some(({ id }) => id === this.dcNode)) {
+      this.log('notice', `Our peer on the DC (${this.dcName}) is dead`);
+      this.endTerm('S_ELECTION', 'I_ELECTION');
+    }
+    this.beginElection(members);
+  }
+
+  private beginElection(members?: readonly GroupMember[]): void {
+    const candidate: Candidate = {
+      node: this.self.id,
+      name: this.self.name,
+      featureSet: this.featureSet,
+      uptime: this.now - this.startedAt,
+      term: this.ownTerm ?? this.join.lastTerm,
+      isDc: this.dc !== undefined,
+      isEstablished: this.standing.isEstablished,
+      hasServed: this.hasServed,
+      isLeaving: this.departure.isLeaving,
+      isUnfit: this.state === 'S_STOPPING' || this.now < this.unfitUntil,
+    };
+    this.send({ kind: 'hello', group: this.electorate.begin(members), candidate });
+  }
+
+  private get featureSet(): string {
+    return this.setup.featureSet ?? FEATURE_SET;
+  }
+
+  /** All controllers get here with the same candidates, at the same place in the message order. */
+  private finishElection(candidates: readonly Candidate[]): void {
+    const winner = elect(candidates);
+    if (!winner || this.state === 'S_STOPPING') return;
+    for (const { node, hasServed } of candidates) if (hasServed) this.expectMember(node);
+    if (winner.node === this.self.id) {
+      if (this.dc) this.dc.reelected(candidates);
+      else this.takeOver(candidates);
+    } else if (winner.node !== this.dcNode) {
+      if (this.dc) this.log('notice', `Another DC detected: ${winner.name}`);
+      this.log('info', `Set DC to ${winner.name} (${winner.featureSet})`);
+      this.endTerm('S_PENDING', 'I_JOIN_OFFER');
+      this.dcNode = winner.node;
+    }
+  }
+
+  private takeOver(candidates: readonly Candidate[]): void {
+    this.endTerm('S_ELECTION', 'I_ELECTION');
+    const continuing = candidates.filter(({ term }) => this.isGroupUnmixed && term === this.join.lastTerm);
+    this.dcNode = this.self.id;
+    this.emit({ kind: 'watch-status', isOn: true });
+    this.dc = new Dc(
+      this.setup.uuid(),
+      this,
+      continuing.map(({ node }) => node),
+    );
+    this.enter('S_INTEGRATION', 'I_ELECTION_DC');
+    this.log('info', 'Taking over DC status for this partition');
+    if (!this.standing.isEstablished && this.isQuorate()) this.dc.quorumChanged(this.quorumChangedAt);
+  }
+
+  /** Stop acting for the current DC, be it this node or another. */
+  private endTerm(state: ControllerState, input: string): void {
+    if (this.dc) this.emit({ kind: 'watch-status', isOn: false });
+    this.dc = undefined;
+    this.dcNode = undefined;
+    this.join.abandon();
+    this.resources.dropUnbegun();
+    if (this.state !== 'S_STOPPING') this.enter(state, input);
+  }
+
+  resign(reason: string): void {
+    this.log('error', `Resigning as DC: ${reason}`);
+    this.endTerm('S_ELECTION', 'I_ELECTION');
+    this.isGroupUnmixed = false;
+    this.unfitUntil = this.now + UNFIT_PERIOD_MS;
+    this.electAt = this.now + REELECTION_DELAY_MS;
+  }
+
+  private receive(message: ControllerMessage, from: number): void {
+    const sender = this.nodes.get(from);
+    if (!sender?.online) return;
+    switch (message.kind) {
+      case 'hello':
+        this.finishElection(this.electorate.hear(message.group, from, message.candidate) ?? []);
+        return;
+      case 'elect':
+        this.beginElection();
+        return;
+      case 'synced':
+        this.admit(sender);
+        this.dc?.synced(from, message.term, message.round);
+        return;
+      case 'rejoin':
+        if (sender.controller === 'expelled') sender.controller = 'joining';
+        this.dc?.resync(from);
+        return;
+      case 'exiting':
+        sender.controller = 'exiting';
+        if (message.isClean) sender.expected = 'down';
+        this.dc?.nodesChanged([sender]);
+        return;
+      case 'answer':
+        this.dc?.answer(message.answer);
+        return;
+      case 'remote-state':
+        this.nodes.registry.addRemote(message.node);
+        if (message.state !== 'lost') this.ledger.clear(message.node);
+        if (message.state !== 'connecting' && (this.dc || sender === this.self))
+          this.emit({ kind: 'remote-alert', node: message.node, state: message.state });
+        return;
+      case 'migration-obsolete':
+        this.resources.dropMigration(message.resource, message.target);
+        return;
+      case 'request':
+        if (message.to === this.self.id) this.requests.perform(message.request, from, message.id);
+        return;
+      case 'response':
+        if (message.to === this.self.id) this.requests.responded(message.id, message.outcome);
+        return;
+      case 'load':
+        this.setup.loads?.tell(sender.name, message.load);
+        return;
+      default:
+        this.obey(message, message.term);
+    }
+  }
+
+  /** A node that has not joined this partition yet may be running resources all the same. */
+  private expectMember(id: number): void {
+    const node = this.nodes.get(id);
+    if (node?.controller !== 'joining') return;
+    node.expected = 'member';
+    this.ledger.clear(String(id));
+  }
+
+  private admit(node: NodeRecord): void {
+    if (node.controller !== 'joining') return;
+    this.expectMember(node.id);
+    this.ledger.voidPending(node.name);
+    node.controller = 'joined';
+  }
+
+  private obey(order: DcOrder, term: string): void {
+    const { id } = this.self;
+    switch (order.kind) {
+      case 'sync':
+        if (!order.nodes.includes(id)) return;
+        if (term !== this.join.term) this.resources.dropUnbegun();
+        // With record-pending=false, only a rewrite shows a new DC the actions that are running.
+        if (order.rewrite.includes(id) || !this.resources.isQuiet) this.join.invalidate();
+        this.join.begin(term, order.round);
+        return;
+      case 'welcome':
+        if (order.nodes.includes(id)) this.finishJoin();
+        return;
+      case 'ask':
+        if (order.to === id) this.execute(order.action, order.key);
+        return;
+      case 'fenced':
+        this.noteFencing(order.action);
+        return;
+      case 'maintenance':
+        this.resources.remotes.maintain(order.node, order.isOn);
+        return;
+      case 'stop':
+        if (order.node === id) this.stop(true);
+    }
+  }
+
+  private finishJoin(): void {
+    this.standing.joined(this.isQuorate());
+    this.isGroupUnmixed = true;
+    this.emit({
+      kind: 'attributes',
+      updates: [{ node: this.self.name, name: '#feature-set', value: this.featureSet }],
+    });
+    if (!this.dc) this.enter('S_NOT_DC', 'I_NOT_DC');
+    this.departure.request();
+  }
+
+  history(): readonly Request[] {
+    return this.resources.history();
+  }
+
+  isBusyForOtherTerm(term: string): boolean {
+    return this.resources.isBusyForOtherTerm(term);
+  }
+
+  execute(action: GraphAction, key: string): void {
+    this.hasServed ||= this.isQuorate() || action.task !== 'monitor';
+    this.operate({ kind: 'asked', action, key }, action.router === undefined ? undefined : action.node?.name);
+  }
+
+  /** @param remote node behind this one */
+  operate(event: OperationEvent, remote?: string): void {
+    this.resources.operate(event, remote);
+  }
+
+  private answer(answer: Answer): void {
+    if (this.requests.answered(answer)) return;
+    if (this.dc) this.dc.answer(answer);
+    else this.send({ kind: 'answer', answer });
+  }
+
+  noteFencing(action: FencingAction): void {
+    if (!this.ledger.end(action) || !isPowerOff(action)) return;
+    if (isSameName(action.target, this.self.name)) {
+      this.reactToOwnFencing(action);
+      return;
+    }
+    const node = this.ledger.markFenced(action.target);
+    if (!node) return;
+    this.dc?.nodeFenced(node, action);
+    this.resources.remotes.fenced(node.name);
+  }
+
+  private reactToOwnFencing({ action, delegate, origin }: FencingAction): void {
+    // A host can boot before its reboot is confirmed. Having run nothing, it is as safe as one that boots afterwards.
+    if (action === 'reboot' && !this.hasServed) {
+      this.log('notice', 'This node has restarted since it was fenced; joining the cluster');
+      this.send({ kind: 'rejoin' });
+      return;
+    }
+    this.log('error', `We were allegedly just fenced by ${delegate ?? 'the cluster'} for ${origin}!`);
+    this.emit({ kind: 'exit', status: this.options.statusOfFenced });
+  }
+
+  /** Shut down, after the DC has moved this node's resources away. */
   leave(): void {
-    this.departure.begin(this.now);
+    this.departure.begin();
+    const hasJoined = this.join.lastTerm !== undefined;
+    // Without quorum a new cluster's CIB lists no nodes, so the scheduler would shut none down.
+    const needsDc = this.hasServed || this.operations.hasHistory || (hasJoined && this.isQuorate());
+    if (needsDc) this.departure.request();
+    else this.stop(hasJoined);
+  }
+
+  stop(isClean: boolean): void {
+    if (this.state === 'S_STOPPING') return;
+    this.endTerm('S_STOPPING', 'I_STOP');
+    this.departure.stop(isClean);
   }
 }
-
-/** Numbers of writes below belong to the coordinator. */
-const FIRST_WRITE = 1000;

@@ -1,82 +1,66 @@
-import type { LogLevel } from '../host/logging/log.js';
-import type { ControllerMessage } from './effects.js';
-import type { CoordinatorHost } from './host.js';
+import { earliest } from '../host/machine.js';
+import type { DcHost } from './dc/host.js';
 import type { NodeOperations } from './operations/operations.js';
 
-interface DepartureHost
-  extends Pick<CoordinatorHost, 'nodes' | 'self' | 'options' | 'emit' | 'enter' | 'time' | 'isQuorate'> {
+/** The request is a transient attribute, which is lost if all attribute managers restart. */
+const REQUEST_INTERVAL_MS = 10_000;
+
+interface DepartureHost extends Pick<DcHost, 'self' | 'options' | 'emit' | 'log' | 'time' | 'now'> {
   readonly operations: NodeOperations;
-  /** This node's part in the cluster; undefined while it has none. */
-  role(): 'coordinator' | 'follower' | undefined;
 }
 
-/** How a node leaves the cluster: it asks the coordinator, has its resources moved away, and is told to stop. */
+/** A node's shutdown: it sets its `shutdown` attribute, the DC moves its resources away and tells it to stop. */
 export class Departure {
-  isLeaving = false;
-  /** When this node stops whether it is ready or not, on the monotonic clock. */
-  deadline: number | undefined;
+  private requestedAt: number | undefined;
+  private repeatAt: number | undefined;
+  /** When this node exits although resources may be running (`shutdown-escalation`). */
+  private escalateAt: number | undefined;
   private isStopping = false;
 
   constructor(private readonly host: DepartureHost) {}
 
-  private log(level: LogLevel, text: string): void {
-    this.host.emit({ kind: 'log', level, text });
+  get isLeaving(): boolean {
+    return this.requestedAt !== undefined;
   }
 
-  private send(message: ControllerMessage): void {
-    this.host.emit({ kind: 'send', message });
+  get deadline(): number | undefined {
+    return earliest(this.repeatAt, this.escalateAt);
   }
 
-  begin(now: number): void {
+  begin(): void {
     if (this.isLeaving) return;
-    const { operations, options } = this.host;
-    this.isLeaving = true;
+    const { operations, options, log, now } = this.host;
+    this.requestedAt = this.host.time();
     operations.isStopping = true;
-    this.log('notice', `Shutting down cluster resource manager | limit=${options.shutdownPatience}ms`);
-    this.deadline = now + options.shutdownPatience;
-    this.ask();
+    log('notice', `Shutting down cluster resource manager | limit=${options.shutdownPatience}ms`);
+    this.escalateAt = now + options.shutdownPatience;
   }
 
-  /** If this node is leaving, tell the coordinator: it may be another one by now, or not have heard. */
-  ask(): void {
-    if (!this.isLeaving) return;
-    const { operations, self } = this.host;
-    const role = this.host.role();
-    // Without a quorum the CIB of a new cluster does not know its nodes, and the scheduler lets none of them go.
-    if (role === 'coordinator' && (this.host.isQuorate() || operations.hasHistory)) this.letGo(self.id);
-    else if (role === 'follower') this.send({ kind: 'leave' });
-    // Resources may run here: who is elected is asked.
-    else if (!operations.hasHistory) this.stop();
+  /** Set the attribute, if this node is leaving. Its value never changes, so a repetition starts no transition. */
+  request(): void {
+    if (!this.isLeaving || this.isStopping) return;
+    const { self, emit, now } = this.host;
+    this.repeatAt = now + REQUEST_INTERVAL_MS;
+    emit({ kind: 'attributes', updates: [{ name: 'shutdown', value: String(this.requestedAt), node: self.name }] });
   }
 
-  /** For the coordinator: the scheduler empties a node that has this attribute, and then has it stop. */
-  letGo(id: number): void {
-    const node = this.host.nodes.get(id)?.name;
-    if (node === undefined) return;
-    this.log('info', `Creating shutdown request for ${node}`);
-    this.host.emit({ kind: 'attributes', updates: [{ name: 'shutdown', value: String(this.host.time()), node }] });
-  }
-
-  /** Nothing keeps this node in the cluster any more. */
-  stop(): void {
-    if (this.isStopping) return;
+  /** @param isClean the node need not be fenced afterwards */
+  stop(isClean: boolean): void {
     this.isStopping = true;
-    if (this.host.role() === 'coordinator') this.send({ kind: 'stop', node: this.host.self.id });
-    this.host.enter('S_STOPPING', 'I_STOP');
-    this.exitIfQuiet();
+    this.repeatAt = undefined;
+    this.host.emit({ kind: 'send', message: { kind: 'exiting', isClean } });
   }
 
-  /** A node that stops waits for the actions that it has begun. */
-  exitIfQuiet(): void {
-    if (!this.isStopping || !this.host.operations.isQuiet) return;
-    this.log('notice', 'Shutdown complete');
-    this.host.emit({ kind: 'exit', status: 0 });
-  }
-
-  tick(now: number): void {
-    if (this.deadline === undefined || now < this.deadline) return;
-    this.deadline = undefined;
-    this.log('error', 'Could not shut down in time: resources may be left running');
-    this.host.emit({ kind: 'exit', status: 1 });
+  /** Called after every event. A stopping node waits for the actions that it has begun. */
+  proceed(): void {
+    const { operations, emit, log, now } = this.host;
+    if (this.isStopping && operations.isQuiet) {
+      log('notice', 'Shutdown complete');
+      emit({ kind: 'exit', status: 0 });
+    } else if (now >= (this.escalateAt ?? Infinity)) {
+      this.escalateAt = undefined;
+      log('error', 'Could not shut down in time: resources may be left running');
+      emit({ kind: 'exit', status: 1 });
+    } else if (now >= (this.repeatAt ?? Infinity)) this.request();
   }
 }

@@ -1,4 +1,5 @@
 import { PACEMAKER_VERSION, PRODUCT_BUILD } from '../../cib/document/product.js';
+import type { Request } from '../../cib/operations/request.js';
 import { configuredOptions } from '../../cib/options/read.js';
 import { CibError } from '../../cib/result/error.js';
 import { Element } from '../../cib/xml/element.js';
@@ -18,9 +19,13 @@ import { FATAL } from '../host/processes/panic.js';
 import type { Clock } from '../host/time/clock.js';
 import type { Caller, Service } from '../ipc/service.js';
 import { AlertSender } from './alerts.js';
+import { AttributeQueue } from './attribute-queue.js';
+import { readConfiguredNodes } from './configured-nodes.js';
 import { Controller } from './core.js';
-import type { ControllerEffect, ControllerEvent, ControllerMessage } from './effects.js';
+import type { AttributeEffect, ControllerEffect, ControllerEvent, Ticket } from './effects.js';
+import { FencerLink } from './fencer-link.js';
 import { loadOf, type NodeLoad, NodeLoads } from './load.js';
+import type { ControllerMessage } from './messages.js';
 import { HEEDED } from './options.js';
 import { isOverwriting } from './overwritten.js';
 import { CibProgress } from './progress.js';
@@ -46,6 +51,8 @@ export interface ControllerHost {
   readonly processors?: () => { readonly average: number; readonly cores: number };
   /** Actions that this node takes at a time, whatever the cluster's option says; 0 is as that says. */
   readonly actionLimit?: number;
+  /** The launcher has started this controller after another one failed. */
+  readonly isRespawned?: boolean;
   /** End the process. */
   exit(status: number): void;
 }
@@ -55,6 +62,8 @@ const toError = (error: unknown): CibError => {
   throw error;
 };
 
+const ticketOf = ({ term, id }: Ticket): Ticket => ({ term, id });
+
 /** Runs a controller: tells it what happens, and does what it wants done. */
 export class ControllerDriver implements Service {
   readonly controller: Controller;
@@ -62,7 +71,8 @@ export class ControllerDriver implements Service {
   private readonly group = new MessageGroup<ControllerMessage>();
   /** Changes of the CIB that are on their way. */
   private readonly writes = new Set<Promise<void>>();
-  private fencer: Fencer | undefined;
+  private readonly fencer: FencerLink;
+  private readonly attributes: AttributeQueue;
   private readonly alerts: AlertSender;
   /** Clients that wait for an answer, by the numbers of their requests. */
   private readonly clients = new Map<number, (outcome: RequestResult) => void>();
@@ -77,12 +87,20 @@ export class ControllerDriver implements Service {
   ) {
     this.controller = controller;
     this.alerts = new AlertSender(world);
+    this.attributes = new AttributeQueue(world, (effect) => this.isObsolete(effect));
+    this.fencer = new FencerLink(world, {
+      ended: (action) => {
+        this.machine.post({ kind: 'fencing', action });
+        this.alerts.nodeFenced(action);
+      },
+      pending: (actions) => this.machine.post({ kind: 'fencing-pending', actions }),
+    });
     this.machine = runMachine(controller, world.clock, (effect) => this.execute(effect));
   }
 
   /** Join the other controllers. Settles when this one is there. */
   static async start(world: ControllerHost): Promise<ControllerDriver> {
-    const { membership, clock, uuid, executor, cib } = world;
+    const { membership, clock, uuid, executor, cib, isRespawned } = world;
     const time = () => Math.floor(clock.now() / 1000);
     const configured = await membership.nodes();
     const about = {
@@ -92,17 +110,22 @@ export class ControllerDriver implements Service {
       'dc-version': `${PACEMAKER_VERSION}-${PRODUCT_BUILD}`,
     };
     const loads = new NodeLoads();
-    const controller = new Controller({ self: membership.self, configured, time, uuid, about, loads });
+    const controller = new Controller({ self: membership.self, configured, time, uuid, about, loads, isRespawned });
     const driver = new ControllerDriver(world, controller);
     const { machine } = driver;
-    await cib.subscribe((change) => {
-      const { patch } = change;
-      driver.progress.note(patch);
-      machine.post(isOverwriting(change) ? { kind: 'cib-replaced' } : { kind: 'cib', patch });
-      if (touchesOptions(patch, HEEDED)) driver.do(driver.readOptions());
-      if (touches(patch, ['configuration/alerts'])) driver.do(driver.alerts.readConfiguration());
-    });
-    await Promise.all([driver.readOptions(), driver.alerts.readConfiguration()]);
+    await cib.subscribe(
+      (change) => {
+        const { patch } = change;
+        driver.progress.note(patch);
+        const isMerge = change.isTakeover === true;
+        machine.post(isOverwriting(change) ? { kind: 'cib-replaced', isMerge } : { kind: 'cib', patch });
+        if (isMerge || touches(patch, ['configuration/nodes'])) driver.do(driver.readNodes());
+        if (touchesOptions(patch, HEEDED)) driver.do(driver.readOptions());
+        if (touches(patch, ['configuration/alerts'])) driver.do(driver.alerts.readConfiguration());
+      },
+      { skipsRoutine: true },
+    );
+    await Promise.all([driver.readOptions(), driver.readNodes(), driver.alerts.readConfiguration()]);
     executor.onResult((result) => {
       // Others have things run, too.
       if (readKey(result.request.userData))
@@ -114,21 +137,19 @@ export class ControllerDriver implements Service {
       driver.hadQuorum ||= view.quorate;
       machine.post({ kind: 'view', view });
       driver.alerts.membersChanged(view.members);
+      driver.do(driver.readNodes());
     });
+    driver.hadQuorum = membership.view.quorate;
+    driver.do(driver.fencer.keepConnected());
     machine.post({ kind: 'view', view: membership.view });
     await driver.group.join(membership, 'controller', {
       changed: (members, joined, left) => {
         if (joined.length > 0) driver.tellLoad();
         machine.post({ kind: 'group', members, left });
       },
-      received: (message, { node: from }) => {
-        const name = membership.view.members.find(({ id }) => id === from)?.name;
-        if (message.kind !== 'load') machine.post({ kind: 'message', from, message });
-        else if (name !== undefined) loads.tell(name, message.load);
-      },
+      received: (message, { node: from }) => machine.post({ kind: 'message', from, message }),
     });
     driver.watchLoad();
-    driver.do(driver.meetFencer());
     return driver;
   }
 
@@ -136,7 +157,7 @@ export class ControllerDriver implements Service {
     if (this.load) this.group.send({ kind: 'load', load: this.load });
   }
 
-  /** Whoever coordinates asks less of a busy node. */
+  /** The DC asks less of a busy node. */
   private watchLoad(): void {
     const { clock, processors, actionLimit } = this.world;
     if (!processors) return;
@@ -210,36 +231,20 @@ export class ControllerDriver implements Service {
     }
   }
 
-  /** Hear of all fencing, as soon as there is a fencer. */
-  private async meetFencer(): Promise<Fencer | undefined> {
-    if (this.fencer) return this.fencer;
-    let fencer: Fencer;
-    try {
-      fencer = await this.world.fencer();
-    } catch (error) {
-      this.world.log('warning', `Fencer cannot be reached: ${toError(error).message}`);
-      return undefined;
-    }
-    this.fencer = fencer;
-    this.world.log('notice', 'Fencer successfully connected');
-    fencer.onEvent((event) => {
-      if (event.kind !== 'fenced') return;
-      this.machine.post({ kind: 'fencing', action: event.action });
-      this.alerts.nodeFenced(event.action);
+  private readNodes(): Promise<void> {
+    const { membership, cib } = this.world;
+    return this.attempt('read the configured nodes', async () => {
+      this.machine.post({ kind: 'nodes', nodes: await readConfiguredNodes(membership, cib) });
     });
-    fencer.onClosed(() => {
-      this.fencer = undefined;
-      this.world.log('error', 'Connection to fencer closed');
-      this.world.log('error', 'Lost fencer connection (will attempt to reconnect)');
-      this.machine.post({ kind: 'fencer-lost' });
-      this.do(this.meetFencer());
-    });
-    return fencer;
+  }
+
+  /** A fenced node that has rejoined has new attributes. */
+  private isObsolete(effect: AttributeEffect): boolean {
+    return effect.kind === 'forget-attributes' && this.controller.nodes.byName(effect.node)?.controller === 'joined';
   }
 
   private execute(effect: ControllerEffect): void {
     const { world, machine } = this;
-    const { executor } = world;
     switch (effect.kind) {
       case 'log':
         world.log(effect.level, effect.text, effect.event);
@@ -251,14 +256,45 @@ export class ControllerDriver implements Service {
         this.clients.get(effect.id)?.(effect.outcome);
         return;
       case 'write':
-        this.write(effect);
+        this.write(effect.request, (error) => {
+          if (error || effect.id !== undefined) machine.post({ kind: 'written', id: effect.id, error });
+        });
+        return;
+      case 'dc-write':
+        this.write(effect.request, (error) => machine.post({ kind: 'dc-written', ...ticketOf(effect), error }));
         return;
       case 'flush':
-        void Promise.all(this.writes).then(() => machine.post({ kind: 'flushed' }));
+        void Promise.all(this.writes).then(() => machine.post({ kind: 'flushed', id: effect.id }));
         return;
       case 'schedule':
-        this.do(this.schedule(effect.id));
+        this.do(this.schedule(ticketOf(effect)));
         return;
+      case 'watch-status':
+        this.do(this.watchStatus(effect.isOn));
+        return;
+      case 'fence':
+        this.do(this.fence(effect));
+        return;
+      case 'attributes':
+      case 'clear-failures':
+      case 'forget-attributes':
+        this.do(this.attributes.add(effect));
+        return;
+      case 'remote-alert':
+        this.alerts.remoteChanged(effect.node, effect.state);
+        return;
+      case 'exit':
+        this.do(this.exit(effect.status));
+        return;
+      default:
+        this.askExecutor(effect);
+    }
+  }
+
+  private askExecutor(effect: Extract<ControllerEffect, { kind: 'execute' | 'cancel' | 'forget' | 'describe' }>): void {
+    const { machine } = this;
+    const { executor } = this.world;
+    switch (effect.kind) {
       case 'execute':
         executor.execute(effect.action).catch((error) => {
           const event = { kind: 'refused', action: effect.action, reason: toError(error).message } as const;
@@ -283,21 +319,15 @@ export class ControllerDriver implements Service {
         executor.metadata(agent, node).then(told, () => told(undefined));
         return;
       }
-      case 'fence':
-        this.do(this.fence(effect));
-        return;
-      case 'attributes':
-        this.withAttributes('update attributes', (attributes) => attributes.update(effect.updates));
-        return;
-      case 'clear-failures':
-        this.withAttributes('clear fail counts', (attributes) => attributes.clearFailures(effect.filter));
-        return;
-      case 'forget-attributes':
-        this.withAttributes('forget attributes', (attributes) => attributes.forgetNode(effect.node));
-        return;
-      case 'exit':
-        this.do(this.exit(effect.status));
     }
+  }
+
+  /** Changes what the listener of `start` hears. It fails only with the connection, and then the controller exits. */
+  private watchStatus(isOn: boolean): Promise<void> {
+    return this.attempt('subscribe to the CIB', async () => {
+      const removeListener = await this.world.cib.subscribe(() => {}, { skipsRoutine: !isOn, replaces: true });
+      removeListener();
+    });
   }
 
   private async attempt(what: string, work: () => Promise<void>): Promise<void> {
@@ -308,35 +338,28 @@ export class ControllerDriver implements Service {
     }
   }
 
-  private withAttributes(what: string, work: (attributes: Attributes) => Promise<void>): void {
-    this.do(this.attempt(what, async () => work(await this.world.attributes())));
-  }
-
-  private write({ request, id, isOptional }: Extract<ControllerEffect, { kind: 'write' }>): void {
+  private write(request: Request, written: (error: CibError | undefined) => void): void {
     const ended = (error?: unknown) => {
       this.writes.delete(writing);
-      const failure = error === undefined ? undefined : toError(error);
-      if (failure && !(isOptional && IMPOSSIBLE.has(failure.code)))
-        this.world.log('warning', `CIB update (${request.operation}) failed: ${failure.message}`);
-      if (id !== undefined) this.machine.post({ kind: 'written', id, error: failure });
+      written(error === undefined ? undefined : toError(error));
     };
     const writing: Promise<void> = this.world.cib.call(request).then(() => ended(), ended);
     this.writes.add(writing);
   }
 
-  private async schedule(id: number): Promise<void> {
+  private async schedule(ticket: Ticket): Promise<void> {
     const { cib, clock } = this.world;
     try {
       await Promise.all(this.writes);
       const text = this.markLostQuorum(await cib.queryText({ operation: 'query' }));
       // What was told before this answer has its turn first; what was told after it is still to be decided about.
       await new Promise<void>((resolve) => clock.after(0, resolve));
-      if (this.progress.isIn(text)) this.machine.post({ kind: 'queried', id });
+      if (this.progress.isIn(text)) this.machine.post({ kind: 'queried', ...ticket });
       const scheduler = await this.world.scheduler();
-      const { graph, inputFile } = await scheduler.schedule({ cib: text, now: clock.now(), transition: id });
-      this.machine.post({ kind: 'scheduled', id, graph: readGraph(parseXml(graph)), inputFile });
+      const { graph, inputFile } = await scheduler.schedule({ cib: text, now: clock.now(), transition: ticket.id });
+      this.machine.post({ kind: 'scheduled', ...ticket, graph: readGraph(parseXml(graph)), inputFile });
     } catch (error) {
-      this.machine.post({ kind: 'unscheduled', id, error: toError(error) });
+      this.machine.post({ kind: 'unscheduled', ...ticket, error: toError(error) });
     }
   }
 
@@ -345,14 +368,9 @@ export class ControllerDriver implements Service {
     return this.hadQuorum && !this.controller.isQuorate() ? cib.replace('<cib ', '<cib no-quorum-panic="1" ') : cib;
   }
 
-  private async fence({ id, request }: Extract<ControllerEffect, { kind: 'fence' }>): Promise<void> {
-    try {
-      const fencer = await this.meetFencer();
-      if (!fencer) throw new CibError('ENOTCONN', 'the fencer does not run');
-      this.machine.post({ kind: 'fenced', id, result: await fencer.fence(request) });
-    } catch (error) {
-      this.machine.post({ kind: 'fenced', id, result: toError(error) });
-    }
+  private async fence(effect: Extract<ControllerEffect, { kind: 'fence' }>): Promise<void> {
+    const result = await this.fencer.fence(effect.request).catch(toError);
+    this.machine.post({ kind: 'fenced', ...ticketOf(effect), result });
   }
 
   /** What was said and written last shall still arrive, unless this node may not run any more. */
@@ -371,5 +389,3 @@ export class ControllerDriver implements Service {
 
 /** Milliseconds between two looks at the load of this node. */
 const LOAD_INTERVAL = 30_000;
-/** There is nothing to change, or no quorum to change it. */
-const IMPOSSIBLE: ReadonlySet<string> = new Set(['ENXIO', 'no_quorum']);

@@ -7,11 +7,16 @@ export interface Candidate {
   readonly featureSet: string;
   /** Milliseconds that it has run. */
   readonly uptime: number;
-  /** It coordinates the cluster, or its part of it, under this name. */
-  readonly coordinates?: string | undefined;
-  /** It has joined the cluster of that coordinator. */
-  readonly follows?: string | undefined;
+  /** The term in which it last joined a DC, or is the DC. */
+  readonly term?: string | undefined;
+  readonly isDc: boolean;
+  /** It joined a quorate partition and has been in one since, so it has missed no fencing. */
+  readonly isEstablished: boolean;
+  /** It may be running resources. */
+  readonly hasServed: boolean;
   readonly isLeaving: boolean;
+  /** It is exiting, or has just resigned as DC. */
+  readonly isUnfit: boolean;
 }
 
 function compareVersions(a: string, b: string): number {
@@ -24,14 +29,19 @@ function compareVersions(a: string, b: string): number {
 }
 
 /**
- * Who coordinates the cluster. All controllers ask this about the same candidates, and so agree
- * without a vote. Who does it goes on; else Pacemaker's order counts: the oldest version, since it
- * cannot know what newer ones want; who has run longest; the name.
+ * Choose the DC. All controllers apply this to the same candidates, and so agree without a vote. A node that
+ * elected itself while it booted alone is no incumbent. Ties follow Pacemaker's order: the oldest feature set, the
+ * longest uptime, the name.
  */
 export function elect(candidates: readonly Candidate[]): Candidate | undefined {
-  const coordinating = candidates.filter(({ coordinates }) => coordinates !== undefined);
-  const staying = candidates.filter(({ isLeaving }) => !isLeaving);
-  const pool = [coordinating, staying, candidates].find(({ length }) => length > 0) ?? [];
+  const hasFollowers = ({ term }: Candidate) => candidates.some((other) => !other.isDc && other.term === term);
+  const preferences: readonly ((candidate: Candidate) => boolean)[] = [
+    (candidate) => !candidate.isUnfit,
+    (candidate) => candidate.isEstablished,
+    (candidate) => candidate.isDc && (candidate.hasServed || hasFollowers(candidate)),
+    (candidate) => !candidate.isLeaving,
+  ];
+  const pool = preferences.reduce((rest, prefers) => (rest.some(prefers) ? rest.filter(prefers) : rest), candidates);
   const [best] = [...pool].sort(
     (a, b) =>
       compareVersions(a.featureSet, b.featureSet) ||
@@ -54,12 +64,12 @@ export class Electorate {
   private members: readonly GroupMember[] = [];
   private readonly candidates = new Map<number, Candidate>();
 
-  get nodes(): readonly number[] {
-    return this.members.map(({ node }) => node);
+  get size(): number {
+    return this.members.length;
   }
 
-  /** The group has changed: all its members say anew who they are. @returns its name */
-  begin(members: readonly GroupMember[]): string {
+  /** Begin an election: all members send their candidacy again. @returns the name of the group */
+  begin(members: readonly GroupMember[] = this.members): string {
     this.members = members;
     this.candidates.clear();
     return groupName(members);

@@ -44,6 +44,7 @@ export const runController = (args: readonly string[]): Promise<number> =>
       ...(env['METRONOME_DIR'] === undefined && {
         processors: () => ({ average: loadavg()[0] ?? 0, cores: availableParallelism() }),
       }),
+      isRespawned: env['PCMK_respawned'] === 'true',
       actionLimit: Math.max(0, int(env['PCMK_node_action_limit'], 0)),
       attributes: reconnecting(() => connectAttributes(env, NAME), clock),
     });

@@ -1,105 +1,149 @@
-import { FEATURE_SET } from '../../cib/document/empty.js';
-import type { Request } from '../../cib/operations/request.js';
-import { Element } from '../../cib/xml/element.js';
 import type { GroupMember, Member, MembershipView } from '../clients/membership/membership.js';
+import { NodeRegistry } from '../clients/membership/registry.js';
+import { invariant } from '../host/invariant.js';
 import type { LogEffect } from '../host/logging/log.js';
+import type { ConfiguredNodes } from './effects.js';
 
-/** A node as controllers know it. Times are seconds since 1970-01-01 UTC. */
+/** A cluster node as this controller knows it. Times are seconds since 1970-01-01 UTC. */
 export interface NodeRecord {
   readonly id: number;
-  readonly name: string;
-  /** Since when the cluster layer has it; 0 if it is gone. */
+  name: string;
+  /** Since when it is a member of the cluster layer; 0 if it is none. */
   member: number;
-  /** Since when its controller is there; 0 if it is not. */
+  /** Since when its controller is in the process group; 0 if it is not. */
   online: number;
-  /** It takes part in the cluster. */
-  join: 'member' | 'down';
-  /**
-   * A node that is expected to be down need not be fenced when it goes. Of one whose controller was
-   * never seen nothing is known: what the CIB says stays, if anything.
-   */
+  /** `expelled`: it was fenced while joined, and is about to leave. */
+  controller: 'absent' | 'joining' | 'joined' | 'expelled' | 'exiting';
+  /** Whether it must be fenced once it is gone. Undefined if only the CIB knows. */
   expected: 'member' | 'down' | undefined;
+  /** It has been a member since this controller started. */
+  wasSeen: boolean;
 }
 
-/** Seen as a member, without saying since when: then it is not waited for. */
+/** A member whose controller has left: `node-pending-timeout` does not wait for it again. */
 const NO_TIME = 1;
 
-/** The nodes that were seen since this controller started. All controllers keep the same account. */
+/** The state of all cluster nodes. Every controller keeps it, so that any of them can become the DC. */
 export class ClusterNodes {
+  readonly registry = new NodeRegistry();
   private readonly byId = new Map<number, NodeRecord>();
-  /** Since when controllers are there: it may be known before the name of the node. */
-  private readonly onlineSince = new Map<number, number>();
-  private readonly purged = new Set<string>();
+  /** Cache of `all`, until the registry changes. */
+  private sorted: readonly NodeRecord[] | undefined;
+  /**
+   * In the nodelist when this controller started, and not removed since. A node that is added later cannot have run
+   * resources, so it is not subject to `startup-fencing`.
+   */
+  private readonly original: Set<number>;
 
-  constructor(private readonly time: () => number) {}
+  constructor(
+    nodelist: readonly Member[],
+    private readonly time: () => number,
+  ) {
+    this.registry.update('nodelist', nodelist);
+    this.original = new Set(nodelist.map(({ id }) => id));
+  }
 
   get(id: number): NodeRecord | undefined {
     return this.byId.get(id);
   }
 
+  /** Undefined for remote nodes and unknown names. */
   byName(name: string): NodeRecord | undefined {
-    return this.all().find((node) => node.name.toLowerCase() === name.toLowerCase());
+    const identity = this.registry.resolve(name);
+    return identity?.kind === 'cluster' ? this.recordOf(Number(identity.id)) : undefined;
   }
 
-  all(): NodeRecord[] {
-    return [...this.byId.values()];
+  all(): readonly NodeRecord[] {
+    this.sorted ??= this.registry.clusterNodes.map(({ id }) => this.recordOf(id)).sort((a, b) => a.id - b.id);
+    return this.sorted;
   }
 
-  /** Whether a node is known, or has been removed for good. */
-  isAccountedFor({ id, name }: Member): boolean {
-    return this.byId.has(id) || this.purged.has(name);
+  seen(): NodeRecord[] {
+    return this.all().filter(({ wasSeen }) => wasSeen);
   }
 
-  /** Forget a node, unless it is still there. */
-  purge(name: string): void {
-    const node = this.byName(name);
-    this.purged.add(name);
-    if (node?.member === 0 && node.online === 0) this.byId.delete(node.id);
+  /** Configured nodes that have not been seen, and that may therefore be running resources. */
+  unseen(): NodeRecord[] {
+    return this.all().filter(({ id, wasSeen }) => !wasSeen && this.original.has(id));
   }
 
-  /** @returns the nodes that came or went */
-  see({ members }: MembershipView): NodeRecord[] {
-    const present = new Set(members.map(({ id }) => id));
-    const come = members.map((member) => this.learn(member)).filter(({ member }) => member === 0);
-    for (const node of come) node.member = this.time();
-    const gone = this.all().filter(({ id, member }) => member !== 0 && !present.has(id));
-    for (const node of gone) node.member = 0;
-    return [...come, ...gone];
-  }
-
-  private learn({ id, name }: Member): NodeRecord {
-    const known = this.byId.get(id);
-    if (known?.name === name) return known;
-    const online = this.onlineSince.get(id) ?? 0;
-    const expected = online === 0 ? undefined : 'member';
-    const node: NodeRecord = { id, name, member: 0, online, join: 'down', expected };
-    this.byId.set(id, node);
+  private recordOf(id: number): NodeRecord {
+    let node = this.byId.get(id);
+    if (!node) {
+      node = { id, name: String(id), member: 0, online: 0, controller: 'absent', expected: undefined, wasSeen: false };
+      this.byId.set(id, node);
+    }
+    node.name = this.registry.nameOf(id) ?? node.name;
     return node;
   }
 
-  /** These are the controllers that are there. @returns the nodes of those that were not */
-  appear(members: readonly GroupMember[]): NodeRecord[] {
-    const come = members.filter(({ node }) => !this.onlineSince.has(node));
-    return come.flatMap(({ node }) => {
-      this.onlineSince.set(node, this.time());
-      const record = this.byId.get(node);
-      if (!record) return [];
-      record.online = this.time();
-      record.expected = 'member';
-      return record;
-    });
+  /** @returns whether the CIB lists other cluster nodes than before */
+  configure({ nodelist, cib, remote }: ConfiguredNodes): boolean {
+    const hasChanged = JSON.stringify(cib) !== JSON.stringify(this.registry.from('cib'));
+    for (const name of remote) this.registry.addRemote(name);
+    this.registry.update('nodelist', nodelist);
+    this.registry.update('cib', cib);
+    this.sorted = undefined;
+    for (const id of this.original) if (!nodelist.some((node) => node.id === id)) this.original.delete(id);
+    return hasChanged;
   }
 
-  /** Controllers went. What a node was expected to be tells later whether that was right. */
+  /** Forget a node that was removed from the cluster, unless it is still a member. */
+  purge(name: string): void {
+    const node = this.byName(name);
+    if (node && (node.member > 0 || node.online > 0)) return;
+    this.registry.forget(name);
+    this.sorted = undefined;
+    if (!node) return;
+    this.original.delete(node.id);
+    this.byId.delete(node.id);
+  }
+
+  /** @returns the nodes that joined or left the cluster layer */
+  see({ members }: MembershipView): NodeRecord[] {
+    this.registry.update('membership', members);
+    this.sorted = undefined;
+    const present = members.map(({ id }) => this.recordOf(id));
+    const joined = present.filter(({ member }) => member === 0);
+    for (const node of joined) {
+      node.member = this.time();
+      node.wasSeen = true;
+    }
+    const left = [...this.byId.values()].filter((node) => node.member !== 0 && !present.includes(node));
+    for (const node of left) node.member = 0;
+    return [...joined, ...left];
+  }
+
+  /** @param members all controllers in the group @returns the nodes whose controllers are new */
+  appear(members: readonly GroupMember[]): NodeRecord[] {
+    const joined = members.map(({ node }) => this.recordOf(node)).filter(({ online }) => online === 0);
+    for (const node of joined) {
+      node.online = this.time();
+      node.controller = 'joining';
+    }
+    return joined;
+  }
+
+  /** Controllers have left the group. @returns their nodes */
   vanish(left: readonly GroupMember[]): NodeRecord[] {
-    for (const { node } of left) this.onlineSince.delete(node);
-    const gone = left.flatMap(({ node }) => this.byId.get(node) ?? []);
-    for (const node of gone) {
+    const nodes = left.flatMap(({ node }) => this.byId.get(node) ?? []);
+    for (const node of nodes) {
+      if (node.controller !== 'exiting') node.expected ??= 'member';
+      node.controller = 'absent';
       node.online = 0;
       if (node.member !== 0) node.member = NO_TIME;
-      if (node.expected === 'down') node.join = 'down';
     }
-    return gone;
+    return nodes;
+  }
+
+  check(): void {
+    for (const { controller, online, expected } of this.byId.values()) {
+      invariant(
+        (controller === 'absent') === (online === 0),
+        'a node is online exactly while its controller is present',
+      );
+      invariant(controller !== 'joined' || expected === 'member', 'a joined node is fenced if it is lost');
+    }
   }
 }
 
@@ -108,78 +152,4 @@ export function tellPresence({ name, member, expected }: NodeRecord): LogEffect 
   const state = member === 0 ? 'lost' : 'member';
   const kind = state === 'lost' && expected === 'down' ? 'left' : state;
   return { kind: 'log', level: 'notice', text: `Node ${name} state is now ${state}`, event: { kind, target: name } };
-}
-
-/** What the CIB says of a node (`node_state`). */
-export const nodeState = ({ id, name, member, online, join, expected }: NodeRecord, origin: string): Element =>
-  new Element('node_state', {
-    id: String(id),
-    uname: name,
-    in_ccm: String(member),
-    crmd: String(online),
-    'crm-debug-origin': origin,
-    join,
-    ...(expected && { expected }),
-  });
-
-/** The change of the CIB that says so of several. */
-export const nodeStates = (nodes: readonly NodeRecord[]): Request => ({
-  operation: 'modify',
-  section: 'status',
-  input: new Element(
-    'status',
-    {},
-    nodes.map((node) => nodeState(node, 'peer_update_callback')),
-  ),
-  options: { canCreate: true },
-});
-
-/**
- * A node that was not seen since this controller started may still be there in the CIB, as it was
- * when the cluster last ran. What it was expected to be stays, and decides whether it is fenced.
- */
-export const absence = (id: number): Request => ({
-  operation: 'modify',
-  xpath: `/cib/status/node_state[@id='${id}']`,
-  input: new Element('node_state', { id: String(id), in_ccm: '0', crmd: '0' }),
-});
-
-/** A change of what the CIB says of a remote node. */
-export const remoteState = (name: string, values: Readonly<Record<string, string>>): Request => ({
-  operation: 'modify',
-  section: 'status',
-  input: new Element('node_state', { remote_node: 'true', id: name, uname: name, ...values }),
-  options: { canCreate: true },
-});
-
-/** What the CIB says of this part of the cluster as a whole. */
-export const partState = (coordinator: number, isQuorate: boolean): Request => {
-  const about = { 'have-quorum': isQuorate ? '1' : '0', 'dc-uuid': String(coordinator) };
-  return { operation: 'modify', input: new Element('cib', { crm_feature_set: FEATURE_SET, ...about }) };
-};
-
-/** Where Pacemaker's own options are. */
-const OPTIONS = 'cib-bootstrap-options';
-
-/**
- * What the configuration tells of the cluster, and of the nodes that are in it.
- * @param unseen nobody knows what runs there: the scheduler has to hear of them, to fence them (`startup-fencing`)
- */
-export function clusterConfiguration(
-  about: Readonly<Record<string, string>>,
-  nodes: readonly NodeRecord[],
-  unseen: readonly Member[],
-): Request {
-  const known = Object.entries(about).filter(([, value]) => value !== '');
-  const pairs = known.map(([name, value]) => new Element('nvpair', { id: `${OPTIONS}-${name}`, name, value }));
-  const members = nodes.filter(({ join }) => join === 'member');
-  const entries = [...members, ...unseen].map(({ id, name }) => new Element('node', { id: String(id), uname: name }));
-  const change = (section: string, input: Element): Request => {
-    return { operation: 'modify', section, input, options: { canCreate: true } };
-  };
-  const requests = [
-    change('crm_config', new Element('cluster_property_set', { id: OPTIONS }, pairs)),
-    change('nodes', new Element('nodes', {}, entries)),
-  ];
-  return { operation: 'transaction', requests };
 }

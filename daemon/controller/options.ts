@@ -15,11 +15,13 @@ export interface ControllerSetup {
   readonly configured: readonly Member[];
   /** Seconds since 1970-01-01 UTC. */
   readonly time: () => number;
-  /** Names a coordinator; the same is never given twice. */
+  /** Names a term; the same is never given twice. */
   readonly uuid: () => string;
   readonly featureSet?: string;
+  /** An earlier controller of this node failed: resources may be running that this one does not know. */
+  readonly isRespawned?: boolean | undefined;
   readonly loads?: NodeLoads;
-  /** Options that tell of the cluster, by name: who coordinates writes them down. */
+  /** Options that tell of the cluster, by name: the DC writes them to the CIB. */
   readonly about?: Readonly<Record<string, string>>;
 }
 

@@ -1,8 +1,10 @@
 import { CibError, type ErrorCode } from '../../cib/result/error.js';
 import type { ControllerRequest, KnownNode, KnownNodes } from '../clients/controller/controller.js';
-import type { ControllerMessage, ControllerState, Emit } from './effects.js';
+import type { Emit } from './effects.js';
+import type { ControllerMessage } from './messages.js';
 import type { ClusterNodes, NodeRecord } from './nodes.js';
 import type { Answer, OperationEvent } from './operations/effects.js';
+import type { ControllerState } from './states.js';
 
 /** What clients' requests need of the controller. */
 interface RequestHost {
@@ -29,6 +31,9 @@ const knownNode = (node: NodeRecord): KnownNode => ({ id: node.id, name: node.na
 
 /** Answers clients, also those of other nodes. */
 export class ClientRequests {
+  /** The nodes that owe a response, by request id. */
+  private readonly forwarded = new Map<number, NodeRecord>();
+
   constructor(private readonly host: RequestHost) {}
 
   /** A client of this node asks. @param remote the node behind this one where it runs */
@@ -36,11 +41,23 @@ export class ClientRequests {
     const { self, nodes, emit } = this.host;
     const node = request.node === undefined ? self : nodes.byName(request.node);
     if (node === self) this.perform(request, self.id, id, remote);
-    else if (node && isMember(node)) emit({ kind: 'send', message: { kind: 'request', to: node.id, id, request } });
-    else {
-      const message = `node ${request.node} is not there`;
+    else if (node && isMember(node)) {
+      this.forwarded.set(id, node);
+      emit({ kind: 'send', message: { kind: 'request', to: node.id, id, request } });
+    } else {
+      const message = `node ${request.node} is not online`;
       emit({ kind: 'reply', id, outcome: { error: { code: 'ENXIO', message } } });
     }
+  }
+
+  responded(id: number, outcome: RequestResult): void {
+    if (this.forwarded.delete(id)) this.host.emit({ kind: 'reply', id, outcome });
+  }
+
+  /** A controller has left the group: its responses will never come. */
+  lose(node: NodeRecord): void {
+    const error = { code: 'ENOTCONN', message: `node ${node.name} left the cluster before it replied` } as const;
+    for (const [id, owing] of this.forwarded) if (owing === node) this.responded(id, { error });
   }
 
   /** Do what a client wants of this node, be it a client of another. */
@@ -54,7 +71,7 @@ export class ClientRequests {
         reply({ node: host.self.name, state: host.state, dc: host.dcName });
         return;
       case 'nodes': {
-        const nodes = host.nodes.all().map(knownNode);
+        const nodes = host.nodes.seen().map(knownNode);
         const self = remote === undefined ? knownNode(host.self) : { id: 0, name: remote, isMember: true };
         reply({ self, nodes, isQuorate: host.isQuorate() } satisfies KnownNodes);
         return;

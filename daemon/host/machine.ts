@@ -78,3 +78,10 @@ export function runMachine<Event, Effect>(
     },
   };
 }
+
+/** The first of several deadlines; undefined if none is set. */
+export function earliest(...deadlines: readonly (number | undefined)[]): number | undefined {
+  let first: number | undefined;
+  for (const at of deadlines) if (at !== undefined && (first === undefined || at < first)) first = at;
+  return first;
+}

@@ -10,7 +10,7 @@ import {
 } from '../../daemon/clients/executor/executor.js';
 import { executorOver } from '../../daemon/clients/executor/live.js';
 import { type Agents, ExecutorDriver } from '../../daemon/executor/driver.js';
-import { RemoteNodes } from '../../daemon/executor/remote-nodes.js';
+import { RemoteNodes, type RemoteNodesOptions } from '../../daemon/executor/remote-nodes.js';
 import type { ProgramEnd } from '../../daemon/host/processes/program.js';
 import type { Caller, Service } from '../../daemon/ipc/service.js';
 import type { Host } from './host.js';
@@ -34,6 +34,10 @@ export class Reality {
   /** What has the daemon of a remote node ask to stop, by its name. */
   readonly shutdowns = new Map<string, () => void>();
 
+  /** Whether the network lets a resource migrate between two nodes. */
+  reaches = (_from: string, _to: string): boolean => true;
+  private readonly off = new Set<string>();
+
   of(node: string): Map<string, Activity> {
     const known = this.byNode.get(node) ?? new Map<string, Activity>();
     this.byNode.set(node, known);
@@ -49,6 +53,22 @@ export class Reality {
   /** The power is off. */
   clear(node: string): void {
     this.of(node).clear();
+  }
+
+  powerOff(node: string): void {
+    this.clear(node);
+    this.off.add(node);
+  }
+
+  powerOn(node: string): void {
+    this.off.delete(node);
+  }
+
+  /** @returns whether the resource has moved */
+  migrate(resource: string, from: string, to: string): boolean {
+    if (this.off.has(to) || !this.reaches(from, to) || !this.of(from).delete(resource)) return false;
+    this.set(to, resource, 'started');
+    return true;
   }
 
   /** Names of the nodes where a resource runs. */
@@ -102,7 +122,7 @@ class SimulatedAgents implements Agents {
     return { ended, kill };
   }
 
-  private perform({ resource, action }: ResourceAction, fault: ReturnType<Fault>): Execution {
+  private perform({ resource, action, parameters }: ResourceAction, fault: ReturnType<Fault>): Execution {
     const done = (exit: number): Execution => ({ status: 'done', exit });
     const set = (activity: Activity | undefined) => this.reality.set(this.node, resource, activity);
     if (fault === true) return done(Exit.error);
@@ -111,6 +131,12 @@ class SimulatedAgents implements Agents {
       const activity = this.reality.of(this.node).get(resource);
       return done(activity === 'promoted' ? Exit.runningPromoted : activity ? Exit.ok : Exit.notRunning);
     }
+    if (action === 'migrate_to') {
+      const hasMoved = this.reality.migrate(resource, this.node, parameters['CRM_meta_migrate_target'] ?? '');
+      return done(hasMoved ? Exit.ok : Exit.error);
+    }
+    if (/^(?:promote|demote|migrate_from)$/.test(action) && !this.reality.of(this.node).has(resource))
+      return done(Exit.notRunning);
     if (action === 'stop') set(undefined);
     else if (action === 'promote') set('promoted');
     else if (action === 'demote') set('started');
@@ -118,7 +144,34 @@ class SimulatedAgents implements Agents {
   }
 }
 
-/** The executor of a node, as it is, with simulated agents. Remote nodes are there as soon as they are connected. */
+interface World {
+  readonly random: Random;
+  readonly reality: Reality;
+  readonly fault: Fault;
+}
+
+/** The real executor with simulated agents. @param connect how it reaches remote nodes, if it does */
+export function executorDriver(
+  node: string,
+  host: Host,
+  world: World,
+  connect?: RemoteNodesOptions['connect'],
+): ExecutorDriver {
+  const nodes =
+    connect &&
+    new RemoteNodes({
+      clock: host.clock,
+      connect,
+      lost: () => driver.doubt(['ocf'], 'remote'),
+      ended: (result) => driver.tell({ kind: 'result', result }),
+      leaving: (node) => driver.tell({ kind: 'leaving', node }),
+    });
+  const agents = new SimulatedAgents(node, host, world.random, world.reality, (...run) => world.fault(...run), nodes);
+  const driver: ExecutorDriver = new ExecutorDriver({ agents, clock: host.clock, log: () => {} });
+  return driver;
+}
+
+/** A client of such an executor. Remote nodes are there as soon as they are connected. */
 export function simulatedExecutor(
   node: string,
   host: Host,
@@ -126,22 +179,14 @@ export function simulatedExecutor(
   reality: Reality,
   fault: Fault = () => false,
 ): Executor {
-  const nodes = new RemoteNodes({
-    clock: host.clock,
-    async connect(name) {
-      const there = new SimulatedAgents(name, host, random, reality, fault);
-      const executor = clientOf(new ExecutorDriver({ agents: there, clock: host.clock, log: () => {} }), host);
-      const ping = async () => {
-        if (reality.of(name).has(DEAF)) throw new CibError('ETIME', `${name} does not answer`);
-      };
-      return { ...executor, ping, onShutdown: (listener) => void reality.shutdowns.set(name, listener) };
-    },
-    lost: () => {},
-    ended: (result) => driver.tell({ kind: 'result', result }),
-    leaving: (node) => driver.tell({ kind: 'leaving', node }),
+  const world = { random, reality, fault };
+  const driver = executorDriver(node, host, world, async (name) => {
+    const executor = clientOf(executorDriver(name, host, world), host);
+    const ping = async () => {
+      if (reality.of(name).has(DEAF)) throw new CibError('ETIME', `${name} does not answer`);
+    };
+    return { ...executor, ping, onShutdown: (listener) => void reality.shutdowns.set(name, listener) };
   });
-  const agents = new SimulatedAgents(node, host, random, reality, fault, nodes);
-  const driver: ExecutorDriver = new ExecutorDriver({ agents, clock: host.clock, log: () => {} });
   return clientOf(driver, host);
 }
 

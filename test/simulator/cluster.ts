@@ -12,11 +12,9 @@ import { graphXml } from '../../daemon/scheduler/graph/graph-xml.js';
 import { schedule } from '../../daemon/scheduler/schedule.js';
 import { type Fault, Reality, simulatedExecutor } from './agents.js';
 import { SharedCib } from './cib.js';
-import { type Faults, FencerTwin, PowerTwin } from './fencer.js';
 import { Host } from './host.js';
 import { MembershipTwin } from './membership.js';
 import { Random } from './random.js';
-import { ReplicatedServices } from './services.js';
 import { Timeline } from './timeline.js';
 
 interface RunningNode {
@@ -31,15 +29,11 @@ export interface ClusterOptions {
   readonly nodes: number;
   readonly cib: string;
   readonly fails?: Fault;
-  /** Each node has a CIB manager and an attribute manager of its own, which can be apart. */
-  readonly isWhole?: boolean;
-  /** Each node has a real fencer, whose power switches misbehave so; `fences` is not asked then. */
-  readonly switches?: Faults;
   /** Whether an attempt to fence a node works. */
   readonly fences?: (target: string) => boolean;
 }
 
-/** A whole cluster in one process: real controllers and the scheduler, everything else simulated. */
+/** For scripted scenarios: real controllers, executors and scheduler on one shared CIB. `stack/` has all daemons. */
 export class SimulatedCluster {
   readonly timeline = new Timeline();
   readonly random: Random;
@@ -57,7 +51,6 @@ export class SimulatedCluster {
   readonly fencingRequests: FencingRequest[] = [];
   private readonly fencingListeners: { readonly host: Host; readonly listener: (event: FencingEvent) => void }[] = [];
   private pids = 100;
-  private readonly services: ReplicatedServices | undefined;
   /** Of the world outside: it never stops. */
   private readonly outside: Host;
 
@@ -68,13 +61,6 @@ export class SimulatedCluster {
     this.membership = new MembershipTwin(this.timeline, this.random, this.members);
     this.outside = new Host(this.timeline);
     this.cib = new SharedCib(cib, this.random, () => this.outside.clock.now());
-    const connect = (id: number) => ({ pid: ++this.pids, membership: this.membership.connect(id, this.pids) });
-    if (options.isWhole)
-      this.services = new ReplicatedServices(cib, this.random, connect, (id, text) => this.tell(id, text));
-  }
-
-  private tell(id: number, text: string): void {
-    this.log.push(`${this.timeline.now.toFixed(1).padStart(9)} ${this.nameOf(id)} ${text}`);
   }
 
   private nameOf(id: number): string {
@@ -88,14 +74,11 @@ export class SimulatedCluster {
     this.membership.start(id, host);
     const node = this.nameOf(id);
     const executor = simulatedExecutor(node, host, this.random, this.reality, this.options.fails);
-    const { switches } = this.options;
     const scheduler = this.scheduler(host);
-    const fencer = switches ? this.startFencer(id, host, switches) : this.fencer(host, node);
+    const fencer = this.fencer(host, node);
     const membership = this.membership.connect(id, ++this.pids);
-    const { cib, attributes } = this.services?.start(id, host) ?? {
-      cib: this.cib.connect(host, membership),
-      attributes: this.attributes(host),
-    };
+    const cib = this.cib.connect(host, membership);
+    const attributes = this.attributes(host);
     const running: RunningNode = { host, cib };
     this.running.set(id, running);
     const starting = ControllerDriver.start({
@@ -134,10 +117,6 @@ export class SimulatedCluster {
     this.running.get(id)?.host.crash();
     this.running.delete(id);
     this.membership.stop(id);
-    if (this.services) {
-      this.services.stop(id);
-      return;
-    }
     // The others' attribute managers forget it, even if it is back at once.
     void this.cib.perform({ operation: 'delete', xpath: `/cib/status/node_state[@id='${id}']/transient_attributes` });
   }
@@ -183,14 +162,6 @@ export class SimulatedCluster {
   private switchOff(node: string): void {
     this.fenced.push({ node, at: this.timeline.now });
     this.crash(this.members.find(({ name }) => name === node)?.id ?? 0);
-  }
-
-  private async startFencer(id: number, host: Host, switches: Faults): Promise<Fencer> {
-    const power = new PowerTwin(this.random, switches, (node) => this.switchOff(node));
-    const twin = await FencerTwin.start(host, this.membership.connect(id, ++this.pids), this.random, power);
-    const parameters = { pcmk_host_list: this.members.map(({ name }) => name).join(' ') };
-    await twin.configure([{ id: 'fence', agent: 'fence_simulated', parameters }], []);
-    return twin.connect(host);
   }
 
   private fencer(host: Host, node: string): Fencer {

@@ -5,13 +5,11 @@ import type {
   FencingDevice,
   FencingLevel,
 } from '../../daemon/clients/fencer/fencer.js';
-import { fencerOver } from '../../daemon/clients/fencer/live.js';
 import type { Membership } from '../../daemon/clients/membership/membership.js';
 import type { Configuration } from '../../daemon/fencer/configuration.js';
 import type { AgentTraits } from '../../daemon/fencer/device.js';
 import { FencerDriver } from '../../daemon/fencer/driver.js';
 import type { AgentRun } from '../../daemon/fencer/local.js';
-import { connectTo } from './agents.js';
 import type { Host } from './host.js';
 import type { Random } from './random.js';
 
@@ -25,6 +23,8 @@ export interface Faults {
   readonly failing: number;
   /** Answers after the time that it may take. */
   readonly late: number;
+  /** Reports its success only after the node has had time to boot. */
+  readonly slow?: number;
 }
 
 /** The power supply of all nodes: what was really switched, and when. */
@@ -54,13 +54,14 @@ export class PowerTwin {
         this.cut(target);
       });
     }
-    return answer(0, delay + 1);
+    const { slow } = this.faults;
+    return answer(0, delay + (slow && this.random.chance(slow) ? this.random.between(1, 15_000) : 1));
   }
 }
 
 /** The fencer of a simulated node. */
 export class FencerTwin {
-  private constructor(private readonly driver: FencerDriver) {}
+  private constructor(readonly driver: FencerDriver) {}
 
   static async start(host: Host, membership: Membership, random: Random, power: PowerTwin): Promise<FencerTwin> {
     const driver = await FencerDriver.start({
@@ -87,11 +88,6 @@ export class FencerTwin {
       history: (target) => ask({ kind: 'history', target }) as Promise<readonly FencingAction[]>,
       onEvent: (listener) => this.driver.onEvent(listener),
     };
-  }
-
-  /** The same, by its protocol. */
-  connect(host: Host): Fencer {
-    return fencerOver(connectTo(this.driver, host));
   }
 
   stop(): void {

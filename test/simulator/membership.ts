@@ -27,7 +27,9 @@ class Client {
   readonly groups = new Map<string, GroupListener>();
   readonly views: ((view: MembershipView) => void)[] = [];
   readonly ends: (() => void)[] = [];
-  private told: (() => void)[] = [];
+  /** A number is a pause, in milliseconds. */
+  private readonly told: ((() => void) | number)[] = [];
+  private isWaiting = false;
 
   constructor(
     readonly pid: number,
@@ -37,13 +39,19 @@ class Client {
   ) {}
 
   /** All that comes while it is busy it hears at once, before anything that follows from it can happen. */
-  tell(news: () => void): void {
+  tell(news: (() => void) | number): void {
     this.told.push(news);
-    if (this.told.length > 1) return;
-    this.host.after(this.random.chance(0.1) ? this.random.between(0, 50) : 0, () => {
-      const { told } = this;
-      this.told = [];
-      for (const hear of told) hear();
+    if (!this.isWaiting) this.wait(this.random.chance(0.1) ? this.random.between(0, 50) : 0);
+  }
+
+  private wait(pause: number): void {
+    this.isWaiting = true;
+    this.host.after(pause, () => {
+      for (let next = this.told.shift(); next !== undefined; next = this.told.shift()) {
+        if (typeof next === 'number') return this.wait(next);
+        next();
+      }
+      this.isWaiting = false;
     });
   }
 }
@@ -87,13 +95,20 @@ class Node {
   }
 
   /** A new configuration: who came along from the old one, and who is in the groups now. */
-  install(view: MembershipView, together: ReadonlySet<number>, groups: ReadonlyMap<string, readonly GroupMember[]>) {
+  install(
+    view: MembershipView,
+    together: ReadonlySet<number>,
+    groups: ReadonlyMap<string, readonly GroupMember[]>,
+    lag?: () => number,
+  ) {
     this.view = view;
     for (const client of this.clients) {
+      if (lag) client.tell(lag());
       client.tell(() => {
         client.view = view;
         for (const listener of client.views) listener(view);
       });
+      if (lag) client.tell(lag());
     }
     for (const group of new Set([...this.groups.keys(), ...groups.keys()])) {
       const before = this.groups.get(group) ?? [];
@@ -121,6 +136,11 @@ class Node {
 export interface TwinOptions {
   /** Milliseconds until a change of who reaches whom leads to a new configuration. */
   readonly detection?: number;
+  /**
+   * Behave as Corosync does: a booting node works alone until the merge, and each process learns of a new view, and
+   * then of its groups, up to so many milliseconds late.
+   */
+  readonly synchronisation?: number;
   /** Longest way of a message, in milliseconds. */
   readonly latency?: number;
   /** Whether these nodes may act for the cluster: by default a majority of all. */
@@ -141,17 +161,19 @@ export class MembershipTwin {
   private changes = 0;
   private readonly detection: number;
   private readonly latency: number;
+  private readonly lag: (() => number) | undefined;
   private readonly isQuorate: (members: readonly Member[]) => boolean;
 
   constructor(
     private readonly timeline: Timeline,
     private readonly random: Random,
     private readonly nodes: readonly Member[],
-    { detection = 500, latency = 2, isQuorate }: TwinOptions = {},
+    { detection = 500, latency = 2, synchronisation, isQuorate }: TwinOptions = {},
   ) {
     this.sides = [new Set(nodes.map(({ id }) => id))];
     this.detection = detection;
     this.latency = latency;
+    this.lag = synchronisation === undefined ? undefined : () => random.next() ** 2 * synchronisation;
     this.isQuorate = isQuorate ?? (({ length }) => length > nodes.length / 2);
   }
 
@@ -183,16 +205,22 @@ export class MembershipTwin {
     this.rearrange();
   }
 
+  /** Whether all that a node has sent has reached the others of its configuration. */
+  isDrained(id: number): boolean {
+    const { outbox, configuration } = this.running.get(id) as Node;
+    return outbox.length === 0 && [...configuration.nodes].every(({ reached }) => reached === configuration.log.length);
+  }
+
   heal(): void {
     this.partition(this.nodes.map(({ id }) => id));
   }
 
   /** The way in for a process on a node whose engine runs. */
-  connect(id: number, pid: number): Membership {
+  connect(id: number, pid: number, process?: Host): Membership {
     const node = this.running.get(id);
     if (!node) throw new Error(`the engine of node ${id} does not run`);
     const { self, host, view } = node;
-    const client = new Client(pid, host, this.random, view);
+    const client = new Client(pid, process ?? host, this.random, view);
     node.clients.add(client);
     return {
       self,
@@ -202,7 +230,7 @@ export class MembershipTwin {
       onView: (listener) => void client.views.push(listener),
       onClosed: (listener) => void client.ends.push(listener),
       value: async (key) => (key === 'totem.cluster_name' ? 'simulated' : undefined),
-      nodes: async () => this.nodes,
+      nodes: async () => [...this.nodes],
       join: async (name, listener) => this.join(node, client, name, listener),
       close: () => {
         for (const group of client.groups.keys()) this.send(node, { kind: 'leave', group, from: { node: id, pid } });
@@ -214,12 +242,14 @@ export class MembershipTwin {
   private join(node: Node, client: Client, group: string, listener: GroupListener): Group {
     const from: GroupMember = { node: node.self.id, pid: client.pid };
     client.groups.set(group, listener);
-    this.send(node, { kind: 'join', group, from });
+    if (!client.host.hasCrashed) this.send(node, { kind: 'join', group, from });
     return {
       get backlog() {
         return node.outbox.reduce((sum, entry) => sum + (entry.kind === 'message' ? entry.message.length : 0), 0);
       },
-      send: (message) => this.send(node, { kind: 'message', group, from, message: Buffer.from(message) }),
+      send: (message) => {
+        if (!client.host.hasCrashed) this.send(node, { kind: 'message', group, from, message: Buffer.from(message) });
+      },
       leave: () => {
         client.groups.delete(group);
         this.send(node, { kind: 'leave', group, from });
@@ -257,7 +287,9 @@ export class MembershipTwin {
 
   /** After a while, those who reach each other now have found out. */
   private rearrange(): void {
-    for (const nodes of this.changed()) for (const { configuration } of nodes) configuration.isOver = true;
+    for (const nodes of this.changed())
+      for (const { configuration } of nodes)
+        if (!this.lag || [...configuration.nodes].some((node) => !nodes.includes(node))) configuration.isOver = true;
     const change = ++this.changes;
     this.timeline.after(this.detection * this.random.between(0.8, 1.2), () => {
       // Otherwise something has changed again: that has to be found out first.
@@ -291,7 +323,7 @@ export class MembershipTwin {
       const together = nodes.filter((other) => before.get(other) === before.get(node)).map(({ self }) => self.id);
       node.configuration = configuration;
       node.reached = 0;
-      node.install(view, new Set(together), groups);
+      node.install(view, new Set(together), groups, this.lag);
       this.order(node);
     }
   }

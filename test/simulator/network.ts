@@ -57,15 +57,20 @@ export class Network {
 export class Lane {
   /** When what was sent last arrives. */
   private last = 0;
+  private readonly queue: (() => void)[] = [];
 
   constructor(
     readonly host: Host,
     private readonly random: Random,
+    /** Probability of a long delay. */
+    private readonly slowness = 0.05,
   ) {}
 
   send(arrive: () => void): void {
-    this.hold(this.random.chance(0.05) ? this.random.between(0, 500) : this.random.between(0.1, 3));
-    this.host.after(this.last - this.host.timeline.now, arrive);
+    this.hold(this.random.chance(this.slowness) ? this.random.between(0, 500) : this.random.between(0.1, 3));
+    // Rounding may swap two timers of the same moment; the queue keeps the order.
+    this.queue.push(arrive);
+    this.host.after(this.last - this.host.timeline.now, () => this.queue.shift()?.());
   }
 
   /** Nothing more arrives for so many milliseconds. */

@@ -41,10 +41,14 @@ export interface Notification {
 
 /** Of which changes a subscriber has to hear: those that concern any of these. It may hear of others, too. */
 export interface Interest {
-  /** Paths below the root, such as `configuration/nodes`. */
-  readonly parts: readonly string[];
+  /** Paths below the root, such as `configuration/nodes`; the whole CIB if absent. */
+  readonly parts?: readonly string[];
   /** Names of cluster options. */
   readonly options?: readonly string[];
+  /** Leave out status changes made by the cluster's daemons, such as operation results. */
+  readonly skipsRoutine?: boolean;
+  /** This replaces the connection's earlier interests, instead of adding to them. */
+  readonly replaces?: boolean;
 }
 
 /** A client of the daemon, which can also tell of changes. */

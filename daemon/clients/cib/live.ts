@@ -53,6 +53,7 @@ class Connection implements LiveClient {
   readonly backend = 'live';
   private readonly waiting = new Map<number, Waiting>();
   private readonly listeners: ((change: Notification) => void)[] = [];
+  private parsePatch: ((text: string) => Element) | undefined;
   private nextId = 1;
   private readonly ends: (() => void)[] = [];
   private closed = false;
@@ -94,6 +95,7 @@ class Connection implements LiveClient {
   }
 
   async subscribe(listener: (change: Notification) => void, interest?: Interest): Promise<() => void> {
+    this.parsePatch ??= (await import('../../../cib/xml/parse.js')).parseXml;
     this.listeners.push(listener);
     await this.exchange(FRAME.subscribe, interest ? JSON.stringify(interest) : '');
     this.stream.ref();
@@ -146,7 +148,7 @@ class Connection implements LiveClient {
         return;
       }
       case FRAME.event:
-        void this.notify(body.toString());
+        this.notify(body.toString());
     }
   }
 
@@ -158,10 +160,12 @@ class Connection implements LiveClient {
     how(request);
   }
 
-  private async notify(body: string): Promise<void> {
+  /** Without delay, so that no later reply overtakes it. */
+  private notify(body: string): void {
+    if (!this.parsePatch) return;
     const end = body.indexOf('\n');
     const head = JSON.parse(body.slice(0, end)) as Omit<Notification, 'patch'>;
-    const patch = await parse(body.slice(end + 1));
+    const patch = this.parsePatch(body.slice(end + 1));
     for (const listener of this.listeners) listener({ ...head, patch });
   }
 

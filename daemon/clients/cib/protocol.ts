@@ -201,8 +201,9 @@ export function readInterest(body: string): Interest | undefined {
     Array.isArray(value) && value.length <= LONGEST_INTEREST && value.every((item) => typeof item === 'string');
   if (!isRecord(interest)) throw malformed('interest');
   const { parts, options = [] } = interest;
-  if (!isList(parts) || !isList(options)) throw malformed('interest');
-  return { parts, options };
+  if ((parts !== undefined && !isList(parts)) || !isList(options)) throw malformed('interest');
+  const flags = { skipsRoutine: interest['skipsRoutine'] === true, replaces: interest['replaces'] === true };
+  return { ...(parts && { parts }), options, ...flags };
 }
 
 export const writeEntry = (entry: JournalEntry): string => `${JSON.stringify(entry)}\n`;

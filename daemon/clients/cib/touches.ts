@@ -23,7 +23,7 @@ const OPTIONS = 'configuration/crm_config';
 
 /** Whether a subscriber has to hear of a change, a v2 patchset. */
 export const concerns = (patch: Element, { parts, options = [] }: Interest): boolean =>
-  touches(patch, parts) || (options.length > 0 && touchesOptions(patch, options));
+  !parts || touches(patch, parts) || (options.length > 0 && touchesOptions(patch, options));
 
 /**
  * Whether a change may concern some cluster options. What is deleted is not named in a patchset, so it may.

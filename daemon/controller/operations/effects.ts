@@ -5,15 +5,16 @@ import type { GraphAction } from '../transition/graph.js';
 
 /** What happens to a node's resources. */
 export type OperationEvent =
-  /** The coordinator asks for an action; the key pairs its result with it. */
+  /** The DC asks for an action; the key pairs its result with it. */
   | { readonly kind: 'asked'; readonly action: GraphAction; readonly key: string }
   /** What an agent says of itself; undefined if it says nothing. */
   | { readonly kind: 'described'; readonly agent: AgentReference; readonly metadata: string | undefined }
   /** The executor did not take an action. */
   | { readonly kind: 'refused'; readonly action: ResourceAction; readonly reason: string }
   | { readonly kind: 'ended'; readonly result: ActionResult }
-  /** The history, as it was last told, has taken the place of that in the CIB. */
-  | { readonly kind: 'admitted' }
+  /** The DC that asked for the waiting actions is gone. */
+  | { readonly kind: 'term-ended' }
+  | MigrationObsolete
   /** The executor of a remote node is lost: it tells no more results. */
   | { readonly kind: 'disconnected' }
   /** A client wants a resource to be looked for anew; the key is for the answer. */
@@ -22,6 +23,13 @@ export type OperationEvent =
   | { readonly kind: 'fail'; readonly resource: string; readonly agent: AgentReference }
   /** An operation that does not recur any more; false if there was none. */
   | { readonly kind: 'cancelled'; readonly request: Cancellation; readonly found: boolean };
+
+/** Earlier migrations of a resource to `target` no longer tell where it is. */
+interface MigrationObsolete {
+  readonly kind: 'migration-obsolete';
+  readonly resource: string;
+  readonly target: string;
+}
 
 export interface Cancellation {
   readonly resource: string;
@@ -44,10 +52,11 @@ export type OperationEffect =
   /** Write to the status section of the CIB: what a node_state gets. */
   | { readonly kind: 'record'; readonly state: Element }
   /**
-   * Delete from the CIB, then tell the coordinator: what is asked for may depend on its being gone.
+   * Delete from the CIB, then tell the DC: what is asked for may depend on its being gone.
    */
-  | { readonly kind: 'erase'; readonly xpath: string; readonly answer: Answer }
-  /** Tell the coordinator of an end that the CIB does not tell of. */
+  | { readonly kind: 'erase'; readonly xpath: string; readonly answer?: Answer }
+  | MigrationObsolete
+  /** Tell the DC of an end that the CIB does not tell of. */
   | { readonly kind: 'answer'; readonly answer: Answer }
   | LogEffect;
 

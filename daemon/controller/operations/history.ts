@@ -1,5 +1,20 @@
 import type { Request } from '../../../cib/operations/request.js';
-import type { Element } from '../../../cib/xml/element.js';
+import { Element } from '../../../cib/xml/element.js';
+import { xpathLiteral } from '../../../cib/xpath/literal.js';
+
+/** XPath of a `node_state`, by node id. */
+export const statePath = (id: string): string => `/cib/status/node_state[@id=${xpathLiteral(id)}]`;
+
+/** XPath of a resource's history on a named node, or of one entry in it. */
+export function historyPath(node: string, resource: string, entry?: string): string {
+  const state = `/cib/status/node_state[@uname=${xpathLiteral(node)}]`;
+  const history = `${state}/lrm/lrm_resources/lrm_resource[@id=${xpathLiteral(resource)}]`;
+  return entry === undefined ? history : `${history}/lrm_rsc_op[@id=${xpathLiteral(entry)}]`;
+}
+
+/** Set attributes of a remote node's `node_state`. */
+export const remoteState = (name: string, values: Readonly<Record<string, string>>): Request =>
+  addHistory(new Element('node_state', { remote_node: 'true', id: name, uname: name, ...values }));
 
 /** The change of the CIB that adds what a `node_state` says of resources to what is known of them. */
 export const addHistory = (state: Element): Request => ({
@@ -17,7 +32,7 @@ export const replaceHistory = (state: Element, keepsLocks: boolean): Request[] =
 
 /** What the CIB says of a node's resources is old; which of them wait for it may have to stay. */
 export function removeHistory(id: string, keepsLocks: boolean): Request[] {
-  const history = `/cib/status/node_state[@id='${id}']/lrm`;
+  const history = `${statePath(id)}/lrm`;
   if (!keepsLocks) return [{ operation: 'delete', xpath: history }];
   const resources = `${history}/lrm_resources/lrm_resource`;
   const old = [`${resources}[not(@shutdown-lock) or @shutdown-lock='0']`, `${resources}/lrm_rsc_op`];

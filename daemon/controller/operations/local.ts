@@ -22,20 +22,19 @@ export class OperationEffects {
     for (const effect of this.operations.step(event)) {
       if (effect.kind === 'answer') this.answer(effect.answer);
       else if (effect.kind === 'record') this.emit({ kind: 'write', request: addHistory(effect.state) });
+      else if (effect.kind === 'migration-obsolete') this.emit({ kind: 'send', message: effect });
       else if (effect.kind === 'erase') {
         const id = this.nextWrite();
-        this.answers.set(id, effect.answer);
+        if (effect.answer) this.answers.set(id, effect.answer);
         this.emit({ kind: 'write', request: { operation: 'delete', xpath: effect.xpath }, id });
       } else this.emit(effect satisfies ControllerEffect);
     }
   }
 
-  /** @returns whether it was a write of this node's operations */
-  written(id: number, error: CibError | undefined): boolean {
+  written(id: number, error: CibError | undefined): void {
     const answer = this.answers.get(id);
-    if (!answer) return false;
+    if (!answer) return;
     this.answers.delete(id);
     this.answer(error ? { ...answer, refused: error.message } : answer);
-    return true;
   }
 }

@@ -2,11 +2,14 @@ import { Exit } from '../../../cib/cluster/history/operation.js';
 import { int } from '../../../cib/number/int.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { ActionResult, AgentReference, ResourceAction } from '../../clients/executor/executor.js';
+import { isSameName } from '../../clients/membership/registry.js';
+import { invariant } from '../../host/invariant.js';
 import type { LogLevel } from '../../host/logging/log.js';
 import type { GraphAction, GraphNode } from '../transition/graph.js';
 import { readKey } from '../transition/key.js';
 import type { Answer, Cancellation, OperationEffect, OperationEvent } from './effects.js';
 import { hasFailed, historyEntries, type OperationResult } from './entry.js';
+import { historyPath } from './history.js';
 import { readable, tellResult } from './told.js';
 import { type AgentTraits, NO_TRAITS, readTraits } from './traits.js';
 
@@ -35,11 +38,22 @@ const DIGESTED = new Set([
 /** Standards whose agents take parameters. */
 const WITH_PARAMETERS = new Set(['ocf', 'stonith']);
 const UNRECORDED = new Set(['notify', 'cancel', 'delete', 'meta-data']);
+const RELEASING = new Set(['stop', 'demote', 'migrate_to']);
+/** After a change of agent, these still concern the service that the old agent started. */
+const FOR_RUNNING_AGENT = new Set(['stop', 'demote', 'notify']);
 /** Longer delays are not waited for, in milliseconds. */
 const LONGEST_DELAY = 5 * 60 * 1000;
 
 const nameOf = ({ standard, provider, type }: AgentReference): string =>
   [standard, ...(provider === undefined ? [] : [provider]), type].join(':');
+/** -1 while it is pending. */
+const callOf = (entry: Element | undefined): number => int(entry?.get('call-id'), -1);
+
+function transitionOf(key: string): string {
+  const parts = readKey(key);
+  return parts ? `${parts.transition}:${parts.coordinator}` : key;
+}
+
 const withMeta = (parameters: Readonly<Record<string, string>>, meta: boolean): [string, string][] =>
   Object.entries(parameters).filter(([name]) => name.startsWith('CRM_meta_') === meta);
 
@@ -55,8 +69,8 @@ export class NodeOperations {
   /** Calls that have had no result yet, by their keys. */
   private readonly pending = new Map<string, ResourceAction>();
   private effects: OperationEffect[] = [];
-  /** Results have come since the history was told: the coordinator may write over them. */
-  private hasUntold = false;
+  /** The transition in which each agent's metadata was last requested. */
+  private readonly describedIn = new Map<string, string>();
   /** Nothing is started any more. */
   isStopping = false;
 
@@ -95,8 +109,11 @@ export class NodeOperations {
       case 'ended':
         this.end(event.result);
         break;
-      case 'admitted':
-        if (this.hasUntold) this.effects.push({ kind: 'record', state: this.tell() });
+      case 'term-ended':
+        this.waiting.clear();
+        break;
+      case 'migration-obsolete':
+        this.dropMigration(event.resource, event.target);
         break;
       case 'disconnected':
         this.abandon();
@@ -118,6 +135,11 @@ export class NodeOperations {
     return [...this.pending.values()].every(({ interval }) => interval > 0) && this.waiting.size === 0;
   }
 
+  /** Whether an action of another term is running that takes a resource away from this node. */
+  isBusyForOtherTerm(term: string): boolean {
+    return [...this.pending].some(([key, { action }]) => RELEASING.has(action) && readKey(key)?.coordinator !== term);
+  }
+
   /** All that is under way fails now: the transition, and so recovery, would wait until its time is over. */
   private abandon(): void {
     const unbegun = [...this.waiting.values()].flat().map(({ action, key }) => this.requestOf(action, key));
@@ -133,10 +155,9 @@ export class NodeOperations {
 
   private ask(asked: Asked): void {
     const { task, resource } = asked.action;
-    if (!resource) throw new Error(`action ${asked.action.id} has no resource`);
+    invariant(resource, 'an action for the executor has a resource');
     if (task === 'cancel') this.cancel(asked);
-    else if (task === 'clear_failcount')
-      this.resources.get(resource.id)?.entries.delete(`${resource.id}_last_failure_0`);
+    else if (task === 'clear_failcount') this.clearFailure(resource.id);
     else if (task === 'delete') this.forget(resource.id, { key: asked.key, exitStatus: Exit.ok });
     else if (this.isStopping && task === 'start') {
       const refused = 'Not attempting start due to shutdown in progress';
@@ -147,19 +168,38 @@ export class NodeOperations {
       const waiting = this.waiting.get(name);
       // A stop must not overtake the start that was asked for before it.
       const hasToWait = waiting?.some(({ action }) => action.resource?.id === resource.id);
-      if (!hasToWait && this.isDescribed(resource.agent, task)) {
+      if (!hasToWait && this.isDescribed(resource.agent, task, asked.key)) {
         this.begin(asked);
         return;
       }
       this.waiting.set(name, [...(waiting ?? []), asked]);
-      if (!waiting) this.effects.push({ kind: 'describe', agent: resource.agent, node: this.place });
+      if (waiting) return;
+      this.describedIn.set(name, transitionOf(asked.key));
+      this.effects.push({ kind: 'describe', agent: resource.agent, node: this.place });
     }
   }
 
-  /** An agent may have been replaced since it was last asked: a start looks again. */
-  private isDescribed(agent: AgentReference, task: string): boolean {
+  /**
+   * The executor reports only changes, so a monitor that still fails would look healthy from now on. Without its
+   * entry the scheduler starts it again, and it reports anew.
+   */
+  private clearFailure(resource: string): void {
+    const entries = this.resources.get(resource)?.entries;
+    const failure = entries?.get(`${resource}_last_failure_0`);
+    if (!entries || !failure) return;
+    entries.delete(failure.id as string);
+    const id = failure.get('operation_key') ?? '';
+    if (entries.get(id)?.get('transition-key') !== failure.get('transition-key')) return;
+    entries.delete(id);
+    this.effects.push({ kind: 'erase', xpath: historyPath(this.node.name, resource, id) });
+  }
+
+  /** An agent may have been updated: its metadata is read again in each transition that starts it. */
+  private isDescribed(agent: AgentReference, task: string, key: string): boolean {
     if (!WITH_PARAMETERS.has(agent.standard) || !DIGESTED.has(task)) return true;
-    return task !== 'start' && this.traits.has(nameOf(agent));
+    const name = nameOf(agent);
+    if (task !== 'start') return this.traits.has(name);
+    return !this.waiting.has(name) && this.describedIn.get(name) === transitionOf(key);
   }
 
   private begin({ action, key }: Asked): void {
@@ -168,15 +208,33 @@ export class NodeOperations {
     const what = readable(request.action, request.interval);
     this.log('notice', `Requesting local execution of ${what} operation for ${request.resource} on ${this.node.name}`);
     if (action.lockedAt > 0 || history.lockedAt) history.lockedAt = action.lockedAt;
+    if (request.action === 'demote') this.dropRecoveredFailure(request.resource, history);
     if (changesState(request)) this.endRecurring(request.resource, history);
-    if (!UNRECORDED.has(request.action) && action.parameters['CRM_meta_record_pending'] !== 'false')
-      this.record({ ...this.madeUp(request, 'done', ''), status: 'pending', exitStatus: Exit.unknown, call: -1 });
+    if (!UNRECORDED.has(request.action)) {
+      const pending = {
+        ...this.madeUp(request, 'done', ''),
+        status: 'pending',
+        exitStatus: Exit.unknown,
+        call: -1,
+      } as const;
+      this.record(pending, action.parameters['CRM_meta_record_pending'] !== 'false');
+    }
     if (!isPostponed(request)) this.pending.set(key, request);
     this.effects.push({ kind: 'execute', action: request });
     if (isPostponed(request)) {
       const exitStatus = action.expected;
       this.effects.push({ kind: 'answer', answer: { key, exitStatus } });
     }
+  }
+
+  /** A demotion overwrites the entry that shows the recovery, and the scheduler would recover the resource again. */
+  private dropRecoveredFailure(resource: string, { entries }: ResourceHistory): void {
+    const id = `${resource}_last_failure_0`;
+    const failure = entries.get(id);
+    const last = entries.get(`${resource}_last_0`);
+    if (!failure || last?.get('operation') !== 'promote' || callOf(last) <= callOf(failure)) return;
+    entries.delete(id);
+    this.effects.push({ kind: 'erase', xpath: historyPath(this.node.name, resource, id) });
   }
 
   /** A monitor expects a state that is about to change. */
@@ -191,8 +249,10 @@ export class NodeOperations {
 
   private requestOf(action: GraphAction, key: string): ResourceAction {
     const { parameters, task, interval } = action;
-    const { id: resource, agent } = action.resource as NonNullable<GraphAction['resource']>;
-    const known = this.resources.get(resource)?.parameters;
+    const { id: resource, agent: configured } = action.resource as NonNullable<GraphAction['resource']>;
+    const history = this.resources.get(resource);
+    const agent = history && FOR_RUNNING_AGENT.has(task) ? history.agent : configured;
+    const known = history?.parameters;
     const own = task === 'stop' && known ? Object.fromEntries(withMeta(known, false)) : undefined;
     const { CRM_meta_op_target_rc: _, ...given } = parameters;
     const reload = task === 'reload' || task === 'reload-agent' ? this.traits.get(nameOf(agent))?.reload : undefined;
@@ -248,7 +308,7 @@ export class NodeOperations {
   }
 
   /** Add a result to the history, here and in the CIB. */
-  private record(result: OperationResult): void {
+  private record(result: OperationResult, writesCib = true): void {
     const { request, call, status } = result;
     const { resource, action, interval, parameters } = request;
     const history = this.historyOf(request);
@@ -261,17 +321,18 @@ export class NodeOperations {
       if (!hasFailed(result, expected) && interval === 0) this.settle(history, action, parameters);
       if (!keepsLock(result)) history.lockedAt &&= 0;
     }
-    this.hasUntold = true;
     for (const entry of entries) history.entries.set(entry.id as string, entry);
-    this.effects.push({ kind: 'record', state: this.stateOf([this.resourceElement(resource, history, entries)]) });
+    if (writesCib)
+      this.effects.push({ kind: 'record', state: this.stateOf([this.resourceElement(resource, history, entries)]) });
   }
 
   /** What an operation that worked means to what was there before. */
   private settle(history: ResourceHistory, action: string, parameters: ResourceAction['parameters']): void {
-    if (/^(?:start|reload|reload-agent|monitor)$/.test(action)) history.parameters = parameters;
+    if (/^(?:start|migrate_from|reload|reload-agent|monitor)$/.test(action)) history.parameters = parameters;
     if (action === 'monitor') return;
     // Whatever recurred ended with the state in which it did
-    for (const [id, entry] of history.entries) if (entry.get('interval') !== '0') history.entries.delete(id);
+    for (const [id, entry] of history.entries)
+      if (entry.get('interval') !== '0' && !id.endsWith('_last_failure_0')) history.entries.delete(id);
   }
 
   private resourceElement(id: string, history: ResourceHistory, entries: readonly Element[]): Element {
@@ -295,12 +356,6 @@ export class NodeOperations {
   /** Has anything been done with resources here? */
   get hasHistory(): boolean {
     return this.resources.size > 0;
-  }
-
-  /** The history, for a coordinator that takes this node in. */
-  tell(): Element {
-    this.hasUntold = false;
-    return this.history();
   }
 
   /** All that is known of the node's resources. */
@@ -336,13 +391,20 @@ export class NodeOperations {
     if (!request) return;
     this.cancelling.delete(id);
     this.resources.get(resource)?.entries.delete(id);
-    const xpath = `${this.resourcePath(resource)}/lrm_rsc_op[@id='${id}']`;
+    const xpath = historyPath(this.node.name, resource, id);
     this.effects.push({ kind: 'erase', xpath, answer: { key: request.key, exitStatus: Exit.ok } });
   }
 
-  private resourcePath(resource: string): string {
-    const state = `/cib/status/node_state[@uname='${this.node.name}']`;
-    return `${state}/lrm/lrm_resources/lrm_resource[@id='${resource}']`;
+  /** The scheduler pairs the two halves of a migration by node names alone, so neither may outlive the other. */
+  private dropMigration(resource: string, target: string): void {
+    const entries = this.resources.get(resource)?.entries;
+    const id = `${resource}_${isSameName(target, this.node.name) ? 'migrate_from' : 'migrate_to'}_0`;
+    const half = entries?.get(id);
+    if (!entries || !half || !isSameName(half.get('migrate_target') ?? '', target)) return;
+    // Until a later result has superseded it, the entry is what says that the resource is active here.
+    if (callOf(half) < 0 || callOf(entries.get(`${resource}_last_0`)) <= callOf(half)) return;
+    entries.delete(id);
+    this.effects.push({ kind: 'erase', xpath: historyPath(this.node.name, resource, id) });
   }
 
   /** Nobody has seen the failure: it is told as if a monitor had. */
@@ -354,10 +416,12 @@ export class NodeOperations {
 
   /** Forget a resource altogether, so that it is probed again. */
   private forget(resource: string, answer: Answer): void {
+    if (this.resources.has(resource))
+      this.effects.push({ kind: 'migration-obsolete', resource, target: this.node.name });
     this.resources.delete(resource);
     this.effects.push(
       { kind: 'forget', resource, node: this.place },
-      { kind: 'erase', xpath: this.resourcePath(resource), answer },
+      { kind: 'erase', xpath: historyPath(this.node.name, resource), answer },
     );
   }
 }

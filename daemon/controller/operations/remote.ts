@@ -1,14 +1,12 @@
 import { Exit } from '../../../cib/cluster/history/operation.js';
-import type { CibError } from '../../../cib/result/error.js';
-import type { Element } from '../../../cib/xml/element.js';
+import type { Request } from '../../../cib/operations/request.js';
 import { type ActionResult, isRemoteNode } from '../../clients/executor/executor.js';
 import type { Emit } from '../effects.js';
-import { remoteState } from '../nodes.js';
 import type { ControllerOptions } from '../options.js';
 import type { GraphAction } from '../transition/graph.js';
 import { NO_COORDINATOR, writeKey } from '../transition/key.js';
 import type { Answer, OperationEvent } from './effects.js';
-import { removeHistory } from './history.js';
+import { addHistory, remoteState, removeHistory, replaceHistory } from './history.js';
 import { OperationEffects } from './local.js';
 import { NodeOperations } from './operations.js';
 
@@ -26,9 +24,17 @@ interface RemoteConnection {
   health?: ActionResult | undefined;
   /** Another node takes it over: its end here is not that of the remote node. */
   isHandedOver?: boolean;
+  isUp?: boolean;
 }
 
 const isOpening = (task: string): boolean => task === 'start' || task === 'migrate_from';
+
+const presence = (node: string, isUp: boolean): Request =>
+  remoteState(node, {
+    in_ccm: String(isUp),
+    'crm-debug-origin': isUp ? 'remote_node_up' : 'remote_node_down',
+    ...(isUp && { node_fenced: '0' }),
+  });
 
 /** The remote nodes that this node is connected to: their resources are looked after as its own are. */
 export class RemoteNodes {
@@ -44,21 +50,34 @@ export class RemoteNodes {
   ) {}
 
   step(node: string, event: OperationEvent): void {
+    this.operationsOn(node).step(event);
+  }
+
+  private operationsOn(node: string): OperationEffects {
     let effects = this.byName.get(node);
     if (!effects) {
       const operations = new NodeOperations({ id: node, name: node }, true, this.time);
       this.byName.set(node, (effects = new OperationEffects(operations, this.host.emit, this.answer, this.nextWrite)));
     }
-    effects.step(event);
+    return effects;
   }
 
-  written(id: number, error: CibError | undefined): boolean {
-    return [...this.byName.values()].some((effects) => effects.written(id, error));
+  get nodes(): Iterable<OperationEffects> {
+    return this.byName.values();
   }
 
-  /** What was done on them since they are connected here: a `node_state` for each. */
-  histories(): Element[] {
-    return [...this.byName.values()].map(({ operations }) => operations.history());
+  /** The writes that restore the state and history of the connected nodes. */
+  history(): Request[] {
+    return [...this.connections].flatMap(([node, { start, isUp, isHandedOver }]) => {
+      if (!isUp || isHandedOver) return [];
+      const state = this.operationsOn(node).operations.history();
+      // After a migration of the connection, the earlier history is only in the CIB.
+      const isWhole = start.task === 'start';
+      return [
+        presence(node, true),
+        ...(isWhole ? replaceHistory(state, this.host.options.keepsLocks) : [addHistory(state)]),
+      ];
+    });
   }
 
   /** A connection is a resource of this node: what becomes of it says the same of the remote node. */
@@ -66,8 +85,9 @@ export class RemoteNodes {
     if (event.kind === 'ended' && isRemoteNode(event.result.request.agent)) this.takeResult(event.result);
     if (event.kind !== 'asked') return;
     const { resource, task } = event.action;
-    if (resource && isRemoteNode(resource.agent) && isOpening(task))
-      this.connections.set(resource.id, { start: event.action });
+    if (!resource || !isRemoteNode(resource.agent) || !isOpening(task)) return;
+    this.connections.set(resource.id, { start: event.action });
+    this.host.emit({ kind: 'send', message: { kind: 'remote-state', node: resource.id, state: 'connecting' } });
   }
 
   private takeResult(result: ActionResult): void {
@@ -76,39 +96,50 @@ export class RemoteNodes {
     const isWell = result.status === 'done' && result.exitStatus === Exit.ok;
     if (interval > 0) {
       if (connection) connection.health = isWell ? result : undefined;
-      if (!isWell && result.status !== 'cancelled') this.step(node, { kind: 'disconnected' });
+      if (!isWell && result.status !== 'cancelled') {
+        if (connection) connection.isUp = false;
+        this.step(node, { kind: 'disconnected' });
+      }
     }
     if (!isWell) return;
+    if (connection && isOpening(action)) connection.isUp = true;
     if (action === 'migrate_to' && connection) connection.isHandedOver = true;
-    else if (action === 'start') this.arrive(node);
+    else if (action === 'start') this.arrive(node, result.output === 'resumed');
     else if (action === 'stop') {
-      if (!connection?.isHandedOver) this.tellPresence(node, false);
+      if (!connection?.isHandedOver) this.depart(node);
       this.connections.delete(node);
     }
     // It may have been connected to another node meanwhile: what is known here is old.
     if (isOpening(action) || action === 'stop') this.byName.delete(node);
   }
 
-  /** Nobody knows what has happened there without a connection: its resources are probed, and monitored, anew. */
-  private arrive(node: string): void {
+  /**
+   * Its resources are probed and monitored anew, since anything may have happened without a connection.
+   * @param isResumed its daemon has kept running, so its attributes, such as promotion scores, still hold
+   */
+  private arrive(node: string, isResumed: boolean): void {
     for (const request of removeHistory(node, this.host.options.keepsLocks)) this.host.emit({ kind: 'write', request });
+    if (!isResumed) this.host.emit({ kind: 'forget-attributes', node });
     this.tellPresence(node, true);
   }
 
-  /** Its attributes go either way: with `shutdown` among them it would never be connected again. */
-  private tellPresence(node: string, isUp: boolean): void {
+  /** With `shutdown` among its attributes it would never be connected again. */
+  private depart(node: string): void {
     this.host.emit({ kind: 'forget-attributes', node });
-    const request = remoteState(node, {
-      in_ccm: String(isUp),
-      'crm-debug-origin': isUp ? 'remote_node_up' : 'remote_node_down',
-      ...(isUp && { node_fenced: '0' }),
-    });
-    this.host.emit({ kind: 'write', request });
+    this.tellPresence(node, false);
+  }
+
+  private tellPresence(node: string, isUp: boolean): void {
+    this.host.emit({ kind: 'write', request: presence(node, isUp) });
+    this.host.emit({ kind: 'send', message: { kind: 'remote-state', node, state: isUp ? 'member' : 'lost' } });
   }
 
   /** A node without power does not close its connection, and the next monitor may be a long way off. */
   fenced(node: string): void {
-    const health = this.connections.get(node)?.health;
+    const connection = this.connections.get(node);
+    if (!connection) return;
+    const { health } = connection;
+    connection.isUp = false;
     if (!health) return;
     const failure = { exitStatus: Exit.error, exitReason: 'Remote node was fenced', changedAt: this.time() };
     this.host.operate({ kind: 'ended', result: { ...health, ...failure, status: 'error' } });

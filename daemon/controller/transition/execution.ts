@@ -1,4 +1,5 @@
 import { INFINITY_SCORE } from '../../../cib/number/score.js';
+import { invariant } from '../../host/invariant.js';
 import type { GraphAction, Synapse, TransitionGraph } from './graph.js';
 
 /** What follows a transition; of several wishes, the last in this list is granted. */
@@ -137,6 +138,7 @@ export class TransitionExecution {
 
   private begin(job: Job, now: number): void {
     const { action } = job.synapse;
+    invariant(job.state === 'waiting' && job.missing === 0, 'an action begins once, after all its inputs');
     job.state = 'running';
     this.running++;
     if (action.kind === 'pseudo' || action.noWait) {
@@ -182,6 +184,11 @@ export class TransitionExecution {
     return this.byId.get(id)?.synapse.action;
   }
 
+  /** Whether a node is executing an action, for itself or for a remote node. */
+  isBusy(name: string): boolean {
+    return (this.load.get(name)?.jobs ?? 0) > 0;
+  }
+
   isConfirmed(id: number): boolean {
     return this.byId.get(id)?.state === 'confirmed';
   }
@@ -221,11 +228,6 @@ export class TransitionExecution {
     const isThere = ({ kind, node, router }: GraphAction): boolean =>
       (kind === 'resource' || kind === 'cluster') && (node?.id === id || router === name);
     return this.drop(({ synapse }) => isThere(synapse.action));
-  }
-
-  /** Nobody will answer for the fencing that is under way, or to come. */
-  loseFencer(): GraphAction[] {
-    return this.drop(({ synapse }) => synapse.action.kind === 'fencing');
   }
 
   private drop(isLost: (job: Job) => boolean): GraphAction[] {

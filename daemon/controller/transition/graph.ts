@@ -126,6 +126,9 @@ function readAction(element: Element): GraphAction {
   const task = element.get('operation') ?? '';
   const [nodeId, name] = [element.get('on_node_uuid'), element.get('on_node')];
   const primitive = element.child('primitive');
+  // Not the scheduler's business for a recurring monitor, whose own timeout is part of its digest.
+  const isDeviceMonitor = task === 'monitor' && primitive?.get('class') === 'stonith';
+  const deviceTimeout = isDeviceMonitor ? Math.max(0, duration(parameters['pcmk_monitor_timeout'], 0)) : 0;
   return {
     id: int(element.id, -1),
     kind: kind === 'cluster' && task === 'stonith' ? 'fencing' : kind,
@@ -133,7 +136,7 @@ function readAction(element: Element): GraphAction {
     key: element.get('operation_key') ?? '',
     node: name === undefined ? undefined : { id: nodeId ?? name, name },
     router: element.get('router_node'),
-    timeout: meta('timeout') + meta('start_delay'),
+    timeout: (deviceTimeout || meta('timeout')) + meta('start_delay'),
     interval: meta('interval'),
     noWait: isTrue(parameters['CRM_meta_op_no_wait']),
     expected: meta('op_target_rc'),

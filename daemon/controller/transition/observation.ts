@@ -40,6 +40,8 @@ function observeChange(change: Element): Observation[] {
 function observeDeletion(path: string, node: string | undefined): Observation[] {
   if (node === undefined) return [];
   const entry = /\/lrm_rsc_op\[@id='([^']*)'\]$/.exec(path)?.[1];
+  // Controllers drop the entries of a migration only when it no longer affects placement.
+  if (entry !== undefined && /_migrate_(?:to|from)_0$/.test(entry)) return [];
   if (entry !== undefined) return [{ kind: 'forgotten', entry, node, path }];
   if (path.includes('/lrm[')) return [{ kind: 'removed', reason: 'Resource state removal', path, node }];
   return [{ kind: 'removed', reason: 'Node state removal', path, node }];
@@ -56,7 +58,8 @@ function observeContent(subject: Element, node: string | undefined, path: string
       return subject.elements().flatMap((state) => observeContent(state, state.id, path));
     case 'node_state': {
       const lrm = subject.child('lrm');
-      return lrm ? observeContent(lrm, subject.id, path) : [];
+      const attributes = subject.child('transient_attributes') ? changed('Transient attribute change', path) : [];
+      return [...(lrm ? observeContent(lrm, subject.id, path) : []), ...attributes];
     }
     case 'lrm':
       return subject.elements('lrm_resources').flatMap((list) => observeContent(list, node ?? subject.id, path));

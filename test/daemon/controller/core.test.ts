@@ -1,88 +1,193 @@
 import t from 'tap';
+import { CibError } from '../../../cib/result/error.js';
+import { parseXml } from '../../../cib/xml/parse.js';
+import type { FencingAction } from '../../../daemon/clients/fencer/fencer.js';
 import { Controller } from '../../../daemon/controller/core.js';
-import type { ControllerEvent } from '../../../daemon/controller/effects.js';
+import type { ControllerEffect, ControllerEvent, Ticket } from '../../../daemon/controller/effects.js';
 import type { Candidate } from '../../../daemon/controller/election.js';
+import type { ControllerMessage } from '../../../daemon/controller/messages.js';
 import { ControllerOptions } from '../../../daemon/controller/options.js';
+import { readGraph } from '../../../daemon/controller/transition/graph.js';
+import type { Tick } from '../../../daemon/host/machine.js';
 
-const MEMBERS = [1, 2].map((id) => ({ id, name: `node${id}` }));
-const GROUP = MEMBERS.map(({ id }) => ({ node: id, pid: id }));
+const MEMBERS = [1, 2, 3, 4, 5].map((id) => ({ id, name: `node${id}` }));
 
-/** The controller of node1, while node2 coordinates. */
-class Follower {
-  private readonly controller = new Controller({
-    self: { id: 1, name: 'node1' },
-    ...{ configured: MEMBERS, time: () => 1000, uuid: () => 'one', about: { 'have-watchdog': 'true' } },
-  });
+/** The controller of node1. Its peers and the CIB answer at once; scheduler and fencer when the test says so. */
+class Bench {
+  readonly effects: ControllerEffect[] = [];
+  readonly controller: Controller;
+  private present: readonly number[] = [];
+  /** This peer claims to be the long-standing DC. */
+  rival: number | undefined;
+  private now = 0;
 
-  constructor(options: Readonly<Record<string, string>> = {}) {
+  constructor(options: Readonly<Record<string, string>> = {}, isRespawned = false) {
+    let terms = 0;
+    this.controller = new Controller({
+      self: { id: 1, name: 'node1' },
+      configured: [],
+      time: () => 1000,
+      uuid: () => `term${++terms}`,
+      about: { 'have-watchdog': 'true' },
+      isRespawned,
+    });
     this.step({ kind: 'options', options: new Map(Object.entries(options)) });
     this.step({ kind: 'view', view: { sequence: 1, members: MEMBERS, quorate: true } });
   }
 
-  step(event: ControllerEvent) {
-    return this.controller.step(event, 0);
+  /** @returns all effects that followed */
+  step(first: ControllerEvent | Tick): ControllerEffect[] {
+    const before = this.effects.length;
+    const events = [first];
+    for (const event of events) {
+      const effects = this.controller.step(event, this.now);
+      this.effects.push(...effects);
+      events.push(...effects.flatMap((effect) => this.repliesTo(effect)));
+    }
+    return this.effects.slice(before);
   }
 
-  /** The group changes, and both say who they are. */
-  meet(left: typeof GROUP): readonly string[] {
-    const own = this.step({ kind: 'group', members: GROUP, left }).flatMap((effect) =>
-      effect.kind === 'send' && effect.message.kind === 'hello' ? effect.message : [],
+  private repliesTo(effect: ControllerEffect): ControllerEvent[] {
+    if (effect.kind === 'dc-write') return [{ kind: 'dc-written', term: effect.term, id: effect.id, error: undefined }];
+    if (effect.kind === 'flush') return [{ kind: 'flushed', id: effect.id }];
+    if (effect.kind !== 'send') return [];
+    const { message } = effect;
+    return this.present.flatMap((from): ControllerEvent[] => {
+      if (from === 1) return [{ kind: 'message', from, message }];
+      if (message.kind === 'sync') return [{ kind: 'message', from, message: { ...message, kind: 'synced' } }];
+      if (message.kind !== 'hello') return [];
+      const isDc = from === this.rival;
+      const rank = { isDc, hasServed: true, isUnfit: false, uptime: isDc ? 1e9 : 0 };
+      const candidate: Candidate = { ...message.candidate, ...rank, node: from, name: `node${from}` };
+      return [{ kind: 'message', from, message: { ...message, candidate } }];
+    });
+  }
+
+  wait(milliseconds = 10_000): ControllerEffect[] {
+    this.now += milliseconds;
+    return this.step({ kind: 'tick' });
+  }
+
+  group(ids: readonly number[]): void {
+    const left = this.present.filter((id) => !ids.includes(id));
+    const processes = (nodes: readonly number[]) => nodes.map((node) => ({ node, pid: node }));
+    this.present = ids;
+    const members = MEMBERS.filter(({ id }) => ids.includes(id));
+    this.step({ kind: 'view', view: { sequence: 2, members, quorate: ids.length > 2 } });
+    this.step({ kind: 'group', members: processes(ids), left: processes(left) });
+    this.wait();
+  }
+
+  ticket(kind: 'schedule' | 'fence'): Ticket {
+    const { term, id } = this.effects.findLast((effect) => effect.kind === kind) as Ticket;
+    return { term, id };
+  }
+
+  /** The scheduler wants a node fenced, and then a resource started on node4. */
+  fenceThenStart(node: number): Ticket {
+    const graph = readGraph(
+      parseXml(`<transition_graph transition_id="1">
+        <synapse><action_set><crm_event id="1" operation="stonith" on_node="node${node}" on_node_uuid="${node}"/></action_set></synapse>
+        <synapse><action_set><rsc_op id="2" operation="start" on_node="node4" on_node_uuid="4"/></action_set>
+          <inputs><trigger><crm_event id="1"/></trigger></inputs></synapse></transition_graph>`),
     );
-    const [hello] = own;
-    if (!hello) throw new Error('it says nothing');
-    const other: Candidate = { ...hello.candidate, node: 2, name: 'node2', coordinates: 'two', follows: undefined };
-    this.step({ kind: 'message', from: 1, message: hello });
-    const effects = this.step({ kind: 'message', from: 2, message: { ...hello, candidate: other } });
-    return effects.map(({ kind }) => kind);
-  }
-
-  welcome() {
-    return this.step({ kind: 'message', from: 2, message: { kind: 'welcome', coordinator: 'two', nodes: [1] } });
-  }
-
-  /** Whether it asks to be taken in when all that it wrote is in the CIB. */
-  joins(): boolean {
-    return this.step({ kind: 'flushed' }).some((effect) => effect.kind === 'send' && effect.message.kind === 'join');
-  }
-
-  get state(): string {
-    return this.controller.state;
+    this.step({ kind: 'scheduled', ...this.ticket('schedule'), graph, inputFile: undefined });
+    return this.ticket('fence');
   }
 }
 
-t.test('a node joins though a welcome to an earlier group comes first', async (t) => {
-  const node = new Follower();
-  node.meet([]);
-  node.welcome();
-  t.ok(node.joins());
+function reboot(target: string): FencingAction {
+  return { id: target, target, action: 'reboot', state: 'success', origin: 'node1', client: 'pacemaker-controld.1' };
+}
+
+const sent = (effects: readonly ControllerEffect[]) =>
+  effects.flatMap((effect) => (effect.kind === 'send' ? effect.message.kind : []));
+
+t.test('a fencing reply from an earlier term confirms nothing', async (t) => {
+  const node = new Bench();
+  node.group([1, 4, 5]);
+  const early = node.fenceThenStart(3);
+  node.rival = 2;
+  node.group([1, 2, 4, 5]);
+  t.equal(node.controller.dcName, 'node2');
+  node.group([1, 4, 5]);
+  const current = node.fenceThenStart(2);
+  t.equal(early.id, current.id, 'only the term tells the requests apart');
+  t.same(node.step({ kind: 'fenced', ...early, result: reboot('node3') }), []);
+  t.ok(sent(node.step({ kind: 'fenced', ...current, result: reboot('node2') })).includes('ask'));
 });
 
-t.test('a node that lost the coordinator for a moment joins again', async (t) => {
-  const node = new Follower();
-  node.meet([]);
-  t.ok(node.joins());
-  node.welcome();
-  t.equal(node.state, 'S_NOT_DC');
-  t.notOk(node.meet([]).includes('flush'), 'others who come and go do not matter');
-  t.ok(node.meet(GROUP.slice(1)).includes('flush'));
-  t.ok(node.joins());
-  node.welcome();
-  t.equal(node.state, 'S_NOT_DC');
+t.test('a violated invariant ends the term, and neither the process nor a resource', async (t) => {
+  const node = new Bench();
+  node.group([1, 4, 5]);
+  const effects = node.step({ kind: 'fenced', ...node.fenceThenStart(2), result: reboot('node3') });
+  t.match(effects[0], { text: /Resigning as DC: Invariant violated/ });
+  t.same(new Set(effects.map(({ kind }) => kind)), new Set(['log', 'watch-status']));
+  node.wait();
+  t.equal(node.controller.dcName, 'node4');
+});
+
+t.test('a failed or silent scheduler is asked again, until the DC resigns', async (t) => {
+  const node = new Bench();
+  node.group([1, 2, 3]);
+  node.wait(120_000);
+  t.equal(node.ticket('schedule').id, 2);
+  for (let attempt = 2; attempt <= 5; attempt++) {
+    t.equal(node.controller.state, 'S_POLICY_ENGINE');
+    node.step({ kind: 'unscheduled', ...node.ticket('schedule'), error: new CibError('ENOTCONN') });
+    node.wait();
+  }
+  t.equal(node.controller.dcName, 'node2');
+});
+
+t.test('a node takes orders only from the term that it has joined', async (t) => {
+  const node = new Bench();
+  node.rival = 2;
+  node.group([1, 2, 3]);
+  const order = (from: number, message: ControllerMessage) => sent(node.step({ kind: 'message', from, message }));
+  const sync = { kind: 'sync', term: 'new', round: 1, nodes: [1], rewrite: [] } as const;
+  t.same(order(3, sync), []);
+  t.same(order(2, sync), ['synced']);
+  t.same(order(2, { kind: 'stop', term: 'old', node: 1 }), []);
+  t.same(order(2, { kind: 'stop', term: 'new', node: 1 }), ['exiting']);
+});
+
+t.test('a shutdown request is repeated, in case it was lost with an attribute manager', async (t) => {
+  const node = new Bench();
+  node.group([1, 2, 3]);
+  const requests = (effects: ControllerEffect[]) => effects.filter(({ kind }) => kind === 'attributes');
+  const first = requests(node.step({ kind: 'shutdown' }));
+  t.match(first, [{ updates: [{ name: 'shutdown', node: 'node1' }] }]);
+  t.same(requests(node.wait()), first);
+});
+
+t.test('a client gets an error if the node that it asked leaves', async (t) => {
+  const node = new Bench();
+  node.group([1, 2, 3, 4]);
+  node.step({ kind: 'client', id: 7, request: { kind: 'status', node: 'NODE4' } });
+  node.group([1, 2, 3]);
+  t.match(
+    node.effects.filter(({ kind }) => kind === 'reply'),
+    [{ id: 7, outcome: { error: { code: 'ENOTCONN' } } }],
+  );
 });
 
 t.test('a node that has never seen a quorum stops by itself', async (t) => {
-  const node = new Follower();
-  node.step({ kind: 'view', view: { sequence: 2, members: MEMBERS.slice(0, 1), quorate: false } });
-  for (const effect of node.step({ kind: 'group', members: GROUP.slice(0, 1), left: [] }))
-    if (effect.kind === 'send') node.step({ kind: 'message', from: 1, message: effect.message });
-  t.equal(node.state, 'S_FINALIZE_JOIN', 'it coordinates');
+  const node = new Bench();
+  node.group([1]);
   node.step({ kind: 'shutdown' });
-  t.equal(node.state, 'S_STOPPING');
+  t.equal(node.controller.state, 'S_STOPPING');
+});
+
+t.test('a node that boots before its fencing is confirmed stays up', async (t) => {
+  const effects = new Bench().step({ kind: 'fencing', action: reboot('NODE1') });
+  t.same(sent(effects), ['rejoin']);
+  t.notOk(effects.some(({ kind }) => kind === 'exit'));
 });
 
 t.test('a node that may not run any more ends as it is told to', async (t) => {
   const statusAfter = (options: Readonly<Record<string, string>>, event: ControllerEvent) =>
-    new Follower(options).step(event).flatMap((effect) => (effect.kind === 'exit' ? effect.status : []));
+    new Bench(options, true).step(event).flatMap((effect) => (effect.kind === 'exit' ? effect.status : []));
   const fenced: ControllerEvent = {
     kind: 'fencing',
     action: {
@@ -112,7 +217,7 @@ t.test('a node takes part only if its watchdog ends it in time', async (t) => {
 });
 
 t.test('a node that was removed is forgotten, but not while it is there', async (t) => {
-  const node = new Follower();
+  const node = new Bench();
   const knownAfterPurge = () => {
     node.step({ kind: 'client', id: 1, request: { kind: 'purge', removed: 'node2' } });
     return JSON.stringify(node.step({ kind: 'client', id: 2, request: { kind: 'nodes' } }));

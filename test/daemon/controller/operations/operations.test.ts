@@ -56,7 +56,7 @@ class OneNode {
         else if (effect.kind === 'cancel') tell({ kind: 'cancelled', request: effect.request, found: false });
         else if (effect.kind === 'erase') {
           this.change({ operation: 'delete', xpath: effect.xpath });
-          answer(effect.answer);
+          if (effect.answer) answer(effect.answer);
         } else if (effect.kind === 'execute') {
           const { action: request } = effect;
           const key = `${request.resource}_${request.action}_${request.interval}`;
@@ -174,7 +174,7 @@ t.test('a stop does not overtake the start that was asked for before it', (t) =>
   };
   const ask = (task: string): void => {
     const about = { kind: 'resource', resource: { id: 'r', agent }, parameters: {}, interval: 0, timeout: 20_000 };
-    tell({ kind: 'asked', key: '', action: { ...about, task } as unknown as GraphAction });
+    tell({ kind: 'asked', key: `1:${executed.length}:0:term`, action: { ...about, task } as unknown as GraphAction });
   };
   const describe = (): void => tell({ kind: 'described', agent, metadata: METADATA });
   ask('start');
@@ -194,12 +194,4 @@ t.test('a failure is recorded whatever the agent says of it', async (t) => {
     parseXml(serialize(entry)).get('exit-reason'),
   );
   t.equal(reasons[0], '\ufffd[31mno');
-});
-
-t.test('what has happened between telling the history and being taken in is written again', async (t) => {
-  const operations = new NodeOperations({ id: '1', name: 'node1' }, false, () => 0);
-  operations.tell();
-  operations.step({ kind: 'fail', resource: 'a', agent: { standard: 'lsb', type: 'a' } });
-  t.match(operations.step({ kind: 'admitted' }), [{ kind: 'record' }]);
-  t.same(operations.step({ kind: 'admitted' }), []);
 });

@@ -1,11 +1,9 @@
-import type { NodeRecord } from './nodes.js';
+import type { NodeRecord } from '../nodes.js';
 
 /** Why the scheduler is to look again later. */
 type Cause =
   /** Time alone may have changed something. */
   | 'time'
-  /** Something has changed, and more may follow (`transition-delay`). */
-  | 'delay'
   /** The controller of the node with this id should be there by then (`node-pending-timeout`). */
   | number;
 

@@ -1,0 +1,102 @@
+import type { NodeRecord } from '../nodes.js';
+import type { DcHost } from './host.js';
+
+/** After quorum is gained, how long further nodes may take to join before they are fenced. */
+const ARRIVAL_TIMEOUT_MS = 5000;
+/** How long the launcher of an otherwise healthy node may take to respawn its controller. */
+const RESPAWN_TIMEOUT_MS = 5000;
+const SCHEDULER_TIMEOUT_MS = 120_000;
+const RETRY_INTERVAL_MS = 500;
+const MAX_SCHEDULER_FAILURES = 5;
+
+/** When the DC asks the scheduler for a transition, and whether the reply still applies. */
+export class Calculation {
+  /** The cluster has changed since the scheduler's last input was read. */
+  isDue = true;
+  /** The next moment at which `proceed` has something to do. */
+  deadline: number | undefined;
+  private request: { readonly id: number; readonly timeoutAt: number; isSuperseded?: boolean } | undefined;
+  private lastId = 0;
+  private failures = 0;
+  private notBefore = 0;
+  private arrivalEnds = 0;
+  private readonly respawnEnds = new Map<NodeRecord, number>();
+
+  constructor(
+    private readonly host: DcHost,
+    private readonly term: string,
+  ) {}
+
+  get isIdle(): boolean {
+    return !this.isDue && !this.request;
+  }
+
+  /** The CIB has changed. If the input of the current request turns out to include that, it still applies. */
+  markDue(): void {
+    if (this.isIdle) this.notBefore = Math.max(this.notBefore, this.host.now + this.host.options.transitionDelay);
+    this.isDue = true;
+  }
+
+  /** Something has changed that is not in the CIB yet. */
+  supersede(): void {
+    if (this.request) this.request.isSuperseded = true;
+  }
+
+  quorumGained(at: number): void {
+    this.arrivalEnds = at + ARRIVAL_TIMEOUT_MS;
+  }
+
+  awaitRespawn(node: NodeRecord): void {
+    this.respawnEnds.set(node, this.host.now + RESPAWN_TIMEOUT_MS);
+  }
+
+  /** No node is fenced, or left without resources, for being a little late. */
+  private get heldUntil(): number {
+    const { nodes, startedAt, options } = this.host;
+    const missing = nodes.seen().filter(({ online, expected }) => online === 0 && expected !== 'down');
+    const hasUnseen = nodes.unseen().some(({ expected }) => expected === undefined);
+    return Math.max(
+      this.notBefore,
+      hasUnseen ? startedAt + options.startPatience : 0,
+      hasUnseen || missing.length > 0 ? this.arrivalEnds : 0,
+      ...missing.map((node) => (node.member > 0 ? (this.respawnEnds.get(node) ?? 0) : 0)),
+    );
+  }
+
+  /** @param isReady the CIB is up to date, and no transition is running */
+  proceed(isReady: boolean): void {
+    const { now, emit } = this.host;
+    if (this.request && now >= this.request.timeoutAt) this.failed(this.request.id, 'timed out');
+    this.deadline = this.request?.timeoutAt;
+    if (this.request || !this.isDue || !isReady) return;
+    this.deadline = this.heldUntil;
+    if (now < this.deadline) return;
+    this.isDue = false;
+    this.arrivalEnds = 0;
+    this.deadline = now + SCHEDULER_TIMEOUT_MS;
+    this.request = { id: ++this.lastId, timeoutAt: this.deadline };
+    emit({ kind: 'schedule', term: this.term, id: this.lastId });
+  }
+
+  queried(id: number): void {
+    if (id === this.request?.id) this.isDue = false;
+  }
+
+  /** @returns whether the transition is to be executed */
+  replied(id: number): boolean {
+    if (id !== this.request?.id) return false;
+    this.isDue ||= this.request.isSuperseded === true;
+    this.request = undefined;
+    this.failures = 0;
+    return !this.isDue;
+  }
+
+  failed(id: number, reason: string): void {
+    if (id !== this.request?.id) return;
+    this.request = undefined;
+    this.isDue = true;
+    this.notBefore = this.host.now + RETRY_INTERVAL_MS * this.failures++;
+    this.host.log('warning', `Could not calculate a transition (attempt ${this.failures}): ${reason}`);
+    if (this.failures >= MAX_SCHEDULER_FAILURES) this.host.resign(`the scheduler failed ${this.failures} times`);
+  }
+}

@@ -1,0 +1,291 @@
+import { INFINITY_SCORE } from '../../../cib/number/score.js';
+import type { Element } from '../../../cib/xml/element.js';
+import type { FencingAction } from '../../clients/fencer/fencer.js';
+import type { NodeIdentity } from '../../clients/membership/registry.js';
+import { invariant } from '../../host/invariant.js';
+import { earliest } from '../../host/machine.js';
+import type { DcReply } from '../effects.js';
+import type { Candidate } from '../election.js';
+import type { NodeRecord } from '../nodes.js';
+import type { Answer } from '../operations/effects.js';
+import { recordLost } from '../operations/lost.js';
+import { isRivalClaim } from '../term.js';
+import { type Sequel, TransitionExecution } from '../transition/execution.js';
+import type { GraphAction, TransitionGraph } from '../transition/graph.js';
+import { readKey, writeKey } from '../transition/key.js';
+import { observe } from '../transition/observation.js';
+import { describeLateness } from '../transition/result.js';
+import { TransitionStory } from '../transition/story.js';
+import { Calculation } from './calculation.js';
+import { Dispatcher } from './dispatch.js';
+import { FencingRequests } from './fencing.js';
+import type { DcHost } from './host.js';
+import { Integration } from './integration.js';
+import { CibObserver } from './observer.js';
+import { Outbox } from './outbox.js';
+import { Rechecks } from './rechecks.js';
+
+/**
+ * The DC role, for one term. Events only record what has changed. `proceed` runs after each of them and derives the
+ * next step from that state, so no change can be forgotten: the DC is idle only if nothing is outstanding.
+ */
+export class Dc {
+  /** The running transition, or else the last one. */
+  execution: TransitionExecution | undefined;
+  private readonly outbox: Outbox;
+  private readonly integration: Integration;
+  private readonly calculation: Calculation;
+  private readonly dispatcher: Dispatcher;
+  private readonly fencing: FencingRequests;
+  private readonly observer: CibObserver;
+  private readonly story: TransitionStory;
+  private readonly rechecks = new Rechecks();
+  /** Controllers have arrived, one of which may win the election: this DC writes and starts nothing meanwhile. */
+  private isContested = false;
+
+  /** @param continuing nodes whose resource history is in the CIB from the previous term */
+  constructor(
+    readonly term: string,
+    private readonly host: DcHost,
+    continuing: readonly number[],
+  ) {
+    this.outbox = new Outbox(host.self.id, term, host.emit);
+    this.fencing = new FencingRequests(host, term, (action, sequel) => this.fencingEnded(action, sequel));
+    const isBeingFenced = ({ name }: NodeRecord) =>
+      this.fencing.targets(name) || host.ledger.pendingFor(name).length > 0;
+    this.integration = new Integration(host, this.outbox, isBeingFenced, continuing);
+    this.calculation = new Calculation(host, term);
+    this.dispatcher = new Dispatcher(host, this.outbox);
+    this.observer = new CibObserver(this, host);
+    this.story = new TransitionStory(term);
+    this.story.because('DC election');
+    this.rechecks.awaitControllers(host.nodes.all(), host.options.pendingPatience, host.now);
+  }
+
+  get deadline(): number | undefined {
+    const { rechecks, execution, integration, calculation } = this;
+    return earliest(rechecks.deadline, execution?.deadline, integration.deadline, calculation.deadline);
+  }
+
+  private get running(): TransitionExecution | undefined {
+    return this.execution?.isComplete ? undefined : this.execution;
+  }
+
+  reelected(candidates: readonly Candidate[]): void {
+    this.isContested = false;
+    this.integration.reelected();
+    for (const { node, term } of candidates) if (term !== this.term) this.resync(node);
+  }
+
+  resync(node: number): void {
+    this.integration.desync(node);
+  }
+
+  synced(node: number, term: string, round: number): void {
+    if (term === this.term) this.integration.synced(node, round);
+  }
+
+  /** Every change of a node's state is recorded, and followed by a transition. */
+  nodesChanged(nodes: readonly NodeRecord[]): void {
+    if (nodes.length === 0) return;
+    this.integration.nodesChanged();
+    this.rechecks.awaitControllers(nodes, this.host.options.pendingPatience, this.host.now);
+    this.abort('Node state change', { priority: 0 });
+  }
+
+  controllersChanged(joined: readonly NodeRecord[], left: readonly NodeRecord[]): void {
+    for (const node of left) this.lose(node);
+    if (joined.length > 0) {
+      this.isContested = true;
+      this.fencing.resetFailures();
+      this.abort('Node join');
+    }
+    this.nodesChanged([...joined, ...left]);
+  }
+
+  private lose(node: NodeRecord): void {
+    const { running } = this;
+    const { log } = this.host;
+    this.integration.desync(node.id);
+    if (node.expected === 'down') log('notice', `do_shutdown of peer ${node.name} is complete`);
+    else if (!this.fencing.targets(node.name)) {
+      log('warning', `Fencing/shutdown of node ${node.name} was not expected`);
+      this.abort('Node failure');
+      // If the executor died too, an agent may still be running unobserved; only fencing is safe then.
+      if (node.member > 0 && !running?.isBusy(node.name)) this.calculation.awaitRespawn(node);
+    }
+    const lost = running?.loseNode({ id: String(node.id), name: node.name }) ?? [];
+    for (const { id, key } of lost) log('notice', `Action ${id} (${key}) was pending on ${node.name} (offline)`);
+    if (lost.length > 0) this.abort('Node failure');
+  }
+
+  /** @param at monotonic milliseconds */
+  quorumChanged(at: number): void {
+    const isQuorate = this.host.isQuorate();
+    this.integration.nodesChanged();
+    if (isQuorate) this.calculation.quorumGained(at);
+    this.abort(isQuorate ? 'Quorum gained' : 'Quorum lost');
+  }
+
+  cibReplaced(): void {
+    this.integration.restart();
+    this.abort('CIB replaced');
+  }
+
+  observe(patch: Element): void {
+    if (isRivalClaim(patch, this.term) && this.integration.holdsClaim) this.cibReplaced();
+    for (const observation of observe(patch)) this.observer.take(observation);
+  }
+
+  nodeFenced(node: NodeIdentity, action: FencingAction): void {
+    this.outbox.order({ kind: 'fenced', action });
+    this.integration.nodeFenced(node.id);
+    if (this.fencing.targets(node.name)) this.abort('Node fenced', { priority: 0 });
+    else this.abort('External Fencing Operation');
+    this.fencing.nodeFenced(node.name);
+  }
+
+  private fencingEnded({ id }: GraphAction, sequel: Sequel): void {
+    this.execution?.confirm(id, sequel === 'done');
+    if (sequel !== 'done') this.abort('Stonith failed', { sequel });
+  }
+
+  takeReply(reply: DcReply): void {
+    switch (reply.kind) {
+      case 'dc-written':
+        this.integration.written(reply.id, reply.error);
+        return;
+      case 'queried':
+        this.calculation.queried(reply.id);
+        return;
+      case 'scheduled':
+        if (this.calculation.replied(reply.id)) this.beginTransition(reply.graph, reply.inputFile);
+        return;
+      case 'unscheduled':
+        this.calculation.failed(reply.id, reply.error.message);
+        return;
+      case 'fenced':
+        this.fencing.replied(reply.id, reply.result);
+    }
+  }
+
+  answer({ key, exitStatus, refused }: Answer): void {
+    const parts = readKey(key);
+    const { running } = this;
+    if (!parts || parts.coordinator !== this.term || parts.transition !== running?.graph.id) return;
+    const succeeded = refused === undefined && exitStatus === parts.expected;
+    if (running.confirm(parts.action, succeeded) && !succeeded) this.abort('Event failed', { priority: 1 });
+  }
+
+  /**
+   * Another transition is needed.
+   * @param priority actions of the running transition that have at least this priority still begin
+   */
+  abort(reason: string, { priority = INFINITY_SCORE, sequel = 'restart' as Sequel, path = '' } = {}): void {
+    const { running } = this;
+    this.story.because(reason, path);
+    if (!running) this.calculation.markDue();
+    else if (running.abort(priority, sequel, reason) && priority > 0) {
+      const where = path === '' ? '' : ` | path=${path}`;
+      this.host.log('notice', `Transition ${running.graph.id} aborted: ${reason}${where}`);
+    }
+  }
+
+  tick(): void {
+    const { now, log } = this.host;
+    const { running, integration } = this;
+    for (const action of running?.overdue(now) ?? []) {
+      log('error', describeLateness(action, running?.graph.networkDelay ?? 0));
+      running?.confirm(action.id, false);
+      this.outbox.write(recordLost(action, this.keyOf(action), this.host.time()));
+      this.abort('Action lost');
+    }
+    if (now >= (integration.deadline ?? Infinity)) integration.deadline = undefined;
+    if (this.rechecks.take(now)) this.abort('Recheck timer', { priority: 0 });
+  }
+
+  proceed(): void {
+    const { host, integration, calculation } = this;
+    this.fencing.proceed();
+    const isJoining = this.isContested || integration.isJoining;
+    if (isJoining && host.state !== 'S_INTEGRATION') {
+      this.abort('Node join');
+      host.enter('S_INTEGRATION', 'I_NODE_JOIN');
+    }
+    if (!isJoining && host.state === 'S_INTEGRATION') host.enter('S_FINALIZE_JOIN', 'I_INTEGRATED');
+    if (!isJoining) this.advance();
+    // The process group reports a lost node a moment after the cluster layer does.
+    const isLosing = host.nodes.all().some(({ member, online }) => member === 0 && online > 0);
+    const isRecorded = !this.isContested && !isLosing && integration.proceed();
+    if (!isRecorded) calculation.supersede();
+    const isReady = isRecorded && !this.running;
+    if (isReady && this.execution?.sequel === 'shutdown') {
+      host.stop(true);
+      return;
+    }
+    if (calculation.isIdle) {
+      if (isReady) host.enter('S_IDLE', 'I_TE_SUCCESS');
+    } else if (isReady || host.state === 'S_IDLE')
+      host.enter('S_POLICY_ENGINE', host.state === 'S_FINALIZE_JOIN' ? 'I_FINALIZED' : 'I_PE_CALC');
+    invariant(host.state !== 'S_IDLE' || (calculation.isIdle && !this.running), 'an idle DC has nothing outstanding');
+    calculation.proceed(isReady);
+  }
+
+  private beginTransition(graph: TransitionGraph, inputFile: string | undefined): void {
+    const { host } = this;
+    invariant(!this.running, 'one transition runs at a time');
+    // Not at the election: a booting node is briefly the DC of itself, which is no event for the timeline.
+    if (!this.execution)
+      host.log('info', 'Running the first transition as DC', { kind: 'coordinator', target: host.self.name });
+    this.rechecks.cancel('time');
+    this.execution = new TransitionExecution(graph, host.options.limits);
+    host.emit(this.story.begin(this.execution, inputFile));
+    host.enter('S_TRANSITION_ENGINE', 'I_PE_SUCCESS');
+  }
+
+  private advance(): void {
+    const { running } = this;
+    const { now } = this.host;
+    if (!running) return;
+    for (let begun = running.advance(now); begun.length > 0; begun = running.advance(now))
+      for (const action of begun) this.begin(action, running);
+    if (running.isComplete) this.endTransition(running);
+  }
+
+  private endTransition(execution: TransitionExecution): void {
+    const { host } = this;
+    host.emit(this.story.end(execution));
+    if (execution.sequel === 'restart') this.calculation.markDue();
+    const { recheckBy } = execution.graph;
+    const untilRecheck = recheckBy > 0 ? Math.max(1, recheckBy - host.time()) * 1000 : 0;
+    for (const wait of [host.options.recheckInterval, untilRecheck])
+      if (wait > 0) this.rechecks.plan('time', host.now + wait);
+  }
+
+  private begin(action: GraphAction, execution: TransitionExecution): void {
+    const { kind, task, node } = action;
+    const { nodes, ledger, self } = this.host;
+    if (task === 'stonith' && node && !nodes.get(Number(node.id)) && node.id === node.name)
+      nodes.registry.addRemote(node.name);
+    if (kind === 'fencing') this.fencing.begin(action, execution.graph.fencingTimeout);
+    else if (kind === 'pseudo') {
+      // A guest node is fenced by the stop of its virtual machine or container, or by the fencing of its host.
+      const guest = task === 'stonith' && node ? ledger.markFenced(node.name) : undefined;
+      if (guest) {
+        this.integration.nodeFenced(guest.id);
+        this.integration.proceed();
+      }
+      this.dispatcher.setMaintenance(action);
+    } else if (task === 'do_shutdown' && node?.id === String(self.id)) execution.abort(0, 'shutdown', 'local shutdown');
+    else {
+      const outcome = this.dispatcher.begin(action, this.keyOf(action));
+      if (outcome !== 'sent') execution.confirm(action.id, outcome === 'succeeded');
+      // The node's join or loss starts the next transition; one now would only repeat the action.
+      if (outcome === 'failed') this.abort('Action failed', { priority: 0, sequel: 'wait' });
+    }
+  }
+
+  private keyOf({ id, expected }: GraphAction): string {
+    return writeKey({ action: id, transition: this.execution?.graph.id ?? -1, expected, coordinator: this.term });
+  }
+}

@@ -1,0 +1,82 @@
+import { xpathLiteral } from '../../../cib/xpath/literal.js';
+import { invariant } from '../../host/invariant.js';
+import type { NodeRecord } from '../nodes.js';
+import { historyPath, remoteState } from '../operations/history.js';
+import type { GraphAction } from '../transition/graph.js';
+import type { DcHost } from './host.js';
+import type { Outbox } from './outbox.js';
+
+/** `sent`: its result comes later. */
+export type Dispatched = 'sent' | 'succeeded' | 'failed';
+
+/** Starts the resource and cluster actions of a transition: sends each to its node, or carries it out in the CIB. */
+export class Dispatcher {
+  constructor(
+    private readonly host: DcHost,
+    private readonly outbox: Outbox,
+  ) {}
+
+  begin(action: GraphAction, key: string): Dispatched {
+    const { kind, task, node, router, resource } = action;
+    const { log, nodes } = this.host;
+    invariant(node, 'a resource or cluster action has a node');
+    if (kind === 'cluster') log('info', `Handling controller request '${action.id}' (${task} on ${node.name})`);
+    const target = nodes.byName(router ?? node.name);
+    const isJoined = target?.controller === 'joined';
+    if (task === 'clear_failcount') {
+      this.clearFailure(action, node.name);
+      // Otherwise the node would write the failure again at its next sync.
+      if (isJoined) this.ask(target, action, key);
+      return 'succeeded';
+    }
+    if (task === 'lrm_delete' && action.inCib) {
+      this.erase(historyPath(node.name, resource?.id ?? ''));
+      return 'succeeded';
+    }
+    if (!isJoined) {
+      log('warning', `Action ${action.id} (${action.key}) failed: ${router ?? node.name} has not joined the cluster`);
+      return 'failed';
+    }
+    if (task === 'migrate_to') this.dropEarlierMigration(action);
+    if (task === 'do_shutdown') this.outbox.order({ kind: 'stop', node: target.id });
+    else this.ask(target, task === 'lrm_delete' ? { ...action, task: 'delete' } : action, key);
+    return 'sent';
+  }
+
+  /** Remote nodes enter or leave maintenance mode: the scheduler and the connection's host must know. */
+  setMaintenance({ maintenance = [] }: GraphAction): void {
+    for (const { node, isOn } of maintenance) {
+      this.outbox.write([remoteState(node, { node_in_maintenance: isOn ? '1' : '0' })]);
+      this.outbox.order({ kind: 'maintenance', node, isOn });
+    }
+  }
+
+  private ask(target: NodeRecord, action: GraphAction, key: string): void {
+    if (target === this.host.self) this.host.execute(action, key);
+    else {
+      this.host.log('notice', `Asking ${target.name} to execute ${action.key} on ${action.node?.name}`);
+      this.outbox.order({ kind: 'ask', to: target.id, action, key });
+    }
+  }
+
+  private clearFailure({ resource, parameters }: GraphAction, node: string): void {
+    const id = resource?.id ?? '';
+    const operation = parameters['CRM_meta_operation'];
+    const interval = operation === undefined ? undefined : Number(parameters['CRM_meta_interval'] ?? 0);
+    const which = operation === undefined ? '' : `[@operation=${xpathLiteral(operation)}][@interval='${interval}']`;
+    this.host.emit({ kind: 'clear-failures', filter: { resource: id, node, operation, interval } });
+    this.erase(historyPath(node, id, `${id}_last_failure_0`) + which);
+  }
+
+  /** If this migration is interrupted, the scheduler would take an old `migrate_from` for its second half. */
+  private dropEarlierMigration({ resource, parameters }: GraphAction): void {
+    const id = resource?.id ?? '';
+    const target = parameters['CRM_meta_migrate_target'] ?? '';
+    this.erase(historyPath(target, id, `${id}_migrate_from_0`));
+    this.host.emit({ kind: 'send', message: { kind: 'migration-obsolete', resource: id, target } });
+  }
+
+  private erase(xpath: string): void {
+    this.outbox.write([{ operation: 'delete', xpath }]);
+  }
+}

@@ -1,0 +1,127 @@
+import { CibError } from '../../../cib/result/error.js';
+import type { FencingAction, FencingRequest } from '../../clients/fencer/fencer.js';
+import { isSameName } from '../../clients/membership/registry.js';
+import { invariant } from '../../host/invariant.js';
+import { isPowerOff } from '../fencing-ledger.js';
+import type { Sequel } from '../transition/execution.js';
+import type { GraphAction } from '../transition/graph.js';
+import type { DcHost } from './host.js';
+
+interface Attempt {
+  readonly action: GraphAction;
+  readonly request: FencingRequest;
+  /** False while it waits for an equal action that a former DC or an operator requested. */
+  isSent: boolean;
+}
+
+/** The fencing actions of the current transition. */
+export class FencingRequests {
+  /** By request id, which is unique within the term. */
+  private readonly attempts = new Map<number, Attempt>();
+  private lastId = 0;
+  /** Consecutive failures, by target. */
+  private readonly failures = new Map<string, number>();
+
+  /** @param ended is called with `done` on success, else with what is to follow the transition */
+  constructor(
+    private readonly host: DcHost,
+    private readonly term: string,
+    private readonly ended: (action: GraphAction, sequel: Sequel) => void,
+  ) {}
+
+  /** @param timeout milliseconds */
+  begin(action: GraphAction, timeout: number): void {
+    const { node, parameters } = action;
+    invariant(node, 'a fencing action has a target');
+    const wanted = parameters['CRM_meta_stonith_action'];
+    const request: FencingRequest = {
+      target: node.name,
+      action: wanted === 'off' || wanted === 'on' ? wanted : 'reboot',
+      timeout,
+      delay: Number(parameters['CRM_meta_priority_fencing_delay'] ?? 0) * 1000 || 0,
+    };
+    this.attempts.set(++this.lastId, { action, request, isSent: false });
+    if (this.isInProgress(request))
+      this.host.log('notice', `Waiting for the fencing of ${node.name} that is in progress`);
+    else this.send(this.lastId);
+  }
+
+  private isInProgress({ target, action }: FencingRequest): boolean {
+    return this.host.ledger.pendingFor(target).some((other) => other.action === action);
+  }
+
+  private send(id: number): void {
+    const attempt = this.attempts.get(id) as Attempt;
+    const { request } = attempt;
+    attempt.isSent = true;
+    const details = `action=${attempt.action.id} timeout=${request.timeout}`;
+    this.host.log('notice', `Requesting fencing (${request.action}) targeting node ${request.target} | ${details}`);
+    this.host.emit({ kind: 'fence', term: this.term, id, request });
+  }
+
+  targets(name: string): boolean {
+    return [...this.attempts.values()].some(
+      ({ request }) => request.action !== 'on' && isSameName(request.target, name),
+    );
+  }
+
+  /** An awaited action that ended without success leaves the decision to the next transition. */
+  proceed(): void {
+    for (const [id, { request, isSent }] of this.attempts)
+      if (!isSent && !this.isInProgress(request)) this.end(id, 'restart');
+  }
+
+  /** A node was fenced, at anyone's request. */
+  nodeFenced(name: string): void {
+    this.failures.delete(name);
+    for (const [id, { request, isSent }] of this.attempts)
+      if (!isSent && isSameName(request.target, name)) this.end(id, 'done');
+  }
+
+  /** A joining node may reach a device that the others could not. */
+  resetFailures(): void {
+    this.failures.clear();
+  }
+
+  replied(id: number, result: FencingAction | CibError): void {
+    const attempt = this.attempts.get(id);
+    if (!attempt) return;
+    const { action, request } = attempt;
+    if (result instanceof CibError) this.fail(id, attempt, result.message);
+    else if (result.state !== 'success') this.fail(id, attempt, result.reason ?? 'unknown reason');
+    else if (this.host.ledger.isVoid(result)) this.fail(id, attempt, 'the node has rejoined since');
+    else {
+      invariant(isSameName(result.target, request.target), 'a fencing reply is about the requested target');
+      if (isPowerOff(result)) this.host.noteFencing(result);
+      else this.markUnfenced(request.target, action.parameters);
+      this.failures.delete(request.target);
+      this.end(id, 'done');
+    }
+  }
+
+  private fail(id: number, { action, request: { target } }: Attempt, reason: string): void {
+    const { log, options } = this.host;
+    log('notice', `Fencing action ${action.id} for ${target} failed (${reason}): aborting transition`);
+    const count = (this.failures.get(target) ?? 0) + 1;
+    this.failures.set(target, count);
+    const givesUp = count >= options.fencingAttempts;
+    if (givesUp) log('warning', `Too many failures (${count}) to fence ${target}, giving up`);
+    this.end(id, givesUp ? 'wait' : 'restart');
+  }
+
+  private end(id: number, sequel: Sequel): void {
+    const { action } = this.attempts.get(id) as Attempt;
+    this.attempts.delete(id);
+    this.ended(action, sequel);
+  }
+
+  /** Unless the node has these attributes, the scheduler unfences it in every transition, and restarts what runs there. */
+  private markUnfenced(node: string, parameters: GraphAction['parameters']): void {
+    const updates = [
+      { node, name: '#node-unfenced', value: String(this.host.time()) },
+      { node, name: '#digests-all', value: parameters['CRM_meta_digests_all'] },
+      { node, name: '#digests-secure', value: parameters['CRM_meta_digests_secure'] },
+    ];
+    this.host.emit({ kind: 'attributes', updates });
+  }
+}

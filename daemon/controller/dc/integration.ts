@@ -1,0 +1,167 @@
+import type { CibError } from '../../../cib/result/error.js';
+import type { NodeRecord } from '../nodes.js';
+import type { DcHost } from './host.js';
+import type { Outbox } from './outbox.js';
+import { absence, configuration, fenced, isUnaccounted, presence } from './records.js';
+
+const RETRY_INTERVAL_MS = 1000;
+const MAX_WRITE_FAILURES = 10;
+
+/**
+ * Brings the status section in line with the cluster: claim the CIB, record nodes and fencing, have nodes write
+ * their history, acknowledge their joins. Events only note what is out of date; `proceed` takes the next step, so
+ * any step can be interrupted and repeated.
+ */
+export class Integration {
+  private claim: 'due' | 'sent' | 'held' = 'due';
+  /** The round of each node's sync; `done` once its history is in the CIB. */
+  private readonly syncs = new Map<number, number | 'done'>();
+  /** Nodes whose history is in this CIB from the previous term, and needs no rewrite. */
+  private readonly continuing: Set<number>;
+  /** Ids of nodes whose fencing is in the CIB. */
+  private readonly recorded = new Set<string>();
+  private round = 0;
+  private owesPresence = true;
+  private owesConfiguration = true;
+  private owesWelcome = false;
+  private failures = 0;
+  /** When the CIB is claimed again after a failed write. */
+  deadline: number | undefined;
+
+  /** @param isBeingFenced such a node does not join, or it would get resources that its fencing then declares stopped */
+  constructor(
+    private readonly host: DcHost,
+    private readonly outbox: Outbox,
+    private readonly isBeingFenced: (node: NodeRecord) => boolean,
+    continuing: readonly number[],
+  ) {
+    this.continuing = new Set(continuing);
+  }
+
+  get holdsClaim(): boolean {
+    return this.claim === 'held';
+  }
+
+  isSynced({ id }: NodeRecord): boolean {
+    return this.syncs.get(id) === 'done';
+  }
+
+  /** Nothing in the status section can be relied on. */
+  restart(): void {
+    this.claim = 'due';
+    this.syncs.clear();
+    this.continuing.clear();
+    this.recorded.clear();
+    this.nodesChanged();
+  }
+
+  nodesChanged(): void {
+    this.owesPresence = true;
+    this.owesConfiguration = true;
+  }
+
+  /** A node's history must be written again before it gets more actions. */
+  desync(node: number): void {
+    this.syncs.delete(node);
+    this.continuing.delete(node);
+    this.nodesChanged();
+  }
+
+  nodeFenced(id: string): void {
+    this.recorded.delete(id);
+    this.desync(Number(id));
+  }
+
+  /** Nodes ignore orders from a DC that they have not elected yet, so unanswered ones are sent again. */
+  reelected(): void {
+    for (const [node, round] of this.syncs) if (round !== 'done') this.syncs.delete(node);
+    this.owesWelcome = true;
+  }
+
+  synced(node: number, round: number): void {
+    if (this.syncs.get(node) !== round) return;
+    this.syncs.set(node, 'done');
+    this.owesWelcome = true;
+    this.nodesChanged();
+  }
+
+  written(id: number, error: CibError | undefined): void {
+    const { host } = this;
+    const purpose = this.outbox.written(id);
+    if (purpose === 'claim' && !error && this.claim === 'sent') this.claim = 'held';
+    if (purpose === undefined || !error) return;
+    if (purpose === 'optional' && error.code !== 'ECOMM') {
+      if (error.code !== 'ENXIO' && error.code !== 'no_quorum')
+        host.log('warning', `Could not update the nodes in the CIB: ${error.message}`);
+      return;
+    }
+    const reason = error.code === 'ENXIO' ? 'it no longer names this node as DC' : error.message;
+    host.log('notice', `Could not update the CIB (will retry): ${reason}`);
+    if (this.claim === 'due') return;
+    this.restart();
+    if (++this.failures > 1) this.deadline = host.now + RETRY_INTERVAL_MS;
+    if (this.failures >= MAX_WRITE_FAILURES) host.resign(`could not update the CIB: ${reason}`);
+  }
+
+  /** Nodes are joining, or the CIB is not claimed. */
+  get isJoining(): boolean {
+    return !this.holdsClaim || this.admissible().some((node) => !this.isSynced(node));
+  }
+
+  private admissible(): NodeRecord[] {
+    return this.host.nodes
+      .all()
+      .filter((node) => node.controller === 'joined' || (node.controller === 'joining' && !this.isBeingFenced(node)));
+  }
+
+  /** @returns whether the CIB is up to date, so that a transition can be calculated */
+  proceed(): boolean {
+    const { host, outbox } = this;
+    if (this.claim === 'due' && this.deadline === undefined) {
+      this.claim = 'sent';
+      outbox.claim();
+    }
+    if (!this.holdsClaim) return false;
+    if (this.owesPresence) this.writePresence();
+    // A fenced node's old history is erased before the node writes its new one.
+    if (outbox.isWriting) return false;
+    this.requestSyncs();
+    if (this.isJoining) return false;
+    if (this.owesConfiguration) {
+      this.owesConfiguration = false;
+      outbox.write(configuration(host.about, host.nodes), 'optional');
+      return false;
+    }
+    if (this.owesWelcome) outbox.order({ kind: 'welcome', nodes: this.admissible().map(({ id }) => id) });
+    this.owesWelcome = false;
+    this.failures = 0;
+    return true;
+  }
+
+  private writePresence(): void {
+    const { host, outbox } = this;
+    this.owesPresence = false;
+    const nodes = host.nodes.all();
+    const unrecorded = host.ledger.fencedNodes.filter(({ id }) => !this.recorded.has(id));
+    const accounted = nodes.filter((node) => !isUnaccounted(node));
+    outbox.write([
+      ...presence(accounted, host.isQuorate()),
+      ...unrecorded.flatMap((node) => fenced(node, host.time())),
+    ]);
+    for (const node of nodes.filter(isUnaccounted)) outbox.write([absence(node)], 'optional');
+    for (const { id, name } of unrecorded) {
+      this.recorded.add(id);
+      host.emit({ kind: 'forget-attributes', node: name });
+    }
+  }
+
+  private requestSyncs(): void {
+    const nodes = this.admissible()
+      .map(({ id }) => id)
+      .filter((id) => !this.syncs.has(id));
+    if (nodes.length === 0) return;
+    const round = ++this.round;
+    for (const id of nodes) this.syncs.set(id, round);
+    this.outbox.order({ kind: 'sync', round, nodes, rewrite: nodes.filter((id) => !this.continuing.has(id)) });
+  }
+}

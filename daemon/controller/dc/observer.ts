@@ -1,0 +1,72 @@
+import type { Element } from '../../../cib/xml/element.js';
+import { isRemoteNode } from '../../clients/executor/executor.js';
+import type { TransitionExecution } from '../transition/execution.js';
+import type { GraphAction } from '../transition/graph.js';
+import type { Observation } from '../transition/observation.js';
+import { countFailure, describeResult, judgeResult } from '../transition/result.js';
+import type { DcHost } from './host.js';
+
+/** The DC, as far as changes of the CIB steer it. */
+interface Steered {
+  readonly term: string;
+  readonly execution: TransitionExecution | undefined;
+  abort(reason: string, how?: { readonly priority?: number; readonly path?: string }): void;
+}
+
+const connects = ({ task, resource }: GraphAction): boolean =>
+  task === 'start' && resource !== undefined && isRemoteNode(resource.agent);
+
+/** What changes of the CIB lead to: actions end, failures are counted, transitions are aborted. */
+export class CibObserver {
+  constructor(
+    private readonly dc: Steered,
+    private readonly host: DcHost,
+  ) {}
+
+  take(observation: Observation): void {
+    switch (observation.kind) {
+      case 'changed':
+        this.dc.abort(observation.reason, observation);
+        return;
+      case 'removed':
+        this.takeRemoval(observation);
+        return;
+      case 'result':
+        this.takeResult(observation.entry, observation.node);
+        return;
+      case 'refreshed':
+        for (const { entry, node } of observation.results) this.takeResult(entry, node);
+        return;
+      case 'forgotten': {
+        const action = this.dc.execution?.cancellation(observation.entry, observation.node);
+        if (action) this.dc.execution?.confirm(action.id, true);
+        else this.dc.abort('Resource operation removal', observation);
+      }
+    }
+  }
+
+  private takeRemoval({ node, reason, path }: Extract<Observation, { kind: 'removed' }>): void {
+    const { dc } = this;
+    // Where it is expected, the transition goes on. But what is gone may have kept something from starting.
+    dc.abort(reason, dc.execution?.takesDown(node) ? { path, priority: 0 } : { path });
+  }
+
+  private takeResult(entry: Element, node: string): void {
+    const verdict = judgeResult(entry, node, this.dc.execution, this.dc.term);
+    if (!verdict) return;
+    const { ends, abort, failure } = verdict;
+    if (ends) this.dc.execution?.confirm(ends.action.id, ends.succeeded);
+    const name = this.host.nodes.get(Number(node))?.name ?? node;
+    if (failure) {
+      const updates = countFailure(failure, name, this.host.time(), this.dc.execution?.graph);
+      this.host.emit({ kind: 'attributes', updates });
+    }
+    // A resync repeats every entry of a node's history.
+    if (ends || entry.get('crm-debug-origin') !== 'build_active_RAs')
+      this.host.log(verdict.exit === verdict.expected ? 'info' : 'notice', describeResult(entry, name, verdict));
+    if (abort) this.dc.abort(abort.reason, abort);
+    else if (ends && !ends.succeeded) this.dc.abort('Event failed', { priority: 1 });
+    // Resources are probed on a guest node only once it is there.
+    else if (ends && connects(ends.action)) this.dc.abort('Remote node integrated', { priority: 0 });
+  }
+}

@@ -1,0 +1,86 @@
+/** The CIB changes by which the DC records nodes. */
+import type { Request } from '../../../cib/operations/request.js';
+import { Element } from '../../../cib/xml/element.js';
+import { xpathLiteral } from '../../../cib/xpath/literal.js';
+import { isSameName, type NodeIdentity } from '../../clients/membership/registry.js';
+import type { ClusterNodes, NodeRecord } from '../nodes.js';
+import { remoteState, statePath } from '../operations/history.js';
+
+/** Where Pacemaker's own options are. */
+const OPTIONS = 'cib-bootstrap-options';
+
+function merge(section: string, input: Element): Request {
+  return { operation: 'modify', section, input, options: { canCreate: true } };
+}
+
+const remove = (xpath: string): Request => ({ operation: 'delete', xpath });
+
+function nodeState({ id, name, member, online, controller, expected }: NodeRecord): Element {
+  const state = new Element('node_state', {
+    id: String(id),
+    uname: name,
+    in_ccm: String(member),
+    crmd: String(online),
+    'crm-debug-origin': 'peer_update_callback',
+  });
+  // A lost node with join=down would count as fenced on request.
+  const isLost = controller === 'absent' && expected === 'member';
+  state.set('join', controller === 'joined' || isLost ? 'member' : 'down');
+  return expected === undefined ? state : state.set('expected', expected);
+}
+
+/** Of such a node, this controller knows only that it is not here. */
+export const isUnaccounted = ({ member, online, expected }: NodeRecord): boolean =>
+  member === 0 && online === 0 && expected === undefined;
+
+/** Quorum and the state of nodes. */
+export function presence(nodes: readonly NodeRecord[], isQuorate: boolean): Request[] {
+  // A remote node's state under the name of a cluster member would hide the member's history.
+  const shadows = nodes
+    .filter(({ member }) => member > 0)
+    .map(({ name }) => remove(`${statePath(name)}[@remote_node='true']`));
+  return [
+    { operation: 'modify', input: new Element('cib', { 'have-quorum': isQuorate ? '1' : '0' }) },
+    ...shadows,
+    merge('status', new Element('status', {}, nodes.map(nodeState))),
+  ];
+}
+
+/** The CIB's `expected` stays, and decides whether the node is fenced. Fails if the CIB has no state for it. */
+export const absence = ({ id }: NodeRecord): Request => ({
+  operation: 'modify',
+  xpath: statePath(String(id)),
+  input: new Element('node_state', { id: String(id), in_ccm: '0', crmd: '0' }),
+});
+
+/** A fenced node runs nothing. @param time seconds since 1970-01-01 UTC */
+export function fenced({ id, name, kind }: NodeIdentity, time: number): Request[] {
+  // The attribute manager removes attributes only later, and `terminate` among them would fence the node again.
+  const erasure = [remove(`${statePath(id)}/lrm`), remove(`${statePath(id)}/transient_attributes`)];
+  if (kind === 'cluster') return erasure;
+  const state = { in_ccm: '0', crmd: '0', join: 'down', expected: 'down', node_fenced: String(time) };
+  return [remoteState(name, state), ...erasure];
+}
+
+/** The options and `node` entries that the DC maintains. Unseen nodes are listed for `startup-fencing`. */
+export function configuration(about: Readonly<Record<string, string>>, nodes: ClusterNodes): Request[] {
+  const pairs = Object.entries(about)
+    .filter(([, value]) => value !== '')
+    .map(([name, value]) => new Element('nvpair', { id: `${OPTIONS}-${name}`, name, value }));
+  const joined = nodes.all().filter(({ controller }) => controller === 'joined');
+  const lost = nodes.all().filter(({ online, expected }) => online === 0 && expected === 'member');
+  const listed = [...joined, ...lost, ...nodes.unseen()];
+  const entries = listed.map(({ id, name }) => new Element('node', { id: String(id), uname: name }));
+  const renumbered = nodes.registry
+    .from('cib')
+    .filter((old) => listed.some(({ id, name }) => id !== old.id && isSameName(name, old.name)))
+    .flatMap(({ id, name }) => {
+      const which = `[@id='${id}'][@uname=${xpathLiteral(name)}]`;
+      return [remove(`/cib/configuration/nodes/node${which}`), remove(`/cib/status/node_state${which}`)];
+    });
+  return [
+    merge('crm_config', new Element('cluster_property_set', { id: OPTIONS }, pairs)),
+    ...renumbered,
+    merge('nodes', new Element('nodes', {}, entries)),
+  ];
+}

@@ -1,0 +1,73 @@
+import { CibError } from '../../cib/result/error.js';
+import type { Fencer, FencingAction, FencingRequest } from '../clients/fencer/fencer.js';
+import type { Log } from '../host/logging/log.js';
+import type { Clock } from '../host/time/clock.js';
+
+const RECONNECT_INTERVAL_MS = 1000;
+
+interface LinkHost {
+  readonly clock: Clock;
+  readonly log: Log;
+  readonly fencer: () => Promise<Fencer>;
+}
+
+interface FencingListener {
+  ended(action: FencingAction): void;
+  pending(actions: readonly FencingAction[]): void;
+}
+
+/** The controller's connection to the local fencer, which it keeps up for as long as it runs. */
+export class FencerLink {
+  private fencer: Fencer | undefined;
+
+  constructor(
+    private readonly host: LinkHost,
+    private readonly listener: FencingListener,
+  ) {}
+
+  async keepConnected(): Promise<never> {
+    const { clock, log } = this.host;
+    for (;;) {
+      try {
+        await this.follow(await this.host.fencer());
+        log('error', 'Connection to fencer closed');
+        log('error', 'Lost fencer connection (will attempt to reconnect)');
+      } catch (error) {
+        if (!(error instanceof CibError)) throw error;
+        log('warning', `Could not connect to the fencer (will retry): ${error.message}`);
+        this.listener.pending([]);
+        await new Promise<void>((resolve) => clock.after(RECONNECT_INTERVAL_MS, resolve));
+      }
+    }
+  }
+
+  /** Settles when the connection closes. */
+  private async follow(fencer: Fencer): Promise<void> {
+    const readPending = () =>
+      fencer.history().then(
+        (actions) => this.listener.pending(actions.filter(({ state }) => state === 'pending')),
+        // The connection has closed; the next one reads the history again.
+        () => {},
+      );
+    this.fencer = fencer;
+    this.host.log('notice', 'Fencer successfully connected');
+    fencer.onEvent((event) => {
+      if (event.kind === 'fenced') this.listener.ended(event.action);
+      else if (event.kind === 'history') void readPending();
+    });
+    void readPending();
+    await new Promise<void>((closed) => fencer.onClosed(closed));
+    this.fencer = undefined;
+  }
+
+  /**
+   * A request is never held back for a later connection: by then its target may have rejoined, or the term ended.
+   * @throws CibError `ENOTCONN` once the fencer is back or has stayed away too long, so that the DC decides again
+   */
+  async fence(request: FencingRequest): Promise<FencingAction> {
+    if (this.fencer) return this.fencer.fence(request);
+    await this.host.fencer();
+    await new Promise<void>((resolve) => this.host.clock.after(RECONNECT_INTERVAL_MS, resolve));
+    throw new CibError('ENOTCONN', 'the fencer was not connected');
+  }
+}

@@ -1,0 +1,79 @@
+import type { FencingAction } from '../clients/fencer/fencer.js';
+import { isSameName, type NodeIdentity } from '../clients/membership/registry.js';
+import type { ClusterNodes } from './nodes.js';
+
+/** Action ids that are remembered; the fencer's own history is no longer. */
+const MAX_REMEMBERED = 500;
+
+export const isPowerOff = ({ state, action }: FencingAction): boolean => state === 'success' && action !== 'on';
+
+/** A fencing result, for the log. */
+export function fencingText({ target, action, delegate, client, origin, state, reason }: FencingAction): string {
+  const [was, how] = state === 'success' ? ['was', 'OK'] : ['was not', reason ?? 'Error'];
+  if (action === 'on')
+    return `${target} ${was} unfenced by ${delegate ?? 'the cluster'} at the request of ${client}@${origin}: ${how}`;
+  return `Peer ${target} ${was} terminated (${action}) by ${delegate ?? 'the cluster'} on behalf of ${client}@${origin}: ${how}`;
+}
+
+/**
+ * Which nodes are being fenced, and which were fenced and have not joined since. Every controller keeps it, so that
+ * a result is not lost with the DC that requested it.
+ */
+export class FencingLedger {
+  private pending: readonly FencingAction[] = [];
+  /** `void`: the target may have started resources since the action began, so its success proves nothing. */
+  private readonly known = new Map<string, 'ended' | 'void'>();
+  private readonly fenced = new Map<string, NodeIdentity>();
+
+  constructor(private readonly nodes: ClusterNodes) {}
+
+  setPending(actions: readonly FencingAction[]): void {
+    this.pending = actions.filter(({ id, action }) => action !== 'on' && !this.known.has(id));
+  }
+
+  pendingFor(name: string): FencingAction[] {
+    return this.pending.filter(({ target }) => isSameName(target, name));
+  }
+
+  /** Note a result, which may arrive by several routes. @returns whether it is new and still counts */
+  end({ id }: FencingAction): boolean {
+    if (this.known.has(id)) return false;
+    this.remember(id, 'ended');
+    return true;
+  }
+
+  isVoid({ id }: FencingAction): boolean {
+    return this.known.get(id) === 'void';
+  }
+
+  private remember(id: string, how: 'ended' | 'void'): void {
+    this.pending = this.pending.filter((action) => action.id !== id);
+    this.known.set(id, how);
+    const [oldest = id] = this.known.keys();
+    if (this.known.size > MAX_REMEMBERED) this.known.delete(oldest);
+  }
+
+  /** @returns the node; undefined if the name is not one of this cluster */
+  markFenced(name: string): NodeIdentity | undefined {
+    const identity = this.nodes.registry.resolve(name);
+    if (identity) this.fenced.set(identity.id, identity);
+    const node = this.nodes.byName(name);
+    if (node) node.expected = 'down';
+    if (node?.controller === 'joined') node.controller = 'expelled';
+    return identity;
+  }
+
+  get fencedNodes(): readonly NodeIdentity[] {
+    return [...this.fenced.values()];
+  }
+
+  /** A node may run resources again, or it is no longer known that it does not. */
+  clear(id: string): void {
+    this.fenced.delete(id);
+  }
+
+  /** Ignore the results of the actions that are in progress for a node. */
+  voidPending(name: string): void {
+    for (const { id } of this.pendingFor(name)) this.remember(id, 'void');
+  }
+}

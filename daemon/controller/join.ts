@@ -1,0 +1,105 @@
+import type { Request } from '../../cib/operations/request.js';
+import type { CibError } from '../../cib/result/error.js';
+import type { Log } from '../host/logging/log.js';
+import type { Emit } from './effects.js';
+
+/** How long a join waits for a former DC's stops: the default operation timeout. Recovery waits meanwhile, too. */
+const INHERITED_ACTION_TIMEOUT_MS = 20_000;
+const RETRY_INTERVAL_MS = 1000;
+const MAX_WRITE_FAILURES = 60;
+
+interface JoinHost {
+  readonly emit: Emit;
+  readonly log: Log;
+  readonly now: number;
+  /** The writes that replace this node's resource history, and that of its remote nodes. */
+  history(): readonly Request[];
+  /** Whether a stop, demotion or migration of another term is still running here. */
+  isBusyForOtherTerm(term: string): boolean;
+}
+
+interface Sync {
+  readonly term: string;
+  readonly round: number;
+  /** Number of the flush that is awaited; undefined before the history is written. */
+  flush?: number | undefined;
+  /** When to write at the latest. */
+  dueAt: number;
+  isRetry?: boolean;
+}
+
+/**
+ * A node's side of joining a DC. Each node writes its own history to the CIB, in order with its results, so that a
+ * resync can never overwrite a newer result.
+ */
+export class Join {
+  /** The term whose orders this node takes. */
+  term: string | undefined;
+  /** The last term in which this node completed a sync. */
+  lastTerm: string | undefined;
+  private isHistoryStale = true;
+  private sync: Sync | undefined;
+  private flushes = 0;
+  private failures = 0;
+
+  constructor(private readonly host: JoinHost) {}
+
+  get deadline(): number | undefined {
+    return this.sync?.flush === undefined ? this.sync?.dueAt : undefined;
+  }
+
+  begin(term: string, round: number): void {
+    const dueAt = this.deadline ?? this.host.now + INHERITED_ACTION_TIMEOUT_MS;
+    this.term = term;
+    this.sync = { term, round, dueAt };
+  }
+
+  /** The DC is gone, or this node exits. */
+  abandon(): void {
+    this.term = undefined;
+    this.sync = undefined;
+  }
+
+  /** The CIB may lack some of this node's history: the next sync rewrites it. */
+  invalidate(): void {
+    this.isHistoryStale = true;
+  }
+
+  writeFailed(error: CibError): void {
+    const { emit, log } = this.host;
+    log('warning', `Could not record resource history in the CIB (will resync): ${error.message}`);
+    this.invalidate();
+    if (!this.sync) emit({ kind: 'send', message: { kind: 'rejoin' } });
+  }
+
+  /** Called after every event. */
+  proceed(): void {
+    const { sync, host } = this;
+    if (!sync || sync.flush !== undefined) return;
+    // Until a stop has ended the scheduler takes its resource for active, and would start dependants beside it.
+    if (host.now < sync.dueAt && (sync.isRetry || host.isBusyForOtherTerm(sync.term))) return;
+    if (this.isHistoryStale)
+      host.emit({ kind: 'write', request: { operation: 'transaction', requests: host.history() } });
+    this.isHistoryStale = false;
+    sync.flush = ++this.flushes;
+    host.emit({ kind: 'flush', id: sync.flush });
+  }
+
+  flushed(id: number): void {
+    const { sync, host } = this;
+    if (sync?.flush !== id) return;
+    const { term, round } = sync;
+    if (!this.isHistoryStale) {
+      this.sync = undefined;
+      this.failures = 0;
+      this.lastTerm = term;
+      host.emit({ kind: 'send', message: { kind: 'synced', term, round } });
+    } else if (++this.failures < MAX_WRITE_FAILURES) {
+      const delay = this.failures > 2 ? RETRY_INTERVAL_MS : 0;
+      this.sync = { term, round, dueAt: host.now + delay, isRetry: true };
+    } else {
+      host.log('error', 'Node join failed: could not write the resource history to the CIB');
+      host.emit({ kind: 'exit', status: 1 });
+    }
+  }
+}

@@ -1,0 +1,52 @@
+import type { ControllerRequest } from '../clients/controller/controller.js';
+import type { FencingAction } from '../clients/fencer/fencer.js';
+import type { Candidate } from './election.js';
+import type { NodeLoad } from './load.js';
+import type { Answer } from './operations/effects.js';
+import type { RequestResult } from './requests.js';
+import type { GraphAction } from './transition/graph.js';
+
+/** What only the DC sends. */
+export type DcOrder =
+  /** `nodes` are to bring their resource history in the CIB up to date; those in `rewrite` replace all of it. */
+  | {
+      readonly kind: 'sync';
+      readonly round: number;
+      readonly nodes: readonly number[];
+      readonly rewrite: readonly number[];
+    }
+  /** Join acknowledgement: the CIB lists these nodes as members. */
+  | { readonly kind: 'welcome'; readonly nodes: readonly number[] }
+  /** Execute an action; the key pairs the result with it. */
+  | { readonly kind: 'ask'; readonly to: number; readonly action: GraphAction; readonly key: string }
+  /** A node was fenced; repeated for controllers whose own fencer did not report it. */
+  | { readonly kind: 'fenced'; readonly action: FencingAction }
+  /** A remote node enters or leaves maintenance mode. */
+  | { readonly kind: 'maintenance'; readonly node: string; readonly isOn: boolean }
+  /** The node's resources have stopped: it may shut down. */
+  | { readonly kind: 'stop'; readonly node: number };
+
+/** Controller messages reach all controllers, in the same order. */
+export type ControllerMessage =
+  | (DcOrder & { readonly term: string })
+  /** Sent by all when an election begins; `group` names the electorate. */
+  | { readonly kind: 'hello'; readonly group: string; readonly candidate: Candidate }
+  /** The DC has resigned. */
+  | { readonly kind: 'elect' }
+  /** Reply to `sync`: the sender's history is in the CIB, and it takes orders from now on. */
+  | { readonly kind: 'synced'; readonly term: string; readonly round: number }
+  /** The sender's history in the CIB may be incomplete: it asks for a `sync`. */
+  | { readonly kind: 'rejoin' }
+  /** The result of an action that leaves no history entry. Its transition key names the term. */
+  | { readonly kind: 'answer'; readonly answer: Answer }
+  /** The sender exits. `isClean`: it leaves no managed resource running. */
+  | { readonly kind: 'exiting'; readonly isClean: boolean }
+  /** From the node that hosts the connection. */
+  | { readonly kind: 'remote-state'; readonly node: string; readonly state: 'connecting' | 'member' | 'lost' }
+  /** History entries of finished migrations of a resource to `target` are to be dropped. */
+  | { readonly kind: 'migration-obsolete'; readonly resource: string; readonly target: string }
+  /** A client of the sender asks another node's controller. */
+  | { readonly kind: 'request'; readonly to: number; readonly id: number; readonly request: ControllerRequest }
+  | { readonly kind: 'response'; readonly to: number; readonly id: number; readonly outcome: RequestResult }
+  /** How busy the sender's node is. */
+  | { readonly kind: 'load'; readonly load: NodeLoad };

@@ -1,0 +1,73 @@
+import type { Request } from '../../../cib/operations/request.js';
+import type { CibError } from '../../../cib/result/error.js';
+import type { Member } from '../../clients/membership/membership.js';
+import type { Emit } from '../effects.js';
+import type { ControllerOptions } from '../options.js';
+import type { Answer, OperationEvent } from './effects.js';
+import { replaceHistory } from './history.js';
+import { OperationEffects } from './local.js';
+import { NodeOperations } from './operations.js';
+import { RemoteNodes } from './remote.js';
+
+/** The resources that one controller manages: those of its node, and those of the remote nodes connected to it. */
+export class HostedResources {
+  readonly local: OperationEffects;
+  readonly remotes: RemoteNodes;
+
+  constructor(
+    { id, name }: Member,
+    readonly options: ControllerOptions,
+    readonly emit: Emit,
+    time: () => number,
+    answer: (answer: Answer) => void,
+  ) {
+    let writes = 0;
+    const nextWrite = () => ++writes;
+    this.local = new OperationEffects(
+      new NodeOperations({ id: String(id), name }, false, time),
+      emit,
+      answer,
+      nextWrite,
+    );
+    this.remotes = new RemoteNodes(this, time, answer, nextWrite);
+  }
+
+  private get nodes(): OperationEffects[] {
+    return [this.local, ...this.remotes.nodes];
+  }
+
+  operate(event: OperationEvent, remote?: string): void {
+    if (remote !== undefined) {
+      this.remotes.step(remote, event);
+      return;
+    }
+    this.remotes.watch(event);
+    this.local.step(event);
+  }
+
+  written(id: number, error: CibError | undefined): void {
+    for (const node of this.nodes) node.written(id, error);
+  }
+
+  /** The writes that put all that is known here into the CIB. */
+  history(): Request[] {
+    return [...replaceHistory(this.local.operations.history(), this.options.keepsLocks), ...this.remotes.history()];
+  }
+
+  get isQuiet(): boolean {
+    return this.nodes.every(({ operations }) => operations.isQuiet);
+  }
+
+  isBusyForOtherTerm(term: string): boolean {
+    return this.nodes.some(({ operations }) => operations.isBusyForOtherTerm(term));
+  }
+
+  /** Actions that wait for agent metadata are in no history yet, so the next DC would not know of them. */
+  dropUnbegun(): void {
+    for (const node of this.nodes) node.step({ kind: 'term-ended' });
+  }
+
+  dropMigration(resource: string, target: string): void {
+    for (const node of this.nodes) node.step({ kind: 'migration-obsolete', resource, target });
+  }
+}

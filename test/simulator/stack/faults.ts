@@ -1,0 +1,184 @@
+import type { Request } from '../../../cib/operations/request.js';
+import { parseXml } from '../../../cib/xml/parse.js';
+import type { ResourceAction } from '../../../daemon/clients/executor/executor.js';
+import { fencerOver } from '../../../daemon/clients/fencer/live.js';
+import type { Member } from '../../../daemon/clients/membership/membership.js';
+import { pairs } from '../../harness/cib.js';
+import type { Fault } from '../agents.js';
+import { REMOTE } from './configuration.js';
+import { DAEMONS, type Daemon } from './machine.js';
+import type { Oracle } from './oracle.js';
+import type { Site } from './site.js';
+
+function merge(section: string, xml: string): Request {
+  return { operation: 'modify', section, input: parseXml(xml), options: { canCreate: true } };
+}
+
+export const standby = ({ id, name }: Member, isOn: boolean): Request =>
+  merge(
+    'nodes',
+    `<node id="${id}" uname="${name}">${pairs('instance_attributes', `n${id}`, { standby: `${isOn}` })}</node>`,
+  );
+export const maintenance = (isOn: boolean): Request =>
+  merge('crm_config', pairs('cluster_property_set', 'o', { 'maintenance-mode': `${isOn}` }));
+const move = (resource: string, { name }: Member): Request =>
+  merge('constraints', `<rsc_location id="move-${resource}" rsc="${resource}" node="${name}" score="5000"/>`);
+
+/** The loss of these takes the controller with it, for which a node may be fenced. */
+const VITAL: readonly Daemon[] = ['cib', 'executor', 'controller'];
+
+/** Injects faults and operator actions, and tells the oracle which fencing each one justifies. */
+export class Faults {
+  private agentFault: ReturnType<Fault> = false;
+  private readonly failingStops = new Set<string>();
+  /** Never with shutdowns: a node that shuts down in maintenance mode leaves its resources running by design. */
+  private readonly usesMaintenance: boolean;
+
+  constructor(
+    private readonly site: Site,
+    private readonly oracle: Oracle,
+  ) {
+    this.usesMaintenance = site.random.chance(0.2);
+    site.fault = (node, action) => this.faultOf(node, action);
+    site.onFenced = (name) => {
+      site.note(`*** ${name} is fenced`);
+      oracle.switchedOff(name);
+      site.powerOff(name);
+      if (site.random.chance(0.7)) this.bootSoon(name);
+    };
+  }
+
+  /** Often sooner than the token timeout. */
+  private bootSoon(name: string): void {
+    const { site } = this;
+    const node = site.hosts.find((host) => host.name === name);
+    site.timeline.after(site.random.between(100, 2500), () => (node ? site.boot(node) : site.remote.boot()));
+  }
+
+  private faultOf(node: string, { action, interval }: ResourceAction): ReturnType<Fault> {
+    const isFailingStop = action === 'stop' && this.failingStops.delete(node);
+    const fault = isFailingStop || (this.site.random.chance(0.05) && this.agentFault);
+    // No cluster is safe from a stop, a demotion or a probe that lies.
+    if (!fault || (fault === 'lies' && action !== 'start' && interval === 0)) return false;
+    this.oracle.checksDependencies = false;
+    if (action === 'stop') this.oracle.blame(node);
+    return fault;
+  }
+
+  inject(): void {
+    const { site } = this;
+    const node = (site.random.chance(0.35) && site.dc?.node) || site.random.pick(site.nodelist);
+    const [what, act] = site.random.pick(Object.entries(this.choices(node)));
+    site.note(`*** ${node.name}: ${what}`);
+    act();
+  }
+
+  private choices(node: Member): Record<string, () => unknown> {
+    const { site, oracle } = this;
+    const { random, configuration } = site;
+    const machine = site.machines.get(node.id);
+    const daemon = random.pick(DAEMONS);
+    const resource = configuration.exclusive.includes('vm') ? 'vm' : 'a';
+    return {
+      boot: () => site.boot(node),
+      crash: () => this.crash(node.name),
+      reboot: () => {
+        this.crash(node.name);
+        this.bootSoon(node.name);
+      },
+      'reboot into Corosync alone': () => {
+        this.crash(node.name);
+        site.timeline.after(random.between(100, 12_000), () => site.boot(node, false));
+      },
+      freeze: () => this.freeze(node),
+      cut: () => this.cut(node),
+      heal: () => this.heal(),
+      [`kill ${daemon}`]: () => this.kill(node, daemon, 0),
+      [`hang, then kill ${daemon}`]: () => this.kill(node, daemon, random.between(0, 8000)),
+      'standby or online': () => site.change(machine, standby(node, random.chance(0.5))),
+      [`move ${resource} here`]: () => site.change(machine, move(resource, node)),
+      'fail the next stop': () => {
+        this.failingStops.add(node.name);
+        return site.change(machine, standby(node, true));
+      },
+      'stonith_admin --reboot': () => this.fence(node),
+      'agents change': () => (this.agentFault = random.pick([false, true, 'hangs', 'lies'] as const)),
+      'switches misbehave': () => Object.assign(site.switchFaults, { failing: 0.3, late: 0.05, slow: 0.5 }),
+      ...(this.usesMaintenance
+        ? { 'maintenance mode on or off': () => site.change(machine, maintenance(random.chance(0.5))) }
+        : { shutdown: () => machine?.shutDown() }),
+      ...(configuration.hasRemote && {
+        'the remote node reboots': () => {
+          oracle.blame(REMOTE);
+          site.powerOff(REMOTE);
+          this.bootSoon(REMOTE);
+        },
+      }),
+    };
+  }
+
+  private crash(name: string): void {
+    this.oracle.knowledgeLost();
+    this.oracle.blame(name);
+    this.site.powerOff(name);
+  }
+
+  private freeze({ id, name }: Member): void {
+    const { site } = this;
+    const machine = site.machines.get(id);
+    // Each of two nodes takes the other for lost.
+    for (const node of site.nodelist)
+      if (node.name === name || site.nodelist.length === 2) this.oracle.blame(node.name);
+    this.oracle.knowledgeLost();
+    for (const process of machine?.all ?? []) process.freeze();
+    site.rewire();
+    site.timeline.after(site.random.between(100, 12_000), () => {
+      for (const process of machine?.all ?? []) process.thaw();
+      site.rewire();
+    });
+  }
+
+  private cut(node: Member): void {
+    const { site } = this;
+    const { nodelist, random } = site;
+    const side = [...new Set([node, ...(nodelist.length > 3 && random.chance(0.5) ? [random.pick(nodelist)] : [])])];
+    for (const { name } of side.length * 2 === nodelist.length ? nodelist : side) this.oracle.blame(name);
+    this.oracle.knowledgeLost();
+    site.cutOff = side.map(({ id }) => id);
+    site.rewire();
+    if (random.chance(0.5)) site.timeline.after(random.between(100, 8000), () => this.heal());
+  }
+
+  private heal(): void {
+    this.site.cutOff = [];
+    this.site.rewire();
+  }
+
+  private kill({ id, name }: Member, daemon: Daemon, hangsFor: number): void {
+    const process = this.site.machines.get(id)?.processes.get(daemon);
+    process?.freeze();
+    this.site.timeline.after(hangsFor, () => {
+      if (VITAL.includes(daemon)) this.oracle.blame(name);
+      if (VITAL.includes(daemon) || daemon === 'fencer') this.oracle.knowledgeLost();
+      process?.crash();
+    });
+  }
+
+  private fence({ name }: Member): void {
+    const { site } = this;
+    const machine = site.machines.get(site.random.pick(site.nodelist).id);
+    this.oracle.blame(name);
+    machine
+      ?.connect(machine.system, 'fencer', 'stonith_admin')
+      .then((connection) => fencerOver(connection).fence({ target: name, action: 'reboot', timeout: 60_000 }))
+      .catch(() => {});
+  }
+
+  /** Stop injecting faults. */
+  repair(): void {
+    this.agentFault = false;
+    this.failingStops.clear();
+    Object.assign(this.site.switchFaults, { failing: 0, late: 0, slow: 0 });
+    this.heal();
+  }
+}

@@ -1,0 +1,204 @@
+import { CibError } from '../../../cib/result/error.js';
+import { parseXml } from '../../../cib/xml/parse.js';
+import { serialize } from '../../../cib/xml/serialize.js';
+import { AttributesDriver } from '../../../daemon/attributes/driver.js';
+import { writeRequest } from '../../../daemon/attributes/status.js';
+import type { Driver } from '../../../daemon/cib/driver.js';
+import { attributesOver } from '../../../daemon/clients/attributes/live.js';
+import type { LiveClient } from '../../../daemon/clients/cib/client.js';
+import type { Connection } from '../../../daemon/clients/connection.js';
+import { executorOver } from '../../../daemon/clients/executor/live.js';
+import { fencerOver } from '../../../daemon/clients/fencer/live.js';
+import type { Member, Membership } from '../../../daemon/clients/membership/membership.js';
+import { reconnecting, untilThere } from '../../../daemon/clients/patience.js';
+import type { SchedulingRequest } from '../../../daemon/clients/scheduler/scheduler.js';
+import { ControllerDriver } from '../../../daemon/controller/driver.js';
+import { FATAL } from '../../../daemon/host/processes/panic.js';
+import type { Service } from '../../../daemon/ipc/service.js';
+import { graphXml } from '../../../daemon/scheduler/graph/graph-xml.js';
+import { schedule } from '../../../daemon/scheduler/schedule.js';
+import type { Disk } from '../../daemon/cib/disk.js';
+import { executorDriver } from '../agents.js';
+import { FencerTwin } from '../fencer.js';
+import { startCib } from '../replicated-cib.js';
+import { cibClient } from './cib-client.js';
+import { REMOTE } from './configuration.js';
+import { connect, Process, Socket } from './process.js';
+import type { Site } from './site.js';
+
+export const DAEMONS = ['cib', 'fencer', 'executor', 'attributes', 'scheduler', 'controller'] as const;
+export type Daemon = (typeof DAEMONS)[number];
+
+export function calculate({ cib, now, transition }: SchedulingRequest): string {
+  const cluster = schedule(parseXml(cib), { now, noCounts: true });
+  return serialize(graphXml(cluster, cluster.graph ?? { synapses: [] }, transition));
+}
+
+/** One boot of a cluster node: the real daemons, each in a process of its own, and a launcher that respawns them. */
+export class Machine {
+  /** Corosync, the launcher and operators' tools. */
+  readonly system: Process;
+  readonly processes = new Map<Daemon, Process>();
+  controller: ControllerDriver | undefined;
+  isShuttingDown = false;
+  private readonly services = new Map<Daemon, Service>();
+  private cib: Driver | undefined;
+  private lastPid = 0;
+  private lastClient = 0;
+  private readonly bootId: string;
+
+  constructor(
+    readonly node: Member,
+    private readonly site: Site,
+    private readonly disk: Disk,
+  ) {
+    this.system = new Process(site.timeline);
+    this.bootId = `boot-${site.timeline.now}`;
+    site.membership.start(node.id, this.system);
+  }
+
+  get all(): Process[] {
+    return [this.system, ...this.processes.values()];
+  }
+
+  startDaemons(): void {
+    if (this.processes.size === 0) for (const daemon of DAEMONS) this.launch(daemon, false);
+  }
+
+  shutDown(): void {
+    const { controller } = this;
+    if (!controller) return;
+    this.isShuttingDown = true;
+    this.processes.get('controller')?.after(0, () => controller.shutDown());
+  }
+
+  private launch(daemon: Daemon, isRespawned: boolean): void {
+    const { random, timeline } = this.site;
+    const process = new Process(timeline);
+    this.processes.set(daemon, process);
+    process.onExit(() => {
+      this.services.delete(daemon);
+      if (daemon === 'cib') this.cib = undefined;
+      if (daemon === 'controller') this.controller = undefined;
+      this.system.after(1, () => {
+        if (daemon === 'controller' && this.isShuttingDown) this.site.stopCluster(this);
+        else this.launch(daemon, true);
+      });
+    });
+    process.after(random.between(20, 400), async () => {
+      try {
+        const service = await this.run(daemon, process, isRespawned);
+        if (service && !process.hasCrashed) this.services.set(daemon, service);
+      } catch (error) {
+        if (!(error instanceof CibError)) throw error;
+        process.crash();
+      }
+    });
+  }
+
+  /** @throws CibError `ENOTCONN` */
+  async connect(client: Process, daemon: Daemon, program?: string): Promise<Connection> {
+    const service = this.services.get(daemon);
+    if (!service) throw new CibError('ENOTCONN');
+    return connect(client, this.processes.get(daemon) as Process, service, this.site.random, program);
+  }
+
+  /** @throws CibError `ENOTCONN` */
+  async openCib(client: Process, program: string): Promise<LiveClient> {
+    if (!this.cib) throw new CibError('ENOTCONN');
+    const socket = new Socket(client, this.processes.get('cib') as Process, this.site.random);
+    return cibClient(this.cib, socket, ++this.lastClient, program);
+  }
+
+  /** Daemons exit when they lose the CIB manager. */
+  private async requireCib(process: Process, program: string): Promise<LiveClient> {
+    const cib = await untilThere(() => this.openCib(process, program), process.clock);
+    cib.onClosed(() => process.crash());
+    return cib;
+  }
+
+  private membership(process: Process, pid: number): Membership {
+    const membership = this.site.membership.connect(this.node.id, pid, process);
+    process.onExit(() => membership.close());
+    return membership;
+  }
+
+  private async run(daemon: Daemon, process: Process, isRespawned: boolean): Promise<Service | undefined> {
+    const { site, node } = this;
+    const { random } = site;
+    const pid = ++this.lastPid;
+    const log = (text: string) => site.note(`${node.name} ${daemon} ${text}`);
+    switch (daemon) {
+      case 'cib':
+        this.cib = (
+          await startCib(process, random, this.disk, this.bootId, this.membership(process, pid), pid, log)
+        ).driver;
+        return undefined;
+      case 'fencer': {
+        await this.requireCib(process, 'pacemaker-fenced');
+        const fencer = await FencerTwin.start(process, this.membership(process, pid), random, site.power);
+        const parameters = { pcmk_host_list: [...site.hosts.map(({ name }) => name), REMOTE].join(' ') };
+        await fencer.configure([{ id: 'fence', agent: 'fence_simulated', parameters }], []);
+        return fencer.driver;
+      }
+      case 'executor':
+        return executorDriver(node.name, process, site, () => site.remote.connect(process));
+      case 'attributes': {
+        const cib = await this.requireCib(process, 'pacemaker-attrd');
+        return AttributesDriver.start({
+          membership: this.membership(process, pid),
+          pid,
+          clock: process.clock,
+          log() {},
+          isRespawned,
+          standAlone: false,
+          findRemote: async (name) => (name === REMOTE ? name : undefined),
+          write: async (write) => void (await cib.call(writeRequest(write))),
+        });
+      }
+      case 'scheduler':
+        return {
+          request: (body) =>
+            new Promise((resolve) => {
+              const duration = random.between(1, random.chance(0.1) ? 2000 : 30);
+              process.after(duration, () => resolve({ graph: calculate(body as SchedulingRequest) }));
+            }),
+        };
+      case 'controller':
+        this.controller = await this.runController(process, pid, isRespawned);
+        return this.controller;
+    }
+  }
+
+  private async runController(process: Process, pid: number, isRespawned: boolean): Promise<ControllerDriver> {
+    const { site, node } = this;
+    const { clock } = process;
+    const cib = await this.requireCib(process, 'pacemaker-controld');
+    const executor = executorOver(await untilThere(() => this.connect(process, 'executor'), clock));
+    executor.onClosed(() => process.crash());
+    const scheduler = reconnecting(() => this.connect(process, 'scheduler'), clock);
+    return ControllerDriver.start({
+      clock,
+      cib,
+      executor,
+      isRespawned,
+      membership: this.membership(process, pid),
+      log(level, text) {
+        if (!process.hasCrashed) site.note(`${node.name} ${level}: ${text}`);
+      },
+      uuid: () => `${String(site.random.below(1e8)).padStart(8, '0')}-0000-0000-0000-000000000000`,
+      scheduler: async () => {
+        const connection = await scheduler();
+        return { ...connection, schedule: (request) => connection.request(request) };
+      },
+      fencer: reconnecting(async () => fencerOver(await this.connect(process, 'fencer')), clock),
+      attributes: reconnecting(async () => attributesOver(await this.connect(process, 'attributes')), clock),
+      exit: (status) => {
+        if (process.hasCrashed) return;
+        site.note(`${node.name} controller exits with ${status}`);
+        this.isShuttingDown ||= status === 0 || status >= FATAL;
+        process.crash();
+      },
+    });
+  }
+}

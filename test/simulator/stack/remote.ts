@@ -1,0 +1,40 @@
+import { CibError } from '../../../cib/result/error.js';
+import { executorOver, type RemoteGreeting } from '../../../daemon/clients/executor/live.js';
+import type { RemoteExecutor } from '../../../daemon/clients/executor/remote.js';
+import { RemoteService } from '../../../daemon/executor/remote.js';
+import { executorDriver } from '../agents.js';
+import { REMOTE } from './configuration.js';
+import { connect, Process } from './process.js';
+import type { Site } from './site.js';
+
+/** A host that runs `pacemaker-remoted`. */
+export class RemoteHost {
+  private running: { readonly process: Process; readonly service: RemoteService } | undefined;
+
+  constructor(private readonly site: Site) {}
+
+  get isUp(): boolean {
+    return this.running !== undefined;
+  }
+
+  boot(): void {
+    if (this.running) return;
+    const process = new Process(this.site.timeline);
+    this.site.reality.powerOn(REMOTE);
+    this.running = { process, service: new RemoteService(executorDriver(REMOTE, process, this.site), () => {}) };
+  }
+
+  powerOff(): void {
+    this.running?.process.crash();
+    this.running = undefined;
+    this.site.reality.powerOff(REMOTE);
+  }
+
+  async connect(client: Process): Promise<RemoteExecutor> {
+    if (!this.running) throw new CibError('ENOTCONN');
+    const connection = connect(client, this.running.process, this.running.service, this.site.random);
+    const ping = () => connection.request<void>({ kind: 'agent', resource: '' });
+    const greeting = await connection.request<RemoteGreeting>({ kind: 'greet' });
+    return { ...executorOver(connection), ...greeting, ping, onShutdown() {} };
+  }
+}

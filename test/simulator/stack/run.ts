@@ -1,0 +1,155 @@
+import { Element } from '../../../cib/xml/element.js';
+import { loadEngine } from '../../../cib/xpath/select.js';
+import { fencerOver } from '../../../daemon/clients/fencer/live.js';
+import type { Member } from '../../../daemon/clients/membership/membership.js';
+import { Faults, maintenance, standby } from './faults.js';
+import type { Machine } from './machine.js';
+import { Oracle } from './oracle.js';
+import { Site } from './site.js';
+
+const RECOVERY_TIMEOUT_MS = 400_000;
+/** Longer than any injected fault lasts by itself, and than a monitor interval. */
+const QUIET_PERIOD_MS = 15_000;
+const POLL_INTERVAL_MS = 500;
+
+/** One simulation run of the whole stack. */
+export class Run {
+  readonly site: Site;
+  private readonly oracle: Oracle;
+
+  constructor(
+    private readonly seed: number,
+    private readonly hasFencing = true,
+  ) {
+    this.site = new Site(seed, hasFencing);
+    this.oracle = new Oracle(this.site);
+  }
+
+  /** @throws at the first violation, with the seed and the end of the log */
+  async play(): Promise<void> {
+    await loadEngine();
+    try {
+      await (this.hasFencing ? this.injectFaults() : this.splitAndMerge());
+    } catch (error) {
+      const log = this.site.log.slice(-80).join('\n');
+      throw new Error(`SEED=${this.seed} ${(error as Error).message}\n${log}`, { cause: error });
+    }
+  }
+
+  private async pass(duration: number): Promise<void> {
+    await this.site.timeline.play(duration);
+    if (this.oracle.violation) throw new Error(this.oracle.violation);
+  }
+
+  private async until(what: string, holds: () => boolean): Promise<void> {
+    const { timeline } = this.site;
+    for (const end = timeline.now + RECOVERY_TIMEOUT_MS; !holds(); await this.pass(POLL_INTERVAL_MS))
+      if (timeline.now > end) this.oracle.fail(`timed out waiting until ${what}`);
+  }
+
+  private async start(): Promise<void> {
+    const { site } = this;
+    site.remote.boot();
+    for (const node of site.nodelist) {
+      site.boot(node);
+      await this.pass(site.random.between(0, 500));
+    }
+    await this.until('the cluster has started', () => this.oracle.isAsConfigured);
+  }
+
+  /** Two bursts of faults. The cluster must recover from each. */
+  private async injectFaults(): Promise<void> {
+    const { site, oracle } = this;
+    const { random } = site;
+    const faults = new Faults(site, oracle);
+    site.reality.onChange(() => oracle.checkResources());
+    await this.start();
+    for (let burst = 0; burst < 2; burst++) {
+      if (site.nodelist.length > 2 && random.chance(0.15)) await this.changeNodelist();
+      const pause = random.pick([1000, 5000, 25_000]);
+      for (let count = 1 + random.below(7); count > 0; count--) {
+        faults.inject();
+        await this.pass(random.between(0, pause));
+        if (pause > 5000) await oracle.checkIdle();
+      }
+      await this.pass(random.between(0, QUIET_PERIOD_MS));
+      await oracle.checkIdle();
+      faults.repair();
+      await this.recover();
+    }
+  }
+
+  private async recover(): Promise<void> {
+    const { site, oracle } = this;
+    const requests = [maintenance(false), ...site.nodelist.map((node) => standby(node, false))];
+    let isReleased = false;
+    let unsettledAt = site.timeline.now;
+    site.note('*** repair');
+    await this.until('all nodes are online and all resources run', () => {
+      for (const node of site.nodelist) site.boot(node);
+      site.remote.boot();
+      if (!isReleased && site.isIdle)
+        void site.change(site.dc, { operation: 'transaction', requests }).then((isMade) => (isReleased ||= isMade));
+      const ledger = site.dc?.controller?.controller.ledger;
+      const isFencing = site.nodelist.some(({ name }) => ledger?.pendingFor(name).length);
+      if (!isReleased || isFencing || !oracle.isAsConfigured) unsettledAt = site.timeline.now;
+      return site.timeline.now - unsettledAt > QUIET_PERIOD_MS;
+    });
+    await oracle.checkIdle();
+    await this.pass(0);
+    oracle.recovered();
+  }
+
+  /** Add a node, remove one, or remove one and add it again. */
+  private async changeNodelist(): Promise<void> {
+    const { site } = this;
+    const { random, nodelist } = site;
+    const node = random.pick(site.hosts);
+    if (nodelist.includes(node)) await this.remove(node);
+    if (nodelist.length > 2 && random.chance(0.3)) return;
+    await this.until('there is a DC', () => site.isIdle);
+    const dc = site.dc as Machine;
+    const name = random.pick([node.name, node.name.toUpperCase()]);
+    site.note(`*** stonith_admin --confirm ${name}, then add it`);
+    void dc.connect(dc.system, 'fencer', 'stonith_admin').then((connection) => fencerOver(connection).confirm(name));
+    await this.pass(QUIET_PERIOD_MS);
+    nodelist.push(node);
+    site.boot(node);
+    await this.until(`${node.name} has joined`, () => this.oracle.isAsConfigured);
+  }
+
+  private async remove(node: Member): Promise<void> {
+    const { site } = this;
+    site.note(`*** remove ${node.name}`);
+    site.machines.get(node.id)?.shutDown();
+    await this.until(`${node.name} has shut down`, () => !site.machines.has(node.id));
+    await this.pass(QUIET_PERIOD_MS);
+    site.nodelist.splice(site.nodelist.indexOf(node), 1);
+    for (const { controller } of site.machines.values())
+      void controller?.request({ kind: 'purge', removed: node.name });
+    const paths = ['/cib/configuration/nodes/node', '/cib/status/node_state'];
+    const requests = paths.map((path) => ({ operation: 'delete', xpath: `${path}[@id='${node.id}']` }) as const);
+    void site.change(site.dc, { operation: 'transaction', requests });
+    await this.pass(QUIET_PERIOD_MS);
+  }
+
+  /** Without fencing, partitions diverge. Whichever CIB wins the merge, each resource must end up running once. */
+  private async splitAndMerge(): Promise<void> {
+    const { site } = this;
+    const { random } = site;
+    await this.start();
+    for (let round = 1; round <= 3; round++) {
+      const { id } = random.pick(site.nodelist);
+      site.cutOff = [id];
+      site.rewire();
+      await this.pass(random.between(0, 10_000));
+      const input = new Element('cib', { admin_epoch: String(round) });
+      if (random.chance(0.5))
+        void site.change(site.machines.get(id), { operation: 'modify', input, options: { withoutQuorum: true } });
+      await this.pass(random.between(0, 1000));
+      site.cutOff = [];
+      site.rewire();
+      await this.recover();
+    }
+  }
+}

@@ -1,0 +1,152 @@
+import type { Request } from '../../../cib/operations/request.js';
+import type { Member } from '../../../daemon/clients/membership/membership.js';
+import { Disk } from '../../daemon/cib/disk.js';
+import { type Fault, Reality } from '../agents.js';
+import { PowerTwin } from '../fencer.js';
+import { MembershipTwin } from '../membership.js';
+import { Random } from '../random.js';
+import { Timeline } from '../timeline.js';
+import { type Configuration, drawConfiguration, REMOTE } from './configuration.js';
+import { Machine } from './machine.js';
+import { RemoteHost } from './remote.js';
+
+/** The hardware of a simulated cluster: hosts, disks, network and power switches. */
+export class Site {
+  readonly timeline = new Timeline();
+  readonly random: Random;
+  readonly configuration: Configuration;
+  /** The initial nodes and one spare. */
+  readonly hosts: readonly Member[];
+  /** Corosync's nodelist. */
+  readonly nodelist: Member[];
+  readonly membership: MembershipTwin;
+  readonly machines = new Map<number, Machine>();
+  readonly reality = new Reality();
+  readonly remote = new RemoteHost(this);
+  readonly switchFaults = { failing: 0, late: 0, slow: 0 };
+  readonly power: PowerTwin;
+  readonly log: string[] = [];
+  /** Ids of the nodes behind a network cut; they still reach each other. */
+  cutOff: readonly number[] = [];
+  fault: Fault = () => false;
+  onFenced = (_name: string): void => {};
+  onLogged = (_line: string): void => {};
+  private readonly disks = new Map<number, Disk>();
+  /** With two nodes, those that have seen the other since they booted (`wait_for_all`). */
+  private readonly hasMetPeer = new Set<number>();
+
+  constructor(seed: number, hasFencing = true) {
+    this.random = new Random(seed);
+    this.configuration = drawConfiguration(this.random, hasFencing);
+    this.hosts = Array.from({ length: this.configuration.nodes + 1 }, (_, at) => ({
+      id: at + 1,
+      name: `node${at + 1}`,
+    }));
+    this.nodelist = this.hosts.slice(0, -1);
+    this.membership = new MembershipTwin(this.timeline, this.random, this.nodelist, {
+      detection: this.random.pick([500, 1500, 3500]),
+      synchronisation: this.random.pick([5, 100, 1500]),
+      isQuorate: (members) => this.isQuorate(members),
+    });
+    this.power = new PowerTwin(this.random, this.switchFaults, (name) => this.onFenced(name));
+    this.reality.reaches = (from, to) => this.isCutOff(from) === this.isCutOff(to);
+  }
+
+  private isCutOff(name: string): boolean {
+    return this.cutOff.some((id) => name === `node${id}`);
+  }
+
+  private isQuorate(members: readonly Member[]): boolean {
+    if (this.nodelist.length > 2) return members.length > this.nodelist.length / 2;
+    if (members.length === 2) for (const { id } of members) this.hasMetPeer.add(id);
+    return members.some(({ id }) => this.hasMetPeer.has(id));
+  }
+
+  note(text: string): void {
+    this.log.push(`${this.timeline.now.toFixed(1).padStart(9)} ${text}`);
+    this.onLogged(text);
+  }
+
+  /** @param withDaemons false starts only Corosync */
+  boot(node: Member, withDaemons = true): void {
+    if (!this.nodelist.includes(node)) return;
+    let machine = this.machines.get(node.id);
+    if (!machine) {
+      this.note(`${node.name} boots`);
+      const disk = this.disks.get(node.id) ?? new Disk();
+      if (!this.disks.has(node.id)) disk.put('/var/lib/pacemaker/cib/cib.xml', this.configuration.cib);
+      this.disks.set(node.id, disk);
+      this.reality.powerOn(node.name);
+      machine = new Machine(node, this, disk);
+      this.machines.set(node.id, machine);
+      this.rewire();
+    }
+    if (withDaemons && machine.system.isRunning) machine.startDaemons();
+  }
+
+  powerOff(name: string): void {
+    if (name === REMOTE) this.remote.powerOff();
+    this.reality.powerOff(name);
+    for (const machine of this.machines.values()) if (machine.node.name === name) this.halt(machine);
+  }
+
+  /** The launcher stops all daemons and Corosync. Whatever resources are left keep running. */
+  stopCluster(machine: Machine): void {
+    // Corosync leaves in order: it first delivers what the daemons have sent.
+    machine.system.after(100, () => {
+      if (this.membership.isDrained(machine.node.id)) this.halt(machine);
+      else this.stopCluster(machine);
+    });
+  }
+
+  private halt({ node: { id, name }, all }: Machine): void {
+    this.note(`${name} is down`);
+    for (const process of all) process.crash();
+    this.machines.delete(id);
+    this.hasMetPeer.delete(id);
+    this.membership.stop(id);
+    const disk = this.disks.get(id) as Disk;
+    this.disks.set(
+      id,
+      disk.cut(() => this.random.next()),
+    );
+  }
+
+  /** Apply `cutOff`. A frozen machine reaches nobody. */
+  rewire(): void {
+    const awake = this.nodelist.map(({ id }) => id).filter((id) => this.machines.get(id)?.system.isRunning !== false);
+    const isCutOff = (id: number) => this.cutOff.includes(id);
+    this.membership.partition(
+      awake.filter(isCutOff),
+      awake.filter((id) => !isCutOff(id)),
+    );
+  }
+
+  /** An operator's tool changes the CIB. @returns whether the change was acknowledged */
+  async change(machine: Machine | undefined, request: Request): Promise<boolean> {
+    const reply = await machine
+      ?.openCib(machine.system, 'cibadmin')
+      .then((cib) => cib.call(request))
+      .catch(() => undefined);
+    return reply !== undefined;
+  }
+
+  get dc(): Machine | undefined {
+    return [...this.machines.values()].find(({ controller }) => {
+      return controller?.controller.ownTerm !== undefined && controller.controller.isQuorate();
+    });
+  }
+
+  /** All configured nodes have joined an idle DC. */
+  get isIdle(): boolean {
+    const dc = this.dc?.controller?.controller;
+    return (
+      dc?.state === 'S_IDLE' &&
+      this.nodelist.every(({ id }) => {
+        const machine = this.machines.get(id);
+        const isJoined = machine?.controller?.controller.followedTerm === dc.ownTerm;
+        return isJoined && !machine?.isShuttingDown && dc.nodes.get(id)?.controller === 'joined';
+      })
+    );
+  }
+}
