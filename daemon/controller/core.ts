@@ -383,6 +383,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     switch (order.kind) {
       case 'sync':
         if (!order.nodes.includes(id)) return;
+        for (const fencing of order.fencings) this.ledger.end(fencing);
         if (term !== this.join.term) this.resources.dropUnbegun();
         // With record-pending=false, only a rewrite shows a new DC the actions that are running.
         if (order.rewrite.includes(id) || !this.resources.isQuiet) this.join.invalidate();
@@ -441,7 +442,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
   }
 
   noteFencing(action: FencingAction): void {
-    if (!this.ledger.end(action) || !isPowerOff(action)) return;
+    if (!this.ledger.end(action.id) || !isPowerOff(action)) return;
     if (isSameName(action.target, this.self.name)) {
       this.reactToOwnFencing(action);
       return;

@@ -4,6 +4,7 @@ import type { ClusterNodes } from './nodes.js';
 
 /** Action ids that are remembered; the fencer's own history is no longer. */
 const MAX_REMEMBERED = 500;
+const MAX_RECENT = 32;
 
 export const isPowerOff = ({ state, action }: FencingAction): boolean => state === 'success' && action !== 'on';
 
@@ -36,10 +37,14 @@ export class FencingLedger {
   }
 
   /** Note a result, which may arrive by several routes. @returns whether it is new and still counts */
-  end({ id }: FencingAction): boolean {
+  end(id: string): boolean {
     if (this.known.has(id)) return false;
     this.remember(id, 'ended');
     return true;
+  }
+
+  get recent(): string[] {
+    return [...this.known.keys()].slice(-MAX_RECENT);
   }
 
   isVoid({ id }: FencingAction): boolean {

@@ -14,6 +14,8 @@ export type DcOrder =
       readonly round: number;
       readonly nodes: readonly number[];
       readonly rewrite: readonly number[];
+      /** Ids of recent fencing actions that the DC has accounted for; a slow fencer may still report them. */
+      readonly fencings: readonly string[];
     }
   /** Join acknowledgement: the CIB lists these nodes as members. */
   | { readonly kind: 'welcome'; readonly nodes: readonly number[] }

@@ -162,6 +162,7 @@ export class Integration {
     if (nodes.length === 0) return;
     const round = ++this.round;
     for (const id of nodes) this.syncs.set(id, round);
-    this.outbox.order({ kind: 'sync', round, nodes, rewrite: nodes.filter((id) => !this.continuing.has(id)) });
+    const rewrite = nodes.filter((id) => !this.continuing.has(id));
+    this.outbox.order({ kind: 'sync', round, nodes, rewrite, fencings: this.host.ledger.recent });
   }
 }

@@ -145,7 +145,7 @@ t.test('a node takes orders only from the term that it has joined', async (t) =>
   node.rival = 2;
   node.group([1, 2, 3]);
   const order = (from: number, message: ControllerMessage) => sent(node.step({ kind: 'message', from, message }));
-  const sync = { kind: 'sync', term: 'new', round: 1, nodes: [1], rewrite: [] } as const;
+  const sync = { kind: 'sync', term: 'new', round: 1, nodes: [1], rewrite: [], fencings: [] } as const;
   t.same(order(3, sync), []);
   t.same(order(2, sync), ['synced']);
   t.same(order(2, { kind: 'stop', term: 'old', node: 1 }), []);
