@@ -45,18 +45,24 @@ export class AttributesDriver implements Service {
   static async start(host: AttributesHost): Promise<AttributesDriver> {
     const { membership, pid, isRespawned, standAlone } = host;
     const { self } = membership;
-    const nodes = await membership.nodes();
+    let nodes = await membership.nodes();
     const manager = new AttributeManager({ self, pid, isRespawned, standAlone, nodes });
     const driver = new AttributesDriver(host, manager);
     const { running } = driver;
     const view = () => {
       const { members, quorate } = membership.view;
+      // A member without a configured name may just have announced one, which the next group change relies on.
+      nodes = nodes.map((node) => members.find(({ id }) => id === node.id) ?? node);
+      running.post({ kind: 'nodelist', nodes });
       running.post({ kind: 'view', nodes: members.map(({ id }) => id), quorate });
     };
     membership.onView(() => {
       view();
       membership.nodes().then(
-        (nodes) => running.post({ kind: 'nodelist', nodes }),
+        (current) => {
+          nodes = current;
+          running.post({ kind: 'nodelist', nodes });
+        },
         // Peers also tell their names when they join.
         (error: Error) => host.log('info', `Could not read the node list: ${error.message}`),
       );

@@ -12,8 +12,8 @@ import {
 import { Element } from '../../cib/xml/element.js';
 import type { Interest } from '../clients/cib/client.js';
 import type { FencingDevice, FencingLevel, LevelTarget } from '../clients/fencer/fencer.js';
+import { isSameName } from '../clients/membership/registry.js';
 import { schedule } from '../scheduler/schedule.js';
-import { sameName } from './device.js';
 
 /** What the CIB says of fencing, as far as it concerns one node. */
 export interface Configuration {
@@ -73,7 +73,7 @@ export function readConfiguration(cib: Element, { node, now, watchdogSeconds }: 
 
 /** @returns the name as the CIB spells it */
 function ensureNode(nodes: Element | undefined, name: string): string {
-  const known = [...(nodes?.elements('node') ?? [])].find((node) => sameName(node.get('uname'), name));
+  const known = [...(nodes?.elements('node') ?? [])].find((node) => isSameName(node.get('uname') ?? '', name));
   if (!known) nodes?.append(new Element('node', { id: name, uname: name }));
   return known?.get('uname') ?? name;
 }
@@ -117,7 +117,7 @@ function targetOf(level: Element): LevelTarget | undefined {
 function attributesOf(configuration: Element | undefined, name: string): Element[] {
   const nodes = [...(configuration?.child('nodes')?.elements('node') ?? [])];
   const sets = nodes
-    .filter((node) => sameName(node.get('uname'), name))
+    .filter((node) => isSameName(node.get('uname') ?? '', name))
     .flatMap((node) => [...node.elements('instance_attributes')]);
   return sets.flatMap((set) => [...set.elements('nvpair')]);
 }

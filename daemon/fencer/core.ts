@@ -1,11 +1,12 @@
 import { toSeconds } from '../../cib/cluster/interval.js';
 import type { DeviceResult, FencingAction, FencingEvent } from '../clients/fencer/fencer.js';
+import { isSameName } from '../clients/membership/registry.js';
 import { invariant } from '../host/invariant.js';
 import type { ClusterEvent } from '../host/logging/events.js';
 import type { LogLevel } from '../host/logging/log.js';
 import type { Machine, Tick } from '../host/machine.js';
 import type { Configuration } from './configuration.js';
-import { type CapableDevice, includesName, sameName } from './device.js';
+import { type CapableDevice, includesName } from './device.js';
 import type { FencerEffect, FencerEvent, FencerSettings } from './events.js';
 import { type Entry, FencingHistory, pendingAction } from './history.js';
 import { LocalDevices } from './local.js';
@@ -150,7 +151,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
   /** A node cannot see its own end through. */
   private ownerFor(target: string): string {
     const { node } = this.settings;
-    if (!sameName(target, node)) return node;
+    if (!isSameName(target, node)) return node;
     const other = this.nodes.find((peer) => peer !== node);
     if (other === undefined) this.log('warning', 'Will handle own fencing because no peer can');
     else this.log('notice', `Forwarding self-fencing request to ${other}`);
@@ -340,7 +341,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     for (const entry of waiting) if (entry.owner === this.settings.node) this.concludeMerged(entry, action);
     if (delegate !== HUMAN) return;
     for (const charge of [...this.inCharge.values()])
-      if (sameName(charge.operation.target, target) && charge.operation.action !== 'on') charge.confirmed();
+      if (isSameName(charge.operation.target, target) && charge.operation.action !== 'on') charge.confirmed();
   }
 
   /** It is over, for one who asked. */

@@ -4,6 +4,7 @@ import { CibError } from '../../cib/result/error.js';
 import { parseInterval } from '../../cib/time/interval.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { FencingActionName, FencingDevice } from '../clients/fencer/fencer.js';
+import { isSameName } from '../clients/membership/registry.js';
 
 /** What the metadata of an agent says that matters to who uses it. */
 export interface AgentTraits {
@@ -77,11 +78,8 @@ export function readTargets(text: string): string[] {
     .filter((entry) => entry !== '' && !/^(?:on|off)$/i.test(entry));
 }
 
-/** Node names match without regard to case. */
-export const sameName = (a: string | undefined, b: string): boolean => a?.toLowerCase() === b.toLowerCase();
-
 export const includesName = (names: readonly string[], name: string): boolean =>
-  names.some((one) => sameName(one, name));
+  names.some((one) => isSameName(one, name));
 
 export const supports = ({ traits }: Device, action: string): boolean => traits.actions.includes(action);
 

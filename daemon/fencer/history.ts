@@ -1,5 +1,5 @@
 import type { FencingAction } from '../clients/fencer/fencer.js';
-import { sameName } from './device.js';
+import { isSameName } from '../clients/membership/registry.js';
 import type { Operation } from './messages.js';
 
 /** An operation as all nodes know it. */
@@ -49,7 +49,7 @@ export class FencingHistory {
 
   list(target?: string): FencingAction[] {
     const all = this.sorted().map(({ action }) => action);
-    return target === undefined ? all : all.filter((action) => sameName(action.target, target));
+    return target === undefined ? all : all.filter((action) => isSameName(action.target, target));
   }
 
   /** Of one that waits for the same: itself, or the one it was merged into. */
@@ -58,7 +58,7 @@ export class FencingHistory {
       ({ operation, mergedInto }) =>
         mergedInto === undefined &&
         operation.id !== id &&
-        sameName(operation.target, target) &&
+        isSameName(operation.target, target) &&
         operation.action === action &&
         (operation.client !== client || operation.origin !== origin),
     );
@@ -78,7 +78,7 @@ export class FencingHistory {
   /** Forget what is over. */
   forget(target?: string): void {
     for (const entry of this.entries.values()) {
-      const isMeant = target === undefined || sameName(entry.operation.target, target);
+      const isMeant = target === undefined || isSameName(entry.operation.target, target);
       if (isMeant && !isPending(entry)) this.entries.delete(entry.operation.id);
     }
   }

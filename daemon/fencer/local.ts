@@ -1,5 +1,6 @@
 import { WATCHDOG_AGENT } from '../../cib/options/watchdog.js';
 import type { DeviceResult, FencingActionName, FencingDevice } from '../clients/fencer/fencer.js';
+import { isSameName } from '../clients/membership/registry.js';
 import { invariant } from '../host/invariant.js';
 import type { LogLevel } from '../host/logging/log.js';
 import {
@@ -13,7 +14,6 @@ import {
   delaysOf,
   makeDevice,
   ownTimeout,
-  sameName,
   supports,
   UNKNOWN_AGENT,
   unfences,
@@ -205,7 +205,7 @@ export class LocalDevices {
     if (device.agent === WATCHDOG_AGENT) {
       const fences = action === 'off' || action === 'reboot';
       const reason = fences ? 'A watchdog can only fence its own node' : '';
-      if (fences && sameName(target, this.node)) this.output.effect({ kind: 'panic' });
+      if (fences && isSameName(target ?? '', this.node)) this.output.effect({ kind: 'panic' });
       else this.ended(run, { status: 'done', exitStatus: fences ? 1 : 0, reason, output: '' }, now);
       return;
     }

@@ -2,6 +2,7 @@ import { WATCHDOG_ID } from '../../cib/options/watchdog.js';
 import { formatInterval } from '../../cib/time/interval.js';
 import type { ExecutionStatus } from '../clients/executor/executor.js';
 import type { DeviceResult } from '../clients/fencer/fencer.js';
+import { isSameName } from '../clients/membership/registry.js';
 import { invariant } from '../host/invariant.js';
 import type { LogLevel } from '../host/logging/log.js';
 import {
@@ -15,7 +16,7 @@ import {
   usable,
   use,
 } from './answers.js';
-import { type CapableDevice, type Device, includesName, sameName } from './device.js';
+import { type CapableDevice, type Device, includesName } from './device.js';
 import { succeeded } from './local.js';
 import type { Operation, Order } from './messages.js';
 import { Plan } from './plan.js';
@@ -142,7 +143,7 @@ export class OperationInCharge {
   /** A node is gone: what it was asked for somebody else has to do. */
   lost(node: string, now: number): void {
     this.answers = this.answers.filter((answer) => answer.node !== node);
-    const watchdog = sameName(node, this.operation.target) ? this.around.watchdog() : undefined;
+    const watchdog = isSameName(node, this.operation.target) ? this.around.watchdog() : undefined;
     if (watchdog !== undefined && (this.selfFencing === 'requested' || this.selfFencedAt !== undefined)) {
       // Up to now the target may have been waiting out a delay or trying devices, and feeding its watchdog.
       this.selfFencing &&= 'begun';

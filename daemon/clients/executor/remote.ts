@@ -43,7 +43,8 @@ export async function connectRemoteExecutor(
   env: LocationEnvironment,
   program: string,
 ): Promise<RemoteExecutor> {
-  const connection = await connectRemote(node, env, program);
+  const socket = await reach(node);
+  const connection = await attach(socket, node, env, program);
   const ping = async () => {
     await connection.request({ kind: 'agent', resource: '' });
   };
@@ -57,6 +58,8 @@ export async function connectRemoteExecutor(
     ...greeting,
     ...executorOver(connection),
     ping,
+    // A node that hangs never completes an orderly close: open requests must fail, and relayed clients be dropped.
+    close: () => socket.destroy(),
     onShutdown(listener) {
       connection.onEvent((event) => {
         if ((event as RemoteEvent).kind !== 'shutdown') return;
@@ -70,7 +73,16 @@ export async function connectRemoteExecutor(
 
 /** The connection below it. @throws CibError */
 export async function connectRemote(node: RemoteNode, env: LocationEnvironment, program: string): Promise<Connection> {
-  const connection = connectionOver(streamOver(await reach(node)), program);
+  return attach(await reach(node), node, env, program);
+}
+
+async function attach(
+  socket: SocketConnection,
+  node: RemoteNode,
+  env: LocationEnvironment,
+  program: string,
+): Promise<Connection> {
+  const connection = connectionOver(streamOver(socket), program);
   relay(connection, node.name ?? node.host, env);
   // From now on, clients there are connected to this node.
   await connection.request({ kind: 'agent', resource: '' });

@@ -94,7 +94,9 @@ t.test('a cluster node has agents run on a remote one, whose clients reach its d
   t.match(await start('99999'), { status: 'error' }, 'an invalid port fails the action alone');
   t.match(await start(String(remote.port)), { exit: 0, stdout: 'resumed' });
   t.equal(nodes.executorOf('far').startState, undefined);
+  const unanswered = nodes.executorOf('far').metadata(START.agent);
   nodes.close();
+  await t.rejects(unanswered, { code: 'ENOTCONN' }, 'open requests fail with their connection');
 
   const asked = new Promise<void>((resolve) => executor.onShutdown(resolve));
   const left = service.leave();
