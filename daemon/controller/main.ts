@@ -1,5 +1,6 @@
 import { availableParallelism, loadavg } from 'node:os';
 import { int } from '../../cib/number/int.js';
+import { watchdogSeconds } from '../../cib/options/watchdog.js';
 import { connectAttributes } from '../clients/attributes/live.js';
 import { guarded } from '../clients/cib/guard.js';
 import { openLive } from '../clients/cib/live.js';
@@ -39,7 +40,7 @@ export const runController = (args: readonly string[]): Promise<number> =>
       ...{ clock, log, membership, cib, executor, exit: lifetime.end, uuid: () => crypto.randomUUID() },
       scheduler: reconnecting(() => connectScheduler(env, NAME), clock),
       fencer: reconnecting(() => connectFencer(env, NAME), clock),
-      watchdog: findSbd(env) === undefined ? undefined : Number(env['SBD_WATCHDOG_TIMEOUT']) || 0,
+      watchdog: findSbd(env) === undefined ? undefined : (watchdogSeconds(env['SBD_WATCHDOG_TIMEOUT']) ?? 0),
       // The nodes of a lab share a host, whose load says nothing of theirs
       ...(env['METRONOME_DIR'] === undefined && {
         processors: () => ({ average: loadavg()[0] ?? 0, cores: availableParallelism() }),

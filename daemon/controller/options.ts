@@ -1,6 +1,7 @@
 import { int } from '../../cib/number/int.js';
 import { parseScore } from '../../cib/number/score.js';
 import { isTrue } from '../../cib/options/boolean.js';
+import { fencingWatchdogSeconds, judgeWatchdogTimeout } from '../../cib/options/watchdog.js';
 import { CibError } from '../../cib/result/error.js';
 import { parseInterval } from '../../cib/time/interval.js';
 import type { Member } from '../clients/membership/membership.js';
@@ -124,12 +125,11 @@ export class ControllerOptions {
   watchdogProblem(hasWatchdog: boolean, seconds: number): string | undefined {
     const name = 'fencing-watchdog-timeout';
     const value = this.get(name) ?? this.get('stonith-watchdog-timeout') ?? '0';
-    const timeout = value.trim().startsWith('-')
-      ? 2000 * seconds
-      : this.duration(name, this.duration('stonith-watchdog-timeout', 0));
-    if (timeout === 0) return undefined;
+    const timeout = fencingWatchdogSeconds(value, seconds);
+    if (timeout === undefined) return undefined;
     if (!hasWatchdog) return `${name} configured (${value}) but SBD not active`;
-    return timeout < 1000 * seconds ? `${name} (${value}) too short (must be >${1000 * seconds}ms)` : undefined;
+    const isTooShort = judgeWatchdogTimeout(timeout, seconds) === 'too-short';
+    return isTooShort ? `${name} (${value}) too short (must be >${1000 * seconds}ms)` : undefined;
   }
 
   /** Share of a node's cores that the cluster may bring it to. */

@@ -25,6 +25,8 @@ interface RemoteConnection {
   /** Another node takes it over: its end here is not that of the remote node. */
   isHandedOver?: boolean;
   isUp?: boolean;
+  /** The remote node has asked to shut down. */
+  isLeaving?: boolean;
 }
 
 const isOpening = (task: string): boolean => task === 'start' || task === 'migrate_from';
@@ -148,6 +150,8 @@ export class RemoteNodes {
   maintain(node: string, isOn: boolean): void {
     if (isOn) this.inMaintenance.add(node);
     else this.inMaintenance.delete(node);
+    // Its request may have overtaken the transition that puts it in maintenance mode.
+    if (isOn && this.connections.get(node)?.isLeaving) this.leave(node);
   }
 
   /**
@@ -155,7 +159,9 @@ export class RemoteNodes {
    * disconnects it. In maintenance it would do neither: then the node is let go with all that runs there.
    */
   leave(node: string): void {
-    const start = this.connections.get(node)?.start;
+    const connection = this.connections.get(node);
+    if (connection) connection.isLeaving = true;
+    const start = connection?.start;
     if (start && this.inMaintenance.has(node)) {
       const key = writeKey({ action: start.id, transition: -1, expected: Exit.ok, coordinator: NO_COORDINATOR });
       this.host.operate({ kind: 'asked', action: { ...start, task: 'stop' }, key });
