@@ -1,6 +1,7 @@
 import type { Element } from '../cib/xml/element.js';
 import type { Shape } from './answer/shape.js';
 import type { Grammar } from './grammar/argument.js';
+import type { Word } from './grammar/words.js';
 import type { Session } from './session.js';
 
 export interface Message {
@@ -46,6 +47,8 @@ export interface Command<Input = any, Value = any> {
   readonly grammar: Grammar<Input>;
   /** The rest of the line is taken as it is, quotes and all. */
   readonly raw?: boolean;
+  /** Split the arguments again, where shell quoting does not fit their syntax. */
+  split?(words: readonly Word[], line: string): readonly Word[];
   /** Takes its effect in the cluster, so that --wait applies. */
   readonly waits?: boolean;
   /** Works on a running cluster only. */

@@ -71,6 +71,7 @@ export async function answer(
 async function perform(session: Session, text: string): Promise<LineResult> {
   const depth = session.stack.length;
   session.command = '';
+  session.dropStaleWorkspace();
   let result: CommandResult | undefined;
   try {
     let words = splitWords(text);
@@ -91,6 +92,7 @@ async function perform(session: Session, text: string): Promise<LineResult> {
     report(session, fromFileError(error));
     result = { failed: true };
   }
+  session.openWorkspace?.checkpoint(text);
   if (!result) return DONE;
   const { status, moved, quits, agreed } = result;
   let ok = result.failed !== true;
@@ -143,6 +145,7 @@ async function entryOrPlace(session: Session, name: string) {
 
 function argumentsOf(command: Command, words: readonly Word[], line: string): Word[] {
   const rest = words.slice(1);
+  if (command.split) return [...command.split(rest, line)];
   if (!command.raw || rest.length === 0) return [...rest];
   const { start } = rest[0] as Word;
   const raw = line.slice(start);

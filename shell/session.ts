@@ -225,6 +225,11 @@ export class Session implements SetupContext {
     return this.space;
   }
 
+  /** Outside `configure`, every command sees the CIB as it is now. */
+  dropStaleWorkspace(): void {
+    if (!this.space?.isChanged && !this.stack.some(({ name }) => name === 'configure')) this.dropWorkspace();
+  }
+
   dropWorkspace(): void {
     this.space = undefined;
   }

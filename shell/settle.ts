@@ -19,7 +19,7 @@ export async function settle(session: Session): Promise<boolean> {
     const changes = await Changes.of(listener, (time, signal) => session.sleep(time, signal));
     while (!isSettled(await scheduleNow(session))) {
       // Without a coordinator nothing is done, however long one waits.
-      if ((await session.coordinator()) === undefined) {
+      if (!(await hasDc(session))) {
         session.say('warning', "can't find DC");
         return false;
       }
@@ -29,4 +29,16 @@ export async function settle(session: Session): Promise<boolean> {
   } finally {
     await listener.close();
   }
+}
+
+const ELECTION_TIMEOUT_MS = 20_000;
+const ELECTION_POLL_MS = 500;
+
+/** Is there a DC, at least after an election that may be under way? */
+async function hasDc(session: Session): Promise<boolean> {
+  for (let waited = 0; (await session.coordinator()) === undefined; waited += ELECTION_POLL_MS) {
+    if (waited >= ELECTION_TIMEOUT_MS) return false;
+    await session.sleep(ELECTION_POLL_MS);
+  }
+  return true;
 }

@@ -1,9 +1,7 @@
-import { CibError } from '../cib/result/error.js';
 import type { Element } from '../cib/xml/element.js';
 import type { CibClient } from '../daemon/clients/cib/client.js';
-import type { Command } from '../tools/command/command.js';
 import { localDaemons } from '../tools/command/daemons.js';
-import type { ResultReceiver } from '../tools/command/run.js';
+import type { Embedder } from '../tools/embedded.js';
 import type { ToolRun } from '../tools/setup/context.js';
 import type { Session } from './session.js';
 
@@ -35,7 +33,9 @@ export async function runTool(
   args: readonly string[],
   given: ToolInput = {},
 ): Promise<ToolRun> {
-  return run(session, await load(name), name, args, given);
+  const { runEmbedded } = await import('../tools/embedded.js');
+  session.debug(`${name} ${args.join(' ')}`);
+  return runEmbedded(embedder(session, name, given), name, args);
 }
 
 /**
@@ -49,58 +49,21 @@ export async function askTool(
   args: readonly string[],
   given: ToolInput = {},
 ): Promise<ToolFinding> {
-  const tool = await load(name);
-  let elements: readonly Element[] = [];
-  const errors: string[] = [];
-  const { status, complaints } = await run(session, tool, name, args, given, {
-    format: 'xml',
-    take(outcome, context) {
-      if (outcome.value !== undefined) elements = tool.render.xml(outcome.value, context);
-      errors.push(...(outcome.errors ?? []));
-    },
-  });
+  const { askEmbedded } = await import('../tools/embedded.js');
+  session.debug(`${name} ${args.join(' ')}`);
+  const { status, elements, complaints, errors } = await askEmbedded(embedder(session, name, given), name, args);
   const lines = [complaints, ...errors].flatMap((text) => text.split('\n'));
   return { status, elements, complaints: lines.filter(Boolean) };
 }
 
-async function load(name: string): Promise<Command> {
-  const { TOOLS } = await import('../tools/registry.js');
-  const load = TOOLS[name];
-  if (!load) throw new CibError('ENOTSUP', `${name} is not part of this build`);
-  return load();
-}
-
-async function run(
-  session: Session,
-  tool: Command,
-  name: string,
-  args: readonly string[],
-  { input = '', cib = () => session.cib() }: ToolInput,
-  receiver?: ResultReceiver,
-): Promise<ToolRun> {
-  session.debug(`${name} ${args.join(' ')}`);
-  const { runCommand } = await import('../tools/command/run.js');
-  let [output, complaints] = ['', ''];
-  const world = {
-    ...localDaemons(session.env, name),
-    env: session.env,
-    terminal: false,
-    now: session.now,
-    stdin: () => Promise.resolve(input),
-    write: (text: string) => {
-      output += text;
-    },
-    warn: (text: string) => {
-      complaints += text;
-    },
-    log: () => {},
-    sleep: (milliseconds: number, signal?: AbortSignal) => session.sleep(milliseconds, signal),
-    cib,
-  };
-  const streams = { stdout: world.write, stderr: world.warn, redirect: () => {} };
-  const status = await runCommand(tool, name, args, (shape) => ({ ...shape, ...world }), streams, receiver);
-  return { status, output, complaints };
-}
+const embedder = (session: Session, name: string, { input, cib = () => session.cib() }: ToolInput): Embedder => ({
+  ...localDaemons(session.env, name),
+  env: session.env,
+  now: session.now,
+  sleep: (milliseconds, signal) => session.sleep(milliseconds, signal),
+  input,
+  cib,
+});
 
 /**
  * Run a tool and show what it finds: as it prints it, or as the result of the command; what several

@@ -275,7 +275,7 @@ async function merge(run: Run): Promise<CommandResult<Value>> {
       secret: SECRET_NAMES,
       advice: `Resolve the conflicts with: crm cib rebase ${run.instance}`,
       async review(merged) {
-        const found = await verifyMerge(merged, run.context.now().getTime());
+        const found = await verifyMerge(merged, client, run.context.now());
         findings = found.map(({ text }) => text);
         if (run.args.has('force') || !found.some(({ level }) => level === 'error')) return;
         throw new CibError('schema_validation', 'Verification failed; --force commits anyway', {}, findings);

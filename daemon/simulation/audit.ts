@@ -6,7 +6,7 @@ import { bundleOf, cloneOf, isPrimitive, within } from '../../cib/cluster/model/
 import type { Primitive } from '../../cib/cluster/model/resource.js';
 import { Role } from '../../cib/cluster/model/role.js';
 import type { Element } from '../../cib/xml/element.js';
-import { destinationOf } from '../scheduler/explain/subject.js';
+import { destinationOf, hostName } from '../scheduler/explain/subject.js';
 import { schedule } from '../scheduler/schedule.js';
 import { countFailure, historyFor, recordResult } from './result.js';
 import { SimulatedCluster } from './simulated-cluster.js';
@@ -22,13 +22,17 @@ export interface Consequence {
   readonly fewer: readonly { readonly resource: string; readonly before: number; readonly after: number }[];
   /** Resources that would have no promoted instance any more. */
   readonly unpromoted: readonly string[];
-  readonly moved: readonly {
-    readonly resource: string;
-    readonly from: readonly string[];
-    readonly to: readonly string[];
-  }[];
+  readonly moved: readonly Shift[];
+  /** Resources whose promoted instances would be on other nodes. */
+  readonly promoted: readonly Shift[];
   /** Nodes that would be fenced. */
   readonly fenced: readonly string[];
+}
+
+interface Shift {
+  readonly resource: string;
+  readonly from: readonly string[];
+  readonly to: readonly string[];
 }
 
 export interface AuditOptions {
@@ -146,7 +150,7 @@ function* primitivesOf({ resources }: Cluster): IterableIterator<Primitive> {
 
 interface Placement {
   readonly nodes: string[];
-  promoted: number;
+  readonly promoted: string[];
 }
 /** By configured resource: of instances, together. */
 type Placements = ReadonlyMap<string, Placement>;
@@ -155,12 +159,12 @@ function placesOf(cluster: Cluster): Placements {
   const places = new Map<string, Placement>();
   for (const each of primitivesOf(cluster)) {
     const id = nameOf(each);
-    const place = places.get(id) ?? { nodes: [], promoted: 0 };
+    const place = places.get(id) ?? { nodes: [], promoted: [] };
     places.set(id, place);
     const destination = destinationOf(each);
     if (!destination) continue;
     place.nodes.push(destination.node.name);
-    if (destination.role === Role.promoted) place.promoted++;
+    if (destination.role === Role.promoted) place.promoted.push(hostName(destination.node) ?? destination.node.name);
   }
   for (const { nodes } of places.values()) nodes.sort();
   return places;
@@ -175,11 +179,11 @@ function nameOf(primitive: Primitive): string {
 
 function compare(failure: Consequence['failure'], before: Placements, cluster: Cluster): Consequence {
   const after = placesOf(cluster);
-  const found = { down: [] as string[], unpromoted: [] as string[] };
+  const found = { down: [] as string[], unpromoted: [] as string[], promoted: [] as Shift[] };
   const fewer: Consequence['fewer'][number][] = [];
-  const moved: Consequence['moved'][number][] = [];
+  const moved: Shift[] = [];
   for (const [resource, { nodes, promoted }] of before) {
-    const now = after.get(resource) ?? { nodes: [], promoted: 0 };
+    const now = after.get(resource) ?? { nodes: [], promoted: [] };
     if (nodes.length === 0) continue;
     if (now.nodes.length === 0) found.down.push(resource);
     else if (now.nodes.length < nodes.length) {
@@ -188,7 +192,9 @@ function compare(failure: Consequence['failure'], before: Placements, cluster: C
       const [from, to] = [without(nodes, now.nodes), without(now.nodes, nodes)];
       moved.push({ resource, from, to });
     }
-    if (promoted > 0 && now.promoted === 0 && now.nodes.length > 0) found.unpromoted.push(resource);
+    const to = without(now.promoted, promoted);
+    if (to.length > 0) found.promoted.push({ resource, from: without(promoted, now.promoted), to });
+    if (promoted.length > 0 && now.promoted.length === 0 && now.nodes.length > 0) found.unpromoted.push(resource);
   }
   const fenced = cluster.actions.flatMap(({ task, optional, node }) =>
     task === 'stonith' && !optional && node ? [node.name] : [],
@@ -206,12 +212,16 @@ function without(list: readonly string[], others: readonly string[]): string[] {
 }
 
 /** A line for what fails, and one for each consequence. */
-export function consequenceText({ failure, down, fewer, unpromoted, moved, fenced }: Consequence): string {
+export function consequenceText({ failure, down, fewer, unpromoted, promoted, moved, fenced }: Consequence): string {
   const what =
     failure.kind === 'node' ? `node ${failure.node} fails` : `resource ${failure.resource} fails on ${failure.node}`;
   const lines = [
     ...down.map((resource) => `  ${resource} goes down`),
     ...unpromoted.map((resource) => `  ${resource} is promoted nowhere`),
+    ...promoted.map(
+      ({ resource, from, to }) =>
+        `  ${resource} is promoted on ${to.join(', ')}${from.length > 0 ? ` instead of ${from.join(', ')}` : ''}`,
+    ),
     ...fewer.map(({ resource, before, after }) => `  ${resource} has ${after} of ${before} instances`),
     ...moved.map(({ resource, from, to }) => `  ${resource} moves from ${from.join(', ')} to ${to.join(', ')}`),
     ...fenced.map((node) => `  ${node} is fenced`),

@@ -1,7 +1,9 @@
 import { dirname } from 'node:path';
 import { CibError } from '../../cib/result/error.js';
+import { parseInterval } from '../../cib/time/interval.js';
 import type { Element } from '../../cib/xml/element.js';
 import { ocfDirectory } from '../../daemon/agents/list.js';
+import { topmost } from '../../tools/configuration/objects.js';
 import type { Ran, Runner } from '../../tools/setup/remote/runner.js';
 import type { Environment } from '../session.js';
 
@@ -27,13 +29,9 @@ const OCF: Standard = {
       OCF_RESOURCE_INSTANCE: resource.id ?? '',
       OCF_RESOURCE_TYPE: resource.get('type') ?? '',
       OCF_RESOURCE_PROVIDER: resource.get('provider') ?? '',
-      ...Object.fromEntries([
-        ...pairsOf(resource, 'instance_attributes').map(([name, value]) => [`OCF_RESKEY_${name}`, value]),
-        ...pairsOf(resource, 'meta_attributes').map(([name, value]) => [
-          `OCF_RESKEY_CRM_meta_${name.replaceAll('-', '_')}`,
-          value,
-        ]),
-      ]),
+      ...Object.fromEntries(
+        [...agentParameters(resource, action)].map(([name, value]) => [`OCF_RESKEY_${name}`, value]),
+      ),
     };
     const file = `${directory}/${resource.get('provider')}/${resource.get('type')}`;
     return ['env', ...Object.entries(variables).map(([name, value]) => `${name}=${value}`), file, action];
@@ -92,4 +90,27 @@ function pairsOf(resource: Element, set: string): [string, string][] {
   return [...resource.elements(set)].flatMap((element) =>
     [...element.elements('nvpair')].map((pair): [string, string] => [pair.get('name') ?? '', pair.get('value') ?? '']),
   );
+}
+
+const DEFAULT_TIMEOUT = '20s';
+/** Any interval but 0, which agents take for a probe. */
+const MONITOR_INTERVAL_MS = 10_000;
+
+/** The configured timeout of an action, in milliseconds. */
+export function timeoutOf(resource: Element, action: string): number {
+  const operation = resource
+    .child('operations')
+    ?.elements('op')
+    .find((op) => op.get('name') === action);
+  return parseInterval(operation?.get('timeout') ?? DEFAULT_TIMEOUT);
+}
+
+/** The parameters of an OCF action, with the meta-attributes that agents rely on: timeout, interval, the clone's. */
+export function agentParameters(resource: Element, action: string): Map<string, string> {
+  const meta = new Map([topmost(resource), resource].flatMap((owner) => pairsOf(owner, 'meta_attributes')));
+  meta.set('timeout', String(timeoutOf(resource, action)));
+  if (action === 'monitor') meta.set('interval', String(MONITOR_INTERVAL_MS));
+  const parameters = new Map(pairsOf(resource, 'instance_attributes'));
+  for (const [name, value] of meta) parameters.set(`CRM_meta_${name.replaceAll('-', '_')}`, value);
+  return parameters;
 }

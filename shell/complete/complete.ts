@@ -20,7 +20,7 @@ export interface Completion {
  * it would accept next are the candidates.
  */
 export async function complete(session: Session, line: string): Promise<Completion> {
-  const words = scanWords(line);
+  const words = await wordsOf(session, line);
   const last = words.at(-1);
   const typing = last !== undefined && last.end === line.length;
   const word = typing ? last.text : '';
@@ -29,6 +29,18 @@ export async function complete(session: Session, line: string): Promise<Completi
   // What cannot be typed would only steer the terminal.
   const fitting = unique(candidates.filter(({ text }) => text.startsWith(word) && !/\p{C}/u.test(text)));
   return { candidates: fitting, word };
+}
+
+/** The words of a line, as its command splits them. */
+async function wordsOf(session: Session, line: string): Promise<readonly Word[]> {
+  const words = scanWords(line);
+  let level = session.level;
+  for (const [at, { text }] of words.slice(0, -1).entries()) {
+    const entry = find(level, text);
+    if (entry && isLevel(entry)) level = await entry.load();
+    else return entry?.split ? [...words.slice(0, at + 1), ...entry.split(words.slice(at + 1), line)] : words;
+  }
+  return words;
 }
 
 async function candidatesAfter(session: Session, before: readonly Word[], partial: string): Promise<Candidate[]> {
@@ -114,8 +126,17 @@ async function argumentsAfter(
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
   }
-  const found = await Promise.all(reader.expected.map(({ find }) => find?.(world, partial) ?? []));
-  return [...reader.expected.flatMap(({ complete }) => complete?.(world, partial) ?? []), ...found.flat()];
+  const found = await Promise.all(reader.expected.map(({ find }) => find?.(world, partial).catch(noCandidates) ?? []));
+  const candidates = [...reader.expected.flatMap(({ complete }) => complete?.(world, partial) ?? []), ...found.flat()];
+  // `--all` stands for every node, once.
+  return words.some(({ text }) => text === '--all')
+    ? candidates.filter(({ text }) => text.startsWith('-') && text !== '--all')
+    : candidates;
+}
+
+function noCandidates(error: unknown): Candidate[] {
+  if (error instanceof CibError) return [];
+  throw error;
 }
 
 function unique(candidates: readonly Candidate[]): Candidate[] {

@@ -28,7 +28,7 @@ export async function completionSources(session: Session, words: readonly Word[]
     resources: (free = false) =>
       idsOf(objects, ({ element }) => RESOURCES.has(element.name) && !(free && isInside(element))),
     idsWhere: (wanted) => idsOf(objects, ({ element }) => wanted(element)),
-    nodes: () => workspace?.nodes ?? [],
+    nodes: () => workspace?.allNodes ?? [],
     devices: () => idsOf(objects, ({ element }) => element.get('class') === 'stonith'),
     nodeAttributes: (set) => named(workspace, ['nodes'], set),
     tickets: () => [...new Set(objects.flatMap(({ element }) => element.get('ticket') ?? []))],

@@ -35,7 +35,8 @@ export const optional = <T>(grammar: Grammar<T>): Grammar<T | undefined> => ({
   usage: `[${grammar.usage}]`,
   read(reader, session) {
     if (!reader.done) return grammar.read(reader, session);
-    hint(grammar, reader, session);
+    if (!reader.hasGap) hint(grammar, reader, session);
+    reader.hasGap = true;
     return undefined;
   },
 });

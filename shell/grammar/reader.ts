@@ -21,6 +21,8 @@ export class Reader {
   private end: number;
   /** What was tried at the position after the last word. */
   readonly expected: Expectation[] = [];
+  /** An optional argument was left out, so the next word cannot be one of those after it. */
+  hasGap = false;
 
   constructor(readonly words: readonly Word[]) {
     this.end = words.length;

@@ -19,7 +19,8 @@ export const plainWords = (texts: readonly string[]): Word[] => {
   });
 };
 
-const SPACE = new Set([' ', '\t', '\r', '\n']);
+/** Includes the no-break and other Unicode spaces that come with text from web pages. */
+const SPACE = /\s/;
 /** Characters that mean nothing but themselves. */
 const PLAIN = /[^\s"'\\]+/y;
 
@@ -31,7 +32,7 @@ export function scanWords(line: string): Word[] {
   const words: Word[] = [];
   let at = 0;
   while (at < line.length) {
-    if (SPACE.has(line[at] as string)) {
+    if (SPACE.test(line[at] as string)) {
       at++;
       continue;
     }
@@ -50,7 +51,7 @@ export function scanWords(line: string): Word[] {
       }
       const char = line[at] as string;
       const next = line[at + 1];
-      if (open === undefined && SPACE.has(char)) break;
+      if (open === undefined && SPACE.test(char)) break;
       if (char === open) open = undefined;
       else if (open === undefined && (char === '"' || char === "'")) open = char;
       else if (char === '\\' && open !== "'" && next !== undefined && (open === undefined || '"\\'.includes(next))) {
@@ -86,6 +87,21 @@ export interface LogicalLine {
   place(offset: number): { readonly line: number; readonly column: number };
 }
 
+/** Lines end in LF, CRLF or CR. In a text that has LFs, a CR inside a quoted value belongs to the value. */
+export function physicalLines(text: string): string[] {
+  if (!text.includes('\n')) return text.split('\r');
+  return text.split(/\r*\n/).flatMap((line) => {
+    if (!line.includes('\r')) return line;
+    const lines: string[] = [];
+    for (const part of line.split('\r')) {
+      const last = lines.at(-1) ?? '';
+      const isQuoted = !last.trimStart().startsWith('#') && !last.endsWith('\\') && scanWords(last).at(-1)?.open;
+      lines.push(isQuoted ? `${lines.pop()}\r${part}` : part);
+    }
+    return lines;
+  });
+}
+
 /** Join continued lines, drop empty ones. */
 export function logicalLines(text: string): LogicalLine[] {
   const found: LogicalLine[] = [];
@@ -95,7 +111,7 @@ export function logicalLines(text: string): LogicalLine[] {
     if (line.text !== '') found.push(line);
     parts = [];
   };
-  for (const [index, raw] of text.split('\n').entries()) {
+  for (const [index, raw] of physicalLines(text).entries()) {
     const trimmed = raw.trim();
     const continued = trimmed.endsWith('\\');
     parts.push({

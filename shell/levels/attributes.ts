@@ -48,7 +48,7 @@ export function attributeCommand({ owner, attribute, set, tool, onNodes, lines, 
     },
     async run(given: Given, session: Session): Promise<CommandResult | undefined> {
       const { id, action, name, value } = split(given);
-      const line = lines[action];
+      const line = lines[action === 'get' ? 'show' : action];
       const problem = problemWith(action, line, value);
       if (problem !== undefined || !line) return badUsage(about.name, given, problem ?? '');
       if (onNodes?.includes(action) && (await session.cib()).backend !== 'live') {
@@ -97,7 +97,7 @@ interface Given {
 
 /** `name=value` is taken as two words. */
 function split({ id, action, attribute, value }: Given) {
-  const pair = /^(\w+)=(\w+.*)$/s.exec(attribute);
+  const pair = /^([\w.#-]+)=(.+)$/s.exec(attribute);
   return pair ? { id, action, name: pair[1] as string, value: pair[2] } : { id, action, name: attribute, value };
 }
 

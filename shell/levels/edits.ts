@@ -1,4 +1,5 @@
 import { CibError } from '../../cib/result/error.js';
+import { removalFindings } from '../../tools/configuration/checks/removals.js';
 import type { Impact } from '../../tools/configuration/impact/impact.js';
 import type { Verdict, VerifyOptions } from '../../tools/configuration/workspace/verify.js';
 import type { Workspace } from '../../tools/configuration/workspace/workspace.js';
@@ -20,8 +21,13 @@ export async function editNow(
   // What others did since it was read counts too.
   if (!pending) session.dropWorkspace();
   const workspace = await session.workspace();
-  const ok = await change(workspace);
-  return pending || !ok ? ok : write(session, workspace);
+  if (pending) return change(workspace);
+  try {
+    return (await change(workspace)) && (await write(session, workspace));
+  } finally {
+    // Half of a failed change must not stay staged.
+    session.dropWorkspace();
+  }
 }
 
 async function write(session: Session, workspace: Workspace): Promise<boolean> {
@@ -33,8 +39,6 @@ async function write(session: Session, workspace: Workspace): Promise<boolean> {
     if (!(error instanceof CibError)) throw error;
     report(session, error);
     return false;
-  } finally {
-    session.dropWorkspace();
   }
 }
 
@@ -52,7 +56,11 @@ export async function verifyAsSet(session: Session, workspace: Workspace, change
     strict: preferences.get('core.check_mode') === 'strict',
     ignoreMissing: preferences.isOn('core.ignore_missing_metadata'),
   });
-  if (!session.options.regression) return verdict;
+  if (!session.options.regression) {
+    const removals = await removalFindings(await session.cib(), workspace, session.now());
+    const accepted = verdict.accepted && removals.every(({ level }) => level !== 'error');
+    return { ...verdict, findings: [...verdict.findings, ...removals], accepted };
+  }
   // What those tests expect was written down before Pacemaker began to say what it will drop one day.
   return { ...verdict, findings: verdict.findings.filter(({ text }) => !text.includes('is deprecated')) };
 }

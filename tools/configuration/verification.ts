@@ -56,8 +56,17 @@ export async function clusterFindings(cib: Element, now: number): Promise<CheckF
     log: nothing,
   });
   const root = await verifier.upgrade(cib);
-  if (root) await verifier.schedule(root, now, true);
-  return findings;
+  const [{ checkRecurring }, { primitivesIn }] = await Promise.all([
+    import('../../daemon/scheduler/actions/recurring.js'),
+    import('../../cib/cluster/kinds/status.js'),
+  ]);
+  // crm_verify finds these while it schedules actions, which needs a status.
+  const checkOperations = ({ resources }: Cluster): void => {
+    const primitives = resources.flatMap((resource) => [...primitivesIn(resource)]);
+    new Map(primitives.map((instance) => [instance.xml.id, instance])).forEach(checkRecurring);
+  };
+  if (root) await verifier.schedule(root, now, true, checkOperations);
+  return [...new Map(findings.map((finding) => [finding.text, finding])).values()];
 }
 
 const UNCHECKED =
@@ -127,10 +136,11 @@ class Verifier {
   }
 
   /** @param briefly only as far as can be told without a status */
-  async schedule(root: Element, now: number, briefly: boolean): Promise<void> {
+  async schedule(root: Element, now: number, briefly: boolean, check?: (cluster: Cluster) => void): Promise<void> {
     const { schedule } = await import('../../daemon/scheduler/schedule.js');
     try {
       const cluster = schedule(root, { now, noCounts: true, validateOnly: briefly });
+      check?.(cluster);
       const { log, findings } = cluster;
       const left = [...findings];
       for (const entry of log) {

@@ -67,7 +67,7 @@ export async function runLine(
     if (!route.command) throw new CommandLineError();
     checkOptions(route.command, line.given);
     const context = new PcsContext(line.given, make({ program: 'pcs', argv, format: 'text', verbosity: 0 }), say);
-    const answer = await route.command.run(route.words, context);
+    const answer = await perform(route.command, route.words, context);
     return answer ? print(answer, formatOf(line.given), streams) : 0;
   } catch (error) {
     if (error instanceof Refused) {
@@ -81,6 +81,16 @@ export async function runLine(
     if (error.message === '' || error.more.usage) streams.stderr(await usageOf(nouns, route.path));
     return 1;
   }
+}
+
+async function perform(
+  command: PcsCommand,
+  words: readonly string[],
+  context: PcsContext,
+): Promise<Answer | undefined> {
+  if (context.has('dry-run')) return (await import('./cli/dry-run.js')).dryRun(command, words, context);
+  context.createMissingFile();
+  return (await command.run(words, context)) ?? undefined;
 }
 
 /** Without a cluster there is no configuration: that is what most who see this have forgotten. */

@@ -42,12 +42,12 @@ const resource = (match: Match, load: () => Promise<Run<ResourceJob>>, more: Nee
 });
 
 export const TABLE: Readonly<Record<CommandName, Command>> = {
-  ban: resource('anonymous', async () => (await import('./locations/ban.js')).banCommand, { whole: true }),
+  ban: resource('anonymous', async () => (await import('./locations/commands.js')).banCommand, { whole: true }),
   cleanup: cluster(async () => (await import('./history/cleanup.js')).cleanup, {
     match: 'anonymous',
     controller: true,
   }),
-  clear: cluster(async () => (await import('./locations/clear.js')).clearCommand, {
+  clear: cluster(async () => (await import('./locations/commands.js')).clearCommand, {
     match: 'anonymous',
     named: true,
     whole: true,
@@ -71,7 +71,7 @@ export const TABLE: Readonly<Record<CommandName, Command>> = {
   'list-standards': nothing(async () => (await agents()).listStandards),
   locate: resource('anonymous', async () => (await import('./locations/locate.js')).locate),
   'show-metadata': nothing(async () => (await import('./agents/metadata.js')).showMetadata),
-  move: resource('anonymous', async () => (await import('./locations/move.js')).moveCommand, { whole: true }),
+  move: resource('anonymous', async () => (await import('./locations/commands.js')).moveCommand, { whole: true }),
   'query-xml': resource('basename', async () => (await import('./configuration/query.js')).queryXml),
   'query-xml-raw': resource('basename', async () => (await import('./configuration/query.js')).queryXml),
   refresh: cluster(async () => (await import('./history/refresh.js')).refresh, {

@@ -3,7 +3,7 @@ import type { CibClient } from '../../daemon/clients/cib/client.js';
 import { ON_BEHALF } from '../../daemon/pcsd/host.js';
 import { localDaemons } from '../../tools/command/daemons.js';
 import { quoteWords } from '../../tools/command/quote.js';
-import type { MakeContext } from '../../tools/command/run.js';
+import { capture, type Embedder } from '../../tools/embedded.js';
 import { renewedLine } from '../../tools/pcs/cli/older-lines.js';
 import type { OptionName } from '../../tools/pcs/cli/options.js';
 import { parseLine } from '../../tools/pcs/cli/parse.js';
@@ -35,26 +35,19 @@ export async function runOn(file: string, words: readonly string[], now: () => n
 
 /** Run a command of `pcs` on the cluster. @throws CibError with what it says if it fails */
 export async function run(words: readonly string[], client: CibClient | undefined, now: () => number): Promise<Said> {
-  let [output, complaints] = ['', ''];
-  const write = (text: string): void => {
-    output += text;
-  };
-  const warn = (text: string): void => {
-    complaints += text;
-  };
   const env = { ...process.env, CIB_user: undefined, CIB_shadow: undefined, [ON_BEHALF]: 'true' };
-  const make: MakeContext = (shape) => ({
-    ...shape,
+  const embedder: Embedder = {
     ...localDaemons(env, 'pcs'),
-    ...{ env, terminal: false, write, warn, log: () => {} },
+    env,
     now: () => new Date(now()),
-    stdin: async () => '',
     async cib() {
       if (client) return client;
       throw new CibError('ENOTCONN');
     },
-  });
-  const status = await runLine(NOUNS, words, make, { stdout: write, stderr: warn, redirect: () => {} });
+  };
+  const { status, output, complaints } = await capture(embedder, (make, streams) =>
+    runLine(NOUNS, words, make, streams),
+  );
   const said = complaints
     .split('\n')
     .map((line) => line.replace(/^(?:Error|Warning|Deprecation Warning): /, '').trim())

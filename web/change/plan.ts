@@ -2,20 +2,18 @@
  * Changes of the configuration. In: what is to be changed, and the CIB as a user sees it. Out: what it would become,
  * and what the cluster would do; and the same done, if that is still what was agreed to.
  */
+
 import { createHash } from 'node:crypto';
-import { describePatchset } from '../../cib/patch/describe.js';
-import { diff } from '../../cib/patch/diff.js';
 import { CibError } from '../../cib/result/error.js';
 import type { CibClient, LiveClient } from '../../daemon/clients/cib/client.js';
 import { openCib } from '../../daemon/clients/cib/open.js';
 import { splitWords } from '../../shell/grammar/words.js';
 import { quoteWords } from '../../tools/command/quote.js';
-import { impactOfEdits } from '../../tools/configuration/impact/edits.js';
 import type { Impact } from '../../tools/configuration/impact/impact.js';
+import { preview } from '../../tools/configuration/impact/preview.js';
 import { undoChange } from '../../tools/configuration/journal/undo.js';
 import { commit } from '../../tools/configuration/workspace/commit.js';
 import { run, runOn } from './commands.js';
-import { edited } from './draft.js';
 import { checkOperation, operationOf } from './operations.js';
 import type { ChangeRequest, Plan } from './request.js';
 
@@ -72,7 +70,7 @@ async function prepare(client: LiveClient, request: ChangeRequest, now: () => nu
     return { plan, carryOut: () => run(words, client, now) };
   }
   const remarks: string[] = [];
-  const cib = await edited(base, async (file) => {
+  const { cib, changes, impact } = await preview(base, now(), async (file) => {
     if (request.kind === 'undo') return undoChange(client, request.revision, await openFile(file));
     for (const line of request.lines) {
       const words = splitWords(line).map(({ text }) => text);
@@ -82,8 +80,7 @@ async function prepare(client: LiveClient, request: ChangeRequest, now: () => nu
   });
   // Whether this user may do it is for the daemon to say
   await commit(client, { base, cib }, { call: { dryRun: true } });
-  const changes = describePatchset({ changes: diff(base, cib, { ignoreVersion: true }).changes });
-  const plan = planOf(commands, await impactOfEdits({ base, cib }, client, now()), remarks, changes);
+  const plan = planOf(commands, impact, remarks, changes);
   return { plan, carryOut: () => commit(client, { base, cib }) };
 }
 

@@ -25,7 +25,7 @@ export function Why({ resource, view }: Props) {
   }, [resource, view.resources, view.summary]);
   if (found === undefined) return <p class="soft">Asking why it is there …</p>;
   if (typeof found === 'string') return <p class="problem">{found}</p>;
-  const { runs, obstacles, nodes } = found;
+  const { runs, obstacles, chain, nodes } = found;
   return (
     <section>
       <h3>{runs ? 'Why it is there' : 'Why it does not run'}</h3>
@@ -33,6 +33,11 @@ export function Why({ resource, view }: Props) {
         {obstacles.map(({ text }) => (
           <li key={text} class={runs ? '' : 'problem'}>
             {text}
+          </li>
+        ))}
+        {chain.map(({ text, reasons }) => (
+          <li key={text}>
+            {text}. <span class="soft">{reasons.join('. ')}</span>
           </li>
         ))}
       </ul>

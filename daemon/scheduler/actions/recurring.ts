@@ -41,6 +41,11 @@ export function createRecurring(resource: Resource): void {
   }
 }
 
+/** Report the errors in a resource's recurring operations without scheduling them. */
+export function checkRecurring(resource: Resource): void {
+  for (const config of configuredOperations(resource)) readRecurring(resource, config);
+}
+
 function readRecurring(resource: Resource, config: OperationConfig): Recurring | undefined {
   const { intervalMs, name = '' } = config;
   const { id } = config.xml;

@@ -6,6 +6,7 @@
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { CibError } from '../../../cib/result/error.js';
 import { accountsOf } from './account.js';
+import { chainOf } from './chain.js';
 import type { Explanation } from './explanation.js';
 import { nodesAsked, obstaclesOf } from './obstacles.js';
 import { findRemedy } from './remedy.js';
@@ -44,6 +45,7 @@ export function explain(cluster: Cluster, resource: string, node?: string, optio
     nodes: all,
     ...(tie !== undefined && { tie }),
     obstacles,
+    chain: chainOf(subject),
     ...(remedy && { remedy }),
   };
 }

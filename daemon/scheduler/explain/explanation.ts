@@ -14,6 +14,8 @@ export interface Explanation {
   /** Why it is the chosen node, where others are worth as much. */
   readonly tie?: string;
   readonly obstacles: readonly Obstacle[];
+  /** The resources that it depends on, nearest first. */
+  readonly chain: readonly Link[];
   /** The smallest single change known to make it otherwise. */
   readonly remedy?: Remedy;
 }
@@ -71,6 +73,16 @@ export interface Obstacle {
     | 'no-node';
   readonly resource?: string;
   readonly text: string;
+}
+
+/** One resource depends on another. */
+export interface Link {
+  readonly resource: string;
+  readonly other: string;
+  readonly constraint?: string;
+  readonly text: string;
+  /** Where the other resource will be, and its own reasons for that. */
+  readonly reasons: readonly string[];
 }
 
 export interface Remedy {

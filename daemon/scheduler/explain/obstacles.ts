@@ -120,7 +120,7 @@ function* absentObstacles(primitive: Primitive): IterableIterator<Obstacle> {
 }
 
 /** What it is ordered after, and for which nothing is going to be done. */
-function absentBefore(primitive: Primitive): Resource[] {
+export function absentBefore(primitive: Primitive): Resource[] {
   const whole = new Set<Resource>();
   for (let up: Resource | undefined = primitive; up; up = up.parent) whole.add(up);
   const firsts = new Set<Resource>();

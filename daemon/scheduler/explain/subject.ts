@@ -97,7 +97,7 @@ export function isUp({ primitives }: Subject, node?: string): boolean {
 }
 
 /** Of a guest node, the node that its container will be on. */
-function hostName(node: Node | undefined): string | undefined {
+export function hostName(node: Node | undefined): string | undefined {
   const launcher = node?.kind === 'guest' ? node.remote?.launcher : undefined;
   const inBundle = launcher && bundleOf(launcher);
   return inBundle ? destinationOf(launcher)?.node.name : node?.name;

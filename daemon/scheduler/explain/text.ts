@@ -12,6 +12,11 @@ export function explanationText(explanation: Explanation): string {
   // Who asks why it does not run wants to read that first, however many parts it has.
   if (noted.length > 0 && !runs)
     paragraphs.splice(0, 1, [verdict(explanation)], ['What stands in the way:', ...noted], ['State:', ...states]);
+  const links = explanation.chain.flatMap(({ text, reasons }) => [
+    `  ${text}`,
+    ...reasons.map((reason) => `    ${reason}`),
+  ]);
+  if (links.length > 0) paragraphs.push(['Dependencies:', ...links]);
   const chosen = nodes.filter((each) => node === undefined || each.node === node || each.chosen);
   if (chosen.length > 0) paragraphs.push(['What nodes are worth:', ...chosen.flatMap(accountLines)]);
   if (tie !== undefined) paragraphs.push([`${tie}.`]);

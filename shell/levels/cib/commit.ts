@@ -128,7 +128,7 @@ function reviewer(session: Session, client: CibClient, words: CommitWords): (mer
   const seen = new Set<string>();
   const isNew = (text: string): boolean => seen.size < seen.add(text).size;
   return async (merged) => {
-    const findings = await verifyMerge(merged, session.now().getTime());
+    const findings = await verifyMerge(merged, client, session.now());
     const fresh = findings.filter(({ text }) => isNew(text));
     for (const { level, text } of fresh) session.say(level, text);
     if (

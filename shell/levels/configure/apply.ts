@@ -8,6 +8,7 @@ import { command, type Message } from '../../level.js';
 import { PLANNED_CHANGE, type PlannedChange, planOf, planText } from '../../plan/plan.js';
 import type { Session } from '../../session.js';
 import { impactNow, verifyAsSet } from '../edits.js';
+import { refuseEmpty } from './excerpt.js';
 import { IMPACT_OUTPUT } from './impact.js';
 import { contentOf, draftsIn } from './load.js';
 import { SELECTOR, select } from './selection.js';
@@ -50,7 +51,7 @@ const APPLIED: Grammar<Apply> = {
 export const APPLY = command({
   name: 'apply',
   summary: 'Make the configuration what a file says',
-  help: 'The file holds the wanted configuration in crm syntax or XML; - is standard input. What it does not have goes, except for nodes and what the cluster itself has set; with selectors, that is true of what they select, and the rest is not touched. Nothing is written if there is nothing to change, so that it can be done again and again.\n\nWith --plan nothing is written at all: the changes are shown with what the cluster would do, and the exit status is 0 if there are none and 2 if there are some.',
+  help: 'The file holds the wanted configuration in crm syntax or XML; - is standard input. What it does not have goes, except for nodes and the attributes that the cluster and its agents maintain; with selectors, that is true of what they select, and the rest is not touched. Nothing is written if there is nothing to change, so that it can be done again and again. A file without statements is refused, unless crm runs with --force.\n\nWith --plan nothing is written at all: the changes are shown with what the cluster would do, and the exit status is 0 if there are none and 2 if there are some.',
   examples: ['apply cluster.crm', 'apply cluster.crm --plan', 'apply web.crm type:location'],
   grammar: APPLIED,
   skill: 'administrator',
@@ -81,6 +82,7 @@ async function applied(session: Session, file: string, plan: boolean, selectors:
   const text = await contentOf(file);
   const xml = /^\s*</.test(text);
   const drafts = draftsIn(text, file, xml, await session.readingOf(workspace));
+  refuseEmpty(session, drafts, file);
   const { declare } = await import('../../plan/declare.js');
   declare(workspace, drafts, selectors.length === 0 ? workspace.objects : existing(session, selectors));
   const changed = diff(workspace.base, workspace.cib, { ignoreVersion: true, exact: true }).changes.length > 0;

@@ -27,9 +27,11 @@ import { SCHEMA } from './schema.js';
 import { SET } from './set.js';
 import { SHOW } from './show.js';
 import { SIMULATE } from './simulate.js';
+import { REDO, UNDO } from './undo.js';
 import { UPGRADE } from './upgrade.js';
 import { VALIDATE_ALL } from './validate_all.js';
 import { VERIFY } from './verify.js';
+import { XPATH } from './xpath.js';
 
 export const CONFIGURE = level({
   name: 'configure',
@@ -41,6 +43,9 @@ export const CONFIGURE = level({
     EDIT,
     FILTER,
     SET,
+    XPATH,
+    UNDO,
+    REDO,
     CHANGES,
     BLAME,
     ...OBJECTS,

@@ -30,6 +30,7 @@ export async function excerptOf(session: Session, workspace: Workspace, words: r
     xml,
     take(changed) {
       const drafts = xml ? draftsOfXml(changed) : readText(changed, reading);
+      if (selectors.length === 0) refuseEmpty(session, drafts, 'the edited text');
       update(workspace, drafts, select(workspace, selectors), (remark) => session.say('info', remark));
     },
   };
@@ -55,4 +56,11 @@ export function draftsOfXml(text: string, place: CibError['place'] = {}): Placed
     copy.parent = null;
     return { kind, element: copy, line };
   });
+}
+
+/** A failed export or filter leaves empty input, which must not delete the configuration. */
+export function refuseEmpty({ options }: Session, drafts: readonly PlacedDraft[], source: string): void {
+  if (drafts.length > 0 || options.force) return;
+  const name = source === '-' ? 'standard input' : source;
+  throw new CibError('EINVAL', `${name} has no statements; to delete the configuration, run crm with --force`);
 }

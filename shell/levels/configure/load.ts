@@ -6,10 +6,10 @@ import { update } from '../../../tools/configuration/workspace/update.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { choice, sequence, word } from '../../grammar/argument.js';
 import { FILE } from '../../grammar/expectation.js';
-import { typographicQuote } from '../../grammar/words.js';
+import { physicalLines, typographicQuote } from '../../grammar/words.js';
 import { command } from '../../level.js';
 import { readText } from '../../syntax/read.js';
-import { draftsOfXml } from './excerpt.js';
+import { draftsOfXml, refuseEmpty } from './excerpt.js';
 
 interface Load {
   readonly xml: boolean;
@@ -30,13 +30,13 @@ const GRAMMAR: Grammar<Load> = {
 export const LOAD = command({
   name: 'load',
   summary: 'Take over a configuration from a file',
-  help: 'The file holds crm syntax, or XML after `xml`; - is standard input, and a URL of http or https will do. `update` changes and adds what the file has. `push` also deletes what it does not have, nodes excepted. `replace` does the same, and forgets the ids of what was there.',
+  help: 'The file holds crm syntax, or XML after `xml`; - is standard input, and a URL of http or https will do. `update` changes and adds what the file has. `push` also deletes what it does not have, nodes excepted. `replace` does the same, and forgets the ids of what was there. Both refuse a file without statements, unless crm runs with --force.',
   examples: ['load update extra.crm', 'load xml replace cib.xml', 'load push -'],
   grammar: GRAMMAR,
   async run({ xml, method, file }, session) {
     const workspace = await session.workspace();
     const text = await contentOf(file);
-    const at = text.split('\n').findIndex((line) => !line.startsWith('#') && typographicQuote(line) !== undefined);
+    const at = physicalLines(text).findIndex((line) => !line.startsWith('#') && typographicQuote(line) !== undefined);
     if (at >= 0 && !xml)
       session.say('warning', `${file}:${at + 1}: quotes of printed text quote nothing here: use " or '`);
     if (method === 'replace' && workspace.isChanged && session.canAsk) {
@@ -44,6 +44,7 @@ export const LOAD = command({
         return { failed: true };
     }
     const drafts = draftsIn(text, file, xml, await session.readingOf(workspace));
+    if (method !== 'update') refuseEmpty(session, drafts, file);
     const part = method === 'update' ? [] : workspace.objects.filter(({ kind }) => kind !== NODE);
     update(workspace, drafts, part, () => {}, method !== 'replace' && !xml);
     return undefined;

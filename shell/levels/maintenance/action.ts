@@ -3,13 +3,15 @@ import { type AgentName, agentName, agentText } from '../../../daemon/agents/nam
 import { readAgent } from '../../../daemon/agents/read.js';
 import { runAgent } from '../../../daemon/agents/run.js';
 import { nodeError, onEach } from '../../../tools/setup/remote/fanout.js';
-import { canTry, type TrialState, tryOperation } from '../../agents/trial.js';
+import { agentParameters, canTry, type TrialState, timeoutOf, tryOperation } from '../../agents/trial.js';
 import type { CommandResult, Message } from '../../level.js';
 import { failure } from '../../result.js';
 import type { Session } from '../../session.js';
 
 /** Exit statuses that are no failure: a monitor tells by them what state the resource is in. */
 const STATES: Readonly<Record<number, string>> = { 7: 'not running', 8: 'promoted' };
+
+const MIN_TIMEOUT_MS = 60_000;
 
 /** What came of an operation. */
 export interface ActionRun {
@@ -27,14 +29,12 @@ export async function runAction(
   action: string,
   session: Session,
 ): Promise<CommandResult<ActionRun>> {
-  if (resource.name !== 'primitive') return failure(`Calling '${action}' for resource not supported`);
+  if (!canTry(resource)) return failure(`Calling '${action}' for resource not supported`);
   const agent = agentOf(resource);
   if (!(await knows(agent, action, session))) return failure(`action '${action}' not supported by ${agentText(agent)}`);
-  const parameters = [
-    ...pairsOf(resource, 'instance_attributes', ''),
-    ...pairsOf(resource, 'meta_attributes', 'CRM_meta_'),
-  ];
-  const { status, lines } = await runAgent(agent, action, parameters, session.env, { instance: resource.id ?? '' });
+  if (agent.standard !== 'ocf') return runEverywhere(resource, action, session, [session.host]);
+  const options = { instance: resource.id ?? '', patience: Math.max(MIN_TIMEOUT_MS, timeoutOf(resource, action)) };
+  const { status, lines } = await runAgent(agent, action, agentParameters(resource, action), session.env, options);
   const state = status === 0 ? 'ok' : action === 'monitor' ? STATES[status] : undefined;
   const value = { ...(state === undefined ? {} : { state }), status, lines };
   if (state === undefined) return { ...failure(`${action} failed with rc=${status} on ${session.host}`), value };
@@ -80,11 +80,3 @@ export async function runEverywhere(
   const status = worst ? (worst.ok ? worst.value.status : 1) : 0;
   return { messages, value: { ...(worst ? {} : { state: 'ok' }), status, lines }, failed: worst !== undefined };
 }
-
-const pairsOf = (resource: Element, set: string, prefix: string): [string, string][] =>
-  [...resource.elements(set)].flatMap((element) =>
-    [...element.elements('nvpair')].map((pair): [string, string] => [
-      `${prefix}${(pair.get('name') ?? '').replaceAll('-', prefix === '' ? '-' : '_')}`,
-      pair.get('value') ?? '',
-    ]),
-  );

@@ -1,6 +1,8 @@
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
+import { isYes } from '../../../tools/configuration/boolean.js';
 import { ownPairs } from '../../../tools/configuration/workspace/meta.js';
+import { withTemplate } from '../../../tools/configuration/workspace/template.js';
 import { list, maybe, number, object, oneOf, text } from '../../answer/shape.js';
 import { SETTINGS_OUTPUT } from '../../answer/tools.js';
 import { choice, optional, sequence } from '../../grammar/argument.js';
@@ -11,6 +13,7 @@ import { showTool } from '../../tool.js';
 import { resource } from '../arguments.js';
 import { level } from '../define.js';
 import { editNow } from '../edits.js';
+import { nodeName } from '../node/names.js';
 import type { ActionRun } from './action.js';
 
 async function switchAll(session: Session, value: string): Promise<boolean> {
@@ -58,14 +61,36 @@ const ACTIONS = [
   'recover',
 ] as const;
 
-const isMaintained = (resource: Element): boolean =>
-  ownPairs(resource, 'maintenance').length > 0 &&
-  ownPairs(resource, 'maintenance').every((pair) => pair.get('value') === 'true');
+/** With `ssh` these still run on this node only: anywhere else they would make a second active instance. */
+const LOCAL_ACTIONS = new Set(['start', 'promote', 'demote', 'recover', 'meta-data']);
+/** These do not need the resource to be running on this node. */
+const STATELESS_ACTIONS = new Set(['start', 'monitor', 'meta-data', 'validate-all']);
+
+/** `maintenance on` sets the attribute on the clone of a primitive, and members inherit it. */
+function isMaintained(resource: Element): boolean {
+  const pairs = ownPairs(resource, 'maintenance');
+  if (pairs.length > 0) return pairs.every((pair) => isYes(pair.get('value') ?? ''));
+  return resource.parent !== null && isMaintained(resource.parent);
+}
+
+async function checkRunsHere(session: Session, id: string): Promise<void> {
+  const client = await session.cib();
+  if (client.backend !== 'live' || session.options.force) return;
+  const { activeResources, currentState } = await import('../../../tools/configuration/state.js');
+  const here = await nodeName(session);
+  if (
+    activeResources((await currentState(client, session.now())).cluster)
+      .get(id)
+      ?.nodes.has(here)
+  )
+    return;
+  throw new CibError('EINVAL', `Resource ${id} must be running on this node (${here})`);
+}
 
 const ACTION = command({
   name: 'action',
   summary: 'Run an operation of a resource agent by hand',
-  help: 'Only while the resource or the cluster is in maintenance, so that the cluster does not interfere. `meta-data` and `validate-all` can be run at any time. On this node; with `ssh`, on all of them.',
+  help: 'Only while the resource or the cluster is in maintenance, so that the cluster does not interfere. It runs on this node, where the resource must be running for anything but start, monitor, meta-data and validate-all. With `ssh` it runs on all nodes, except for start, promote, demote, recover and meta-data.',
   examples: ['action vip monitor', 'action vip validate-all'],
   grammar: sequence({ id: resource, action: choice(...ACTIONS), ssh: optional(choice('ssh')) }),
   skill: 'administrator',
@@ -88,15 +113,24 @@ const ACTION = command({
       throw new CibError('EPERM', 'Not in maintenance mode.');
     }
     const { runAction, runEverywhere } = await import('./action.js');
-    return ssh === undefined
-      ? runAction(found.element, action, session)
-      : runEverywhere(found.element, action, session, workspace.nodes);
+    const definition = withTemplate(workspace, found.element) ?? found.element;
+    if (ssh !== undefined && !LOCAL_ACTIONS.has(action)) {
+      const members = workspace.ofKind('node').filter(({ element }) => element.get('type') !== 'remote');
+      return runEverywhere(
+        definition,
+        action,
+        session,
+        members.map(({ element }) => element.get('uname') ?? '').sort(),
+      );
+    }
+    if (ssh === undefined && !STATELESS_ACTIONS.has(action)) await checkRunsHere(session, id);
+    return runAction(definition, action, session);
   },
 });
 
 export const MAINTENANCE = level({
   name: 'maintenance',
-  summary: 'Work on what the cluster leaves alone',
+  summary: 'Maintenance mode and manual agent actions',
   help: 'Puts the cluster or a resource into maintenance, and runs operations of its agent by hand.',
   entries: [switching('on', 'Begin maintenance'), switching('off', 'End maintenance'), ACTION],
 });

@@ -8,15 +8,16 @@ import { showTool } from '../../tool.js';
 import { node } from '../arguments.js';
 import { editNow } from '../edits.js';
 import { clearRedundant, redundantMaintenance } from '../redundant-settings.js';
+import { nodeName } from './names.js';
 
 export const MAINTENANCE = command({
   name: 'maintenance',
-  summary: 'Leave alone what runs on a node',
+  summary: 'Put a node in maintenance mode',
   help: 'Nothing is started, stopped or monitored there. Without a name, on this node. Resources that have their own setting are asked about.',
   grammar: optional(node),
   waits: true,
   async run(given, session) {
-    const name = given ?? session.host;
+    const name = await nodeName(session, given);
     const ok = await editNow(session, async (workspace) => {
       const isRemote = remoteNodesIn(workspace.cib).includes(name);
       if (!workspace.findNode(name) && !isRemote) {
@@ -50,7 +51,7 @@ export const READY = command({
         '-t',
         'nodes',
         '-N',
-        name ?? session.host,
+        await nodeName(session, name),
         '-n',
         'maintenance',
         '-v',

@@ -1,6 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { deleteNode, nodesOf } from '../../../tools/configuration/workspace/nodes.js';
+import { deleteNode } from '../../../tools/configuration/workspace/change.js';
+import { nodeNamed, nodesOf } from '../../../tools/configuration/workspace/nodes.js';
 import { askFencer, forgetMember } from '../../../tools/setup/remote/controller.js';
 import { optional } from '../../grammar/argument.js';
 import { type CommandResult, command } from '../../level.js';
@@ -8,6 +9,7 @@ import { failure, remarks, succeeded, unconfirmed } from '../../result.js';
 import type { Session } from '../../session.js';
 import { showTool } from '../../tool.js';
 import { node } from '../arguments.js';
+import { nodeName } from './names.js';
 import { wholeCib } from './show.js';
 
 const TRUE = /^(true|online|[1-9]\d*)$/;
@@ -17,7 +19,8 @@ export const DELETE = command({
   summary: 'Remove a node from the cluster',
   help: 'Its attributes, its state and its history go with it. A node that is online has to be stopped first.',
   grammar: node,
-  async run(name, session) {
+  async run(given, session) {
+    const name = await nodeName(session, given);
     const cib = await wholeCib(session);
     if (!nodesOf(cib).some((each) => each.get('uname') === name))
       throw new CibError('ENXIO', `node ${name} not found in the CIB`);
@@ -42,16 +45,17 @@ export const CLEARSTATE = command({
   grammar: optional(node),
   waits: true,
   async run(given, session) {
-    const name = given ?? session.host;
+    const name = await nodeName(session, given);
     if (!session.options.force && !(await session.ask(`Do you really want to drop state for node ${name}?`))) {
       return unconfirmed(session);
     }
     const cib = await wholeCib(session);
-    if (!nodesOf(cib).some((each) => each.get('uname') === name)) {
+    if (!nodeNamed(cib, name)) {
       throw new CibError('ENXIO', `Node '${name}' not found in CIB`);
     }
     const state = stateOf(cib, name);
-    if (TRUE.test(state?.get('crmd') ?? '')) {
+    // A remote node has no controller: it is online while it is connected.
+    if (TRUE.test(state?.get(state.get('remote_node') === 'true' ? 'in_ccm' : 'crmd') ?? '')) {
       return succeeded(await showTool(session, 'crm_resource', ['--cleanup', '--node', name]));
     }
     if (TRUE.test(state?.get('in_ccm') ?? '')) {
@@ -83,11 +87,21 @@ export const FENCE = command({
   help: 'What runs there is moved elsewhere afterwards. Takes a fence device that runs. On a terminal you are asked first; otherwise --force is needed.',
   grammar: node,
   waits: true,
-  async run(name, session) {
-    const found = nodesOf(await wholeCib(session)).find((each) => each.get('uname') === name);
+  async run(given, session) {
+    const name = await nodeName(session, given);
+    const found = nodeNamed(await wholeCib(session), name);
     if (!found) throw new CibError('ENXIO', `Node '${name}' not found in CIB`);
     if ((await session.cib()).backend !== 'live') {
       throw new CibError('ENOTCONN', 'fencing needs a running cluster, and none runs here');
+    }
+    const { currentState } = await import('../../../tools/configuration/state.js');
+    const { cluster } = await currentState(await session.cib(), session.now());
+    // A request that cannot be carried out would leave the node unclean, and fence it whenever fencing is set up.
+    if (!cluster.haveFencing) return failure('fence command requires fence device configured and running');
+    if (!isRemote(found) && !cluster.options.fencingEnabled) {
+      return failure(
+        `cannot fence ${name}: fencing is disabled (stonith-enabled=false); stonith_admin --reboot works regardless`,
+      );
     }
     const warning = `Fencing ${name} will shut down the node and migrate any resources that are running on it! Do you want to fence ${name}?`;
     if (!session.options.force && !(await session.ask(warning))) return unconfirmed(session);

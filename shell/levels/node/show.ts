@@ -1,6 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { nodesOf } from '../../../tools/configuration/workspace/nodes.js';
+import { nodeNamed, nodeNamesIn, spelledAsIn } from '../../../tools/configuration/workspace/nodes.js';
 import { byName, flag, list, object, text } from '../../answer/shape.js';
 import { many, optional } from '../../grammar/argument.js';
 import { command } from '../../level.js';
@@ -49,6 +49,12 @@ export async function wholeCib(session: Session): Promise<Element> {
   return output;
 }
 
+/** The elements of some nodes, or of all. Remote and guest nodes that have none get one in this copy of the CIB. */
+function nodesNamed(cib: Element, names: readonly string[]): Element[] {
+  const wanted = nodeNamesIn(cib).filter((name) => names.length === 0 || spelledAsIn(names, name));
+  return wanted.flatMap((name) => nodeNamed(cib, name) ?? []);
+}
+
 export const SHOW = command({
   name: 'show',
   aliases: ['list'],
@@ -59,7 +65,7 @@ export const SHOW = command({
   async run(name, session) {
     const [cib, { onlineNodes }] = await Promise.all([wholeCib(session), import('../../../tools/nodes/online.js')]);
     const online = onlineNodes(cib, session.now().getTime());
-    const nodes = nodesOf(cib).filter((element) => name === undefined || element.get('uname') === name);
+    const nodes = nodesNamed(cib, name === undefined ? [] : [name]);
     return { value: nodes.map((element) => shown(element, online)) };
   },
   output: list(
@@ -95,9 +101,8 @@ export const SERVER = command({
     const cib = await wholeCib(session);
     const primitives = [...(cib.child('configuration')?.child('resources')?.walk() ?? [])];
     return {
-      value: nodesOf(cib).flatMap((element) => {
+      value: nodesNamed(cib, names).flatMap((element) => {
         const name = element.get('uname') ?? element.get('id') ?? '';
-        if (names.length > 0 && !names.includes(name)) return [];
         if (element.get('type') !== 'remote') return [name];
         const connection = primitives.find((resource) => resource.name === 'primitive' && resource.id === name);
         const parameters = [...(connection?.walk() ?? [])].filter(({ name: kind }) => kind === 'nvpair');

@@ -1,12 +1,13 @@
 import { Element } from '../../../cib/xml/element.js';
 import { isYes } from '../../../tools/configuration/boolean.js';
 import { setAttribute } from '../../../tools/configuration/workspace/meta.js';
-import { nodeNamed, nodesOf, remoteNodesIn } from '../../../tools/configuration/workspace/nodes.js';
+import { nodeNamed, nodeNamesIn, nodesOf, spelledAsIn } from '../../../tools/configuration/workspace/nodes.js';
 import { many, word } from '../../grammar/argument.js';
 import { found, fromWorld } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
 import { failure, remarks } from '../../result.js';
 import type { Session } from '../../session.js';
+import { nodeName } from './names.js';
 
 const NODE_OR_ALL = fromWorld('<node>', (world) => [...world.nodes(), '--all']);
 const NODES = { ...many(word(NODE_OR_ALL)), usage: '[--all | <node> ...]' };
@@ -25,17 +26,33 @@ async function change(
   const { changeCib } = await import('../../../tools/configuration/workspace/change.js');
   const client = await session.cib();
   const current = (await client.call({ operation: 'query' })).output as Element;
-  const known = [...new Set([...nodesOf(current).map((node) => node.get('uname') ?? ''), ...remoteNodesIn(current)])];
-  const wanted = all ? known : named.length > 0 ? named : [session.host];
+  const known = nodeNamesIn(current);
+  if (!all && named.length === 0) named.push(await nodeName(session));
+  const wanted = all ? known : named.map((name) => spelledAsIn(known, name) ?? name);
   const strange = wanted.filter((name) => !known.includes(name));
   if (strange.length > 0) return failure(`Node "${strange.join(', ')}" is not in the cluster`);
+  const transient = new Map<string, string | undefined>();
   await changeCib(client, (cib) => {
     const used = new Set([...cib.walk()].flatMap((element) => element.id ?? []));
     for (const name of wanted) {
       const node = nodeNamed(cib, name);
-      if (node) edit(cib, node, used);
+      if (!node) continue;
+      const before = transientStandby(cib, node);
+      edit(cib, node, used);
+      const after = transientStandby(cib, node);
+      if (after !== before) transient.set(name, after);
     }
   });
+  // The attribute manager would write its own, older value back. Where it does not run, the CIB is all there is.
+  for (const [name, value] of client.backend === 'live' ? transient : []) {
+    await session.runTool('attrd_updater', [
+      '--node',
+      name,
+      '--name',
+      'standby',
+      ...(value ? ['--update', value] : ['--delete']),
+    ]);
+  }
   return remarks(...wanted.map((name) => `${verb} node ${name}`));
 }
 
@@ -47,9 +64,12 @@ const standbyIn = (owner: Element | undefined): Element[] =>
 const stateOf = (cib: Element, node: Element): Element | undefined =>
   cib.child('status')?.child('node_state', node.get('id'));
 
+const transientStandby = (cib: Element, node: Element): string | undefined =>
+  standbyIn(stateOf(cib, node)?.child('transient_attributes'))[0]?.get('value');
+
 export const STANDBY = command({
   name: 'standby',
-  summary: 'Let nodes run no resources',
+  summary: 'Put nodes in standby',
   help: 'Without a name, this node; with `--all`, every one. With `reboot` it lasts until the node is restarted.',
   examples: ['standby alpha', 'standby alpha reboot', 'standby --all'],
   grammar: { ...NODES, usage: `${NODES.usage} [reboot|forever]` },

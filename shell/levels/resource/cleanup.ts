@@ -1,13 +1,20 @@
 import { CHECK_OUTPUT } from '../../answer/tools.js';
-import { many, word } from '../../grammar/argument.js';
-import type { Expectation } from '../../grammar/expectation.js';
+import type { Grammar } from '../../grammar/argument.js';
+import { literal } from '../../grammar/expectation.js';
 import { type Command, command } from '../../level.js';
 import { succeeded } from '../../result.js';
 import { showTool } from '../../tool.js';
+import { NODE, RESOURCE } from '../arguments.js';
 
-const TARGET: Expectation = {
-  title: '<rsc>|<node>|force',
-  complete: (world) => [...world.resources(), ...world.nodes(), 'force'].map((text) => ({ text })),
+const TARGETS: Grammar<string[]> = {
+  usage: '[<rsc>] [<node>] [force]',
+  read(reader) {
+    const words = reader.rest().map(({ text }) => text);
+    const next = [RESOURCE, NODE][words.filter((text) => text !== 'force').length];
+    if (next) reader.expect(next);
+    if (!words.includes('force')) reader.expect(literal('force'));
+    return words;
+  },
 };
 
 const forgetting = (
@@ -17,7 +24,7 @@ const forgetting = (
   command({
     ...about,
     name,
-    grammar: { ...many(word(TARGET)), usage: '[<rsc>] [<node>] [force]' },
+    grammar: TARGETS,
     waits: true,
     output: CHECK_OUTPUT,
     async run(words, session) {
@@ -33,7 +40,7 @@ const forgetting = (
   });
 
 export const CLEANUP = forgetting('cleanup', {
-  summary: 'Forget the failures of a resource',
+  summary: 'Clean up the failures of a resource',
   help: 'Its history is dropped where it has failed, and the cluster looks anew at what it does there. Without a resource, failures of all.',
   examples: ['cleanup', 'cleanup vip', 'cleanup vip alpha'],
   skill: 'administrator',
@@ -41,7 +48,7 @@ export const CLEANUP = forgetting('cleanup', {
 
 export const REFRESH = forgetting('refresh', {
   aliases: ['reprobe'],
-  summary: 'Look anew at the state of a resource',
+  summary: 'Refresh the state of a resource by probing it again',
   help: 'Its history is dropped whether it has failed or not. With `force`, that of one member of a group or clone by itself.',
   examples: ['refresh', 'refresh vip alpha'],
 });

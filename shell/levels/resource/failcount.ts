@@ -1,4 +1,5 @@
 import { CibError } from '../../../cib/result/error.js';
+import { parseInterval } from '../../../cib/time/interval.js';
 import { xpathLiteral } from '../../../cib/xpath/literal.js';
 import { choice, optional, sequence, word } from '../../grammar/argument.js';
 import { free } from '../../grammar/expectation.js';
@@ -28,7 +29,7 @@ interface Count {
   readonly interval: string;
 }
 
-const toMilliseconds = (seconds: string): string => (seconds === '0' ? '0' : `${seconds}000`);
+const toMilliseconds = (seconds: string): string => String(parseInterval(seconds));
 const toSeconds = (milliseconds: string): string => String(Math.floor(Number(milliseconds) / 1000));
 
 export const FAILCOUNT = command({
@@ -55,10 +56,11 @@ export const FAILCOUNT = command({
       session.say('warning', `Resource ${given.id} not in this cluster`);
       return undefined;
     }
-    if (!workspace.findNode(given.node)) throw new CibError('ENXIO', `Node ${given.node} not in this cluster`);
-    if (given.action === 'set') return set(session, given);
+    const name = workspace.nodeName(given.node) ?? workspace.findNode(given.node)?.element.get('uname');
+    if (name === undefined) throw new CibError('ENXIO', `Node ${given.node} not in this cluster`);
+    if (given.action === 'set') return set(session, { ...given, node: name });
     const flag = given.action === 'delete' ? '-D' : '-G';
-    const args = [flag, '-r', given.id, '-N', given.node];
+    const args = [flag, '-r', given.id, '-N', name];
     if (session.answer) return attributeFrom(session, 'crm_failcount', args);
     return succeeded(await showTool(session, 'crm_failcount', args));
   },
@@ -83,11 +85,11 @@ async function set(session: Session, given: Given): Promise<CommandResult | unde
   if (fitting.length > 1 && value !== '0')
     throw new CibError('EINVAL', choices({ ...given, operation: undefined }, counts));
   const named = fitting.map((count) => `${count.operation}_${count.interval}`);
-  const [only, ...more] = named.length > 0 ? named : [`${operation}_${toMilliseconds(interval as string)}`];
-  const which =
-    more.length === 0 ? ['-n', `fail-count-${id}#${only}`] : ['-P', `fail-count-${id}#${[only, ...more].join('|')}`];
-  const change = ['-t', 'status', ...which, '-N', given.node, '-v', value];
-  return succeeded(await showTool(session, 'crm_attribute', change));
+  for (const suffix of named.length > 0 ? named : [`${operation}_${toMilliseconds(interval as string)}`]) {
+    const change = ['-t', 'status', '-n', `fail-count-${id}#${suffix}`, '-N', given.node, '-v', value];
+    if (!(await showTool(session, 'crm_attribute', change))) return { failed: true };
+  }
+  return undefined;
 }
 
 function choices({ operation, interval }: Given, counts: readonly Count[]): string {

@@ -13,6 +13,7 @@ import {
 } from '../../../tools/configuration/workspace/meta.js';
 import type { Workspace } from '../../../tools/configuration/workspace/workspace.js';
 import type { Session } from '../../session.js';
+import { glob } from '../configure/selection.js';
 import { editNow } from '../edits.js';
 
 /**
@@ -33,9 +34,17 @@ export const setMeta = (session: Session, ids: readonly string[], name: string, 
     return true;
   });
 
-function resourcesOf(workspace: Workspace, id: string): ConfiguredObject[] {
+const MAX_PATTERN_LENGTH = 1000;
+
+/** The resources that an id, a tag or a glob pattern names. */
+export function resourcesOf(workspace: Workspace, id: string): ConfiguredObject[] {
   const object = workspace.findResource(id);
-  if (!object) return [];
+  if (!object) {
+    if (id.length > MAX_PATTERN_LENGTH) return [];
+    const pattern = glob(id);
+    const matches = workspace.objects.filter((each) => each.kind.name !== 'node' && pattern.test(each.id));
+    return matches.flatMap((match) => resourcesOf(workspace, match.id));
+  }
   if (object.kind.name === 'tag') {
     return [...object.element.elements('obj_ref')].flatMap((reference) =>
       resourcesOf(workspace, reference.get('id') ?? ''),

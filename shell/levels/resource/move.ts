@@ -1,18 +1,17 @@
-import { EXIT } from '../../../cib/result/codes.js';
 import { CibError } from '../../../cib/result/error.js';
+import { forced } from '../../../daemon/clients/cib/forced.js';
+import type { Relocated, Relocation } from '../../../tools/resources/locations/relocate.js';
+import { banLines } from '../../../tools/resources/locations/text.js';
 import type { Grammar } from '../../grammar/argument.js';
 import type { Expectation } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
-import { remarks } from '../../result.js';
+import { failure, remarks } from '../../result.js';
 import type { Session } from '../../session.js';
-import { showTool } from '../../tool.js';
 import { resource } from '../arguments.js';
 
-/** How long a constraint lasts: a period or date of ISO 8601. */
-const LIFETIME = /^(P\d|P\w*T\d|\d{4}-)/;
-const LIFETIMES = ['reboot', 'forever'];
-
-const EXAMPLES = ['PT1H', 'P1D'];
+/** Words that are meant as a lifetime, valid or not. */
+const LIFETIME = /^(P\d|P\w*T\d|\d{4}-|reboot$|forever$)/;
+const LIFETIMES = ['PT1H', 'P1D', 'forever'];
 
 /** What can follow the words that are there: a node comes first, then a lifetime. */
 const targetAfter = (words: readonly string[]): Expectation => ({
@@ -20,7 +19,7 @@ const targetAfter = (words: readonly string[]): Expectation => ({
   complete(world) {
     const rest = words.filter((text) => text !== 'force');
     const [node] = rest;
-    const next = node === undefined ? world.nodes() : rest.length === 1 ? [...EXAMPLES, ...LIFETIMES] : [];
+    const next = node === undefined ? world.nodes() : rest.length === 1 ? LIFETIMES : [];
     return [...next, ...(words.includes('force') ? [] : ['force'])].map((text) => ({ text }));
   },
 });
@@ -50,29 +49,29 @@ async function constrain(
   const force = words.includes('force') || session.options.force;
   const rest = words.filter((text) => text !== 'force');
   if (rest.length > 2) throw new CibError('EINVAL', `usage: ${action} ${GRAMMAR.usage}`);
-  const nodes = (await session.workspace()).nodes;
-  const [first, last] = [rest[0], rest.at(-1)];
-  const node = first !== undefined && nodes.includes(first) ? first : undefined;
-  if (rest.length === 2 && node === undefined) throw new CibError('ENXIO', `Not our node: ${first}`);
-  const timed = last !== undefined && last !== node && (LIFETIME.test(last) || LIFETIMES.includes(last));
-  if (rest.length === 2 && !timed) {
-    throw new CibError('EINVAL', `${last} is no lifetime: that is a period like PT2H or P1D, or a date, of ISO 8601`);
+  const [first, second] = rest;
+  const node = first === undefined ? undefined : (await session.workspace()).nodeName(first);
+  if (first !== undefined && node === undefined && (second !== undefined || !LIFETIME.test(first))) {
+    throw new CibError('ENXIO', `Not our node: ${first}`);
   }
-  if (rest.length === 1 && node === undefined && !timed) throw new CibError('ENXIO', `Not our node: ${first}`);
+  const given = node === undefined ? first : second;
+  const lifetime = given === 'forever' ? undefined : given;
+  if (lifetime !== undefined && !lifetime.startsWith('P')) {
+    throw new CibError(
+      'EINVAL',
+      `invalid lifetime '${lifetime}': expected an ISO 8601 duration such as PT2H or P1D, or forever`,
+    );
+  }
   if (action === 'move' && node === undefined && !force) {
     throw new CibError('EINVAL', `No target node: ${title} requires either a target node or 'force'`);
   }
-  const args = [
-    ...(action === 'move' ? ['--quiet'] : []),
-    `--${action}`,
-    '--resource',
-    id,
-    ...(node === undefined ? [] : ['--node', node]),
-    ...(timed ? ['--lifetime', last] : []),
-    ...(force ? ['--force'] : []),
-  ];
-  const there = `${id} already runs on ${node}: nothing was changed (\`force\` makes the constraint all the same)`;
-  if (!(await showTool(session, 'crm_resource', args, { [EXIT.EXISTS.number]: there }))) return { failed: true };
+  try {
+    const { ban } = await relocateNow(session, { action, id, node, lifetime, force });
+    if (action === 'ban' && !session.answer) session.narrate(`${banLines(ban).join('\n')}\n`);
+  } catch (error) {
+    if (!(error instanceof CibError) || error.code !== 'already') throw error;
+    return failure(`${id} already runs on ${node}: nothing was changed (\`force\` makes the constraint all the same)`);
+  }
   const place = node === undefined ? '' : ` to ${node}`;
   return remarks(
     `${title} constraint created for ${id}${place}`,
@@ -80,10 +79,16 @@ async function constrain(
   );
 }
 
+async function relocateNow(session: Session, relocation: Relocation): Promise<Relocated> {
+  const { relocate } = await import('../../../tools/resources/locations/relocate.js');
+  const client = await session.cib();
+  return relocate(relocation.force ? forced(client) : client, relocation, session.now());
+}
+
 export const MOVE = command({
   name: 'move',
   aliases: ['migrate'],
-  summary: 'Have a resource run on another node',
+  summary: 'Move a resource to another node',
   help: 'Makes a location constraint that prefers the node. Without a node, and with `force`, it is kept away from where it runs. The constraint lasts until `clear`, or for a lifetime given as an ISO 8601 period.',
   examples: ['move vip alpha', 'move vip alpha PT2H', 'move vip force'],
   grammar: GRAMMAR,
@@ -94,7 +99,7 @@ export const MOVE = command({
 
 export const BAN = command({
   name: 'ban',
-  summary: 'Keep a resource away from a node',
+  summary: 'Ban a resource from a node',
   help: 'Makes a location constraint against the node, or against where the resource runs. It lasts until `clear`, or for a lifetime given as an ISO 8601 period.',
   examples: ['ban vip alpha', 'ban vip alpha P1D'],
   grammar: GRAMMAR,
@@ -106,12 +111,12 @@ export const BAN = command({
 export const CLEAR = command({
   name: 'clear',
   aliases: ['unmove', 'unban', 'unmigrate'],
-  summary: 'Take back what move and ban did to a resource',
+  summary: 'Clear the constraints that move and ban created',
   grammar: resource,
   skill: 'administrator',
   waits: true,
   async run(id, session) {
-    const ok = await showTool(session, 'crm_resource', ['--quiet', '--clear', '--resource', id]);
-    return ok ? remarks(`Removed migration constraints for ${id}`) : { failed: true };
+    await relocateNow(session, { action: 'clear', id });
+    return remarks(`Removed migration constraints for ${id}`);
   },
 });

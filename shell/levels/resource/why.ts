@@ -51,6 +51,17 @@ const EXPLANATION = object({
   nodes: list('node', ACCOUNT, 'What each node is worth to it'),
   tie: maybe(text('Why it is the chosen node, where others are worth as much')),
   obstacles: list('obstacle', object({ kind: text(), resource: maybe(text()), text: text() })),
+  chain: list(
+    'link',
+    object({
+      resource: text(),
+      other: text('The resource that it depends on'),
+      constraint: maybe(text()),
+      text: text(),
+      reasons: list('reason', text()),
+    }),
+    'Dependencies, nearest first',
+  ),
   remedy: maybe(
     object({
       change: text('The smallest single change known to make it otherwise'),

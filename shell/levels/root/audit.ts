@@ -5,6 +5,7 @@ import { command } from '../../level.js';
 import { currentCib } from '../schedule.js';
 
 const RESOURCES = list('resource', text());
+const SHIFTS = list('resource', object({ resource: text(), from: list('node', text()), to: list('node', text()) }));
 
 const FAILURE = either(
   object({ kind: oneOf(['node']), node: text() }),
@@ -14,7 +15,7 @@ const FAILURE = either(
 export const AUDIT = command({
   name: 'audit',
   summary: 'Show what any single failure would lead to',
-  help: 'Lets every node fail, and every active resource (so that it cannot go on where it is), one at a time and on a copy, and lists what would go down, lose instances or move. With `nodes` or `resources`, only those fail. It fails if anything would go down. Each failure costs one run of the scheduler.',
+  help: 'Lets every node fail, and every active resource (so that it cannot go on where it is), one at a time and on a copy, and lists what would go down, be promoted elsewhere, lose instances or move. With `nodes` or `resources`, only those fail. It fails if anything would go down. Each failure costs one run of the scheduler.',
   examples: ['audit', 'audit nodes'],
   grammar: flags('nodes', 'resources'),
   output: list(
@@ -28,7 +29,8 @@ export const AUDIT = command({
         'Clones that would have fewer instances',
       ),
       unpromoted: { ...RESOURCES, about: 'Resources that would have no promoted instance any more' },
-      moved: list('resource', object({ resource: text(), from: list('node', text()), to: list('node', text()) })),
+      promoted: { ...SHIFTS, about: 'Resources whose promoted instances would be on other nodes' },
+      moved: SHIFTS,
       fenced: list('node', text()),
     }),
   ),

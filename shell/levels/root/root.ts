@@ -43,7 +43,7 @@ const LEVELS: readonly Sublevel[] = [
   },
   {
     name: 'maintenance',
-    summary: 'Work on what the cluster leaves alone',
+    summary: 'Maintenance mode and manual agent actions',
     load: async () => (await import('../maintenance/maintenance.js')).MAINTENANCE,
   },
   {

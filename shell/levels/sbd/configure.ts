@@ -6,7 +6,7 @@ import { checkDevices, dump, initialise, type Timeouts, timeoutsIn } from '../..
 import { effectiveLines, settingOf } from '../../../tools/setup/sbd/sysconfig.js';
 import { text } from '../../answer/shape.js';
 import type { Grammar } from '../../grammar/argument.js';
-import { oneOf } from '../../grammar/expectation.js';
+import { assignments } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
 import { remarks } from '../../result.js';
 import { wholeCib } from '../node/show.js';
@@ -36,10 +36,10 @@ const GRAMMAR: Grammar<SbdRequest> = {
       return { show: view ? [view] : VIEWS, changes: new Map() };
     }
     const changes = new Map<string, string>();
-    const expected = oneOf(
-      '<setting>=<value>',
-      SETTINGS.map((name) => `${name}=`),
-    );
+    const expected = {
+      ...assignments(Object.fromEntries(SETTINGS.map((name) => [name, []]))),
+      title: '<setting>=<value>',
+    };
     while (!reader.done) {
       const given = reader.any(expected);
       const [, name, value] = /^([\w-]+)=(.+)$/.exec(given) ?? [];

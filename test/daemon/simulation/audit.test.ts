@@ -72,3 +72,12 @@ t.test('nothing lost', (t) => {
   t.match(auditSummary(Object.values(lost)), /no single one of them/);
   t.end();
 });
+
+t.test('a promotion elsewhere is reported', async (t) => {
+  const score = (node: string, value: number): string =>
+    `<rsc_location id="on-${node}" rsc="dbs" role="Promoted" node="${node}" score="${value}"/>`;
+  const resources = `<clone id="dbs">${primitive('db')}${meta('dbs', { promotable: 'true' })}</clone>`;
+  const lost = consequences({ resources, constraints: score('n1', 20) + score('n3', 10) }, 'nodes');
+  t.match(consequenceText(lost['n1'] as Consequence), 'db is promoted on n3 instead of n1');
+  t.same(lost['n2']?.promoted, []);
+});

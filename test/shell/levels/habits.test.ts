@@ -17,7 +17,7 @@ const ROWS: readonly (readonly [lines: readonly string[], fails: boolean, text: 
     false,
     /<rsc_location id="both"[^>]*>\s*<resource_set[^>]*>\s*<resource_ref id="d"\/>\s*<resource_ref id="e"\/>/,
   ],
-  [['resource move vip alpha 2h'], true, /2h is no lifetime/],
+  [['resource move vip alpha 2h'], true, /invalid lifetime '2h'/],
   [['status bogus'], true, /'bogus' means nothing here/],
   [[D, 'configure set d.monitor.10.timeout 33s'], false, /timeout="33s"/],
   [[D, 'resource trace d monitor 10s'], false, /trace_ra/],

@@ -104,6 +104,12 @@ t.test('a node is fenced by whoever decides on the state of the cluster', async 
   const { at, client } = await live(t);
   const careful = at('alpha');
   t.notOk(await careful.run('node fence alpha'));
+  t.match(careful.output(), 'requires fence device');
+  t.ok(
+    await careful.run('configure primitive power stonith:fence_none', 'configure property stonith-enabled=true'),
+    careful.output(),
+  );
+  t.notOk(await careful.run('node fence alpha'));
   t.match(careful.output(), 'this has to be confirmed');
   const forced = at('alpha', { options: { force: true } });
   t.ok(await forced.run('node fence alpha'), forced.output());

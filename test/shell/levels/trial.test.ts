@@ -86,7 +86,7 @@ t.test('what goes wrong is told, and nothing is left running', async (t) => {
 });
 
 t.test('an operation on all nodes', async (t) => {
-  const { program } = agents(/gamma .*Thing start/);
+  const { program } = agents(/gamma .*Thing stop/);
   const directory = t.testdir();
   const { step } = nodes(directory, { cib: CONFIGURED, program });
   installAgent(directory);
@@ -94,10 +94,14 @@ t.test('an operation on all nodes', async (t) => {
     ok: true,
     said: 'INFO: vip: monitor on beta: not running\nINFO: vip: monitor on gamma: not running\nINFO: vip: monitor on host: not running\n',
   });
-  const started = await step('maintenance action vip start ssh');
-  t.notOk(started.ok);
-  t.match(started.said, 'INFO: vip: start on beta: ok\nERROR: start failed with rc=5 on gamma\n');
-  t.match(started.said, '[gamma] it is broken\n');
+  const stopped = await step('maintenance action vip stop ssh');
+  t.notOk(stopped.ok);
+  t.match(stopped.said, 'INFO: vip: stop on beta: ok\nERROR: stop failed with rc=5 on gamma\n');
+  t.match(stopped.said, '[gamma] it is broken\n');
+  t.match(await step('maintenance action vip start ssh'), {
+    ok: true,
+    said: /^INFO: vip: start on host: ok\nstarted.*\n$/,
+  });
   t.match(await step('maintenance action vip recover ssh'), { ok: false, said: /action 'recover' not supported/ });
   t.match(await step('maintenance action odd start ssh'), {
     ok: false,

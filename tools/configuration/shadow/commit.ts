@@ -76,6 +76,7 @@ export async function commitByReplace(shadow: Shadow, client: CibClient, request
 
 /** Names of the objects whose changes since the base a replacement discards; without a base, all that it alters. */
 export function overwrittenBy(copy: Element, base: Element | undefined, current: Element): string[] {
+  if (base?.has('epoch') && ['admin_epoch', 'epoch'].every((name) => base.get(name) === current.get(name))) return [];
   const newer = base && new Set(changedObjects(base, current).map(objectKey));
   return changedObjects(current, copy)
     .filter((object) => newer?.has(objectKey(object)) ?? object.change !== 'create')

@@ -2,6 +2,7 @@ import { diff } from '../../../cib/patch/diff.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../../daemon/clients/cib/client.js';
 import { writeChange } from './commit.js';
+import { nodesOf } from './nodes.js';
 
 /**
  * Change the whole CIB, status included, as one change; what others did meanwhile is kept.
@@ -18,4 +19,15 @@ export async function changeCib(client: CibClient, edit: (cib: Element) => void)
   if (mine.changes.length === 0) return false;
   await writeChange(client, mine, (current) => [difference(current)]);
   return true;
+}
+
+/** Remove a node from the CIB, with its attributes, its state and its history. */
+export function deleteNode(client: CibClient, name: string): Promise<boolean> {
+  return changeCib(client, (cib) => {
+    const node = nodesOf(cib).find((each) => each.get('uname') === name);
+    for (const state of [...(cib.child('status')?.elements('node_state') ?? [])]) {
+      if (state.get('uname') === name || state.get('id') === node?.get('id')) state.remove();
+    }
+    node?.remove();
+  });
 }

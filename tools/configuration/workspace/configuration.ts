@@ -2,10 +2,12 @@ import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
 import { NODE } from '../kinds.js';
 import { type ConfiguredObject, objectsOf } from '../objects.js';
+import { nodeNamesIn, spelledAsIn } from './nodes.js';
 
 /** The configuration in a CIB, with its objects looked up by id, kind and name. */
 export class Configuration {
   private index: Index | undefined;
+  private everyNode: readonly string[] | undefined;
   private taken: Set<string> | undefined;
 
   constructor(protected tree: Element) {}
@@ -24,9 +26,20 @@ export class Configuration {
     return this.indexed.names;
   }
 
+  /** Names of all nodes, including remote and guest nodes that have no element. */
+  get allNodes(): readonly string[] {
+    this.everyNode ??= nodeNamesIn(this.tree);
+    return this.everyNode;
+  }
+
+  /** The cluster's spelling of the name of any node. */
+  nodeName(name: string): string | undefined {
+    return spelledAsIn(this.nodes, name) ?? spelledAsIn(this.allNodes, name);
+  }
+
   /** Is there a node of that name, in any case? */
   isNode(name: string): boolean {
-    return this.indexed.folded.has(name.toLowerCase());
+    return this.nodeName(name) !== undefined;
   }
 
   /** Objects by the name of their kind. */
@@ -58,6 +71,7 @@ export class Configuration {
   /** Look everything up anew: elements came, went or got another id. */
   forget(): void {
     this.index = undefined;
+    this.everyNode = undefined;
     this.taken = undefined;
   }
 
@@ -99,9 +113,8 @@ interface Index {
   readonly others: ReadonlyMap<string, ConfiguredObject>;
   readonly nodes: ReadonlyMap<string, ConfiguredObject>;
   readonly byName: ReadonlyMap<string, readonly ConfiguredObject[]>;
-  /** Names of nodes, sorted, and in lower case. */
+  /** Names of nodes, sorted. */
   readonly names: readonly string[];
-  readonly folded: ReadonlySet<string>;
 }
 
 function indexOf(cib: Element): Index {
@@ -119,7 +132,7 @@ function indexOf(cib: Element): Index {
     nodes.set(object.element.get('uname') ?? '', object);
   }
   const names = (byName.get(NODE.name) ?? []).map(({ element }) => element.get('uname') ?? '').sort();
-  return { objects, others, nodes, byName, names, folded: new Set(names.map((name) => name.toLowerCase())) };
+  return { objects, others, nodes, byName, names };
 }
 
 function idsIn(cib: Element): Set<string> {

@@ -1,21 +1,8 @@
 import { Element } from '../../../cib/xml/element.js';
-import type { CibClient } from '../../../daemon/clients/cib/client.js';
-import { changeCib } from './change.js';
 
 export const nodesOf = (cib: Element): Element[] => [
   ...(cib.child('configuration')?.child('nodes')?.elements('node') ?? []),
 ];
-
-/** Remove a node from the CIB, with its attributes, its state and its history. */
-export function deleteNode(client: CibClient, name: string): Promise<boolean> {
-  return changeCib(client, (cib) => {
-    const node = nodesOf(cib).find((each) => each.get('uname') === name);
-    for (const state of [...(cib.child('status')?.elements('node_state') ?? [])]) {
-      if (state.get('uname') === name || state.get('id') === node?.get('id')) state.remove();
-    }
-    node?.remove();
-  });
-}
 
 /** Names of remote and guest nodes, by the resources that are connections to them. */
 export function remoteNodesIn(cib: Element): string[] {
@@ -38,3 +25,12 @@ export function nodeNamed(cib: Element, name: string): Element | undefined {
   const nodes = configuration?.child('nodes') ?? configuration?.append(new Element('nodes'));
   return nodes?.append(new Element('node', { id: name, type: 'remote', uname: name }));
 }
+
+/** Names of all cluster, remote and guest nodes. */
+export const nodeNamesIn = (cib: Element): string[] => [
+  ...new Set([...nodesOf(cib).flatMap((node) => node.get('uname') ?? []), ...remoteNodesIn(cib)]),
+];
+
+/** Node names are case-insensitive. */
+export const spelledAsIn = (names: readonly string[], name: string): string | undefined =>
+  names.includes(name) ? name : names.find((each) => each.toLowerCase() === name.toLowerCase());

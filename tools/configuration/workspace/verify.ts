@@ -4,7 +4,9 @@ import { isKnown, versionOf } from '../../../cib/schema/versions.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { pathOf } from '../../../cib/xml/path.js';
 import type { Environment } from '../../../daemon/agents/name.js';
+import type { CibClient } from '../../../daemon/clients/cib/client.js';
 import type { CheckFinding } from '../checks/finding.js';
+import { removalFindings } from '../checks/removals.js';
 import { impossibleValues } from '../checks/values.js';
 import { enclosingObject, objectName } from '../objects.js';
 import { referrersIn } from './dependants.js';
@@ -45,8 +47,9 @@ export async function validateMerge(current: Element, merged: Element): Promise<
 }
 
 /** What `crm_verify` finds in a merged configuration and not in the cluster's. @throws as `validateMerge` */
-export async function verifyMerge(merged: Workspace, now: number): Promise<CheckFinding[]> {
-  return (await validateMerge(merged.base, merged.cib)) ? findingsOfCluster(merged, now, true) : [];
+export async function verifyMerge(merged: Workspace, client: CibClient, now: Date): Promise<CheckFinding[]> {
+  if (!(await validateMerge(merged.base, merged.cib))) return [];
+  return [...(await findingsOfCluster(merged, now.getTime(), true)), ...(await removalFindings(client, merged, now))];
 }
 
 /**

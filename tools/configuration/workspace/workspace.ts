@@ -4,6 +4,17 @@ import type { CibClient } from '../../../daemon/clients/cib/client.js';
 import { type CompareObjects, objectsOf } from '../objects.js';
 import { Configuration, ConfigurationEditor } from './configuration.js';
 
+const MAX_UNDO_STEPS = 100;
+
+/** A state of the workspace. Edits work on a copy, so that keeping the tree is enough. */
+interface Checkpoint {
+  /** The command that led to it. */
+  readonly label: string;
+  readonly tree: Element;
+  readonly touched: ReadonlySet<string>;
+  readonly removed: ReadonlySet<string>;
+}
+
 /**
  * The configuration being edited: what was read, and what it has become. Nothing reaches the CIB
  * before it is committed.
@@ -14,10 +25,13 @@ export class Workspace extends Configuration {
   private edited = false;
   private takenUp = false;
   private read: Configuration | undefined;
+  private readonly checkpoints: Checkpoint[] = [];
+  private readonly undone: Checkpoint[] = [];
 
   /** @param base the CIB as it was read, without status; never changed */
   constructor(readonly base: Element) {
     super(base);
+    this.checkpoint('');
   }
 
   /** @throws CibError if there is no CIB to be had */
@@ -72,6 +86,37 @@ export class Workspace extends Configuration {
     this.removed = editor.removed;
     this.forget();
     this.touched = new Set([...editor.changed].filter((id) => !this.isAsRead(id)));
+  }
+
+  /** Make the edits since the last checkpoint, if there are any, one step for `undo`. */
+  checkpoint(label: string): void {
+    const { checkpoints, tree, touched, removed } = this;
+    const last = checkpoints.at(-1)?.tree;
+    if (last && (last === tree || equal(last, tree))) return;
+    if (checkpoints.push({ label, tree, touched, removed }) > MAX_UNDO_STEPS + 1) checkpoints.shift();
+    this.undone.length = 0;
+  }
+
+  /** @returns the label of the step; undefined if there is none */
+  undo(): string | undefined {
+    return this.checkpoints.length > 1 ? this.step(this.checkpoints, this.undone) : undefined;
+  }
+
+  redo(): string | undefined {
+    return this.step(this.undone, this.checkpoints);
+  }
+
+  private step(from: Checkpoint[], to: Checkpoint[]): string | undefined {
+    const moved = from.pop();
+    if (!moved) return undefined;
+    to.push(moved);
+    const { tree, touched, removed } = this.checkpoints.at(-1) as Checkpoint;
+    this.tree = tree;
+    this.touched = touched;
+    this.removed = removed;
+    this.edited = !equal(this.base, tree);
+    this.forget();
+    return moved.label;
   }
 
   /** An object was written as it had been. */

@@ -1,6 +1,10 @@
-import { CibError } from '../../../cib/result/error.js';
+import { existsSync } from 'node:fs';
+import { emptyCib } from '../../../cib/document/empty.js';
+import { CibError, fromSystemError } from '../../../cib/result/error.js';
+import { serializePretty } from '../../../cib/xml/serialize.js';
 import type { CibClient } from '../../../daemon/clients/cib/client.js';
 import { forced } from '../../../daemon/clients/cib/forced.js';
+import { writeDurably } from '../../../daemon/host/fs/write.js';
 import type { Context } from '../../command/context.js';
 import { commit } from '../../configuration/workspace/commit.js';
 import { Workspace } from '../../configuration/workspace/workspace.js';
@@ -19,6 +23,8 @@ export class PcsContext {
     /** This process: environment, clock, clients of the daemons. */
     readonly world: Context,
     private readonly report: (report: Report) => void,
+    /** The file that stands in for the CIB during --dry-run. */
+    private readonly copy?: string,
   ) {
     this.reports = new Reports(given.has('force'), report);
   }
@@ -31,9 +37,36 @@ export class PcsContext {
     return this.given.get(name);
   }
 
-  /** The cluster's own CIB, not a file. */
+  /** The command may act on the cluster and its hosts: it has no -f and is no dry run. */
   get isLive(): boolean {
+    return this.isAboutCluster && this.copy === undefined;
+  }
+
+  /** The CIB is the cluster's, or a dry run's copy of it: its status and this host's files apply. */
+  get isAboutCluster(): boolean {
     return !this.has('f');
+  }
+
+  get isFileMissing(): boolean {
+    const file = this.copy ?? this.value('f');
+    return file !== undefined && file !== '-' && !existsSync(file);
+  }
+
+  /** The same line as a dry run, on a copy of its CIB. */
+  onCopy(file: string): PcsContext {
+    const given = new Map([...this.given].filter(([name]) => name !== 'wait'));
+    return new PcsContext(given, this.world, this.report, file);
+  }
+
+  /** As in pcs, `-f` with a new name starts from an empty CIB. */
+  createMissingFile(): void {
+    const file = this.value('f');
+    if (file === undefined || !this.isFileMissing) return;
+    try {
+      writeDurably(file, serializePretty(emptyCib()));
+    } catch (error) {
+      throw new Refused(`Unable to write to file: '${file}': '${fromSystemError(error).message}'`);
+    }
   }
 
   /** The same line, on the CIB of a file. */
@@ -43,7 +76,7 @@ export class PcsContext {
 
   /** The environment, in which -f FILE is the CIB: for tools that are run, too. */
   get env(): Context['env'] {
-    const file = this.value('f');
+    const file = this.copy ?? this.value('f');
     return file === undefined ? this.world.env : { ...this.world.env, CIB_file: file, CIB_shadow: undefined };
   }
 
@@ -60,12 +93,11 @@ export class PcsContext {
   }
 
   /**
-   * Write what was edited, or only tell of it (--dry-run).
+   * Write what was edited.
    * @throws Refused if an error was reported, or it cannot be written
    */
   async commit(workspace: Workspace): Promise<void> {
     this.reports.check();
-    if (this.has('dry-run')) return (await import('./dry-run.js')).show(this, workspace);
     try {
       await commit(await this.cib(), workspace);
     } catch (error) {

@@ -1,16 +1,21 @@
-import { describePatchset } from '../../../cib/patch/describe.js';
-import { diff } from '../../../cib/patch/diff.js';
-import { impactOfEdits } from '../../configuration/impact/edits.js';
+import { emptyCib } from '../../../cib/document/empty.js';
+import type { Element } from '../../../cib/xml/element.js';
 import { impactText } from '../../configuration/impact/impact.js';
-import type { Workspace } from '../../configuration/workspace/workspace.js';
+import { preview } from '../../configuration/impact/preview.js';
+import type { Answer, PcsCommand } from './command.js';
 import type { PcsContext } from './context.js';
 
-/** Tell which elements edits change, and what the cluster would do; nothing is written. */
-export async function show(context: PcsContext, workspace: Workspace): Promise<void> {
-  const { world } = context;
-  const patch = diff(workspace.base, workspace.cib, { ignoreVersion: true });
-  if (patch.changes.length === 0) return world.write('Nothing would be changed.\n');
-  const lines = describePatchset({ changes: patch.changes }).map((line) => `  ${line}\n`);
-  world.write(`This would be changed:\n${lines.join('')}`);
-  world.write(impactText(await impactOfEdits(workspace, await context.cib(), world.now().getTime())));
+/** Run a command on a copy of the CIB, then show what it changed there and what the cluster would do. */
+export async function dryRun(command: PcsCommand, words: readonly string[], context: PcsContext): Promise<Answer> {
+  const base = context.isFileMissing
+    ? emptyCib()
+    : ((await (await context.cib()).call({ operation: 'query' })).output as Element);
+  let answer: Answer | undefined;
+  const { changes, impact } = await preview(base, context.world.now().getTime(), async (file) => {
+    answer = (await command.run(words, context.onCopy(file))) ?? undefined;
+  });
+  if (changes.length === 0) return answer ?? { text: () => ['Nothing would be changed.'] };
+  return {
+    text: () => ['This would be changed:', ...changes.map((line) => `  ${line}`), impactText(impact).trimEnd()],
+  };
 }

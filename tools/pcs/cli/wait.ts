@@ -75,10 +75,11 @@ export async function waitNow([time, ...others]: readonly string[], context: Pcs
   await settle(context, seconds);
 }
 
-/** Those of the resources that run anywhere. */
+/** Those of the resources that are not completely stopped: failed, blocked and stopping ones count. */
 export async function runningAmong(context: PcsContext, ids: readonly string[]): Promise<string[]> {
-  const { elements } = await askTool(context, 'crm_mon', ['-1', '-r']);
-  return ids.filter((id) => rolesOf(elements, id, true).size > 0);
+  const { activeResources, currentState } = await import('../../configuration/state.js');
+  const active = activeResources((await currentState(await context.cib(), context.world.now())).cluster);
+  return ids.filter((id) => active.has(id));
 }
 
 /** Where a resource runs: `running on node 'a'`; '' if it does not. */

@@ -58,6 +58,7 @@ export async function showCib(words: readonly string[], context: PcsContext): Pr
     );
   }
   if (file === undefined) return { text: () => [output.trimEnd()] };
+  if (context.has('dry-run')) return { text: () => [`The CIB would be written to '${file}'.`] };
   try {
     writeDurably(file, output);
   } catch (error) {
@@ -80,7 +81,7 @@ export async function pushCib(words: readonly string[], context: PcsContext): Pr
     context.reports.info('The new CIB is the same as the original CIB, nothing to push.');
     return;
   }
-  context.reports.info('CIB updated');
+  if (!context.has('dry-run')) context.reports.info('CIB updated');
   for (const problem of await verification(context)) context.reports.info(problem);
   if (context.has('wait')) await settle(context, secondsIn(context.value('wait') ?? ''));
 }
@@ -95,8 +96,8 @@ export async function editCib(words: readonly string[], context: PcsContext): Pr
   const path = join(directory, 'cib.xml');
   const whole = scope === undefined || context.has('config') ? [] : [`scope=${scope}`];
   try {
-    await showCib([path, ...whole], context);
-    const before = readFileSync(path, 'utf8');
+    const before = `${(await showCib(whole, context))?.text().join('\n')}\n`;
+    writeDurably(path, before);
     // Through a shell, since an editor may be set with options of its own.
     const { error, status } = spawnSync('/bin/sh', ['-c', `${editor} "$1"`, 'sh', path], { stdio: 'inherit' });
     if (error || status === 126 || status === 127) throw new Refused(`unable to open file with $EDITOR: ${editor}`);
@@ -159,7 +160,7 @@ export async function upgradeCib(words: readonly string[], context: PcsContext):
   if (words.length > 0) throw new CommandLineError();
   const { status, output, complaints } = await runTool(context, 'cibadmin', ['--upgrade', '--force']);
   if (status !== 0) throw new Refused(`unable to upgrade cluster: ${`${complaints}${output}`.trim()}`);
-  context.reports.info('Cluster CIB has been upgraded to latest version');
+  if (!context.has('dry-run')) context.reports.info('Cluster CIB has been upgraded to latest version');
 }
 
 /** `pcs cluster verify` */

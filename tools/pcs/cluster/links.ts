@@ -1,17 +1,10 @@
 import { CibError } from '../../../cib/result/error.js';
-import {
-  addSection,
-  removeSection,
-  type Section,
-  sectionsAt,
-  sectionsIn,
-  setValue,
-  valueIn,
-} from '../../../daemon/corosync/document.js';
+import { type Section, sectionsAt, setValue, valueIn } from '../../../daemon/corosync/document.js';
+import { addressKey, deleteLink, interfacesOf, setLinkOptions } from '../../setup/corosync/edit.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
 import { byKeyword, pairs } from '../cli/words.js';
-import { ensured, prune, setOptions } from '../corosync/edit.js';
+import { prune, sorted } from '../corosync/edit.js';
 import { LINKS, linkOptions, membersOf, optionOf, transportOf } from '../corosync/facts.js';
 import { listed, plural } from '../output/text.js';
 import { knownNodes } from '../resource/remote.js';
@@ -34,21 +27,14 @@ function linkIn(words: readonly string[]): { readonly addresses: Options; readon
 const numbersOf = (root: Section): string[] =>
   [...new Set(membersOf(root).flatMap(({ addresses }) => [...addresses.keys()]))].sort().map(String);
 
-const interfacesOf = (root: Section, number: string): Section[] =>
-  sectionsAt(root, ['totem', 'interface']).filter((section) => (valueIn(section, 'linknumber') ?? '0') === number);
-
 function setLink(root: Section, number: string, addresses: Options, options: Options): void {
   for (const node of sectionsAt(root, ['nodelist', 'node'])) {
     const address = addresses.get(valueIn(node, 'name') ?? '');
-    if (address !== undefined) setValue(node, `ring${number}_addr`, address);
+    if (address !== undefined) setValue(node, addressKey(number), address);
   }
-  const found = interfacesOf(root, number);
   const values = new Map(transportOf(root) === 'knet' ? written(options) : broadcasting(options));
-  if (found.length === 0) {
-    found.push(addSection(ensured(root, 'totem').at(-1) as Section, 'interface'));
-    values.set('linknumber', number);
-  }
-  setOptions(found, values);
+  if (interfacesOf(root, number).length === 0) values.set('linknumber', number);
+  setLinkOptions(root, number, sorted(values));
   prune(root);
 }
 
@@ -108,12 +94,7 @@ export async function removeLinks(numbers: readonly string[], context: PcsContex
       );
     }
     reports.check();
-    for (const number of numbers) {
-      for (const totem of sectionsIn(root, 'totem')) {
-        for (const section of interfacesOf(root, number)) removeSection(totem, section);
-      }
-      for (const node of sectionsAt(root, ['nodelist', 'node'])) setValue(node, `ring${number}_addr`, undefined);
-    }
+    for (const number of numbers) deleteLink(root, number);
     prune(root);
     return undefined;
   });

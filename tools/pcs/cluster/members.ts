@@ -1,11 +1,12 @@
 import { existsSync, readFileSync } from 'node:fs';
-import { addSection, removeSection, sectionsIn, setValue, valueIn } from '../../../daemon/corosync/document.js';
+import { valueIn } from '../../../daemon/corosync/document.js';
 import { PATHS } from '../../../daemon/pcsd/host.js';
+import { deleteNodes, insertNode, nodeSections } from '../../setup/corosync/edit.js';
 import { sendAllBooths } from '../booth/transfer.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { distinct } from '../cli/words.js';
-import { ensured, prune, settleTwoNode } from '../corosync/edit.js';
+import { prune, settleTwoNode } from '../corosync/edit.js';
 import { deviceOf, membersOf, optionOf, transportOf } from '../corosync/facts.js';
 import { readCorosync } from '../corosync/file.js';
 import { nodeNames, saveCorosync } from '../corosync/save.js';
@@ -70,13 +71,7 @@ export async function addNode(words: readonly string[], context: PcsContext): Pr
   await sendAllBooths(context, [name]);
   const keys = ownKeys(context);
   if (Object.keys(keys).length > 0) await sendFiles(context, [name], keys);
-  const ids = new Set(members.map(({ id }) => Number(id)));
-  let id = 1;
-  while (ids.has(id)) id++;
-  const section = addSection(ensured(root, 'nodelist').at(-1) as typeof root, 'node');
-  for (const [at, link] of links.entries()) setValue(section, `ring${link}_addr`, node.addresses[at]);
-  setValue(section, 'name', name);
-  setValue(section, 'nodeid', String(id));
+  insertNode(root, name, node.addresses);
   settleTwoNode(root);
   await saveCorosync(context, root);
   if (context.has('enable')) await demand(context, [name], 'cluster_enable');
@@ -151,11 +146,10 @@ export async function removeNodes(names: readonly string[], context: PcsContext)
     if (problem === undefined) reports.info(`${name}: Successfully destroyed cluster`);
     else reports.warning(problem);
   }
-  for (const list of sectionsIn(root, 'nodelist')) {
-    for (const node of sectionsIn(list, 'node')) {
-      if (names.includes(valueIn(node, 'name') ?? '')) removeSection(list, node);
-    }
-  }
+  deleteNodes(
+    root,
+    nodeSections(root).filter((node) => names.includes(valueIn(node, 'name') ?? '')),
+  );
   prune(root);
   settleTwoNode(root);
   await saveCorosync(context, root);

@@ -1,7 +1,8 @@
 import { addSection, parseDocument, type Section, setValue } from '../../../daemon/corosync/document.js';
+import { ensured, insertNode } from '../../setup/corosync/edit.js';
 import { CommandLineError } from '../cli/errors.js';
 import { byKeyword, pair, pairs } from '../cli/words.js';
-import { ensured, prune, setOptions, setQuorumOptions, settleTwoNode } from '../corosync/edit.js';
+import { prune, setOptions, setQuorumOptions, settleTwoNode } from '../corosync/edit.js';
 import { LINK_NAMES } from '../corosync/options.js';
 import { byCharacters, listed } from '../output/text.js';
 import type { Options } from '../validation/checks.js';
@@ -85,11 +86,7 @@ export function newConfiguration(cluster: NewCluster, uuid: boolean): Section {
   set(part('quorum'), { provider: 'corosync_votequorum' });
   const logfile = '/var/log/cluster/corosync.log';
   set(part('logging'), { to_logfile: 'yes', logfile, to_syslog: 'yes', timestamp: 'on' });
-  for (const [at, { name, addresses }] of cluster.nodes.entries()) {
-    const node = addSection(part('nodelist'), 'node');
-    for (const [link, address] of addresses.entries()) setValue(node, `ring${link}_addr`, address);
-    set(node, { name, nodeid: String(at + 1) });
-  }
+  for (const { name, addresses } of cluster.nodes) insertNode(root, name, addresses);
   settleTwoNode(root);
   setOptions([part('totem')], cluster.totem);
   setQuorumOptions(root, cluster.quorum);

@@ -1,8 +1,9 @@
 import type { Element } from '../../../cib/xml/element.js';
 import { type Section, setValue, valueIn } from '../../../daemon/corosync/document.js';
+import { ensured } from '../../setup/corosync/edit.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
-import { ensured, setOptions } from '../corosync/edit.js';
+import { setOptions } from '../corosync/edit.js';
 import { memberSections, membersOf } from '../corosync/facts.js';
 import { readCorosync } from '../corosync/file.js';
 import { saveCorosync } from '../corosync/save.js';
@@ -71,7 +72,7 @@ interface Mention {
 export async function renameInCib(words: readonly string[], context: PcsContext): Promise<void> {
   const [before, after] = namesIn(words, context);
   const { reports } = context;
-  if (context.isLive) {
+  if (context.isAboutCluster) {
     const names = membersOf(readCorosync(context)).map(({ name }) => name);
     if (!names.includes(after)) {
       reports.objection(`Node '${after}' is not known to corosync, the node name may be incorrect`);

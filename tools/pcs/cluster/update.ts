@@ -1,9 +1,10 @@
 import { randomUUID } from 'node:crypto';
 import type { Section } from '../../../daemon/corosync/document.js';
+import { ensured } from '../../setup/corosync/edit.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
 import { byKeyword, pairs } from '../cli/words.js';
-import { ensured, prune, setOptions } from '../corosync/edit.js';
+import { prune, setOptions } from '../corosync/edit.js';
 import { cryptoOptions, optionOf, transportOf } from '../corosync/facts.js';
 import { editFile, readCorosync } from '../corosync/file.js';
 import { COMPRESSION, CRYPTO, checkGroup, KNET, TOTEM, UDP } from '../corosync/options.js';

@@ -24,7 +24,7 @@ interface Placing {
 async function place(context: PcsContext, target: Target, placings: readonly Placing[]): Promise<void> {
   const workspace = await context.workspace();
   const { reports } = context;
-  if (!context.isLive || context.has('force')) {
+  if (!context.isAboutCluster || context.has('force')) {
     reports.warning('Validation for node existence in the cluster will be skipped');
   } else {
     const nodes = nodeNames(workspace.cib);

@@ -7,28 +7,17 @@ import {
   setValue,
   valuesIn,
 } from '../../../daemon/corosync/document.js';
+import { deleteDevice, ensured, needsTwoNode, replaceDevice, setValues } from '../../setup/corosync/edit.js';
 import { byCharacters } from '../output/text.js';
 import type { Options } from '../validation/checks.js';
-import { deviceModel, memberSections, optionOf } from './facts.js';
+import { deviceModel } from './facts.js';
 
-/**
- * Changes of corosync.conf. Sections of one name may stand there several times, and the last value counts: what
- * is set goes to the last of them, and leaves the others.
- */
-
-/** Sections of a name below another; one is made if there is none. */
-export function ensured(parent: Section, name: string): [Section, ...Section[]] {
-  const found = sectionsIn(parent, name);
-  return (found.length > 0 ? found : [addSection(parent, name)]) as [Section, ...Section[]];
-}
+/** pcs writes options in the order of their names. */
+export const sorted = (options: Options): [string, string][] => [...options].sort(([a], [b]) => byCharacters(a, b));
 
 /** Set options; an empty value removes one. */
-export function setOptions(sections: readonly Section[], options: Options): void {
-  for (const [name, value] of [...options].sort(([a], [b]) => byCharacters(a, b))) {
-    for (const section of sections.slice(0, -1)) setValue(section, name, undefined);
-    setValue(sections.at(-1) as Section, name, value || undefined);
-  }
-}
+export const setOptions = (sections: readonly Section[], options: Options): void =>
+  setValues(sections, sorted(options));
 
 /** Remove sections that say nothing; of a link, its number alone says nothing. */
 export function prune(parent: Section): void {
@@ -43,11 +32,7 @@ export function prune(parent: Section): void {
 
 /** Two nodes keep quorum without one another, unless something else decides who goes on. */
 export function settleTwoNode(root: Section): void {
-  const isAlone =
-    memberSections(root).length === 2 &&
-    optionOf(root, 'quorum', 'auto_tie_breaker') !== '1' &&
-    deviceModel(root) === undefined;
-  if (isAlone) setOptions(ensured(root, 'quorum'), new Map([['two_node', '1']]));
+  if (needsTwoNode(root)) setOptions(ensured(root, 'quorum'), new Map([['two_node', '1']]));
   else for (const quorum of sectionsIn(root, 'quorum')) setValue(quorum, 'two_node', undefined);
 }
 
@@ -71,14 +56,12 @@ export const WITHOUT_DEVICE = ['auto_tie_breaker', 'last_man_standing', 'last_ma
 export function addDevice(root: Section, model: string, options: DeviceOptions): boolean {
   const quorums = ensured(root, 'quorum');
   const stop = quorums.some((quorum) => WITHOUT_DEVICE.some((name) => Number(valuesIn(quorum).get(name) ?? 0) !== 0));
-  removeDevice(root);
   setOptions(quorums, new Map([...WITHOUT_DEVICE, 'allow_downscale', 'two_node'].map((name) => [name, ''])));
   for (const node of sectionsAt(root, ['nodelist', 'node'])) setValue(node, 'quorum_votes', undefined);
-  const device = addSection(quorums.at(-1) as Section, 'device');
-  setOptions([device], options.generic);
-  setValue(device, 'model', model);
-  setOptions([addSection(device, model)], options.model);
-  setOptions([addSection(device, 'heuristics')], options.heuristics);
+  replaceDevice(root, [...sorted(options.generic), ['model', model]], {
+    [model]: sorted(options.model),
+    heuristics: sorted(options.heuristics),
+  });
   settleDevice(root);
   return stop;
 }
@@ -108,9 +91,7 @@ function settleDevice(root: Section): void {
 }
 
 export function removeDevice(root: Section): void {
-  for (const quorum of sectionsIn(root, 'quorum')) {
-    for (const device of sectionsIn(quorum, 'device')) removeSection(quorum, device);
-  }
+  deleteDevice(root);
   settleTwoNode(root);
   prune(root);
 }

@@ -31,7 +31,7 @@ const switching = (name: 'standby' | 'maintenance', on: boolean, help: string): 
     if (words.length > 0 && context.has('all')) {
       throw new CommandLineError('Cannot specify both --all and a list of nodes.');
     }
-    if (words.length === 0 && !context.has('all') && !context.isLive) {
+    if (words.length === 0 && !context.has('all') && !context.isAboutCluster) {
       throw new Refused('Node(s) must be specified if -f is used');
     }
     const wait = prepareWait(context, false);

@@ -1,16 +1,15 @@
 import { isTrue } from '../../../cib/options/boolean.js';
+import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
+import { banLines, lifetimeLines } from '../../resources/locations/text.js';
 import type { PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { prepareWait, rolesAmong, settle } from '../cli/wait.js';
 import { findElement, notOfType, notThere, RESOURCES } from '../editing/elements.js';
 import { valueIn } from '../editing/nvset.js';
-import { runTool } from '../system/tool.js';
 import { containerOf, isClone } from './find.js';
 import { knownNodes } from './remote.js';
-
-/** Resources are moved by constraints on where they run: crm_resource makes and removes them. */
 
 type Action = 'move' | 'ban' | 'clear';
 
@@ -82,41 +81,44 @@ function problemsOf(resource: Element, action: Action, promoted: boolean): strin
 const isPromotable = (clone: Element): boolean =>
   clone.name === 'master' || isTrue(valueIn(clone, 'meta_attributes', 'promotable'));
 
-/** Let crm_resource do it. @returns whether it had something to say @throws Refused if it cannot be done */
+const BAN_WORDING = { creating: 'Warning: Creating location constraint', removed: 'removed' };
+
+/** @throws Refused if it cannot be done */
 async function carryOut(context: PcsContext, action: Action, { id, node, lifetime }: Target): Promise<void> {
-  const args = [
-    ...[`--${action}`, '--resource', id],
-    ...(node === undefined ? [] : ['--node', node]),
-    ...(context.has('promoted') ? ['--promoted'] : []),
-    ...(lifetime ? ['--lifetime', lifetime] : []),
-    ...(context.has('expired') ? ['--expired'] : []),
-  ];
-  const { status, output, complaints } = await runTool(context, 'crm_resource', args);
-  const lines = `${output}\n${complaints}`.split('\n').filter((line) => line.trim() !== '');
-  if (status !== 0) throw new Refused(problemIn(lines, action, id));
-  if (action === 'move' && node !== undefined && lines.length === 0) {
+  const { relocate } = await import('../../resources/locations/relocate.js');
+  const relocation = {
+    action,
+    id,
+    node,
+    lifetime: lifetime || undefined,
+    promoted: context.has('promoted'),
+    expired: context.has('expired'),
+  };
+  const { preference, ban, removed } = await relocate(await context.cib(), relocation, context.world.now()).catch(
+    (error) => refuse(error, action, id),
+  );
+  const lines =
+    action === 'clear'
+      ? removed.map((constraint) => `Removing constraint: ${constraint}`)
+      : [...lifetimeLines(preference), ...banLines(ban, BAN_WORDING)];
+  if (lines.length > 0) context.reports.info(lines.join('\n'));
+  else if (preference) {
     context.reports.warning(
       `A move constraint has been created and the resource '${id}' may or may not move depending on other configuration`,
     );
   }
-  const text = lines.join('\n');
-  if (text === '') return;
-  context.reports.info(
-    text
-      .replaceAll('WARNING: Creating rsc_location constraint', 'Warning: Creating location constraint')
-      .replaceAll(' using the clear option or by editing the CIB with an appropriate tool', ''),
-  );
 }
 
-function problemIn(lines: readonly string[], action: Action, id: string): string {
-  const text = lines.join('\n');
-  const places = /not moved: active in (\d+) locations/.exec(text)?.[1];
-  if (places === '0') return 'You must specify a node when moving/banning a stopped resource';
-  if (places !== undefined) {
-    const verb = action === 'ban' ? 'ban' : 'move';
-    return `more than one instance of resource '${id}' is running, thus the resource cannot be ${verb === 'ban' ? 'banned' : 'moved'}, please specify a node`;
+async function refuse(error: unknown, action: Action, id: string): Promise<never> {
+  const { NodeRequired } = await import('../../resources/locations/plan.js');
+  if (!(error instanceof CibError)) throw error;
+  if (!(error instanceof NodeRequired)) {
+    throw new Refused([`cannot ${action} resource '${id}'`, error.message, ...error.details].join('\n'));
   }
-  return [`cannot ${action} resource '${id}'`, ...lines].join('\n');
+  if (error.activeCount === 0) throw new Refused('You must specify a node when moving/banning a stopped resource');
+  throw new Refused(
+    `more than one instance of resource '${id}' is running, thus the resource cannot be ${action === 'ban' ? 'banned' : 'moved'}, please specify a node`,
+  );
 }
 
 const byConstraint = (action: Action, syntax: string, help: string): PcsCommand => ({

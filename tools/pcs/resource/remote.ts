@@ -31,7 +31,7 @@ export async function knownNodes(context: PcsContext, cib: Element): Promise<Kno
       addresses.add(valueIn(primitive, 'meta_attributes', 'remote-addr') ?? guest);
     }
   }
-  if (context.isLive) {
+  if (context.isAboutCluster) {
     const { membersIn } = await import('../system/corosync.js');
     for (const { name, addresses: own } of membersIn(context)) {
       if (name !== undefined) names.add(name);

@@ -70,12 +70,14 @@ export function checkFencingStays({ reports }: PcsContext, cib: Element, going: 
 async function checkStopped(context: PcsContext, ids: readonly string[]): Promise<void> {
   if (ids.length === 0) return;
   const { reports } = context;
-  if (!context.isLive) {
+  if (!context.isAboutCluster) {
     reports.warning(
       `Not checking if ${plural(ids, 'resource')} ${listed(ids)} ${plural(ids, 'is')} stopped before deletion because the command does not run on a live cluster. Deleting unstopped resources may result in orphaned resources being present in the cluster.`,
     );
     return;
   }
+  // A dry run skips the stop that would precede this.
+  if (!context.isLive && !context.has('no-stop')) return;
   const running = await runningAmong(context, ids);
   if (running.length === 0) return;
   reports.objection(

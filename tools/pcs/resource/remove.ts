@@ -10,7 +10,7 @@ import { removeResources } from './removal.js';
 
 /** `pcs resource remove`: they are stopped first, as nobody would stop what is no longer configured. */
 export async function remove(ids: readonly string[], context: PcsContext): Promise<void> {
-  if (!context.isLive && context.has('no-stop')) {
+  if (!context.isAboutCluster && context.has('no-stop')) {
     throw new CommandLineError("Only one of '--no-stop', '-f' can be used");
   }
   if (ids.length === 0) throw new CommandLineError();
@@ -26,7 +26,7 @@ export async function remove(ids: readonly string[], context: PcsContext): Promi
       `This command cannot remove stonith ${plural(fencing, 'resource')}: ${listed(fencing)}. Use 'pcs stonith remove' instead.`,
     );
   }
-  if (!context.isLive) {
+  if (!context.isAboutCluster) {
     context.reports.warning(
       'Resources are not going to be stopped before deletion because the command does not run on a live cluster',
     );
@@ -34,7 +34,7 @@ export async function remove(ids: readonly string[], context: PcsContext): Promi
     context.reports.deprecation(
       "Using '--force' to skip resource stopping is deprecated and will be removed in a future release. Specify '--future' to switch to the future behavior and use '--no-stop' to skip resource stopping.",
     );
-  } else if (!context.has('no-stop') && !context.has('dry-run')) await stop(context, ids);
+  } else if (!context.has('no-stop') && context.isLive) await stop(context, ids);
   await removeResources(context, ids);
 }
 
@@ -56,5 +56,6 @@ async function stop(context: PcsContext, ids: readonly string[]): Promise<void> 
   await context.commit(workspace);
   await settle(context);
   const left = await runningAmong(context, ids);
-  if (left.length > 0) throw new Refused(`${plural(left, 'Resource')} ${listed(left)} could not be stopped`);
+  if (left.length > 0 && !context.has('force'))
+    throw new Refused(`${plural(left, 'Resource')} ${listed(left)} could not be stopped`);
 }

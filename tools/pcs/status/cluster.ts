@@ -14,8 +14,8 @@ import { warningsOf } from './warnings.js';
 /** `pcs status`: the whole cluster. */
 export async function fullStatus(words: readonly string[], context: PcsContext): Promise<Answer> {
   if (words.length > 0) throw new CommandLineError();
-  const isLive = context.isLive && !context.has('corosync_conf');
-  if (!isLive && context.isLive)
+  const isLive = context.isAboutCluster && !context.has('corosync_conf');
+  if (!isLive && context.isAboutCluster)
     throw new Refused("When '--corosync_conf' is specified, '-f' must be specified as well");
   if (!isLive && !context.has('corosync_conf')) {
     throw new Refused("When '-f' is specified, '--corosync_conf' must be specified as well");
@@ -112,7 +112,7 @@ export async function summary(words: readonly string[], context: PcsContext): Pr
   // The summary ends at the second empty line; the first follows its title.
   const empty = lines.flatMap((line, at) => (line === '' ? [at] : []));
   const shown = lines.slice(0, empty[1]).filter((line) => line !== '');
-  const pcsd = context.isLive && hasConfiguration(context) ? await pcsdStatus(context) : [];
+  const pcsd = context.isAboutCluster && hasConfiguration(context) ? await pcsdStatus(context) : [];
   return { text: () => ['Cluster Status:', ...shown.map((line) => ` ${line}`), ...pcsd] };
 }
 

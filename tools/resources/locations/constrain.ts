@@ -1,8 +1,7 @@
-import { CibError } from '../../../cib/result/error.js';
+import type { Request } from '../../../cib/operations/request.js';
+import { compareSchemas, isKnown } from '../../../cib/schema/versions.js';
 import { Element } from '../../../cib/xml/element.js';
-import type { CibClient } from '../../../daemon/clients/cib/client.js';
-import type { ClusterJob } from '../job.js';
-import { endOf } from './lifetime.js';
+import { xpathLiteral } from '../../../cib/xpath/literal.js';
 
 /** The location constraints by which an administrator moves a resource, or keeps it away. */
 
@@ -30,75 +29,77 @@ export const preferIds = (resource: string): Ids => ({
   lifetime: `cli-prefer-lifetime-end-${resource}`,
 });
 
-type Job = Pick<ClusterJob, 'client' | 'context' | 'report'>;
-
 export interface Preference {
   readonly resource: string;
   readonly node: string;
-  /** ISO 8601 duration. */
-  readonly lifetime: string | undefined;
+  /** The date at which the constraint expires. */
+  readonly until: string | undefined;
   /** Only the promoted role is meant. */
   readonly promoted: boolean;
 }
 
-/** Have a resource on a node. */
-export const prefer = (job: Job, options: Preference): Promise<void> =>
-  whateverRole(options, async (role) => {
-    const until = endOf(options.lifetime, job);
-    await constrain(job.client, options, preferIds(options.resource), { role, until, score: 'INFINITY' });
-  });
+export const preferRequests = (cib: Element, preference: Preference): Request[] => [
+  change('modify', constraintFor(cib, preference, preferIds(preference.resource), 'INFINITY')),
+];
 
-/** Keep a resource away from a node. */
-export const ban = (job: Job, options: Preference): Promise<void> =>
-  whateverRole(options, async (role) => {
-    const { resource, node, promoted } = options;
-    const until = endOf(options.lifetime, job);
-    const ids = banIds(resource, node);
-    const { report } = job;
-    const what = promoted ? 'being promoted' : 'running';
-    report.note(
-      `WARNING: Creating rsc_location constraint '${ids.constraint}' with a score of -INFINITY for resource ${resource} on ${node}.`,
-    );
-    report.note(
-      `\tThis will prevent ${resource} from ${what} on ${node} until the constraint is removed using the clear option or by editing the CIB with an appropriate tool.`,
-    );
-    report.note(`\tThis will be the case even if ${node} is the last node in the cluster`);
-    await constrain(job.client, options, ids, { role, until, score: '-INFINITY' });
-  });
-
-/** Older schemas know the promoted role by another name. */
-async function whateverRole({ promoted }: Preference, make: (role: string) => Promise<void>): Promise<void> {
-  if (!promoted) return make('Started');
-  try {
-    await make('Promoted');
-  } catch (error) {
-    if (!(error instanceof CibError)) throw error;
-    try {
-      await make('Master');
-    } catch (again) {
-      throw again instanceof CibError ? error : again;
-    }
-  }
+export function banRequests(cib: Element, ban: Preference): Request[] {
+  const constraint = constraintFor(cib, ban, banIds(ban.resource, ban.node), '-INFINITY');
+  const exists = locationsIn(cib).some(({ id }) => id === constraint.id);
+  // Merged into an older ban, a rule would end up beside a node and a score, which the schema forbids.
+  return [exists ? { operation: 'replace', section: 'constraints', input: constraint } : change('modify', constraint)];
 }
 
-interface Terms {
-  readonly role: string;
-  readonly score: string;
-  /** Date at which it ends. */
-  readonly until: string | undefined;
+/**
+ * Remove a move to any of the nodes, and the bans from them.
+ * @param options with `force`, a move is removed whichever node it names
+ */
+export function clearRequests(
+  resource: string,
+  nodes: readonly string[],
+  { force = false, keepBans = false } = {},
+): Request[] {
+  const { constraint, rule } = preferIds(resource);
+  return nodes.flatMap((node): Request[] => {
+    const expression = `expression[@attribute='#uname' and @value=${xpathLiteral(node)}]`;
+    const xpath = `/cib/configuration/constraints/rsc_location[@id=${xpathLiteral(constraint)}][rule[@id=${xpathLiteral(rule)}]/${expression}]`;
+    const preference = new Element('rsc_location', force ? { id: constraint } : { id: constraint, node });
+    const bans = keepBans ? [] : [new Element('rsc_location', { id: banIds(resource, node).constraint })];
+    return [{ operation: 'delete', xpath }, change('delete', ...bans, preference)];
+  });
 }
 
-async function constrain(
-  client: CibClient,
-  options: Preference,
+export const change = (operation: 'modify' | 'delete', ...constraints: readonly Element[]): Request => ({
+  operation,
+  section: 'constraints',
+  input: new Element('constraints', {}, constraints),
+});
+
+export const locationsIn = (cib: Element): Element[] =>
+  cib.child('configuration')?.child('constraints')?.elements('rsc_location') ?? [];
+
+export function removedConstraints(before: Element, after: Element): string[] {
+  const kept = new Set(locationsIn(after).map(({ id }) => id));
+  return locationsIn(before)
+    .flatMap(({ id }) => (id === undefined || kept.has(id) ? [] : id))
+    .sort();
+}
+
+function constraintFor(
+  cib: Element,
+  { resource, node, until, promoted }: Preference,
   ids: Ids,
-  { role, score, until }: Terms,
-): Promise<void> {
-  const constraint = new Element('rsc_location', { id: ids.constraint, rsc: options.resource, role });
-  if (until === undefined) constraint.set('node', options.node).set('score', score);
-  else constraint.append(rule(ids, options.node, until, score));
-  const input = new Element('constraints', {}, [constraint]);
-  await client.call({ operation: 'modify', section: 'constraints', input });
+  score: string,
+): Element {
+  const schema = cib.get('validate-with');
+  const promotedRole = isKnown(schema) && compareSchemas(schema, 'pacemaker-3.7') < 0 ? 'Master' : 'Promoted';
+  const constraint = new Element('rsc_location', {
+    id: ids.constraint,
+    rsc: resource,
+    role: promoted ? promotedRole : 'Started',
+  });
+  if (until === undefined) constraint.set('node', node).set('score', score);
+  else constraint.append(rule(ids, node, until, score));
+  return constraint;
 }
 
 function rule(ids: Ids, node: string, until: string, score: string): Element {

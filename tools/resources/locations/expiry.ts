@@ -1,21 +1,26 @@
+import type { Request } from '../../../cib/operations/request.js';
 import { CibError } from '../../../cib/result/error.js';
 import { compare } from '../../../cib/time/arithmetic.js';
 import { localTime } from '../../../cib/time/local.js';
 import { parseDate } from '../../../cib/time/parse.js';
 import { Element } from '../../../cib/xml/element.js';
-import type { ClusterJob } from '../job.js';
-import type { Request } from '../request.js';
+import { change, locationsIn } from './constrain.js';
 
-/** Remove the moves and bans whose time is over: of the resource, node and role of the request, if any. */
-export async function clearExpired({ cluster, client, request, context, node }: ClusterJob): Promise<void> {
-  const now = localTime(context.now());
-  for (const constraint of cluster.cib.walk()) {
-    if (constraint.name !== 'rsc_location' || !isMeant(constraint, request, node?.name)) continue;
-    const end = endIn(constraint);
-    if (end === undefined || !isPast(end)) continue;
-    const input = new Element('constraints', {}, [new Element('rsc_location', { id: constraint.id ?? '' })]);
-    await client.call({ operation: 'delete', section: 'constraints', input });
-  }
+interface Filter {
+  readonly resource: string | undefined;
+  readonly node: string | undefined;
+  readonly promoted: boolean;
+}
+
+/** Remove the moves and bans that have expired. */
+export function expiryRequests(cib: Element, filter: Filter, date: Date): Request[] {
+  const now = localTime(date);
+  return locationsIn(cib).flatMap((constraint) => {
+    const end = isMeant(constraint, filter) ? endIn(constraint) : undefined;
+    return end !== undefined && isPast(end)
+      ? change('delete', new Element('rsc_location', { id: constraint.id ?? '' }))
+      : [];
+  });
 
   function isPast(end: string): boolean {
     try {
@@ -27,7 +32,7 @@ export async function clearExpired({ cluster, client, request, context, node }: 
   }
 }
 
-function isMeant(constraint: Element, { resource, promoted }: Request, node: string | undefined): boolean {
+function isMeant(constraint: Element, { resource, node, promoted }: Filter): boolean {
   if (resource !== undefined && constraint.get('rsc') !== resource) return false;
   if (promoted && !/^(?:Promoted|Master)$/.test(constraint.get('role') ?? '')) return false;
   return node === undefined || constraint.get('node') === node || namesNode(constraint, node);

@@ -13,8 +13,9 @@ import { deleteAttribute } from '../attributes/delete.js';
 import { search } from '../attributes/search.js';
 import { setAttribute } from '../attributes/set.js';
 import { type ResourceJob, readInput, readState } from '../job.js';
-import { clear } from '../locations/clear.js';
-import { ban } from '../locations/constrain.js';
+import { sendAll } from '../locations/commands.js';
+import { banRequests, clearRequests } from '../locations/constrain.js';
+import { endOf } from '../locations/lifetime.js';
 import { Fault } from '../report.js';
 import { isRunningOn } from '../why/why.js';
 import { activeOn, patienceFor, toSeconds, without } from './active.js';
@@ -136,7 +137,8 @@ class Restarter {
       if (this.byBan) {
         report.hush();
         const { lifetime, promoted } = request;
-        await ban(job, { resource: name, node: host ?? '', lifetime, promoted });
+        const until = endOf(lifetime, job.context.now());
+        await sendAll(job.client, banRequests(job.cib, { resource: name, node: host ?? '', until, promoted }));
       } else {
         const found = await search(job, name, { name: TARGET_ROLE });
         if (found.length === 1) this.formerRole = found[0]?.get('value');
@@ -164,7 +166,7 @@ class Restarter {
   /** Take back what keeps it stopped. */
   private release(): Promise<unknown> {
     const { client, request } = this.job;
-    if (this.byBan) return clear(client, this.name, [this.host ?? ''], { force: request.force });
+    if (this.byBan) return sendAll(client, clearRequests(this.name, [this.host ?? ''], { force: request.force }));
     if (this.formerRole !== undefined) return this.setRole(this.formerRole);
     return deleteAttribute(this.roleJob, this.resource);
   }

@@ -1,9 +1,10 @@
 import { CibError } from '../../../cib/result/error.js';
 import { parseDocument, type Section, valueIn, valuesAt } from '../../../daemon/corosync/document.js';
 import { isActive } from '../../../daemon/host/processes/services.js';
+import { hasDevice, nodeSections } from '../corosync/edit.js';
 import { configurationFile, readConfiguration, writeConfiguration } from '../corosync/file.js';
 import { linksOf } from '../corosync/links.js';
-import { addNode, hasDevice, labelsOf, nodeNamed, nodeSections } from '../corosync/nodes.js';
+import { addNode, labelsOf, nodeNamed } from '../corosync/nodes.js';
 import { reload } from '../corosync/reload.js';
 import { checkRunning, forgetCib, openFirewall, startCluster, waitForCluster } from './cluster.js';
 import { arrangeLogins, COROSYNC_KEY, REMOTE_KEY } from './keys.js';

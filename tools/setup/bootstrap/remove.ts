@@ -1,6 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
 import { isActive } from '../../../daemon/host/processes/services.js';
-import { deleteNode } from '../../configuration/workspace/nodes.js';
+import { deleteNode } from '../../configuration/workspace/change.js';
 import { readConfiguration, writeConfiguration } from '../corosync/file.js';
 import { nodeNamed, removeNode } from '../corosync/nodes.js';
 import { reload } from '../corosync/reload.js';

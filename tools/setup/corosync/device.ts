@@ -1,4 +1,5 @@
-import { addSection, removeSection, type Section, sectionsIn, setValue } from '../../../daemon/corosync/document.js';
+import type { Section } from '../../../daemon/corosync/document.js';
+import { deleteDevice, replaceDevice } from './edit.js';
 import { settleVotes } from './nodes.js';
 
 /** A device outside the cluster that votes with its nodes. */
@@ -15,27 +16,15 @@ export interface Device {
 
 /** Let a device vote, in the place of one that may be there. */
 export function setDevice(root: Section, { host, port, algorithm, tieBreaker, tls, heuristics }: Device): void {
-  removeDevice(root);
-  const quorum = sectionsIn(root, 'quorum')[0] ?? addSection(root, 'quorum');
-  const device = addSection(quorum, 'device');
-  setValue(device, 'model', 'net');
-  setValue(device, 'votes', '1');
-  const net = addSection(device, 'net');
-  setValue(net, 'tls', tls);
-  setValue(net, 'host', host);
-  setValue(net, 'port', port);
-  setValue(net, 'algorithm', algorithm);
-  setValue(net, 'tie_breaker', tieBreaker);
-  if (heuristics) {
-    const section = addSection(device, 'heuristics');
-    setValue(section, 'mode', heuristics.mode);
-    for (const [at, line] of heuristics.commands.entries()) setValue(section, `exec_script${at + 1}`, line);
-  }
+  const scripts = heuristics?.commands.map((line, at) => [`exec_script${at + 1}`, line] as const) ?? [];
+  replaceDevice(root, Object.entries({ model: 'net', votes: '1' }), {
+    net: Object.entries({ tls, host, port, algorithm, tie_breaker: tieBreaker }),
+    ...(heuristics && { heuristics: [['mode', heuristics.mode], ...scripts] }),
+  });
   settleVotes(root);
 }
 
 export function removeDevice(root: Section): void {
-  for (const quorum of sectionsIn(root, 'quorum'))
-    for (const device of sectionsIn(quorum, 'device')) removeSection(quorum, device);
+  deleteDevice(root);
   settleVotes(root);
 }

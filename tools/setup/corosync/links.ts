@@ -1,14 +1,7 @@
 import { isIP } from 'node:net';
 import { CibError } from '../../../cib/result/error.js';
-import {
-  addSection,
-  removeSection,
-  type Section,
-  sectionsAt,
-  sectionsIn,
-  setValue,
-  valueIn,
-} from '../../../daemon/corosync/document.js';
+import { type Section, sectionsAt, setValue, valueIn } from '../../../daemon/corosync/document.js';
+import { addressKey, deleteLink, interfacesOf, nodeSections, setLinkOptions } from './edit.js';
 
 /** Links of the knet transport: each an address of every node, and options. */
 export interface Link {
@@ -35,15 +28,13 @@ const OPTIONS = [
 
 const invalid = (message: string): CibError => new CibError('EINVAL', message);
 
-const nodesOf = (root: Section): Section[] => sectionsAt(root, ['nodelist', 'node']);
 const nameOf = (node: Section): string => valueIn(node, 'name') ?? valueIn(node, 'nodeid') ?? '';
-const addressKey = (number: number): string => `ring${number}_addr`;
 
 /** @throws CibError `EINVAL` if the transport is another */
 export function linksOf(root: Section): Link[] {
   const transport = sectionsAt(root, ['totem']).map((totem) => valueIn(totem, 'transport'))[0] ?? 'knet';
   if (transport !== 'knet') throw invalid('Corosync is not using knet transport');
-  const nodes = nodesOf(root);
+  const nodes = nodeSections(root);
   const links: Link[] = [];
   for (let number = 0; number < MOST; number++) {
     if (valueIn(nodes[0] ?? root, addressKey(number)) === undefined) continue;
@@ -57,11 +48,8 @@ export function linksOf(root: Section): Link[] {
   return links;
 }
 
-const interfaceOf = (root: Section, number: number): Section | undefined =>
-  sectionsAt(root, ['totem', 'interface']).find((section) => Number(valueIn(section, 'linknumber') ?? -1) === number);
-
 function optionsOf(root: Section, number: number): Record<string, string> {
-  const section = interfaceOf(root, number);
+  const section = interfacesOf(root, number).at(-1);
   const options: Record<string, string> = {};
   for (const name of section ? OPTIONS : []) {
     const value = valueIn(section as Section, name);
@@ -84,7 +72,7 @@ export function addLink(root: Section, addresses: Addresses, options: LinkOption
   if (number === undefined) {
     throw invalid(`Cannot add a new link. The maximum number of links supported is ${MOST}.`);
   }
-  const missing = nodesOf(root)
+  const missing = nodeSections(root)
     .map(nameOf)
     .filter((name) => !(name in addresses));
   if (missing.length > 0) {
@@ -104,12 +92,11 @@ export function removeLink(root: Section, number: number): void {
   const links = linksOf(root);
   if (!links.some((link) => link.number === number)) throw invalid(`Link ${number} does not exist.`);
   if (links.length < 2) throw invalid('Cannot remove the last link.');
-  for (const node of nodesOf(root)) setValue(node, addressKey(number), undefined);
-  dropInterface(root, number);
+  deleteLink(root, number);
 }
 
 function setAddresses(root: Section, number: number, addresses: Addresses): void {
-  const nodes = nodesOf(root);
+  const nodes = nodeSections(root);
   const used = new Map(
     linksOf(root).flatMap((link) => link.nodes.map(({ name, address }) => [address, name] as const)),
   );
@@ -131,18 +118,5 @@ function setOptions(root: Section, number: number, options: LinkOptions): void {
     if (OPTIONS.includes(name)) continue;
     throw invalid(`Updating option "${name}" is not supported. Updatable options: ${OPTIONS.join(', ')}`);
   }
-  if (Object.keys(options).length === 0) return;
-  const totem = sectionsIn(root, 'totem')[0] ?? addSection(root, 'totem');
-  let section = interfaceOf(root, number);
-  if (!section) {
-    section = addSection(totem, 'interface');
-    setValue(section, 'linknumber', String(number));
-  }
-  for (const [name, value] of Object.entries(options)) setValue(section, name, value || undefined);
-  if (section.entries.filter(({ kind }) => kind === 'pair').length < 2) dropInterface(root, number);
-}
-
-function dropInterface(root: Section, number: number): void {
-  const section = interfaceOf(root, number);
-  for (const totem of sectionsIn(root, 'totem')) if (section) removeSection(totem, section);
+  setLinkOptions(root, number, Object.entries(options));
 }

@@ -412,3 +412,22 @@ t.test('what does not exist', (t) => {
   t.throws(() => why({ resources: primitive('x') }, 'x', 'n9'), { code: 'ENXIO', message: 'there is no node n9' });
   t.end();
 });
+
+t.test('the chain of dependencies reaches the promotion score', async (t) => {
+  const situation = (score: string): Situation => ({
+    resources: `<group id="web">${primitive('address')}${primitive('website')}</group><clone id="dbs">${primitive('db')}${meta('dbs', { promotable: 'true' })}</clone>`,
+    constraints: `<rsc_colocation id="with-db" rsc="web" with-rsc="dbs" with-rsc-role="Promoted" score="INFINITY"/><rsc_location id="best" rsc="dbs" role="Promoted" node="n2" score="${score}"/>`,
+  });
+  const text = (score: string): string => explanationText(why(situation(score), 'website'));
+  t.match(
+    text('50'),
+    /website must run with address \(group web\).*promoted instance of dbs \(colocation with-db\)\n +dbs is promoted on n2.*n2: .*best: 50/s,
+  );
+  t.match(text('-50'), /address is placed on no node.*dbs is promoted on no node/s);
+});
+
+t.test('the chain follows an ordering that blocks', async (t) => {
+  const bans = ['n1', 'n2', 'n3'].map((node) => location(`not-${node}`, 'x', node, '-INFINITY')).join('');
+  const { chain } = why({ resources: primitive('x') + primitive('y'), constraints: order('o', 'x', 'y') + bans }, 'y');
+  t.match(chain, [{ other: 'x', reasons: ['x is placed on no node', /not-n1/] }]);
+});

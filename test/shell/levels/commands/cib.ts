@@ -37,6 +37,7 @@ export const CIB_ROWS: LevelRows = {
       { run: ['cib new test empty', 'cib rebase'], fails: true, prints: /has no base/ },
     ],
     confirm: [{ run: 'cib confirm', fails: true, prints: 'ERROR: cib.confirm: this needs a running cluster\n' }],
+    dismiss: [{ run: 'cib dismiss all', fails: true, prints: /only the CIB of a running cluster has a history/ }],
     diff: [
       {
         run: ['cib new test', 'configure property batch-limit=7', 'cib diff'],

@@ -107,6 +107,12 @@ export const CONFIGURE_ROWS: LevelRows = {
       },
       { run: 'configure delete nope', fails: true, prints: 'ERROR: object nope does not exist\n' },
     ],
+    xpath: [
+      { run: "configure xpath show //op[@name='monitor']/@timeout", prints: /@timeout\n20s\n1 match\n$/ },
+      { run: 'configure xpath show //nope', fails: true, prints: /nothing matches/ },
+    ],
+    undo: [{ run: 'configure undo', fails: true, prints: /no staged edit to undo/ }],
+    redo: [{ run: 'configure redo', fails: true, prints: /no staged edit to redo/ }],
     rename: [
       {
         run: 'configure rename vip address',

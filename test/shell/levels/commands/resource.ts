@@ -142,7 +142,7 @@ export const RESOURCE_ROWS: LevelRows = {
         run: 'resource ban g',
         fails: true,
         prints:
-          "crm_resource: Resource 'g' not moved: active in 0 locations.\nTo prevent 'g' from running on a specific location, specify a node.\n",
+          "ERROR: resource.ban: Resource 'g' not moved: active in 0 locations.\nERROR: To prevent 'g' from running on a specific location, specify a node.\n",
       },
     ],
     clear: [

@@ -1,0 +1,180 @@
+import { CibError } from '../../../cib/result/error.js';
+import { Comment, Element, type Node } from '../../../cib/xml/element.js';
+import { parseXml } from '../../../cib/xml/parse.js';
+import { pathOf } from '../../../cib/xml/path.js';
+import { serializePretty } from '../../../cib/xml/serialize.js';
+import { tokenize } from '../../../cib/xpath/diagnose.js';
+import { isPlain, loadEngine } from '../../../cib/xpath/select.js';
+import { HIDDEN } from '../../../tools/configuration/workspace/hidden.js';
+import type { Workspace } from '../../../tools/configuration/workspace/workspace.js';
+import {
+  checkEditable,
+  deleteByXpath,
+  matchesOf,
+  outermostMatches,
+  ownerOf,
+  replaceByXpath,
+  setByXpath,
+  type XpathMatch,
+} from '../../../tools/configuration/workspace/xpath.js';
+import { list, maybe, number, object, oneOf, text } from '../../answer/shape.js';
+import { attributeNamesAt, completeXpath } from '../../complete/xpath.js';
+import { choice, type Grammar, word } from '../../grammar/argument.js';
+import type { Expectation } from '../../grammar/expectation.js';
+import { scanWords, type Word } from '../../grammar/words.js';
+import { command } from '../../level.js';
+import type { Session } from '../../session.js';
+import { hide } from '../description.js';
+import { secretNames } from '../secrets.js';
+
+const ACTIONS = ['show', 'set', 'delete', 'edit'] as const;
+
+interface XpathRequest {
+  readonly action: (typeof ACTIONS)[number];
+  readonly expression: string;
+  readonly attributes: ReadonlyMap<string, string>;
+}
+
+interface XpathResult {
+  readonly action: XpathRequest['action'];
+  readonly count: number;
+  readonly matches: readonly { readonly path: string; readonly text?: string }[];
+}
+
+const EXPRESSION: Expectation = {
+  title: '<xpath>',
+  find: async ({ session: { openWorkspace } }, partial) =>
+    openWorkspace ? completeXpath(openWorkspace.cib, partial) : [],
+};
+
+const assignmentFor = (expression: string): Expectation => ({
+  title: '<name>=<value>',
+  async find({ session: { openWorkspace } }) {
+    const names = openWorkspace ? await attributeNamesAt(openWorkspace.cib, expression) : [];
+    return names.map((name) => ({ text: `${name}=`, open: true }));
+  },
+});
+
+const GRAMMAR: Grammar<XpathRequest> = {
+  usage: '{show|delete|edit} <xpath> | set <xpath> <name>=<value> ...',
+  read(reader, session) {
+    const action = choice(...ACTIONS).read(reader, session);
+    const expression = word(EXPRESSION).read(reader, session);
+    const attributes = new Map<string, string>();
+    if (action !== 'set') return { action, expression, attributes };
+    const assignment = assignmentFor(expression);
+    do {
+      const [, name = '', value = ''] = reader.need(/([A-Za-z_][\w.-]*)=(.*)/s, 'Expected <name>=<value>', assignment);
+      if (value === HIDDEN) reader.fail('Expected the real value, not its placeholder', reader.at - 1);
+      attributes.set(name, value);
+    } while (!reader.done);
+    reader.expect(assignment);
+    return { action, expression, attributes };
+  },
+};
+
+/** An unquoted expression keeps its quotes, and ends at a space outside brackets that is not next to a `|`. */
+function splitArguments(words: readonly Word[], line: string): readonly Word[] {
+  const [action, first] = words;
+  if (!action || !first || /['"]/.test(line.charAt(first.start))) return words;
+  const { start } = first;
+  let [end, previous] = [start, ''];
+  // The extra token tells whether trailing spaces are still inside a bracket.
+  for (const { text, offset, depth } of tokenize(`${line.slice(start)}#`)) {
+    if (start + offset > end && depth <= 0 && text !== '|' && previous !== '|') break;
+    [end, previous] = [Math.min(line.length, start + offset + text.length), text];
+  }
+  const expression = line.slice(start, end).replace(/('[^']*'|"[^"]*")|\s/g, (_, literal) => literal ?? ' ');
+  return [action, { text: expression, start, end }, ...scanWords(' '.repeat(end) + line.slice(end))];
+}
+
+export const XPATH = command({
+  name: 'xpath',
+  summary: 'Show or edit the parts of the configuration that an XPath expression selects',
+  help: '`show` prints the matches. `set` sets XML attributes on every matching element. `delete` removes matching attributes, or matching elements with their contents and whatever refers to them. `edit` opens the matches in an editor. Changes are staged like any other edit. An expression that matches nothing is an error. The status section is not searched.',
+  examples: [
+    "xpath show //primitive[@type='IPaddr2']/@id",
+    "xpath set //op[@name='monitor'] timeout=60s",
+    "xpath delete //rsc_location[starts-with(@id, 'cli-')]",
+    'xpath edit //op',
+  ],
+  grammar: GRAMMAR,
+  split: splitArguments,
+  async run(request, session) {
+    const { action, expression } = request;
+    if (!isPlain(expression)) await loadEngine();
+    const workspace = await session.workspace();
+    const found = matchesOf(workspace.cib, expression);
+    const secret = await secretNames(session);
+    const matches = found.map((match) => ({
+      path: pathTo(match),
+      ...(action === 'show' && { text: shown(match, secret) }),
+    }));
+    if (action !== 'show') {
+      checkEditable(found);
+      await change(session, workspace, request);
+    }
+    return { value: { action, count: matches.length, matches } };
+  },
+  output: object({
+    action: oneOf(ACTIONS),
+    count: number('Number of matches'),
+    matches: list(
+      'match',
+      object({ path: text(), text: maybe(text('show: the XML of an element, or the value of an attribute')) }),
+    ),
+  }),
+  render: {
+    text: ({ matches, count }: XpathResult, { console }) => {
+      const blocks = matches.flatMap(({ path, text }) =>
+        text === undefined ? [] : `${console.paint.id(`# ${path}`)}\n${text}\n`,
+      );
+      return `${blocks.join('')}${count} ${count === 1 ? 'match' : 'matches'}\n`;
+    },
+  },
+});
+
+function pathTo(match: XpathMatch): string {
+  if (match.kind === 'element') return pathOf(match);
+  return `${pathOf(ownerOf(match))}/${match.kind === 'attribute' ? `@${match.name}` : `${match.kind}()`}`;
+}
+
+function shown(match: XpathMatch, secret: RegExp | undefined): string {
+  if (match.kind === 'comment' || match.kind === 'text') return match.text;
+  const copy = match.kind === 'element' ? match.clone() : match.element.cloneShallow();
+  if (secret) hide(copy, secret);
+  return match.kind === 'element' ? serializePretty(copy).trimEnd() : (copy.get(match.name) ?? '');
+}
+
+async function change(
+  session: Session,
+  workspace: Workspace,
+  { action, expression, attributes }: XpathRequest,
+): Promise<void> {
+  if (action === 'set') return setByXpath(workspace, expression, attributes);
+  if (action === 'edit') return edit(session, workspace, expression);
+  for (const { name, id } of deleteByXpath(workspace, expression)) session.say('info', `hanging ${name}:${id} deleted`);
+}
+
+async function edit(session: Session, workspace: Workspace, expression: string): Promise<void> {
+  const { editText } = await import('../../terminal/edit.js');
+  const slots = outermostMatches(workspace.cib, expression).map(
+    (element) => new Element('match', { path: pathOf(element) }, [element.clone()]),
+  );
+  const note = new Comment(' Edit inside each match element. Leave one empty to delete its content. ');
+  const replacementsIn = (text: string): Node[][] => {
+    const edited = parseXml(text).elements();
+    if (edited.length !== slots.length || edited.some((slot, at) => slot.get('path') !== slots[at]?.get('path'))) {
+      throw new CibError('EINVAL', `expected the ${slots.length} <match> elements in their original order`);
+    }
+    return edited.map(({ children }) => children);
+  };
+  const text = await editText(
+    session,
+    serializePretty(new Element('matches', {}, [note, ...slots])),
+    'xpath.xml',
+    replacementsIn,
+  );
+  if (text === undefined) throw new CibError('ECANCELED', 'edit cancelled; nothing was changed');
+  replaceByXpath(workspace, expression, replacementsIn(text));
+}

@@ -1,0 +1,52 @@
+/** Attributes in the configuration that the cluster and its agents write, and that `apply` therefore keeps. */
+import { CLUSTER_OPTIONS } from '../../cib/options/cluster.js';
+import type { Element } from '../../cib/xml/element.js';
+
+const CLUSTER_STATE = new Set([
+  ...CLUSTER_OPTIONS.options.filter(({ generated }) => generated).map(({ name }) => name),
+  'dc-version',
+  'cluster-infrastructure',
+  'cluster-name',
+  'have-watchdog',
+  'last-lrm-refresh',
+]);
+
+/** Promotion scores, and the replication state of the PostgreSQL, MySQL, Redis, OVN, RabbitMQ and SAP HANA agents. */
+const AGENT_STATE = /^(master-|hana_|lpa_|rmq-node-attr-)|(-data-status|_REPL_INFO)$/;
+
+const OPTIONS = new Set(CLUSTER_OPTIONS.options.flatMap(({ name, alias }) => [name, alias ?? name]));
+
+const nameOf = (pair: Element): string => pair.get('name') ?? '';
+
+/** The cluster's value wins even over a file that has one, which is a stale export. */
+const isState = (pair: Element): boolean => CLUSTER_STATE.has(nameOf(pair)) || AGENT_STATE.test(nameOf(pair));
+
+/** Also kept unless the file sets it: what any other agent may have written with crm_attribute, judged by its place. */
+function isMaintained(pair: Element): boolean {
+  const set = pair.parent as Element;
+  if (isState(pair)) return true;
+  if (set.name === 'cluster_property_set') return set.id !== 'cib-bootstrap-options' && !OPTIONS.has(nameOf(pair));
+  return pair.id?.startsWith('nodes-') === true && !['standby', 'maintenance'].includes(nameOf(pair));
+}
+
+const pairsIn = (object: Element): Element[] => [...object.walk()].filter(({ name }) => name === 'nvpair');
+
+export const hasMaintained = (object: Element): boolean => pairsIn(object).some(isMaintained);
+
+/** Carry the maintained attributes of a node or a property set over to its new version. */
+export function keepMaintained(current: Element, wanted: Element): void {
+  const isSame = (a: Element, b: Element): boolean => nameOf(a) === nameOf(b) && a.parent?.name === b.parent?.name;
+  const [present, declared] = [pairsIn(current), pairsIn(wanted)];
+  for (const pair of declared.filter(isState)) {
+    const values = present.filter((other) => isSame(pair, other)).map((other) => other.get('value'));
+    if (values.includes(pair.get('value'))) continue;
+    if (values[0] !== undefined) pair.set('value', values[0]);
+    else if (AGENT_STATE.test(nameOf(pair))) pair.remove();
+  }
+  for (const pair of present.filter(isMaintained)) {
+    if (declared.some((other) => isSame(pair, other))) continue;
+    const set = pair.parent as Element;
+    const target = set === current ? wanted : (wanted.child(set.name, set.id) ?? wanted.append(set.cloneShallow()));
+    target.append(pair.clone());
+  }
+}

@@ -1,0 +1,69 @@
+import t from 'tap';
+import { CibError } from '../../../cib/result/error.js';
+import { complete } from '../../../shell/complete/complete.js';
+import { SyntaxFault } from '../../../shell/grammar/fault.js';
+import { Reader } from '../../../shell/grammar/reader.js';
+import { plainWords } from '../../../shell/grammar/words.js';
+import { type Command, isLevel } from '../../../shell/level.js';
+import { ROOT } from '../harness.js';
+import { clusterBench, installAgent } from '../levels/cluster.js';
+
+const directory = t.testdir();
+installAgent(directory);
+const { session } = clusterBench(directory);
+
+async function offered(line: string): Promise<string[]> {
+  const { candidates } = await complete(session, `${line} `);
+  return candidates.filter(({ open }) => !open).map(({ text }) => text);
+}
+
+t.test('every offered ending of these commands runs', async (t) => {
+  const lines = [
+    'resource move vip',
+    'resource ban vip',
+    'resource maintenance vip',
+    'resource cleanup',
+    'resource refresh',
+  ];
+  for (const line of lines) {
+    for (const word of await offered(line)) {
+      const { run, output } = clusterBench(directory);
+      const ok = await run(`${line} ${word}`);
+      const text = output();
+      t.ok(ok || text.includes('already runs on'), `${line} ${word}: ${text}`);
+      if (!/^resource (cleanup|refresh)$/.test(line) || word === 'vip') lines.push(`${line} ${word}`);
+    }
+  }
+  t.ok(lines.includes('resource move vip beta forever'));
+});
+
+/** The grammar rejects the last word itself, rather than asking for more. */
+function rejects({ grammar }: Command, words: readonly string[]): boolean {
+  const reader = new Reader(plainWords(words));
+  reader.any({ title: 'command' });
+  try {
+    grammar.read(reader, session);
+    reader.finish();
+    return false;
+  } catch (error) {
+    if (!(error instanceof CibError)) throw error;
+    return error instanceof SyntaxFault && error.at === words.length - 1 && reader.expected.length === 0;
+  }
+}
+
+t.test('no grammar rejects a word that it offers', async (t) => {
+  const rejected: string[] = [];
+  const explore = async (level: string, command: Command, words: readonly string[]): Promise<void> => {
+    const next = await offered(`${level} ${words.join(' ')}`);
+    for (const word of next) if (rejects(command, [...words, word])) rejected.push([level, ...words, word].join(' '));
+    if (words.length > 3) return;
+    for (const word of new Set([...next.slice(0, 1), ...next.slice(-1)]))
+      await explore(level, command, [...words, word]);
+  };
+  for (const level of ROOT.entries.filter(isLevel)) {
+    for (const entry of (await level.load()).entries) {
+      if (!isLevel(entry) && !entry.explains) await explore(level.name, entry, [entry.name]);
+    }
+  }
+  t.same(rejected, []);
+});

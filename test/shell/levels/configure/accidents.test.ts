@@ -1,0 +1,95 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import t, { type Test } from 'tap';
+import { type BenchOptions, bench, SMALL } from '../../harness.js';
+
+function session(t: Test, options?: BenchOptions) {
+  const directory = t.testdir();
+  const on = bench(directory, options);
+  const feed = (verb: string, text: string): Promise<boolean> => {
+    writeFileSync(join(directory, 'input'), text);
+    return on.run(`configure ${verb} ${join(directory, 'input')}`);
+  };
+  const show = async (): Promise<string> => {
+    on.output();
+    await on.run('configure show');
+    return on.output();
+  };
+  return { ...on, feed, show };
+}
+
+t.test('input without statements deletes nothing', async (t) => {
+  const { feed, run, output, saved } = session(t);
+  for (const verb of ['apply', 'load replace', 'load push']) {
+    for (const text of ['', '\ufeff\r\n', '# exported today\n']) {
+      t.notOk(await feed(verb, text));
+      t.match(output(), 'has no statements');
+    }
+  }
+  t.notOk(await feed('load xml replace', '<cib><configuration/></cib>'));
+  t.notOk(await run('configure filter true'));
+  t.equal(saved(), SMALL);
+});
+
+t.test('unless that is forced', async (t) => {
+  const { feed, saved } = session(t, { options: { force: true } });
+  t.ok(await feed('apply', ''));
+  t.notMatch(saved(), 'primitive');
+});
+
+t.test('apply keeps what the cluster and its agents maintain', async (t) => {
+  const { feed, run, show, output } = session(t);
+  await run(
+    'configure property dc-version=1 cluster-name=one',
+    'node attribute alpha set pgsql-data-status LATEST',
+    'node attribute beta set master-db 5',
+  );
+  const exported = await show();
+  await run(
+    'configure property dc-version=2 cluster-name=two',
+    'configure property mysql_replication: db_REPL_INFO=alpha',
+    'node attribute alpha set pgsql-data-status DISCONNECT',
+    'node attribute beta set own-agent-state 7',
+    'node attribute beta delete master-db',
+  );
+  const current = await show();
+  t.ok(await feed('apply', exported));
+  t.equal(output(), 'Nothing to change.\n');
+  t.equal(await show(), current);
+  t.ok(await feed('apply', 'node 1: alpha\nnode 2: beta\n'), output());
+  t.match(await show(), /DISCONNECT.*own-agent-state=7.*options: \\\n\tdc-version=2.*cluster-name=two.*db_REPL_INFO/s);
+});
+
+t.test('CR line ends and no-break spaces read as meant, outside quotes', async (t) => {
+  const { feed, run, saved } = session(t);
+  t.ok(await feed('load update', "# Bob's\rprimitive\u00a0a Dummy \\\r\u00a0params x='1\u00a02'\rprimitive b Dummy\r"));
+  t.ok(await feed('load update', "# Bob's\rprimitive c Dummy\n"));
+  t.ok(await run('configure\u00a0primitive\u202fd Dummy'));
+  t.match(saved(), /id="a".*value="1\u00a02".*id="b".*id="c".*id="d"/s);
+});
+
+t.test('operations that crm_verify rejects are not committed', async (t) => {
+  const { run, output, saved } = session(t);
+  await run('configure primitive a Dummy op monitor interval=10 op monitor interval=10s');
+  t.match(output(), /^ERROR: Operation \S+ is duplicate of .*\n$/);
+  t.equal(saved(), SMALL);
+});
+
+t.test('rename and delete reach ACLs, fencing levels and constraints on tags', async (t) => {
+  const { run, show, output } = session(t);
+  const lines = [
+    'role r read ref:web write ref:vip',
+    'primitive f stonith:a',
+    'primitive h stonith:b',
+    'fencing_topology alpha: f,h',
+    'tag t web',
+    'location l t 1: beta',
+    'rename vip ip',
+    'rename h power',
+    'delete web f',
+  ];
+  t.ok(await run(...lines.map((line) => `configure ${line}`)), output());
+  const text = await show();
+  t.match(text, /alpha: power\n.*role r \\\n\twrite ref:ip\n$/s);
+  t.notMatch(text, /tag|location l /);
+});

@@ -1,0 +1,35 @@
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import { within } from '../../cib/cluster/model/relations.js';
+import { unpack } from '../../cib/cluster/unpack.js';
+import { upgradeConfigured } from '../../cib/upgrade/configured.js';
+import type { Element } from '../../cib/xml/element.js';
+import type { CibClient } from '../../daemon/clients/cib/client.js';
+
+/** The CIB, and the cluster that it describes. */
+export async function currentState(client: CibClient, now: Date): Promise<{ cib: Element; cluster: Cluster }> {
+  const cib = (await client.call({ operation: 'query' })).output as Element;
+  const { root } = await upgradeConfigured(cib);
+  return { cib, cluster: unpack(root, { now: now.getTime(), noCounts: true }) };
+}
+
+export interface Presence {
+  readonly nodes: Set<string>;
+  /** It is blocked after a failure, such as a failed stop with `on-fail=block`. */
+  isBlocked: boolean;
+}
+
+/** The resources of which any part is not stopped, by configured id. Failed, starting and stopping ones count. */
+export function activeResources(cluster: Cluster): Map<string, Presence> {
+  const active = new Map<string, Presence>();
+  for (const resource of cluster.resources.flatMap((top) => [...within(top)])) {
+    const id = resource.xml.id ?? resource.id;
+    for (const { activeNodes, blocked, failed } of within(resource)) {
+      if (activeNodes.length === 0) continue;
+      const presence = active.get(id) ?? { nodes: new Set(), isBlocked: false };
+      for (const { name } of activeNodes) presence.nodes.add(name);
+      presence.isBlocked ||= blocked && failed;
+      active.set(id, presence);
+    }
+  }
+  return active;
+}

@@ -1,0 +1,89 @@
+/** Running our tools inside the calling process, for crm, pcs and the web page. */
+import { CibError } from '../cib/result/error.js';
+import type { Element } from '../cib/xml/element.js';
+import type { CibClient } from '../daemon/clients/cib/client.js';
+import type { Command } from './command/command.js';
+import type { Context } from './command/context.js';
+import type { Daemons } from './command/daemons.js';
+import { type MakeContext, type ResultReceiver, runCommand, type Streams } from './command/run.js';
+import { TOOLS } from './registry.js';
+import type { ToolRun } from './setup/context.js';
+
+/** What the caller lends to a tool. */
+export interface Embedder extends Daemons, Pick<Context, 'env' | 'now' | 'sleep' | 'cib'> {
+  /** The tool's standard input. */
+  readonly input?: string | undefined;
+}
+
+export interface ToolAnswer extends ToolRun {
+  /** The children of `<pacemaker-result>` in `--output-as=xml`. */
+  readonly elements: readonly Element[];
+  readonly errors: readonly string[];
+}
+
+/** Run a program's entry point and capture its output. */
+export async function capture(
+  embedder: Embedder,
+  run: (make: MakeContext, streams: Streams) => Promise<number>,
+): Promise<ToolRun> {
+  let [output, complaints] = ['', ''];
+  const write = (text: string): void => {
+    output += text;
+  };
+  const warn = (text: string): void => {
+    complaints += text;
+  };
+  const make: MakeContext = (shape) => ({
+    ...embedder,
+    ...shape,
+    invoked: shape.program,
+    terminal: false,
+    write,
+    warn,
+    log: () => {},
+    stdin: async () => embedder.input ?? '',
+    cib: async () => lent(await embedder.cib()),
+  });
+  const status = await run(make, { stdout: write, stderr: warn, redirect: () => {} });
+  return { status, output, complaints };
+}
+
+/** A tool closes its connection when it is done, but the caller still needs it. */
+const lent = (client: CibClient): CibClient =>
+  new Proxy(client, {
+    get(target, name) {
+      if (name === 'close') return async () => {};
+      const value: unknown = Reflect.get(target, name);
+      return typeof value === 'function' ? value.bind(target) : value;
+    },
+  });
+
+export const isOurTool = (name: string): boolean => Object.hasOwn(TOOLS, name);
+
+function load(name: string): Promise<Command> {
+  const loader = TOOLS[name];
+  if (!loader) throw new CibError('ENOTSUP', `${name} is not part of this build`);
+  return loader();
+}
+
+/** Run a tool for its text. @throws CibError `ENOTSUP` if there is no such tool */
+export async function runEmbedded(embedder: Embedder, name: string, args: readonly string[]): Promise<ToolRun> {
+  const tool = await load(name);
+  return capture(embedder, (make, streams) => runCommand(tool, name, args, make, streams));
+}
+
+/** Run a tool for its data, whether or not it has an option for XML output. */
+export async function askEmbedded(embedder: Embedder, name: string, args: readonly string[]): Promise<ToolAnswer> {
+  const tool = await load(name);
+  let elements: readonly Element[] = [];
+  const errors: string[] = [];
+  const receiver: ResultReceiver = {
+    format: 'xml',
+    take(outcome, context) {
+      if (outcome.value !== undefined) elements = tool.render.xml(outcome.value, context);
+      errors.push(...(outcome.errors ?? []));
+    },
+  };
+  const ran = await capture(embedder, (make, streams) => runCommand(tool, name, args, make, streams, receiver));
+  return { ...ran, elements, errors };
+}

@@ -1,0 +1,116 @@
+/** Move, ban and clear, for crm_resource, crm and pcs: the state of the cluster in, requests to the CIB out. */
+import type { Node } from '../../../cib/cluster/model/node.js';
+import { isClone } from '../../../cib/cluster/model/relations.js';
+import type { Resource } from '../../../cib/cluster/model/resource.js';
+import type { Request } from '../../../cib/operations/request.js';
+import { CibError } from '../../../cib/result/error.js';
+import type { State } from '../job.js';
+import { activityOf, promotedOf } from './active.js';
+import { banRequests, clearRequests, type Preference, preferRequests } from './constrain.js';
+import { expiryRequests } from './expiry.js';
+import { endOf } from './lifetime.js';
+
+export interface RelocationOptions {
+  /** ISO 8601 duration. */
+  readonly lifetime?: string | undefined;
+  /** Only the promoted role is meant. */
+  readonly promoted?: boolean;
+  /** move: also ban the current node. clear: remove a move whichever node it names. */
+  readonly force?: boolean;
+  /** clear: only constraints whose lifetime is over. */
+  readonly expired?: boolean;
+}
+
+export interface Target extends RelocationOptions {
+  /** The resource as the user named it; constraint ids are made from this. */
+  readonly id: string;
+  readonly resource: Resource;
+  readonly node: Node | undefined;
+}
+
+export interface RelocationPlan {
+  readonly requests: readonly Request[];
+  readonly preference?: Preference;
+  readonly ban?: Preference;
+  /** A forced move bans no node, because the resource is active on this many. */
+  readonly activeCount?: number;
+}
+
+/** No node was named, and the resource is not active on exactly one. */
+export class NodeRequired extends CibError {
+  constructor(
+    id: string,
+    readonly activeCount: number,
+    readonly promotedCount?: number,
+  ) {
+    const promoted = promotedCount === undefined ? '' : ` (promoted in ${promotedCount})`;
+    super('EINVAL', `Resource '${id}' not moved: active in ${activeCount} locations${promoted}.`, {}, [
+      `To prevent '${id}' from running on a specific location, specify a node.`,
+    ]);
+  }
+}
+
+/** @throws NodeRequired, InvalidLifetime */
+export function planBan({ cib }: State, target: Target, now: Date): RelocationPlan {
+  const { id, node = onlyNode(target), lifetime, promoted = false } = target;
+  const ban = { resource: id, node: node.name, until: endOf(lifetime, now), promoted };
+  return { requests: banRequests(cib, ban), ban };
+}
+
+/** @throws as `planBan`; CibError `already` if it is on the node, `multiple` if it is active on several */
+export function planMove(state: State, target: Target, now: Date): RelocationPlan {
+  const { id, resource, node, lifetime, force = false } = target;
+  if (!node) return planBan(state, target, now);
+  const promoted = target.promoted === true && resource.promotable;
+  const { current, count } = whereabouts(resource, promoted);
+  if (current === node && !force) throw new CibError('already');
+  const preference = { resource: id, node: node.name, until: endOf(lifetime, now), promoted };
+  const requests = [
+    ...clearRequests(id, nodeNames(state), { force, keepBans: true }),
+    ...clearRequests(id, [node.name], { force }),
+    ...preferRequests(state.cib, preference),
+  ];
+  if (!force || current === node) return { requests, preference };
+  if (!current) return { requests, preference, activeCount: count };
+  const ban = { ...preference, node: current.name };
+  return { requests: [...requests, ...banRequests(state.cib, ban)], preference, ban };
+}
+
+/** @param target without an id, the expired constraints of all resources are meant */
+export function planClear(
+  state: State,
+  target: RelocationOptions & { readonly id: string | undefined; readonly node: Node | undefined },
+  now: Date,
+): RelocationPlan {
+  const { id, node, expired, promoted = false, force = false } = target;
+  if (expired || id === undefined) {
+    return { requests: expiryRequests(state.cluster.cib, { resource: id, node: node?.name, promoted }, now) };
+  }
+  return { requests: clearRequests(id, node ? [node.name] : nodeNames(state), { force }) };
+}
+
+const nodeNames = ({ cluster }: State): string[] => cluster.nodes.map(({ name }) => name);
+
+/** The one node where a resource is active, or promoted. */
+function onlyNode({ id, resource }: Target): Node {
+  const { node, count } = activityOf(resource);
+  if (count === 1 && node) return node;
+  if (!resource.promotable) throw new NodeRequired(id, count);
+  const promoted = promotedOf(resource);
+  if (promoted.count === 1 && promoted.node) return promoted.node;
+  throw new NodeRequired(id, count, promoted.count);
+}
+
+/** Where the instance is that would move: the promoted one, if there is one. */
+function whereabouts(resource: Resource, promotedOnly: boolean): { current: Node | undefined; count: number } {
+  let { node, count } = activityOf(resource);
+  let mover = resource;
+  if (resource.promotable) {
+    const promoted = promotedOf(resource);
+    mover = promoted.instance ?? resource;
+    if (promotedOnly || promoted.count > 0) ({ node, count } = promoted);
+  }
+  if (count <= 1) return { current: node, count };
+  if (!isClone(mover)) throw new CibError('multiple');
+  return { current: undefined, count };
+}
