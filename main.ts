@@ -47,8 +47,12 @@ async function main(): Promise<number> {
     return runDescribed(name, args);
   }
   const daemon = DAEMONS.get(name);
-  // What a daemon has left open must not keep it when it has been told to stop.
-  if (daemon) process.exit(await (await daemon())(args));
+  if (daemon) {
+    const { switchToDaemonUser } = await import('./daemon/launcher/unprivileged.js');
+    await switchToDaemonUser(name, process.env);
+    // What a daemon has left open must not keep it when it has been told to stop.
+    process.exit(await (await daemon())(args));
+  }
   if (name === 'crm') {
     const { runShell } = await import('./shell/main.js');
     return runShell(args);

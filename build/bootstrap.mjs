@@ -20,10 +20,10 @@ export function run(command, args, options = {}) {
 
 const marker = at('node_modules', '.metronome');
 
-/** What is installed depends on these; a marker in node_modules holds their digest. */
+/** What is installed depends on the lock file; a marker in node_modules holds its digest. */
 function wanted() {
   const hash = createHash('sha256');
-  for (const name of ['package.json', 'package-lock.json']) hash.update(readFileSync(at(name)));
+  hash.update(readFileSync(at('package-lock.json')));
   return hash.digest('hex');
 }
 

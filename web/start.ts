@@ -15,7 +15,7 @@ export async function startNode(node: string | undefined, host: PcsdHost): Promi
   const [destination] = known?.dest_list ?? [];
   if (!known || !destination)
     return { status: 1, output: `${node} is not known here. On this host: pcs host auth ${node}` };
-  const reply = await ask(destination, 'cluster_start', {}, { token: known.token, seconds: PATIENCE });
+  const reply = await ask(destination, 'cluster_start', {}, { ...known, seconds: PATIENCE });
   const problem = problemOf(node, reply);
   return { status: problem === undefined ? 0 : 1, output: problem ?? '' };
 }

@@ -4,6 +4,7 @@ import type { User } from '../daemon/pcsd/access.js';
 import type { Answer, Exchange } from '../daemon/pcsd/exchange.js';
 import { PATHS, type PcsdHost } from '../daemon/pcsd/host.js';
 import { type KnownHosts, parseKnownHosts } from '../daemon/pcsd/known-hosts.js';
+import { connectPinned } from '../daemon/pcsd/pinning.js';
 import { failure } from './reply.js';
 
 /**
@@ -39,15 +40,19 @@ export async function forward(exchange: Exchange, { name, groups }: User): Promi
     `CIB_user_groups=${Buffer.from(groups.join(' ')).toString('base64')}`,
   ];
   const query = request.url?.split('?')[1];
+  const connection = await connectPinned(destination, known.fingerprints, AbortSignal.timeout(PATIENCE)).catch(
+    (error: Error) => error,
+  );
+  if (!('socket' in connection)) return failure(502, `${to} cannot be asked: ${connection.message}`);
   return new Promise((resolve) => {
     const sent = ask({
-      ...{ host: destination.addr, port: destination.port, method: request.method, agent: false },
+      host: destination.addr,
+      port: destination.port,
+      method: request.method,
       path: query === undefined ? rest : `${rest}?${query}`,
       headers: { ...headers, Cookie: cookies.join('; '), 'Content-Length': Buffer.byteLength(body) },
-      // Hosts show certificates that they have made themselves; what they trust is the token.
-      rejectUnauthorized: false,
-      timeout: PATIENCE,
-    });
+      createConnection: () => connection.socket,
+    }).setTimeout(PATIENCE);
     sent.on('response', (answer) => {
       sent.setTimeout(0);
       response.writeHead(answer.statusCode ?? 502, answer.headers);

@@ -12,7 +12,7 @@ const CONVENTIONS = {
   zshDirectory: 'vendor-completions',
   pam: { auth: 'common-auth', account: 'common-account' },
   // In pacemaker-resource-agents
-  distributionAgents: ['Dummy', 'Stateful'],
+  distributionAgents: ['Dummy', 'Stateful', 'attribute', 'ping'],
 };
 
 /** Packages whose commands this one has, with the version whose interface it implements. */

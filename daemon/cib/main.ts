@@ -3,7 +3,7 @@ import { CibError } from '../../cib/result/error.js';
 import type { Membership } from '../clients/membership/membership.js';
 import { openMembership } from '../clients/membership/open.js';
 import { untilThere } from '../clients/patience.js';
-import { systemAccounts } from '../host/accounts.js';
+import { ownName, systemAccounts } from '../host/accounts.js';
 import { lockDirectory } from '../host/fs/directory-lock.js';
 import { systemFiles } from '../host/fs/files.js';
 import { openLog } from '../host/logging/log.js';
@@ -47,7 +47,7 @@ async function findCluster(env: NodeJS.ProcessEnv): Promise<Membership | undefin
 export async function runDaemon(args: readonly string[]): Promise<number> {
   useSystemZone();
   const isRoot = process.getuid?.() === 0;
-  const options = readOptions(args, process.env, isRoot);
+  const options = readOptions(args, process.env, isRoot || (isLaunched(process.env) && ownName() === FILE_OWNER));
   if ('text' in options) {
     process[options.status === 0 ? 'stdout' : 'stderr'].write(options.text);
     return options.status;

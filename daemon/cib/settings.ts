@@ -55,7 +55,7 @@ const NUMBERS = [
 const misused = (problem: string): Shown => ({ text: `${NAME}: ${problem}\n`, status: 64 });
 
 /** What a command line and an environment ask for. */
-export function readOptions(args: readonly string[], env: ClientEnvironment, isRoot: boolean): CibOptions | Shown {
+export function readOptions(args: readonly string[], env: ClientEnvironment, isSystemDaemon: boolean): CibOptions | Shown {
   const given = readDaemonOptions(NAME, OPTIONS, args);
   if ('text' in given) return given;
   const level = given.value('log-level') ?? 'info';
@@ -67,7 +67,7 @@ export function readOptions(args: readonly string[], env: ClientEnvironment, isR
     if (!/^\d{1,15}$/.test(text)) return misused(`option --${option} needs a number`);
     numbers[name] = Number(text);
   }
-  const own = env.METRONOME_DIR ?? (isRoot ? undefined : ownDirectory(env));
+  const own = env.METRONOME_DIR ?? (isSystemDaemon ? undefined : ownDirectory(env));
   const directory = given.value('directory') ?? nodeDirectories({ METRONOME_DIR: own }).cib;
   const runDirectory = given.value('run-directory') ?? defaultRunDirectory(env, own);
   const named = given.has('run-directory') ? undefined : env.PCMK_cib_socket;

@@ -1,10 +1,11 @@
 import { lstatSync, realpathSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { CibError } from '../../cib/result/error.js';
+import { daemonAccount } from '../host/accounts.js';
 import { connectTo, type Stream } from './daemon-stream.js';
 
 /**
- * Connect to the first of some sockets on which a daemon of root's or of this user's listens. Nothing
+ * Connect to the first of some sockets on which a daemon of root, hacluster or this user listens. Nothing
  * is said to anybody else's: a client tells secrets, and would act on what it is told.
  * @throws CibError `ENOTCONN` if no daemon listens, `EACCES` if the one that may be there is not to be talked to
  */
@@ -42,7 +43,7 @@ export function foreignPart(path: string): string | undefined {
   const trusted = new Set([0, process.geteuid?.(), lstatSync('/').uid]);
   for (let at = path; ; at = dirname(at)) {
     const { uid, mode } = lstatSync(at);
-    if (!trusted.has(uid)) return `${at} belongs to another user (uid ${uid})`;
+    if (!trusted.has(uid) && uid !== daemonAccount()?.uid) return `${at} belongs to another user (uid ${uid})`;
     // Where a sticky bit is, only the owner of an entry can replace it.
     if (at !== path && (mode & 0o022) !== 0 && (mode & 0o1000) === 0) return `others may write to ${at}`;
     if (at === dirname(at)) return undefined;

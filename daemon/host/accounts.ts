@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { cachingNameService, type NameService } from './name-service.js';
 
 export interface Account {
   readonly name: string;
@@ -49,13 +50,39 @@ export function readAccounts(passwd: string, group: string): Accounts {
   };
 }
 
-/** Read anew at each call: accounts come and go while a daemon runs. */
-export function systemAccounts(): Accounts {
-  return readAccounts(readFileSync('/etc/passwd', 'utf8'), readFileSync('/etc/group', 'utf8'));
+/** Adds the users and groups that only NSS knows, such as those of LDAP or sssd. */
+export function withNameService(local: Accounts, lookUp: NameService): Accounts {
+  const users = (key: string | number) => readAccounts(lookUp('passwd', String(key)), '');
+  const groups = (key: string | number) => readAccounts('', lookUp('group', String(key)));
+  const groupByGid = (gid: number) => local.groupByGid(gid) ?? groups(gid).groupByGid(gid);
+  return {
+    byUid: (uid) => local.byUid(uid) ?? users(uid).byUid(uid),
+    byName: (name) => local.byName(name) ?? users(name).byName(name),
+    groupByName: (name) => local.groupByName(name) ?? groups(name).groupByName(name),
+    groupByGid,
+    groupsOf(account) {
+      const others = lookUp('initgroups', account.name).slice(account.name.length).match(/\d+/g) ?? [];
+      const names = [account.gid, ...others.map(Number)].flatMap((gid) => groupByGid(gid)?.name ?? []);
+      return [...new Set([...names, ...local.groupsOf(account)])];
+    },
+  };
 }
 
+let current: { readonly passwd: string; readonly group: string; readonly accounts: Accounts } | undefined;
+
+/** Call it for each decision: accounts change while a daemon runs. Local accounts never wait for NSS to be found. */
+export function systemAccounts(): Accounts {
+  const [passwd, group] = [readFileSync('/etc/passwd', 'utf8'), readFileSync('/etc/group', 'utf8')];
+  if (current?.passwd !== passwd || current.group !== group)
+    current = { passwd, group, accounts: withNameService(readAccounts(passwd, group), cachingNameService()) };
+  return current.accounts;
+}
+
+/** The account of the daemons that do not need root. It is as trusted as root, since it decides what agents run. */
+export const daemonAccount = (): Account | undefined => systemAccounts().byName('hacluster');
+
 /**
- * The account that this process runs as; undefined if the host's files know none. Not `userInfo`,
+ * The account that this process runs as; undefined if the host knows none. Not `userInfo`,
  * which on Bun believes the environment: in a shell of `su`, USER may be whoever typed it.
  */
 export function ownAccount(): Account | undefined {

@@ -1,6 +1,7 @@
 import { mkdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { isTrue } from '../../cib/options/boolean.js';
+import { daemonAccount } from './accounts.js';
 import { logFile as defaultLog, isLogUnwanted } from './fs/directories.js';
 import { isLab } from './lab.js';
 import { EVENTS_FILE } from './logging/events.js';
@@ -9,6 +10,7 @@ import { rotate } from './logging/log-file.js';
 import { openSyslog } from './logging/syslog.js';
 import { readDaemonOptions, type Shown } from './options/daemon.js';
 import { count, flag, value } from './options/option.js';
+import { handOver } from './processes/privileges.js';
 import type { Clock } from './time/clock.js';
 
 /** Where a daemon of a node tells what it does. */
@@ -69,7 +71,9 @@ export function openNodeLog(
 ): NodeLog {
   const folder = dirname(file ?? defaultLog(env));
   try {
-    mkdirSync(folder, { recursive: true, mode: 0o750 });
+    const isNew = mkdirSync(folder, { recursive: true, mode: 0o750 }) !== undefined;
+    const account = isNew && !isLab(env) ? daemonAccount() : undefined;
+    if (account) handOver(folder, account);
   } catch {
     // No log is no reason not to serve.
   }

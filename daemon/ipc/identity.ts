@@ -26,14 +26,15 @@ export function identify({ uid, gid }: Credentials, daemon: number, accounts: ()
   const known = accounts();
   const account = known.byUid(uid);
   const user = account?.name ?? String(uid);
+  // Groups do not matter for these, so daemons connect to each other without waiting for a directory service.
+  if (uid === daemon || isPrivileged(user)) return { uid, user, groups: [], privileged: true };
   // The group a process runs in counts too, though the user may be no member of it.
   const own = known.groupByGid(gid)?.name;
   const groups = [...new Set([...(own === undefined ? [] : [own]), ...(account ? known.groupsOf(account) : [])])];
-  const privileged = uid === daemon || isPrivileged(account?.name ?? user);
-  if (!privileged && !groups.includes(CLIENT_GROUP)) {
+  if (!groups.includes(CLIENT_GROUP)) {
     throw new CibError('EACCES', `user ${user} is not in group ${CLIENT_GROUP}`);
   }
-  return { uid, user, groups, privileged };
+  return { uid, user, groups, privileged: false };
 }
 
 /**

@@ -1,4 +1,5 @@
-import { readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { PANIC, panicRequest } from '../host/processes/panic.js';
 import { bootId, startOf } from '../host/processes/process.js';
 import { type ProcessEnd, startDaemon } from '../host/processes/subdaemon.js';
 import type { Clock } from '../host/time/clock.js';
@@ -21,6 +22,7 @@ const LOOK = 100;
 const NOT_EXECUTED = 127;
 
 const isAlive = ({ pid, start }: Known): boolean => start !== undefined && startOf(pid) === start;
+const wantsPanic = ({ pid }: Known): boolean => existsSync(panicRequest(pid));
 
 /**
  * The processes of a node's daemons. They outlive a launcher that is killed, and so do the node's
@@ -41,7 +43,7 @@ export class DaemonProcesses {
     private readonly ended: (name: string, end: ProcessEnd | undefined) => void,
   ) {
     const roster = readRoster(file);
-    this.running = new Map(roster?.daemons.filter(([, known]) => isAlive(known)));
+    this.running = new Map(roster?.daemons.filter(([, known]) => isAlive(known) || wantsPanic(known)));
     this.run = roster && this.running.size > 0 ? roster.run : crypto.randomUUID();
     for (const [name, known] of this.running) this.watch(name, known);
   }
@@ -84,7 +86,12 @@ export class DaemonProcesses {
   }
 
   private watch(name: string, known: Known): void {
-    this.clock.after(LOOK, () => (isAlive(known) ? this.watch(name, known) : this.bury(name, undefined)));
+    this.clock.after(LOOK, () => {
+      if (isAlive(known)) return this.watch(name, known);
+      if (!wantsPanic(known)) return this.bury(name, undefined);
+      rmSync(panicRequest(known.pid));
+      this.bury(name, { kind: 'exited', status: PANIC });
+    });
   }
 
   private bury(name: string, end: ProcessEnd | undefined): void {

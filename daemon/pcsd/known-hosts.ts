@@ -2,6 +2,8 @@
 export interface KnownHost {
   readonly dest_list: readonly { readonly addr: string; readonly port: number }[];
   readonly token: string;
+  /** Of the accepted certificates. Absent for hosts that another pcs or an older release has authenticated. */
+  readonly fingerprints?: readonly string[] | undefined;
 }
 
 export interface KnownHosts {
@@ -24,9 +26,10 @@ export function parseKnownHosts(text: string | undefined): KnownHosts {
 }
 
 export const isKnownHost = (value: unknown): value is KnownHost => {
-  const { dest_list: list, token } = (value ?? {}) as Partial<KnownHost>;
+  const { dest_list: list, token, fingerprints = [] } = (value ?? {}) as Partial<KnownHost>;
   return (
     typeof token === 'string' &&
+    Array.isArray(fingerprints) &&
     Array.isArray(list) &&
     list.every(({ addr, port }) => typeof addr === 'string' && Number.isInteger(Number(port)))
   );

@@ -1,5 +1,8 @@
 import { closeSync, constants, fstatSync, renameSync, statSync, unlinkSync, writeSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { daemonAccount } from '../accounts.js';
 import { isForeign, openUnlessPlanted } from '../fs/link.js';
+import { handOver } from '../processes/privileges.js';
 
 /** Waits for no reader, should the file be a pipe. */
 const APPEND = constants.O_WRONLY | constants.O_APPEND | constants.O_CREAT | constants.O_NONBLOCK;
@@ -39,9 +42,21 @@ export class LogFile {
     if (this.fd !== undefined && this.isInPlace(this.fd)) return this.fd;
     const fresh = this.open();
     if (fresh === undefined) return this.fd;
+    this.shareWithDaemons();
     if (this.fd !== undefined) closeSync(this.fd);
     this.fd = fresh;
     return fresh;
+  }
+
+  /** Root must not lock hacluster's daemons out of a log that was theirs before a rotation, or is in their directory. */
+  private shareWithDaemons(): void {
+    try {
+      const account = process.getuid?.() === 0 ? daemonAccount() : undefined;
+      const { uid } = this.fd === undefined ? statSync(dirname(this.path)) : fstatSync(this.fd);
+      if (uid === account?.uid) handOver(this.path, account, this.mode & 0o040 ? 0o660 : this.mode);
+    } catch {
+      // Out of descriptors: the line must still be written.
+    }
   }
 
   private isInPlace(fd: number): boolean {
@@ -56,7 +71,8 @@ export class LogFile {
   private open(): number | undefined {
     try {
       const fd = openUnlessPlanted(this.path, APPEND, this.mode);
-      if ((this.mode & 0o077) !== 0 || !isForeign(this.path, fstatSync(fd))) return fd;
+      const status = fstatSync(fd);
+      if ((this.mode & 0o077) !== 0 || !isForeign(this.path, status) || status.uid === daemonAccount()?.uid) return fd;
       // All of haclient may make files among Pacemaker's logs: what is for the owner alone goes into none of theirs.
       closeSync(fd);
       unlinkSync(this.path);

@@ -1,5 +1,6 @@
-import { chmodSync, mkdirSync, unlinkSync } from 'node:fs';
+import { chmodSync, lchownSync, mkdirSync, unlinkSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { daemonAccount } from '../accounts.js';
 import type { ReadCredentials } from './credentials.js';
 import { acceptAt, answers, type Listener, type SocketConnection } from './socket-listener.js';
 
@@ -36,5 +37,8 @@ export async function listen(
     process.umask(before);
   }
   chmodSync(path, mode);
+  // A private socket of root's must still admit the daemons that run as hacluster.
+  const account = mode === 0o600 && process.getuid?.() === 0 ? daemonAccount() : undefined;
+  if (account) lchownSync(path, account.uid, account.gid);
   return listener;
 }

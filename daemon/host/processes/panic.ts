@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
+import { readdirSync, readFileSync, readlinkSync, writeFileSync } from 'node:fs';
 import { isLab } from '../lab.js';
 import type { Log } from '../logging/log.js';
 import { startOf } from './process.js';
@@ -65,12 +65,17 @@ export function panic(env: Environment, log: Log): void {
   resetHost(env['PCMK_panic_action'] || 'reboot', hostKernel, log);
 }
 
+/** Only root can reset the host: an orphan that runs as hacluster leaves this file for the next launcher. */
+export const panicRequest = (pid: number): string => `/run/metronome/panic-${pid}`;
+
 /** Only a parent learns an exit status: a daemon that has outlived its launcher sees to its `PANIC` itself. */
 export function panicIfOrphaned(env: Environment, log: Log): void {
   if (env['METRONOME_RUN'] === undefined) return;
   const launcher = process.ppid;
   const start = startOf(launcher);
   process.once('exit', (status) => {
-    if (status === PANIC && (launcher === 1 || startOf(launcher) !== start)) panic(env, log);
+    if (status !== PANIC || (launcher !== 1 && startOf(launcher) === start)) return;
+    if (process.getuid?.() === 0 || isLab(env)) panic(env, log);
+    else writeFileSync(panicRequest(process.pid), '');
   });
 }

@@ -12,7 +12,8 @@ export type ProcessEnd =
 /** A command, and what comes before its own arguments. */
 type Command = readonly [file: string, ...args: string[]];
 
-const isScript = (): boolean => /^(?:node|bun)/.test(basename(process.execPath));
+/** Whether this runs as JavaScript instead of as the executable. */
+export const isScript = (): boolean => /^(?:node|bun)/.test(basename(process.execPath));
 
 /** Beside `PREFIX/lib/metronome`: the installer keeps a copy of each recent build there, under its id. */
 export const RETAINED_BUILDS = 'metronome-builds';

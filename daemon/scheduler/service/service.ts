@@ -18,6 +18,8 @@ const DEPTH = 256;
 export class SchedulerService implements Service {
   /** The last CIB that was decided on, without its times, and where it is. */
   private last: { readonly text: string; readonly file: string | undefined } | undefined;
+  /** Each is logged once, not with every transition. */
+  private readonly deprecations = new Set<string>();
 
   constructor(
     private readonly inputs: SavedInputs,
@@ -34,7 +36,10 @@ export class SchedulerService implements Service {
 
   /** Log what was decided, and save what it was decided on. */
   private async tell(cluster: Cluster, text: string, transition: number): Promise<string | undefined> {
-    for (const { level, text: line } of cluster.log) this.log(level, line);
+    for (const { level, text: line } of cluster.log) {
+      if (!this.deprecations.has(line)) this.log(level, line);
+      if (/^Support for .* is deprecated/.test(line)) this.deprecations.add(line);
+    }
     for (const line of changeLog(cluster.changes)) this.log('notice', `Actions: ${line}`);
     const has = (level: 'error' | 'warning'): boolean => cluster.findings.some((finding) => finding.level === level);
     const series: Series = has('error') ? 'pe-error' : has('warning') ? 'pe-warn' : 'pe-input';

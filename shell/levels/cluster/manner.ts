@@ -2,6 +2,7 @@ import { CibError } from '../../../cib/result/error.js';
 import { isLab } from '../../../daemon/host/lab.js';
 import { servicesBy } from '../../../daemon/host/processes/services.js';
 import type { Setup } from '../../../tools/setup/bootstrap/setup.js';
+import { shellLine } from '../../../tools/setup/remote/runner.js';
 import type { Session } from '../../session.js';
 
 export interface Manner {
@@ -30,7 +31,7 @@ export async function setupFor(session: Session, { quiet, yes, inLab }: Manner):
   }
   const [runner, preferences] = await Promise.all([session.runner(), session.preferences()]);
   const patience = Number(preferences.get('core.lock_timeout'));
-  if (!(patience >= 0)) throw new CibError('EINVAL', 'the option core.lock_timeout is no number of seconds');
+  if (!(patience >= 0)) throw new CibError('EINVAL', 'Invalid core.lock_timeout: expected a number of seconds');
   const { runInTerminal } = session.console;
   return {
     context: session,
@@ -42,6 +43,9 @@ export async function setupFor(session: Session, { quiet, yes, inLab }: Manner):
     confirm: async (question) => yes || session.ask(question),
     patience,
     makesKeys: !preferences.isOn('core.no_generating_ssh_key'),
-    ...(runInTerminal ? { copyKey: async (node: string) => (await runInTerminal('ssh-copy-id', [node])) === 0 } : {}),
+    ...(runInTerminal && {
+      runWithPassword: (node: string, argv: readonly string[]) =>
+        runInTerminal('ssh', ['-o', 'StrictHostKeyChecking=accept-new', '--', node, shellLine(argv)]),
+    }),
   };
 }

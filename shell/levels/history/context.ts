@@ -1,5 +1,7 @@
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { ownName } from '../../../daemon/host/accounts.js';
+import { nodeDirectories } from '../../../daemon/host/fs/directories.js';
 import type { ReportContext } from '../../../tools/report/context.js';
 import type { Session } from '../../session.js';
 
@@ -25,5 +27,11 @@ export async function reportContext(session: Session): Promise<ReportContext> {
 }
 
 /** Where reports of the cluster itself, and what was looked at, are kept for this user. */
-export const historyCache = async (session: Session): Promise<string> =>
-  join((await session.preferences()).get('path.cache'), `history-${ownName()}`);
+export async function historyCache(session: Session): Promise<string> {
+  const { XDG_CACHE_HOME: own, HOME: home = '/' } = session.env;
+  const shared = (await session.preferences()).get('path.cache');
+  const name = `history-${ownName()}`;
+  // Only root can create directories in the system's cache
+  const isUsable = shared !== nodeDirectories({}).cache || process.getuid?.() === 0 || existsSync(join(shared, name));
+  return isUsable ? join(shared, name) : join(own || join(home, '.cache'), 'crm', name);
+}

@@ -201,7 +201,12 @@ export async function sync(words: readonly string[], context: PcsContext): Promi
   );
 }
 
-const STATES = { answered: 'Online', timeout: 'Offline', unreachable: 'Offline' } as const;
+const STATES = {
+  answered: 'Online',
+  timeout: 'Offline',
+  unreachable: 'Offline',
+  untrusted: 'Certificate changed',
+} as const;
 
 /** `pcs pcsd status`: which hosts can be reached. */
 export async function reachability(words: readonly string[], context: PcsContext): Promise<Answer> {

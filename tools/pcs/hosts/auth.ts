@@ -78,13 +78,16 @@ async function logIn(context: PcsContext, hosts: ReadonlyMap<string, Destination
   const [username, password] = await credentials(context);
   const seconds = patienceOf(context);
   const added: Record<string, KnownHost> = {};
+  const { known_hosts: known } = readKnownHosts(context);
   const logins = [...hosts].map(async ([name, destination]) => {
-    const reply = await ask(destination, 'auth', { username, password }, { seconds });
+    const pinned = known[name]?.fingerprints;
+    const reply = await ask(destination, 'auth', { username, password }, { seconds, fingerprints: pinned });
     const token = reply.kind === 'answered' && reply.status === 200 ? reply.body.trim() : undefined;
     if (token === undefined) reports.error(problemOf(name, reply) ?? `Unable to communicate with ${name}`);
     else if (token === '') reports.error(`${name}: Username and/or password is incorrect`);
     else {
-      added[name] = { dest_list: [destination], token };
+      const shown = reply.kind === 'answered' && reply.fingerprint ? [reply.fingerprint] : undefined;
+      added[name] = { dest_list: [destination], token, fingerprints: pinned ?? shown };
       reports.info(`${name}: Authorized`);
     }
   });
@@ -93,7 +96,7 @@ async function logIn(context: PcsContext, hosts: ReadonlyMap<string, Destination
 }
 
 /** The other hosts of this cluster get to know them, too. */
-async function tellMembers(context: PcsContext, added: Readonly<Record<string, KnownHost>>): Promise<void> {
+export async function tellMembers(context: PcsContext, added: Readonly<Record<string, KnownHost>>): Promise<void> {
   if (!hasConfiguration(context)) return;
   const { known_hosts: known } = readKnownHosts(context);
   const members = membersOf(readCorosync(context)).flatMap(({ name }) => name ?? []);
@@ -120,6 +123,7 @@ async function credentials(context: PcsContext): Promise<readonly [string, strin
   return [user, password];
 }
 
+/** Not readline-sync: on Bun it prompts through a script that needs Perl and ignores Backspace and Ctrl-C. */
 async function question(text: string, output: NodeJS.WritableStream): Promise<string> {
   const lines = createInterface({ input: process.stdin, output, terminal: true });
   try {

@@ -1,4 +1,7 @@
+import type { IncomingMessage } from 'node:http';
 import { request } from 'node:https';
+import type { KnownHost } from '../../../daemon/pcsd/known-hosts.js';
+import { CertificateChanged, connectPinned } from '../../../daemon/pcsd/pinning.js';
 import type { LabLayout } from '../../lab/layout.js';
 import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';
@@ -14,13 +17,14 @@ export interface Destination {
 }
 
 export type Reply =
-  | { readonly kind: 'answered'; readonly status: number; readonly body: string }
-  | { readonly kind: 'timeout' | 'unreachable'; readonly reason: string };
+  | { readonly kind: 'answered'; readonly status: number; readonly body: string; readonly fingerprint?: string }
+  | { readonly kind: 'timeout' | 'unreachable' | 'untrusted'; readonly reason: string };
 
 /** Seconds that a host may take to answer, if --request-timeout says nothing else. */
 const PATIENCE = 60;
 /** A host sends no more than its configuration. */
 const LARGEST = 16 * 1024 * 1024;
+const LONGEST_TIMER_MS = 0x7fff_ffff;
 
 /** Fields by name; bytes for what is no text. */
 export type Form = Readonly<Record<string, string | Uint8Array>>;
@@ -28,12 +32,12 @@ export type Form = Readonly<Record<string, string | Uint8Array>>;
 const encoded = (value: string | Uint8Array): string =>
   typeof value === 'string' ? encodeURIComponent(value) : Buffer.from(value).toString('hex').replace(/../g, '%$&');
 
-/** Hosts show certificates that they have made themselves; what they trust is the token. */
-export function ask(
+/** Sends nothing to a host whose certificate differs from the pinned ones. */
+export async function ask(
   { addr, port }: Destination,
   action: string,
   form: Form,
-  { token, seconds }: { readonly token?: string; readonly seconds: number },
+  { token, fingerprints, seconds }: Partial<KnownHost> & { readonly seconds: number },
 ): Promise<Reply> {
   // What is in an area of its own has its path, and takes JSON.
   const isApi = action.startsWith('api/');
@@ -50,35 +54,35 @@ export function ask(
     }),
     ...(token !== undefined && { Cookie: `token=${token}` }),
   };
-  return new Promise((resolve) => {
-    const target = { host: addr, port, path: isApi ? `/${action}` : `/remote/${action}`, method, headers };
-    const sent = request({ ...target, rejectUnauthorized: false, agent: false }, (response) => {
-      const chunks: Buffer[] = [];
-      let size = 0;
-      response.on('data', (chunk: Buffer) => {
-        size += chunk.length;
-        if (size > LARGEST) sent.destroy(new Error('its answer is too large'));
-        else chunks.push(chunk);
-      });
-      response.on('end', () => {
-        clearTimeout(timer);
-        resolve({
-          kind: 'answered',
-          status: response.statusCode ?? 0,
-          body: Buffer.concat(chunks).toString('utf8'),
-        });
-      });
+  const signal = AbortSignal.timeout(Math.min(seconds * 1000, LONGEST_TIMER_MS));
+  try {
+    const { socket, fingerprint } = await connectPinned({ addr, port }, fingerprints, signal);
+    const target = { host: addr, port, path: isApi ? `/${action}` : `/remote/${action}`, method, headers, signal };
+    const response = await new Promise<IncomingMessage>((resolve, reject) => {
+      request({ ...target, createConnection: () => socket }, resolve)
+        .on('error', reject)
+        .end(content);
     });
-    const timer = setTimeout(() => {
-      resolve({ kind: 'timeout', reason: `Operation timed out after ${seconds * 1000} milliseconds` });
-      sent.destroy();
-    }, seconds * 1000);
-    sent.on('error', (error) => {
-      clearTimeout(timer);
-      resolve({ kind: 'unreachable', reason: error.message });
-    });
-    sent.end(content);
-  });
+    const body = await readBody(response).finally(() => socket.destroy());
+    return { kind: 'answered', status: response.statusCode ?? 0, body, fingerprint };
+  } catch (error) {
+    if (signal.aborted) return { kind: 'timeout', reason: `Operation timed out after ${seconds * 1000} milliseconds` };
+    return {
+      kind: error instanceof CertificateChanged ? 'untrusted' : 'unreachable',
+      reason: (error as Error).message,
+    };
+  }
+}
+
+async function readBody(response: IncomingMessage): Promise<string> {
+  const chunks: Buffer[] = [];
+  let size = 0;
+  for await (const chunk of response) {
+    size += chunk.length;
+    if (size > LARGEST) throw new Error('its answer is too large');
+    chunks.push(chunk);
+  }
+  return Buffer.concat(chunks).toString('utf8');
 }
 
 /** @throws Refused if --request-timeout is no number */
@@ -116,11 +120,11 @@ export async function askHosts(
     );
   }
   const replies = names.map(async (name) => {
-    const { dest_list: destinations = [], token = '' } = known[name] ?? {};
+    const { dest_list: destinations = [], token = '', fingerprints } = known[name] ?? {};
     let reply: Reply = { kind: 'unreachable', reason: 'no address is known' };
     for (const destination of destinations) {
-      reply = await ask(destination, action, form, { token, seconds });
-      if (reply.kind === 'answered') break;
+      reply = await ask(destination, action, form, { token, fingerprints, seconds });
+      if (reply.kind === 'answered' || reply.kind === 'untrusted') break;
     }
     return [name, reply] as const;
   });
@@ -143,6 +147,8 @@ async function askLab(
 
 /** What went wrong with a request; undefined if nothing did. */
 export function problemOf(name: string, reply: Reply): string | undefined {
+  if (reply.kind === 'untrusted')
+    return `${name}: ${reply.reason}. If that is expected, run 'pcs host deauth ${name}' and 'pcs host auth ${name}'`;
   if (reply.kind !== 'answered') {
     return reply.kind === 'unreachable'
       ? `Unable to connect to ${name} (${reply.reason})`

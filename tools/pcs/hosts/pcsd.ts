@@ -6,13 +6,17 @@ import { writeDurably } from '../../../daemon/host/fs/write.js';
 import { newToken, parseTokens, type Token } from '../../../daemon/pcsd/access.js';
 import { selfSigned } from '../../../daemon/pcsd/certificate.js';
 import { PATHS } from '../../../daemon/pcsd/host.js';
+import { changedHosts, type KnownHost } from '../../../daemon/pcsd/known-hosts.js';
+import { fingerprintOf } from '../../../daemon/pcsd/pinning.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { readCorosync, reasonOf } from '../corosync/file.js';
 import { nodeNames } from '../corosync/save.js';
 import { listed } from '../output/text.js';
 import { placeOf } from '../system/settings.js';
+import { tellMembers } from './auth.js';
 import { demand } from './client.js';
+import { readKnownHosts, writeKnownHosts } from './known.js';
 
 /** What pcsd of this host keeps: its certificate and key, and the tokens of those who have logged in. */
 const filesOf = ({ env }: PcsContext) => ({
@@ -66,6 +70,7 @@ function replaceCertificate(context: PcsContext, certificate: string | Uint8Arra
   }
   write(files.certificate, certificate);
   write(files.key, key);
+  pinAlso(context, [hostname(), 'localhost'], certificate);
   context.reports.info('Certificate and key updated, you may need to restart pcsd for new settings to take effect');
 }
 
@@ -89,8 +94,29 @@ export async function syncCertificates(words: readonly string[], context: PcsCon
   const files = filesOf(context);
   const form = { ssl_cert: read(files.certificate).toString('utf8'), ssl_key: read(files.key).toString('utf8') };
   reports.info(`Synchronizing pcsd SSL certificates on node(s) ${listed(nodes)}...`);
-  for (const name of (await demand(context, nodes, 'set_certs', form)).keys()) reports.info(`${name}: Success`);
+  const updated = [...(await demand(context, nodes, 'set_certs', form)).keys()];
+  for (const name of updated) reports.info(`${name}: Success`);
+  const repinned = pinAlso(context, updated, form.ssl_cert);
+  if (Object.keys(repinned).length > 0) await tellMembers(context, repinned);
   reports.check('');
+}
+
+/** A pcsd shows its old certificate until it restarts, so both are accepted. @returns the changed entries */
+function pinAlso(
+  context: PcsContext,
+  names: readonly string[],
+  certificate: string | Uint8Array,
+): Record<string, KnownHost> {
+  const hosts = readKnownHosts(context);
+  const changed: Record<string, KnownHost> = {};
+  for (const name of names) {
+    const known = hosts.known_hosts[name];
+    if (!known?.fingerprints) continue;
+    const added = fingerprintOf(new X509Certificate(certificate).raw);
+    changed[name] = { ...known, fingerprints: [...new Set([...known.fingerprints, added])] };
+  }
+  if (Object.keys(changed).length > 0) writeKnownHosts(context, changedHosts(hosts, changed, []));
+  return changed;
 }
 
 const saveTokens = (context: PcsContext, tokens: readonly Token[]): void =>

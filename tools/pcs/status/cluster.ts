@@ -73,7 +73,10 @@ export async function verification(context: PcsContext): Promise<string[]> {
   const { output } = await runTool(context, 'crm_verify', ['--live-check', '--output-as=xml']);
   const status = parseXml(output).child('status');
   if (status?.get('code') !== '78') return [];
-  return (status.child('errors')?.elements('error') ?? []).map(({ text }) => text);
+  const errors = (status.child('errors')?.elements('error') ?? []).map(({ text }) => text);
+  // crm_verify blames the schema for any error, but a live CIB always conforms to it
+  const isLive = context.value('f') === undefined;
+  return errors.filter((text) => !(isLive && text.endsWith('CIB did not pass schema validation')));
 }
 
 async function ticketLines(context: PcsContext): Promise<readonly string[]> {

@@ -4,6 +4,7 @@ import { basename, dirname, join } from 'node:path';
 import { CibError } from '../../../cib/result/error.js';
 import { readStoredCib } from '../../../daemon/cib/store/stored.js';
 import { valuesAt } from '../../../daemon/corosync/document.js';
+import { BUILD } from '../../../daemon/host/build.js';
 import { logFile, nodeDirectories } from '../../../daemon/host/fs/directories.js';
 import { isLab } from '../../../daemon/host/lab.js';
 import { EVENTS_FILE } from '../../../daemon/host/logging/events.js';
@@ -268,7 +269,7 @@ async function systemInfo(gathering: Gathering): Promise<void> {
       `Kernel release: ${release()}`,
       `Kernel version: ${version()}`,
       `Architecture: ${arch()}`,
-      `Tools: compatible with Pacemaker ${PACEMAKER_VERSION}`,
+      `Tools: metronome ${BUILD.id}, compatible with Pacemaker ${PACEMAKER_VERSION}`,
       '',
       '##### Installed cluster related packages #####',
       packages,

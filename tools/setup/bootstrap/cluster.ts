@@ -3,6 +3,7 @@ import { CIB_DIRECTORY } from '../../../cib/store/disk.js';
 import { logFolders } from '../../../daemon/corosync/document.js';
 import { isActive } from '../../../daemon/host/processes/services.js';
 import { readConfiguration } from '../corosync/file.js';
+import { COROSYNC_KEY, REMOTE_KEY } from './keys.js';
 import { has, must, type Setup } from './setup.js';
 
 /** Starting the cluster on a node, and waiting for it. */
@@ -34,7 +35,7 @@ export async function openFirewall(setup: Setup): Promise<void> {
  * Start the cluster here, now and with the system.
  * @throws CibError `EIO` with the service that does not start
  */
-export async function startCluster(setup: Setup): Promise<void> {
+export async function startCluster(setup: Setup, afterCorosync?: () => Promise<void>): Promise<void> {
   const { services, note } = setup;
   note('Starting pacemaker');
   for (const folder of logFolders(readConfiguration(setup.context.env)))
@@ -42,6 +43,7 @@ export async function startCluster(setup: Setup): Promise<void> {
   for (const service of [MEMBERSHIP, MANAGER] as const) {
     await services.start(undefined, service);
     await awaitStart(setup, service);
+    if (service === MEMBERSHIP) await afterCorosync?.();
     await services.enable(undefined, service);
   }
 }
@@ -63,7 +65,7 @@ export async function waitForCluster({ context, note }: Setup): Promise<void> {
   const end = context.now().getTime() + PATIENCE;
   while ((await context.coordinator()) === undefined) {
     if (context.now().getTime() >= end) {
-      throw new CibError('ETIME', `there is no coordinator after ${PATIENCE / 1000} seconds: see the log of pacemaker`);
+      throw new CibError('ETIME', `No DC elected within ${PATIENCE / 1000} seconds; see pacemaker.log`);
     }
     await context.sleep(STEP);
   }
@@ -86,3 +88,15 @@ export const TRACES = [
 /** Forget the configuration that an earlier cluster has left. */
 export const forgetCib = (setup: Setup, host?: string): Promise<string> =>
   must(setup, host, ['sh', '-c', `rm -f ${CIB_DIRECTORY}/*`]);
+
+/** Files of the cluster that a new node needs, and who may read them. */
+export const SHARED_FILES: readonly [path: string, mode: number, needed: boolean][] = [
+  [COROSYNC_KEY, 0o400, true],
+  [REMOTE_KEY, 0o640, false],
+  ['/etc/sysconfig/sbd', 0o644, false],
+  ['/etc/default/sbd', 0o644, false],
+  ['/etc/booth/booth.conf', 0o644, false],
+  ['/etc/booth/authkey', 0o600, false],
+  ['/etc/crm/crm.conf', 0o644, false],
+  ['/etc/crm/profiles.yml', 0o644, false],
+];

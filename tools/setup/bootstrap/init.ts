@@ -2,7 +2,6 @@ import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { CibError } from '../../../cib/result/error.js';
 import { setAt } from '../../../daemon/corosync/document.js';
-import { isActive } from '../../../daemon/host/processes/services.js';
 import { OP_DEFAULTS, RSC_DEFAULTS } from '../../configuration/kinds.js';
 import { clusterOptions, defaultsOf, primitive } from '../../configuration/make.js';
 import { configure } from '../../configuration/workspace/configure.js';
@@ -11,10 +10,13 @@ import type { Device } from '../corosync/device.js';
 import { configurationFile, readConfiguration, writeConfiguration } from '../corosync/file.js';
 import { shellLine } from '../remote/runner.js';
 import { checkRunning, forgetCib, openFirewall, startCluster, waitForCluster } from './cluster.js';
-import { arrangeLogins, makeCorosyncKey, makeRemoteKey } from './keys.js';
+import { makeCorosyncKey, makeRemoteKey } from './keys.js';
+import { arrangeLogins } from './logins.js';
 import { checkFreeAddress, linkAddresses, multicastGroups } from './network.js';
+import { checkPrerequisites, isClusterActive, removeSampleCluster } from './prerequisites.js';
 import { addDevice, checkDevice, isDeviceConfigured } from './qdevice.js';
-import { checkSbd, configureSbd, type SbdOptions, setUpSbd } from './sbd.js';
+import { withRollback } from './rollback.js';
+import { checkSbd, configureSbd, disableSbd, type SbdOptions, setUpSbd } from './sbd.js';
 import { must, type Setup, type Step, takeSteps } from './setup.js';
 
 const FILE = '/etc/crm/profiles.yml';
@@ -76,7 +78,9 @@ export async function init(setup: Setup, request: InitRequest, stage: InitStage 
   await checkOptions(setup, request, stage);
   const steps = stepsFor(setup, request);
   if (stage !== undefined) return takeSteps(steps.filter(({ name }) => name === stage));
-  await takeSteps(steps);
+  await checkPrerequisites(setup);
+  await linkAddresses(setup, request.interfaces, request);
+  await withRollback(setup, () => takeSteps(steps));
   await takeSteps(request.nodes.map((node) => ({ name: 'nodes', run: () => addNode(setup, request, node) })));
 }
 
@@ -86,7 +90,7 @@ async function checkOptions(
   stage?: InitStage,
 ) {
   const { context } = setup;
-  const running = await isActive(setup.services, undefined, 'corosync');
+  const running = await isClusterActive(setup);
   const which = stage === undefined ? '' : ` ${stage} stage`;
   if (stage !== undefined && RUNNING.includes(stage)) {
     await checkRunning(setup, undefined, true, `Cluster is inactive - can't run${which}`);
@@ -129,6 +133,7 @@ function stepsFor(setup: Setup, request: InitRequest): Step[] {
     {
       name: 'corosync',
       async run() {
+        await removeSampleCluster(setup);
         await makeCorosyncKey(setup);
         await writeCorosync(setup, request);
       },
@@ -138,6 +143,7 @@ function stepsFor(setup: Setup, request: InitRequest): Step[] {
       name: 'sbd',
       async run() {
         if (sbd) await setUpSbd(setup, sbd, hasQdevice());
+        else await disableSbd(setup);
       },
     },
     {
@@ -197,9 +203,10 @@ async function writeCorosync(setup: Setup, { name, transport, interfaces, second
   writeConfiguration(root, context.env);
 }
 
-async function addNode(setup: Setup, { interfaces, yes }: InitRequest, node: string): Promise<void> {
+async function addNode(setup: Setup, { interfaces }: InitRequest, node: string): Promise<void> {
   if (node === setup.context.host) return;
-  const options = [...(yes ? ['-y'] : []), '-c', setup.context.host, ...interfaces.flatMap((name) => ['-i', name])];
+  // The other node has no terminal to ask on
+  const options = ['-y', '-c', setup.context.host, ...interfaces.flatMap((name) => ['-i', name])];
   const line = ['crm', 'cluster', 'join', ...options];
   setup.note(`Adding node ${node} to cluster`);
   setup.note(`Running command on ${node}: ${shellLine(line)}`);

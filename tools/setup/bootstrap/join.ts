@@ -1,16 +1,20 @@
 import { CibError } from '../../../cib/result/error.js';
-import { parseDocument, type Section, valueIn, valuesAt } from '../../../daemon/corosync/document.js';
+import { parseDocument, type Section, valueIn, valuesAt, writeDocument } from '../../../daemon/corosync/document.js';
 import { isActive } from '../../../daemon/host/processes/services.js';
 import { hasDevice, nodeSections } from '../corosync/edit.js';
 import { configurationFile, readConfiguration, writeConfiguration } from '../corosync/file.js';
 import { linksOf } from '../corosync/links.js';
-import { addNode, labelsOf, nodeNamed } from '../corosync/nodes.js';
+import { addNode, labelsOf, nodeNamed, removeNode } from '../corosync/nodes.js';
 import { reload } from '../corosync/reload.js';
-import { checkRunning, forgetCib, openFirewall, startCluster, waitForCluster } from './cluster.js';
-import { arrangeLogins, COROSYNC_KEY, REMOTE_KEY } from './keys.js';
+import { everywhere } from '../remote/fanout.js';
+import { forgetCib, openFirewall, SHARED_FILES, startCluster, waitForCluster } from './cluster.js';
+import { REMOTE_KEY } from './keys.js';
 import { locked } from './lock.js';
+import { arrangeLogins } from './logins.js';
 import { linkAddresses } from './network.js';
+import { checkPrerequisites, isClusterActive, removeSampleCluster } from './prerequisites.js';
 import { joinDevice } from './qdevice.js';
+import { type Undo, withRollback } from './rollback.js';
 import { joinSbd } from './sbd.js';
 import { type Setup, type Step, takeSteps } from './setup.js';
 import { pushTo } from './spread.js';
@@ -24,35 +28,47 @@ export interface JoinOptions {
 export const JOIN_STAGES = ['ssh', 'firewalld', 'csync2', 'ssh_merge', 'cluster'] as const;
 export type JoinStage = (typeof JOIN_STAGES)[number];
 
-/** Files of the cluster that a new node needs, and who may read them. */
-const SHARED: readonly [path: string, mode: number, needed: boolean][] = [
-  [COROSYNC_KEY, 0o400, true],
-  [REMOTE_KEY, 0o640, false],
-  ['/etc/sysconfig/sbd', 0o644, false],
-  ['/etc/default/sbd', 0o644, false],
-  ['/etc/booth/booth.conf', 0o644, false],
-  ['/etc/booth/authkey', 0o600, false],
-  ['/etc/crm/crm.conf', 0o644, false],
-  ['/etc/crm/profiles.yml', 0o644, false],
-];
-
-/** Let this node become one of the cluster that a node is of. @throws CibError with the step and the node */
+/** Adds this node to the cluster of another node. @throws CibError with the step and the node */
 export async function join(setup: Setup, options: JoinOptions, stage: JoinStage | undefined): Promise<void> {
   const { seed } = options;
-  if (stage !== 'ssh') {
-    const problem = 'Abort: Cluster is currently active. Run this command on a node joining the cluster.';
-    await checkRunning(setup, undefined, false, problem);
-  }
-  const steps: Step[] = [
-    { name: 'ssh', run: () => arrangeLogins(setup, [seed]) },
-    { name: 'firewalld', run: () => openFirewall(setup) },
-    { name: 'csync2', run: () => fetchShared(setup, seed) },
-    { name: 'ssh_merge', run: () => mergeKnownHosts(setup, seed) },
-    { name: 'cluster', run: () => locked(setup, seed, () => enter(setup, options)) },
-  ];
-  if (stage !== undefined) return takeSteps(steps.filter(({ name }) => name === stage));
-  const [ssh, ...rest] = steps as [Step, ...Step[]];
-  await takeSteps([ssh, { name: 'seed', run: () => awaitSeed(setup, seed) }, ...rest]);
+  if (stage !== 'ssh' && (await isClusterActive(setup)))
+    throw new CibError('EBUSY', 'Abort: Cluster is currently active. Run this command on a node joining the cluster.');
+  const ssh = { name: 'ssh', run: () => arrangeLogins(setup, [seed]) };
+  const merge = { name: 'ssh_merge', run: () => trustMembers(setup, seed) };
+  const firewall = { name: 'firewalld', run: () => openFirewall(setup) };
+  const files = { name: 'csync2', run: () => fetchShared(setup, seed) };
+  const cluster = (undos: Undo[]): Step => ({
+    name: 'cluster',
+    run: () => locked(setup, seed, () => enter(setup, options, undos)),
+  });
+  if (stage === 'cluster') return withRollback(setup, (undos) => takeSteps([cluster(undos)]));
+  if (stage !== undefined) return takeSteps([ssh, merge, firewall, files].filter(({ name }) => name === stage));
+  await checkPrerequisites(setup);
+  await takeSteps([ssh, { name: 'seed', run: () => awaitSeed(setup, seed) }, merge]);
+  await withRollback(setup, (undos) => takeSteps([firewall, files, cluster(undos)]));
+}
+
+async function configurationOn({ runner, context }: Setup, node: string): Promise<Section> {
+  const path = configurationFile(context.env);
+  const content = await runner.read(node, path);
+  if (!content) throw new CibError('ENOENT', `${node}: ${path}: No such file`);
+  return parseDocument(content.toString('utf8'), `${node}:${path}`);
+}
+
+const otherMembers = ({ context }: Setup, root: Section): string[] =>
+  nodeSections(root)
+    .map((node) => labelsOf(node)[0] ?? '')
+    .filter((name) => name !== context.host);
+
+/** This also shows that every member is reachable, before any of them is reconfigured. */
+async function trustMembers(setup: Setup, seed: string): Promise<void> {
+  await mergeKnownHosts(setup, seed);
+  const members = otherMembers(setup, await configurationOn(setup, seed));
+  await arrangeLogins(
+    setup,
+    members.filter((name) => name !== seed),
+    seed,
+  );
 }
 
 const TRIES = 60;
@@ -70,10 +86,11 @@ async function awaitSeed({ services, context, note }: Setup, seed: string): Prom
 
 async function fetchShared({ runner, note }: Setup, seed: string): Promise<void> {
   note(`Fetching the files of the cluster from ${seed}`);
-  for (const [path, mode, needed] of SHARED) {
+  for (const [path, mode, needed] of SHARED_FILES) {
     const content = await runner.read(seed, path);
     if (content) await runner.write(undefined, path, content, mode);
     else if (needed) throw new CibError('ENOENT', `${seed}: ${path}: No such file`);
+    if (content && path === REMOTE_KEY) await runner.run(undefined, ['chown', 'hacluster:haclient', path]);
   }
 }
 
@@ -86,26 +103,50 @@ async function mergeKnownHosts({ runner, context }: Setup, seed: string): Promis
 }
 
 /** Add this node to the configuration, give that to all others, and start. */
-async function enter(setup: Setup, { seed, interfaces }: JoinOptions): Promise<void> {
-  const { context, runner, note } = setup;
+async function enter(setup: Setup, { seed, interfaces }: JoinOptions, undos: Undo[]): Promise<void> {
+  const { context, note } = setup;
   const path = configurationFile(context.env);
-  const content = await runner.read(seed, path);
-  if (!content) throw new CibError('ENOENT', `${seed}: ${path}: No such file`);
-  const root = parseDocument(content.toString('utf8'), `${seed}:${path}`);
-  const before = nodeSections(root).map((node) => labelsOf(node)[0] ?? '');
-  const others = before.filter((name) => name !== context.host);
+  const root = await configurationOn(setup, seed);
+  const others = otherMembers(setup, root);
+  // Another node may have joined while this one waited for the lock
+  await trustMembers(setup, seed);
   if (!nodeNamed(root, context.host)) {
     addNode(root, await ownAddresses(setup, root, interfaces), context.host);
-    note('Adding this node to the configuration of corosync');
+    note('Adding this node to corosync.conf');
+    undos.push(() => locked(setup, seed, () => withdraw(setup, seed)));
   }
+  await removeSampleCluster(setup);
   await joinSbd(setup, seed);
   writeConfiguration(root, context.env);
   await forgetCib(setup);
   await pushTo(context, path, others);
   await reload(context, seed);
-  await startCluster(setup);
+  await startCluster(setup, () => waitForMembership(setup));
   await waitForCluster(setup);
   if (hasDevice(readConfiguration(context.env))) await joinDevice(setup, seed);
+}
+
+const MEMBERSHIP_TIMEOUT_S = 60;
+
+/** Behind a firewall this node would form a partition of its own. @throws CibError `ETIME` */
+async function waitForMembership({ context, runner }: Setup): Promise<void> {
+  for (let seconds = 0; seconds < MEMBERSHIP_TIMEOUT_S; seconds++) {
+    if (!/^Nodes:\s+1$/m.test((await runner.run(undefined, ['corosync-quorumtool', '-s'])).stdout)) return;
+    await context.sleep(1000);
+  }
+  const problem = `Corosync reached no other node within ${MEMBERSHIP_TIMEOUT_S} seconds`;
+  throw new CibError('ETIME', `${problem}; check that UDP ports 5405-5412 are open`);
+}
+
+/** Removes this node from the configuration of the others, after a failed join. */
+async function withdraw(setup: Setup, seed: string): Promise<void> {
+  const { context, runner } = setup;
+  const root = await configurationOn(setup, seed);
+  if (nodeNamed(root, context.host)) removeNode(root, context.host);
+  const text = writeDocument(root);
+  await everywhere(otherMembers(setup, root), (node) => runner.write(node, configurationFile(context.env), text));
+  await reload(context, seed);
+  await runner.run(seed, ['crm_node', '--force', '--remove', context.host]);
 }
 
 /** As many addresses as the other nodes have links. */

@@ -1,6 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { CibError } from '../../../cib/result/error.js';
-import { has, must, type Setup } from './setup.js';
+import { must, type Setup } from './setup.js';
 
 /** Secrets that the nodes of a cluster share. */
 
@@ -25,57 +24,4 @@ export async function makeRemoteKey(setup: Setup): Promise<void> {
 async function mayReplace({ runner, confirm }: Setup, path: string): Promise<boolean> {
   if (!(await runner.read(undefined, path))) return true;
   return confirm(`${path} already exists - overwrite?`);
-}
-
-const PRIVATE = ['id_ed25519', 'id_ecdsa', 'id_rsa'];
-
-/**
- * See to it that root can log in to nodes without a password: there is a key, this node takes it,
- * and so do they.
- * @throws CibError `ENOENT` if there is no key and none may be made; `ENOTCONN` if a node does not let us in
- */
-export async function arrangeLogins(setup: Setup, nodes: readonly string[]): Promise<void> {
-  const { context, note } = setup;
-  const directory = `${context.env['HOME'] ?? '/root'}/.ssh`;
-  let key = await ownKey(setup, directory);
-  if (!key) {
-    if (!setup.makesKeys) {
-      throw new CibError('ENOENT', 'there is no ssh key, and the option core.no_generating_ssh_key says to make none');
-    }
-    note('SSH key for root does not exist, hence generate it now');
-    const file = `${directory}/id_ed25519`;
-    await must(setup, undefined, ['mkdir', '-p', '-m', '700', directory]);
-    await must(setup, undefined, ['ssh-keygen', '-q', '-t', 'ed25519', '-N', '', '-C', context.host, '-f', file]);
-    key = await ownKey(setup, directory);
-  }
-  if (key) await authorize(setup, undefined, `${directory}/authorized_keys`, key);
-  for (const node of nodes) await letIn(setup, node);
-}
-
-async function ownKey({ runner }: Setup, directory: string): Promise<string | undefined> {
-  for (const name of PRIVATE) {
-    const text = await runner.read(undefined, `${directory}/${name}.pub`);
-    if (text) return text.toString('utf8').trim();
-    // The public half follows from the other
-    const derived = await runner.run(undefined, ['ssh-keygen', '-y', '-P', '', '-f', `${directory}/${name}`]);
-    if (derived.status === 0) return derived.stdout.trim();
-  }
-  return undefined;
-}
-
-/** Let the owner of a key log in. */
-export async function authorize(setup: Setup, host: string | undefined, file: string, key: string): Promise<void> {
-  const known = (await setup.runner.read(host, file))?.toString('utf8') ?? '';
-  if (known.split('\n').includes(key)) return;
-  const before = known === '' || known.endsWith('\n') ? known : `${known}\n`;
-  await setup.runner.write(host, file, `${before}${key}\n`, 0o600);
-}
-
-async function letIn(setup: Setup, node: string): Promise<void> {
-  try {
-    await setup.runner.run(node, ['true']);
-  } catch (error) {
-    const { copyKey } = setup;
-    if (!copyKey || !(await has(setup, undefined, 'ssh-copy-id')) || !(await copyKey(node))) throw error;
-  }
 }

@@ -75,10 +75,17 @@ export async function setUpSbd(setup: Setup, options: SbdOptions, hasQdevice: bo
   await services.enable(undefined, 'sbd');
 }
 
+/** Debian enables sbd when it is installed, and Pacemaker then fails to start unless sbd is configured. */
+export async function disableSbd({ services, note }: Setup): Promise<void> {
+  if ((await services.state(undefined, 'sbd')).enabled !== 'enabled') return;
+  note('Disabling sbd, which this cluster does not use');
+  await services.disable(undefined, 'sbd');
+}
+
 /** A node that joins runs SBD if the others do: they count on it. @throws CibError as `checkSbd` */
 export async function joinSbd(setup: Setup, seed: string): Promise<void> {
   const { runner, services } = setup;
-  if (!(await isActive(services, seed, 'sbd'))) return;
+  if (!(await isActive(services, seed, 'sbd'))) return disableSbd(setup);
   const settings = await readSettings(runner, seed);
   const devices = devicesOf(settings);
   await checkSbd(setup, { devices, diskless: devices.length === 0, watchdog: settingOf(settings, 'SBD_WATCHDOG_DEV') });

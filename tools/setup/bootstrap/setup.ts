@@ -16,8 +16,8 @@ export interface Setup {
   readonly patience: number;
   /** A key for ssh is made if there is none. */
   readonly makesKeys: boolean;
-  /** Let ssh ask for the password of a node, and leave our key there. Absent if there is no terminal. */
-  copyKey?(node: string): Promise<boolean>;
+  /** Runs a command on a node; ssh prompts for the password. Absent if there is no terminal. */
+  runWithPassword?(node: string, argv: readonly string[]): Promise<unknown>;
 }
 
 /** A step towards a cluster; its name says where it stopped, if it did. */

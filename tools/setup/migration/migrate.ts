@@ -1,6 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
 import { type Setup, takeSteps } from '../bootstrap/setup.js';
-import { nodeError, onEach } from '../remote/fanout.js';
+import { everywhere } from '../remote/fanout.js';
 import { MARK, PATIENCE, PAUSE, putInCharge, withoutRestarted } from './charge.js';
 import { replaceDaemons } from './daemons.js';
 import { begin, cibAtHand, cibOnDisk, end, MAINTENANCE, type MigrationRecord, recordIn } from './record.js';
@@ -151,10 +151,4 @@ async function waitForDisk(setup: Setup, node: string): Promise<void> {
     if (cib && recordIn(cib)) return;
     if (context.now().getTime() >= deadline) throw new CibError('ETIME', 'the CIB is not written to disk');
   }
-}
-
-/** @throws CibError the first fault, with the name of its node */
-async function everywhere(nodes: readonly string[], task: (node: string) => Promise<unknown>): Promise<void> {
-  for (const result of await onEach(nodes, task))
-    if (!result.ok) throw new CibError(result.error.code, nodeError(result.node, result.error));
 }

@@ -26,3 +26,9 @@ export function onEach<Value>(
 /** The error's text, which names the node. */
 export const nodeError = (node: string, { message }: CibError): string =>
   message.startsWith(`${node}: `) ? message : `${node}: ${message}`;
+
+/** @throws CibError the first fault, with the name of its node */
+export async function everywhere(nodes: readonly string[], task: (node: string) => Promise<unknown>): Promise<void> {
+  for (const result of await onEach(nodes, task))
+    if (!result.ok) throw new CibError(result.error.code, nodeError(result.node, result.error));
+}

@@ -13,7 +13,7 @@ const ADDRESSES = `1: lo    inet 127.0.0.1/8 scope host lo\\       valid_lft for
 /** A host on which everything that is run goes well. */
 const willing: Program = ([name, ...args], { files }) => {
   if (name === 'ip') return { stdout: args.includes('route') ? 'default via 10.0.0.254 dev eth0\n' : ADDRESSES };
-  if (name === 'ssh-keygen') files.set(`${args.at(-1)}.pub`, Buffer.from('ssh-ed25519 KEY host\n'));
+  if (name === 'ssh-keygen' && args[0] !== '-y') files.set(`${args.at(-1)}.pub`, Buffer.from('ssh-ed25519 KEY host\n'));
   if (name === 'ping') return { status: 1 };
   // No firewall is installed.
   if (name === 'sh' && /^(firewall-cmd|ufw)$/.test(args[2] ?? '')) return { status: 1 };
@@ -38,7 +38,7 @@ t.test('init makes a cluster', async (t) => {
   t.ok(new Set(key).size > 50, 'it is random');
   t.equal(node('host').modes.get('/etc/corosync/authkey'), 0o400);
   t.equal(node('host').modes.get('/etc/pacemaker/authkey'), 0o640);
-  t.match(String(node('host').files.get(join(directory, '.ssh/authorized_keys'))), 'ssh-ed25519 KEY host\n');
+  t.match(log.join('\n'), `${join(directory, '.ssh')} ssh-ed25519 KEY host`, 'the key is authorized');
   for (const line of ['systemctl start corosync.service', 'systemctl enable pacemaker.service']) {
     t.ok(log.includes(`host: ${line}`), line);
   }
@@ -185,12 +185,12 @@ t.test('what is asked for is checked before anything is done', async (t) => {
 
 t.test('a step that fails says which, and where', async (t) => {
   const stuck = nodes(t.testdir(), { conf: '', program: willing, outside: { coordinator: async () => undefined } });
-  t.match((await stuck.step('cluster init -y')).said, /cluster\.init: step 'cluster': there is no coordinator/);
+  t.match((await stuck.step('cluster init -y')).said, /cluster\.init: step 'cluster': No DC elected/);
   const nowhere = nodes(t.testdir(), { conf: '', program: willing });
   nowhere.node('gamma').down = true;
   t.match((await nowhere.step('cluster init -y -N gamma')).said, /step 'ssh': gamma: cannot be reached by ssh/);
   const lost = nodes(t.testdir(), { conf: '', program: willing });
-  t.match((await lost.step('cluster init -y -i eth7')).said, /step 'corosync': eth7 is no interface .*eth0, eth1/);
+  t.match((await lost.step('cluster init -y -i eth7')).said, /init: eth7 is no interface .*eth0, eth1/);
 });
 
 /** A node that runs a cluster of its own. */

@@ -1,0 +1,67 @@
+import { closeSync, constants, fchmodSync, fchownSync, fstatSync, mkdirSync, openSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Account } from '../accounts.js';
+
+const { O_CREAT, O_NOFOLLOW, O_NONBLOCK, O_RDONLY } = constants;
+
+/**
+ * Gives a directory or file of root's to an account. Links are skipped: members of haclient can make them among
+ * the logs.
+ * @param mode if given, the file gets it, and is created if it is missing
+ */
+export function handOver(path: string, { uid, gid }: Account, mode?: number): void {
+  let fd: number | undefined;
+  try {
+    fd = openSync(path, O_RDONLY | O_NOFOLLOW | O_NONBLOCK | (mode === undefined ? 0 : O_CREAT), mode);
+    const status = fstatSync(fd);
+    if (status.uid !== 0 || !(status.isDirectory() || (status.isFile() && status.nlink === 1))) return;
+    fchownSync(fd, uid, gid);
+    if (mode !== undefined) fchmodSync(fd, mode);
+  } catch {
+    // The daemon reports a file that it needs and cannot use.
+  } finally {
+    if (fd !== undefined) closeSync(fd);
+  }
+}
+
+/** Creates a directory if necessary, and gives it to an account. The administrator may have made it a link. */
+export function handOverDirectory(path: string, account: Account, mode = 0o750): void {
+  try {
+    mkdirSync(path, { recursive: true, mode });
+  } catch {
+    // As above.
+  }
+  handOver(`${path}/.`, account);
+}
+
+/** The same with everything in it. */
+export function handOverTree(path: string, account: Account): void {
+  handOverDirectory(path, account);
+  for (const entry of canRead(path) ? readdirSync(path, { withFileTypes: true }) : [])
+    (entry.isDirectory() ? handOverTree : handOver)(join(path, entry.name), account);
+}
+
+function canRead(path: string): boolean {
+  try {
+    closeSync(openSync(path, O_RDONLY));
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+export function isReadableBy(path: string, { uid }: Account): boolean {
+  process.seteuid?.(uid);
+  const isReadable = canRead(path);
+  process.seteuid?.(0);
+  return isReadable;
+}
+
+/** Irreversibly makes this process one of an account. */
+export function dropPrivileges({ name, uid, gid, home }: Account): void {
+  process.chdir('/');
+  process.setgroups?.([gid]);
+  process.setgid?.(gid);
+  process.setuid?.(uid);
+  Object.assign(process.env, { USER: name, LOGNAME: name, HOME: home });
+}

@@ -1,0 +1,64 @@
+import { dirname, join } from 'node:path';
+import { CibError } from '../../cib/result/error.js';
+import { openAdministration } from '../clients/membership/open.js';
+import { untilThere } from '../clients/patience.js';
+import { type Account, daemonAccount } from '../host/accounts.js';
+import { isLogUnwanted, logFile, nodeDirectories } from '../host/fs/directories.js';
+import { isLab } from '../host/lab.js';
+import { EVENTS_FILE } from '../host/logging/events.js';
+import {
+  dropPrivileges,
+  handOver,
+  handOverDirectory,
+  handOverTree,
+  isReadableBy,
+} from '../host/processes/privileges.js';
+import { buildDirectory, isScript } from '../host/processes/subdaemon.js';
+import { systemClock } from '../host/time/clock.js';
+import { SYSTEM_RUN_DIRECTORY } from '../ipc/location.js';
+
+type Environment = Readonly<Record<string, string | undefined>>;
+
+/** The daemons that run no agents, and so do not need root. */
+const UNPRIVILEGED: Readonly<Record<string, { readonly needsCluster: boolean; readonly owns?: 'cib' | 'inputs' }>> = {
+  'pacemaker-based': { needsCluster: true, owns: 'cib' },
+  'pacemaker-attrd': { needsCluster: true },
+  'pacemaker-controld': { needsCluster: true },
+  'pacemaker-schedulerd': { needsCluster: false, owns: 'inputs' },
+};
+
+/**
+ * The first step of a daemon that root's launcher has started: if it does not need root, it takes over its files,
+ * which root may own from an older release or a restored backup, and continues as hacluster. The nodes of a lab on
+ * loopback keep their user.
+ */
+export async function switchToDaemonUser(name: string, env: Environment): Promise<void> {
+  const daemon = UNPRIVILEGED[name];
+  if (!daemon || env['METRONOME_RUN'] === undefined || isLab(env) || process.getuid?.() !== 0) return;
+  const account = daemonAccount();
+  // On Node, modules are loaded from the build directory later
+  if (!account || (isScript() && !isReadableBy(buildDirectory(), account))) {
+    process.stderr.write(`${name}: running as root: the user hacluster is missing or cannot read this build\n`);
+    return;
+  }
+  const directories = nodeDirectories(env);
+  handOverDirectory(SYSTEM_RUN_DIRECTORY, account, 0o755);
+  handOverDirectory(dirname(directories.cib), account);
+  handOverDirectory(directories.logs, account);
+  if (daemon.owns) handOverTree(directories[daemon.owns], account);
+  if (!isLogUnwanted(env)) handOver(logFile(env), account, 0o660);
+  handOver(join(dirname(logFile(env)), EVENTS_FILE), account, 0o600);
+  if (daemon.needsCluster && env['METRONOME_ENGINE'] !== 'alone') await grantClusterAccess(name, account, env);
+  dropPrivileges(account);
+}
+
+/** Corosync only serves root and the users in its configuration map, which it forgets when it restarts. */
+async function grantClusterAccess(name: string, { uid }: Account, env: Environment): Promise<void> {
+  try {
+    const engine = await untilThere(() => openAdministration(env, name), systemClock);
+    await engine.set(`uidgid.uid.${uid}`, { type: 'u8', value: '1' }).finally(() => engine.close());
+  } catch (error) {
+    // The daemon's own connection fails next, and it logs why.
+    if (!(error instanceof CibError)) throw error;
+  }
+}

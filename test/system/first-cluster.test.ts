@@ -1,0 +1,140 @@
+/** The commands of docs/install.md and docs/first-cluster.md, on three fresh hosts. */
+import t from 'tap';
+import { buildPackage, waitForNodes } from '../harness/debian/cluster.js';
+import { type DebianHosts, withDebianHosts } from '../harness/debian/hosts.js';
+import { blocksOf, followManual } from '../harness/debian/manual.js';
+import { runStages, type Stage } from '../harness/debian/scenario.js';
+
+const PACKAGES = ['apache2', 'booth', 'libnss-extrausers', 'sbd'];
+const PAGE = 'first-cluster';
+const PASSWORD = 'correct-horse';
+
+const configurations = (hosts: DebianHosts): Promise<string[]> =>
+  hosts.each((host) => hosts.run(host, 'cat /etc/corosync/corosync.conf'));
+
+/** Joins on a terminal, and types the password once. @returns the screen */
+async function join(hosts: DebianHosts, host: string): Promise<string> {
+  const terminal = hosts.terminal(
+    host,
+    `trap 'echo $? > /run/joined' EXIT; ${blocksOf(PAGE, 'Join the other nodes')[0].script}`,
+  );
+  try {
+    await terminal.shows('password:');
+    terminal.type(`${PASSWORD}\r`);
+    await hosts.until(host, 'cat /run/joined');
+    await terminal.ended;
+    return terminal.everything;
+  } finally {
+    await terminal.close();
+  }
+}
+
+const STAGES: Record<string, Stage> = {
+  async 'the package installs beside sbd, booth and Corosync'(t, hosts) {
+    const file = buildPackage('deb');
+    await hosts.each((host) => hosts.upload(host, file, '/root/metronome.deb'));
+    const output = await followManual(hosts, 'install', 'Debian');
+    t.match(output, /^metronome \d+\.\d+\.\d+ \(commit \w+\)$/m);
+    t.match(output, ' 0 to remove');
+    t.notMatch(await hosts.run('node1', 'corosync -v'), 'metronome');
+  },
+
+  async 'init checks its prerequisites'(t, hosts) {
+    await hosts.run('node1', 'groupmod -n other haclient');
+    t.match(await hosts.attempt('node1', 'crm cluster init -y'), { status: 1, output: /haclient is missing/ });
+    await hosts.run('node1', 'groupmod -n haclient other; systemctl is-active corosync; test ! -e .ssh/id_ed25519');
+    t.match(await followManual(hosts, PAGE, 'Create the cluster'), 'Replacing the sample cluster');
+  },
+
+  async 'join asks for one password, and rolls back if it fails'(t, hosts) {
+    await hosts.write('node1', '/etc/ssh/sshd_config.d/root.conf', 'PermitRootLogin yes\n');
+    await hosts.run('node1', `echo root:${PASSWORD} | chpasswd; systemctl restart ssh`);
+    t.match((await hosts.attempt('node2', 'crm cluster join -y -c node1')).output, /authorized_keys.*ssh-ed25519/s);
+    const joined = await join(hosts, 'node2');
+    t.match(joined, /Done$/);
+    const before = await configurations(hosts);
+    await hosts.write(
+      'node3',
+      '/run/systemd/system/pacemaker.service.d/fail.conf',
+      '[Service]\nRestart=no\nExecStartPre=false\n',
+    );
+    await hosts.run('node3', 'systemctl daemon-reload');
+    const failed = await join(hosts, 'node3');
+    t.match(failed, /cannot start pacemaker.*were rolled back/s);
+    t.same(await configurations(hosts), before);
+    await hosts.run(
+      'node3',
+      'test ! -e /etc/corosync/authkey; systemctl revert pacemaker; crm cluster join -y -c node1',
+    );
+    for (const screen of [joined, failed]) {
+      t.equal(screen.match(/password:/g)?.length, 1);
+      t.notMatch(screen, PASSWORD);
+    }
+    await waitForNodes(hosts);
+    t.equal(new Set(await configurations(hosts)).size, 1);
+    await hosts.each((host) => hosts.run(host, 'crm cluster run true'));
+  },
+
+  async 'the VIP answers elsewhere after a crash'(t, hosts) {
+    await followManual(hosts, PAGE, 'Configure fencing');
+    await followManual(hosts, PAGE, 'Add a service');
+    const [{ script: curl }] = blocksOf(PAGE, 'Test a failover');
+    const server = (await hosts.until('node1', curl)).trim();
+    const survivors = hosts.names.filter((host) => host !== server);
+    hosts.bootsAfterFencing = false;
+    await hosts.crash(server);
+    await hosts.until(survivors[0] as string, curl, new RegExp(survivors.join('|')));
+    await hosts.boot(server);
+    await waitForNodes(hosts);
+    t.same(hosts.fenced, [`reboot ${server}`]);
+  },
+
+  async 'daemons, logs and agents'(t, hosts) {
+    const daemons = (await hosts.run('node1', 'ps -u hacluster -o args=')).match(/(?<=pacemaker-)\w+/g);
+    t.same(daemons?.sort(), ['attrd', 'based', 'controld', 'schedulerd']);
+    t.equal(await hosts.run('node1', 'find /var/lib/pacemaker /var/log/pacemaker ! -user hacluster'), '');
+    t.equal(await hosts.run('node1', 'stat -c %G:%a /var/log/pacemaker/pacemaker.log'), 'haclient:660\n');
+    await hosts.run('node1', 'logrotate -f /etc/logrotate.d/{pacemaker,metronome}');
+    await hosts.run('node1', 'ls /var/log/{pacemaker/pacemaker,cluster/corosync}.log.1.gz');
+    for (const provider of ['metronome', 'pacemaker']) {
+      await hosts.run('node1', `pcs resource create ${provider} ocf:${provider}:Dummy`);
+      await hosts.until('node1', `crm_resource --locate -r ${provider}`, /is running on/);
+    }
+    t.match(await hosts.run('node1', 'crm ra info ocf:pacemaker:remote'), 'reconnect_interval');
+  },
+
+  async 'accounts come from NSS'(t, hosts) {
+    await hosts.write(
+      'node1',
+      '/var/lib/extrausers/passwd',
+      'member:x:5001:5001::/tmp:/bin/sh\nother:x:5002:5002::/tmp:/bin/sh\n',
+    );
+    await hosts.run('node1', "sed -i '/^passwd:/s/$/ extrausers/' /etc/nsswitch.conf; gpasswd -a member haclient");
+    const as = (uid: number, line: string) =>
+      hosts.attempt('node1', `cd /; setpriv --reuid ${uid} --regid ${uid} --init-groups ${line}`);
+    t.match(await as(5001, 'cibadmin -Q'), { status: 0, output: /<cib / });
+    t.match(await as(5001, 'cat /var/log/pacemaker/pacemaker.log'), { status: 0 });
+    t.match(await as(5002, 'cibadmin -Q'), { output: /Permission denied|not in group/ });
+  },
+
+  async 'pcs sets up the same hosts, and pins their certificates'(t, hosts) {
+    await hosts.run('node1', 'crm cluster stop --all');
+    t.notMatch(await followManual(hosts, PAGE, 'Create the cluster with pcs'), 'schema validation');
+    await waitForNodes(hosts);
+    await hosts.run('node2', 'rm /var/lib/pcsd/pcsd.crt; systemctl restart pcsd');
+    const login = 'pcs host auth node2 -u hacluster -p CHANGE-ME';
+    for (const line of ['pcs cluster enable node2', login])
+      t.match(await hosts.attempt('node1', line), { status: 1, output: /node2: the certificate of pcsd has changed/ });
+    await hosts.run('node1', `pcs host deauth node2; ${login}`);
+    await hosts.run('node3', 'pcs cluster enable node2');
+  },
+
+  async 'removing the package keeps the CIB'(t, hosts) {
+    await hosts.run('node1', 'crm_attribute -n site -v kept');
+    await followManual(hosts, 'install', 'Remove');
+    t.match(await hosts.run('node1', 'cat /var/lib/pacemaker/cib/cib.xml'), 'value="kept"');
+    t.equal((await hosts.attempt('node1', "find /usr/lib -name 'metronome*'; pgrep -l pacemaker")).output, '');
+  },
+};
+
+if (withDebianHosts(PACKAGES)) t.test('a first cluster', (t) => runStages(t, { count: 3, packages: PACKAGES }, STAGES));

@@ -1,0 +1,45 @@
+import { CibError } from '../../../cib/result/error.js';
+import { parseDocument, valuesAt } from '../../../daemon/corosync/document.js';
+import { isActive } from '../../../daemon/host/processes/services.js';
+import { configurationFile } from '../corosync/file.js';
+import { has, must, type Setup } from './setup.js';
+
+/** What a host needs before it becomes a node. */
+
+const PROGRAMS = { ip: 'iproute2', ssh: 'the OpenSSH client', tar: 'tar' };
+const SERVICES = { corosync: 'corosync', pacemaker: 'metronome' };
+
+/** Changes nothing. @throws CibError `ENOENT` with everything that is missing */
+export async function checkPrerequisites(setup: Setup): Promise<void> {
+  const succeeds = async (...argv: string[]) => (await setup.runner.run(undefined, argv)).status === 0;
+  if (!(await succeeds('test', '-w', '/etc'))) throw new CibError('EACCES', 'Cannot write to /etc: run this as root');
+  const problems: string[] = [];
+  if (!(await succeeds('id', 'hacluster')) || !(await succeeds('getent', 'group', 'haclient')))
+    problems.push('The user hacluster or the group haclient is missing: reinstall metronome');
+  for (const [program, source] of Object.entries(PROGRAMS))
+    if (!(await has(setup, undefined, program))) problems.push(`The command ${program} is missing: install ${source}`);
+  for (const [service, source] of Object.entries(SERVICES))
+    if ((await setup.services.state(undefined, service)).active === 'unknown')
+      problems.push(`The service ${service} is missing: install ${source}`);
+  if (problems.length > 0)
+    throw new CibError('ENOENT', `${setup.context.host} is not ready for a cluster; nothing was changed`, {}, problems);
+}
+
+/** Debian's Corosync package starts a one-node cluster on loopback. It is a sample unless Pacemaker runs on it. */
+async function hasSampleCluster({ runner, services, context }: Setup): Promise<boolean> {
+  const file = configurationFile(context.env);
+  const text = (await runner.read(undefined, file))?.toString('utf8') ?? '';
+  if (!/^\s*cluster_name: debian$/m.test(text)) return false;
+  const addresses = valuesAt(parseDocument(text, file), 'nodelist.node.ring0_addr');
+  return addresses.join() === '127.0.0.1' && !(await isActive(services, undefined, 'pacemaker'));
+}
+
+export const isClusterActive = async (setup: Setup): Promise<boolean> =>
+  (await isActive(setup.services, undefined, 'corosync')) && !(await hasSampleCluster(setup));
+
+export async function removeSampleCluster(setup: Setup): Promise<void> {
+  if (!(await hasSampleCluster(setup))) return;
+  setup.note("Replacing the sample cluster of Debian's Corosync package");
+  await setup.services.stop(undefined, 'corosync');
+  await must(setup, undefined, ['rm', configurationFile(setup.context.env)]);
+}
