@@ -5,7 +5,8 @@
  */
 import { basename } from 'node:path';
 
-const OWN_NAMES = new Set(['metronome', 'main', 'main.js', 'main.ts']);
+/** `exe`: `crm cluster upgrade` asks /proc/PID/exe which build a daemon runs. */
+const OWN_NAMES = new Set(['exe', 'metronome', 'main', 'main.js', 'main.ts']);
 
 type Run = (args: readonly string[]) => Promise<number>;
 
@@ -67,7 +68,7 @@ async function main(): Promise<number> {
   }
   if (['', '--help', '-h', '--version'].includes(name)) {
     const { runAbout } = await import('./tools/about.js');
-    return runAbout(name);
+    return runAbout(name, args);
   }
   if (name === 'complete') {
     const { runComplete } = await import('./completions/candidates.js');

@@ -7,9 +7,9 @@ import { assetsModule } from '../page.mjs';
 
 /**
  * `identity` names the build, `order` lists files that order the bytecode, `cross` is the target and the Bun
- * executable of another architecture.
+ * executable of another architecture, `protocol` the version range of a future release, for tests.
  */
-const { outfile, identity, order = [], cross } = JSON.parse(process.argv[2] ?? '{}');
+const { outfile, identity, order = [], cross, protocol } = JSON.parse(process.argv[2] ?? '{}');
 if (!outfile) throw new Error('usage: bun compile.js JSON, with at least outfile and identity');
 
 /** What stands in the executable for a source that is `node:` only, or reads files of the build. */
@@ -32,7 +32,10 @@ const substitutes = {
 await Bun.build({
   entrypoints: [join(import.meta.dir, 'main.js')],
   plugins: [substitutes],
-  define: { COMPILED_BUILD: JSON.stringify(identity) },
+  define: {
+    COMPILED_BUILD: JSON.stringify(identity),
+    ...(protocol && { COMPILED_PROTOCOL: JSON.stringify(protocol) }),
+  },
   target: 'bun',
   // ESM, because libxml2-wasm awaits at its top level; split, so that what is imported later is loaded later.
   // To each start the runtime adds a little for every module that there is: small ones are joined (bytes).

@@ -9,8 +9,8 @@ import type { Clock } from '../host/time/clock.js';
 import type { Caller, Service } from '../ipc/service.js';
 import { checkRequest } from '../ipc/shape.js';
 import { AttributeManager, type AttributesEffect, type AttributesEvent, type ClientRequest } from './core.js';
-import type { Message } from './messages.js';
 import { ATTRIBUTES_REQUESTS, askedOn } from './request.js';
+import { ATTRIBUTES_PROTOCOL } from './wire.js';
 import type { Write } from './writes.js';
 
 /** What a manager needs of the world. */
@@ -32,7 +32,7 @@ export class AttributesDriver implements Service {
   private readonly running: Running<AttributesEvent>;
   private readonly tickets = new Map<number, { done(): void; failed(error: CibError): void }>();
   private nextTicket = 1;
-  private readonly group = new MessageGroup<Message>();
+  private readonly group = new MessageGroup(ATTRIBUTES_PROTOCOL);
 
   private constructor(
     private readonly host: AttributesHost,
@@ -68,7 +68,7 @@ export class AttributesDriver implements Service {
       );
     });
     view();
-    await driver.group.join(membership, 'attributes', {
+    await driver.group.join(membership, host.log, {
       changed: (members, joined, left) => running.post({ kind: 'group', members, joined, left }),
       received: (message, from) => running.post({ kind: 'message', from, message }),
     });

@@ -1,9 +1,8 @@
-import { deflateSync, inflateSync } from 'node:zlib';
-import type { Request } from '../../cib/operations/request.js';
 import { CibError } from '../../cib/result/error.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import { RequestReader, writeRequest } from '../clients/cib/protocol.js';
-import type { Group, GroupMember, Membership, MembershipView } from '../clients/membership/membership.js';
+import type { GroupMember, Membership, MembershipView } from '../clients/membership/membership.js';
+import { type Agreement, MessageGroup } from '../clients/membership/messages.js';
 import type { Log } from '../host/logging/log.js';
 import {
   type DocumentState,
@@ -15,45 +14,9 @@ import {
   type Ordering,
 } from './ordering.js';
 import type { ReplicationEffect, ReplicationEvent } from './replication/events.js';
-import type { Presence, ReplicaDocument, ReplicaMessage } from './replication/message.js';
+import type { Presence, ReplicaDocument } from './replication/message.js';
 import { Replication } from './replication/replication.js';
-
-/** Group of the CIB daemons. */
-const GROUP = 'cib';
-
-/** Characters from which on a message is compressed: a large CIB takes a tenth of the time to get to all nodes. */
-const LARGE = 64 * 1024;
-const BRACE = '{'.charCodeAt(0);
-
-/** A line of JSON, behind which the text of a document stands as it is. */
-function encode(message: ReplicaMessage<Update>): Buffer {
-  const [head, text] =
-    message.kind === 'document'
-      ? [{ ...message, document: { ...message.document, text: '' } }, message.document.text]
-      : [message, ''];
-  const whole = `${JSON.stringify(head)}\n${text}`;
-  return whole.length < LARGE ? Buffer.from(whole) : deflateSync(whole, { level: 1 });
-}
-
-function decode(bytes: Buffer): ReplicaMessage<Update> {
-  // No compressed message begins with a brace.
-  const whole = (bytes[0] === BRACE ? bytes : inflateSync(bytes)).toString();
-  const end = whole.indexOf('\n');
-  const message = JSON.parse(whole.slice(0, end)) as ReplicaMessage<Update>;
-  if (message.kind !== 'document') return message;
-  return { ...message, document: { ...message.document, text: whole.slice(end + 1) } };
-}
-
-/** A change on its way through the cluster. */
-interface Update {
-  /** The sender's number for it. */
-  readonly number: number;
-  readonly now: number;
-  readonly rollback?: boolean;
-  readonly origin?: Request['origin'];
-  /** As a client sends it. */
-  readonly request: string;
-}
+import { CIB_PROTOCOL, type Update } from './wire.js';
 
 /**
  * The order of a cluster: changes go to all CIB daemons through the group, and are performed where
@@ -62,9 +25,15 @@ interface Update {
  * @param lost is called if the group cannot be joined: no change would ever be performed
  */
 export const clusterOrdering =
-  (membership: Membership, pid: number, log: Log, lost: () => void): OpenOrdering =>
+  (
+    membership: Membership,
+    pid: number,
+    log: Log,
+    lost: () => void,
+    agreed: (agreement: Agreement) => void = () => {},
+  ): OpenOrdering =>
   (sequence, term, tell) =>
-    new ClusterOrdering(membership, { node: membership.self.id, pid }, log, lost, sequence, term, tell);
+    new ClusterOrdering(membership, { node: membership.self.id, pid }, log, lost, agreed, sequence, term, tell);
 
 type Performance = Extract<ReplicationEffect<Update>, { kind: 'perform' }>;
 
@@ -75,13 +44,14 @@ class ClusterOrdering implements Ordering {
   private readonly own = new Map<number, Job>();
   private lastNumber = 0;
   private isCountDue = false;
-  private group: Group | undefined;
+  private readonly group = new MessageGroup(CIB_PROTOCOL);
 
   constructor(
     private readonly membership: Membership,
     private readonly self: GroupMember,
     private readonly log: Log,
     private readonly lost: () => void,
+    private readonly agreed: (agreement: Agreement) => void,
     sequence: number,
     term: number,
     private readonly tell: (ordered: Ordered) => void,
@@ -133,22 +103,15 @@ class ClusterOrdering implements Ordering {
   private join(): void {
     const { membership } = this;
     // The group may tell of this node's joining before the promise does.
-    const joining = membership.join(GROUP, {
+    const joining: Promise<void> = this.group.join(membership, this.log, {
       changed: (members, joined) => void joining.then(() => this.step({ kind: 'changed', members, joined })),
-      received: (message, from) => {
-        const parsed = decode(message);
-        void joining.then(() => this.step({ kind: 'received', message: parsed, from }));
-      },
+      received: (message, from) => void joining.then(() => this.step({ kind: 'received', message, from })),
+      agreed: this.agreed,
     });
-    joining.then(
-      (group) => {
-        this.group = group;
-      },
-      (error: Error) => {
-        this.log('error', `cannot join the other CIB daemons: ${error.message}`);
-        this.lost();
-      },
-    );
+    joining.catch((error: Error) => {
+      this.log('error', `cannot join the other CIB daemons: ${error.message}`);
+      this.lost();
+    });
   }
 
   private async countNodes(): Promise<void> {
@@ -167,8 +130,10 @@ class ClusterOrdering implements Ordering {
   private execute(effect: ReplicationEffect<Update>): void {
     switch (effect.kind) {
       case 'send':
-        // Nothing is sent before the group has told of this node's joining.
-        this.group?.send(encode(effect.message));
+        this.group.send(effect.message);
+        return;
+      case 'diverged':
+        this.log('error', `The CIB differs between nodes after change ${effect.sequence}; resynchronising`);
         return;
       case 'perform':
         this.tell({ kind: 'entry', entry: this.entryOf(effect) });

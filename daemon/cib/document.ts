@@ -142,7 +142,13 @@ export class LiveDocument {
   state(sequence: number, pending: PendingConfirmation | undefined): DocumentState {
     const { version } = this.cib;
     const { configurationTerm, lineage } = this.rank;
-    const hash = md5().update(this.serialized.document().join(''));
+    // Each node writes that time in its own time zone.
+    const hash = md5().update(
+      this.serialized
+        .document()
+        .join('')
+        .replace(/ cib-last-written="[^"]*"/, ''),
+    );
     // Replicas that differ in these would treat the same request differently.
     if (pending) hash.update(`pending ${pending.deadline}`);
     if (lineage.quorateEpoch !== undefined) hash.update(`provisional ${lineage.quorateEpoch}`);

@@ -11,8 +11,10 @@ import { afterReading, onSignals, runId } from '../host/processes/process.js';
 import { openNodeLog } from '../host/settings.js';
 import { systemClock } from '../host/time/clock.js';
 import { useSystemZone } from '../host/time/zone.js';
+import { NewerFormat } from '../host/versions.js';
 import { clusterOrdering } from './cluster.js';
 import { Driver } from './driver.js';
+import { enforcingAgreements, standDown } from './exclusion.js';
 import { serve } from './server.js';
 import { LIMITS, NAME, readOptions } from './settings.js';
 
@@ -79,7 +81,9 @@ export async function runDaemon(args: readonly string[]): Promise<number> {
       log,
       now: Date.now,
       pause: afterReading,
-      ...(cluster && { openOrdering: clusterOrdering(cluster, process.pid, log, lost) }),
+      ...(cluster && {
+        openOrdering: clusterOrdering(cluster, process.pid, log, lost, enforcingAgreements(cluster, log)),
+      }),
     });
     const serving = await serve({
       driver,
@@ -99,6 +103,8 @@ export async function runDaemon(args: readonly string[]): Promise<number> {
     log('notice', 'stopped');
     return 0;
   } catch (error) {
+    if (error instanceof NewerFormat && isLaunched(process.env))
+      standDown(`This node cannot start: ${error.message}`, log);
     log('error', `cannot go on: ${(error as Error).message}`);
     // What has been opened must not keep a daemon going that serves nobody.
     process.exit(1);

@@ -18,6 +18,7 @@ import {
 import type { SocketConnection } from '../host/net/socket-listener.js';
 import type { Visitor } from '../ipc/admission.js';
 import { CHUNK_SIZE, encodeFrame, FRAME, FrameReader, HEADER_SIZE, writeHeader } from '../ipc/frame.js';
+import { acceptHello } from '../ipc/handshake.js';
 import type { Identity } from '../ipc/identity.js';
 import { writeError } from '../ipc/message.js';
 
@@ -174,12 +175,12 @@ export class Session {
         this.serve(state, kind, id, text);
         this.flush();
       });
-    } else if (kind === FRAME.hello) this.greet(readHello(body.toString()));
+    } else if (kind === FRAME.hello) this.greet(acceptHello(id), readHello(body.toString()));
     else if (kind === FRAME.ping) this.close();
     else throw new CibError('EPROTO', `message ${kind} out of turn`);
   }
 
-  private greet({ protocol, program, command, node, user }: ReturnType<typeof readHello>): void {
+  private greet(version: number, { protocol, program, command, node, user }: ReturnType<typeof readHello>): void {
     const { limits } = this.daemon;
     if (protocol !== PROTOCOL) {
       throw new CibError('EPROTO', `this daemon speaks protocol ${PROTOCOL}, the client ${protocol}`);
@@ -198,7 +199,7 @@ export class Session {
     const xml = identity.privileged ? limits.xml : limits.userXml;
     const requests = new RequestReader((text) => parseXml(text, xml), origin);
     this.state = { kind: 'ready', origin, requests };
-    const welcome: Welcome = { protocol: PROTOCOL, features: FEATURES, featureSet: FEATURE_SET, user: origin.user };
+    const welcome: Welcome = { protocol: version, features: FEATURES, featureSet: FEATURE_SET, user: origin.user };
     this.connection.send(encodeFrame(FRAME.welcome, 0, JSON.stringify(welcome)));
   }
 

@@ -55,7 +55,11 @@ const NUMBERS = [
 const misused = (problem: string): Shown => ({ text: `${NAME}: ${problem}\n`, status: 64 });
 
 /** What a command line and an environment ask for. */
-export function readOptions(args: readonly string[], env: ClientEnvironment, isSystemDaemon: boolean): CibOptions | Shown {
+export function readOptions(
+  args: readonly string[],
+  env: ClientEnvironment,
+  isSystemDaemon: boolean,
+): CibOptions | Shown {
   const given = readDaemonOptions(NAME, OPTIONS, args);
   if ('text' in given) return given;
   const level = given.value('log-level') ?? 'info';

@@ -1,5 +1,6 @@
 import { CibError } from '../../cib/result/error.js';
-import { encodeData, encodeFrame, FRAME, FrameReader } from '../ipc/frame.js';
+import { encodeData, encodeFrame, FRAME, FrameError, FrameReader } from '../ipc/frame.js';
+import { helloId } from '../ipc/handshake.js';
 import { type DaemonName, type LocationEnvironment, socketPaths } from '../ipc/location.js';
 import { readError } from '../ipc/message.js';
 import type { Stream } from './daemon-stream.js';
@@ -56,10 +57,18 @@ class StreamConnection implements Connection {
   ) {
     const reader = new FrameReader(MAX_FRAME, (kind, id, body) => this.receive(kind, id, body));
     stream.listen(
-      (chunk) => reader.push(chunk),
+      (chunk) => {
+        try {
+          reader.push(chunk);
+        } catch (error) {
+          if (!(error instanceof FrameError)) throw error;
+          this.lost(new CibError('EPROTO', error.message));
+          stream.destroy();
+        }
+      },
       () => this.lost(new CibError('ENOTCONN')),
     );
-    stream.write(encodeFrame(FRAME.hello, 0, program));
+    stream.write(encodeFrame(FRAME.hello, helloId(), program));
     // A client with nothing outstanding must not keep its process alive.
     stream.unref();
   }
@@ -106,12 +115,14 @@ class StreamConnection implements Connection {
       this.received(id, body);
       return;
     }
+    if (kind !== FRAME.done && kind !== FRAME.failed && kind !== FRAME.event) return;
     const text = body.toString();
-    if (kind === FRAME.done) this.settle(id)?.done(JSON.parse(text));
-    else if (kind === FRAME.failed && id !== 0) this.settle(id)?.failed(readError(text));
+    const value = parsed(text, kind !== FRAME.done);
+    if (kind === FRAME.done) this.settle(id)?.done(value);
+    else if (kind === FRAME.event) for (const listener of this.events) listener(value);
     // Without an id it is about the connection.
-    else if (kind === FRAME.failed) this.lost(readError(text));
-    else if (kind === FRAME.event) for (const listener of this.events) listener(JSON.parse(text));
+    else if (id === 0) this.lost(readError(text));
+    else this.settle(id)?.failed(readError(text));
   }
 
   private settle(id: number): Waiting | undefined {
@@ -128,4 +139,15 @@ class StreamConnection implements Connection {
     this.waiting.clear();
     for (const listener of this.ends) listener();
   }
+}
+
+/** @throws FrameError */
+function parsed(text: string, mustBeObject: boolean): unknown {
+  try {
+    const value: unknown = JSON.parse(text);
+    if (!mustBeObject || (typeof value === 'object' && value !== null)) return value;
+  } catch {
+    // Reported below
+  }
+  throw new FrameError('malformed message from the daemon');
 }

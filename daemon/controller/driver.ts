@@ -25,13 +25,13 @@ import { Controller } from './core.js';
 import type { AttributeEffect, ControllerEffect, ControllerEvent, Ticket } from './effects.js';
 import { FencerLink } from './fencer-link.js';
 import { loadOf, type NodeLoad, NodeLoads } from './load.js';
-import type { ControllerMessage } from './messages.js';
 import { HEEDED } from './options.js';
 import { isOverwriting } from './overwritten.js';
 import { CibProgress } from './progress.js';
 import { type RequestResult, resultOf } from './requests.js';
 import { readGraph } from './transition/graph.js';
 import { readKey } from './transition/key.js';
+import { CONTROLLER_PROTOCOL } from './wire.js';
 
 /** All that a controller has to do with. */
 export interface ControllerHost {
@@ -68,7 +68,7 @@ const ticketOf = ({ term, id }: Ticket): Ticket => ({ term, id });
 export class ControllerDriver implements Service {
   readonly controller: Controller;
   private readonly machine: Running<ControllerEvent>;
-  private readonly group = new MessageGroup<ControllerMessage>();
+  private readonly group = new MessageGroup(CONTROLLER_PROTOCOL);
   /** Changes of the CIB that are on their way. */
   private readonly writes = new Set<Promise<void>>();
   private readonly fencer: FencerLink;
@@ -142,7 +142,7 @@ export class ControllerDriver implements Service {
     driver.hadQuorum = membership.view.quorate;
     driver.do(driver.fencer.keepConnected());
     machine.post({ kind: 'view', view: membership.view });
-    await driver.group.join(membership, 'controller', {
+    await driver.group.join(membership, world.log, {
       changed: (members, joined, left) => {
         if (joined.length > 0) driver.tellLoad();
         machine.post({ kind: 'group', members, left });

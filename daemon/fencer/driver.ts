@@ -13,8 +13,8 @@ import { FencerCore } from './core.js';
 import { type AgentTraits, UNKNOWN_AGENT } from './device.js';
 import type { FencerEffect, FencerEvent } from './events.js';
 import type { AgentRun } from './local.js';
-import type { Message } from './messages.js';
 import { FENCER_REQUESTS } from './request.js';
+import { FENCER_PROTOCOL } from './wire.js';
 
 /** What a fencer needs of the world. */
 export interface FencerHost {
@@ -54,7 +54,7 @@ export class FencerDriver implements Service {
   private configurations = 0;
   private applied = 0;
   private nextTicket = 1;
-  private readonly group = new MessageGroup<Message>();
+  private readonly group = new MessageGroup(FENCER_PROTOCOL);
 
   private constructor(private readonly host: FencerHost) {
     const { membership, clock, random } = host;
@@ -67,7 +67,7 @@ export class FencerDriver implements Service {
     const driver = new FencerDriver(host);
     const { membership } = host;
     for (const { id, name } of await membership.nodes()) driver.names.set(id, name);
-    await driver.group.join(membership, 'fencer', {
+    await driver.group.join(membership, host.log, {
       changed: (members, joined, left) =>
         driver.deliver({
           kind: 'group',

@@ -9,6 +9,7 @@ import { afterReading, descriptorLimit } from '../host/processes/process.js';
 import { systemClock } from '../host/time/clock.js';
 import { Admission, admissionLimits, Visitor } from './admission.js';
 import { encodeData, encodeFrame, FRAME, FrameReader } from './frame.js';
+import { acceptHello } from './handshake.js';
 import type { Identity } from './identity.js';
 import { writeError } from './message.js';
 import { Turns } from './turns.js';
@@ -94,6 +95,7 @@ export function serveTrusted(service: Service, connection: SocketConnection, log
 class Attendant {
   readonly caller: Caller & { program: string; remoteNode?: string };
   private readonly reader: FrameReader;
+  private isRefused = false;
   private outstanding = 0;
   /** Bytes of requests that have not been answered. */
   private waiting = 0;
@@ -128,12 +130,14 @@ class Attendant {
 
   private receive(kind: number, id: number, body: Buffer): void {
     const { connection, identity } = this.visitor;
+    if (this.isRefused) return;
     if (kind === FRAME.data) {
       this.service.data?.(id, body, this.caller);
       return;
     }
     const text = body.toString();
     if (kind === FRAME.hello) {
+      if (!this.negotiate(id)) return;
       this.caller.program = printable(text, LONGEST_NAME);
       this.reader.limit = identity.privileged ? MAX_REQUEST : MAX_USER_REQUEST;
       this.visitor.greeted();
@@ -152,6 +156,22 @@ class Attendant {
     const size = body.length;
     if (++this.outstanding === MAX_OUTSTANDING) connection.pause();
     this.turns.take(identity.uid, () => void this.answer(id, text, size));
+  }
+
+  /** @returns whether the client is served */
+  private negotiate(offer: number): boolean {
+    try {
+      const protocol = acceptHello(offer);
+      // Without a welcome, the version is 1
+      if (protocol > 1) this.send(encodeFrame(FRAME.welcome, 0, JSON.stringify({ protocol })));
+    } catch (error) {
+      if (!(error instanceof CibError)) throw error;
+      this.isRefused = true;
+      this.visitor.complain('warning', `Refused a client: ${error.message}`);
+      this.send(encodeFrame(FRAME.failed, 0, writeError(error)));
+      this.visitor.connection.end();
+    }
+    return !this.isRefused;
   }
 
   private async answer(id: number, text: string, size: number): Promise<void> {

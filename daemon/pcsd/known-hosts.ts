@@ -1,3 +1,5 @@
+import { checkStoreFormat } from '../host/versions.js';
+
 /** `known-hosts`: whose pcsd this host may speak to, with the tokens for it. */
 export interface KnownHost {
   readonly dest_list: readonly { readonly addr: string; readonly port: number }[];
@@ -41,6 +43,7 @@ export function changedHosts(
   added: Readonly<Record<string, KnownHost>>,
   removed: readonly string[],
 ): KnownHosts {
+  checkStoreFormat(before.format_version, 'known-hosts', EMPTY.format_version);
   const kept = Object.entries(before.known_hosts).filter(([name]) => !removed.includes(name));
   return {
     ...before,

@@ -6,6 +6,7 @@ import type { Element } from '../../cib/xml/element.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import { serialize } from '../../cib/xml/serialize.js';
 import { writeDurably } from '../../daemon/host/fs/write.js';
+import { checkStoreFormat, STORE_FORMAT } from '../../daemon/host/versions.js';
 import type { Workspace } from '../../tools/configuration/workspace/workspace.js';
 import type { Environment } from '../session.js';
 
@@ -29,12 +30,36 @@ function fileFor(location: string, env: Environment): string | undefined {
   return state ? `${state}/crm/drafts/${name}.json` : undefined;
 }
 
+function formatOf(file: string): unknown {
+  try {
+    return JSON.parse(readFileSync(file, 'utf8')).format;
+  } catch {
+    return undefined;
+  }
+}
+
+/** A later release's draft is neither offered, replaced nor removed. */
+const isNewer = (file: string): boolean => Number(formatOf(file)) > STORE_FORMAT;
+
+/** @throws CibError if the draft is a later release's */
+export function checkDraftFormat(location: string, env: Environment): void {
+  const file = fileFor(location, env);
+  if (file !== undefined) checkStoreFormat(formatOf(file), file);
+}
+
 /** Keep edits. @returns false if there is no place to keep them */
 export function keepDraft(location: string, env: Environment, workspace: Workspace, now: Date): boolean {
   const file = fileFor(location, env);
-  if (file === undefined) return false;
+  if (file === undefined || isNewer(file)) return false;
   const { base, cib, changed } = workspace;
-  const text = { time: now.getTime(), location, base: serialize(base), cib: serialize(cib), changed: [...changed] };
+  const text = {
+    format: STORE_FORMAT,
+    time: now.getTime(),
+    location,
+    base: serialize(base),
+    cib: serialize(cib),
+    changed: [...changed],
+  };
   try {
     mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
     writeDurably(file, `${JSON.stringify(text)}\n`);
@@ -54,7 +79,8 @@ export function findDraft(location: string, env: Environment): Draft | undefined
     return undefined;
   }
   try {
-    const { time, base, cib, changed } = JSON.parse(text);
+    const { format, time, base, cib, changed } = JSON.parse(text);
+    if (format > STORE_FORMAT) return undefined;
     return { time, base: parseXml(base), cib: parseXml(cib), changed };
   } catch (error) {
     if (error instanceof CibError || error instanceof SyntaxError) return undefined;
@@ -64,5 +90,5 @@ export function findDraft(location: string, env: Environment): Draft | undefined
 
 export function dropDraft(location: string, env: Environment): void {
   const file = fileFor(location, env);
-  if (file !== undefined) rmSync(file, { force: true });
+  if (file !== undefined && !isNewer(file)) rmSync(file, { force: true });
 }

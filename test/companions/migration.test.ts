@@ -21,6 +21,7 @@ if (inNamespace(['corosync', 'pacemakerd', 'crm', 'fence_dummy', 'sshd']))
       t.match(site.on('node1', `${BIN}/crm cluster ${migrate} -y`), / services went on meanwhile\n$/, migrate);
       t.match(site.on('node1', `${folder}/crm_mon -1`), stack);
       t.match(site.on('node1', `${folder}/crm_attribute -n site -Gq`), change.split(' ').at(-1), 'as it was last');
+      t.match(site.on('node2', '/usr/sbin/crm_mon -1'), stack, '/usr/sbin reaches the running stack');
       t.same(site.look(), before, 'nothing was restarted');
     }
 

@@ -15,6 +15,7 @@ import { CibError } from '../../cib/result/error.js';
 import { foreignPart } from '../../daemon/clients/listener.js';
 import { parseDocument, setAt, writeDocument } from '../../daemon/corosync/document.js';
 import { logFile } from '../../daemon/host/fs/directories.js';
+import { checkStoreFormat, STORE_FORMAT } from '../../daemon/host/versions.js';
 import { addNode, nodeNamed } from '../setup/corosync/nodes.js';
 
 /** Of what kind the nodes of a lab are. */
@@ -79,7 +80,9 @@ export class LabLayout {
   /** @throws CibError `ENXIO` if there is no lab */
   get settings(): LabSettings {
     if (!this.exists) throw new CibError('ENXIO', `there is no lab in ${this.directory}: 'crm lab up' makes one`);
-    return { ...ON_LOOPBACK, ...(JSON.parse(readFileSync(this.file, 'utf8')) as LabSettings) };
+    const { format, ...settings } = JSON.parse(readFileSync(this.file, 'utf8'));
+    checkStoreFormat(format, this.file);
+    return { ...ON_LOOPBACK, ...(settings as LabSettings) };
   }
 
   /** All nodes on loopback have it. */
@@ -100,7 +103,7 @@ export class LabLayout {
     mkdirSync(join(this.directory, 'shadow'), { recursive: true });
     const before = this.exists ? this.settings : undefined;
     const isKept = before?.netns === kind.netns && before.engine === kind.engine && existsSync(this.corosyncFile);
-    writeFileSync(this.file, `${JSON.stringify(settings, undefined, 2)}\n`);
+    writeFileSync(this.file, `${JSON.stringify({ format: STORE_FORMAT, ...settings }, undefined, 2)}\n`);
     const root = parseDocument(isKept ? readFileSync(this.corosyncFile, 'utf8') : corosyncConf(settings));
     for (const name of nodes) if (!nodeNamed(root, name)) addNode(root, [this.addressOf(name)], name);
     if (!kind.netns) setAt(root, 'totem.interface.mcastport', String(port));

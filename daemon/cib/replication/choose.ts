@@ -9,6 +9,7 @@ import type { ReplicaState } from './message.js';
  * 3. The partition that had quorum last, so that a returning node brings back no revoked ticket.
  * 4. Provisional changes, made without quorum.
  * 5. The status that more nodes have shared, then the one with more updates.
+ * 6. The CIB that more members hold, which outvotes a replica that has diverged.
  * @param states by member, in the order of the members, which breaks ties
  */
 export function chooseDocument(states: ReadonlyMap<string, ReplicaState>): string {
@@ -16,7 +17,9 @@ export function chooseDocument(states: ReadonlyMap<string, ReplicaState>): strin
   const isMixed = [...states.values()].some(({ quorateEpoch }) => quorateEpoch === undefined);
   const epochOf = ({ version, quorateEpoch = 0 }: ReplicaState) => (isMixed ? version.epoch : quorateEpoch);
   let best: readonly [string, ReplicaState] | undefined;
-  for (const entry of states) if (!best || compare(entry[1], best[1], epochOf) > 0) best = entry;
+  const copies = (state: ReplicaState) => [...states.values()].filter(({ digest }) => digest === state.digest).length;
+  for (const entry of states)
+    if (!best || (compare(entry[1], best[1], epochOf) || copies(entry[1]) - copies(best[1])) > 0) best = entry;
   invariant(best, 'a synchronisation round has a member');
   return best[0];
 }

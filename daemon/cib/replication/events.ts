@@ -35,6 +35,8 @@ export type ReplicationEffect<Update> =
       readonly established: boolean;
     }
   | { readonly kind: 'describe' }
+  /** An audit has found different digests. */
+  | { readonly kind: 'diverged'; readonly sequence: number }
   | { readonly kind: 'capture'; readonly sequence: number }
   /** Take this document in the place of one's own, which stays in the history. */
   | {

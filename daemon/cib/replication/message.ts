@@ -51,6 +51,9 @@ export type ReplicaMessage<Update> =
   | ({ readonly kind: 'presence'; readonly term: number } & Presence)
   /** This term is on so many disks, of those who were there by the last word on it, that no later one can be taken for it. */
   | { readonly kind: 'established'; readonly term: number; readonly word: number }
+  /** Every synchronised replica is to report its digest as of this place in the order. */
+  | { readonly kind: 'audit' }
+  | { readonly kind: 'digest'; readonly sequence: number; readonly digest: string }
   /** The sender stops, and is not to be waited for. */
   | { readonly kind: 'leaving' }
   /** All changes up to this one are on the sender's disk. */

@@ -1,6 +1,7 @@
 import type { GroupMember } from '../../clients/membership/membership.js';
 import { invariant } from '../../host/invariant.js';
 import { Attendance } from './attendance.js';
+import { Audit } from './audit.js';
 import { chooseDocument } from './choose.js';
 import type { ReplicationEffect, ReplicationEvent } from './events.js';
 import type { Presence, ReplicaDocument, ReplicaMessage, ReplicaState } from './message.js';
@@ -81,6 +82,9 @@ export class Replication<Update> {
   private base = 0;
   /** Number of the present term's beginning. */
   private begun = 0;
+  private readonly audit = new Audit();
+  /** For each unanswered `describe`, the sequence of its audit; undefined if it is for a round. */
+  private readonly descriptions: (number | undefined)[] = [];
   private effects: ReplicationEffect<Update>[] = [];
 
   /** @param sequence of the last change in this node's journal */
@@ -107,6 +111,7 @@ export class Replication<Update> {
         break;
       case 'tick':
         this.attendance.tick();
+        if (this.audit.tick(this.sequence) && this.leads && this.synchronised.size > 1) this.send({ kind: 'audit' });
         this.commit();
         break;
       case 'leave':
@@ -117,7 +122,9 @@ export class Replication<Update> {
         break;
       case 'described': {
         const { companions, term, establishedTerm } = this;
-        this.send({ kind: 'state', state: { ...event.state, companions, term, establishedTerm } });
+        const sequence = this.descriptions.shift();
+        if (sequence !== undefined) this.send({ kind: 'digest', sequence, digest: event.state.digest });
+        else this.send({ kind: 'state', state: { ...event.state, companions, term, establishedTerm } });
         break;
       }
       case 'captured':
@@ -192,8 +199,14 @@ export class Replication<Update> {
     this.synchronised.clear();
     this.holds = false;
     this.forgetPresence();
+    this.audit.reset();
     if (this.describing) return;
     this.describing = true;
+    this.describe(undefined);
+  }
+
+  private describe(auditedSequence: number | undefined): void {
+    this.descriptions.push(auditedSequence);
     this.effects.push({ kind: 'describe' });
   }
 
@@ -222,6 +235,15 @@ export class Replication<Update> {
         if (this.round || message.sequence !== this.base) return;
         this.synchronised.add(keyOf(from));
         if (this.holds) this.companions = this.synchronised.size;
+        return;
+      case 'audit':
+        if (this.holds) this.describe(this.sequence);
+        return;
+      case 'digest':
+        if (this.round || message.sequence < this.base || !this.audit.diverges(message.sequence, message.digest))
+          return;
+        this.effects.push({ kind: 'diverged', sequence: message.sequence });
+        this.beginRound();
         return;
       case 'leaving':
         this.leaving.add(keyOf(from));

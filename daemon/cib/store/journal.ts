@@ -1,4 +1,5 @@
 import type { AppendFile, Files } from '../../host/fs/files.js';
+import { checkStoreFormat } from '../../host/versions.js';
 import type { HistoryRange, JournalEntry } from './entry.js';
 import {
   decodeEntry,
@@ -31,7 +32,9 @@ export async function readSegments(files: Files, directory: string, names: reado
   const read: ReadSegment[] = [];
   for (const name of names.filter(isSegmentName).sort()) {
     const data = await files.read(`${directory}/${name}`);
-    read.push({ ...decodeSegment(data), name, after: afterOf(name), size: data.length });
+    const segment = decodeSegment(data);
+    checkStoreFormat(segment.header?.format, `${directory}/${name}`);
+    read.push({ ...segment, name, after: afterOf(name), size: data.length });
   }
   return read.map((segment, i) => {
     const next = read.slice(i + 1).find(({ header }) => header);

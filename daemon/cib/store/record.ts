@@ -1,4 +1,5 @@
 import type { Origin, Version } from '../../../cib/operations/request.js';
+import { STORE_FORMAT } from '../../host/versions.js';
 import { checksum } from './checksum.js';
 import type { JournalEntry } from './entry.js';
 
@@ -21,6 +22,8 @@ export interface SegmentHeader {
   readonly after: number;
   /** The boot of the host it was written in. */
   readonly boot: string;
+  /** Of the whole directory. Every future format keeps this record, so that older builds can refuse it. */
+  readonly format?: number;
 }
 
 /** A record whose payload is not decoded yet. */
@@ -137,7 +140,11 @@ function encodeInto(buffer: Buffer, records: readonly Unwritten[], durable: numb
 }
 
 export function encodeSegmentHeader(header: SegmentHeader): Buffer {
-  const record = { kind: RECORD.segment, sequence: header.after, payload: JSON.stringify(header) };
+  const record = {
+    kind: RECORD.segment,
+    sequence: header.after,
+    payload: JSON.stringify({ format: STORE_FORMAT, ...header }),
+  };
   return new RecordEncoder().encode([record], header.after);
 }
 

@@ -2,6 +2,7 @@ import type { Request } from '../../../cib/operations/request.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { encodeFrame, FRAME, type FrameKind, FrameReader } from '../../ipc/frame.js';
+import { helloId } from '../../ipc/handshake.js';
 import { socketPaths } from '../../ipc/location.js';
 import { readError } from '../../ipc/message.js';
 import type { Stream } from '../daemon-stream.js';
@@ -81,7 +82,7 @@ class Connection implements LiveClient {
   introduce({ CIB_user }: ClientEnvironment, program: string, about: About): void {
     const command = [program, ...process.argv.slice(2)].join(' ').slice(0, LONGEST_COMMAND);
     const hello = { protocol: PROTOCOL, program, command, ...(CIB_user && { user: CIB_user }), ...about };
-    this.stream.write(encodeFrame(FRAME.hello, 0, writeHello(hello)));
+    this.stream.write(encodeFrame(FRAME.hello, helloId(), writeHello(hello)));
   }
 
   async call(request: Request): Promise<Reply> {
@@ -164,9 +165,15 @@ class Connection implements LiveClient {
   private notify(body: string): void {
     if (!this.parsePatch) return;
     const end = body.indexOf('\n');
-    const head = JSON.parse(body.slice(0, end)) as Omit<Notification, 'patch'>;
-    const patch = this.parsePatch(body.slice(end + 1));
-    for (const listener of this.listeners) listener({ ...head, patch });
+    let change: Notification;
+    try {
+      change = { ...JSON.parse(body.slice(0, end)), patch: this.parsePatch(body.slice(end + 1)) };
+    } catch {
+      // A subscriber must not miss a change silently
+      this.lost(new CibError('EPROTO', 'malformed notification from the CIB daemon'));
+      return;
+    }
+    for (const listener of this.listeners) listener(change);
   }
 
   onClosed(listener: () => void): void {

@@ -5,7 +5,7 @@ import { serialize } from '../../../cib/xml/serialize.js';
 import { printable } from '../../host/logging/printable.js';
 import type { HistoryRange, Interest, JournalEntry } from './client.js';
 
-/** Raised when a message changes its meaning; what is only added is told by `FEATURES`. */
+/** Release 0.1.0 requires this value in a hello. Versions are negotiated by `daemon/ipc/handshake.ts`. */
 export const PROTOCOL = 1;
 
 /** What this daemon can do beyond protocol 1, by name. */

@@ -1,28 +1,92 @@
-import type { Group, GroupListener, Membership } from './membership.js';
+import type { Log } from '../../host/logging/log.js';
+import { commonVersion, PROTOCOL_VERSIONS, UNVERSIONED } from '../../host/versions.js';
+import { findMismatch, type Schema } from '../../ipc/schema.js';
+import { agreeOnVersion, type Offer, speaks } from './agreement.js';
+import type { Group, GroupListener, GroupMember, Membership } from './membership.js';
 
-/** What a group tells a member that is sent values. */
-export interface MessageListener<Message> extends Pick<GroupListener, 'changed'> {
-  received(message: Message, from: Parameters<GroupListener['received']>[1]): void;
+/** The messages that daemons of one kind exchange. */
+export interface GroupProtocol<Message> {
+  readonly group: string;
+  readonly schema: Schema<Message>;
+  /** JSON by default. */
+  encode?(message: Message): Buffer;
+  decode?(bytes: Buffer): unknown;
 }
 
-/** A member of a group in which daemons of one kind send each other values, as JSON. */
-export class MessageGroup<Message> {
-  private group: Group | undefined;
-  /** The group may tell who is there before it can be sent to. */
-  private readonly early: Buffer[] = [];
+export interface Agreement {
+  readonly version: number;
+  readonly members: readonly (GroupMember & Offer)[];
+}
 
-  async join(membership: Membership, name: string, listener: MessageListener<Message>): Promise<void> {
-    this.group = await membership.join(name, {
-      changed: (...members) => listener.changed(...members),
-      received: (data, from) => listener.received(JSON.parse(data.toString()), from),
+export interface MessageListener<Message> extends Pick<GroupListener, 'changed'> {
+  /** @param version the sender's `version` at the time; it decides what the message does, on every member */
+  received(message: Message, from: GroupMember, version: number): void;
+  /** The versions of all current members are known. Members that do not speak the agreed one have to leave. */
+  agreed?(agreement: Agreement): void;
+}
+
+/** The first line of every message, in every version. Release 0.1.0 ignores it as a message of an unknown kind. */
+interface Header extends Offer {
+  readonly kind: 'protocol';
+  readonly version: number;
+}
+
+const HEADER: Schema<Header> = {
+  $kinds: { protocol: { min: 'number', max: 'number', since: 'number', version: 'number' } },
+};
+const NEWLINE = 0x0a;
+/** Per membership, so that a broken peer cannot fill the log. */
+const MAX_LOGGED_DROPS = 10;
+
+const keyOf = ({ node, pid }: GroupMember): string => `${node}:${pid}`;
+
+function readHeader(line: string): Header | undefined {
+  try {
+    const header = JSON.parse(line);
+    return findMismatch(header, HEADER) === undefined ? header : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** A member of a process group. It negotiates the protocol version, and delivers only messages that fit the schema. */
+export class MessageGroup<Message> {
+  /** The version to send in: the agreed one, or the lowest of this build while a member's versions are unknown. */
+  version: number;
+  private group: Group | undefined;
+  /** The group may report its members before it can be sent to. */
+  private readonly early: Buffer[] = [];
+  private members: readonly GroupMember[] = [];
+  private readonly offers = new Map<string, Offer>();
+  private drops = 0;
+  private log: Log = () => {};
+
+  constructor(
+    private readonly protocol: GroupProtocol<Message>,
+    private readonly offer: Offer = { ...PROTOCOL_VERSIONS, since: Math.floor(performance.timeOrigin) },
+  ) {
+    this.version = offer.min;
+  }
+
+  async join(membership: Membership, log: Log, listener: MessageListener<Message>): Promise<void> {
+    this.log = log;
+    this.group = await membership.join(this.protocol.group, {
+      changed: (members, joined, left) => {
+        this.members = members;
+        this.drops = 0;
+        for (const member of left) this.offers.delete(keyOf(member));
+        this.negotiate(listener);
+        // A header alone announces this member's versions
+        if (joined.length > 0) this.transmit(Buffer.alloc(0));
+        listener.changed(members, joined, left);
+      },
+      received: (data, from) => this.receive(data, from, listener),
     });
     for (const data of this.early.splice(0)) this.group.send(data);
   }
 
   send(message: Message): void {
-    const data = Buffer.from(JSON.stringify(message));
-    if (this.group) this.group.send(data);
-    else this.early.push(data);
+    this.transmit(this.protocol.encode?.(message) ?? Buffer.from(JSON.stringify(message)));
   }
 
   /** Bytes that wait to be sent. */
@@ -32,5 +96,52 @@ export class MessageGroup<Message> {
 
   leave(): void {
     this.group?.leave();
+  }
+
+  private transmit(body: Buffer): void {
+    const header: Header = { kind: 'protocol', ...this.offer, version: this.version };
+    const data = Buffer.concat([Buffer.from(`${JSON.stringify(header)}\n`), body]);
+    if (this.group) this.group.send(data);
+    else this.early.push(data);
+  }
+
+  private negotiate(listener: MessageListener<Message>): void {
+    const members = this.members.flatMap((member) => {
+      const offer = this.offers.get(keyOf(member));
+      return offer ? [{ ...offer, ...member }] : [];
+    });
+    this.version = this.offer.min;
+    if (members.length === 0 || members.length < this.members.length) return;
+    const version = agreeOnVersion(members);
+    if (speaks(this.offer, version)) this.version = version;
+    listener.agreed?.({ version, members });
+  }
+
+  private receive(data: Buffer, from: GroupMember, listener: MessageListener<Message>): void {
+    const bodyStart = data.indexOf(NEWLINE) + 1;
+    const header = readHeader(data.toString('utf8', 0, bodyStart));
+    if (!this.offers.has(keyOf(from))) {
+      this.offers.set(keyOf(from), header ?? { ...UNVERSIONED, since: 0 });
+      this.negotiate(listener);
+    }
+    if (header && bodyStart === data.length) return;
+    let message: Message;
+    try {
+      if (!header || commonVersion([header, this.offer]) === undefined) throw new Error('incompatible protocol');
+      message = this.decode(data.subarray(bodyStart));
+    } catch (error) {
+      if (this.drops++ < MAX_LOGGED_DROPS)
+        this.log('error', `Ignoring a message from node ${from.node}: ${(error as Error).message}`);
+      return;
+    }
+    listener.received(message, from, header.version);
+  }
+
+  private decode(body: Buffer): Message {
+    const { decode = (bytes) => JSON.parse(bytes.toString()), schema } = this.protocol;
+    const message = decode(body);
+    const path = findMismatch(message, schema);
+    if (path !== undefined) throw new Error(`invalid or unknown message${path}`);
+    return message as Message;
   }
 }

@@ -8,6 +8,7 @@ import { RENAME } from './rename.js';
 import { DISABLE, ENABLE, RESTART, START, STOP } from './services.js';
 import { INIT_COMMAND, JOIN_COMMAND, REMOVE_COMMAND } from './setup.js';
 import { STATUS, WAIT_FOR_STARTUP } from './state.js';
+import { UPGRADE } from './upgrade.js';
 
 export const CLUSTER = level({
   name: 'cluster',
@@ -30,6 +31,7 @@ export const CLUSTER = level({
     DIFF,
     RENAME,
     MIGRATE,
+    UPGRADE,
     CRASH_TEST,
     GEO_INIT,
     GEO_JOIN,

@@ -1,7 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import { commandFolder, installPrefix } from '../../../daemon/host/processes/subdaemon.js';
-import { migrate } from '../../../tools/setup/migration/migrate.js';
 import { standing } from '../../../tools/setup/migration/standing.js';
+import { switchStacks } from '../../../tools/setup/migration/switch.js';
 import { optionsHelp, withOptions } from '../../grammar/options.js';
 import { type CommandResult, command } from '../../level.js';
 import { remarks } from '../../result.js';
@@ -22,7 +22,7 @@ export const MIGRATE = command({
 
 metronome has to be installed on all nodes, beside Pacemaker and not in its place, and all nodes have to be online. If this is interrupted, the cluster leaves its services alone until it is done again: it goes on from where it stopped, and --back leads back from there, too. --status tells how things are.
 
-From then on the service \`pacemaker\` starts the chosen daemons, also with the system.
+From then on the service \`pacemaker\` starts the chosen daemons, also with the system, and Pacemaker's commands in /usr/sbin reach them.
 
 ${optionsHelp(OPTIONS)}`,
   examples: ['migrate', 'migrate --back'],
@@ -39,7 +39,7 @@ ${optionsHelp(OPTIONS)}`,
     const setup = await setupFor(session, { ...options, yes: options.yes || options.status });
     if (options.status) return remarks(...(await standing(setup, [metronome, pacemaker])));
     if (!(await setup.confirm('Replace the cluster daemons on all nodes, while services go on?'))) return {};
-    await (options.back ? migrate(setup, metronome, pacemaker) : migrate(setup, pacemaker, metronome));
+    await switchStacks(setup, pacemaker, metronome, options.back);
     await session.disconnect();
     return {};
   },

@@ -1,5 +1,5 @@
 import { CibError } from '../../../cib/result/error.js';
-import { dropDraft, findDraft } from '../../drafts/draft.js';
+import { checkDraftFormat, dropDraft, findDraft } from '../../drafts/draft.js';
 import { choice, optional } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import { remarks } from '../../result.js';
@@ -11,6 +11,7 @@ export const RESUME = command({
   grammar: optional(choice('drop')),
   async run(drop, session) {
     const { location } = await session.cib();
+    checkDraftFormat(location, session.env);
     const draft = findDraft(location, session.env);
     if (!draft) throw new CibError('ENXIO', 'there are no edits that were left uncommitted');
     if (drop) {

@@ -1,4 +1,5 @@
 import { droppedWarnings } from '../../../cib/document/dropped.js';
+import { readCompatibility } from '../../../daemon/clients/cib/compatibility.js';
 import { droppedChanges } from '../../../tools/configuration/journal/dropped.js';
 import { SIMULATION_OUTPUT, STATUS_OUTPUT } from '../../answer/tools.js';
 import { many, word } from '../../grammar/argument.js';
@@ -55,6 +56,8 @@ export const STATUS = command({
     // Words for a form are of no use where a program has asked for one.
     const asked = session.answer ? words.filter((text) => text !== 'html' && text !== 'xml') : words;
     const args = ['-1', ...(asked.length === 0 ? ['-r'] : asked.flatMap(wordsOf))];
+    if (!session.env['CIB_file'] && !session.env['CIB_shadow'])
+      for (const problem of readCompatibility(session.env).problems) session.say('warning', problem);
     if (session.answer) {
       const isShown = await showTool(session, 'crm_mon', args);
       if (isShown) await showDropped(session, false);

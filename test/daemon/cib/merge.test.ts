@@ -28,6 +28,8 @@ class Replicas {
   private readonly disks = new Map<number, Disk>(IDS.map((id) => [id, freshDisk()]));
   private readonly running = new Map<number, { host: Host; cib: SimulatedCib }>();
   private pid = 0;
+  /** What a node makes of a message. */
+  tamper = (_id: number, data: Buffer): Buffer => data;
 
   async start(...ids: number[]): Promise<this> {
     for (const id of ids) {
@@ -35,6 +37,9 @@ class Replicas {
       const pid = ++this.pid;
       this.membership.start(id, host);
       const connection = this.membership.connect(id, pid);
+      const joinGroup = connection.join.bind(connection);
+      connection.join = (group, listener) =>
+        joinGroup(group, { ...listener, received: (data, from) => listener.received(this.tamper(id, data), from) });
       const starting = startCib(host, this.random, this.disks.get(id)!, `boot-${pid}`, connection, pid, () => {});
       await this.timeline.play(SETTLE_MS);
       this.running.set(id, { host, cib: await starting });
@@ -173,4 +178,17 @@ t.test('a rollback waits for quorum', async (t) => {
   await cluster.timeline.play(TRIAL_MS);
   await cluster.start(3);
   t.same((await cluster.state(3)).kept, []);
+});
+
+t.test('a replica that executes a request differently is outvoted and resynchronised', async (t) => {
+  const cluster = await new Replicas().start(1, 2, 3);
+  let divergences = 0;
+  cluster.tamper = (id, data) => {
+    if (id !== 1 || !data.includes('set-right') || divergences++ > 0) return data;
+    return Buffer.from(data.toString().replace('set-right', 'set-wrong'));
+  };
+  await cluster.add(2, 'right');
+  await cluster.timeline.play(SETTLE_MS);
+  t.ok(divergences > 0);
+  for (const id of IDS) t.same((await cluster.state(id)).kept, ['right']);
 });

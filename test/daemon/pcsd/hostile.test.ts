@@ -148,7 +148,7 @@ t.test('two hundred who say nothing keep nobody else out', async (t) => {
   server.listen(0, '127.0.0.1');
   await once(server, 'listening');
   const { port } = server.address() as AddressInfo;
-  const slow = Array.from({ length: 200 }, () => connect(port, '127.0.0.1'));
+  const slow = Array.from({ length: 200 }, () => connect({ port, host: '127.0.0.1', localAddress: '127.0.0.2' }));
   await Promise.all(slow.map((socket) => once(socket, 'connect')));
   t.teardown(() => {
     for (const socket of slow) socket.destroy();

@@ -107,19 +107,19 @@ async function takeBack(
 }
 
 /** Who is still about to stop is waited for. */
-async function stop({ services }: Setup, node: string): Promise<void> {
+export async function stop({ services }: Setup, node: string): Promise<void> {
   const { active } = await services.state(node, SERVICE);
   if (!['inactive', 'failed', 'unknown'].includes(active)) await services.stop(node, SERVICE);
 }
 
-async function start({ runner, services }: Setup, node: string): Promise<void> {
+export async function start({ runner, services }: Setup, node: string): Promise<void> {
   await services.start(node, SERVICE);
   // It may not be installed, or not run.
   await runner.run(node, ['systemctl', 'try-restart', `${PCSD}.service`]);
 }
 
 /** Let a node's service start the daemons of a stack from now on. */
-async function choose(setup: Setup, node: string, { folder }: Stack): Promise<void> {
+export async function choose(setup: Setup, node: string, { folder }: Stack): Promise<void> {
   const { runner } = setup;
   const path = `PATH=${folder}:${USUAL_PATH}`;
   await runner.write(node, PROFILE, `PATH=${folder}:$PATH\n`);

@@ -36,6 +36,7 @@ async function replace(setup: Setup, old: StackTools, next: StackTools): Promise
   const to = next.stack;
   const cib = await cibAtHand(setup, [next, old]);
   const begun = cib && recordIn(cib);
+  if (begun?.isUpgrade) throw new CibError('EBUSY', "An upgrade is unfinished; see 'crm cluster upgrade --status'");
   if (begun) setup.note('This goes on with a migration that was interrupted');
   else if (await next.state()) throw new CibError('EALREADY', `${to.name} runs here already`);
   // What still runs everywhere is looked at anew: it may have changed since
@@ -113,29 +114,39 @@ async function checked(setup: Setup, old: StackTools, next: StackTools): Promise
   return state;
 }
 
-/** Put the cluster into maintenance, and remember how things are. */
 async function writeDown(
+  setup: Setup,
+  old: StackTools,
+  state: ClusterState,
+  before: MigrationRecord,
+): Promise<MigrationRecord> {
+  const record = await enterMaintenance(setup, old, state, before);
+  await everywhere(
+    state.nodes.map(({ name }) => name),
+    (node) => waitForDisk(setup, node),
+  );
+  return record;
+}
+
+/** Puts the cluster in maintenance mode, and records what runs. */
+export async function enterMaintenance(
   setup: Setup,
   old: StackTools,
   { nodes, services }: ClusterState,
   before: MigrationRecord,
 ): Promise<MigrationRecord> {
-  const { maintenance } = before;
   const earlier = (await withoutRestarted(setup, before, [])).attributes;
-  await begin(old, { maintenance, services, attributes: earlier });
+  await begin(old, { ...before, services, attributes: earlier });
   await old.settled();
   const now = transientAttributes(await old.cib());
   // Daemons that were replaced and taken back have lost theirs
   const lost = earlier.filter(({ node, name }) => !now.some((each) => each.node === node && each.name === name));
   const settled = (await old.state())?.services ?? services;
-  const record = { maintenance, services: settled, attributes: [...now, ...lost] };
+  const record = { ...before, services: settled, attributes: [...now, ...lost] };
   await begin(old, record);
   await everywhere(
     nodes.map(({ name }) => name),
-    async (node) => {
-      await setup.runner.write(node, MARK, '');
-      await waitForDisk(setup, node);
-    },
+    (node) => setup.runner.write(node, MARK, ''),
   );
   return record;
 }

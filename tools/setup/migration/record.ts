@@ -21,6 +21,8 @@ export interface MigrationRecord {
   readonly maintenance: string | null;
   readonly services: readonly ActiveService[];
   readonly attributes: readonly TransientAttribute[];
+  /** Written by `crm cluster upgrade`. */
+  readonly isUpgrade?: boolean;
 }
 
 /** The cluster leaves its services alone from the same instant on at which it is written down. */

@@ -41,7 +41,7 @@ async function namesInCib(context: SetupContext): Promise<string[] | undefined> 
   });
 }
 
-function namesInConfiguration({ env }: SetupContext): string[] {
+export function namesInConfiguration({ env }: SetupContext): string[] {
   if (!existsSync(configurationFile(env))) return [];
   return sectionsAt(readConfiguration(env), ['nodelist', 'node']).flatMap(
     (node) => valueIn(node, 'name') ?? valueIn(node, 'ring0_addr') ?? [],

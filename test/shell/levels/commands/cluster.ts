@@ -17,6 +17,7 @@ export const CLUSTER_ROWS: LevelRows = {
     run: [{ run: 'cluster run true', fails: true, prints: /./ }],
     copy: [{ run: 'cluster copy /no/such/file', fails: true, prints: /./ }],
     diff: [{ run: 'cluster diff /no/such/file', fails: true, prints: /./ }],
+    upgrade: [{ run: 'cluster upgrade', fails: true, prints: /not part of an installation/ }],
     migrate: [{ run: 'cluster migrate', fails: true, prints: /./ }],
     rename: [{ run: 'cluster rename other', fails: true, prints: /./ }],
     crash_test: [{ run: 'cluster crash_test --kill-corosync', fails: true, prints: /./ }],

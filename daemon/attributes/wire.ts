@@ -1,0 +1,64 @@
+import type { GroupProtocol } from '../clients/membership/messages.js';
+import { maybe } from '../ipc/schema.js';
+import type { Message } from './messages.js';
+
+const AWAITED = { ticket: maybe('number'), confirm: maybe('boolean') };
+
+const UPDATE = {
+  name: 'string',
+  pattern: maybe('boolean'),
+  value: maybe('string'),
+  node: maybe('string'),
+  remote: maybe('boolean'),
+  dampening: maybe('number'),
+  changes: maybe('string'),
+  private: maybe('boolean'),
+  set: maybe({ type: maybe('string'), id: maybe('string') }),
+} as const;
+
+const ATTRIBUTE = {
+  name: 'string',
+  setType: 'string',
+  setId: maybe('string'),
+  isPrivate: 'boolean',
+  dampening: 'number',
+  values: [{ $tuple: ['string', { value: maybe('string'), remote: 'boolean' }] }],
+} as const;
+
+export const ATTRIBUTES_PROTOCOL: GroupProtocol<Message> = {
+  group: 'metronome-attributes',
+  schema: {
+    $kinds: {
+      update: { ...AWAITED, updates: [UPDATE] },
+      'clear-failures': {
+        ...AWAITED,
+        filter: {
+          resource: maybe('string'),
+          node: maybe('string'),
+          operation: maybe('string'),
+          interval: maybe('number'),
+        },
+      },
+      'forget-node': { ...AWAITED, node: 'string', source: 'string', purge: maybe('boolean') },
+      lost: { node: 'number' },
+      refresh: {},
+      erased: { nodes: ['string'] },
+      contribution: {
+        members: 'string',
+        covers: ['string'],
+        host: 'string',
+        names: [{ $tuple: ['number', 'string'] }],
+        speaksFor: ['string'],
+        isFresh: 'boolean',
+        knowsCib: 'boolean',
+        changes: 'number',
+        writer: maybe('string'),
+        departed: ['number'],
+        stale: ['string'],
+        attributes: [ATTRIBUTE],
+      },
+      'go-on': { members: 'string' },
+      confirmed: { to: 'string', ticket: 'number' },
+    },
+  },
+};

@@ -1,0 +1,51 @@
+import { writeCompatibility } from '../clients/cib/compatibility.js';
+import { speaks } from '../clients/membership/agreement.js';
+import type { Membership } from '../clients/membership/membership.js';
+import type { Agreement } from '../clients/membership/messages.js';
+import { openAdministration } from '../clients/membership/open.js';
+import type { Log } from '../host/logging/log.js';
+import { FATAL } from '../host/processes/panic.js';
+import { rangeText, UNVERSIONED } from '../host/versions.js';
+import { NAME } from './settings.js';
+
+/**
+ * Keeps incompatible nodes out of the cluster. The CIB daemon decides this for its whole node: until it has
+ * synchronised with its peers, the node can write no status, and so runs no transition.
+ */
+
+/** The launcher then stops the other daemons and Corosync, so the peers see this node as offline. */
+export function standDown(problem: string, log: Log): never {
+  log('crit', problem);
+  writeCompatibility(process.env, { problems: [problem] });
+  process.exit(FATAL);
+}
+
+/** Release 0.1.0 does not stand down by itself, and would block the CIB's synchronisation. */
+async function evict(node: number): Promise<void> {
+  const engine = await openAdministration(process.env, NAME);
+  await engine.kill(node).finally(() => engine.close());
+}
+
+export function enforcingAgreements(membership: Membership, log: Log): (agreement: Agreement) => void {
+  /** By node id, until the node returns with a compatible build. */
+  const problems = new Map<number, string>();
+  let current: number | undefined;
+  return ({ version, members }) => {
+    for (const member of members) {
+      const { node } = member;
+      problems.delete(node);
+      if (speaks(member, version)) continue;
+      const name = membership.view.members.find(({ id }) => id === node)?.name ?? node;
+      const reason = `it speaks protocol ${rangeText(member)}, the cluster ${version}`;
+      const problem = `Node ${name} cannot join: ${reason}. Start it on the build that the other nodes run`;
+      if (node === membership.self.id) standDown(problem, log);
+      problems.set(node, problem);
+      log('error', problem);
+      if (member.max === UNVERSIONED.max)
+        evict(node).catch((error: Error) => log('warning', `Could not stop Corosync on ${name}: ${error.message}`));
+    }
+    if (version !== current) log('info', `The cluster works at protocol version ${version}`);
+    current = version;
+    writeCompatibility(process.env, { version, problems: [...problems.values()] });
+  };
+}

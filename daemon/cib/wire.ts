@@ -1,0 +1,101 @@
+import { deflateSync, inflateSync } from 'node:zlib';
+import type { Request } from '../../cib/operations/request.js';
+import type { GroupProtocol } from '../clients/membership/messages.js';
+import { maybe } from '../ipc/schema.js';
+import type { ReplicaMessage } from './replication/message.js';
+
+/** Characters from which on a message is compressed: a large CIB takes a tenth of the time to get to all nodes. */
+const LARGE = 64 * 1024;
+const BRACE = '{'.charCodeAt(0);
+
+/** A line of JSON, behind which the text of a document stands as it is. */
+function encode(message: ReplicaMessage<Update>): Buffer {
+  const [head, text] =
+    message.kind === 'document'
+      ? [{ ...message, document: { ...message.document, text: '' } }, message.document.text]
+      : [message, ''];
+  const whole = `${JSON.stringify(head)}\n${text}`;
+  return whole.length < LARGE ? Buffer.from(whole) : deflateSync(whole, { level: 1 });
+}
+
+function decode(bytes: Buffer): ReplicaMessage<Update> {
+  // No compressed message begins with a brace.
+  const whole = (bytes[0] === BRACE ? bytes : inflateSync(bytes)).toString();
+  const end = whole.indexOf('\n');
+  const message = JSON.parse(whole.slice(0, end)) as ReplicaMessage<Update>;
+  if (message.kind !== 'document') return message;
+  return { ...message, document: { ...message.document, text: whole.slice(end + 1) } };
+}
+
+/** A change on its way through the cluster. */
+export interface Update {
+  /** The sender's number for it. */
+  readonly number: number;
+  readonly now: number;
+  readonly rollback?: boolean;
+  readonly origin?: Request['origin'];
+  /** As a client sends it. */
+  readonly request: string;
+}
+
+const VERSION = { adminEpoch: 'number', epoch: 'number', numUpdates: 'number' } as const;
+
+export const CIB_PROTOCOL: GroupProtocol<ReplicaMessage<Update>> = {
+  // The one group that is shared with release 0.1.0, so that its daemons are noticed
+  group: 'cib',
+  encode,
+  decode,
+  schema: {
+    $kinds: {
+      update: {
+        update: {
+          number: 'number',
+          now: 'number',
+          rollback: maybe('boolean'),
+          request: 'string',
+          origin: maybe({
+            user: 'string',
+            groups: maybe(['string']),
+            client: 'string',
+            node: maybe('string'),
+            command: maybe('string'),
+          }),
+        },
+      },
+      state: {
+        state: {
+          version: VERSION,
+          digest: 'string',
+          sequence: 'number',
+          term: 'number',
+          configurationTerm: 'number',
+          quorateEpoch: maybe('number'),
+          establishedTerm: 'number',
+          companions: 'number',
+        },
+      },
+      document: {
+        sequence: 'number',
+        document: {
+          text: 'string',
+          configurationTerm: 'number',
+          lineage: maybe({ lastChanges: { $values: 'number' }, quorateEpoch: maybe('number') }),
+          pending: maybe({
+            sequence: 'number',
+            version: VERSION,
+            deadline: 'number',
+            inverse: 'string',
+            user: 'string',
+          }),
+        },
+      },
+      installed: { sequence: 'number' },
+      presence: { term: 'number', quorate: 'boolean', nodes: ['number'] },
+      established: { term: 'number', word: 'number' },
+      leaving: {},
+      stored: { sequence: 'number' },
+      audit: {},
+      digest: { sequence: 'number', digest: 'string' },
+    },
+  },
+};

@@ -1,0 +1,17 @@
+import { maybe, type Schema } from '../../ipc/schema.js';
+import type { FencingAction } from './fencer.js';
+
+/** Both fencers and controllers send it to their peers. */
+export const FENCING_ACTION: Schema<FencingAction> = {
+  id: 'string',
+  target: 'string',
+  action: 'string',
+  state: 'string',
+  origin: 'string',
+  client: 'string',
+  delegate: maybe('string'),
+  completedAt: maybe('number'),
+  status: maybe('string'),
+  reason: maybe('string'),
+  merged: maybe('boolean'),
+};

@@ -1,0 +1,36 @@
+import { FENCING_ACTION } from '../clients/fencer/schema.js';
+import type { GroupProtocol } from '../clients/membership/messages.js';
+import { maybe } from '../ipc/schema.js';
+import type { Message } from './messages.js';
+
+const TASK = { id: 'string', target: 'string', action: 'string', timeout: 'number', delay: 'number' } as const;
+const OPERATION = { ...TASK, origin: 'string', client: 'string' } as const;
+const TERMS = maybe({ base: 'number', max: 'number', timeout: maybe('number'), disallowed: maybe('boolean') });
+const DEVICE = {
+  id: 'string',
+  isVerified: 'boolean',
+  supportsOn: 'boolean',
+  unfences: 'boolean',
+  actions: { on: TERMS, off: TERMS, reboot: TERMS },
+} as const;
+
+export const FENCER_PROTOCOL: GroupProtocol<Message> = {
+  group: 'metronome-fencer',
+  schema: {
+    $kinds: {
+      operate: { operation: OPERATION, owner: 'string' },
+      capable: { id: 'string', devices: [DEVICE] },
+      perform: { ...TASK, to: 'string', device: maybe('string') },
+      performed: {
+        id: 'string',
+        device: maybe('string'),
+        result: { status: 'string', exitStatus: 'number', reason: 'string', output: 'string' },
+      },
+      finished: { action: FENCING_ACTION, orphaned: maybe('boolean') },
+      history: {
+        entries: [{ operation: OPERATION, owner: 'string', mergedInto: maybe('string'), action: FENCING_ACTION }],
+      },
+      'forget-history': { target: maybe('string') },
+    },
+  },
+};

@@ -1,0 +1,42 @@
+import { CibError } from '../../../cib/result/error.js';
+import { installPrefix } from '../../../daemon/host/processes/subdaemon.js';
+import { upgradeStatus } from '../../../tools/setup/upgrade/status.js';
+import { upgrade } from '../../../tools/setup/upgrade/upgrade.js';
+import { optionsHelp, withOptions } from '../../grammar/options.js';
+import { type CommandResult, command } from '../../level.js';
+import { remarks } from '../../result.js';
+import { NODE } from '../arguments.js';
+import { setupFor } from './manner.js';
+import { MANNER } from './setup.js';
+
+const OPTIONS = {
+  ...MANNER,
+  status: { flags: ['--status'], summary: 'show the running and the installed build of each node' },
+  dryRun: { flags: ['--dry-run'], summary: 'run the checks and show the plan' },
+  back: { flags: ['--back'], summary: 'return to the build that ran before the last upgrade' },
+} as const;
+
+export const UPGRADE = command({
+  name: 'upgrade',
+  summary: 'Upgrade the running daemons to the installed build',
+  help: `Restarts the daemons of all nodes, or of the named ones, one node at a time. Resources keep running where they are: the cluster is in maintenance mode during each restart, and leaves it only if that interrupts nothing. Builds without a common protocol version are switched on all nodes at once.
+
+Install the package first. All nodes must be online and reachable by SSH. After an interruption, run the command again on any node.
+
+${optionsHelp(OPTIONS)}`,
+  examples: ['upgrade', 'upgrade -y alpha', 'upgrade --status', 'upgrade --back'],
+  grammar: withOptions(OPTIONS, NODE),
+  misuse: 2,
+  skill: 'administrator',
+  async run({ options, words }, session): Promise<CommandResult<never>> {
+    const { status, dryRun, back } = options;
+    const prefix = installPrefix();
+    if (prefix === undefined)
+      throw new CibError('EINVAL', 'This crm is not part of an installation; install a package and run its crm');
+    const setup = await setupFor(session, { ...options, yes: options.yes || status || dryRun });
+    if (status) return remarks(...(await upgradeStatus(setup, prefix)));
+    await upgrade(setup, { prefix, nodes: words, isBack: back, isDryRun: dryRun });
+    await session.disconnect();
+    return {};
+  },
+});

@@ -1,0 +1,1 @@
+12b09dbf7c60ce185caaf88801dbb4de

@@ -1,0 +1,63 @@
+/** The rpm and the tarball, on a fresh Debian host. */
+import { existsSync } from 'node:fs';
+import t from 'tap';
+import { buildPackage } from '../harness/debian/cluster.js';
+import { GATEWAY, withDebianHosts } from '../harness/debian/hosts.js';
+import { followManual } from '../harness/debian/manual.js';
+import { hasReleasedCommit, releasedBuild } from '../harness/debian/releases.js';
+import { runStages, type Stage } from '../harness/debian/scenario.js';
+
+const PACKAGES = ['nftables', 'rpm'];
+const INSTALL_RPM = 'rpm --force-debian --nodeps -i metronome.rpm';
+const DIRECTOR = 'virtual=192.168.1.1:80\n\treal=192.168.1.254:80 masq\n\tchecktype=on\n';
+
+const STAGES: Record<string, Stage> = {
+  async 'the rpm'(t, hosts) {
+    if (!existsSync('/usr/bin/rpmbuild')) return t.plan(0, 'rpmbuild is missing');
+    const run = (script: string) => hosts.run('node2', script);
+    await hosts.upload('node2', buildPackage('rpm'), '/root/metronome.rpm');
+    await run('dpkg -r pacemaker-resource-agents; userdel -f hacluster; groupdel haclient');
+    if (process.arch === 'x64') {
+      const onOldCpu = `sed s/sse4_2// /proc/cpuinfo > cpu; unshare -m sh -c 'mount --bind cpu /proc/cpuinfo; ${INSTALL_RPM}'`;
+      t.match(await hosts.attempt('node2', onOldCpu), { status: 1, output: /needs an x86-64-v2 CPU/ });
+    }
+    await run(`${INSTALL_RPM}; crm cluster init -y`);
+    await run(
+      `crm configure primitive net ocf:pacemaker:ping host_list='${GATEWAY} node1 node9' multiplier=7 attempts=1 dampen=0`,
+    );
+    await run('crm configure primitive mark ocf:pacemaker:attribute');
+    await hosts.until('node2', 'crm_mon -1A', /opa-mark\s+: 1.*pingd\s+: 14/s);
+    t.match(await run('crm ra info ocf:pacemaker:controld'), 'dlm_controld');
+    t.match(await hosts.attempt('node2', '/usr/lib/ocf/resource.d/pacemaker/controld monitor'), { status: 7 });
+    await hosts.write('node2', '/etc/ha.d/ldirectord.cf', DIRECTOR);
+    await run('systemctl start ldirectord');
+    await hosts.until('node2', 'metronome ipvsadm -L -n', /192\.168\.1\.254:80/);
+    await run('systemctl reload ldirectord; rpm --force-debian -e metronome; test ! -e /usr/sbin/crm');
+    t.match(await run('cat /var/lib/pacemaker/cib/cib.xml'), 'id="mark"');
+  },
+
+  async 'the tarball'(t, hosts) {
+    await hosts.upload('node1', buildPackage('tar'), '/root/metronome-test.tar');
+    await followManual(hosts, 'install', 'Tarball');
+    t.match(await hosts.run('node1', '/opt/metronome/sbin/crm ra list ocf metronome'), 'Stateful');
+    t.equal(await hosts.run('node1', 'test ! -e /usr/sbin/crm; dpkg --verify pacemaker-resource-agents'), '');
+    t.match(await hosts.attempt('node1', './metronome-*/install.sh --prefix here'), { status: 64 });
+  },
+
+  async 'the tarball over a running release 0.1.0'(t, hosts) {
+    if (!hasReleasedCommit()) return t.plan(0, 'the release is not in this clone');
+    const run = (script: string) => hosts.run('node1', script);
+    await hosts.upload('node1', releasedBuild(), '/run/release.tar');
+    await run('tar -xf /run/release.tar -C /usr/local; systemctl stop corosync; crm cluster init -y');
+    await run('crm -w configure primitive one ocf:heartbeat:Dummy; ./metronome-*/install.sh');
+    const pid = (await run('pgrep -x pacemaker-attrd')).trim();
+    await run(`kill -KILL ${pid}`);
+    await hosts.until('node1', `test ! -e /proc/${pid}; attrd_updater -n respawned -U 1`);
+    t.match(await run('crm cluster upgrade --status'), 'node1: runs 0.1.0 (protocol 0); installed');
+    t.match(await run('crm cluster upgrade -y'), '1 resources kept running');
+    t.notMatch(await run('crm cluster upgrade --status'), 'installed');
+  },
+};
+
+if (withDebianHosts(PACKAGES, () => hasReleasedCommit() && releasedBuild()))
+  t.test('other packages', (t) => runStages(t, { count: 2, packages: PACKAGES }, STAGES));

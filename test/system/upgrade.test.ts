@@ -1,0 +1,183 @@
+/** The commands of docs/upgrade-and-backup.md: from release 0.1.0 to this build, to a future one, and back. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import t, { type Test } from 'tap';
+import { PROTOCOL_VERSIONS } from '../../daemon/host/versions.js';
+import { buildPackage, formCluster, waitForNodes } from '../harness/debian/cluster.js';
+import { type DebianHosts, withDebianHosts } from '../harness/debian/hosts.js';
+import { followManual } from '../harness/debian/manual.js';
+import { futurePackage, hasReleasedCommit, RELEASED_COMMIT, releasedBuild } from '../harness/debian/releases.js';
+import { runStages, type Stage } from '../harness/debian/scenario.js';
+
+const PAGE = 'upgrade-and-backup';
+const WRITE_INTERVAL_MS = 200;
+const { max: VERSION } = PROTOCOL_VERSIONS;
+
+const RESOURCES = `primitive vip IPaddr2 params ip=192.168.1.100 cidr_netmask=24 op monitor interval=10s
+primitive service systemd:sleeper op monitor interval=10s
+group web vip service meta resource-stickiness=1000
+location web-start web 100: node3
+primitive db ocf:pacemaker:Stateful op monitor interval=10s role=Promoted op monitor interval=11s role=Unpromoted
+clone dbs db meta promotable=true
+commit`;
+
+/** Changes when a resource is started, stopped, promoted or demoted. */
+const RESOURCE_TRACES = `systemctl show -p InvocationID sleeper; stat -c '%i %z' /run/Stateful-*; ip -o -4 address
+  grep -E 'Result of (start|stop|promote|demote) operation for (vip|service|db)' /var/log/pacemaker/pacemaker.log`;
+
+const acknowledged: string[] = [];
+let writes = 0;
+
+/**
+ * Runs a task while a client sets cluster properties through each node in turn. Node attributes would not do: a node
+ * without quorum accepts them provisionally.
+ */
+async function whileWriting(t: Test, hosts: DebianHosts, task: () => Promise<unknown>): Promise<void> {
+  const before = acknowledged.length;
+  let isDone = false;
+  const write = async () => {
+    for (; !isDone; await sleep(WRITE_INTERVAL_MS)) {
+      const name = `write-${writes++}`;
+      const { status } = await hosts.attempt(`node${(writes % 3) + 1}`, `crm_attribute -n ${name} -v 1`);
+      if (status === 0) acknowledged.push(name);
+    }
+  };
+  await Promise.all([write(), task().finally(() => (isDone = true))]);
+  t.ok(acknowledged.length > before, `${acknowledged.length - before} changes were acknowledged`);
+  for (const cib of await hosts.each((host) => hosts.run(host, 'crm_resource --wait; cibadmin -Q')))
+    t.same(
+      acknowledged.filter((name) => !cib.includes(`name="${name}"`)),
+      [],
+      'no change is lost',
+    );
+}
+
+async function unnoticed(t: Test, hosts: DebianHosts, task: () => Promise<unknown>): Promise<void> {
+  const traces = async () => [...hosts.fenced, ...(await hosts.each((host) => hosts.run(host, RESOURCE_TRACES)))];
+  const before = await traces();
+  await whileWriting(t, hosts, task);
+  t.same(await traces(), before, 'no resource was restarted and no node fenced');
+  t.notMatch(await hosts.run('node1', 'cibadmin -Q -o crm_config'), 'maintenance-mode');
+}
+
+async function install(hosts: DebianHosts, file: string): Promise<void> {
+  await hosts.each((host) => hosts.upload(host, file, '/root/metronome.deb'));
+  await followManual(hosts, PAGE, 'Install the new package');
+}
+
+const status = (hosts: DebianHosts): Promise<string> => hosts.run('node1', '/usr/sbin/crm cluster upgrade --status');
+
+/** Starts node3 on a build that the others cannot work with, then on its own again. @returns `crm status` meanwhile */
+async function startIncompatible(hosts: DebianHosts, launcher: string, observer: string): Promise<string> {
+  await hosts.run(
+    'node3',
+    `systemctl stop pacemaker; rm -r /run/metronome; systemd-run -G -u other -p KillSignal=KILL ${launcher}`,
+  );
+  await hosts.until('node3', '! systemctl is-active corosync');
+  const { output } = await hosts.attempt(observer, '/usr/sbin/crm status');
+  await hosts.run('node3', 'systemctl stop other || true; rm -r /run/metronome; systemctl start pacemaker');
+  await waitForNodes(hosts);
+  return output;
+}
+
+const STAGES: Record<string, Stage> = {
+  async 'a cluster of the release keeps a newer node out'(t, hosts) {
+    await hosts.each(async (host) => {
+      await hosts.upload(host, releasedBuild(), '/run/release.tar');
+      await hosts.write(host, '/etc/systemd/system/sleeper.service', '[Service]\nExecStart=sleep infinity\n');
+      await hosts.run(host, 'tar -xf /run/release.tar -C /usr/local; rm /run/release.tar; systemctl daemon-reload');
+    });
+    await formCluster(hosts);
+    await install(hosts, buildPackage('deb'));
+    t.match(await startIncompatible(hosts, '/usr/sbin/pacemakerd', 'node3'), /node3 cannot join: .* the cluster 0/);
+    t.same(hosts.fenced, []);
+    await hosts.run('node1', 'crm -w configure', RESOURCES);
+    await hosts.run('node1', 'crm_shadow -b -c draft; CIB_shadow=draft crm_attribute -n drafted -v yes');
+    await hosts.until('node1', 'crm_resource --wait; crm_mon -1', /service.*Started node3.*Promoted: \[/s);
+  },
+
+  async 'from the release to this build, back, and again'(t, hosts) {
+    const history = await hosts.run('node1', 'crm_attribute -n era -v released; crm cib log');
+    t.match(history, 'era');
+    await unnoticed(t, hosts, async () => {
+      t.match(await followManual(hosts, PAGE, 'Upgrade from release 0.1.0'), 'node1 + node2 + node3');
+      await followManual(hosts, PAGE, 'Go back');
+      t.match(await status(hosts), /(runs 0\.1\.0 \(protocol 0\).*){3}/s);
+      await followManual(hosts, PAGE, 'Upgrade from release 0.1.0');
+    });
+    t.match(await status(hosts), `works at protocol version ${VERSION}`);
+    t.match(await hosts.run('node1', 'crm cib log 10000'), 'era -v released');
+    t.match(await hosts.run('node1', 'crm -c draft configure show'), 'drafted=yes');
+    t.equal(await hosts.run('node1', 'find /var/lib/pacemaker/{cib,pengine} /var/log/pacemaker -user root'), '');
+  },
+
+  async 'a daemon respawns on its own build after an installation'(t, hosts) {
+    await install(hosts, futurePackage());
+    const pid = (await hosts.run('node1', 'pgrep -x pacemaker-attrd')).trim();
+    await hosts.run('node1', `kill -KILL ${pid}`);
+    await hosts.until('node1', `test ! -e /proc/${pid}; attrd_updater -n respawned -U 1`);
+    t.match(await status(hosts), /node1: runs \S+(?<!next) \(protocol \S+\); installed: \S+next/);
+  },
+
+  async 'an interrupted upgrade of one node resumes on another'(t, hosts) {
+    await unnoticed(t, hosts, async () => {
+      const gate = "[Service]\nExecStopPost=sh -c 'touch /run/held; while [ -e /run/held ]; do sleep 0.1; done'\n";
+      await hosts.write('node2', '/run/systemd/system/pacemaker.service.d/gate.conf', gate);
+      await hosts.run('node2', 'systemctl daemon-reload');
+      await hosts.run('node3', 'systemd-run -u upgrade -p KillSignal=KILL crm cluster upgrade -y node2');
+      await hosts.until('node2', 'test -e /run/held');
+      t.match((await hosts.attempt('node1', 'crm cluster upgrade -y')).output, 'Another upgrade is running on node3');
+      await hosts.run('node3', 'systemctl stop upgrade');
+      await hosts.run(
+        'node2',
+        'rm /run/held /run/systemd/system/pacemaker.service.d/gate.conf; systemctl daemon-reload',
+      );
+      t.match(await status(hosts), /node2: stopped.*unfinished upgrade/s);
+      t.match(await followManual(hosts, PAGE, 'Upgrade one node first'), 'Resuming');
+    });
+    t.match(await status(hosts), new RegExp(`node2: runs \\S+next.*protocol version ${VERSION}`, 's'));
+  },
+
+  async 'a failover works in the mixed state'(t, hosts) {
+    hosts.bootsAfterFencing = false;
+    await whileWriting(t, hosts, async () => {
+      await hosts.crash('node3');
+      await hosts.until('node1', 'crm_mon -1', /service.*Started node[12]/);
+      await hosts.run('node1', 'ping -c 1 -w 60 192.168.1.100');
+      await hosts.boot('node3');
+      await waitForNodes(hosts);
+    });
+    t.same(hosts.fenced, ['reboot node3']);
+  },
+
+  async 'node by node to the higher protocol version, and back'(t, hosts) {
+    await unnoticed(t, hosts, async () => {
+      t.match(await followManual(hosts, PAGE, 'Restart the daemons'), `works at protocol version ${VERSION + 1}`);
+      t.match(await followManual(hosts, PAGE, 'Go back'), 'node1, then node2, then node3');
+    });
+    t.match(await status(hosts), new RegExp(`(installed: \\S+next.*){3}protocol version ${VERSION}`, 's'));
+    const complaints = "grep -E 'invalid or unknown message|CIB differs' /var/log/pacemaker/pacemaker.log || true";
+    t.same(await hosts.each((host) => hosts.run(host, complaints)), ['', '', '']);
+  },
+
+  async 'a node that still runs the release is kept out'(t, hosts) {
+    const before = await hosts.run('node1', 'crm_resource --locate -r web');
+    t.match(
+      await startIncompatible(hosts, '/usr/local/sbin/pacemakerd', 'node1'),
+      'node3 cannot join: it speaks protocol 0',
+    );
+    t.notMatch(await hosts.run('node1', 'crm status'), 'cannot join');
+    t.equal(await hosts.run('node1', 'crm_resource --locate -r web'), before);
+    t.same(hosts.fenced, ['reboot node3']);
+  },
+
+  async 'backup and restore'(t, hosts) {
+    await followManual(hosts, PAGE, 'Back up');
+    t.match(await hosts.run('node1', 'tar -xOf cluster.tar.bz2 cib.xml'), `"${acknowledged.at(-1)}"`);
+    await hosts.run('node1', 'crm configure delete web-start');
+    await followManual(hosts, PAGE, 'Restore');
+    t.match(await hosts.run('node1', 'crm configure show'), 'web-start');
+  },
+};
+
+if (!hasReleasedCommit()) t.plan(0, `commit ${RELEASED_COMMIT} is not in this clone`);
+else if (withDebianHosts([], releasedBuild)) t.test('upgrades', (t) => runStages(t, { count: 3 }, STAGES));

@@ -1,0 +1,31 @@
+import { must, type Setup } from '../bootstrap/setup.js';
+
+/**
+ * Hooks of DRBD and SAP HANA call commands by a fixed path. These functions make the commands of the stack that
+ * does not run lead to the one that does. The originals stay as NAME.displaced; dpkg keeps updating them there.
+ */
+
+const FUNCTIONS = `set -e
+cd "$0"
+divert() { ! command -v dpkg-divert >/dev/null || dpkg-divert --quiet --local --no-rename --divert "$PWD/$2.displaced" "$1" "$PWD/$2"; }`;
+
+const REDIRECT = `${FUNCTIONS}
+for name in attrd_updater cib* crm* pcs stonith_admin; do
+  [ -e "$name" ] && [ -x "$1/$name" ] && [ "$(readlink -f "$name")" != "$(readlink -f "$1/$name")" ] || continue
+  divert --add "$name"
+  { [ -L "$name" ] && [ -e "$name.displaced" ]; } || cp -a --remove-destination "$name" "$name.displaced"
+  ln -sf "$1/$name" "$name"
+done`;
+
+const RESTORE = `${FUNCTIONS}
+for saved in *.displaced; do
+  [ -e "$saved" ] || continue
+  divert --remove "\${saved%.*}"
+  mv "$saved" "\${saved%.*}"
+done`;
+
+export const redirectCommands = (setup: Setup, node: string, from: string, to: string): Promise<string> =>
+  must(setup, node, ['sh', '-c', REDIRECT, from, to]);
+
+export const restoreCommands = (setup: Setup, node: string, directory: string): Promise<string> =>
+  must(setup, node, ['sh', '-c', RESTORE, directory]);

@@ -1,0 +1,28 @@
+import type { Setup } from '../bootstrap/setup.js';
+import { nodeError, onEach } from '../remote/fanout.js';
+import { migrate } from './migrate.js';
+import { cibAtHand } from './record.js';
+import { redirectCommands, restoreCommands } from './redirect.js';
+import { memberNames, type Stack, StackTools } from './stack.js';
+
+/** Migrates in either direction. However that ends, Pacemaker's commands afterwards reach the stack that runs. */
+export async function switchStacks(setup: Setup, pacemaker: Stack, metronome: Stack, isBack: boolean): Promise<void> {
+  const { env } = setup.context;
+  const ours = new StackTools(setup, metronome);
+  const cib = await cibAtHand(setup, [ours, new StackTools(setup, pacemaker)]);
+  // The nodes of a lab share the commands of their host
+  const nodes = cib && !(env['METRONOME_LAB'] && env['METRONOME_ENGINE']) ? memberNames(cib) : [];
+  const onNodes = async (task: (node: string) => Promise<unknown>) => {
+    for (const result of await onEach(nodes, task))
+      if (!result.ok) setup.note(`Could not update ${pacemaker.folder} on ${nodeError(result.node, result.error)}`);
+  };
+  // The migration needs Pacemaker's own commands
+  await onNodes((node) => restoreCommands(setup, node, pacemaker.folder));
+  try {
+    await (isBack ? migrate(setup, metronome, pacemaker) : migrate(setup, pacemaker, metronome));
+  } finally {
+    await onNodes(async (node) => {
+      if (await ours.runsOn(node)) await redirectCommands(setup, node, pacemaker.folder, metronome.folder);
+    });
+  }
+}

@@ -1,0 +1,58 @@
+import { CibError } from '../../../cib/result/error.js';
+import { isActive } from '../../../daemon/host/processes/services.js';
+import { RETAINED_BUILDS } from '../../../daemon/host/processes/subdaemon.js';
+import { SYSTEM_RUN_DIRECTORY } from '../../../daemon/ipc/location.js';
+import { must, type Setup } from '../bootstrap/setup.js';
+import { PATIENCE, PAUSE } from '../migration/charge.js';
+import { choose, start, stop } from '../migration/daemons.js';
+import { redirectCommands, restoreCommands } from '../migration/redirect.js';
+import type { StackTools } from '../migration/stack.js';
+import { everywhere } from '../remote/fanout.js';
+import { FIRST_RELEASE, type NodeBuild } from './builds.js';
+
+/** The build to run, and the one that the last upgrade has replaced. */
+export interface Switch {
+  readonly target: NodeBuild;
+  readonly previous: NodeBuild | undefined;
+}
+
+/** Release 0.1.0 under another prefix, such as /usr/local, hides the package's commands. */
+const isInstalledBeside = (build: NodeBuild): boolean =>
+  build.id === FIRST_RELEASE && !build.commands.includes(RETAINED_BUILDS);
+
+/** Makes the node's services start the target, also after a reboot. */
+async function select(setup: Setup, node: string, { target, previous }: Switch): Promise<void> {
+  const { stdout } = await setup.runner.run(node, ['systemctl', 'show', '-p', 'ExecStart', 'pacemaker.service']);
+  if (!stdout.includes(`path=${target.commands}/pacemakerd `))
+    await choose(setup, node, { name: target.id, folder: target.commands });
+  if (isInstalledBeside(target)) await restoreCommands(setup, node, target.commands);
+  else if (previous && isInstalledBeside(previous))
+    await redirectCommands(setup, node, previous.commands, target.commands);
+  // Its tools refuse sockets in a directory of hacluster's
+  if (target.id === FIRST_RELEASE) await must(setup, node, ['rm', '-rf', SYSTEM_RUN_DIRECTORY]);
+}
+
+/** All nodes stop before any starts. The cluster must be in maintenance mode. */
+export async function restartNodes(setup: Setup, nodes: readonly string[], change: Switch): Promise<void> {
+  await everywhere(nodes, (node) => stop(setup, node));
+  await everywhere(nodes, (node) => select(setup, node, change));
+  await everywhere(nodes, (node) => start(setup, node));
+}
+
+/**
+ * A node without daemons still runs its resources, so maintenance mode must not end before every node is back.
+ * @throws CibError `EHOSTDOWN`
+ */
+export async function waitUntilOnline(
+  { context, services }: Setup,
+  tools: StackTools,
+  nodes: readonly string[],
+): Promise<void> {
+  for (const deadline = context.now().getTime() + PATIENCE; ; await context.sleep(PAUSE)) {
+    const seen = (await tools.state().catch(() => undefined))?.nodes ?? [];
+    const missing = nodes.find((node) => !seen.some(({ name, online }) => name === node && online));
+    if (missing === undefined) return;
+    if (context.now().getTime() >= deadline || !(await isActive(services, missing, 'pacemaker')))
+      throw new CibError('EHOSTDOWN', `${missing} did not rejoin the cluster; see its pacemaker.log`);
+  }
+}
