@@ -53,6 +53,8 @@ export class Oracle {
 
   switchedOff(name: string): void {
     const faults = this.faults.get(name) ?? 0;
+    // The scheduler fences a remote node again once its connection cannot start anywhere.
+    if (faults === 0 && name === REMOTE && !this.site.remote.isUp) return;
     if (faults === 0)
       this.fail(this.fenced.has(name) ? `${name} was fenced twice for one fault` : `healthy ${name} was fenced`);
     if (name !== REMOTE) this.knowledgeLost();
