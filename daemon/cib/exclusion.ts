@@ -31,6 +31,8 @@ export function enforcingAgreements(membership: Membership, log: Log): (agreemen
   const problems = new Map<number, string>();
   let current: number | undefined;
   return ({ version, members }) => {
+    // One node evicts: a second request could stay queued, and stop the Corosync that starts there next.
+    const evictor = Math.min(...members.filter((member) => speaks(member, version)).map(({ node }) => node));
     for (const member of members) {
       const { node } = member;
       problems.delete(node);
@@ -41,7 +43,7 @@ export function enforcingAgreements(membership: Membership, log: Log): (agreemen
       if (node === membership.self.id) standDown(problem, log);
       problems.set(node, problem);
       log('error', problem);
-      if (member.max === UNVERSIONED.max)
+      if (member.max === UNVERSIONED.max && evictor === membership.self.id)
         evict(node).catch((error: Error) => log('warning', `Could not stop Corosync on ${name}: ${error.message}`));
     }
     if (version !== current) log('info', `The cluster works at protocol version ${version}`);

@@ -73,6 +73,7 @@ async function startIncompatible(hosts: DebianHosts, launcher: string, observer:
     `systemctl stop pacemaker; rm -r /run/metronome; systemd-run -G -u other -p KillSignal=KILL ${launcher}`,
   );
   await hosts.until('node3', '! systemctl is-active corosync');
+  await hosts.until('node1', 'corosync-quorumtool -s', /^Nodes:\s+2$/m);
   const { output } = await hosts.attempt(observer, '/usr/sbin/crm status');
   await hosts.run('node3', 'systemctl stop other || true; rm -r /run/metronome; systemctl start pacemaker');
   await waitForNodes(hosts);
