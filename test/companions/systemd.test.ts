@@ -72,7 +72,7 @@ if (inNamespace(PROGRAMS))
         const text = readFileSync(join(UNITS, unit), 'utf8').replaceAll('@SBIN@', BIN);
         site.hosts.run('node3', ['sh', '-c', `cat > ${own}/${unit}`], process.env, text);
       }
-      t.equal(site.on('node3', `cd ${own}; systemd-analyze verify ${units.join(' ')}`), '');
+      t.equal(site.on('node3', `cd ${own}; systemd-analyze verify --man=no ${units.join(' ')}`), '');
       site.on('node3', 'systemctl daemon-reload; systemctl enable pacemaker pcsd');
       site.hosts.kill('node3');
       site.hosts.powerOn('node3');
