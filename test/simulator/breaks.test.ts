@@ -1,7 +1,7 @@
+import { readFileSync } from 'node:fs';
 import { register } from 'node:module';
 import t from 'tap';
 import { BREAKS, type Break } from './breaks.js';
-import { Random } from './random.js';
 import { FIRST_SEED as FIRST } from './seeds.js';
 
 /** Seeds to try before the simulator counts as blind. */
@@ -16,6 +16,10 @@ type Cibs = typeof import('./cib-story.js');
 
 /** Whether a story goes wrong. A crash is as good a sign as any. */
 async function tellers({ story }: Break, query: string): Promise<(seed: number) => Promise<boolean>> {
+  if (story === 'stack') {
+    const { Run }: typeof import('./stack/run.js') = await import(`./stack/run.js${query}`);
+    return (seed) => new Run(seed).play().then(() => false);
+  }
   if (story === 'cib') {
     const { CibStory }: Cibs = await import(`./cib-story.js${query}`);
     return async (seed) => {
@@ -33,12 +37,22 @@ async function tellers({ story }: Break, query: string): Promise<(seed: number) 
 /** @returns how many seeds it took */
 async function find(broken: Break): Promise<number | undefined> {
   const tell = await tellers(broken, `?break=${BREAKS.indexOf(broken)}`);
-  for (let seed = 0; seed < PATIENCE; seed++) if (await tell(FIRST + seed).catch(() => true)) return seed + 1;
+  const control = await tellers(broken, '');
+  for (let seed = 0; seed < PATIENCE; seed++) {
+    // The seed must pass without the mutation, or its failure shows nothing.
+    if ((await tell(FIRST + seed).catch(() => true)) && !(await control(FIRST + seed))) return seed + 1;
+  }
   return undefined;
 }
 
-// One of them each time; `BREAKS=all` tries all.
-const tried = process.env['BREAKS'] === 'all' ? BREAKS : [new Random(FIRST).pick(BREAKS)];
+t.test('every mutant still applies to the code', async (t) => {
+  for (const { file, from } of BREAKS.flatMap((broken) => [broken, ...(broken.also ?? [])]))
+    t.equal(readFileSync(new URL(`../../${file}`, import.meta.url), 'utf8').split(from).length, 2, `${file}: ${from}`);
+});
+
+// `BREAKS=all` tries all, `BREAKS=TEXT` those with that text in their names.
+const wanted = process.env['BREAKS'];
+const tried = BREAKS.filter(({ name, isQuick }) => (wanted === undefined ? isQuick : wanted === 'all' || name.includes(wanted)));
 for (const broken of tried) {
   t.test(`the simulator finds it when ${broken.name}`, { timeout: 0 }, async (t) => {
     const seeds = await find(broken);

@@ -1,17 +1,78 @@
-/** Ways to break the code, each a line of it as it is compiled: the simulator has to find them all. */
-export interface Break {
-  readonly name: string;
-  /** Whose stories find it. */
-  readonly story: 'engine' | 'cib';
+/** A replacement in a compiled file. */
+export interface Edit {
   readonly file: string;
   readonly from: string;
   readonly to: string;
 }
 
+/** A mutant: the code with one safeguard removed. The simulator has to find them all. */
+export interface Break extends Edit {
+  readonly name: string;
+  /** Which simulation finds it. */
+  readonly story: 'engine' | 'cib' | 'stack';
+  /** Further edits, where a fix has several parts. */
+  readonly also?: readonly Edit[];
+  /** Found within a few seeds, so that `npm test` tries it. */
+  readonly isQuick?: boolean;
+}
+
+const CONTROLLER = 'daemon/controller';
 const TOTEM = 'daemon/membership/totem';
 const REPLICATION = 'daemon/cib/replication';
 
 export const BREAKS: readonly Break[] = [
+  {
+    name: "a former DC's writes reach the CIB",
+    story: 'stack',
+    file: `${CONTROLLER}/term.js`,
+    from: '[guard, ...requests]',
+    to: 'requests',
+  },
+  {
+    name: 'replies and orders of a former term are accepted',
+    story: 'stack',
+    file: `${CONTROLLER}/core.js`,
+    from: '!isStale(event, this)',
+    to: 'true',
+  },
+  {
+    name: 'only the DC remembers a fencing result',
+    story: 'stack',
+    isQuick: true,
+    file: `${CONTROLLER}/core.js`,
+    from: 'this.ledger.markFenced(action.target)',
+    to: 'this.dc && this.ledger.markFenced(action.target)',
+  },
+  {
+    name: 'a node joins while it is being fenced',
+    story: 'stack',
+    file: `${CONTROLLER}/dc/integration.js`,
+    from: '!this.isBeingFenced(node)',
+    to: 'true',
+  },
+  {
+    name: 'the loss of a pending node starts no transition',
+    story: 'stack',
+    file: `${CONTROLLER}/dc/dc.js`,
+    from: "this.abort('Node state change', { priority: 0 });",
+    to: '',
+  },
+  {
+    name: 'an unknown name is taken for a remote node',
+    story: 'stack',
+    isQuick: true,
+    file: `${CONTROLLER}/fencing-ledger.js`,
+    from: 'this.nodes.registry.resolve(name)',
+    to: "this.nodes.registry.resolve(name) ?? { id: name, name, kind: 'remote' }",
+    also: [{ file: `${CONTROLLER}/dc/records.js`, from: '...shadows,', to: '' }],
+  },
+  {
+    name: 'the scheduler is not asked again after it has died',
+    story: 'stack',
+    file: `${CONTROLLER}/dc/calculation.js`,
+    from: 'this.notBefore = this.host.now + RETRY_INTERVAL_MS * this.failures++;',
+    to: 'this.notBefore = this.host.now + 900_000;',
+  },
   {
     ...{ name: 'nothing is sent again', story: 'engine', file: `${TOTEM}/ordering.js` },
     ...{ from: 'if (packet && packets.length < this.settings.maxMessages)', to: 'if (packet && packets.length < 0)' },

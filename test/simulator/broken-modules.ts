@@ -15,9 +15,7 @@ export const load: LoadHook = async (url, context, next) => {
   const loaded = await next(url, context);
   const [query = '', number] = QUERY.exec(url) ?? [];
   const change = BREAKS[Number(number)];
-  if (!change || !url.endsWith(`/${change.file}${query}`)) return loaded;
-  const source = String(loaded.source);
-  if (source.split(change.from).length !== 2)
-    throw new Error(`${change.name}: ${change.file} has no such line any more`);
-  return { ...loaded, source: source.replace(change.from, () => change.to) };
+  const edits = change ? [change, ...(change.also ?? [])].filter(({ file }) => url.endsWith(`/${file}${query}`)) : [];
+  if (edits.length === 0) return loaded;
+  return { ...loaded, source: edits.reduce((source, { from, to }) => source.replace(from, () => to), String(loaded.source)) };
 };
