@@ -374,7 +374,6 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
   private admit(node: NodeRecord): void {
     if (node.controller !== 'joining') return;
     this.expectMember(node.id);
-    this.ledger.voidPending(node.name);
     node.controller = 'joined';
   }
 
@@ -382,8 +381,8 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     const { id } = this.self;
     switch (order.kind) {
       case 'sync':
-        if (!order.nodes.includes(id)) return;
         for (const fencing of order.fencings) this.ledger.end(fencing);
+        if (!order.nodes.includes(id)) return;
         if (term !== this.join.term) this.resources.dropUnbegun();
         // With record-pending=false, only a rewrite shows a new DC the actions that are running.
         if (order.rewrite.includes(id) || !this.resources.isQuiet) this.join.invalidate();

@@ -22,8 +22,8 @@ export function fencingText({ target, action, delegate, client, origin, state, r
  */
 export class FencingLedger {
   private pending: readonly FencingAction[] = [];
-  /** `void`: the target may have started resources since the action began, so its success proves nothing. */
-  private readonly known = new Map<string, 'ended' | 'void'>();
+  /** Ids of the actions whose results have been accounted for. */
+  private readonly known = new Set<string>();
   private readonly fenced = new Map<string, NodeIdentity>();
 
   constructor(private readonly nodes: ClusterNodes) {}
@@ -36,26 +36,18 @@ export class FencingLedger {
     return this.pending.filter(({ target }) => isSameName(target, name));
   }
 
-  /** Note a result, which may arrive by several routes. @returns whether it is new and still counts */
+  /** Note a result, which may arrive by several routes. @returns whether it is new */
   end(id: string): boolean {
     if (this.known.has(id)) return false;
-    this.remember(id, 'ended');
+    this.pending = this.pending.filter((action) => action.id !== id);
+    this.known.add(id);
+    const [oldest = id] = this.known;
+    if (this.known.size > MAX_REMEMBERED) this.known.delete(oldest);
     return true;
   }
 
   get recent(): string[] {
-    return [...this.known.keys()].slice(-MAX_RECENT);
-  }
-
-  isVoid({ id }: FencingAction): boolean {
-    return this.known.get(id) === 'void';
-  }
-
-  private remember(id: string, how: 'ended' | 'void'): void {
-    this.pending = this.pending.filter((action) => action.id !== id);
-    this.known.set(id, how);
-    const [oldest = id] = this.known.keys();
-    if (this.known.size > MAX_REMEMBERED) this.known.delete(oldest);
+    return [...this.known].slice(-MAX_RECENT);
   }
 
   /** @returns the node; undefined if the name is not one of this cluster */
@@ -75,10 +67,5 @@ export class FencingLedger {
   /** A node may run resources again, or it is no longer known that it does not. */
   clear(id: string): void {
     this.fenced.delete(id);
-  }
-
-  /** Ignore the results of the actions that are in progress for a node. */
-  voidPending(name: string): void {
-    for (const { id } of this.pendingFor(name)) this.remember(id, 'void');
   }
 }

@@ -52,7 +52,9 @@ t.test('every mutant still applies to the code', async (t) => {
 
 // `BREAKS=all` tries all, `BREAKS=TEXT` those with that text in their names.
 const wanted = process.env['BREAKS'];
-const tried = BREAKS.filter(({ name, isQuick }) => (wanted === undefined ? isQuick : wanted === 'all' || name.includes(wanted)));
+const tried = BREAKS.filter(({ name, isQuick }) =>
+  wanted === undefined ? isQuick : wanted === 'all' || name.includes(wanted),
+);
 for (const broken of tried) {
   t.test(`the simulator finds it when ${broken.name}`, { timeout: 0 }, async (t) => {
     const seeds = await find(broken);

@@ -52,6 +52,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'the loss of a pending node starts no transition',
+    isQuick: true,
     story: 'stack',
     file: `${CONTROLLER}/dc/dc.js`,
     from: "this.abort('Node state change', { priority: 0 });",

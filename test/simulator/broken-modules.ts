@@ -17,5 +17,8 @@ export const load: LoadHook = async (url, context, next) => {
   const change = BREAKS[Number(number)];
   const edits = change ? [change, ...(change.also ?? [])].filter(({ file }) => url.endsWith(`/${file}${query}`)) : [];
   if (edits.length === 0) return loaded;
-  return { ...loaded, source: edits.reduce((source, { from, to }) => source.replace(from, () => to), String(loaded.source)) };
+  return {
+    ...loaded,
+    source: edits.reduce((source, { from, to }) => source.replace(from, () => to), String(loaded.source)),
+  };
 };

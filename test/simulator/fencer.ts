@@ -35,7 +35,7 @@ export class PowerTwin {
     private readonly random: Random,
     private readonly faults: Faults,
     /** What happens to a node that is switched off. */
-    private readonly cut: (target: string) => void,
+    private readonly cut: (target: string, fencer: Host) => void,
   ) {}
 
   run({ parameters, timeout }: AgentRun, host: Host): Promise<DeviceResult> {
@@ -51,7 +51,7 @@ export class PowerTwin {
       // The node is off before the switch says so.
       host.after(delay, () => {
         this.switched.push({ target, action, at: host.timeline.now });
-        this.cut(target);
+        this.cut(target, host);
       });
     }
     const { slow } = this.faults;

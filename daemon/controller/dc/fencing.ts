@@ -89,7 +89,6 @@ export class FencingRequests {
     const { action, request } = attempt;
     if (result instanceof CibError) this.fail(id, attempt, result.message);
     else if (result.state !== 'success') this.fail(id, attempt, result.reason ?? 'unknown reason');
-    else if (this.host.ledger.isVoid(result)) this.fail(id, attempt, 'the node has rejoined since');
     else {
       invariant(isSameName(result.target, request.target), 'a fencing reply is about the requested target');
       if (isPowerOff(result)) this.host.noteFencing(result);

@@ -1,4 +1,5 @@
 import { INFINITY_SCORE } from '../../../cib/number/score.js';
+import { isRemoteNode } from '../../clients/executor/executor.js';
 import { invariant } from '../../host/invariant.js';
 import type { GraphAction, Synapse, TransitionGraph } from './graph.js';
 
@@ -115,7 +116,16 @@ export class TransitionExecution {
     if (batch > 0 && this.running >= batch) return false;
     if (action.kind === 'pseudo') return true;
     if (priority < this.abortPriority) return false;
+    if (action.task === 'stop' && this.carriesActions(action)) return false;
     return action.kind !== 'resource' || this.nodesOf(action).every((node) => this.hasRoom(node, action));
+  }
+
+  /** The scheduler does not order notifications before the stop of the remote connection that carries their results. */
+  private carriesActions({ resource, node }: GraphAction): boolean {
+    if (!resource || !isRemoteNode(resource.agent)) return false;
+    return [...this.timed].some(
+      ({ synapse: { action } }) => action.node?.name === resource.id && action.router === node?.name,
+    );
   }
 
   private hasRoom(node: string, action: GraphAction): boolean {

@@ -30,6 +30,7 @@ const VITAL: readonly Daemon[] = ['cib', 'executor', 'controller'];
 /** Injects faults and operator actions, and tells the oracle which fencing each one justifies. */
 export class Faults {
   private agentFault: ReturnType<Fault> = false;
+  private readonly lingering = new Set<string>();
   private readonly failingStops = new Set<string>();
   /** Never with shutdowns: a node that shuts down in maintenance mode leaves its resources running by design. */
   private readonly usesMaintenance: boolean;
@@ -40,11 +41,15 @@ export class Faults {
   ) {
     this.usesMaintenance = site.random.chance(0.2);
     site.fault = (node, action) => this.faultOf(node, action);
-    site.onFenced = (name) => {
+    site.onFenced = (name, isSelfFencing) => {
       site.note(`*** ${name} is fenced`);
       oracle.switchedOff(name);
+      // No node is left that knows the result.
+      if (isSelfFencing) oracle.blame(name);
       site.powerOff(name);
-      if (site.random.chance(0.7)) this.bootSoon(name);
+      const lingering = site.hosts.find((node) => node.name === name && this.lingering.has(name));
+      if (lingering) site.boot(lingering, false);
+      else if (site.random.chance(0.7)) this.bootSoon(name);
     };
   }
 
@@ -90,6 +95,7 @@ export class Faults {
         this.crash(node.name);
         site.timeline.after(random.between(100, 12_000), () => site.boot(node, false));
       },
+      'fenced, but Corosync runs on for a while': () => this.lingerAsPending(node),
       freeze: () => this.freeze(node),
       cut: () => this.cut(node),
       heal: () => this.heal(),
@@ -121,6 +127,17 @@ export class Faults {
     this.oracle.knowledgeLost();
     this.oracle.blame(name);
     this.site.powerOff(name);
+  }
+
+  /** A pending node blocks the recovery of its resources until it leaves the membership. */
+  private lingerAsPending(node: Member): void {
+    const { site } = this;
+    this.lingering.add(node.name);
+    this.fence(node);
+    site.timeline.after(site.random.between(3000, 10_000), () => {
+      this.lingering.delete(node.name);
+      if (site.machines.get(node.id)?.processes.size === 0) this.crash(node.name);
+    });
   }
 
   private freeze({ id, name }: Member): void {
