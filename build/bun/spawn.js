@@ -7,5 +7,6 @@ export const spawnProcess = (file, args, { env, stdio, user, exited }) =>
     stdio: [...stdio],
     detached: true,
     ...user,
-    onExit: (child) => queueMicrotask(() => exited(child.exitCode, child.signalCode)),
+    onExit: (child) =>
+      queueMicrotask(() => exited(child.exitCode, /** @type {NodeJS.Signals | null} */ (child.signalCode))),
   }).pid;

@@ -1,6 +1,7 @@
 import { PACEMAKER_VERSION, PRODUCT_BUILD } from '../../cib/document/product.js';
 import type { Request } from '../../cib/operations/request.js';
 import { configuredOptions } from '../../cib/options/read.js';
+import { selfFences, watchdogNodes } from '../../cib/options/watchdog.js';
 import { CibError } from '../../cib/result/error.js';
 import { Element } from '../../cib/xml/element.js';
 import { parseXml } from '../../cib/xml/parse.js';
@@ -79,6 +80,8 @@ export class ControllerDriver implements Service {
   private requests = 0;
   private readonly progress = new CibProgress();
   private hadQuorum = false;
+  /** This node may run only while the watchdog device's host list leaves it out. */
+  private lacksWatchdog = false;
   private load: NodeLoad | undefined;
 
   private constructor(
@@ -120,7 +123,8 @@ export class ControllerDriver implements Service {
         const isMerge = change.isTakeover === true;
         machine.post(isOverwriting(change) ? { kind: 'cib-replaced', isMerge } : { kind: 'cib', patch });
         if (isMerge || touches(patch, ['configuration/nodes'])) driver.do(driver.readNodes());
-        if (touchesOptions(patch, HEEDED)) driver.do(driver.readOptions());
+        const mayNeedWatchdog = driver.lacksWatchdog && touches(patch, ['configuration/resources']);
+        if (mayNeedWatchdog || touchesOptions(patch, HEEDED)) driver.do(driver.readOptions());
         if (touches(patch, ['configuration/alerts'])) driver.do(driver.alerts.readConfiguration());
       },
       { skipsRoutine: true },
@@ -222,13 +226,20 @@ export class ControllerDriver implements Service {
       this.machine.post({ kind: 'options', options });
       const { watchdog } = this.world;
       const problem = this.controller.options.watchdogProblem(watchdog !== undefined, watchdog ?? 0);
-      if (problem !== undefined) {
+      this.lacksWatchdog = problem !== undefined;
+      if (problem !== undefined && (await this.mustSelfFence())) {
         this.world.log('error', `Shutting down: ${problem}`);
         this.world.exit(FATAL);
       }
     } catch (error) {
       this.world.log('warning', `Could not read cluster options: ${toError(error).message}`);
     }
+  }
+
+  private async mustSelfFence(): Promise<boolean> {
+    const { cib, membership } = this.world;
+    const { output } = await cib.call({ operation: 'query', section: 'resources' });
+    return selfFences(watchdogNodes(output), membership.self.name);
   }
 
   private readNodes(): Promise<void> {

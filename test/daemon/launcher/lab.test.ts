@@ -50,11 +50,18 @@ t.test('a node of which some daemons are left comes back with the lab', async (t
   t.match(await lab('status'), 'node1: running (S_IDLE)');
 });
 
+t.test('a node that the watchdog device leaves out needs no SBD', async (t) => {
+  await lab('sh node1 crm -F configure primitive watchdog stonith:fence_watchdog params pcmk_host_list=other');
+  await lab('sh node1 crm_attribute -n stonith-watchdog-timeout -v 30');
+  await lab('sh node1 crm -w node online node1');
+  t.match(await lab('sh node1 crm_mon -1'), /watchdog.*Started node1/);
+});
+
 t.test('Corosync cannot be shut down under a running node, but stops after a fatal exit', async (t) => {
   await lab('sh node1 corosync-cfgtool -H').catch(() => {});
   t.match(await lab('status'), 'node1: running');
   // Fatal on a node without SBD
-  await lab('sh node1 crm_attribute -n stonith-watchdog-timeout -v 30').catch(() => {});
+  await lab('sh node1 crm_resource -r watchdog -p pcmk_host_list -v NODE1').catch(() => {});
   while (runsProgram(node, 'pacemakerd') || runsProgram(node, 'corosync')) await lab('status').catch(() => {});
   t.match(readFileSync(join(node, 'log', 'pacemaker.log'), 'utf8'), /staying down.*Asking Corosync to shut down/s);
 });
