@@ -54,7 +54,9 @@ export function judgeResult(
   if (!key) return { abort: abort('Bad event'), exit, expected: exit, source: 'of an unknown form' };
   const { expected } = key;
   const foreign = (reason: string, source: string, always = false): ResultVerdict => {
-    return { abort: abort(reason), failure: failureOf(entry, exit, expected, always), exit, expected, source };
+    // A failure is written as two entries, and counts once.
+    const failure = entry.id?.endsWith('_last_0') ? undefined : failureOf(entry, exit, expected, always);
+    return { abort: abort(reason), failure, exit, expected, source };
   };
   if (key.transition === -1) return foreign('Unexpected event', 'initiated outside of the cluster', true);
   if (key.coordinator !== coordinator) return foreign('Foreign event', 'initiated by a different DC');

@@ -170,6 +170,7 @@ t.test('clients ask any controller about any node', async (t) => {
   await cluster.until('it is noticed', () => !cluster.isIdle);
   await cluster.until('it is recovered', () => allRun(cluster));
   t.ok(cluster.log.some((line) => line.includes('Result of start operation for c')));
+  t.match(serialize(cluster.cib.root), 'name="fail-count-c#asyncmon_0" value="1"', 'it counts once');
 });
 
 t.test('people are told of what happens', async (t) => {
