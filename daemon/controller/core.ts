@@ -202,7 +202,8 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
         this.leave();
         return;
       default:
-        this.dc?.takeReply(event);
+        invariant(this.dc?.term === event.term, 'a reply reaches only the term that asked for it');
+        this.dc.takeReply(event);
     }
   }
 

@@ -151,7 +151,6 @@ export class Dc {
   }
 
   takeReply(reply: DcReply): void {
-    invariant(reply.term === this.term, 'a reply belongs to the current term');
     switch (reply.kind) {
       case 'dc-written':
         this.integration.written(reply.id, reply.error);

@@ -1,0 +1,89 @@
+/** How operations are run and recorded, where a mistake makes the scheduler restart or duplicate a resource. */
+import t from 'tap';
+import { parseXml } from '../../../cib/xml/parse.js';
+import type { ResourceAction } from '../../../daemon/clients/executor/executor.js';
+import { meta, pairs } from '../../harness/cib.js';
+import { device, monitor, Scene, service } from './scene.js';
+
+const MIGRATING = device() + service('a', meta('a', { 'allow-migrate': 'true' }));
+const moveTo = (scene: Scene, node: string) => scene.modify(`<rsc_location id="a-node1" node="${node}"/>`);
+
+function recorder() {
+  const actions: ResourceAction[] = [];
+  const fails = (_: string, action: ResourceAction) => {
+    actions.push(action);
+    return false;
+  };
+  return { actions, fails };
+}
+
+t.test('after a change of agent, the old agent stops the service', async (t) => {
+  const { actions, fails } = recorder();
+  const scene = await Scene.of({ fails });
+  await scene.modify('<primitive id="a" type="Other"/>');
+  await scene.pass();
+  const changes = actions.filter(({ resource, action }) => resource === 'a' && action !== 'monitor');
+  const steps = changes.map(({ action, agent }) => `${action} ${agent.type}`);
+  t.same([steps[1], steps.at(-1)], ['stop Dummy', 'start Other']);
+});
+
+t.test('recurring monitors of a fence device use a valid pcmk_monitor_timeout', async (t) => {
+  for (const [value, expected] of Object.entries({ '90s': 90_000, '-5': 20_000, soon: 20_000 })) {
+    const { actions, fails } = recorder();
+    const parameters = pairs('instance_attributes', 'p', { pcmk_monitor_timeout: value });
+    await Scene.of({ fails, resources: device(parameters + monitor('fence')) + service('a') });
+    t.equal(actions.find(({ resource, interval }) => resource === 'fence' && interval > 0)?.timeout, expected, value);
+  }
+});
+
+t.test('a redirected migration on a path used before leaves one copy', async (t) => {
+  let migrations = 0;
+  const scene: Scene = await Scene.of({
+    resources: MIGRATING,
+    fails(_, { action }) {
+      if (action === 'migrate_to' && ++migrations === 3) void moveTo(scene, 'node3');
+      return false;
+    },
+  });
+  for (const node of ['node2', 'node1', 'node2']) {
+    await moveTo(scene, node);
+    await scene.pass();
+  }
+  t.same(scene.reality.places('a'), ['node3']);
+});
+
+t.test('cleanup after a failed migration only probes', async (t) => {
+  const scene = await Scene.of({ resources: MIGRATING, fails: (_, { action }) => action === 'migrate_from' });
+  await moveTo(scene, 'node2');
+  await scene.pass();
+  void scene.running.get(2)?.driver?.request({ kind: 'forget', resource: 'a' });
+  const log = await scene.pass();
+  t.match(log, 'Result of probe operation for a on node2: OK');
+  t.notMatch(log, 'Result of stop');
+});
+
+t.test('a recovered monitor failure survives a resync, and counts once', async (t) => {
+  const scene = await Scene.of();
+  scene.reality.set('node1', 'a', undefined);
+  await scene.pass();
+  await scene.cib.perform({ operation: 'delete', xpath: "//node_state[@id='1']/lrm" }, 'cibadmin');
+  t.notMatch(await scene.pass(), 'Result of stop');
+  t.match(scene.text, 'a_last_failure_0');
+  t.match(scene.text, 'name="fail-count-a#monitor_10000" value="1"');
+});
+
+t.test('a remote node raises node alerts, and is not fenced when its connection is stopped', async (t) => {
+  const role = (value: string) => meta('far', { 'target-role': value });
+  const remote = `<primitive id="far" class="ocf" provider="pacemaker" type="remote">${role('Started')}</primitive>`;
+  const scene = await Scene.of({ resources: device() + service('a') + remote });
+  const input = parseXml('<alert id="mail" path="/mail"/>');
+  await scene.cib.perform({ operation: 'modify', section: 'alerts', input, options: { canCreate: true } }, 'cibadmin');
+  for (const value of ['Stopped', 'Started']) {
+    await scene.pass();
+    await scene.modify(role(value));
+  }
+  await scene.pass();
+  const alerts = scene.reality.alerts.filter((a) => a['CRM_alert_kind'] === 'node' && a['CRM_alert_node'] === 'far');
+  t.same([...new Set(alerts.map((alert) => alert['CRM_alert_desc']))], ['lost', 'member']);
+  t.same(scene.fenced, []);
+});
