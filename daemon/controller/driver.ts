@@ -212,11 +212,13 @@ export class ControllerDriver implements Service {
 
   /** Let something go on by itself. A mistake in it is one of the program. */
   private do(work: Promise<unknown>): void {
-    work.catch((error) => {
-      this.world.log('error', `internal error: ${(error as Error).stack}`);
-      this.world.exit(70);
-    });
+    work.catch(this.crash);
   }
+
+  private readonly crash = (error: unknown): void => {
+    this.world.log('error', `internal error: ${(error as Error).stack}`);
+    this.world.exit(70);
+  };
 
   private async readOptions(): Promise<void> {
     try {
@@ -354,7 +356,10 @@ export class ControllerDriver implements Service {
       this.writes.delete(writing);
       written(error === undefined ? undefined : toError(error));
     };
-    const writing: Promise<void> = this.world.cib.call(request).then(() => ended(), ended);
+    const writing: Promise<void> = this.world.cib
+      .call(request)
+      .then(() => ended(), ended)
+      .catch(this.crash);
     this.writes.add(writing);
   }
 

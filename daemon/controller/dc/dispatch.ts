@@ -72,7 +72,6 @@ export class Dispatcher {
   private dropEarlierMigration({ resource, parameters }: GraphAction): void {
     const id = resource?.id ?? '';
     const target = parameters['CRM_meta_migrate_target'] ?? '';
-    this.erase(historyPath(target, id, `${id}_migrate_from_0`));
     this.host.emit({ kind: 'send', message: { kind: 'migration-obsolete', resource: id, target } });
   }
 

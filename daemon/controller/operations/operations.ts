@@ -20,6 +20,9 @@ interface ResourceHistory {
   /** A resource is stopped with the parameters that it was started with. */
   parameters: Readonly<Record<string, string>> | undefined;
   lastCall: number;
+  wasMigrationTarget?: boolean;
+  /** An entry to drop at the next successful stop. */
+  obsoleteMigration?: Element;
   /** Attributes of the history itself. */
   container: string | undefined;
   /** Seconds since 1970-01-01 UTC; 0 once the lock is lifted, which the CIB has to be told. */
@@ -190,8 +193,7 @@ export class NodeOperations {
     entries.delete(failure.id as string);
     const id = failure.get('operation_key') ?? '';
     if (entries.get(id)?.get('transition-key') !== failure.get('transition-key')) return;
-    entries.delete(id);
-    this.effects.push({ kind: 'erase', xpath: historyPath(this.node.name, resource, id) });
+    this.erase(resource, id);
   }
 
   /** An agent may have been updated: its metadata is read again in each transition that starts it. */
@@ -233,8 +235,7 @@ export class NodeOperations {
     const failure = entries.get(id);
     const last = entries.get(`${resource}_last_0`);
     if (!failure || last?.get('operation') !== 'promote' || callOf(last) <= callOf(failure)) return;
-    entries.delete(id);
-    this.effects.push({ kind: 'erase', xpath: historyPath(this.node.name, resource, id) });
+    this.erase(resource, id);
   }
 
   /** A monitor expects a state that is about to change. */
@@ -324,6 +325,7 @@ export class NodeOperations {
     for (const entry of entries) history.entries.set(entry.id as string, entry);
     if (writesCib)
       this.effects.push({ kind: 'record', state: this.stateOf([this.resourceElement(resource, history, entries)]) });
+    if (action === 'stop' && status === 'done' && result.exitStatus === Exit.ok) this.endMigrations(resource, history);
   }
 
   /** What an operation that worked means to what was there before. */
@@ -397,13 +399,32 @@ export class NodeOperations {
 
   /** The scheduler pairs the two halves of a migration by node names alone, so neither may outlive the other. */
   private dropMigration(resource: string, target: string): void {
-    const entries = this.resources.get(resource)?.entries;
-    const id = `${resource}_${isSameName(target, this.node.name) ? 'migrate_from' : 'migrate_to'}_0`;
-    const half = entries?.get(id);
-    if (!entries || !half || !isSameName(half.get('migrate_target') ?? '', target)) return;
+    const isTarget = isSameName(target, this.node.name);
+    const id = `${resource}_${isTarget ? 'migrate_from' : 'migrate_to'}_0`;
+    const history = this.resources.get(resource);
+    const half = history?.entries.get(id);
+    if (isTarget && history) history.wasMigrationTarget = true;
+    // What was recorded through an earlier connection is only in the CIB.
+    if (!half && isTarget && this.isRemote) this.erase(resource, id);
+    if (!history || !half || callOf(half) < 0 || !isSameName(half.get('migrate_target') ?? '', target)) return;
     // Until a later result has superseded it, the entry is what says that the resource is active here.
-    if (callOf(half) < 0 || callOf(entries.get(`${resource}_last_0`)) <= callOf(half)) return;
-    entries.delete(id);
+    if (callOf(history.entries.get(`${resource}_last_0`)) > callOf(half)) this.erase(resource, id);
+    else history.obsoleteMigration = half;
+  }
+
+  /**
+   * A migration is over once both ends have stopped. Its entries would mislead the scheduler, which compares them
+   * with a stop on the other node by whole seconds of two clocks.
+   */
+  private endMigrations(resource: string, { entries, obsoleteMigration, wasMigrationTarget }: ResourceHistory): void {
+    if (wasMigrationTarget) this.effects.push({ kind: 'migration-obsolete', resource, target: this.node.name });
+    const id = obsoleteMigration?.id;
+    if (id !== undefined && entries.get(id) === obsoleteMigration) this.erase(resource, id);
+  }
+
+  /** Remove a history entry, here and in the CIB. */
+  private erase(resource: string, id: string): void {
+    this.resources.get(resource)?.entries.delete(id);
     this.effects.push({ kind: 'erase', xpath: historyPath(this.node.name, resource, id) });
   }
 

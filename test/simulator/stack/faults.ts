@@ -41,11 +41,11 @@ export class Faults {
   ) {
     this.usesMaintenance = site.random.chance(0.2);
     site.fault = (node, action) => this.faultOf(node, action);
-    site.onFenced = (name, isSelfFencing) => {
+    site.onFenced = (name, isUnwitnessed) => {
       site.note(`*** ${name} is fenced`);
       oracle.switchedOff(name);
-      // No node is left that knows the result.
-      if (isSelfFencing) oracle.blame(name);
+      // The node fenced itself, or another partition did it: the DC cannot learn the result.
+      if (isUnwitnessed) oracle.blame(name);
       site.powerOff(name);
       const lingering = site.hosts.find((node) => node.name === name && this.lingering.has(name));
       if (lingering) site.boot(lingering, false);

@@ -6,6 +6,11 @@ import type { Site } from './site.js';
 
 /** How long an idle DC may take to notice work: a slow notification, or a timer that counts whole seconds. */
 const NOTICE_TIMEOUT_MS = 3000;
+/**
+ * The scheduler repeats the notifications of a blocked stop in every transition, and leaves an expired fail count
+ * that has no history entry to `cluster-recheck-interval`.
+ */
+const NO_WORK = new Set(['notify', 'clear_failcount']);
 const MAX_LOG_LINES = 20_000;
 
 /** Judges a simulation run from outside, by what really runs and which hosts are really switched off. */
@@ -117,7 +122,11 @@ export class Oracle {
     await timeline.play(NOTICE_TIMEOUT_MS);
     if (cib === undefined || this.stateChanges !== before || !isIdle()) return;
     const { synapses } = readGraph(parseXml(calculate({ cib, now, transition: 0 })));
-    const work = synapses.map(({ action }) => action).filter(({ kind }) => kind !== 'pseudo');
-    if (work.length > 0) this.fail(`the DC is idle, but the scheduler wants ${work.map(({ key }) => key).join(', ')}`);
+    const work = synapses
+      .map(({ action }) => action)
+      .filter(({ kind, task }) => kind !== 'pseudo' && !NO_WORK.has(task));
+    if (work.length === 0) return;
+    this.site.log.push(cib);
+    this.fail(`the DC is idle, but the scheduler wants ${work.map(({ key }) => key).join(', ')}`);
   }
 }

@@ -29,7 +29,7 @@ export class Site {
   /** Ids of the nodes behind a network cut; they still reach each other. */
   cutOff: readonly number[] = [];
   fault: Fault = () => false;
-  onFenced = (_name: string, _isSelfFencing: boolean): void => {};
+  onFenced = (_name: string, _isUnwitnessed: boolean): void => {};
   onLogged = (_line: string): void => {};
   private readonly disks = new Map<number, Disk>();
   /** With two nodes, those that have seen the other since they booted (`wait_for_all`). */
@@ -50,7 +50,7 @@ export class Site {
     });
     this.power = new PowerTwin(this.random, this.switchFaults, (name, fencer) => {
       const by = [...this.machines.values()].find(({ processes }) => processes.get('fencer') === fencer);
-      this.onFenced(name, by?.node.name === name);
+      this.onFenced(name, by?.node.name === name || this.cutOff.length > 0 || !by?.controller?.controller.isQuorate());
     });
     this.reality.reaches = (from, to) => this.isCutOff(from) === this.isCutOff(to);
   }
