@@ -43,7 +43,14 @@ if (withDebianHosts(PACKAGES))
     await hosts.run(active, 'for i in $(seq 20); do systemctl daemon-reexec || true; done; crm_resource --wait');
     t.equal(await pid(), before, 'daemon-reexec restarts nothing');
 
-    await fence(hosts, active, `pcs stonith fence ${active}`);
+    // A host that is back at once may get the site again.
+    hosts.bootsAfterFencing = false;
+    const other = hosts.names.find((name) => name !== active) as string;
+    await hosts.run(other, `pcs stonith fence ${active}`);
+    await hosts.until(other, `curl -sf -m 2 -o /dev/null http://${VIP}/`);
+    hosts.bootsAfterFencing = true;
+    await hosts.boot(active);
+    await waitForNodes(hosts);
     t.same(hosts.fenced.splice(0), [`reboot ${active}`]);
     t.not(await locate(), active, 'pcs stonith fence moves the site');
 
