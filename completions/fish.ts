@@ -20,3 +20,14 @@ export function fishCompletion(command: Command): string {
   const files = isFile(command.positional?.complete) ? [] : [`complete -c ${command.name} -f`];
   return `${[...files, ...words(command).map((word) => line(command.name, word))].join('\n')}\n`;
 }
+
+/** The fish completion of `crm`. `--compgen` prints quoted candidates, starting after the word's last colon. */
+export const CRM_FISH_COMPLETION = `function __metronome_crm
+  set -l line (commandline -cp)
+  set -l prefix (commandline -ct | string match -r '^.*:')
+  for found in (crm --compgen (string length -- "$line") "$line" 2>/dev/null | string unescape)
+    printf '%s\\n' "$prefix$found"
+  end
+end
+complete -c crm -f -a '(__metronome_crm)'
+`;

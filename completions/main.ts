@@ -3,10 +3,12 @@ import { dirname, join } from 'node:path';
 import type { Command } from '../tools/command/command.js';
 import { TOOLS } from '../tools/registry.js';
 import { bashCompletion, CRM_COMPLETION } from './bash.js';
-import { fishCompletion } from './fish.js';
+import { CRM_FISH_COMPLETION, fishCompletion } from './fish.js';
 import { manPage } from './man.js';
-import { pcsCompletion } from './pcs.js';
-import { zshCompletion } from './zsh.js';
+import { crmManPage } from './man-crm.js';
+import { pcsdManPage, pcsManPage } from './man-pcs.js';
+import { pcsCompletion, pcsFishCompletion, pcsZshCompletion } from './pcs.js';
+import { CRM_ZSH_COMPLETION, zshCompletion } from './zsh.js';
 
 /** Where each generated file goes below the share directory of an installation. */
 export function generatedFiles(command: Command): Record<string, string> {
@@ -19,13 +21,25 @@ export function generatedFiles(command: Command): Record<string, string> {
   };
 }
 
+/** The generated files of crm, pcs and pcsd, which are not in the registry of tools. */
+export async function shellFiles(): Promise<Record<string, string>> {
+  return {
+    'bash-completion/completions/crm': CRM_COMPLETION,
+    'bash-completion/completions/pcs': await pcsCompletion(),
+    'zsh/site-functions/_crm': CRM_ZSH_COMPLETION,
+    'zsh/site-functions/_pcs': await pcsZshCompletion(),
+    'fish/vendor_completions.d/crm.fish': CRM_FISH_COMPLETION,
+    'fish/vendor_completions.d/pcs.fish': await pcsFishCompletion(),
+    'man/man8/crm.8': await crmManPage(),
+    'man/man8/pcs.8': await pcsManPage(),
+    'man/man8/pcsd.8': pcsdManPage(),
+  };
+}
+
 /** Write the completions and man pages of every command into a share directory, made anew. */
 export async function writeGenerated(share: string): Promise<void> {
   rmSync(share, { recursive: true, force: true });
-  const files = {
-    'bash-completion/completions/crm': CRM_COMPLETION,
-    'bash-completion/completions/pcs': await pcsCompletion(),
-  };
+  const files = await shellFiles();
   for (const load of Object.values(TOOLS)) Object.assign(files, generatedFiles(await load()));
   for (const [file, text] of Object.entries(files)) {
     mkdirSync(dirname(join(share, file)), { recursive: true });

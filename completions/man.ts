@@ -1,34 +1,12 @@
-import { METRONOME_VERSION } from '../cib/document/product.js';
-import type { OptionSpec } from '../daemon/host/options/option.js';
 import type { Command } from '../tools/command/command.js';
 import { allOptions, groupsOf } from '../tools/command/help.js';
-
-/** Text as troff takes it: backslashes, hyphens and leading control characters made harmless. */
-const troff = (text: string): string =>
-  text
-    .replaceAll('\\', '\\e')
-    .replaceAll('-', '\\-')
-    .replace(/^([.'])/gm, '\\&$1');
-
-function option([name, spec]: [string, OptionSpec]): string[] {
-  const argument =
-    spec.kind === 'value'
-      ? `=\\fI${troff(spec.arg ?? 'VALUE')}\\fR`
-      : spec.kind === 'optional'
-        ? `[=\\fI${troff(spec.arg ?? 'VALUE')}\\fR]`
-        : '';
-  const short = spec.short === undefined ? '' : `\\fB\\-${troff(spec.short)}\\fR, `;
-  const values = spec.values ? ` One of: ${spec.values.join(', ')}.` : '';
-  return ['.TP', `${short}\\fB\\-\\-${troff(name)}\\fR${argument}`, troff(`${spec.help}${values}`)];
-}
+import { header, option, troff } from './troff.js';
 
 /** The man page of one command, section 8. */
 export function manPage(command: Command): string {
   const table = Object.entries(allOptions(command)).filter(([, spec]) => !spec.hidden);
   const lines = [
-    `.TH ${command.name.toUpperCase()} 8 "" "metronome ${METRONOME_VERSION}" "System Administration"`,
-    '.SH NAME',
-    `${troff(command.name)} \\- ${troff(command.summary)}`,
+    ...header(command.name, command.summary),
     '.SH SYNOPSIS',
     `\\fB${troff(command.name)}\\fR [\\fIOPTION\\fR]...${command.usage ? ` ${troff(command.usage)}` : ''}`,
   ];

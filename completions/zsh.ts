@@ -28,3 +28,15 @@ export function zshCompletion(command: Command): string {
     );
   return `#compdef ${command.name}\n_arguments -s \\\n  ${lines.join(' \\\n  ')}\n`;
 }
+
+/** The zsh completion of `crm`. `--compgen` prints quoted candidates, starting after the word's last colon. */
+export const CRM_ZSH_COMPLETION = `#compdef crm
+local line="\${(j: :)words[1,CURRENT-1]} $PREFIX" result=1
+local -a found
+found=(\${(f)"$(crm --compgen $#line "$line" 2>/dev/null)"})
+found=("\${(@Q)found}")
+compset -P '*:'
+compadd -S '' -- \${(M)found:#*[:=/]} && result=0
+compadd -- \${found:#*[:=/]} && result=0
+return result
+`;

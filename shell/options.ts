@@ -17,7 +17,7 @@ export interface CommandLine {
   readonly words: readonly string[];
 }
 
-const OPTIONS = {
+export const OPTIONS = {
   file: value('FILE', 'run the commands in a file, or of standard input for -', { short: 'f' }),
   cib: value('NAME', 'work on this shadow copy', { short: 'c' }),
   force: flag('answer every question with yes', { short: 'F' }),

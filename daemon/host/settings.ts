@@ -37,7 +37,7 @@ const ROTATION = 600_000;
 const LARGE_EVENTS = 32 * 1024 * 1024;
 const LARGE_LOG = 256 * 1024 * 1024;
 
-const OPTIONS = {
+export const OPTIONS = {
   'stand-alone': flag('work without a cluster', { short: 's' }),
   logfile: value('FILE', 'write the log to FILE', { short: 'l' }),
   port: value('PORT', 'listen on this port, if it serves other hosts', { short: 'p' }),

@@ -9,7 +9,7 @@ import { checkBySystem, LOGIN, runLogin } from './passwords.js';
 import { type Areas, servePcsd } from './server.js';
 import { systemHost } from './system.js';
 
-const PORT = 2224;
+export const PORT = 2224;
 
 /** The host's certificate, made when it is first needed. */
 function certificateOf(host: PcsdHost): Certificate {

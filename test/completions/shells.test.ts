@@ -1,7 +1,9 @@
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import t from 'tap';
 import { CRM_COMPLETION } from '../../completions/bash.js';
-import { pcsCompletion } from '../../completions/pcs.js';
+import { CRM_FISH_COMPLETION } from '../../completions/fish.js';
+import { pcsCompletion, pcsFishCompletion, pcsZshCompletion } from '../../completions/pcs.js';
+import { CRM_ZSH_COMPLETION } from '../../completions/zsh.js';
 import { shellLine } from '../../tools/setup/remote/runner.js';
 import { cibWith, primitive } from '../harness/cib.js';
 import { CRM } from '../harness/crm.js';
@@ -32,3 +34,31 @@ t.test('crm and pcs are completed by bash', async (t) => {
     );
   }
 });
+
+/** Scripts that print the candidates for the line in $LINE. */
+const SCRIPTS = {
+  fish: `${CRM_FISH_COMPLETION}${await pcsFishCompletion()}
+    function crm; ${shellLine(CRM)} $argv; end
+    function pcs; end
+    complete -C "$LINE"`,
+  // The completion builtins of zsh work only in its line editor, so these stand in for them.
+  zsh: `_crm() {\n${CRM_ZSH_COMPLETION}}\n_pcs() {\n${await pcsZshCompletion()}}
+    crm() { ${shellLine(CRM)} "$@"; }
+    compset() { :; }
+    compadd() { shift $argv[(i)--]; print -rl -- \${(M)@:#$PREFIX*}; }
+    words=($=LINE); CURRENT=$#words; PREFIX=$words[-1]
+    _$words[1]`,
+};
+
+for (const [shell, script] of Object.entries(SCRIPTS)) {
+  const skip = spawnSync(shell, ['--version']).status !== 0 && `needs ${shell}`;
+  t.test(`crm and pcs are completed by ${shell}`, { skip }, async (t) => {
+    const directory = t.testdir({ 'cib.xml': cibWith({ resources: primitive('web') }), script });
+    for (const [line, offered] of Object.entries(OFFERS)) {
+      const env = { ...process.env, HOME: directory, CIB_file: `${directory}/cib.xml`, LINE: line };
+      const output = execFileSync(shell, [`${directory}/script`], { env, encoding: 'utf8' });
+      // Unlike bash, these shells do not split a word at =.
+      t.equal(output.trim(), `${/\S*=/.exec(line)?.[0] ?? ''}${offered}`, line);
+    }
+  });
+}

@@ -3,6 +3,18 @@ import { isNoun, type Noun, type NounIndex, type PcsCommand } from './command.js
 const WIDTH = 80;
 const STEP = 4;
 
+/** The options that the overview and the man page list, with their help. */
+export const GLOBAL_OPTIONS: Readonly<Record<string, string>> = {
+  '-f FILE': 'Work on the CIB in this file, not on the cluster',
+  '--force': 'Go on in spite of what stands against it',
+  '--dry-run': 'Show what would be changed, and what the cluster would do',
+  '--output-format=FORMAT': 'text, json, or cmd: the commands that make the same',
+  '--request-timeout=N': 'Seconds to wait for the answer of a host (60)',
+  '--debug': 'Say what is run and sent',
+  '--version [--full]': 'Show the version',
+  '-h, --help': 'Show help; after a command, the help of that command',
+};
+
 /**
  * Help of a noun, or of the commands below it that begin with a path: `pcs resource`, `pcs resource op add`.
  * @param path words after `pcs`, the noun first; a line that leads nowhere gets the help of the last word that
@@ -27,7 +39,7 @@ interface Listed {
   readonly command: PcsCommand;
 }
 
-function commandsOf(noun: Noun, before: readonly string[]): Listed[] {
+export function commandsOf(noun: Noun, before: readonly string[]): Listed[] {
   return Object.entries(noun.commands).flatMap(([word, entry]) => {
     if (entry.hidden) return [];
     const name = [...before, word];
@@ -41,16 +53,7 @@ const helpOf = ({ name, command }: Listed): string =>
 function overview(nouns: NounIndex): string {
   const widest = Math.max(...Object.keys(nouns).map((name) => name.length));
   const lines = Object.entries(nouns).map(([name, { summary }]) => `    ${name.padEnd(widest)}  ${summary}\n`);
-  const options = [
-    '    -f FILE                  Work on the CIB in this file, not on the cluster\n',
-    '    --force                  Go on in spite of what stands against it\n',
-    '    --dry-run                Show what would be changed, and what the cluster would do\n',
-    '    --output-format=FORMAT   text, json, or cmd: the commands that make the same\n',
-    '    --request-timeout=N      Seconds to wait for the answer of a host (60)\n',
-    '    --debug                  Say what is run and sent\n',
-    '    --version [--full]       Show the version\n',
-    '    -h, --help               Show help; after a command, the help of that command\n',
-  ];
+  const options = Object.entries(GLOBAL_OPTIONS).map(([name, help]) => `    ${name.padEnd(24)} ${help}\n`);
   return `\nUsage: pcs [-f FILE] [OPTION]... NOUN [COMMAND]...\nConfigure a cluster: Pacemaker, Corosync, and what belongs to them.\n\nOptions:\n${options.join('')}\nNouns:\n${lines.join('')}`;
 }
 
