@@ -23,19 +23,19 @@ export const OPTIONS = {
   force: flag('answer every question with yes', { short: 'F' }),
   no: flag('answer every question with no', { short: 'n' }),
   wait: flag('wait until the cluster has settled after each change', { short: 'w' }),
-  display: value('TYPE', 'how output looks', { short: 'D', values: DISPLAYS }),
+  display: value('TYPE', 'output style', { short: 'D', values: DISPLAYS }),
   opt: value(
     'FORMAT',
     'print text, xml or json: a document for each command, as `crm schema` says; or, for this run, SECTION.NAME=VALUE',
     { short: 'o' },
   ),
   'regression-tests': flag('show each line of a script before it is run', { short: 'R' }),
-  help: flag('this', { short: 'h' }),
-  version: flag('which crm this is'),
-  history: value('SOURCE', 'what history looks at: a report, or a saved session', { short: 'H' }),
+  help: flag('show this help', { short: 'h' }),
+  version: flag('show the version'),
+  history: value('SOURCE', 'history source: a report or a saved session', { short: 'H' }),
   profile: value('FILE', "write a profile of the run, for Chrome's developer tools", { short: 'X' }),
-  debug: flag('tell what is done on the way', { short: 'd' }),
-  scriptdir: value('DIR', 'further cluster scripts'),
+  debug: flag('print debug messages', { short: 'd' }),
+  scriptdir: value('DIR', 'extra directory of cluster scripts'),
 };
 
 /** The options, as help lists them. */

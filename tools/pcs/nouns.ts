@@ -3,88 +3,88 @@ import type { NounIndex } from './cli/command.js';
 /** What follows `pcs`. Each loads only its own modules. */
 export const NOUNS: NounIndex = {
   acl: {
-    summary: 'Who may read and write the configuration.',
+    summary: 'Manage access control lists (ACLs).',
     load: async () => (await import('./acl/commands.js')).ACL,
   },
   alert: {
-    summary: 'Programs that are told what happens.',
+    summary: 'Manage alerts and their recipients.',
     placeholder: '<command>',
     load: async () => (await import('./alert/commands.js')).ALERT,
   },
   booth: {
-    summary: 'Tickets that sites hand to each other.',
+    summary: 'Manage booth, the geo cluster ticket manager.',
     placeholder: '<command>',
     load: async () => (await import('./booth/commands.js')).BOOTH,
   },
   cib: {
-    summary: 'Elements of the configuration.',
+    summary: 'Manage CIB elements.',
     placeholder: '<command>',
     load: async () => (await import('./cib/commands.js')).CIB,
   },
   client: {
-    summary: 'How users other than root reach pcsd.',
+    summary: 'Authenticate non-root users to the local pcsd.',
     placeholder: '<command>',
     load: async () => (await import('./hosts/commands.js')).CLIENT,
   },
   cluster: {
-    summary: 'Nodes, and how they speak to each other.',
+    summary: 'Set up, start and stop the cluster and its nodes.',
     load: async () => (await import('./cluster/commands.js')).CLUSTER,
   },
   config: {
-    summary: 'All that is configured.',
+    summary: 'Show, back up and restore the configuration.',
     load: async () => (await import('./config/commands.js')).CONFIG,
   },
   constraint: {
-    summary: 'Where resources run, together or apart, and in which order they start.',
+    summary: 'Manage location, colocation, order and ticket constraints.',
     placeholder: '[constraints]...',
     load: async () => (await import('./constraint/commands.js')).CONSTRAINT,
   },
   dr: {
-    summary: 'Two clusters, of which one takes over for the other.',
+    summary: 'Manage disaster recovery sites.',
     placeholder: '<command>',
     load: async () => (await import('./dr/commands.js')).DR,
   },
   host: {
-    summary: 'Hosts that this one may manage.',
+    summary: 'Authenticate to other hosts.',
     load: async () => (await import('./hosts/commands.js')).HOST,
   },
   node: {
-    summary: 'Nodes of the cluster, and what is known of them.',
+    summary: 'Manage node standby, maintenance and attributes.',
     placeholder: '<command>',
     load: async () => (await import('./node/commands.js')).NODE,
   },
   pcsd: {
-    summary: 'The daemon through which hosts manage each other.',
+    summary: 'Manage the pcsd daemon.',
     load: async () => (await import('./hosts/commands.js')).PCSD,
   },
   property: {
-    summary: 'Properties of the whole cluster.',
+    summary: 'Manage cluster properties.',
     load: async () => (await import('./property/commands.js')).PROPERTY,
   },
   qdevice: {
-    summary: 'A quorum device on this host, for clusters elsewhere.',
+    summary: 'Manage the quorum device server (qnetd) on this host.',
     placeholder: '<command>',
     load: async () => (await import('./qdevice/commands.js')).QDEVICE,
   },
   quorum: {
-    summary: 'How many nodes have to agree.',
+    summary: 'Manage quorum options and the quorum device.',
     placeholder: '<command>',
     load: async () => (await import('./quorum/commands.js')).QUORUM,
   },
   resource: {
-    summary: 'What the cluster runs.',
+    summary: 'Manage resources.',
     load: async () => (await import('./resource/commands.js')).RESOURCE,
   },
   status: {
-    summary: 'How the cluster is.',
+    summary: 'Show the cluster status.',
     load: async () => (await import('./status/commands.js')).STATUS,
   },
   stonith: {
-    summary: 'How nodes are fenced.',
+    summary: 'Manage fence devices, fencing levels and SBD.',
     load: async () => (await import('./stonith/commands.js')).STONITH,
   },
   tag: {
-    summary: 'Names for several resources at once.',
+    summary: 'Manage tags.',
     placeholder: '<command>',
     load: async () => (await import('./tag/commands.js')).TAG,
   },

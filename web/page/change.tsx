@@ -52,7 +52,7 @@ export function ChangeDialog({ request, close }: Props) {
         </code>
       ))}
       {notice !== '' && <p class="problem">{notice}</p>}
-      {!plan && notice === '' && <p class="soft">Asking the scheduler …</p>}
+      {!plan && notice === '' && <p class="soft">Calculating the transition …</p>}
       {plan && <PlanText plan={plan} isNothing={isNothing === true} />}
       <footer>
         <button type="button" onClick={() => dialog.current?.close()}>
@@ -60,7 +60,7 @@ export function ChangeDialog({ request, close }: Props) {
         </button>
         {plan && plan.problem === undefined && !isNothing && (
           <button type="button" class={plan.interrupts ? 'danger' : 'primary'} disabled={busy} onClick={apply}>
-            {busy ? 'Being done …' : 'Do it'}
+            {busy ? 'Applying …' : 'Do it'}
           </button>
         )}
       </footer>

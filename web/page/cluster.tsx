@@ -27,7 +27,7 @@ interface Props {
 }
 
 export function ClusterPage({ user, first, leave, open }: Props) {
-  const { view, trouble } = useLive(first, () => leave('Your session is over. Log in again.'));
+  const { view, trouble } = useLive(first, () => leave('Your session has expired. Log in again.'));
   const place = usePlace();
   const [request, setRequest] = useState<ChangeRequest>();
   const [done, setDone] = useState<string>();
@@ -43,7 +43,7 @@ export function ClusterPage({ user, first, leave, open }: Props) {
     <Changes.Provider value={setRequest}>
       <header class="bar">
         <strong class="cluster">{name}</strong>
-        <nav aria-label="Parts of the page">
+        <nav aria-label="Main navigation">
           {Object.entries(TABS).map(([tab, label]) => (
             <a key={tab} href={`#/${tab}`} aria-current={tab === place.tab ? 'page' : undefined}>
               {label}
@@ -102,7 +102,7 @@ function Body({ view, place: { tab, subject }, isOld }: BodyProps) {
       {tab === 'fencing' && <Fencing view={view} />}
       {tab === 'history' && <History view={view} />}
       <footer class="keys soft">
-        <kbd>:</kbd> a command of pcs · <kbd>/</kbd> look for a resource · <kbd>Esc</kbd> close
+        <kbd>:</kbd> run a pcs command · <kbd>/</kbd> search resources · <kbd>Esc</kbd> close
       </footer>
     </main>
   );

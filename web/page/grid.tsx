@@ -73,7 +73,7 @@ const Filter = ({ value, change }: FilterProps) => (
     value={value}
     onInput={(event) => change(event.currentTarget.value)}
     placeholder="Name, agent or node"
-    aria-label="Show only resources with this in their name, agent or node"
+    aria-label="Filter resources by name, agent or node"
   />
 );
 
@@ -84,7 +84,7 @@ interface FoldProps {
 }
 
 const FoldButton = ({ isFolded, id, change }: FoldProps) => (
-  <button type="button" class="fold" aria-expanded={!isFolded} aria-label={`What is in ${id}`} onClick={change}>
+  <button type="button" class="fold" aria-expanded={!isFolded} aria-label={`Members of ${id}`} onClick={change}>
     {isFolded ? '▸' : '▾'}
   </button>
 );
@@ -104,7 +104,7 @@ const NodeHead = ({ node: { id, state, text, isDc }, name }: HeadProps) => (
       {isDc && (
         <>
           {' · '}
-          <abbr title="Designated coordinator">DC</abbr>
+          <abbr title="Designated Controller">DC</abbr>
         </>
       )}
     </span>

@@ -13,7 +13,7 @@ export function History({ view }: { readonly view: ClusterView }) {
   useEffect(() => {
     get<PastChange[]>('history').then(setChanges, (error: Error) => setProblem(error.message));
   }, [revision]);
-  if (problem !== '') return <p class="problem">The history cannot be seen: {problem}</p>;
+  if (problem !== '') return <p class="problem">Cannot load the history: {problem}</p>;
   if (!changes) return <p class="soft">Reading the history …</p>;
   return (
     <ol class="cards history">

@@ -27,12 +27,12 @@ export function Constraints({ view: { constraints, tickets, summary } }: { reado
       {tickets.length > 0 && (
         <Pairs title="Tickets" pairs={tickets.map(({ id, state }) => ({ name: id, value: state }))} />
       )}
-      <Pairs title="Cluster options" pairs={summary[0]?.options ?? []} />
+      <Pairs title="Cluster properties" pairs={summary[0]?.options ?? []} />
     </>
   );
 }
 
-const STATES = { success: 'Done', failed: 'Failed', pending: 'Under way' } as const;
+const STATES = { success: 'Done', failed: 'Failed', pending: 'Pending' } as const;
 
 /** Which nodes were fenced. */
 export const Fencing = ({ view: { fencing } }: { readonly view: ClusterView }) => (

@@ -21,7 +21,7 @@ export function NodePanel({ view, node }: Props) {
   return (
     <Panel
       title={id}
-      about={[text, ...(kind === 'cluster' ? [] : [`${kind} node`]), ...(isDc ? ['coordinator'] : [])].join(', ')}
+      about={[text, ...(kind === 'cluster' ? [] : [`${kind} node`]), ...(isDc ? ['DC'] : [])].join(', ')}
     >
       <div class="actions">
         {kind === 'cluster' && state === 'offline' && <StartButton node={id} />}
@@ -36,7 +36,7 @@ export function NodePanel({ view, node }: Props) {
         </button>
       </div>
       <section>
-        <h3>Runs here</h3>
+        <h3>Active resources</h3>
         {here.length === 0 ? (
           <p class="soft">Nothing.</p>
         ) : (
@@ -52,7 +52,7 @@ export function NodePanel({ view, node }: Props) {
       </section>
       <Pairs title="Attributes" pairs={attributes} />
       <AttributeForm node={id} />
-      {utilization.length > 0 && <Pairs title="Capacity" pairs={utilization} />}
+      {utilization.length > 0 && <Pairs title="Utilization" pairs={utilization} />}
     </Panel>
   );
 }

@@ -48,7 +48,7 @@ function Actions({ view, resource, hasFailed }: Props & { readonly hasFailed: bo
     <div class="actions">
       {hasFailed && (
         <button type="button" class="primary" onClick={operation('cleanup')}>
-          Forget failures and try again
+          Clean up failures
         </button>
       )}
       {flags.includes('disabled') ? (
@@ -70,10 +70,10 @@ function Actions({ view, resource, hasFailed }: Props & { readonly hasFailed: bo
         nodes={nodes}
         chosen={(node) => run(`resource move-with-constraint ${id} ${node}`)}
       />
-      <NodeChoice label="Keep away from …" nodes={nodes} chosen={(node) => run(`resource ban ${id} ${node}`)} />
+      <NodeChoice label="Ban from …" nodes={nodes} chosen={(node) => run(`resource ban ${id} ${node}`)} />
       {isMoved && (
         <button type="button" onClick={() => run(`resource clear ${id}`)}>
-          Let it go anywhere again
+          Clear move and ban constraints
         </button>
       )}
       {flags.includes('unmanaged') ? (
@@ -82,7 +82,7 @@ function Actions({ view, resource, hasFailed }: Props & { readonly hasFailed: bo
         </button>
       ) : (
         <button type="button" onClick={() => run(`resource unmanage ${id}`)}>
-          Leave alone
+          Unmanage
         </button>
       )}
       <button type="button" onClick={() => run(`${noun} delete ${id}`)}>

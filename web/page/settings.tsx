@@ -33,7 +33,7 @@ export function Settings({ resource, revision }: Props) {
       <h3>Parameters</h3>
       <form key={`${resource} ${revision}`} class="fields" onSubmit={submit}>
         <ParameterFields parameters={agent.parameters} values={found.parameters} />
-        <button type="submit">Show what a change would do</button>
+        <button type="submit">Preview changes</button>
       </form>
     </section>
   );

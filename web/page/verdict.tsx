@@ -30,7 +30,7 @@ export function verdictOn(view: ClusterView) {
   const [worst, ...others] = problems;
   if (worst && worst.level !== 'notice') return { level: worst.level, headline: worst.text, worst, rest: others };
   const isBusy = view.resources.some(({ state }) => state === 'busy');
-  const headline = isBusy ? 'Resources are being started or moved' : 'Everything runs';
+  const headline = isBusy ? 'Resources are being started or moved' : 'All enabled resources are running';
   return { level: isBusy ? 'busy' : 'good', headline, worst: undefined, rest: problems } as const;
 }
 

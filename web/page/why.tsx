@@ -23,12 +23,12 @@ export function Why({ resource, view }: Props) {
       isWanted = false;
     };
   }, [resource, view.resources, view.summary]);
-  if (found === undefined) return <p class="soft">Asking why it is there …</p>;
+  if (found === undefined) return <p class="soft">Analyzing the placement …</p>;
   if (typeof found === 'string') return <p class="problem">{found}</p>;
   const { runs, obstacles, chain, nodes } = found;
   return (
     <section>
-      <h3>{runs ? 'Why it is there' : 'Why it does not run'}</h3>
+      <h3>{runs ? 'Placement' : 'Why it does not run'}</h3>
       <ul class="plain">
         {obstacles.map(({ text }) => (
           <li key={text} class={runs ? '' : 'problem'}>
@@ -68,7 +68,7 @@ function Account({ account }: { readonly account: NodeAccount }) {
             <span class="score">{scoreText(part)}</span> {text}
           </li>
         ))}
-        {contributions.length === 0 && <li class="soft">Nothing speaks for it or against it.</li>}
+        {contributions.length === 0 && <li class="soft">No scores apply.</li>}
       </ul>
     </details>
   );
@@ -81,7 +81,7 @@ function Remedy({ explanation: { remedy } }: { readonly explanation: Explanation
   const lines = remedy.command.split('; ');
   return (
     <p>
-      To have it otherwise: {remedy.change}. Then {remedy.result}.{' '}
+      To change this: {remedy.change}. Then {remedy.result}.{' '}
       {lines.every((line) => line.startsWith('pcs ')) && (
         <button type="button" onClick={() => run(...lines.map((line) => line.slice(4)))}>
           Show what would happen

@@ -26,14 +26,17 @@ function* clusterProblems({ summary, fencing }: ClusterView): IterableIterator<P
     else if (state === 'failed' && !settled)
       yield { level: 'critical', text: `${target} could not be fenced`, node: target };
   }
-  if (cluster.dc === undefined) yield { level: 'warning', text: 'No node coordinates the cluster at the moment' };
+  if (cluster.dc === undefined) yield { level: 'warning', text: 'No DC is elected' };
   if (cluster.stopAll) yield { level: 'warning', text: 'All resources are to be stopped (stop-all-resources)' };
   if (cluster.maintenance) yield { level: 'notice', text: 'Maintenance: the cluster leaves all resources alone' };
   if (cluster.fencing === 'no device') {
-    yield { level: 'critical', text: 'Fencing is wanted, but there is no device: nothing will be started' };
+    yield {
+      level: 'critical',
+      text: 'Fencing is enabled, but no fence device is configured: resources will not start',
+    };
   }
   if (cluster.fencing === 'disabled')
-    yield { level: 'notice', text: 'Fencing is off: data are not safe if a node hangs' };
+    yield { level: 'notice', text: 'Fencing is disabled: data is at risk if a node hangs' };
 }
 
 function nodeProblems({ id, state, health, kind }: NodeView): Problem[] {

@@ -28,5 +28,8 @@ function readStream(fd: number, file: string | number): Buffer {
     chunks.push(chunk.subarray(0, length));
     size += length;
   }
-  throw new CibError('EFBIG', `${typeof file === 'number' ? 'standard input' : file}: there is no end to it`);
+  throw new CibError(
+    'EFBIG',
+    `${typeof file === 'number' ? 'standard input' : file}: input exceeds the limit of ${MOST / 1024 / 1024} MiB`,
+  );
 }

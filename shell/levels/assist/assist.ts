@@ -32,7 +32,7 @@ function freeName(workspace: Workspace, prefix: string): string {
 
 const TEMPLATE = command({
   name: 'template',
-  summary: 'Make a template of the agent that primitives have in common',
+  summary: 'Create a resource template from primitives that share an agent',
   examples: ['template web1 web2'],
   grammar: PRIMITIVES,
   skill: 'administrator',
@@ -67,8 +67,8 @@ const TEMPLATE = command({
 const WEAK_BOND = command({
   name: 'weak-bond',
   aliases: ['weak_bond'],
-  summary: 'Keep resources on one node without letting them depend on each other',
-  help: 'A resource that does nothing is made, and the others are placed where it is: none of them needs another one.',
+  summary: 'Colocate resources without making them depend on each other',
+  help: 'Creates a dummy resource and colocates the others with it, so that none of them depends on another.',
   examples: ['weak-bond web db'],
   grammar: PRIMITIVES,
   skill: 'administrator',
@@ -94,7 +94,7 @@ const WEAK_BOND = command({
 
 export const ASSIST = level({
   name: 'assist',
-  summary: 'Changes that take several steps',
+  summary: 'Assistants for multi-step configuration changes',
   help: 'Each command makes or changes several objects of the configuration being edited at once.',
   entries: [TEMPLATE, WEAK_BOND],
 });

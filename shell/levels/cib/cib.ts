@@ -11,7 +11,7 @@ import { UNDO } from './undo.js';
 export const CIB = level({
   name: 'cib',
   summary: 'Shadow copies and the history of the configuration',
-  help: 'A shadow copy is a CIB to try things on: made from that of the cluster, edited, compared, and committed or thrown away. While one is in use, the prompt names it and every command works on it. The history tells what changed in the CIB of the cluster, when and by whom, and takes back single changes.',
+  help: 'A shadow copy is a working copy of the CIB: edit it, compare it, then commit or discard it. While one is in use, the prompt names it and every command works on it. The history shows each change of the live CIB with its time and user, and can revert single changes.',
   entries: [
     NEW,
     USE,
@@ -31,7 +31,7 @@ export const CIB = level({
     UNDO,
     {
       name: 'cibstatus',
-      summary: 'What if: change the status, see what the cluster would do',
+      summary: 'Edit a copy of the status section and simulate the result',
       load: async () => (await import('../cibstatus/cibstatus.js')).CIBSTATUS,
     },
   ],

@@ -33,7 +33,7 @@ export async function journalOf(session: Session): Promise<LiveClient> {
 export const LOG = command({
   name: 'log',
   summary: 'List the changes of the configuration, newest last',
-  help: `Tells of each change its revision, time, user, client and command. Without a number, the last ${DEFAULT_COUNT} changes.`,
+  help: `Shows the revision, time, user, client and command of each change. Without a number, the last ${DEFAULT_COUNT} changes.`,
   examples: ['log', 'log 100'],
   grammar: optional(word(free('<count>'))),
   async run(count, session) {

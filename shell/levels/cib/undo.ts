@@ -5,7 +5,7 @@ import { journalOf } from './log.js';
 
 export const UNDO = command({
   name: 'undo',
-  summary: 'Take back one change of the configuration',
+  summary: 'Revert one configuration change',
   help: 'Later changes stay. If one of them touches the same place, nothing is done. The undo is itself a change, and can be undone.',
   examples: ['undo 0.12.0'],
   grammar: word(free('<revision>')),

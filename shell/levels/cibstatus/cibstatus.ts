@@ -30,8 +30,8 @@ const SOURCE: Expectation = {
 
 const LOAD = command({
   name: 'load',
-  summary: 'Take the status from elsewhere',
-  help: 'Of the cluster, of a shadow copy, or of a CIB in a file. What was changed is forgotten.',
+  summary: 'Load the status section from the cluster, a shadow copy or a file',
+  help: 'Discards earlier edits of the status.',
   examples: ['load live', 'load shadow:test'],
   grammar: word(SOURCE),
   skill: 'expert',
@@ -113,7 +113,7 @@ const SHOW = command({
 
 const QUORUM = command({
   name: 'quorum',
-  summary: 'Pretend to have quorum, or not to',
+  summary: 'Set the simulated quorum state',
   examples: ['quorum false'],
   grammar: word(oneOf('<bool>', ['yes', 'no', 'true', 'false', 'on', 'off'])),
   skill: 'administrator',
@@ -129,7 +129,7 @@ const NODE_STATES = { online: '-u', offline: '-d', unclean: '-f' } as const;
 
 const NODE = command({
   name: 'node',
-  summary: 'Pretend that a node is online, offline or failed',
+  summary: 'Set the simulated state of a node',
   examples: ['node alpha unclean'],
   grammar: sequence({ name: node, state: choice('online', 'offline', 'unclean') }),
   skill: 'expert',
@@ -143,7 +143,7 @@ const TICKET_STATES = { grant: '-g', revoke: '-r', standby: '-b', activate: '-e'
 
 const TICKET = command({
   name: 'ticket',
-  summary: 'Pretend that a ticket is granted, revoked, in standby or active',
+  summary: 'Set the simulated state of a ticket',
   grammar: sequence({
     ticket: word(fromWorld('<ticket>', (world) => world.tickets())),
     state: choice('grant', 'revoke', 'standby', 'activate'),
@@ -181,8 +181,8 @@ const OPERATIONS = ['probe', 'monitor', 'start', 'stop', 'migrate_to', 'migrate_
 
 const OP = command({
   name: 'op',
-  summary: 'Pretend that an operation had a result',
-  help: 'The result is an exit code of the agent, by name or number. A monitor is meant with the interval that it was run with, `monitor:10000` says which; `probe` is the one that is done once. The node may be left out if the operation was run on one only.',
+  summary: 'Set the simulated result of an operation',
+  help: 'The result is an exit code of the agent, by name or number. A monitor defaults to the interval that it last ran with; `monitor:10000` selects an interval, and `probe` the one-time monitor. The node is optional if the operation ran on only one.',
   examples: ['op start vip unknown', 'op monitor vip not_running done alpha'],
   grammar: sequence({
     operation: word(oneOf('<operation>', OPERATIONS)),
@@ -242,7 +242,7 @@ const simulating = (name: 'run' | 'simulate', flag: string, summary: string): Co
   command({
     name,
     summary,
-    help: 'The more v, the more is told.',
+    help: 'Each additional v increases the verbosity.',
     examples: [name, `${name} scores`],
     grammar: { ...many(word(oneOf('<option>', RUN_OPTIONS))), usage: '[nograph] [v...] [scores] [utilization]' },
     skill: 'administrator',
@@ -263,8 +263,8 @@ const simulating = (name: 'run' | 'simulate', flag: string, summary: string): Co
 
 export const CIBSTATUS = level({
   name: 'cibstatus',
-  summary: 'What if: change the status, see what the cluster would do',
-  help: 'Works on a copy of the status. StatusChange the state of nodes, tickets, quorum and operations, then run the scheduler on it; the cluster is not touched.',
+  summary: 'Edit a copy of the status section and simulate the result',
+  help: 'Works on a copy of the status section. Change the state of nodes, tickets, quorum and operations, then run the scheduler on it; the cluster is not changed.',
   entries: [
     LOAD,
     SAVE,
@@ -274,7 +274,7 @@ export const CIBSTATUS = level({
     NODE,
     TICKET,
     OP,
-    simulating('run', '-R', 'Show what the cluster would do next'),
-    simulating('simulate', '-S', 'Show what the cluster would do until nothing is left to do'),
+    simulating('run', '-R', 'Calculate the next transition'),
+    simulating('simulate', '-S', 'Simulate the transition and show the resulting status'),
   ],
 });

@@ -13,7 +13,7 @@ import { UPGRADE } from './upgrade.js';
 export const CLUSTER = level({
   name: 'cluster',
   summary: 'Set up a cluster, start and stop it',
-  help: 'Makes a cluster of this node, lets others join it, and starts, stops and checks it on some or all of its nodes. Other nodes are reached by ssh.',
+  help: 'Initializes a cluster, joins nodes to it, and starts, stops and checks it on some or all nodes. Other nodes are reached by ssh.',
   entries: [
     INIT_COMMAND,
     JOIN_COMMAND,

@@ -17,7 +17,7 @@ const OPTIONS = {
   pacemakerd: { flags: ['--kill-pacemakerd'], summary: 'kill pacemakerd: it starts again' },
   fence: { flags: ['--fence-node'], value: 'NODE', summary: 'fence a node' },
   split: { flags: ['--split-brain-iptables'], summary: 'block the ports of corosync: one side is fenced' },
-  loop: { flags: ['-l', '--kill-loop'], summary: 'kill it again and again, until it stays away' },
+  loop: { flags: ['-l', '--kill-loop'], summary: 'kill the daemon repeatedly, until it is no longer restarted' },
   force: { flags: ['-f', '--force'], summary: 'do not ask' },
 } as const satisfies OptionTable;
 
@@ -32,7 +32,7 @@ const [MOST_KILLS, PATIENCE, STEP] = [20, 60_000, 2000];
 
 export const CRASH_TEST = command({
   name: 'crash_test',
-  summary: 'Break something on purpose, and see whether the cluster copes',
+  summary: 'Inject a failure to test recovery and fencing',
   help: `For a cluster that is not in use yet. One test at a time.\n\n${optionsHelp(OPTIONS)}`,
   examples: ['crash_test --kill-corosync', 'crash_test --fence-node beta'],
   grammar: made(withOptions(OPTIONS), ({ options }) => {

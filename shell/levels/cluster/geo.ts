@@ -13,7 +13,7 @@ const CLUSTERS = {
   value: 'DESC',
   summary: 'the sites: name=address, separated by commas or blanks',
 } as const;
-const NODE = { flags: ['-c', '--cluster-node'], value: 'HOST', summary: 'where the geo cluster is known' } as const;
+const NODE = { flags: ['-c', '--cluster-node'], value: 'HOST', summary: 'a node of the existing geo cluster' } as const;
 const AGENT = { flags: ['--use-ssh-agent'], summary: 'use the keys of the ssh agent', old: true } as const;
 
 const INIT = {
@@ -52,7 +52,7 @@ const JOIN = { ...MANNER, node: NODE, clusters: CLUSTERS, agent: AGENT } as cons
 export const GEO_JOIN = command({
   name: 'geo_join',
   aliases: ['geo-join'],
-  summary: 'Let this cluster join a geo cluster',
+  summary: 'Join this cluster to a geo cluster',
   help: optionsHelp(JOIN),
   examples: ['geo_join -y -c 192.168.10.10 --clusters paris=192.168.10.10,lyon=192.168.11.10'],
   grammar: made(withOptions(JOIN), ({ options }) => ({

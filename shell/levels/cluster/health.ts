@@ -23,7 +23,7 @@ interface Check {
 
 const OPTIONS = {
   local: { flags: ['-l', '--local'], summary: 'this node only' },
-  fix: { flags: ['-f', '--fix'], summary: 'put right what can be' },
+  fix: { flags: ['-f', '--fix'], summary: 'fix problems where possible' },
 } as const satisfies OptionTable;
 
 const COMPONENTS = ['hawk2', 'sbd', 'sles16'];

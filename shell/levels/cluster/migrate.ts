@@ -10,14 +10,14 @@ import { MANNER } from './setup.js';
 
 const OPTIONS = {
   ...MANNER,
-  status: { flags: ['--status'], summary: 'change nothing; tell which daemons run where, and whether it is over' },
+  status: { flags: ['--status'], summary: 'show the progress of the migration and the daemons on each node' },
   back: { flags: ['--back'], summary: 'from metronome to Pacemaker' },
   pacemaker: { flags: ['--pacemaker'], value: 'DIR', summary: 'where the commands of Pacemaker are (/usr/sbin)' },
 } as const;
 
 export const MIGRATE = command({
   name: 'migrate',
-  summary: 'Take over a running cluster from Pacemaker, or give it back',
+  summary: 'Migrate a running cluster from Pacemaker, or back to it',
   help: `The services of the cluster go on meanwhile. It leaves them alone (maintenance-mode), Pacemaker's daemons are replaced on all nodes, Corosync stays, the new ones find what runs, and the cluster is in charge again. Before that it is asked what it would do: if anything would be interrupted, it stays in maintenance, and says what.
 
 metronome has to be installed on all nodes, beside Pacemaker and not in its place, and all nodes have to be online. If this is interrupted, the cluster leaves its services alone until it is done again: it goes on from where it stopped, and --back leads back from there, too. --status tells how things are.

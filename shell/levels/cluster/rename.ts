@@ -14,8 +14,8 @@ import { setupFor } from './manner.js';
 
 export const RENAME = command({
   name: 'rename',
-  summary: 'Give the cluster another name',
-  help: 'In corosync.conf of all nodes, and in the configuration. It counts when the cluster is started the next time.',
+  summary: 'Rename the cluster',
+  help: 'Changes the name in the CIB and in corosync.conf on all nodes. It takes effect at the next cluster start.',
   examples: ['rename web'],
   grammar: word(free('<name>')),
   skill: 'administrator',

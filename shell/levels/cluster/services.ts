@@ -109,7 +109,7 @@ const switching = (name: 'enable' | 'disable', summary: string, extra: string): 
 export const START = command({
   name: 'start',
   summary: 'Start the cluster on nodes',
-  help: 'Without a node, on this one.',
+  help: 'Defaults to the local node.',
   examples: ['start', 'start --all', 'start alpha beta'],
   grammar: nodeChoice(),
   skill: 'administrator',
@@ -119,7 +119,7 @@ export const START = command({
 export const STOP = command({
   name: 'stop',
   summary: 'Stop the cluster on nodes',
-  help: 'Without a node, on this one. What runs there is moved elsewhere first, or stopped.',
+  help: 'Defaults to the local node. Its resources are moved or stopped first.',
   examples: ['stop', 'stop --all'],
   grammar: nodeChoice(),
   skill: 'administrator',
@@ -128,8 +128,8 @@ export const STOP = command({
 
 export const RESTART = command({
   name: 'restart',
-  summary: 'Stop and start the cluster on nodes',
-  help: 'Without a node, on this one.',
+  summary: 'Restart the cluster on nodes',
+  help: 'Defaults to the local node.',
   grammar: nodeChoice(),
   skill: 'administrator',
   async run(choice, session) {
@@ -140,5 +140,5 @@ export const RESTART = command({
   },
 });
 
-export const ENABLE = switching('enable', 'Let the cluster start with the system', 'start it, too');
-export const DISABLE = switching('disable', 'Do not let the cluster start with the system', 'stop it, too');
+export const ENABLE = switching('enable', 'Enable the cluster services at boot', 'start it, too');
+export const DISABLE = switching('disable', 'Disable the cluster services at boot', 'stop it, too');

@@ -16,19 +16,19 @@ import { setupFor } from './manner.js';
 /** Making a cluster, and changing who is of it. */
 
 export const MANNER = {
-  quiet: { flags: ['-q', '--quiet'], summary: 'say only what goes wrong' },
-  yes: { flags: ['-y', '--yes'], summary: 'answer every question with yes; what is there is overwritten' },
+  quiet: { flags: ['-q', '--quiet'], summary: 'report only problems' },
+  yes: { flags: ['-y', '--yes'], summary: 'answer yes to all prompts; overwrites existing configuration' },
 } as const satisfies OptionTable;
 
 const INTERFACE = {
   flags: ['-i', '--interface'],
   value: 'IF',
   many: true,
-  summary: 'interface or address to take part with; one for each link',
+  summary: 'interface or address to bind to; one for each link',
 } as const;
 const AGENT = {
   agent: { flags: ['--use-ssh-agent'], summary: 'use the keys of the ssh agent', old: true },
-  noAgent: { flags: ['--no-use-ssh-agent'], summary: 'do not', old: true },
+  noAgent: { flags: ['--no-use-ssh-agent'], summary: 'do not use the ssh agent', old: true },
 } as const satisfies OptionTable;
 
 const INIT = {
@@ -40,60 +40,60 @@ const INIT = {
     flags: ['-t', '--transport'],
     value: 'TRANSPORT',
     choices: ['knet', 'udpu', 'udp'],
-    summary: 'how nodes talk (knet)',
+    summary: 'Corosync transport (knet)',
   },
-  unicast: { flags: ['-u', '--unicast'], summary: 'talk to each node by itself (the default)' },
-  multicast: { flags: ['-U', '--multicast'], summary: 'talk to all at once: transport udp' },
+  unicast: { flags: ['-u', '--unicast'], summary: 'use unicast (the default)' },
+  multicast: { flags: ['-U', '--multicast'], summary: 'use multicast (transport udp)' },
   second: { flags: ['-M', '--multi-heartbeats'], summary: 'use a second link' },
   ipv6: { flags: ['-I', '--ipv6'], summary: 'use IPv6' },
-  adminAddress: { flags: ['-A', '--admin-ip'], value: 'IP', summary: 'address that is always where the cluster is' },
-  diskless: { flags: ['-S', '--enable-sbd'], summary: 'fence by SBD with a watchdog alone' },
+  adminAddress: { flags: ['-A', '--admin-ip'], value: 'IP', summary: 'virtual IP address for administration' },
+  diskless: { flags: ['-S', '--enable-sbd'], summary: 'enable diskless SBD' },
   sbdDevices: {
     flags: ['-s', '--sbd-device'],
     value: 'DEV',
     many: true,
-    summary: 'fence by SBD on this disk; up to 3',
+    summary: 'shared device for disk-based SBD; up to 3',
   },
   watchdog: { flags: ['-w', '--watchdog'], value: 'DEV', summary: 'watchdog device (/dev/watchdog)' },
-  qnetd: { flags: ['--qnetd-hostname'], value: 'HOST', summary: 'server of a device that votes' },
+  qnetd: { flags: ['--qnetd-hostname'], value: 'HOST', summary: 'qnetd server for the quorum device (qdevice)' },
   qdevicePort: {
     flags: ['--qdevice-port', '--qnetd-port'],
     value: 'PORT',
     number: true,
-    summary: 'its port (5403)',
+    summary: 'qnetd port (5403)',
   },
   qdeviceAlgorithm: {
     flags: ['--qdevice-algo'],
     value: 'ALGORITHM',
     choices: ['ffsplit', 'lms'],
-    summary: 'how it decides (ffsplit)',
+    summary: 'qdevice algorithm (ffsplit)',
   },
   qdeviceTieBreaker: {
     flags: ['--qdevice-tie-breaker'],
     value: 'WHO',
-    summary: 'who wins a tie: lowest, highest or a node id (lowest)',
+    summary: 'qdevice tie breaker: lowest, highest or a node id (lowest)',
   },
   qdeviceTls: {
     flags: ['--qdevice-tls'],
     value: 'TLS',
     choices: ['on', 'off', 'required'],
-    summary: 'whether it is talked to encrypted (on)',
+    summary: 'use TLS between qdevice and qnetd (on)',
   },
   heuristics: {
     flags: ['--qdevice-heuristics'],
     value: 'COMMAND',
-    summary: 'commands that tell how well this node is, separated by ;',
+    summary: 'qdevice heuristics commands, separated by ;',
   },
   heuristicsMode: {
     flags: ['--qdevice-heuristics-mode'],
     value: 'MODE',
     choices: ['on', 'sync', 'off'],
-    summary: 'when they are run (sync)',
+    summary: 'qdevice heuristics mode (sync)',
   },
   ocfs2: { flags: ['-o', '--ocfs2-device'], value: 'DEV', many: true, summary: 'device for OCFS2: not supported' },
   gfs2: { flags: ['-g', '--gfs2-device'], value: 'DEV', many: true, summary: 'device for GFS2: not supported' },
-  lvm: { flags: ['-C', '--cluster-lvm2'], summary: 'put LVM under it: not supported' },
-  mountPoint: { flags: ['-m', '--mount-point'], value: 'DIR', summary: 'where to mount it: not supported' },
+  lvm: { flags: ['-C', '--cluster-lvm2'], summary: 'use cluster LVM: not supported' },
+  mountPoint: { flags: ['-m', '--mount-point'], value: 'DIR', summary: 'mount point: not supported' },
   force: { flags: ['-F', '--force'], summary: 'the same as --yes', old: true },
   keepKeys: { flags: ['--no-overwrite-sshkey'], summary: 'keys are never overwritten', old: true },
   noCsync2: { flags: ['--skip-csync2-sync'], summary: 'csync2 is not used', old: true },
@@ -176,7 +176,7 @@ async function done(session: Session): Promise<CommandResult<never>> {
 
 export const INIT_COMMAND = command({
   name: 'init',
-  summary: 'Make a cluster of this node',
+  summary: 'Initialize a new cluster on this node',
   help: `Corosync is configured, keys are made, the cluster is started here, and further nodes join it. All of it is done step after step (${INIT_STAGES.join(', ')}); with the name of a step, only that.
 
 ${optionsHelp(INIT)}`,
@@ -200,13 +200,18 @@ const JOIN = {
   ...MANNER,
   seed: { flags: ['-c', '--cluster-node'], value: 'HOST', summary: 'a node of the cluster' },
   interfaces: INTERFACE,
-  watchdog: { flags: ['-w', '--watchdog'], value: 'DEV', summary: 'the cluster says which', old: true },
+  watchdog: {
+    flags: ['-w', '--watchdog'],
+    value: 'DEV',
+    summary: 'ignored: the setting of the cluster is used',
+    old: true,
+  },
   ...AGENT,
 } as const satisfies OptionTable;
 
 export const JOIN_COMMAND = command({
   name: 'join',
-  summary: 'Let this node join a cluster',
+  summary: 'Join this node to a cluster',
   help: `What the nodes of the cluster share is fetched from one of them, this node becomes part of its configuration, and the cluster is started here. The steps are ${JOIN_STAGES.join(', ')}; with the name of a step, only that.
 
 ${optionsHelp(JOIN)}`,
@@ -227,7 +232,7 @@ const REMOVE = {
   ...MANNER,
   node: { flags: ['-c', '--cluster-node'], value: 'HOST', summary: 'node to remove' },
   force: { flags: ['-F', '--force'], summary: 'this node itself may be removed' },
-  qdevice: { flags: ['--qdevice'], summary: 'remove the device that votes, no node' },
+  qdevice: { flags: ['--qdevice'], summary: 'remove the quorum device instead of a node' },
   ...AGENT,
 } as const satisfies OptionTable;
 

@@ -78,11 +78,12 @@ async function isUp(session: Session): Promise<boolean> {
 export const WAIT_FOR_STARTUP = command({
   name: 'wait_for_startup',
   summary: 'Wait until the cluster has started',
-  help: `On this node: until there is a coordinator, or the time is up (${DEFAULT_SECONDS} seconds if none is given).`,
+  help: `Waits on this node until a DC is elected or the timeout expires (default: ${DEFAULT_SECONDS} seconds).`,
   examples: ['wait_for_startup', 'wait_for_startup 60'],
   grammar: optional(word(oneOf('<seconds>', ['10', '60', '600']))),
   async run(given = String(DEFAULT_SECONDS), session) {
-    if (!/^\d+(\.\d+)?$/.test(given)) throw new CibError('EINVAL', `'${given}' is no number of seconds`);
+    if (!/^\d+(\.\d+)?$/.test(given))
+      throw new CibError('EINVAL', `Invalid timeout '${given}': expected a number of seconds`);
     const end = session.now().getTime() + Number(given) * 1000;
     while (!(await isUp(session))) {
       if (session.now().getTime() >= end) throw new CibError('ETIME', 'Timed out waiting for cluster');

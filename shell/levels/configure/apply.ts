@@ -50,7 +50,7 @@ const APPLIED: Grammar<Apply> = {
 
 export const APPLY = command({
   name: 'apply',
-  summary: 'Make the configuration what a file says',
+  summary: 'Apply a file as the desired configuration',
   help: 'The file holds the wanted configuration in crm syntax or XML; - is standard input. What it does not have goes, except for nodes and the attributes that the cluster and its agents maintain; with selectors, that is true of what they select, and the rest is not touched. Nothing is written if there is nothing to change, so that it can be done again and again. A file without statements is refused, unless crm runs with --force.\n\nWith --plan nothing is written at all: the changes are shown with what the cluster would do, and the exit status is 0 if there are none and 2 if there are some.',
   examples: ['apply cluster.crm', 'apply cluster.crm --plan', 'apply web.crm type:location'],
   grammar: APPLIED,

@@ -8,8 +8,8 @@ import { journalOf } from '../cib/log.js';
 
 export const BLAME = command({
   name: 'blame',
-  summary: 'Tell who changed each part of an object last, when, and by what',
-  help: 'As far as the journal of the cluster reaches back. `cib show` shows the configuration of a revision, `cib undo` takes its change back.',
+  summary: 'Show the last change to each part of an object, with user and time',
+  help: 'Limited to the changes that are still in the journal. `cib show` shows the configuration at a revision, and `cib undo` reverts its change.',
   examples: ['blame vip'],
   grammar: word(fromWorld('<id>', (world) => world.ids())),
   async run(id, session) {

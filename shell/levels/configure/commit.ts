@@ -90,8 +90,8 @@ const REQUEST: Grammar<CommitRequest> = {
 
 export const COMMIT = command({
   name: 'commit',
-  summary: 'Write the edits to the CIB',
-  help: 'The configuration is checked first: errors stop the commit unless `force` is given, warnings do not. On a terminal, you are told what the cluster will do, and asked if that interrupts something that runs.\n\nWhat others changed meanwhile is merged. If they changed the same, nothing is written and you are told what it was, what you and what they made of it, and who they are; `mine` and `theirs` say whose version it is to be.\n\nWith `confirm`, the daemon takes the change back by itself unless `confirm` follows within that many minutes (10 if none are given), whatever becomes of this host. All edits become one change.',
+  summary: 'Commit the staged edits to the CIB',
+  help: 'Verifies the configuration first: errors stop the commit unless `force` is given, warnings do not. On a terminal, shows the impact and asks for confirmation if a running resource would be interrupted.\n\nConcurrent changes are merged. On a conflict, nothing is written and both versions are shown, with the other author; `mine` or `theirs` selects the version to keep.\n\nWith `confirm`, the cluster rolls the commit back unless `confirm` follows within that many minutes (default: 10), even if this host fails. All edits become one change.',
   examples: ['commit', 'commit force', 'commit confirm 5', 'commit mine'],
   grammar: REQUEST,
   waits: true,

@@ -36,7 +36,7 @@ import { XPATH } from './xpath.js';
 export const CONFIGURE = level({
   name: 'configure',
   summary: 'The configuration of the cluster',
-  help: 'Nodes, resources, constraints and options are made, changed and shown here in crm syntax. Edits are kept apart until `commit` writes them to the CIB as one change; a single command given from another level, or from a script, is committed at once.',
+  help: 'Defines, edits and shows nodes, resources, constraints and properties in crm syntax. Edits are staged until `commit` writes them to the CIB as one change; a single command given from another level, or from a script, is committed at once.',
   entries: [
     SHOW,
     GET_PROPERTY,
@@ -73,7 +73,7 @@ export const CONFIGURE = level({
     ...INTERNAL,
     {
       name: 'assist',
-      summary: 'Changes that take several steps',
+      summary: 'Assistants for multi-step configuration changes',
       load: async () => (await import('../assist/assist.js')).ASSIST,
     },
     {
@@ -83,22 +83,22 @@ export const CONFIGURE = level({
     },
     {
       name: 'cibstatus',
-      summary: 'What if: change the status, see what the cluster would do',
+      summary: 'Edit a copy of the status section and simulate the result',
       load: async () => (await import('../cibstatus/cibstatus.js')).CIBSTATUS,
     },
     {
       name: 'history',
-      summary: 'What happened in the cluster: logs, transitions, past configurations',
+      summary: 'Cluster history: logs, transitions and past configurations',
       load: async () => (await import('../history/history.js')).HISTORY,
     },
     {
       name: 'ra',
-      summary: 'What resource agents there are, and what they can do',
+      summary: 'Resource agents and their metadata',
       load: async () => (await import('../ra/ra.js')).RA,
     },
     {
       name: 'template',
-      summary: 'Configurations made of templates',
+      summary: 'Configuration templates',
       load: async () => (await import('../template/template.js')).TEMPLATE_LEVEL,
     },
   ],

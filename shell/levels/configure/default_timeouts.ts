@@ -17,7 +17,7 @@ const MIGRATABLE = ['migrate_to', 'migrate_from'];
 export const DEFAULT_TIMEOUTS = command({
   name: 'default-timeouts',
   aliases: ['default_timeouts'],
-  summary: 'Set timeouts of operations to what the agent advises',
+  summary: 'Set operation timeouts to the values that the agent advises',
   help: 'Operations that the resource needs and does not have are added with their timeouts.',
   examples: ['default-timeouts vip web'],
   grammar: many(word(fromWorld('<primitive>', (world) => world.ids('primitive'))), 1),

@@ -9,7 +9,7 @@ export const DELETE = command({
   name: 'delete',
   aliases: ['rm'],
   summary: 'Delete objects',
-  help: 'What makes no sense without them goes too: constraints, tags, containers that would be empty, primitives of a template. Resources in a container stay. With --force it is no error if an object does not exist, and nobody is asked about what is interrupted.',
+  help: 'Also deletes dependent objects: constraints, tags, containers that would be empty, and the primitives of a template. Members of a deleted container are kept. With --force, a missing object is not an error and interruptions need no confirmation.',
   examples: ['delete vip', 'delete --force vip web'],
   grammar: many(word(fromWorld('<id>', (world) => world.ids())), 1),
   async run(words, session) {

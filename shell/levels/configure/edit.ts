@@ -11,8 +11,8 @@ import { SELECTORS } from './selection.js';
 
 export const EDIT = command({
   name: 'edit',
-  summary: 'Change the configuration, or a part of it, in an editor',
-  help: 'Opens what `show` would show in $EDITOR. What is gone afterwards is deleted, what is new is made. If the text cannot be understood, the editor comes back at the line at fault.',
+  summary: 'Edit the configuration, or a part of it, in an editor',
+  help: 'Opens the output of `show` in $EDITOR. Removed objects are deleted and new ones are created. On a syntax error, the editor reopens at that line.',
   examples: ['edit', 'edit vip', 'edit type:location'],
   grammar: SELECTORS,
   async run(selectors, session) {

@@ -6,7 +6,7 @@ import { command } from '../../level.js';
 export const ERASE = command({
   name: 'erase',
   summary: 'Delete the whole configuration',
-  help: 'Everything but the nodes goes; with `nodes`, the nodes go and nothing else.',
+  help: 'Deletes everything except the nodes; with `nodes`, deletes only the nodes.',
   grammar: optional(choice('nodes')),
   async run(nodes, session) {
     const workspace = await session.workspace();

@@ -10,8 +10,8 @@ const LIMIT = 512 * 1024 * 1024;
 
 export const FILTER = command({
   name: 'filter',
-  summary: 'Change the configuration, or a part of it, by a program',
-  help: 'The program gets on its input what `show` would show, or XML after `xml`, and what it prints is taken in its place. It is run by the shell, so quote it if it has arguments.',
+  summary: 'Filter the configuration, or a part of it, through a program',
+  help: 'Pipes the output of `show` (XML after `xml`) through the program and replaces the objects with its output. A shell runs the program, so quote it if it has arguments.',
   examples: ["filter 'sed s/10s/20s/' type:primitive", 'filter ./edit.py xml'],
   grammar: sequence({ program: word(free('<program>')), selectors: SELECTORS }),
   skill: 'administrator',

@@ -12,7 +12,7 @@ const TRUTH = ['-t', '--true'];
 export const GET_PROPERTY = command({
   name: 'get_property',
   aliases: ['get-property'],
-  summary: 'Show the value of an option of the cluster',
+  summary: 'Show the value of a cluster property',
   help: 'That is its default if it is not set. With -t, true or false is shown whatever way it is spelt, and false if there is no value. Without a name, the options are listed.',
   examples: ['get_property stonith-enabled', 'get_property -t maintenance-mode'],
   grammar: many(word({ title: '[-t] <option>', complete: (world) => world.attributes('property') })),

@@ -24,7 +24,7 @@ export const IMPACT_OUTPUT: Shape = object({
 
 export const IMPACT = command({
   name: 'impact',
-  summary: 'Say what the cluster would do if the edits were committed',
+  summary: 'Summarize the impact of committing the staged edits',
   help: 'What will be started, stopped, moved, restarted or fenced because of the edits; what would happen anyway is left out. `commit` on a terminal says the same, and asks if something that runs is interrupted.',
   grammar: nothing,
   run: async (_, session) => ({ value: await impactNow(session) }),

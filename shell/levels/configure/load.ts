@@ -29,7 +29,7 @@ const GRAMMAR: Grammar<Load> = {
 
 export const LOAD = command({
   name: 'load',
-  summary: 'Take over a configuration from a file',
+  summary: 'Load a configuration from a file',
   help: 'The file holds crm syntax, or XML after `xml`; - is standard input, and a URL of http or https will do. `update` changes and adds what the file has. `push` also deletes what it does not have, nodes excepted. `replace` does the same, and forgets the ids of what was there. Both refuse a file without statements, unless crm runs with --force.',
   examples: ['load update extra.crm', 'load xml replace cib.xml', 'load push -'],
   grammar: GRAMMAR,

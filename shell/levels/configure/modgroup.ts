@@ -9,7 +9,7 @@ const PRIMITIVE = fromWorld('<primitive>', (world) => world.ids('primitive'));
 
 export const MODGROUP = command({
   name: 'modgroup',
-  summary: 'Add a resource to a group, or take one out',
+  summary: 'Add or remove a group member',
   examples: ['modgroup web add fs before apache', 'modgroup web remove fs'],
   grammar: sequence({
     group: word(GROUP),

@@ -12,7 +12,7 @@ const MONITORED: Grammar<Monitor> = {
 
 export const MONITOR = command({
   name: 'monitor',
-  summary: 'Let a resource be monitored',
+  summary: 'Add a monitor operation to a resource',
   examples: ['monitor vip 10s:20s', 'monitor drbd:Promoted 9s'],
   grammar: MONITORED,
   async run(monitor, session) {

@@ -131,8 +131,8 @@ async function overridden(
 
 const XML = command({
   name: 'xml',
-  summary: 'Make an object from its XML',
-  help: 'For what crm syntax has no words for. The element stands where it is to be in the configuration.',
+  summary: 'Define an object in XML',
+  help: 'For elements that crm syntax cannot express. The element is placed in its section of the configuration.',
   examples: ['xml <rsc_location id="l1" rsc="vip" node="a" score="10"/>'],
   raw: true,
   grammar: {

@@ -3,7 +3,7 @@ import { command } from '../../level.js';
 
 export const REFRESH = command({
   name: 'refresh',
-  summary: 'Read the configuration anew',
+  summary: 'Reload the configuration from the CIB',
   help: 'Edits that are not committed are dropped; on a terminal, you are asked.',
   grammar: nothing,
   async run(_, session) {

@@ -6,8 +6,8 @@ import { command } from '../../level.js';
 
 export const RENAME = command({
   name: 'rename',
-  summary: 'Give an object another id',
-  help: 'Everything that refers to it follows.',
+  summary: 'Rename an object',
+  help: 'All references to the object are updated.',
   examples: ['rename vip virtual-ip'],
   grammar: sequence({ from: word(fromWorld('<id>', (world) => world.ids())), to: word(free('<new id>')) }),
   async run({ from, to }, session) {

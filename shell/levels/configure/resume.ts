@@ -6,8 +6,8 @@ import { remarks } from '../../result.js';
 
 export const RESUME = command({
   name: 'resume',
-  summary: 'Take up the edits that were left uncommitted',
-  help: 'Edits that are not committed when the configuration is left are kept for whoever made them. With `drop` they are forgotten.',
+  summary: 'Resume the edits that were left uncommitted',
+  help: 'Uncommitted edits are saved for each user on leaving the configure level. `drop` discards them.',
   grammar: optional(choice('drop')),
   async run(drop, session) {
     const { location } = await session.cib();

@@ -11,8 +11,8 @@ import type { Session } from '../../session.js';
 
 export const RSCTEST = command({
   name: 'rsctest',
-  summary: 'Try out resources as they are configured, before the cluster runs them',
-  help: 'Looks whether they are stopped everywhere; then starts them one after the other and stops them again, on one node after the other. Without nodes, on all. Other nodes are reached by ssh.',
+  summary: 'Test resources before the cluster manages them',
+  help: 'Checks that the resources are stopped everywhere, then starts them in order and stops them again, one node at a time. Defaults to all nodes. Other nodes are reached by ssh.',
   examples: ['rsctest vip', 'rsctest vip web alpha'],
   grammar: many(word(fromWorld('<resource>|<node>', (world) => [...world.resources(), ...world.nodes()])), 1),
   skill: 'expert',

@@ -15,8 +15,8 @@ const WORDS = ['nograph', 'scores', 'utilization', 'actions'];
 export const SIMULATE = command({
   name: 'ptest',
   aliases: ['simulate'],
-  summary: 'Show what the cluster would do if the edits were committed',
-  help: 'The scheduler is run on the configuration as edited, and on the status as it is, or as `cibstatus` pretends it to be. `actions` shows nothing but what would be done, `scores` and `utilization` show what it is decided by; more letters v tell more. `impact` says the same in short.',
+  summary: 'Simulate the transition that the staged edits would cause',
+  help: 'Runs the scheduler on the edited configuration, with the current status or the one set in `cibstatus`. `actions` shows only the actions, `scores` and `utilization` add allocation scores and utilization, and each v increases the verbosity. `impact` gives a summary.',
   examples: ['simulate', 'simulate nograph scores', 'simulate actions'],
   grammar: { ...many(word(oneOf('<word>', WORDS))), usage: '[nograph] [v...] [scores] [utilization] [actions]' },
   async run(words, session): Promise<CommandResult> {

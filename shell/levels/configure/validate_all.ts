@@ -15,7 +15,7 @@ const LEVELS: Readonly<Record<string, Message['level']>> = { ERROR: 'error', WAR
 export const VALIDATE_ALL = command({
   name: 'validate-all',
   aliases: ['validate_all'],
-  summary: 'Let an agent check the parameters of a resource',
+  summary: 'Validate the parameters of a resource with its agent',
   help: 'Runs the agent on this host with the parameters as edited. Agents of class ocf that know the action can do that.',
   examples: ['validate-all vip'],
   grammar: word(fromWorld('<primitive>', (world) => world.ids('primitive'))),

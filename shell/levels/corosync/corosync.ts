@@ -92,7 +92,7 @@ const SHOW = command({
 const EDIT = command({
   name: 'edit',
   summary: 'Change the configuration in an editor',
-  help: 'What cannot be read afterwards is not taken.',
+  help: 'A file with syntax errors is rejected.',
   grammar: nothing,
   skill: 'administrator',
   async run(_, session) {

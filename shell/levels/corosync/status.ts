@@ -68,7 +68,7 @@ async function nodeLines(session: Session): Promise<string> {
 export const STATUS = command({
   name: 'status',
   summary: 'Show the state of Corosync',
-  help: 'Of its links (`ring`), of quorum, of the device that votes, of the server of that, or of the groups.',
+  help: 'Shows the status of the links (`ring`), quorum, the quorum device (qdevice), its server (qnetd) or the CPG groups.',
   examples: ['status', 'status quorum'],
   grammar: optional(choice('ring', 'quorum', 'qdevice', 'qnetd', 'cpg')),
   async run(which = 'ring', session): Promise<CommandResult<string>> {
@@ -83,8 +83,8 @@ export const STATUS = command({
 
 export const RELOAD = command({
   name: 'reload',
-  summary: 'Have Corosync read its configuration again',
-  help: 'On all nodes, each its own file: `push` it first.',
+  summary: 'Reload the Corosync configuration',
+  help: 'Each node reloads its own file, so run `push` first.',
   grammar: nothing,
   skill: 'administrator',
   async run(_, session) {

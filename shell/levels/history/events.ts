@@ -53,8 +53,8 @@ const asStory = {
 
 export const EVENTS = command({
   name: 'events',
-  summary: 'Show what was noteworthy',
-  help: 'On all nodes, as one story: who came and went, what was decided and why, what was done and how it ended, who was fenced, who changed the configuration. `detail 1` shows more.',
+  summary: 'Show the timeline of cluster events',
+  help: 'Merges the events of all nodes: membership changes, transitions and their causes, action results, fencing and configuration changes. `detail 1` shows more.',
   grammar: nothing,
   skill: 'administrator',
   run: async (_, session): Promise<CommandResult<Told>> => tell(await currentExplorer(session)),
@@ -63,7 +63,7 @@ export const EVENTS = command({
 
 export const NODE_EVENTS = command({
   name: 'node',
-  summary: 'Show what happened to nodes',
+  summary: 'Show node events',
   help: 'Names may be regular expressions.',
   grammar: many(word(NODE), 1),
   skill: 'administrator',
@@ -73,7 +73,7 @@ export const NODE_EVENTS = command({
 
 export const RESOURCE_EVENTS = command({
   name: 'resource',
-  summary: 'Show what happened to resources',
+  summary: 'Show resource events',
   help: 'A group or clone stands for what is in it.',
   grammar: many(word(RESOURCE), 1),
   skill: 'administrator',

@@ -19,8 +19,8 @@ const asLines = { output: LINES, render: { text: linesText } };
 
 export const SOURCE = command({
   name: 'source',
-  summary: 'Choose where the past is read from',
-  help: 'A directory or archive that `report` has made, or a saved session. Without a word, tell what is looked at.',
+  summary: 'Set the history source',
+  help: 'A directory or archive created by `report`, or a saved session. Without an argument, shows the current source.',
   examples: ['source report.tar.bz2', 'source live'],
   grammar: optional(word(FILE)),
   skill: 'administrator',
@@ -36,8 +36,8 @@ export const SOURCE = command({
 export const LIMIT = command({
   name: 'limit',
   aliases: ['timeframe'],
-  summary: 'Choose the span of time that is looked at',
-  help: 'Without a time, all there is.',
+  summary: 'Limit the history to a time range',
+  help: 'Without a time, removes the limit.',
   examples: ['limit "2019-03-22 10:00" "2019-03-22 12:00"', 'limit'],
   grammar: sequence({ from: optional(word(free('<from>'))), to: optional(word(free('<to>'))) }),
   skill: 'administrator',
@@ -56,7 +56,7 @@ export const LIMIT = command({
 
 export const INFO = command({
   name: 'info',
-  summary: 'Show what is looked at',
+  summary: 'Show a summary of the history source',
   grammar: nothing,
   skill: 'administrator',
   async run(_, session) {
@@ -133,7 +133,7 @@ function infoText(info: Info): string {
 
 export const LOG = command({
   name: 'log',
-  summary: 'Show the logs of nodes, as one',
+  summary: 'Show the merged logs of nodes',
   help: 'Without a name, of all nodes.',
   grammar: many(word(NODE)),
   skill: 'administrator',
@@ -143,8 +143,8 @@ export const LOG = command({
 
 export const EXCLUDE = command({
   name: 'exclude',
-  summary: 'Leave out lines that match a regular expression',
-  help: 'Each adds to those before; `clear` forgets them. Without a word, list them.',
+  summary: 'Exclude log lines that match a regular expression',
+  help: 'Patterns accumulate; `clear` removes them all. Without an argument, lists them.',
   examples: ['exclude corosync|sshd', 'exclude clear'],
   grammar: optional(word({ title: '<regex>|clear', complete: () => [{ text: 'clear' }] })),
   skill: 'administrator',
@@ -169,7 +169,7 @@ export const EXCLUDE = command({
 
 export const DETAIL = command({
   name: 'detail',
-  summary: 'Choose how much is told: 0 or 1',
+  summary: 'Set the detail level: 0 or 1',
   grammar: choice('0', '1'),
   skill: 'administrator',
   async run(level, session) {
@@ -182,8 +182,8 @@ export const DETAIL = command({
 
 export const REFRESH = command({
   name: 'refresh',
-  summary: 'Read the logs anew',
-  help: 'Of the cluster itself they are collected anew if that is a minute ago; with `force` in any case.',
+  summary: 'Refresh the logs',
+  help: 'The logs of a live cluster are collected again if they are over a minute old, or always with `force`.',
   grammar: flags('force', '--force'),
   skill: 'administrator',
   async run(given, session) {
@@ -219,7 +219,7 @@ export const SETNODES = command({
 export const LATEST = command({
   name: 'latest',
   summary: 'Show what happened in the last transition of the cluster',
-  help: 'Of the cluster itself, once it has done what it is about.',
+  help: 'On a live cluster, waits for the current transition to complete.',
   grammar: nothing,
   skill: 'administrator',
   async run(_, session): Promise<CommandResult<readonly string[]>> {

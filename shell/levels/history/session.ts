@@ -21,8 +21,8 @@ const NAMED = ['save', 'load', 'delete'];
 
 export const SESSION = command({
   name: 'session',
-  summary: 'Save and restore what is looked at',
-  help: 'A session is the report, the span of time and what is left out, under a name. `pack` makes an archive of it in the home directory. Without a word, tell which it is.',
+  summary: 'Save and restore history sessions',
+  help: 'A session stores the report, time range and exclusions under a name. `pack` archives it in the home directory. Without an argument, shows the current session.',
   examples: ['session save monday', 'session load monday', 'session list'],
   grammar: sequence({
     action: optional(choice('save', 'load', 'delete', 'pack', 'update', 'list')),

@@ -46,7 +46,7 @@ const told = ({ file, node, path, start, end, tags }: Transition): Told => ({
 
 const TOLD = {
   name: text('Name of its saved input'),
-  node: text('Coordinator'),
+  node: text('DC'),
   path: text('Its saved input'),
   start: text('As the logs have it'),
   end: maybe(text('Absent if it was not finished')),
@@ -65,7 +65,7 @@ const AUTHOR = object({ client: maybe(text()), user: maybe(text()), origin: mayb
 
 export const PEINPUTS = command({
   name: 'peinputs',
-  summary: 'List the saved inputs of transitions',
+  summary: 'List the saved scheduler inputs',
   help: 'All, or those of numbers and ranges. With `v`, who had changed what.',
   examples: ['peinputs', 'peinputs 440:444 446 v'],
   grammar: { ...many(word(PE)), usage: '[<number>|<from>:<to> ...] [v]' },
@@ -144,7 +144,7 @@ const isOption = (text: string): boolean => OPTIONS.includes(text) || /^v+$/.tes
 
 export const TRANSITION = command({
   name: 'transition',
-  summary: 'Show a transition: what was decided, and what happened',
+  summary: 'Show the actions and logs of a transition',
   help: 'One is meant by the number of its saved input, by its place from the end (0, -1 …) or by its file (`pe-input-17`, or `alpha:pe-input-17` if several nodes have one); without any, the last. `log` shows its part of the logs, `tags` what it was about, `save` makes a shadow copy of its input. With scores or utilization, the decision is made again and shown.',
   examples: ['transition', 'transition -1', 'transition 444 scores', 'transition log 49', 'transition save 0 problem'],
   grammar: {

@@ -10,7 +10,7 @@ const PATIENCE = 60_000;
 
 export const FENCE_DEMO = command({
   name: 'fence-demo',
-  summary: 'Let a node hang, and watch the others fence it',
+  summary: 'Freeze a node and watch the cluster fence it',
   help: 'A frozen node may still hold its resources, so they may start elsewhere only once its power was cut. The others do that by the fence agent `fence_lab`, and the node boots again. The cluster needs a resource of it, and stonith-enabled=true: that of `npm start` has both.',
   grammar: optional(labNode),
   async run(given, session) {

@@ -47,7 +47,7 @@ const programIn = (words: readonly string[], { env }: Session): readonly string[
 
 export const SH = command({
   name: 'sh',
-  summary: 'A shell on a node: its commands see the cluster from there',
+  summary: 'Run a shell or a command on a lab node',
   help: 'With a command, that is run in its place; one in quotes is read by a shell there. Without a terminal, the shell reads what it is told from standard input. `client` is a machine beside the nodes, where these have a network (`up --netns`).',
   examples: ['sh node1', 'sh node1 crm_mon -1', "sh node1 'pcs status | head -3'", 'sh client ping 192.0.2.1'],
   grammar: sequence({ node: labMachine, words: many(word(free('<command>'))) }),
@@ -66,7 +66,7 @@ const LAST = 100;
 
 export const LOGS = command({
   name: 'logs',
-  summary: 'Show what the daemons of a node, or of all, have logged last',
+  summary: 'Show the latest log lines of one node or all nodes',
   grammar: optional(labNode),
   output: object({ lines: list('line', text()) }),
   run(node, session): CommandResult<{ readonly lines: readonly string[] }> {

@@ -5,8 +5,8 @@ import { labNode, openLab } from './open.js';
 
 export const CUT = command({
   name: 'cut',
-  summary: 'Cut the network between nodes',
-  help: 'A node alone loses all others. Of several, the first stays with the nodes that are not named, and the others are on the far side of the cut: `cut node1 node2` parts node2 from node1, and a third node stays with node1. `heal` undoes all cuts.',
+  summary: 'Partition the network between nodes',
+  help: 'A single node is isolated from all others. With several, the first stays with the unnamed nodes and the rest form the other partition: `cut node1 node2` separates node2 from node1, and a third node stays with node1. `heal` merges all partitions.',
   examples: ['cut node3', 'cut node1 node2'],
   grammar: many(labNode, 1),
   async run(nodes, session) {
@@ -17,7 +17,7 @@ export const CUT = command({
 
 export const HEAL = command({
   name: 'heal',
-  summary: 'Undo all cuts of the network',
+  summary: 'Heal all network partitions',
   grammar: nothing,
   async run(_, session) {
     await openLab(session).heal();

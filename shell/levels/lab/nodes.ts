@@ -15,7 +15,7 @@ export const KILL = command({
 
 export const FREEZE = command({
   name: 'freeze',
-  summary: 'Stop a node from doing anything, as if it hung',
+  summary: 'Freeze a node to simulate a hang',
   grammar: labNode,
   run(node, session) {
     openLab(session).freeze(node);
@@ -25,7 +25,7 @@ export const FREEZE = command({
 
 export const THAW = command({
   name: 'thaw',
-  summary: 'Let a frozen node go on',
+  summary: 'Resume a frozen node',
   grammar: labNode,
   run(node, session) {
     openLab(session).thaw(node);

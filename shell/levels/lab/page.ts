@@ -6,7 +6,7 @@ import { openLab } from './open.js';
 export const PAGE = command({
   name: 'page',
   summary: "Serve the lab's web page, and show a link that logs in",
-  help: 'The page is served on this host alone. The link lets in once; each call shows a new one.',
+  help: 'The web UI listens on loopback only. Each call prints a new single-use login link.',
   grammar: nothing,
   async run(_, session) {
     return remarks(`The lab as a web page: ${await openLab(session).page()}`);

@@ -12,12 +12,12 @@ const PATIENCE = 60_000;
 const MOST_NODES = 32;
 
 const KIND = {
-  netns: { flags: ['--netns'], summary: 'nodes are machines of their own on a network of the lab (needs root)' },
+  netns: { flags: ['--netns'], summary: 'run each node in its own network namespace (needs root)' },
   engine: {
     flags: ['--engine'],
     value: 'ENGINE',
     choices: ['embedded', 'corosync'],
-    summary: 'what tells nodes of each other: our own, or the Corosync of this host, with --netns',
+    summary: 'membership engine: the built-in one, or the installed Corosync with --netns',
   },
 } as const satisfies OptionTable;
 
@@ -74,7 +74,7 @@ export const ADD = command({
 
 export const DOWN = command({
   name: 'down',
-  summary: 'End all nodes of the lab at once; their files stay',
+  summary: 'Stop all lab nodes and keep their files',
   help: `The next \`up\` starts them again, with the same configuration.\n\n${optionsHelp(END)}`,
   examples: ['down', 'down --delete'],
   grammar: withOptions(END),

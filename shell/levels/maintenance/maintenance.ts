@@ -132,5 +132,5 @@ export const MAINTENANCE = level({
   name: 'maintenance',
   summary: 'Maintenance mode and manual agent actions',
   help: 'Puts the cluster or a resource into maintenance, and runs operations of its agent by hand.',
-  entries: [switching('on', 'Begin maintenance'), switching('off', 'End maintenance'), ACTION],
+  entries: [switching('on', 'Enable maintenance mode'), switching('off', 'Disable maintenance mode'), ACTION],
 });

@@ -29,7 +29,7 @@ export const UTILIZATION: Command = attributeCommand({
   ...about,
   attribute: namesIn('utilization'),
   name: 'utilization',
-  summary: 'Set, delete or show what a node has to give',
+  summary: 'Set, delete or show a utilization attribute of a node',
   examples: ['utilization alpha set memory 16384'],
   lines: nodeLines('nodes', '-z'),
 });
@@ -37,7 +37,7 @@ export const UTILIZATION: Command = attributeCommand({
 export const STATUS_ATTR: Command = attributeCommand({
   ...about,
   name: 'status-attr',
-  summary: 'Set, delete or show an attribute of a node that lasts until it is restarted',
+  summary: 'Set, delete or show a transient node attribute',
   examples: ['status-attr alpha set pingd 1000', 'status-attr alpha show pingd'],
   lines: nodeLines('status'),
 });

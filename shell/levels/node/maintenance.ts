@@ -41,7 +41,7 @@ export const MAINTENANCE = command({
 
 export const READY = command({
   name: 'ready',
-  summary: 'End the maintenance of a node',
+  summary: 'Take a node out of maintenance mode',
   help: 'Without a name, of this node.',
   grammar: optional(node),
   waits: true,

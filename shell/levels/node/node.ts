@@ -7,7 +7,7 @@ import { ONLINE, STANDBY } from './standby.js';
 
 export const NODE = level({
   name: 'node',
-  summary: 'Nodes: what they are, and what they may run',
+  summary: 'Node management: standby, maintenance, fencing, attributes',
   help: 'Shows the nodes and their attributes, and tells the cluster how to treat them. Each change is written at once.',
   entries: [
     SHOW,

@@ -40,7 +40,7 @@ export const DELETE = command({
 
 export const CLEARSTATE = command({
   name: 'clearstate',
-  summary: 'Confirm that a node is down, and forget its state',
+  summary: 'Confirm that a node is down, and clear its state',
   help: 'For a node that is known to be off but could not be fenced. If it is not off, data can be lost.',
   grammar: optional(node),
   waits: true,
@@ -83,8 +83,8 @@ const isRemote = (node: Element): boolean => ['remote', 'guest'].includes(node.g
 
 export const FENCE = command({
   name: 'fence',
-  summary: 'Turn a node off or restart it, by a fence device',
-  help: 'What runs there is moved elsewhere afterwards. Takes a fence device that runs. On a terminal you are asked first; otherwise --force is needed.',
+  summary: 'Fence a node',
+  help: 'Its resources are then recovered on other nodes. Requires a running fence device. Asks for confirmation on a terminal; otherwise --force is required.',
   grammar: node,
   waits: true,
   async run(given, session) {

@@ -94,7 +94,7 @@ function nodeText({ name, id, type, online, further, sets }: ShownNode): string 
 
 export const SERVER = command({
   name: 'server',
-  summary: 'Show how nodes are reached over the network',
+  summary: 'Show the host names or addresses of nodes',
   help: 'The name of a cluster node; the server parameter of a remote node.',
   grammar: many(node),
   async run(names, session) {

@@ -105,7 +105,7 @@ async function standbyNodes(session: Session): Promise<string[]> {
 
 export const ONLINE = command({
   name: 'online',
-  summary: 'End the standby of nodes',
+  summary: 'Take nodes out of standby',
   help: 'Without a name, of this node; with `--all`, of every one.',
   grammar: { ...many(word(found('<node>', ({ session }) => standbyNodes(session)))), usage: NODES.usage },
   waits: true,

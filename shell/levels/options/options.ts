@@ -71,7 +71,7 @@ const SHOW = command({
 
 const SAVE = command({
   name: 'save',
-  summary: 'Keep the options that were set',
+  summary: 'Save the options',
   grammar: nothing,
   async run(_, session) {
     (await session.preferences()).save();
@@ -81,7 +81,7 @@ const SAVE = command({
 
 const RESET = command({
   name: 'reset',
-  summary: 'Forget the options that were set and not saved',
+  summary: 'Discard unsaved option changes',
   grammar: nothing,
   async run(_, session) {
     (await session.preferences()).reset();
@@ -125,7 +125,7 @@ const COLORSCHEME = command({
 
 export const OPTIONS = level({
   name: 'options',
-  summary: 'What the user prefers',
+  summary: 'User preferences',
   help: 'Options of the shell: which editor and pager, how output looks, what is checked. They are kept in ~/.config/crm/crm.conf, for all users in /etc/crm/crm.conf.',
   entries: [
     SET,

@@ -92,7 +92,7 @@ const INFO = command({
   name: 'info',
   aliases: ['meta'],
   summary: 'Describe an agent: its parameters and operations',
-  help: 'What the agent says of itself. `cluster` describes the options of the cluster.',
+  help: 'Shows the metadata of the agent. `cluster` describes the cluster properties.',
   examples: ['info IPaddr2', 'info ocf:pacemaker:Dummy', 'info systemd:nginx', 'info stonith:fence_ipmilan'],
   grammar: { ...many(word(AGENT), 1), usage: '[<class>:[<provider>:]]<type>' },
   skill: 'administrator',
@@ -135,7 +135,7 @@ const LEVELS: Readonly<Record<string, Message['level']>> = { ERROR: 'error', WAR
 
 const VALIDATE = command({
   name: 'validate',
-  summary: 'Ask an agent whether parameters are right',
+  summary: 'Validate parameters with an agent',
   help: 'Runs the operation validate-all of an OCF agent on this host.',
   examples: ['validate ocf:heartbeat:IPaddr2 ip=10.0.0.1'],
   grammar: sequence({ agent: word(AGENT), parameters: many(word(PARAMETER)) }),
@@ -167,7 +167,7 @@ const VALIDATE = command({
 
 export const RA = level({
   name: 'ra',
-  summary: 'What resource agents there are, and what they can do',
-  help: 'Agents are found where they are installed; what they say of themselves is kept, and asked for again only when they change.',
+  summary: 'Resource agents and their metadata',
+  help: 'Lists and describes the installed agents. Their metadata is cached until the agent changes.',
   entries: [CLASSES, LIST, PROVIDERS, INFO, VALIDATE],
 });

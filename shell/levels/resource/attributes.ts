@@ -42,7 +42,7 @@ export const META: Command = attributeCommand({
 
 export const UTILIZATION: Command = attributeCommand({
   name: 'utilization',
-  summary: 'Set, delete or show what a resource takes of a node',
+  summary: 'Set, delete or show a utilization attribute of a resource',
   examples: ['utilization vm1 set memory 4096', 'utilization vm1 show memory'],
   skill: 'administrator',
   waits: true,
@@ -58,8 +58,8 @@ const secret =
 
 export const SECRET: Command = attributeCommand({
   name: 'secret',
-  summary: 'Keep a parameter out of the configuration',
-  help: 'A secret lies in a file on each node and stands in the configuration only as a hint. `stash` makes one of a parameter, `unstash` takes it back, `check` says whether the file is what it was when it was written.',
+  summary: 'Manage secret parameters, which are stored outside the CIB',
+  help: 'A secret is stored in a file on each node, with only a placeholder in the CIB. `stash` turns a parameter into a secret, `unstash` moves it back to the CIB, and `check` verifies the checksum of the file.',
   examples: ['secret fence1 set passwd s3cret', 'secret fence1 stash passwd'],
   skill: 'administrator',
   owner: RESOURCE,

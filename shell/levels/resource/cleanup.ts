@@ -41,7 +41,7 @@ const forgetting = (
 
 export const CLEANUP = forgetting('cleanup', {
   summary: 'Clean up the failures of a resource',
-  help: 'Its history is dropped where it has failed, and the cluster looks anew at what it does there. Without a resource, failures of all.',
+  help: 'Clears the operation history on the nodes where the resource failed, and probes it there again. Defaults to all resources.',
   examples: ['cleanup', 'cleanup vip', 'cleanup vip alpha'],
   skill: 'administrator',
 });
@@ -49,6 +49,6 @@ export const CLEANUP = forgetting('cleanup', {
 export const REFRESH = forgetting('refresh', {
   aliases: ['reprobe'],
   summary: 'Refresh the state of a resource by probing it again',
-  help: 'Its history is dropped whether it has failed or not. With `force`, that of one member of a group or clone by itself.',
+  help: 'Clears the operation history, whether or not the resource failed. With `force`, refreshes only the named member of a group or clone.',
   examples: ['refresh', 'refresh vip alpha'],
 });

@@ -34,8 +34,8 @@ const toSeconds = (milliseconds: string): string => String(Math.floor(Number(mil
 
 export const FAILCOUNT = command({
   name: 'failcount',
-  summary: 'Set, delete or show how often a resource has failed on a node',
-  help: 'Failures are counted for each operation by itself; which one is meant has to be said only if there are several. Intervals are in seconds.',
+  summary: 'Set, delete or show the fail count of a resource on a node',
+  help: 'Each operation has its own fail count; name the operation if there are several. Intervals are in seconds.',
   examples: ['failcount vip show alpha', 'failcount vip set alpha 0', 'failcount vip set alpha 3 monitor 10'],
   grammar: {
     ...sequence({

@@ -6,22 +6,22 @@ import { setMeta } from './meta.js';
 
 export const MANAGE = command({
   name: 'manage',
-  summary: 'Put a resource under the control of the cluster',
+  summary: 'Put a resource in managed mode',
   grammar: resource,
   run: async (id, session) => succeeded(await setMeta(session, [id], 'is-managed', 'true')),
 });
 
 export const UNMANAGE = command({
   name: 'unmanage',
-  summary: 'Leave a resource as it is: neither start nor stop it',
-  help: 'It is still monitored. With `maintenance` it is not.',
+  summary: 'Put a resource in unmanaged mode',
+  help: 'The cluster neither starts nor stops an unmanaged resource, but still monitors it. `maintenance` also suspends monitoring.',
   grammar: resource,
   run: async (id, session) => succeeded(await setMeta(session, [id], 'is-managed', 'false')),
 });
 
 export const MAINTENANCE = command({
   name: 'maintenance',
-  summary: 'Set or end the maintenance of a resource',
+  summary: 'Enable or disable maintenance mode for a resource',
   help: 'While it is in maintenance, the cluster neither acts on it nor monitors it. Without a second word, maintenance begins.',
   examples: ['maintenance vip', 'maintenance vip off'],
   grammar: sequence({ id: resource, state: optional(choice('on', 'off', 'true', 'false')) }),

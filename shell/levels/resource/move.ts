@@ -89,7 +89,7 @@ export const MOVE = command({
   name: 'move',
   aliases: ['migrate'],
   summary: 'Move a resource to another node',
-  help: 'Makes a location constraint that prefers the node. Without a node, and with `force`, it is kept away from where it runs. The constraint lasts until `clear`, or for a lifetime given as an ISO 8601 period.',
+  help: 'Creates a location constraint that prefers the node. Without a node, `force` bans the resource from its current node. The constraint lasts until `clear`, or for a lifetime given as an ISO 8601 period.',
   examples: ['move vip alpha', 'move vip alpha PT2H', 'move vip force'],
   grammar: GRAMMAR,
   skill: 'administrator',

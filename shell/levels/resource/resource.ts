@@ -11,8 +11,8 @@ import { WHY } from './why.js';
 
 export const RESOURCE = level({
   name: 'resource',
-  summary: 'What resources do: start, stop, move, look after them',
-  help: 'Says what the cluster should do with resources that are configured, and shows what it does. Each change is written at once.',
+  summary: 'Resource management: start, stop, move, clean up',
+  help: 'Controls the configured resources and shows their status. Each change is committed at once.',
   entries: [
     STATUS,
     START,

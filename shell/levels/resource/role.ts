@@ -35,7 +35,7 @@ export const STOP = command({
 
 export const RESTART = command({
   name: 'restart',
-  summary: 'Stop resources, then start them again',
+  summary: 'Restart resources',
   help: 'Stops all of them with their dependants, waits, starts them and waits again. A stopped resource is started. Tags and glob patterns are accepted.',
   grammar: RESOURCES,
   waits: true,

@@ -42,7 +42,7 @@ export const LOCATE = command({
 
 export const OPERATIONS = command({
   name: 'operations',
-  summary: 'Show the operations that are known to have run',
+  summary: 'Show the operation history',
   help: 'All of them, or those of a resource, or those of a resource on a node.',
   grammar: sequence({ id: optional(resource), node: optional(node) }),
   output: OPERATIONS_OUTPUT,
@@ -60,7 +60,7 @@ export const CONSTRAINTS = command({
 
 export const SCORES = command({
   name: 'scores',
-  summary: 'Show what each node is worth for each resource',
+  summary: 'Show the allocation scores',
   grammar: nothing,
   output: SIMULATION_OUTPUT,
   run: async (_, session) => succeeded(await showTool(session, 'crm_simulate', ['-sUL'])),

@@ -56,7 +56,7 @@ function primitive(session: Session, workspace: Workspace, id: string): Element 
 
 export const TRACE = command({
   name: 'trace',
-  summary: 'Have a resource agent write down all it does',
+  summary: 'Trace the operations of a resource agent',
   help: 'The agent traces its operations into files, one for each run, in the directory given or in trace_ra below path.heartbeat_dir. Without an operation, all of them. Operations other than monitors are traced when they are run next.',
   examples: ['trace vip', 'trace vip start', 'trace vip monitor 10', 'trace vip stop /tmp/traces'],
   grammar: {
@@ -143,7 +143,7 @@ function setPair(set: Element, name: string, value: string): void {
 
 export const UNTRACE = command({
   name: 'untrace',
-  summary: 'End what trace began',
+  summary: 'Stop tracing a resource agent',
   examples: ['untrace vip', 'untrace vip start'],
   grammar: sequence({
     id: word(PRIMITIVE),

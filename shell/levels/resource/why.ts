@@ -74,7 +74,7 @@ const EXPLANATION = object({
 export const WHY = command({
   name: 'why',
   summary: 'Explain why a resource runs where it does, or does not run',
-  help: 'Says where the resource is and will be, what stands in its way, of what the score of each node is made, and the smallest change that would alter this: changes are tried on a copy until one does. With a node, it is about that node.',
+  help: 'Shows the current and planned location of the resource, anything that blocks it, a breakdown of the score on each node, and the smallest change that would alter the placement, found by simulation. With a node, explains that node.',
   examples: ['why web', 'why web beta'],
   grammar: sequence({ id: resource, name: optional(node) }),
   async run({ id, name }, session) {

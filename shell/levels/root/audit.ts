@@ -14,8 +14,8 @@ const FAILURE = either(
 
 export const AUDIT = command({
   name: 'audit',
-  summary: 'Show what any single failure would lead to',
-  help: 'Lets every node fail, and every active resource (so that it cannot go on where it is), one at a time and on a copy, and lists what would go down, be promoted elsewhere, lose instances or move. With `nodes` or `resources`, only those fail. It fails if anything would go down. Each failure costs one run of the scheduler.',
+  summary: 'Audit the cluster for single points of failure',
+  help: 'Simulates the failure of each node and the permanent local failure of each active resource, one at a time, and lists the resources that would stop, be promoted elsewhere, lose instances or move. `nodes` or `resources` limits the audit to those. The command fails if any resource would go down. Each failure costs one scheduler run.',
   examples: ['audit', 'audit nodes'],
   grammar: flags('nodes', 'resources'),
   output: list(

@@ -13,7 +13,7 @@ const LEVELS: readonly Sublevel[] = [
   },
   {
     name: 'cibstatus',
-    summary: 'What if: change the status, see what the cluster would do',
+    summary: 'Edit a copy of the status section and simulate the result',
     load: async () => (await import('../cibstatus/cibstatus.js')).CIBSTATUS,
   },
   {
@@ -33,12 +33,12 @@ const LEVELS: readonly Sublevel[] = [
   },
   {
     name: 'history',
-    summary: 'What happened in the cluster: logs, transitions, past configurations',
+    summary: 'Cluster history: logs, transitions and past configurations',
     load: async () => (await import('../history/history.js')).HISTORY,
   },
   {
     name: 'lab',
-    summary: 'A cluster to try things out on, on this host alone',
+    summary: 'A test cluster on this host',
     load: async () => (await import('../lab/lab.js')).LAB,
   },
   {
@@ -48,27 +48,27 @@ const LEVELS: readonly Sublevel[] = [
   },
   {
     name: 'node',
-    summary: 'Nodes: what they are, and what they may run',
+    summary: 'Node management: standby, maintenance, fencing, attributes',
     load: async () => (await import('../node/node.js')).NODE,
   },
   {
     name: 'options',
-    summary: 'What the user prefers',
+    summary: 'User preferences',
     load: async () => (await import('../options/options.js')).OPTIONS,
   },
   {
     name: 'ra',
-    summary: 'What resource agents there are, and what they can do',
+    summary: 'Resource agents and their metadata',
     load: async () => (await import('../ra/ra.js')).RA,
   },
   {
     name: 'resource',
-    summary: 'What resources do: start, stop, move, look after them',
+    summary: 'Resource management: start, stop, move, clean up',
     load: async () => (await import('../resource/resource.js')).RESOURCE,
   },
   {
     name: 'sbd',
-    summary: 'Fencing by a shared disk or a watchdog',
+    summary: 'Disk-based and diskless SBD fencing',
     load: async () => (await import('../sbd/sbd.js')).SBD,
   },
   {
@@ -78,7 +78,7 @@ const LEVELS: readonly Sublevel[] = [
   },
   {
     name: 'site',
-    summary: 'Tickets of a cluster that spans sites',
+    summary: 'Geo cluster tickets',
     load: async () => (await import('../site/site.js')).SITE,
   },
 ];

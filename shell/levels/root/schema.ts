@@ -72,7 +72,7 @@ async function commandText({ summary, output }: Command, path: string): Promise<
 
 export const SCHEMA = command({
   name: 'schema',
-  summary: 'Describe what commands print where a program reads',
+  summary: 'Show the schema of the JSON output of commands',
   help: 'Under `-o json` every command prints one document, and this describes it: of a command, its JSON Schema (draft 2020-12); of a level, or of all there is, a list of the commands with the ids of their schemas. As text, an outline of the result.',
   examples: ['schema', 'schema resource', 'schema configure show'],
   grammar: { ...many(word(free('<name>'))), usage: '[<level> ...] [<command>]' },

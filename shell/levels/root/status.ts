@@ -75,8 +75,8 @@ export const STATUS = command({
 
 export const VERIFY = command({
   name: 'verify',
-  summary: 'Check the configuration and what the cluster makes of it',
-  help: 'Says what is wrong with the configuration in use, as the scheduler sees it. With `scores`, what each node is worth for each resource besides.',
+  summary: 'Verify the configuration with the scheduler',
+  help: 'Reports the problems that the scheduler finds in the current configuration. `scores` also shows the allocation scores.',
   grammar: { ...many(word(oneOf('scores', ['scores']))), usage: '[scores]' },
   output: SIMULATION_OUTPUT,
   async run(words, session) {

@@ -9,7 +9,7 @@ import { hostOf, needsRunning, restartFor, type SbdState, sbdState, withForce, w
 export const DEVICE = command({
   name: 'device',
   summary: 'Add or remove a shared disk',
-  help: 'A disk that is added is written to: what was on it is lost, unless it carries messages of SBD already and you say no. The last one cannot be removed.',
+  help: 'Adding a device initializes it and destroys its contents, unless it already has SBD metadata and you decline. The last device cannot be removed.',
   examples: ['device add /dev/disk/by-id/c', 'device remove /dev/disk/by-id/a'],
   grammar: withForce(sequence({ action: choice('add', 'remove'), devices: many(word(FILE), 1) })),
   async run({ input: { action, devices }, force }, session): Promise<CommandResult<never>> {

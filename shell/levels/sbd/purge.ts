@@ -15,7 +15,7 @@ import { hostOf, needsRunning, restartFor, type SbdState, sbdState, withForce, w
 export const PURGE = command({
   name: 'purge',
   summary: 'Remove SBD from the cluster',
-  help: 'Its service is switched off on all nodes, and its fence devices are removed. Without another fence device, fencing is switched off. With `crashdump`, no time is left for dumps any more, and that is all.',
+  help: 'Disables the SBD service on all nodes and removes its fence devices. If no other fence device remains, fencing is disabled. With `crashdump`, removes only the crash dump timeout.',
   examples: ['purge', 'purge crashdump'],
   grammar: withForce(optional(choice('crashdump'))),
   async run({ input: what, force }, session): Promise<CommandResult<never>> {

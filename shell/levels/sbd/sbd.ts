@@ -6,7 +6,7 @@ import { STATUS } from './status.js';
 
 export const SBD = level({
   name: 'sbd',
-  summary: 'Fencing by a shared disk or a watchdog',
-  help: 'With SBD a node fences itself when it is told so on a shared disk, or when its watchdog is no longer fed. Settings are written on all nodes; they count when the cluster is restarted, which --force does.',
+  summary: 'Disk-based and diskless SBD fencing',
+  help: 'With SBD, a node self-fences when it receives a fencing message on a shared disk or its watchdog expires. Settings are written on all nodes and take effect at the next cluster restart, which --force performs.',
   entries: [CONFIGURE, DEVICE, PURGE, STATUS],
 });

@@ -81,7 +81,7 @@ const REQUEST: Grammar<string> = {
 
 export const JSON_COMMAND = command({
   name: 'json',
-  summary: 'Do what a request in JSON asks for',
+  summary: 'Run a JSON API request',
   help: 'For programs: a request is a list, and the answer a JSON object on each line. Requests: ["list"], ["show", <name>], ["verify", <name>, {<values>}], ["run", <name>, {<values>}].',
   examples: [`json '["list"]'`, `json '["verify", "virtual-ip", {"id": "vip", "ip": "10.0.0.1"}]'`],
   raw: true,

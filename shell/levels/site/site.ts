@@ -65,7 +65,7 @@ const TICKET = command({
 
 export const SITE = level({
   name: 'site',
-  summary: 'Tickets of a cluster that spans sites',
-  help: 'A ticket says which of several sites may run some resources. It is usually granted and revoked by the ticket manager, by hand only if that is gone.',
+  summary: 'Geo cluster tickets',
+  help: 'A ticket authorizes one site of a geo cluster to run certain resources. The ticket manager (booth) normally grants and revokes it; do so manually only if the manager is unavailable.',
   entries: [TICKET],
 });

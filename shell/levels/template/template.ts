@@ -46,7 +46,7 @@ function current(session: Session, name: string | undefined): string {
 
 const NEW = command({
   name: 'new',
-  summary: 'Make a configuration of templates',
+  summary: 'Create a configuration from templates',
   help: 'It is a text in which parameters are to be filled in, some of them here. A template it depends on comes along. Without a name of its own it is called as the template.',
   examples: ['new vip virtual-ip params ip=10.0.0.1', 'new web apache filesystem'],
   grammar: {
@@ -93,7 +93,7 @@ function freeName(session: Session, template: string): string {
 
 const LOAD = command({
   name: 'load',
-  summary: 'Choose the configuration that other commands are about',
+  summary: 'Load a configuration as the current one',
   help: 'Without a name, none.',
   grammar: optional(word(CONFIGURATION)),
   skill: 'administrator',
@@ -165,7 +165,7 @@ function generated(session: Session, name: string): string {
 
 const SHOW = command({
   name: 'show',
-  summary: 'Show the crm syntax that a configuration stands for',
+  summary: 'Show the crm syntax that a configuration generates',
   grammar: optional(word(CONFIGURATION)),
   run(given, session): CommandResult<string> {
     const text = generated(session, current(session, given));
@@ -176,7 +176,7 @@ const SHOW = command({
 
 const APPLY = command({
   name: 'apply',
-  summary: 'Make what a configuration stands for',
+  summary: 'Apply a configuration as staged edits',
   help: 'By default in place of everything that is configured; with `update`, in addition to it. It takes effect with the next commit.',
   examples: ['apply update vip'],
   grammar: sequence({
@@ -208,7 +208,7 @@ const APPLY = command({
 
 export const TEMPLATE_LEVEL = level({
   name: 'template',
-  summary: 'Configurations made of templates',
+  summary: 'Configuration templates',
   help: 'A template is a piece of configuration with parameters. Make a configuration of one or more, fill it in, look at it, apply it, then commit.',
   entries: [NEW, LOAD, EDIT, DELETE, LIST, SHOW, APPLY],
 });

@@ -87,7 +87,7 @@ t.test('what happened can be told afterwards', async (t) => {
     events.map(({ nodes, text }) => `${nodes.length}: ${text.replace(/ after \d+ ms/, '')}`),
     [
       '2: node2 is lost',
-      '1: node3 coordinates the cluster',
+      '1: node3 is elected DC',
       '1: transition 1 begins with 8 actions (unknown): DC election',
       '1: stop of c on node3 ended: OK',
       '1: start of c on node1 ended: OK',

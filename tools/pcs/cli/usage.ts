@@ -6,11 +6,11 @@ const STEP = 4;
 /** The options that the overview and the man page list, with their help. */
 export const GLOBAL_OPTIONS: Readonly<Record<string, string>> = {
   '-f FILE': 'Work on the CIB in this file, not on the cluster',
-  '--force': 'Go on in spite of what stands against it',
+  '--force': 'Override errors that can be forced',
   '--dry-run': 'Show what would be changed, and what the cluster would do',
   '--output-format=FORMAT': 'text, json, or cmd: the commands that make the same',
   '--request-timeout=N': 'Seconds to wait for the answer of a host (60)',
-  '--debug': 'Say what is run and sent',
+  '--debug': 'Show the commands run and the requests sent',
   '--version [--full]': 'Show the version',
   '-h, --help': 'Show help; after a command, the help of that command',
 };

@@ -18,7 +18,7 @@ export function eventText(event: ClusterEvent): string {
     case 'quorum':
       return event.quorate ? 'there is quorum' : 'quorum is lost';
     case 'coordinator':
-      return `${event.target} coordinates the cluster`;
+      return `${event.target} is elected DC`;
     case 'transition': {
       const { transition, input, actions, reasons } = event;
       const count = `${actions} ${actions === 1 ? 'action' : 'actions'}`;

@@ -32,7 +32,7 @@ t.test('wait_for_startup', async (t) => {
   t.equal(asked, 4);
   const never = nodes(t.testdir(), { outside: { coordinator: async () => undefined } });
   t.match(await never.step('cluster wait_for_startup 2'), { ok: false, said: /Timed out waiting for cluster/ });
-  t.match(await never.step('cluster wait_for_startup soon'), { ok: false, said: /no number of seconds/ });
+  t.match(await never.step('cluster wait_for_startup soon'), { ok: false, said: /Invalid timeout 'soon'/ });
 });
 
 t.test('health', async (t) => {
