@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
-import { compressed } from '../../../daemon/host/fs/text.js';
+import { savedInput } from '../../harness/bzip2.js';
 import { CLUSTER, clusterBench } from './cluster.js';
 
 const at = (clock: string, node: string, text: string) => `2019-03-22T${clock}+00:00 ${node} ${text}`;
@@ -49,7 +49,7 @@ async function report(directory: string): Promise<string> {
     ],
   ]) {
     const file = join(root, 'alpha', 'pengine', `pe-input-${number}.bz2`);
-    writeFileSync(file, await compressed(cib as string, file));
+    writeFileSync(file, await savedInput(cib as string, file));
   }
   writeFileSync(join(root, 'description.txt'), 'Date: some day\nBy: somebody\n');
   return root;

@@ -5,6 +5,7 @@ import t from 'tap';
 import { pack } from '../../../daemon/host/fs/packing.js';
 import { PATHS } from '../../../daemon/pcsd/host.js';
 import { tar } from '../../../tools/report/collect/files.js';
+import { NEEDS_BZIP2 } from '../../harness/bzip2.js';
 import { pcs } from '../../harness/pcs.js';
 import { FakeHost, NOW } from '../../harness/pcsd-host.js';
 import { serveHosts } from '../../harness/pcsd-servers.js';
@@ -61,7 +62,7 @@ t.test('SBD is enabled where all nodes can have it', async (t) => {
   t.match(await pcs('stonith sbd status', { env }), { stdout: /n1: YES \| YES \| {2}NO\n/ });
 });
 
-t.test('a saved configuration goes to the nodes that it tells of, when none of them runs', async (t) => {
+t.test('a saved configuration goes to the nodes that it tells of, when none of them runs', NEEDS_BZIP2, async (t) => {
   const hosts = [new Node(''), new Node(''), new Node('')];
   const directory = t.testdir({});
   const served = await serveHosts(hosts, directory);

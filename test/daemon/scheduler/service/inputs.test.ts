@@ -1,8 +1,9 @@
 import { readFileSync, statSync, symlinkSync } from 'node:fs';
 import t from 'tap';
 import { SavedInputs } from '../../../../daemon/scheduler/service/inputs.js';
+import { NEEDS_BZIP2 } from '../../../harness/bzip2.js';
 
-t.test('no link among the saved inputs is written through', async (t) => {
+t.test('no link among the saved inputs is written through', NEEDS_BZIP2, async (t) => {
   const folder = t.testdir({ victim: 'secret', pengine: {} });
   for (const name of ['pe-input-0.bz2.new', 'pe-input.last', 'pe-input.last.new']) {
     symlinkSync(`${folder}/victim`, `${folder}/pengine/${name}`);

@@ -53,7 +53,7 @@ t.test('every command of ours has a row', async (t) => {
 
 t.test('every command of crmsh has a row', async (t) => {
   const shared = join(dirname(repository(dirname(fileURLToPath(import.meta.url)))), 'shared', 'surface', 'crmsh.json');
-  if (!existsSync(shared)) return t.comment('the list of crmsh commands is not beside the repository');
+  if (!existsSync(shared)) return void t.pass('crmsh commands', { skip: 'their list is not beside the repository' });
   const { levels } = JSON.parse(readFileSync(shared, 'utf8')) as {
     levels: Record<string, { commands: Record<string, { type: string }> }>;
   };

@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { compressed } from '../../../../daemon/host/fs/text.js';
+import { savedInput } from '../../../harness/bzip2.js';
 import { CLUSTER } from '../cluster.js';
 
 /** A cluster of two nodes. */
@@ -73,7 +73,7 @@ const LOG = [
 const inputs = new Map<string, Promise<string | Uint8Array>>();
 
 function inputOf(number: string, cib: string, file: string): Promise<string | Uint8Array> {
-  const packed = inputs.get(number) ?? compressed(cib, file);
+  const packed = inputs.get(number) ?? savedInput(cib, file);
   inputs.set(number, packed);
   return packed;
 }

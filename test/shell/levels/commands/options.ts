@@ -28,7 +28,7 @@ export const OPTIONS_ROWS: LevelRows = {
       },
     ],
     editor: [
-      { run: ['options editor vim', 'options show editor'], prints: 'core.editor = vim\n' },
+      { run: ['options editor cat', 'options show editor'], prints: 'core.editor = cat\n' },
       {
         run: 'options editor /no/such/editor',
         fails: true,

@@ -4,6 +4,7 @@ import t from 'tap';
 import { compressed, readText } from '../../../../daemon/host/fs/text.js';
 import { lineOf } from '../../../../shell/main.js';
 import { decodeOptions, encodeOptions } from '../../../../tools/report/collect/report.js';
+import { NEEDS_BZIP2 } from '../../../harness/bzip2.js';
 import { nodes } from '../../../shell/levels/cluster/nodes.js';
 import { CLUSTER } from '../../../shell/levels/cluster.js';
 import type { Program } from '../../setup/remote/fake.js';
@@ -65,7 +66,7 @@ async function site(directory: string, program?: Program, settings: readonly (re
   });
 }
 
-t.test('a report is what history reads', async (t) => {
+t.test('a report is what history reads', NEEDS_BZIP2, async (t) => {
   const directory = t.testdir();
   const { step, run, output } = await site(directory);
   const made = await step(`report -S ${join(directory, 'case')}`);
@@ -103,7 +104,7 @@ t.test('a report is what history reads', async (t) => {
   t.same(readdirSync(join(root, 'host/pengine')).sort(), ['pe-input-7.bz2', 'pe-input-7.dot']);
 });
 
-t.test('secrets are hidden on demand, everywhere', async (t) => {
+t.test('secrets are hidden on demand, everywhere', NEEDS_BZIP2, async (t) => {
   const directory = t.testdir();
   const { step } = await site(directory);
   const root = join(directory, 'masked');
@@ -118,7 +119,7 @@ t.test('secrets are hidden on demand, everywhere', async (t) => {
   t.match(readFileSync(join(root, 'host/ha-log.txt'), 'utf8'), 'passwd=****** changed');
 });
 
-t.test('options', async (t) => {
+t.test('options', NEEDS_BZIP2, async (t) => {
   const directory = t.testdir();
   const { step } = await site(directory, ([name, ...args]) => {
     if (name === 'journalctl')
@@ -152,7 +153,7 @@ t.test('options', async (t) => {
   t.match(await step('report -V'), { ok: true, said: /crm report of metronome/ });
 });
 
-t.test('options of the user', async (t) => {
+t.test('options of the user', NEEDS_BZIP2, async (t) => {
   const directory = t.testdir();
   const { step } = await site(directory, undefined, [
     ['report.from_time', '2d'],
@@ -181,7 +182,7 @@ t.test('options of the user', async (t) => {
   t.match(await odd.step(`report -S ${directory}/odd`), { ok: false, said: /rar is none of gzip, bzip2, xz/ });
 });
 
-t.test('other nodes collect for themselves', async (t) => {
+t.test('other nodes collect for themselves', NEEDS_BZIP2, async (t) => {
   const directory = t.testdir();
   const asked: string[] = [];
   // Each is asked in its own words, and answers with what it found.
@@ -220,7 +221,7 @@ t.test('other nodes collect for themselves', async (t) => {
   t.match(alone.said, /this node only[\s\S]*Including nodes: host\n/);
 });
 
-t.test('history looks at the cluster itself', async (t) => {
+t.test('history looks at the cluster itself', NEEDS_BZIP2, async (t) => {
   const directory = join(t.testdir({ one: {}, two: {}, three: {} }), 'one');
   const first = await site(directory);
   t.match(await first.step('history source'), { ok: true, said: 'Current source: live\n' });
@@ -254,7 +255,7 @@ t.test('history looks at the cluster itself', async (t) => {
   });
 });
 
-t.test('graphs of transitions', async (t) => {
+t.test('graphs of transitions', NEEDS_BZIP2, async (t) => {
   const directory = t.testdir();
   const { step } = await site(directory);
   await step('history setnodes host');
