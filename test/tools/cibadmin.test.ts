@@ -159,7 +159,8 @@ for (const [name, { argv, code = 0, stdout = '', stderr = '', stdin = '', file: 
   t.test(name, async (t) => {
     const before = file.text;
     const ran = await file.run(cibadmin, argv, { stdin });
-    t.equal(ran.stderr.replace(/^\(.*\n/gm, ''), stderr);
+    // The warning depends on who runs the tests.
+    t.equal(ran.stderr.replace(/^(?:\(|Warning: cibadmin is being run as user ).*\n/gm, ''), stderr);
     if (typeof stdout === 'string') t.equal(ran.stdout, stdout);
     else t.match(ran.stdout, stdout);
     t.equal(ran.code, code);
