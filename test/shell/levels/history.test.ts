@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
-import { savedInput } from '../../harness/bzip2.js';
+import { NEEDS_BZIP2, savedInput } from '../../harness/bzip2.js';
 import { CLUSTER, clusterBench } from './cluster.js';
 
 const at = (clock: string, node: string, text: string) => `2019-03-22T${clock}+00:00 ${node} ${text}`;
@@ -148,7 +148,7 @@ t.test('the log of a transition that took less than a second', async (t) => {
   t.equal(await logOf([ALPHA[0] as string, ...lines, ALPHA[5] as string]), `${lines.join('\n')}\n`);
 });
 
-t.test('a span of time, lines left out, and sessions', async (t) => {
+t.test('a span of time, lines left out, and sessions', NEEDS_BZIP2, async (t) => {
   const directory = t.testdir();
   const source = await report(directory);
   const options = { settings: [['path.cache', directory] as const] };
