@@ -396,7 +396,9 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
         if (order.to === id) this.execute(order.action, order.key);
         return;
       case 'fenced':
-        this.noteFencing(order.action);
+        if (!this.ledger.hasEnded(order.action.id)) this.noteFencing(order.action);
+        // This node heard of its reboot before it joined, and the DC only afterwards.
+        else if (isSameName(order.action.target, this.self.name)) this.send({ kind: 'rejoin' });
         return;
       case 'maintenance':
         this.resources.remotes.maintain(order.node, order.isOn);

@@ -46,6 +46,10 @@ export class FencingLedger {
     return true;
   }
 
+  hasEnded(id: string): boolean {
+    return this.known.has(id);
+  }
+
   get recent(): string[] {
     return [...this.known].slice(-MAX_RECENT);
   }

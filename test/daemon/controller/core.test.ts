@@ -226,3 +226,13 @@ t.test('a node that was removed is forgotten, but not while it is there', async 
   node.step({ kind: 'view', view: { sequence: 2, members: MEMBERS.slice(0, 1), quorate: true } });
   t.notMatch(knownAfterPurge(), /node2/);
 });
+
+t.test('a node asks to rejoin if the DC learns of its reboot after it has joined', async (t) => {
+  const node = new Bench();
+  const order = (message: ControllerMessage) => sent(node.step({ kind: 'message', from: 2, message }));
+  node.rival = 2;
+  node.group([1, 2, 3]);
+  node.step({ kind: 'fencing', action: reboot('node1') });
+  order({ kind: 'sync', term: 'new', round: 1, nodes: [1], rewrite: [], fencings: [] });
+  t.same(order({ kind: 'fenced', term: 'new', action: reboot('node1') }), ['rejoin']);
+});
