@@ -1,6 +1,6 @@
 /** Files that can be written in some way only, as a shell and a kernel make them. */
 import { spawnSync } from 'node:child_process';
-import { chmodSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { chmodSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import t, { type Test } from 'tap';
@@ -54,8 +54,11 @@ t.test('a file that is mounted by itself', { skip }, async (t) => {
 });
 
 t.test('a directory that cannot be written to', { skip: !isRoot && 'only root can be somebody else' }, async (t) => {
-  const { directory } = bash(t, 'true');
+  // The checkout may be out of the other user's reach.
+  const directory = mkdtempSync('/tmp/metronome-write-');
+  t.teardown(() => rmSync(directory, { recursive: true }));
   const file = join(directory, 'cib.xml');
+  writeFileSync(file, 'old');
   chmodSync(file, 0o666);
   chmodSync(directory, 0o755);
   // Node itself may lie where only root can read: what matters is who writes.

@@ -84,11 +84,13 @@ export class Run {
     const requests = [maintenance(false), ...site.nodelist.map((node) => standby(node, false))];
     let isReleased = false;
     let unsettledAt = site.timeline.now;
+    // An operator's change may still be in flight, and must not overtake the release.
+    const releaseAt = site.timeline.now + QUIET_PERIOD_MS;
     site.note('*** repair');
     await this.until('all nodes are online and all resources run', () => {
       for (const node of site.nodelist) site.boot(node);
       site.remote.boot();
-      if (!isReleased && site.isIdle)
+      if (!isReleased && site.isIdle && site.timeline.now > releaseAt)
         void site.change(site.dc, { operation: 'transaction', requests }).then((isMade) => (isReleased ||= isMade));
       const ledger = site.dc?.controller?.controller.ledger;
       const isFencing = site.nodelist.some(({ name }) => ledger?.pendingFor(name).length);
