@@ -27,7 +27,7 @@ export async function runAgent(
 ): Promise<AgentRun> {
   const name = agentText(agent);
   if (agent.standard !== 'ocf' && agent.standard !== 'lsb') {
-    throw new CibError('ENOTSUP', `${name}: operations of this class of agent cannot be run by hand`);
+    throw new CibError('ENOTSUP', `${name}: agents of this class cannot be executed directly`);
   }
   const file = agentFile(agent, env);
   if (file === undefined) throw new CibError('ENOENT', `${name}: no such agent`);

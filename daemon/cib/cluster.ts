@@ -109,7 +109,7 @@ class ClusterOrdering implements Ordering {
       agreed: this.agreed,
     });
     joining.catch((error: Error) => {
-      this.log('error', `cannot join the other CIB daemons: ${error.message}`);
+      this.log('error', `Could not join the CIB process group: ${error.message}`);
       this.lost();
     });
   }
@@ -178,7 +178,7 @@ function readUpdate({ now, rollback, origin, request: text }: Update, log: Log):
     return { ...job, request: origin ? { ...request, origin } : request };
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
-    log('error', `another node sent a change that cannot be read: ${error.message}`);
+    log('error', `Received an invalid CIB change from a peer: ${error.message}`);
     return { ...job, request: { operation: 'noop' } };
   }
 }

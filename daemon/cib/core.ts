@@ -20,7 +20,7 @@ interface Waiting {
 
 const SLOT_RESERVATION_MS = 60_000;
 
-const DOUBTFUL = 'the change was made, but may be undone: too few nodes have stored it';
+const DOUBTFUL = 'the change was applied but may be rolled back: too few nodes have stored it';
 
 /** Who asks for the cluster's document to be taken over. */
 const INSTALLATION: Job = { client: NOBODY, id: 0, request: { operation: 'sync' }, now: 0, isTakeover: true };
@@ -110,7 +110,7 @@ export class Core {
         break;
       case 'writable':
         this.broken = undefined;
-        log(effects, 'notice', 'the journal can be written again: changes are accepted');
+        log(effects, 'notice', 'Journal is writable again; accepting changes');
         this.resumeJournal(effects);
         break;
       case 'checkpointed':
@@ -185,7 +185,7 @@ export class Core {
   /** One change at a time can wait to be confirmed. Nobody keeps the place from root: a user's goes at the next tick. */
   private turnDown(job: Job, pending: PendingConfirmation, effects: Effect[]): void {
     if (!isPrivileged(job.request.origin?.user) || isPrivileged(pending.user)) {
-      fail(job, new CibError('EBUSY', 'another change waits to be confirmed'), effects);
+      fail(job, new CibError('EBUSY', 'another change is awaiting confirmation'), effects);
       return;
     }
     this.reservedAt = job.now;
@@ -315,7 +315,7 @@ export class Core {
   private confirm(job: Job, effects: Effect[]): void {
     const { pending } = this;
     const user = job.request.origin?.user ?? 'root';
-    if (!pending) fail(job, new CibError('ENXIO', 'no change waits to be confirmed'), effects);
+    if (!pending) fail(job, new CibError('ENXIO', 'no change is awaiting confirmation'), effects);
     // In a cluster only the leader knows of a rollback on its way, so the order alone decides.
     else if (this.reverting && !this.settings.replicated)
       fail(job, new CibError('ETIME', 'Cannot confirm: the change is already being rolled back'), effects);
@@ -342,9 +342,8 @@ export class Core {
       return;
     }
     const version = Object.values(pending.version).join('.');
-    if (error)
-      log(effects, 'error', `the change to ${version} was not confirmed and cannot be taken back: ${error.message}`);
-    else log(effects, 'notice', `the change to ${version} was not confirmed: it has been taken back`);
+    if (error) log(effects, 'error', `Could not roll back the unconfirmed change to ${version}: ${error.message}`);
+    else log(effects, 'notice', `Rolled back the unconfirmed change to ${version}`);
     this.forgetPending(effects);
   }
 
@@ -353,7 +352,7 @@ export class Core {
     this.broken = new CibError(error.code, `the CIB is read-only: ${error.message}`);
     if (this.settings.replicated) {
       this.journal = 'interrupted';
-      log(effects, 'error', `cannot write the journal (${error.message}): only other nodes store changes`);
+      log(effects, 'error', `cannot write the journal (${error.message}): changes are stored on peer nodes only`);
       return;
     }
     log(effects, 'error', `cannot write the journal (${error.message}): changes are refused until it can be written`);

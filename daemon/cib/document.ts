@@ -47,7 +47,7 @@ function takeSnapshot(
 }
 
 /** Who took over the cluster's document, for the history. */
-const CLUSTER: Origin = { user: 'root', client: 'cluster', command: "take over the cluster's CIB" };
+const CLUSTER: Origin = { user: 'root', client: 'cluster', command: 'sync the CIB from the cluster' };
 
 /** Characters of a document beyond which users who are not privileged cannot change it. */
 const LARGEST = 64 * 1024 * 1024;
@@ -209,7 +209,10 @@ export class LiveDocument {
     const change = performed.kind === 'ok' ? performed.change : undefined;
     if (!change || isPrivileged(request.origin?.user) || !this.isTooLarge()) return performed;
     this.undo(change);
-    return { kind: 'error', error: new CibError('EFBIG', 'the CIB is too large for more: only root can change it') };
+    return {
+      kind: 'error',
+      error: new CibError('EFBIG', 'CIB size limit reached: only root can make further changes'),
+    };
   }
 
   /** Undefined if the request leaves the rank as it is. */

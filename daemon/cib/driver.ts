@@ -107,7 +107,7 @@ export class Driver {
   submit(client: number, id: number, request: Request): void {
     const job: Job = { client, id, request, now: this.world.now() };
     if (this.core.isSlotReserved(job)) {
-      this.client(client)?.failed(id, new CibError('EBUSY', 'an administrator is waiting to commit with confirmation'));
+      this.client(client)?.failed(id, new CibError('EBUSY', "an administrator's commit with confirmation is pending"));
       this.flush();
     } else if (isChange(request.operation) || request.operation === 'confirm') this.ordering.submit(job);
     else this.step({ kind: 'entry', entry: { kind: 'request', job, ...ALONE } });
@@ -264,7 +264,7 @@ export class Driver {
         return;
       case 'install':
         this.performed = entry.sequence;
-        this.world.log('notice', "taking over the cluster's CIB; what this one held is in its history");
+        this.world.log('notice', 'Syncing the CIB from the cluster; the previous local CIB is kept in the history');
         this.keepDropped(entry.document.lineage);
         report(this.document.install(entry.document, entry.term, this.world.now()));
         return;
@@ -286,7 +286,7 @@ export class Driver {
     if (configuration && job.client !== NOBODY && !client.startsWith('pacemaker-')) {
       const version = /"to":"([^"]*)"/.exec(payload)?.[1] ?? '';
       const event = { kind: 'configuration', version, user, client, command: verbOf(command) } as const;
-      this.world.log('debug', `${client} has changed the configuration for ${user}`, event);
+      this.world.log('debug', `Configuration changed by client ${client} (user ${user})`, event);
     }
     // A tool that waits for its reply gets it first.
     if (this.touched.size === 1) this.flush();

@@ -38,7 +38,7 @@ export function enforcingAgreements(membership: Membership, log: Log): (agreemen
       problems.delete(node);
       if (speaks(member, version)) continue;
       const name = membership.view.members.find(({ id }) => id === node)?.name ?? node;
-      const reason = `it speaks protocol ${rangeText(member)}, the cluster ${version}`;
+      const reason = `its protocol version is ${rangeText(member)}, the cluster's is ${version}`;
       const problem = `Node ${name} cannot join: ${reason}. Start it on the build that the other nodes run`;
       if (node === membership.self.id) standDown(problem, log);
       problems.set(node, problem);
@@ -46,7 +46,7 @@ export function enforcingAgreements(membership: Membership, log: Log): (agreemen
       if (member.max === UNVERSIONED.max && evictor === membership.self.id)
         evict(node).catch((error: Error) => log('warning', `Could not stop Corosync on ${name}: ${error.message}`));
     }
-    if (version !== current) log('info', `The cluster works at protocol version ${version}`);
+    if (version !== current) log('info', `Cluster protocol version is ${version}`);
     current = version;
     writeCompatibility(process.env, { version, problems: [...problems.values()] });
   };

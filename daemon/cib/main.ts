@@ -105,7 +105,7 @@ export async function runDaemon(args: readonly string[]): Promise<number> {
   } catch (error) {
     if (error instanceof NewerFormat && isLaunched(process.env))
       standDown(`This node cannot start: ${error.message}`, log);
-    log('error', `cannot go on: ${(error as Error).message}`);
+    log('error', `Fatal error: ${(error as Error).message}`);
     // What has been opened must not keep a daemon going that serves nobody.
     process.exit(1);
   }

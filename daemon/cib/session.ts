@@ -125,7 +125,7 @@ export class Session {
     this.endSmall();
     if (this.pending.length === 0 || this.closed) return;
     if (this.connection.backlog > this.daemon.limits.backlogBytes || !this.isWithinShare()) {
-      this.visitor.complain('warning', `client ${this.name} does not read its messages: closing its connection`);
+      this.visitor.complain('warning', `Evicting client ${this.name}: it is not reading its messages`);
       this.close();
       return;
     }
@@ -147,7 +147,7 @@ export class Session {
       refusal = error instanceof CibError ? error : new CibError('EPROTO', (error as Error).message);
     }
     this.reading = false;
-    if (!this.isWithinShare()) refusal ??= new CibError('EMSGSIZE', 'this user has sent too much at once');
+    if (!this.isWithinShare()) refusal ??= new CibError('EMSGSIZE', 'too much pending request data for this user');
     this.flush();
     if (refusal) this.refuse(refusal);
     if (this.outstanding > this.daemon.limits.outstanding && !this.paused) {
@@ -177,13 +177,13 @@ export class Session {
       });
     } else if (kind === FRAME.hello) this.greet(acceptHello(id), readHello(body.toString()));
     else if (kind === FRAME.ping) this.close();
-    else throw new CibError('EPROTO', `message ${kind} out of turn`);
+    else throw new CibError('EPROTO', `unexpected message ${kind}`);
   }
 
   private greet(version: number, { protocol, program, command, node, user }: ReturnType<typeof readHello>): void {
     const { limits } = this.daemon;
     if (protocol !== PROTOCOL) {
-      throw new CibError('EPROTO', `this daemon speaks protocol ${PROTOCOL}, the client ${protocol}`);
+      throw new CibError('EPROTO', `protocol version mismatch: daemon ${PROTOCOL}, client ${protocol}`);
     }
     const { identity } = this.visitor;
     const origin: Origin = {
@@ -305,6 +305,6 @@ function checkTags(body: string, most: number): void {
   if (body.length <= most) return;
   const opening = /[<{[]|\\u003c/gi;
   for (let count = 1; opening.test(body); count++) {
-    if (count > most) throw new CibError('E2BIG', `a message with more than ${most} tags`);
+    if (count > most) throw new CibError('E2BIG', `message exceeds the limit of ${most} tags`);
   }
 }

@@ -38,11 +38,11 @@ export const NAME = 'pacemaker-based';
 const OPTIONS = {
   directory: value('DIR', 'directory of the CIB, its backups and its journal'),
   'run-directory': value('DIR', 'directory of the socket'),
-  foreground: flag('stay in the foreground, as the daemon always does'),
+  foreground: flag('run in the foreground (always the case)'),
   log: value('FILE', 'write the log to FILE instead of standard error'),
   'log-level': value('LEVEL', `${LOG_LEVELS.join(', ')} (default: info)`),
   'checkpoint-bytes': value('N', 'write cib.xml after this many bytes of journal'),
-  'checkpoint-delay': value('MS', 'write cib.xml this long after the configuration changed'),
+  'checkpoint-delay': value('MS', 'delay between a configuration change and writing cib.xml'),
   'history-bytes': value('N', 'bytes of journal to keep as history'),
 } as const;
 
@@ -68,7 +68,7 @@ export function readOptions(
   for (const [option, name] of NUMBERS) {
     const text = given.value(option);
     if (text === undefined) continue;
-    if (!/^\d{1,15}$/.test(text)) return misused(`option --${option} needs a number`);
+    if (!/^\d{1,15}$/.test(text)) return misused(`option --${option} requires a number`);
     numbers[name] = Number(text);
   }
   const own = env.METRONOME_DIR ?? (isSystemDaemon ? undefined : ownDirectory(env));

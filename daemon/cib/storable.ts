@@ -32,10 +32,10 @@ const isRenamed = ({ id }: Element, before: readonly string[]): boolean =>
 
 function checkWithin(element: Element, levels: number, characters: number): void {
   const left = characters - lengthOf(element);
-  if (levels <= 0) throw new CibError('EINVAL', `elements would be nested deeper than ${DEEPEST}`);
-  if (left < 0) throw new CibError('EINVAL', `a path would be longer than ${LONGEST_PATH} characters`);
+  if (levels <= 0) throw new CibError('EINVAL', `element nesting exceeds the limit of ${DEEPEST} levels`);
+  if (left < 0) throw new CibError('EINVAL', `element path exceeds the limit of ${LONGEST_PATH} characters`);
   // Both mean something else in the paths of a patchset.
-  if (element.name === 'comment') throw new CibError('EINVAL', "no element can be called 'comment'");
-  if (element.id?.includes("']/")) throw new CibError('EINVAL', `no id can hold "']/"`);
+  if (element.name === 'comment') throw new CibError('EINVAL', "the element name 'comment' is reserved");
+  if (element.id?.includes("']/")) throw new CibError('EINVAL', `an id must not contain "']/"`);
   for (const child of element.children) if (child.kind === 'element') checkWithin(child, levels - 1, left);
 }

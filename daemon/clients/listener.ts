@@ -45,7 +45,7 @@ export function foreignPart(path: string): string | undefined {
     const { uid, mode } = lstatSync(at);
     if (!trusted.has(uid) && uid !== daemonAccount()?.uid) return `${at} belongs to another user (uid ${uid})`;
     // Where a sticky bit is, only the owner of an entry can replace it.
-    if (at !== path && (mode & 0o022) !== 0 && (mode & 0o1000) === 0) return `others may write to ${at}`;
+    if (at !== path && (mode & 0o022) !== 0 && (mode & 0o1000) === 0) return `${at} is writable by other users`;
     if (at === dirname(at)) return undefined;
   }
 }

@@ -323,7 +323,9 @@ export class ControllerDriver implements Service {
         return;
       }
       case 'forget':
-        this.do(this.attempt('forget a resource', () => executor.forget(effect.resource, effect.node)));
+        this.do(
+          this.attempt('remove a resource from the executor', () => executor.forget(effect.resource, effect.node)),
+        );
         return;
       case 'describe': {
         const { agent, node } = effect;

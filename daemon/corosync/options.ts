@@ -40,7 +40,7 @@ const counts = (...names: readonly string[]) => Object.fromEntries(names.map((na
 /** Options by section; sections that are not here are other programs'. */
 const SECTIONS: Readonly<Record<string, Readonly<Record<string, Check>>>> = {
   totem: {
-    version: (value) => (value === '2' ? undefined : 'must be 2, the only version there is'),
+    version: (value) => (value === '2' ? undefined : 'must be 2'),
     transport: oneOf('knet', 'udpu', 'udp'),
     ip_version: oneOf('ipv4', 'ipv6', 'ipv4-6', 'ipv6-4'),
     crypto_model: oneOf('nss', 'openssl', 'gcrypt'),
@@ -104,8 +104,7 @@ export function checkOptions(section: Section, file: string, path = ''): void {
     if (entry.kind === 'section') checkOptions(entry, file, path === '' ? entry.name : `${path}.${entry.name}`);
     else if (entry.kind === 'pair') {
       const problem = SECTIONS[path]?.[entry.key]?.(entry.value);
-      if (problem !== undefined)
-        throw invalid(file, entry, `${path}.${entry.key}: ${problem}, and is '${entry.value}'`);
+      if (problem !== undefined) throw invalid(file, entry, `${path}.${entry.key}: ${problem} (got '${entry.value}')`);
     }
   }
 }

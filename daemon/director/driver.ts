@@ -55,7 +55,7 @@ export class DirectorDriver {
     private readonly others: (order: 'start' | 'reload' | 'stop', names: readonly string[]) => void,
   ) {
     this.writer = new TableWriter(engine, ({ message }) => {
-      log(`The table could not be changed: ${message}`);
+      log(`Could not update the virtual server table: ${message}`);
       // Somebody else may have changed it
       this.readTable('table');
     });
@@ -82,7 +82,7 @@ export class DirectorDriver {
       await this.configure(text, configuration);
     } catch (error) {
       const details = error instanceof CibError ? [error.located, ...error.details] : [String(error)];
-      for (const line of details) this.log(`Error reading the configuration, which stays as it was: ${line}`);
+      for (const line of details) this.log(`Error reading the configuration (keeping the current one): ${line}`);
     }
   }
 
@@ -122,7 +122,7 @@ export class DirectorDriver {
       case 'alert':
         this.log(`emailalert: ${effect.subject}`);
         sendAlert(effect.service, effect.subject, this.env).catch((error: Error) =>
-          this.log(`emailalert: nobody took the mail: ${error.message}`),
+          this.log(`emailalert: could not send mail: ${error.message}`),
         );
         return;
       case 'monitor':
@@ -145,7 +145,7 @@ export class DirectorDriver {
   private readTable(kind: 'table' | 'inspected'): void {
     this.writer
       .read((table) => this.running.post({ kind, table }))
-      .catch((error: Error) => this.log(`The table could not be read: ${error.message}`));
+      .catch((error: Error) => this.log(`Could not read the virtual server table: ${error.message}`));
   }
 
   private async check({ id, check, negotiate }: Extract<DirectorEffect, { kind: 'check' }>): Promise<void> {

@@ -21,7 +21,7 @@ export async function runDirector({ file, name, pidFile }: Instance, shown: bool
   const log = openDirectorLog(shown ? undefined : configuration.log, name, clock.now);
   log(`Starting Linux Director Daemon with pid: ${process.pid}`);
   const engine = await openEngine(process.env);
-  log(`Packets are carried by ${engine.name}`);
+  log(`Forwarding engine: ${engine.name}`);
   const stopping: Promise<unknown>[] = [];
   const others = (order: string, names: readonly string[]) => {
     for (const other of names) {

@@ -81,9 +81,10 @@ export function validateService({ family, port, scheduler, persistent, netmask }
   if (!SCHEDULERS.includes(scheduler)) throw new CibError('EINVAL', 'Scheduler or persistence engine not found');
   if (port === 0 && !persistent) throw new CibError('EINVAL', 'Zero port specified for non-persistent service');
   if (netmask === undefined) return;
-  if (family === 4 && !isIPv4(netmask)) throw new CibError('EINVAL', `netmask ${netmask} is not like 255.255.255.0`);
+  if (family === 4 && !isIPv4(netmask))
+    throw new CibError('EINVAL', `invalid netmask ${netmask}: expected a form such as 255.255.255.0`);
   if (family === 6 && !(Number(netmask) >= 1 && Number(netmask) <= 128))
-    throw new CibError('EINVAL', `netmask ${netmask} is no length of a prefix, from 1 to 128`);
+    throw new CibError('EINVAL', `invalid netmask ${netmask}: expected a prefix length from 1 to 128`);
 }
 
 /** @throws CibError `EINVAL` if IPVS would refuse such a server */

@@ -228,6 +228,6 @@ function readRequest(body: unknown): ExecutorRequest {
 
 /** @throws CibError `EINVAL` */
 function checkAgent({ standard, provider, type }: AgentReference): void {
-  if (!standard || !type) throw new CibError('EINVAL', 'an agent has a class and a type');
+  if (!standard || !type) throw new CibError('EINVAL', 'agent class and type are required');
   if (standard === 'ocf' && !provider) throw new CibError('EINVAL', `ocf agent ${type} needs a provider`);
 }

@@ -72,7 +72,7 @@ export class FenceDevices {
           return execution;
         }
         default:
-          return { status: 'error', exit: 3, reason: `Fence devices have no action '${action}'` };
+          return { status: 'error', exit: 3, reason: `Action '${action}' is not supported for fencing devices` };
       }
     } catch (error) {
       if (!(error instanceof CibError)) throw error;

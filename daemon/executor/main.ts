@@ -42,7 +42,8 @@ export function runRemoteExecutor(args: readonly string[]): Promise<number> {
     const { log } = settings;
     const env = process.env;
     rotateLogs(settings, systemClock);
-    if (!existsSync(keyFile())) log('warning', `No cluster can connect before its key is in ${keyFile()}`);
+    if (!existsSync(keyFile()))
+      log('warning', `Cannot accept cluster connections until the authentication key ${keyFile()} exists`);
     const port = settings.port ?? Number(env['PCMK_remote_port'] || REMOTE_PORT);
     const service = new RemoteService(driver, log, systemClock, env['PCMK_node_start_state']);
     const common = { mode: 0o600, accounts: systemAccounts, log };

@@ -46,7 +46,7 @@ export class RemoteNodes {
 
   start(action: ResourceAction): RunningOperation {
     const { resource: node, timeout } = action;
-    const attempt: Attempt = { isOver: false, obstacle: `Remote node ${node} did not answer in time` };
+    const attempt: Attempt = { isOver: false, obstacle: `Timed out waiting for remote node ${node}` };
     let kill = () => {};
     const ended = new Promise<Execution>((resolve) => {
       const end = (execution: Execution) => {

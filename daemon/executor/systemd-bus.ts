@@ -64,7 +64,7 @@ export class SystemdSession {
       }
       await new Promise<void>((resolve) => this.link.clock.after(RETRY_INTERVAL_MS, resolve));
     }
-    throw new Error('The action is over');
+    throw new Error('Action is no longer in progress');
   }
 
   async property(path: string, kind: 'Job' | 'Manager' | 'Unit', name: string): Promise<string> {

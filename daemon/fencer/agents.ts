@@ -48,7 +48,7 @@ export function hostFenceAgents(env: Environment, log: Log) {
         case 'signalled':
           return { status: 'error', exitStatus: 1, reason: `Fence agent was terminated by ${ended.signal}`, output };
         case 'refused':
-          return { status: 'error', exitStatus: 4, reason: `Fence agent cannot be run: ${ended.code}`, output };
+          return { status: 'error', exitStatus: 4, reason: `Could not execute fence agent: ${ended.code}`, output };
       }
     },
 

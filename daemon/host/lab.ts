@@ -33,5 +33,5 @@ const OF_HOST = new Set([
 /** Why a program is not run; undefined if it may be. */
 export const withheld = (env: Environment, program: string): string | undefined =>
   isLab(env) && OF_HOST.has(program)
-    ? `the nodes of this lab have no ${program}: those of 'crm lab up --netns' have what their host has`
+    ? `${program} is not available in this lab: use 'crm lab up --netns' to run the host's programs`
     : undefined;

@@ -38,10 +38,10 @@ const LARGE_EVENTS = 32 * 1024 * 1024;
 const LARGE_LOG = 256 * 1024 * 1024;
 
 export const OPTIONS = {
-  'stand-alone': flag('work without a cluster', { short: 's' }),
+  'stand-alone': flag('run in standalone mode, without a cluster', { short: 's' }),
   logfile: value('FILE', 'write the log to FILE', { short: 'l' }),
-  port: value('PORT', 'listen on this port, if it serves other hosts', { short: 'p' }),
-  verbose: count('write more to the log; may be repeated', { short: 'V' }),
+  port: value('PORT', 'TCP port to listen on, for daemons that accept remote connections', { short: 'p' }),
+  verbose: count('increase log verbosity; may be repeated', { short: 'V' }),
 } as const;
 
 /** @returns a text to be shown if the command line asks for help, or makes no sense */
@@ -54,7 +54,7 @@ export function readDaemonSettings(
   const given = readDaemonOptions(name, OPTIONS, args);
   if ('text' in given) return given;
   const port = given.value('port');
-  if (port !== undefined && !/^\d{1,5}$/.test(port)) return { text: `${name}: ${port} is no port\n`, status: 64 };
+  if (port !== undefined && !/^\d{1,5}$/.test(port)) return { text: `${name}: invalid port ${port}\n`, status: 64 };
   return {
     ...openNodeLog(name, env, now, { file: given.value('logfile'), isVerbose: given.has('verbose') }),
     standAlone: given.has('stand-alone'),

@@ -115,7 +115,7 @@ export class Admission {
 
   /** Log why a user's client is refused, now and then. */
   complain(uid: number, text: string): void {
-    this.logSeldom(uid, 'warning', `refused a client of uid ${uid}: ${text}`);
+    this.logSeldom(uid, 'warning', `Refused a client with uid ${uid}: ${text}`);
   }
 
   private logSeldom(uid: number, level: LogLevel, text: string): void {
@@ -134,13 +134,13 @@ export class Admission {
     const share = this.shares.get(uid) ?? { connections: 0, bytes: 0 };
     if (!privileged) {
       if (share.connections >= limits.connectionsPerUser) throw full(`user ${user} has ${share.connections}`);
-      if (this.count >= limits.connections) throw full(`users have ${this.count}`);
+      if (this.count >= limits.connections) throw full(`unprivileged users have ${this.count}`);
       this.count++;
     }
     share.connections++;
     this.shares.set(uid, share);
     const cancel = clock.after(limits.greeting, () => {
-      this.complain(uid, 'it did not say hello');
+      this.complain(uid, 'handshake not completed');
       connection.destroy();
     });
     const log: Log = privileged ? this.options.log : (level, text) => this.logSeldom(uid, level, text);

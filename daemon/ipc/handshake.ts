@@ -12,6 +12,6 @@ export function acceptHello(id: number): number {
   const offered = id === 0 ? { min: 1, max: 1 } : { min: id >>> 16, max: id & 0xffff };
   const version = commonVersion([offered, PROTOCOL_VERSIONS]);
   if (version !== undefined) return version;
-  const problem = `the daemon speaks protocol ${rangeText(PROTOCOL_VERSIONS)}, the client ${rangeText(offered)}`;
+  const problem = `protocol version mismatch: daemon ${rangeText(PROTOCOL_VERSIONS)}, client ${rangeText(offered)}`;
   throw new CibError('EPROTONOSUPPORT', `${problem}; see 'crm cluster upgrade --status'`);
 }

@@ -225,7 +225,7 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
     if (status === PANIC) this.panic();
     else if (this.state === 'shutting_down') this.stopNext(now);
     else if (this.isFatal) this.shutDown(now);
-    else if (status === UNAVAILABLE) this.log('error', `Not respawning subdaemon ${name}: it cannot work here`);
+    else if (status === UNAVAILABLE) this.log('error', `Not respawning subdaemon ${name}: fatal error`);
     else if (this.failsFast) this.panic();
     else if (child.ends > IMMEDIATE_RESPAWNS) child.respawnAt = now + RESPAWN_INTERVAL_MS;
     else this.respawn(child);
@@ -272,7 +272,7 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
       this.log('warning', 'Lost connection to cluster layer');
       return;
     }
-    this.log('notice', 'Cluster layer is back');
+    this.log('notice', 'Reconnected to cluster layer');
     if (this.isEnding) return;
     for (const child of this.children) if (child.waits) this.launch(child);
   }

@@ -69,7 +69,7 @@ export async function runLauncher(version: string): Promise<number> {
         reject(error);
         return;
       }
-      const missing = error.code === 'ELIBACC' ? 'a way to answer SBD' : 'the cluster layer';
+      const missing = error.code === 'ELIBACC' ? 'the IPC server for SBD' : 'the cluster layer';
       log('crit', `Exiting without ${missing}: ${error.message}`);
       resolve(UNAVAILABLE);
     });

@@ -90,7 +90,7 @@ export class EngineAdministration implements Omit<Administration, 'self' | 'clos
   }
 
   async setVotes(): Promise<void> {
-    throw new CibError('ENOTSUP', 'the embedded engine takes votes from corosync.conf: quorum_votes, then a reload');
+    throw new CibError('ENOTSUP', 'the embedded engine reads votes from corosync.conf: set quorum_votes and reload');
   }
 
   async expectVotes(votes: number): Promise<void> {

@@ -42,7 +42,7 @@ export function readConfiguration(document: Section, file: string, host: Host): 
   const nodes = readNodes(document, file);
   const self = findSelf(nodes, host);
   if (!self)
-    throw invalid(file, sectionsAt(document, ['nodelist'])[0], `no node of the nodelist is this one, ${host.name}`);
+    throw invalid(file, sectionsAt(document, ['nodelist'])[0], `local node ${host.name} not found in the nodelist`);
   const ids = nodes.map(({ id }) => id);
   const totem = readTotem(document, file, nodes);
   const quorum = readQuorum(document, file, nodes);
@@ -74,7 +74,11 @@ function readNodes(document: Section, file: string): ConfiguredNode[] {
     const address = valueIn(section, 'ring0_addr');
     if (address === undefined) throw invalid(file, section, 'nodelist.node: ring0_addr is missing');
     if (section.entries.some((entry) => entry.kind === 'pair' && /^ring[1-7]_addr$/.test(entry.key)))
-      throw invalid(file, section, 'nodelist.node: the embedded engine has one link; for several, run Corosync');
+      throw invalid(
+        file,
+        section,
+        'nodelist.node: the embedded engine supports one link; use Corosync for multiple links',
+      );
     const name = valueIn(section, 'name') ?? address;
     return {
       id: Number(valueIn(section, 'nodeid') ?? index + 1),
@@ -84,13 +88,17 @@ function readNodes(document: Section, file: string): ConfiguredNode[] {
       votes: Number(valueIn(section, 'quorum_votes') ?? 1),
     };
   });
-  if (nodes.length === 0) throw invalid(file, undefined, 'nodelist: there is no node');
+  if (nodes.length === 0) throw invalid(file, undefined, 'nodelist: no nodes defined');
   for (const [index, node] of nodes.entries()) {
     const isTaken = (other: ConfiguredNode) =>
       other.id === node.id || (other.address === node.address && other.port === node.port);
     const other = nodes.slice(0, index).find(isTaken);
     if (other)
-      throw invalid(file, sections[index], `nodelist.node: ${node.name} has the id or address of ${other.name}`);
+      throw invalid(
+        file,
+        sections[index],
+        `nodelist.node: ${node.name} has the same node ID or address as ${other.name}`,
+      );
   }
   return nodes;
 }
@@ -138,8 +146,9 @@ function readTotem(document: Section, file: string, nodes: readonly ConfiguredNo
     const isTime = ['token', 'tokenRetransmit', 'join', 'consensus', 'merge'].includes(key);
     if (isTime && value < MINIMUM_TIMEOUT) throw fail(name, `${value} ms is less than ${MINIMUM_TIMEOUT} ms`);
   }
-  if (settings.consensus < settings.join) throw fail('consensus', `${settings.consensus} ms is less than join`);
-  if (mtu < 576) throw fail('netmtu', `${mtu} bytes are too few`);
+  if (settings.consensus < settings.join)
+    throw fail('consensus', `${settings.consensus} ms is less than the join timeout`);
+  if (mtu < 576) throw fail('netmtu', `${mtu} bytes is too small`);
   return settings;
 }
 
@@ -174,11 +183,11 @@ function readQuorum(document: Section, file: string, nodes: readonly ConfiguredN
 function conflict(options: QuorumOptions, votes: number, hasDevice: boolean): string | undefined {
   const { twoNode, autoTieBreaker, lastManStanding, allowDownscale, waitForAll } = options;
   if (hasDevice) {
-    if (twoNode) return 'two_node and a device cannot go together';
+    if (twoNode) return 'two_node cannot be combined with a quorum device';
     if (autoTieBreaker || lastManStanding || allowDownscale)
-      return 'a device cannot go together with auto_tie_breaker, last_man_standing or allow_downscale';
+      return 'a quorum device cannot be combined with auto_tie_breaker, last_man_standing or allow_downscale';
   }
-  if (twoNode && autoTieBreaker) return 'two_node and auto_tie_breaker cannot go together';
+  if (twoNode && autoTieBreaker) return 'two_node cannot be combined with auto_tie_breaker';
   if (autoTieBreaker && votes % 2 === 1 && !waitForAll)
     return 'with an odd number of votes, auto_tie_breaker needs wait_for_all';
   return undefined;

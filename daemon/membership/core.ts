@@ -256,7 +256,7 @@ export class Engine implements Machine<EngineEvent, EngineEffect> {
 
   private kill(node: NodeId, by: NodeId): void {
     if (node !== this.settings.self) return;
-    this.effects.push({ kind: 'log', level: 'notice', text: `node ${by} has this one killed` });
+    this.effects.push({ kind: 'log', level: 'notice', text: `killed by node ${by}` });
     this.leave();
   }
 

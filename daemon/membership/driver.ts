@@ -118,7 +118,7 @@ export class Driver {
       this.byId.set(node.id, { ...node, address });
       this.byAddress.set(addressOf({ ...node, address }), node.id);
     } catch (error) {
-      this.world.log('warning', `[TOTEM ] no address of ${node.name} is known yet: ${(error as Error).message}`);
+      this.world.log('warning', `[TOTEM ] cannot resolve ${node.name} yet: ${(error as Error).message}`);
       this.world.clock.after(RETRY, () => void this.findAddress(node));
     }
   }

@@ -97,7 +97,7 @@ export class Hub {
 
   private join(group: string, channel: number, { pid }: HubClient, { channels }: Attached): void {
     if (typeof group !== 'string' || group === '' || Buffer.byteLength(group) > LONGEST_GROUP) {
-      throw new CibError('EINVAL', 'name of the group');
+      throw new CibError('EINVAL', 'invalid group name');
     }
     const isIn = [...this.clients].some(([client, attached]) => client.pid === pid && attached.channels.has(group));
     if (isIn) throw new CibError('EEXIST', `process ${pid} is in group ${group} already`);

@@ -55,6 +55,6 @@ function longEnough(key: Buffer, file: string): Buffer {
   throw invalid(
     file,
     undefined,
-    `the key has ${key.length} bytes, and needs ${SHORTEST_KEY}: make one with corosync-keygen`,
+    `the key is too short (${key.length} bytes, need ${SHORTEST_KEY}): generate one with corosync-keygen`,
   );
 }

@@ -110,7 +110,7 @@ async function run(first: Settings, file: string): Promise<number> {
   const { log, known, authkey } = first;
   let settings = first;
   if (!(await runFirst(settings.realTime)))
-    log('info', '[MAIN  ] not scheduled in real time: a busy host may delay the token');
+    log('info', '[MAIN  ] could not set real-time priority: a busy host may delay the token');
   if (!(await lockCode())) log('info', '[MAIN  ] could not lock memory: paging may delay the token');
   const stopped = onSignals(['SIGTERM', 'SIGINT']);
   try {
@@ -154,7 +154,7 @@ async function run(first: Settings, file: string): Promise<number> {
     };
     const close = await serve(service, { path, mode: 0o666, accounts: systemAccounts, log });
     process.on('SIGHUP', reload);
-    log('notice', `[MAIN  ] node ${known.self.id} (${known.self.name}) serves on ${path}`);
+    log('notice', `[MAIN  ] node ${known.self.id} (${known.self.name}) listening on ${path}`);
     // What scripts wait for that start Corosync.
     log('notice', '[MAIN  ] Completed service synchronization, ready to provide service.');
     void stopped.then(() => {
@@ -167,7 +167,7 @@ async function run(first: Settings, file: string): Promise<number> {
     driver.close();
     return 0;
   } catch (error) {
-    log('error', `[MAIN  ] cannot go on: ${(error as Error).message}`);
+    log('error', `[MAIN  ] Fatal error: ${(error as Error).message}`);
     // What has been opened must not keep a daemon going that serves nobody.
     process.exit(CANNOT_START);
   }
@@ -182,7 +182,7 @@ function reconfigure(driver: Driver, file: string, { host, log }: Settings): Set
     return settings;
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
-    log('error', `[CFG   ] the configuration stays as it is: ${error.located}`);
+    log('error', `[CFG   ] reload failed, keeping the current configuration: ${error.located}`);
     return undefined;
   }
 }

@@ -13,7 +13,7 @@ type Environment = Readonly<Record<string, string | undefined>>;
 
 const OPTIONS = {
   config: value('FILE', 'read this corosync.conf', { short: 'c' }),
-  foreground: flag('stay in the foreground', { short: 'f' }),
+  foreground: flag('run in the foreground', { short: 'f' }),
   test: flag('check the configuration, and exit', { short: 't' }),
   version: flag('show the version, and exit', { short: 'v' }),
 } as const;
@@ -30,7 +30,7 @@ export function readOptions(args: readonly string[], env: Environment): Corosync
 }
 
 const VERSION = `Corosync Cluster Engine, version '3.1.7'
-The embedded engine of metronome: Totem over one link of UDP, sealed by AES-256-GCM
+The embedded engine of metronome: Totem over one UDP link, encrypted with AES-256-GCM
 `;
 
 /** The key lies beside corosync.conf, unless that says otherwise. */

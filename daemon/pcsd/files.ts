@@ -110,7 +110,7 @@ function target(id: string, { type, data, name }: FileRequest): Target {
   if (!managed) throw wrong(`unsupported 'type' ('${type}') supported are ${Object.keys(WRITABLE).join(', ')}`);
   if (typeof data !== 'string') throw wrong("'data' is not String");
   if (managed.isNamed && (typeof name !== 'string' || !isFileName(name))) {
-    throw wrong("'name' is not the name of a file");
+    throw wrong("'name' is not a valid file name");
   }
   const content = Buffer.from(data, managed.isText ? 'utf8' : 'base64');
   // What Corosync could not read would keep this host from coming back.

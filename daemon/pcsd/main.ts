@@ -29,7 +29,7 @@ const startWith =
     const server = servePcsd(host, checkBySystem, certificateOf(host), { ...AREAS, ...others() });
     server.listen(port ?? Number(env['PCSD_PORT'] || PORT), env['PCSD_BIND_ADDR'] || undefined);
     await once(server, 'listening');
-    log('notice', 'pcsd listens');
+    log('notice', 'pcsd is accepting connections');
     return () => {
       server.closeAllConnections();
       server.close();

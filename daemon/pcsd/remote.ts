@@ -66,7 +66,7 @@ async function giveToken({ host, logIn, address }: Exchange, form: ReadonlyMap<s
   if (result.kind === 'refused') return { status: 200, body: '' };
   if (result.kind === 'later') {
     const headers = { 'Retry-After': String(result.seconds) };
-    return { status: 429, body: `Too many log-ins, try again in ${result.seconds} s`, headers };
+    return { status: 429, body: `Too many login attempts, try again in ${result.seconds} s`, headers };
   }
   const token = newToken(result.user.name, host.now());
   host.write(PATHS.tokens, `${JSON.stringify([...tokensOf(host), token], null, 2)}\n`, 0o600);

@@ -89,7 +89,10 @@ const STAGES: Record<string, Stage> = {
     });
     await formCluster(hosts);
     await install(hosts, buildPackage('deb'));
-    t.match(await startIncompatible(hosts, '/usr/sbin/pacemakerd', 'node3'), /node3 cannot join: .* the cluster 0/);
+    t.match(
+      await startIncompatible(hosts, '/usr/sbin/pacemakerd', 'node3'),
+      /node3 cannot join: .* the cluster's is 0/,
+    );
     t.same(hosts.fenced, []);
     await hosts.run('node1', 'crm -w configure', RESOURCES);
     await hosts.run('node1', 'crm_shadow -b -c draft; CIB_shadow=draft crm_attribute -n drafted -v yes');
@@ -164,7 +167,7 @@ const STAGES: Record<string, Stage> = {
     const before = await hosts.run('node1', 'crm_resource --locate -r web');
     t.match(
       await startIncompatible(hosts, '/usr/local/sbin/pacemakerd', 'node1'),
-      'node3 cannot join: it speaks protocol 0',
+      'node3 cannot join: its protocol version is 0',
     );
     t.notMatch(await hosts.run('node1', 'crm status'), 'cannot join');
     t.equal(await hosts.run('node1', 'crm_resource --locate -r web'), before);

@@ -197,8 +197,5 @@ t.test('all that is known of why, for programs and who asks for more', async (t)
     reason: [{}],
     explanation: { resource: 'db', kind: 'primitive', obstacles: [{ kind: 'quorum' }] },
   });
-  t.match(
-    (await run('-Y -r db -V')).stdout,
-    /^Resource db is running\n\ndb is running, [\s\S]*\nWhat nodes are worth:\n/,
-  );
+  t.match((await run('-Y -r db -V')).stdout, /^Resource db is running\n\ndb is running, [\s\S]*\nNode scores:\n/);
 });

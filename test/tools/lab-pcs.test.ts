@@ -37,7 +37,7 @@ const STORY: readonly (readonly [line: string, prints: RegExp])[] = [
   ['cluster node add node3 --start --wait', /using '127\.0\.0\.3'.*node3: Started/s],
   ['cluster node add node9', /Error: 'node9' is no node of this lab: 'crm lab add' adds one/],
   ['cluster kill', /^$/],
-  ['stonith sbd watchdog list', /Error: .*the nodes of this lab have no sbd/s],
+  ['stonith sbd watchdog list', /Error: .*sbd is not available in this lab/s],
 ];
 
 t.test('an operator at work', async (t) => {

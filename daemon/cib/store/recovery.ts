@@ -71,19 +71,19 @@ export async function recover(files: Files, directory: string, boot: string, log
   const current = await readCurrent(folder);
   const candidate = current ?? (await readBackup(folder));
   if (!candidate) {
-    log(sequence > 0 ? 'warning' : 'notice', `${directory} holds no CIB that can be used: starting with an empty one`);
+    log(sequence > 0 ? 'warning' : 'notice', `No usable CIB in ${directory}: starting with an empty CIB`);
     return { root: emptyCib(), sequence, terms: NO_TERMS, digest: undefined, unsaved: true };
   }
   const digest = current?.intact ? current.digest : undefined;
   const reached = await continued(folder, candidate, segments);
   if (!reached) {
     const { root } = candidate;
-    if (sequence > 0) log('warning', `the journal does not continue the CIB that was loaded: taking it as it is`);
+    if (sequence > 0) log('warning', 'Journal does not match the loaded CIB; skipping replay');
     section(root, 'status');
     return { root, sequence, terms: NO_TERMS, digest, unsaved: true };
   }
   const { root, replayed, boot: last, term, configurationTerm, lineage, isCut } = reached;
-  if (last !== boot && dropStatus(root)) log('info', 'the host has been restarted: the status section was dropped');
+  if (last !== boot && dropStatus(root)) log('info', 'Host has rebooted; discarding the status section');
   log('info', `loaded version ${versionOf(root, ZERO).join('.')} (${replayed} changes from the journal)`);
   const unsaved = replayed > 0 || isCut || digest === undefined || !candidate.state || last !== boot;
   return { root, sequence, terms: { term, configurationTerm, lineage }, digest, unsaved };
@@ -139,12 +139,12 @@ async function repair({ files, directory, log }: Folder, segment: ReadSegment): 
   if (!damage) return;
   const path = `${directory}/${name}`;
   if (damage.acknowledged) {
-    log('error', `${path} is damaged at byte ${end}: changes that had been acknowledged are lost`);
+    log('error', `${path} is corrupt at byte ${end}: acknowledged changes are lost`);
     await files.remove(`${path}.damaged`);
     await files.link(path, `${path}.damaged`);
     return;
   }
-  log('notice', `${path} ends in a write that was cut short: dropping its last ${size - end} bytes`);
+  log('notice', `${path} ends with an incomplete write: discarding the last ${size - end} bytes`);
   const file = await files.append(path, end);
   await file.sync();
   await file.close();
@@ -158,7 +158,7 @@ async function readCurrent(folder: Folder): Promise<Candidate | undefined> {
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
     log('error', `${directory}/${CIB_FILE} cannot be used: ${error.located}`);
-    await tolerating(folder, async () => log('notice', `moved it to ${await putAside(folder)}`));
+    await tolerating(folder, async () => log('notice', `Archived the unusable CIB as ${await putAside(folder)}`));
     return undefined;
   }
 }
@@ -200,19 +200,22 @@ async function readCandidate(folder: Folder, name: string): Promise<Candidate> {
   const { files, directory, names, log } = folder;
   const text = (await files.read(`${directory}/${name}`)).toString();
   const root = parseXml(text);
-  if (root.name !== 'cib') throw new CibError('cib_corrupt', `its root is '${root.name}'`);
+  if (root.name !== 'cib') throw new CibError('cib_corrupt', `unexpected root element '${root.name}'`);
   const digest = diskDigest(root);
   const { state, lost } = await readState(folder, digest);
   const signature = signatureOf(name);
   if (!state && names.includes(signature)) {
     const expected = (await files.read(`${directory}/${signature}`)).toString().trim();
     if (expected.toLowerCase() !== digest) {
-      throw new CibError('cib_modified', `its digest is ${digest}, ${signature} says ${expected.slice(0, 40)}`);
+      throw new CibError(
+        'cib_modified',
+        `digest mismatch: calculated ${digest}, ${signature} has ${expected.slice(0, 40)}`,
+      );
     }
   }
   // The digest is Pacemaker's, which knows nothing of the white space between elements.
   const intact = !state || serializePretty(root) === text;
-  if (!intact) log('warning', `${directory}/${name} has other white space than was written: is the disk sound?`);
+  if (!intact) log('warning', `Whitespace in ${directory}/${name} has changed since it was written; check the disk`);
   return { root, digest, intact, state, lost };
 }
 
@@ -225,7 +228,7 @@ async function readState(
   for (const { name } of own) {
     const state = decodeState(await files.read(`${directory}/${name}`));
     if (state) return { state, lost: undefined };
-    log('error', `${directory}/${name} is damaged: not using it`);
+    log('error', `Ignoring corrupt file ${directory}/${name}`);
   }
   return { state: undefined, lost: own[0] };
 }
@@ -314,13 +317,13 @@ function replay(
 ): Reached {
   const state = { root, replayed: 0, boot, term, configurationTerm, lineage, sequence, isCut: false };
   const cut = (at: string, problem: string): Reached => {
-    log('error', `the journal cannot be applied from ${at} on: ${problem}`);
+    log('error', `Could not replay the journal from ${at}: ${problem}`);
     return { ...state, isCut: true };
   };
   for (const { header, changes, name } of segments) {
     const later = changes.filter((record) => record.sequence > sequence);
     // In a cluster, the disk may have failed for a while. What follows is of another document, even if its version fits.
-    if (later.length > 0 && header && header.after > state.sequence) return cut(name, 'changes before it are missing');
+    if (later.length > 0 && header && header.after > state.sequence) return cut(name, 'earlier changes are missing');
     if (later.length > 0 && header && header.boot !== state.boot) {
       dropStatus(root);
       state.boot = header.boot;
@@ -330,7 +333,7 @@ function replay(
       if (record.kind === RECORD.term) state.term = readTerm(record.payload);
       if (record.kind !== RECORD.change) continue;
       const entry = decodeEntry(record.payload);
-      const problem = entry ? apply(root, entry, configurationOnly) : 'the record makes no sense';
+      const problem = entry ? apply(root, entry, configurationOnly) : 'invalid record';
       if (problem !== undefined) return cut(`change ${record.sequence} in ${name}`, problem);
       state.replayed++;
       state.lineage = entry?.lineage ?? state.lineage;
@@ -369,7 +372,7 @@ function apply(root: Element, { from, patch }: JournalEntry, configurationOnly: 
   if (configurationOnly) root.set('num_updates', String(from.numUpdates));
   const at = versionOf(root, ZERO).join('.');
   const expected = `${from.adminEpoch}.${from.epoch}.${from.numUpdates}`;
-  if (at !== expected) return `it is a change of version ${expected}, this is ${at}`;
+  if (at !== expected) return `the change applies to version ${expected}, but the CIB is at ${at}`;
   try {
     const diff = readPatch(patch);
     if (configurationOnly) for (const change of [...diff.elements()]) if (isOfStatus(change)) change.remove();

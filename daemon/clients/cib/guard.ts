@@ -37,7 +37,7 @@ export function guarded(service: Service, equivalent: Equivalent, env: ClientEnv
   /** One of a user's at a time: each takes a connection to the CIB, which counts as root's there. */
   const inTurn = (body: unknown, { user }: Caller): Promise<void> => {
     const line = lines.get(user) ?? { length: 0, last: Promise.resolve() };
-    if (line.length >= LONGEST_LINE) throw new CibError('EBUSY', `user ${user} has asked for too much at once`);
+    if (line.length >= LONGEST_LINE) throw new CibError('EBUSY', `too many pending requests from user ${user}`);
     lines.set(user, line);
     line.length++;
     const checked = line.last.then(() => check(body, user));

@@ -115,7 +115,7 @@ function readHeader(
   parse: (text: string) => Element,
   depth: number,
 ): Request {
-  if (!isRecord(header)) throw malformed('header is no object');
+  if (!isRecord(header)) throw malformed('header is not an object');
   const { operation } = header;
   if (typeof operation !== 'string' || !OPERATIONS.has(operation)) throw malformed(`unknown operation '${operation}'`);
   const request: { -readonly [K in keyof Request]: Request[K] } = { operation: operation as Operation };
@@ -129,8 +129,7 @@ function readHeader(
   const { confirmWithin } = header;
   if (confirmWithin !== undefined) {
     if (typeof confirmWithin !== 'number' || !(confirmWithin > 0)) throw malformed('confirmWithin');
-    if (confirmWithin > LONGEST_TRIAL)
-      throw new CibError('EINVAL', 'a change can wait a day to be confirmed, not more');
+    if (confirmWithin > LONGEST_TRIAL) throw new CibError('EINVAL', 'the confirmation timeout must not exceed one day');
     request.confirmWithin = confirmWithin;
   }
   if (input !== undefined) request.input = parse(input);

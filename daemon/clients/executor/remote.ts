@@ -99,7 +99,10 @@ async function reach({ host, port, key }: RemoteNode): Promise<SocketConnection>
   try {
     return await secure(socket, key, 'initiator');
   } catch (error) {
-    throw new CibError('EACCES', `no secure connection to ${host}:${port}: ${(error as Error).message}`);
+    throw new CibError(
+      'EACCES',
+      `cannot establish a secure connection to ${host}:${port}: ${(error as Error).message}`,
+    );
   }
 }
 

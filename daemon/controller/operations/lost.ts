@@ -19,7 +19,7 @@ export function recordLost(action: GraphAction, key: string, now: number): Reque
   const { id, agent } = resource;
   const request = { resource: id, agent, action: task, interval, timeout, startDelay: 0, parameters, userData: key };
   const times = { ranAt: now, changedAt: now, executionTime: timeout, queueTime: 0 };
-  const exitReason = 'Node did not tell the result in time';
+  const exitReason = 'Node did not report the result in time';
   const result = { request, call: -1, status: 'timeout', exitStatus: Exit.error, exitReason, ...times } as const;
   const entries = historyEntries(result, node.name, undefined, 'controld_record_action_timeout');
   const { standard, provider, type } = agent;

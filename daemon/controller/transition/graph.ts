@@ -83,7 +83,7 @@ const KINDS = { rsc_op: 'resource', crm_event: 'cluster', pseudo_event: 'pseudo'
 
 /** @throws CibError `bad_xml` if it is no transition */
 export function readGraph(root: Element): TransitionGraph {
-  if (root.name !== 'transition_graph') throw new CibError('bad_xml', `<${root.name}> is no transition`);
+  if (root.name !== 'transition_graph') throw new CibError('bad_xml', `<${root.name}> is not a transition graph`);
   const networkDelay = duration(root.get('cluster-delay'), 60_000);
   return {
     id: int(root.get('transition_id'), 1),
@@ -120,7 +120,7 @@ function readSynapse(element: Element): Synapse {
 
 function readAction(element: Element): GraphAction {
   const kind = KINDS[element.name as keyof typeof KINDS];
-  if (!kind) throw new CibError('bad_xml', `<${element.name}> is no action of a transition`);
+  if (!kind) throw new CibError('bad_xml', `<${element.name}> is not a transition graph action`);
   const parameters = readParameters(element.child('attributes'));
   const meta = (name: string): number => Math.max(0, int(parameters[`CRM_meta_${name}`], 0));
   const task = element.get('operation') ?? '';

@@ -51,7 +51,7 @@ export function judgeResult(
   const key = readKey(text);
   const exit = effective(int32(entry.get('rc-code'), Exit.error));
   const abort = (reason: string) => ({ priority: INFINITY_SCORE, reason });
-  if (!key) return { abort: abort('Bad event'), exit, expected: exit, source: 'of an unknown form' };
+  if (!key) return { abort: abort('Bad event'), exit, expected: exit, source: 'with an invalid transition key' };
   const { expected } = key;
   const foreign = (reason: string, source: string, always = false): ResultVerdict => {
     // A failure is written as two entries, and counts once.

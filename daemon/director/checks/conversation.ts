@@ -14,7 +14,7 @@ export class Conversation {
   private constructor(private readonly socket: Socket) {
     socket.on('data', (chunk: Buffer) => {
       this.received = Buffer.concat([this.received, chunk]);
-      if (this.received.length > MOST_UNREAD) socket.destroy(new Error('the answer is too long'));
+      if (this.received.length > MOST_UNREAD) socket.destroy(new Error('response too long'));
       this.wake();
     });
     socket.on('close', () => {
@@ -41,7 +41,7 @@ export class Conversation {
     const socket = secure
       ? connectSecurely({ host: address, port, rejectUnauthorized: false })
       : connect({ host: address, port });
-    const abort = () => socket.destroy(new Error('no answer in time'));
+    const abort = () => socket.destroy(new Error('timed out'));
     signal.addEventListener('abort', abort, { once: true });
     socket.once('close', () => signal.removeEventListener('abort', abort));
     await new Promise<void>((resolve, reject) => {
@@ -80,14 +80,14 @@ export class Conversation {
   /** So many bytes. @throws if the other side ends before */
   async bytes(length: number): Promise<Buffer> {
     while (this.received.length < length)
-      if (!(await this.more())) throw new Error('the connection was closed in the middle of an answer');
+      if (!(await this.more())) throw new Error('connection closed during the response');
     return this.take(length);
   }
 
   /** The next line, which must begin like this. @throws with the line if it does not */
   async expect(begin: RegExp): Promise<string> {
     const line = await this.line();
-    if (line === undefined) throw new Error('the connection was closed without an answer');
+    if (line === undefined) throw new Error('connection closed without a response');
     if (!begin.test(line)) throw new Error(line);
     return line;
   }

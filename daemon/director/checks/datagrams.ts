@@ -14,7 +14,7 @@ export async function exchange(
   const socket = createSocket(isIP(address) === 6 ? 'udp6' : 'udp4');
   try {
     return await new Promise((resolve, reject) => {
-      signal.addEventListener('abort', () => reject(new Error('no answer in time')), { once: true });
+      signal.addEventListener('abort', () => reject(new Error('timed out')), { once: true });
       socket.on('error', reject);
       socket.on('message', resolve);
       // A connected socket hears that nobody listens
@@ -54,7 +54,7 @@ export async function askRadius(check: Check, signal: AbortSignal): Promise<stri
   const head = Buffer.from([ACCESS_REQUEST, authenticator[0] as number, length >> 8, length & 255]);
   const answer = await exchange(check, () => Buffer.concat([head, authenticator, attributes]), signal);
   const expected = md5(answer.subarray(0, 4), authenticator, answer.subarray(20), secret);
-  if (!expected.equals(answer.subarray(4, 20))) throw new Error('the answer does not know the secret');
+  if (!expected.equals(answer.subarray(4, 20))) throw new Error('response does not match the shared secret');
   if (answer[0] !== ACCESS_ACCEPT) throw new Error('Access-Reject');
   return 'Success';
 }

@@ -36,7 +36,7 @@ export async function checkHttp(check: Check, signal: AbortSignal): Promise<stri
     if (check.receive !== '' && !pattern.test(page)) throw new Error(`the page does not match: ${page.slice(0, 80)}`);
     return status;
   }
-  throw new Error('too many redirections');
+  throw new Error('too many redirects');
 }
 
 function ask(url: URL, check: Check, signal: AbortSignal): Promise<IncomingMessage> {

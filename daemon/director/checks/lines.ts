@@ -75,7 +75,7 @@ const simpletcp: Talk = async (talk, { request, receive }) => {
 
 async function find(talk: Conversation, pattern: RegExp): Promise<void> {
   for (let line = await talk.line(); line !== undefined; line = await talk.line()) if (pattern.test(line)) return;
-  throw new Error('no line of the answer matches');
+  throw new Error('no line of the response matches');
 }
 
 const redis: Talk = async (talk, { login, password, request, receive }) => {

@@ -15,12 +15,12 @@ export async function queryMysql(talk: Conversation, check: Check): Promise<void
   await logIn(talk, check);
   send(talk, 0, Buffer.from(`\x03${check.request}`));
   const head = await next(talk);
-  if (head.content[0] === OK) throw new Error('the query has no rows');
+  if (head.content[0] === OK) throw new Error('query returned no rows');
   // Columns, a mark, rows, a mark
   await countToMark(talk);
   const rows = await countToMark(talk);
   send(talk, 0, Buffer.from('\x01'));
-  if (rows === 0) throw new Error('the query has no rows');
+  if (rows === 0) throw new Error('query returned no rows');
 }
 
 function send(talk: Conversation, sequence: number, content: Buffer): void {
@@ -97,7 +97,7 @@ function proof(plugin: string, password: string, challenge: Buffer): Buffer {
     const once = hash('sha256', password);
     return mix(once, hash('sha256', hash('sha256', once), challenge));
   }
-  if (plugin !== 'mysql_native_password') throw new Error(`it asks for ${plugin}, which we do not know`);
+  if (plugin !== 'mysql_native_password') throw new Error(`unsupported authentication plugin ${plugin}`);
   const once = hash('sha1', password);
   return mix(once, hash('sha1', challenge, hash('sha1', once)));
 }

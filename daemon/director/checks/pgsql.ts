@@ -16,7 +16,7 @@ export async function queryPostgres(talk: Conversation, check: Check): Promise<v
   talk.send(framed('Q', Buffer.from(`${request}\0`)));
   const rows = await until(talk, 'Z', 'D');
   talk.send(framed('X', Buffer.alloc(0)));
-  if (rows === 0) throw new Error('the query has no rows');
+  if (rows === 0) throw new Error('query returned no rows');
 }
 
 const number = (value: number): Buffer => {
@@ -68,7 +68,7 @@ async function authenticate(talk: Conversation, { login, password }: Check): Pro
     case ASKED.sasl:
       return scram(talk, password);
     default:
-      throw new Error('it asks for a way to log in that we do not know');
+      throw new Error('unsupported authentication method');
   }
 }
 

@@ -13,7 +13,7 @@ async function run(file: string, words: readonly string[], timeout: number, env:
 const howItEnded = (end: ProgramEnd): string => {
   if (end.kind === 'exited') return `status ${end.status}`;
   if (end.kind === 'refused') return end.code;
-  return end.kind === 'timeout' ? 'no answer in time' : end.signal;
+  return end.kind === 'timeout' ? 'timed out' : end.signal;
 };
 
 /** A command of the user's own, which is told the virtual server and the real one. */

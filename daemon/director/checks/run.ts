@@ -37,7 +37,7 @@ async function answerOf(
   try {
     return await (negotiate ? negotiateWith : connect)(check, limit.signal);
   } catch (error) {
-    throw limit.signal.aborted ? new Error('no answer in time') : error;
+    throw limit.signal.aborted ? new Error('timed out') : error;
   } finally {
     clearTimeout(timer);
   }

@@ -45,9 +45,9 @@ export function checkOf(
   const type = typeOf(settings);
   patternOf(settings.receive);
   if (type === 'negotiate' && settings.service === 'oracle')
-    throw new CibError('EINVAL', 'service oracle takes its own client: use checktype=external with a checkcommand');
+    throw new CibError('EINVAL', 'service oracle is not supported: use checktype=external with a checkcommand');
   if (type === 'negotiate' && DATABASES.has(settings.service) && !(settings.login && settings.request))
-    throw new CibError('EINVAL', `service ${settings.service} takes a login and a request`);
+    throw new CibError('EINVAL', `service ${settings.service} requires a login and a request`);
   const isExternal = type === 'external' || type === 'external-perl';
   const brackets = (address: string): string => endpoint(address, 0).slice(0, -2);
   const virtual =
@@ -90,6 +90,6 @@ export function patternOf(receive: string | undefined): RegExp {
       flags,
     );
   } catch {
-    throw new CibError('EINVAL', `'${receive}' is no regular expression`);
+    throw new CibError('EINVAL', `invalid regular expression '${receive}'`);
   }
 }

@@ -119,7 +119,7 @@ export async function readConfiguration(text: string, names: Names): Promise<Con
     const service = await problems.at(section.virtual, () => readService(section, global, fallbacks, names, problems));
     if (service === undefined) continue;
     const key = serviceKey(service.virtual);
-    if (seen.has(key)) await problems.at(section.virtual, () => fail('the same virtual server was there before'));
+    if (seen.has(key)) await problems.at(section.virtual, () => fail('duplicate virtual server'));
     seen.add(key);
     services.push(service);
   }
@@ -141,7 +141,9 @@ export async function readConfiguration(text: string, names: Names): Promise<Con
 const FALLBACK = /^fallback6?$/;
 
 const remarksOn = ({ name, number }: Line): string[] =>
-  name === 'checkcount' ? [`line ${number}: checkcount counts for pings only; failurecount is for all checks`] : [];
+  name === 'checkcount'
+    ? [`line ${number}: checkcount applies to ping checks only; use failurecount for other checks`]
+    : [];
 
 function fail(message: string): never {
   throw new CibError('EINVAL', message);
@@ -164,10 +166,11 @@ async function readValues<Readers extends Readonly<Record<string, (given: string
 }
 
 function reasonFor(name: string): string {
-  if (name in OUTDATED) return `has given way to ${OUTDATED[name]}`;
-  if (name in VIRTUAL || /^real6?$/.test(name)) return 'belongs to a virtual server: indent it, below that';
-  if (name in GLOBAL) return 'is for the whole file: put it in front of the virtual servers, without indentation';
-  return 'there is no such directive';
+  if (name in OUTDATED) return `is obsolete: use ${OUTDATED[name]}`;
+  if (name in VIRTUAL || /^real6?$/.test(name))
+    return 'is a virtual server directive: indent it under a virtual server';
+  if (name in GLOBAL) return 'is a global directive: put it before the virtual servers, without indentation';
+  return 'unknown directive';
 }
 
 async function readService(

@@ -30,7 +30,7 @@ const oneOf =
   <const Word extends string>(...words: readonly Word[]) =>
   (given: string): Word => {
     const found = words.find((word) => word === text(given).toLowerCase());
-    if (found === undefined) throw wrong(`'${given}' is none of ${words.join(', ')}`);
+    if (found === undefined) throw wrong(`invalid value '${given}': expected one of ${words.join(', ')}`);
     return found;
   };
 
@@ -44,7 +44,8 @@ const whole =
     const value = Number(digits ?? Number.NaN);
     if (value >= least && value <= most) return value;
     throw wrong(
-      `'${given}' is no whole number ${most === 65535 ? `from ${least} to ${most}` : `of at least ${least}`}`,
+      `invalid value '${given}': expected an integer ` +
+        `${most === 65535 ? `from ${least} to ${most}` : `of at least ${least}`}`,
     );
   };
 
@@ -62,7 +63,7 @@ function checkType(given: string): CheckType | number {
 function phases(given: string): readonly Phase[] {
   const words = given.split(',').map((word) => oneOf('all', 'none', ...PHASES)(word.trim()));
   if (words.includes('none')) {
-    if (words.length > 1) throw wrong("'none' stands alone");
+    if (words.length > 1) throw wrong("'none' cannot be combined with other values");
     return [];
   }
   return words.flatMap((word) => (word === 'all' ? PHASES : word === 'none' ? [] : [word]));

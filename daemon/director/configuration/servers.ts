@@ -28,7 +28,8 @@ function familyOf({ name }: Line, service?: ServiceId): 4 | 6 {
   const family = name.endsWith('6') ? 6 : 4;
   if (service === undefined || service.family === family) return family;
   throw wrong(
-    `below virtual${service.family === 6 ? '6' : ''}, it is called ${name.replace(/6$/, '')}${service.family === 6 ? '6' : ''}`,
+    `use ${name.replace(/6$/, '')}${service.family === 6 ? '6' : ''} in a ` +
+      `virtual${service.family === 6 ? '6' : ''} section`,
   );
 }
 
@@ -36,7 +37,7 @@ async function addressOf(host: string, family: 4 | 6, names: Names): Promise<str
   const plain = host.replace(/^\[(.*)\]$/, '$1');
   if (isIP(plain) === family) return canonical(plain);
   if (isIP(plain))
-    throw wrong(`${plain} is no IPv${family} address: the directives of IPv6 are virtual6, real6 and fallback6`);
+    throw wrong(`invalid IPv${family} address ${plain}: the IPv6 directives are virtual6, real6 and fallback6`);
   const found = await names.address(plain, family);
   if (found === undefined) throw wrong(`${plain} has no IPv${family} address`);
   return found;
@@ -44,7 +45,7 @@ async function addressOf(host: string, family: 4 | 6, names: Names): Promise<str
 
 function portNumber(text: string, names: Names): number {
   const port = /^\d+$/.test(text) ? Number(text) : names.port(text);
-  if (port === undefined || port > 65535) throw wrong(`'${text}' is no port`);
+  if (port === undefined || port > 65535) throw wrong(`invalid port '${text}'`);
   return port;
 }
 
@@ -56,14 +57,13 @@ export async function readVirtual(
 ): Promise<ServiceId> {
   const family = familyOf(line);
   if (/^[1-9]\d*$/.test(line.value)) {
-    if (protocol !== undefined && protocol !== 'fwm')
-      throw wrong(`${line.value} is a firewall mark, whose protocol is fwm`);
+    if (protocol !== undefined && protocol !== 'fwm') throw wrong(`firewall mark ${line.value} requires protocol fwm`);
     return { protocol: 'fwm', family, address: '', port: Number(line.value) };
   }
   const [, host, service] = VIRTUAL.exec(line.value) ?? [];
   if (host === undefined || service === undefined)
     throw wrong(`'${line.value}' is neither ADDRESS:PORT nor a firewall mark`);
-  if (protocol === 'fwm') throw wrong('protocol fwm is for firewall marks; addresses have tcp or udp');
+  if (protocol === 'fwm') throw wrong('protocol fwm requires a firewall mark; use tcp or udp with an address');
   const port = portNumber(service, names);
   return {
     protocol: protocol ?? (port === 53 ? 'udp' : 'tcp'),
@@ -101,10 +101,10 @@ export async function readRealServers(line: Line, service: ServiceId, names: Nam
 const MOST = 4096;
 
 function range(first: string, last: string): string[] {
-  if (isIP(first) === 6) throw wrong('ranges are for IPv4 addresses');
+  if (isIP(first) === 6) throw wrong('address ranges require IPv4');
   const number = (address: string): number => address.split('.').reduce((sum, part) => sum * 256 + Number(part), 0);
   const [from, to] = [number(first), number(last)];
-  if (from > to || to - from >= MOST) throw wrong(`there is no range from ${first} to ${last}`);
+  if (from > to || to - from >= MOST) throw wrong(`invalid address range ${first} to ${last}`);
   return Array.from({ length: to - from + 1 }, (_, i) =>
     [24, 16, 8, 0].map((shift) => ((from + i) / 2 ** shift) & 255).join('.'),
   );

@@ -317,7 +317,7 @@ export function readRules(text: string): Table {
   }
   for (const [name, words] of servers) {
     const service = services.get(name);
-    if (!service) throw new CibError('EINVAL', `table ${TABLE}: a server without its service ${name}`);
+    if (!service) throw new CibError('EINVAL', `table ${TABLE}: real server refers to unknown service ${name}`);
     const change = readCommand(['-a', ...serviceWords(service), ...words]);
     if (change.kind === 'add-server') services.set(name, { ...service, servers: [...service.servers, change.server] });
   }
@@ -332,9 +332,9 @@ function remarksOn(service: VirtualServer, isLocal: PacketFilter['isLocal']): st
   const { scheduler, servers } = service;
   const remarks: string[] = [];
   if (!FAITHFUL.has(scheduler))
-    remarks.push(`${name}: without IPVS, scheduler ${scheduler} spreads connections by weight, as wrr does`);
+    remarks.push(`${name}: without IPVS, scheduler ${scheduler} falls back to weighted round robin (wrr)`);
   if (servers.some(({ address, forwarding }) => forwarding !== 'masq' && !isLocal(address)))
-    remarks.push(`${name}: without IPVS, real servers see connections come from this host, not from the client`);
+    remarks.push(`${name}: without IPVS, real servers see this host as the source address instead of the client`);
   if (servers.some(({ upper }) => upper > 0))
     remarks.push(`${name}: without IPVS, connection thresholds have no effect`);
   if (service.onePacket) remarks.push(`${name}: without IPVS, ops has no effect`);

@@ -39,8 +39,7 @@ export async function findIpvs(env: Environment): Promise<string | undefined> {
 export function openNftables(env: Environment): NftablesEngine {
   const [nft] = findPrograms('nft', env);
   if (nft !== undefined) return nftablesEngine(packetFilter(nft, env));
-  const message =
-    'This kernel has no IPVS that ipvsadm could reach, and nft, which could take its place, is not installed';
+  const message = 'IPVS is not available through ipvsadm, and the fallback, nft, is not installed';
   throw new CibError('EPROTONOSUPPORT', message);
 }
 

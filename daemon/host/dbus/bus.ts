@@ -117,7 +117,7 @@ class SocketBus implements Bus {
 
   private closed(): void {
     const error = { kind: 'error', serial: 0, errorName: 'org.freedesktop.DBus.Error.Disconnected' } as const;
-    for (const resolve of this.waiting.values()) resolve({ ...error, body: ['the bus is gone'] });
+    for (const resolve of this.waiting.values()) resolve({ ...error, body: ['D-Bus connection lost'] });
     this.waiting.clear();
     for (const listener of this.ends.splice(0)) listener();
   }

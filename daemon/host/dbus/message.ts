@@ -217,7 +217,7 @@ class Reader {
   private take(bytes: number): number {
     const at = this.at;
     this.at += bytes;
-    if (this.at > this.data.length) throw new Error('message ends too early');
+    if (this.at > this.data.length) throw new Error('truncated message');
     return at;
   }
 }
@@ -250,7 +250,7 @@ export function readMessage(data: Buffer): { readonly message: BusMessage; reado
   const start = (PREFIX_SIZE + fieldSize + 7) & ~7;
   if (data.length < start + bodySize) return undefined;
   const kind = KINDS[data[1] as number];
-  if (!kind) throw new Error('unknown kind of message');
+  if (!kind) throw new Error('unknown message type');
   const fields = new Reader(data, little, 12).read('a(yv)') as [number, BusValue][];
   const named = Object.fromEntries(fields.flatMap(([code, value]) => (FIELDS[code] ? [[FIELDS[code][0], value]] : [])));
   const body = new Reader(data.subarray(start, start + bodySize), little, 0).readAll(

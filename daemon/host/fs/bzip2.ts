@@ -18,7 +18,7 @@ export function bzip2To(path: string, text: string): Promise<void> {
     const child = spawn('bzip2', ['-c'], { stdio: ['pipe', file, 'ignore'] });
     closeSync(file);
     child.on('error', ({ message }) => fail(`cannot run bzip2: ${message}`));
-    child.on('close', (status) => (status === 0 ? resolve() : fail(`bzip2 ended with status ${status}`)));
+    child.on('close', (status) => (status === 0 ? resolve() : fail(`bzip2 exited with status ${status}`)));
     child.stdin?.on('error', () => {});
     child.stdin?.end(text);
   });

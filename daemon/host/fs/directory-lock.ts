@@ -14,5 +14,5 @@ export async function lockDirectory(path: string): Promise<void> {
   const fd = openSync(path, 'r');
   if (flock(fd, LOCK_EX | LOCK_NB) === 0) return;
   closeSync(fd);
-  throw Object.assign(new Error(`another daemon uses ${path}`), { code: 'EADDRINUSE' });
+  throw Object.assign(new Error(`${path} is in use by another daemon`), { code: 'EADDRINUSE' });
 }

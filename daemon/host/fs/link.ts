@@ -41,6 +41,6 @@ export const isForeign = (path: string, file: Stats): boolean =>
 function refusePlanted(path: string, found: Stats): void {
   const isLink = found.isSymbolicLink();
   if (isLink ? isOurs(found) : !isForeign(path, found) || (statSync(dirname(path)).mode & PUBLIC) !== PUBLIC) return;
-  const problem = new Error(`${path} is a ${isLink ? 'link' : 'file'} of another user`);
+  const problem = new Error(`${path} is a ${isLink ? 'link' : 'file'} owned by another user`);
   throw Object.assign(problem, { code: 'EACCES', path, syscall: 'open' });
 }

@@ -116,7 +116,7 @@ function bringBack(former: string, target: string, data: string | Uint8Array, ol
   try {
     const fd = openSync(former, constants.O_RDWR | constants.O_NOFOLLOW | constants.O_NONBLOCK);
     try {
-      if (fstatSync(fd).ino !== old.ino) throw new Error('another file has taken its name');
+      if (fstatSync(fd).ino !== old.ino) throw new Error('the file was replaced concurrently');
       ftruncateSync(fd);
       writeAll(fd, data);
       fsyncSync(fd);

@@ -20,11 +20,11 @@ export async function listen(
 ): Promise<Listener> {
   if (Buffer.byteLength(path) > LONGEST_PATH) {
     // The system would cut it off, silently.
-    throw Object.assign(new Error(`${path} is too long for the path of a socket`), { code: 'ENAMETOOLONG' });
+    throw Object.assign(new Error(`socket path ${path} is too long`), { code: 'ENAMETOOLONG' });
   }
   mkdirSync(dirname(path), { recursive: true, mode: 0o755 });
   if (await answers(path)) {
-    throw Object.assign(new Error(`another daemon listens on ${path}`), { code: 'EADDRINUSE' });
+    throw Object.assign(new Error(`another daemon is listening on ${path}`), { code: 'EADDRINUSE' });
   }
   try {
     unlinkSync(path);

@@ -16,7 +16,7 @@ export function readDaemonOptions<const Options extends OptionTable>(
   options: Options,
   words: readonly string[],
 ): Args<keyof Options & string> | Shown {
-  const all = { ...options, help: flag('show this and exit', { short: '?', aliases: ['h'] }) };
+  const all = { ...options, help: flag('show this help and exit', { short: '?', aliases: ['h'] }) };
   const misused = (problem: string): Shown => ({ text: `${name}: ${problem}\n`, status: MISUSE });
   try {
     const args = parseArgs<OptionTable>(all, words);

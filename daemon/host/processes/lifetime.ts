@@ -58,7 +58,7 @@ export async function runDaemon(name: string, args: readonly string[], start: St
       close = started;
     },
     (error: Error) => {
-      log('error', `cannot go on: ${error instanceof CibError ? error.message : error.stack}`);
+      log('error', `Fatal error: ${error instanceof CibError ? error.message : error.stack}`);
       lifetime.end(1);
     },
   );

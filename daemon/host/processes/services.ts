@@ -216,8 +216,8 @@ export function daemonsOfNode(runner: ProgramRunner, directory: string): Service
   // Its first node would be meant by accident.
   const isClient = directory.includes(':');
   const checkNode = (host: ServiceHost, verb: string, service: string): void => {
-    if (isClient) throw refuse(host, verb, service, 'this is no node, but a client of the lab: name a node');
-    if (!DAEMONS[service]) throw refuse(host, verb, service, 'a node of a lab has none');
+    if (isClient) throw refuse(host, verb, service, 'running as a lab client, not on a node: specify a node');
+    if (!DAEMONS[service]) throw refuse(host, verb, service, 'service not available on lab nodes');
   };
   return {
     ...own,
@@ -243,7 +243,7 @@ export function daemonsOfNode(runner: ProgramRunner, directory: string): Service
   };
 }
 
-const NONE = { status: 1, stdout: '', stderr: 'neither systemd nor /etc/init.d is here to start services' };
+const NONE = { status: 1, stdout: '', stderr: 'no service manager found (systemd or /etc/init.d)' };
 
 const unit = (service: string): string => (/\.(service|socket)$/.test(service) ? service : `${service}.service`);
 

@@ -35,11 +35,11 @@ const viewOf = (bytes: Buffer): DataView => new DataView(bytes.buffer, bytes.byt
 export function readPacket(bytes: Buffer): Packet {
   const field = (at: number): number => viewOf(bytes).getInt32(at, IS_LITTLE);
   if (bytes.length <= AT.text || field(AT.textSize) !== bytes.length - AT.text)
-    throw new CibError('EPROTO', 'the message is not as long as its header says');
+    throw new CibError('EPROTO', 'message length does not match its header');
   // The newer header has nothing but padding there.
   const layout = bytes[LAYOUTS.compressing.version] === 0 ? 'multipart' : 'compressing';
   const { flags, version } = LAYOUTS[layout];
-  if (bytes[version] !== VERSION) throw new CibError('EPROTO', `the message is of version ${bytes[version]}`);
+  if (bytes[version] !== VERSION) throw new CibError('EPROTO', `unsupported message version ${bytes[version]}`);
   const message = parseXml(bytes.toString('utf8', AT.text, bytes.length - 1));
   return { id: field(AT.id), layout, waits: (field(flags) & WAITS) !== 0, message };
 }

@@ -35,7 +35,7 @@ const SHARED_MEMORY = 1;
  */
 export async function serveLibqb(services: Readonly<Record<string, QbService>>, log: Log): Promise<void> {
   const [qb, libc] = [await loadLibqb(), await loadLibc()];
-  const watch = new DescriptorWatch(qb, () => log('crit', 'Clients of libqb are not heard any more'));
+  const watch = new DescriptorWatch(qb, () => log('crit', 'No longer serving libqb clients'));
   for (const [name, service] of Object.entries(services)) {
     const polling = pollHandlers(qb, watch, (fd) => {
       const peer = peerOf(libc, fd);
@@ -44,7 +44,8 @@ export async function serveLibqb(services: Readonly<Record<string, QbService>>, 
     const server = qb.create(name, 0, SHARED_MEMORY, serviceHandlers(qb, service, log));
     qb.setPollHandlers(server, polling);
     const status = qb.run(server);
-    if (status < 0) throw new CibError('ELIBACC', `libqb cannot listen as ${name}: ${getSystemErrorName(status)}`);
+    if (status < 0)
+      throw new CibError('ELIBACC', `Could not start libqb IPC server ${name}: ${getSystemErrorName(status)}`);
   }
 }
 
@@ -128,12 +129,13 @@ class Connection implements QbClient {
   }
 
   drop(why: string): void {
-    this.log('warning', `Closing the connection of a client of libqb: ${why}`);
+    this.log('warning', `Disconnecting libqb client: ${why}`);
     this.close();
   }
 
   /** Who has missed a message must not go on as if it knew all. */
   private send(how: 'sendResponse' | 'sendEvent', bytes: Buffer): void {
-    if (this.isOpen && this.qb[how](this.address, bytes, bytes.length) < 0) this.drop('it does not take its messages');
+    if (this.isOpen && this.qb[how](this.address, bytes, bytes.length) < 0)
+      this.drop('client is not reading its messages');
   }
 }

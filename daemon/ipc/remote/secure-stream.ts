@@ -25,7 +25,7 @@ export async function secure(socket: Socket, key: Buffer, side: 'initiator' | 'r
   socket.on('error', () => socket.destroy());
   socket.setNoDelay(true);
   socket.setKeepAlive(true, KEEP_ALIVE);
-  const late = setTimeout(() => socket.destroy(new Error('the other side does not answer')), PATIENCE);
+  const late = setTimeout(() => socket.destroy(new Error('peer is not responding')), PATIENCE);
   try {
     const messages = new Messages(socket);
     const handshake = new Handshake(sharedKey(key), randomBytes(32), PROLOGUE);

@@ -138,7 +138,7 @@ export class Ring implements Machine<RingEvent, RingEffect> {
       this.agree();
       if (this.state.name === 'gather') this.join();
     } else if (timer === 'consensus') {
-      this.gather(this.consensus.with([], this.consensus.missing), 'not all agreed in time');
+      this.gather(this.consensus.with([], this.consensus.missing), 'consensus timeout');
     } else if (timer === 'token') {
       this.gather(this.consensus.with([]), `the token was lost in state ${this.state.name}`);
     } else if (timer === 'retransmit') {
@@ -186,7 +186,7 @@ export class Ring implements Machine<RingEvent, RingEffect> {
     if (join.failed.includes(this.me.self)) return;
     this.ringSequence = Math.max(this.ringSequence, join.ringSequence);
     const wider = this.consensus.consider(join);
-    if (wider) this.gather(wider, `node ${join.from} sees more`);
+    if (wider) this.gather(wider, `node ${join.from} proposed a different membership`);
     else if (this.state.name !== 'gather') this.gather(this.consensus.with([join.from]), `node ${join.from} joins`);
     // A view that has become the same is agreed to at once.
     if (wider) this.consensus.consider(join);
@@ -209,7 +209,7 @@ export class Ring implements Machine<RingEvent, RingEffect> {
         : this.previous && sameRing(ring, this.previous);
       if (isOld) return;
     } else if (this.state.name !== 'gather' || this.consensus.processors.has(from)) return;
-    this.gather(this.consensus.with([from]), `node ${from} has another ring`);
+    this.gather(this.consensus.with([from]), `foreign ring message from node ${from}`);
   }
 
   /** The representative tells those who are not on its ring that there is one. */
@@ -302,7 +302,7 @@ export class Ring implements Machine<RingEvent, RingEffect> {
     for (const packet of visit.packets) this.sender.send(ordering.members, packet);
     const stuck = ordering.stuck(visit.token);
     if (stuck !== undefined && stuck !== this.me.self) {
-      this.gather(this.consensus.with([], [stuck]), `node ${stuck} receives nothing`);
+      this.gather(this.consensus.with([], [stuck]), `node ${stuck} failed to receive`);
       return;
     }
     if (state.name === 'recovery' && state.recovery.isComplete(visit.token)) this.install(state.recovery);
@@ -388,7 +388,7 @@ export class Ring implements Machine<RingEvent, RingEffect> {
   private askNext(): void {
     const [{ silence, tokenRetransmit, join }, next] = [this.settings, this.sender.next as NodeId];
     if (++this.asked * join >= silence - tokenRetransmit) {
-      this.gather(this.consensus.with([], [next]), `node ${next} does not take the token`);
+      this.gather(this.consensus.with([], [next]), `node ${next} did not acknowledge the token`);
       return;
     }
     // While a membership is sought, it is the join messages that ask: an old token must not come back

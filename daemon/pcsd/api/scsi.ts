@@ -21,7 +21,8 @@ export const unfence =
       host.run(agent, [`--action=${action}`, `--devices=${disks}`, `--plug=${name}`]);
     for (const disk of before.filter((each) => after.includes(each))) {
       const { status, output } = await ask('status', disk);
-      if (status === OFF) return host.log('notice', `${name} is fenced from ${disk}, and gets no other disks`);
+      if (status === OFF)
+        return host.log('notice', `${name} is fenced from ${disk}; skipping unfencing of the other devices`);
       if (status !== 0) {
         throw new CibError('EIO', `Unfencing failed, unable to check status of device '${disk}': ${output.trim()}`);
       }

@@ -44,7 +44,7 @@ export const withKey = (host: PcsdHost, signed: Uint8Array): Promise<Buffer> =>
   converted(host, PATHS.qdevice, CLIENT, ['-M'], signed);
 
 const NO_DEVICE =
-  'Unable to read certificate: this host is no quorum device, "pcs qdevice setup model net" makes it one';
+  'Unable to read certificate: no quorum device is set up on this host, run "pcs qdevice setup model net"';
 
 const control = (verb: 'start' | 'stop' | 'enable' | 'disable'): Routes[string] => ({
   needs: 'write',

@@ -51,7 +51,7 @@ export const results = (key: string, items: ReadonlyMap<string, ItemResult>): An
 /** What a field of a form holds in base64. @throws BadRequest */
 export function decoded(form: Form, name: string): Buffer {
   const text = (form.get(name) ?? '').replace(/\s/g, '');
-  if (text === '' || !/^[A-Za-z0-9+/]+={0,2}$/.test(text)) throw new BadRequest(`'${name}' is not in base64`);
+  if (text === '' || !/^[A-Za-z0-9+/]+={0,2}$/.test(text)) throw new BadRequest(`'${name}' is not valid base64`);
   return Buffer.from(text, 'base64');
 }
 

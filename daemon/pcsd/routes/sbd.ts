@@ -20,7 +20,7 @@ const check: Route = {
     try {
       devices = JSON.parse(form.get('device_list') ?? '[]');
     } catch {
-      throw new BadRequest("'device_list' is no JSON");
+      throw new BadRequest("'device_list' is not valid JSON");
     }
     const watchdog = form.get('watchdog') ?? '';
     const exists = watchdog !== '' && (await watchdogsOf(host)).includes(watchdog);

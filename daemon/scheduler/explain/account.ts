@@ -74,7 +74,7 @@ function accountOf(primitive: Primitive, node: Node, entries: readonly Contribut
 
 function statesOf(node: Node): string[] {
   const states: string[] = [];
-  if (node.unclean) states.push(node.online ? 'unclean' : 'lost, and not fenced yet');
+  if (node.unclean) states.push(node.online ? 'unclean' : 'unclean (offline, not yet fenced)');
   else if (node.pending) states.push('pending');
   else if (!node.online) states.push('offline');
   if (node.standby) states.push(node.standbyOnFail ? 'in standby after a failure' : 'in standby');
@@ -96,10 +96,10 @@ function partOf(entry: Contribution): Part {
 
 /** Colocations that follow from what resources are, by their ids. */
 const IMPLIED: Readonly<Record<string, string>> = {
-  '#group-members': 'as the member before it in the group',
-  '#ip-with-container': 'as the container that the address is for',
-  '#resource-with-container': 'as the container it is launched by',
-  '#replica-remote-with-host-remote': 'as the connection to the node its container is on',
+  '#group-members': 'the previous group member',
+  '#ip-with-container': 'the container that uses this IP address',
+  '#resource-with-container': 'the container that launches it',
+  '#replica-remote-with-host-remote': "the remote connection to its container's host",
 };
 
 function textOf({ source, id, other, resource, node, score }: Contribution): string {
@@ -107,55 +107,57 @@ function textOf({ source, id, other, resource, node, score }: Contribution): str
     case 'location':
       return `location constraint ${id}`;
     case 'health':
-      return `health of the node (${id})`;
+      return `node health (${id})`;
     case 'stickiness':
-      return 'stickiness: it runs there';
+      return 'stickiness on the current node';
     case 'failure':
       return id === undefined ? countText(resource as Primitive, node) : operationText(resource, node, id);
     case 'lock':
-      return `locked to ${other}, which shuts down`;
+      return `locked to ${other} (shutdown-lock)`;
     case 'unmanaged':
-      return 'not managed: it is left where it is';
+      return 'unmanaged: stays on its current node';
     case 'multiple':
-      return 'active on more nodes than it should be';
+      return 'active on multiple nodes (multiple-active)';
     case 'removed':
-      return 'not configured any more';
+      return 'orphaned (removed from the configuration)';
     case 'discovery':
-      return 'a location constraint with exclusive discovery names other nodes';
+      return 'restricted to other nodes by resource-discovery=exclusive';
     case 'ticket':
-      return `it must not run without ticket ${other}${id === undefined ? '' : ` (constraint ${id})`}`;
+      return `requires ticket ${other}${id === undefined ? '' : ` (constraint ${id})`}`;
     case 'colocation':
       return colocationText(score, id ?? '', other ?? '');
     case 'dependent':
-      return other === undefined ? 'what goes with the promoted instance' : `${other} goes with it (${id})`;
+      return other === undefined
+        ? 'resources colocated with the promoted instance'
+        : `preference of colocated resource ${other} (${id})`;
     case 'role':
-      return 'it is to be stopped';
+      return 'next role is Stopped';
     case 'promotion':
       return 'promotion score set by the agent';
     case 'utilization':
-      return 'not enough room (utilization)';
+      return 'insufficient capacity (utilization)';
     case 'remote':
-      return 'it cannot run on such a node, by what it is';
+      return 'this resource type cannot run on this node type';
     case 'container':
-      return score > 0 ? `the node that ${other} makes` : `not the node that ${other} makes`;
+      return score > 0 ? `the node provided by ${other}` : `not the node provided by ${other}`;
     case 'limit':
       return LIMITS[id ?? ''] ?? '';
     case 'node':
-      return 'the node is not there';
+      return 'node unavailable';
   }
 }
 
 const LIMITS: Readonly<Record<string, string>> = {
-  total: 'there are as many instances as there may be (clone-max)',
-  'per node': 'there are as many instances on the node as there may be (clone-node-max)',
-  node: 'the node cannot take an instance',
-  collective: 'the clone as a whole cannot run there',
+  total: 'instance limit reached (clone-max)',
+  'per node': 'per-node instance limit reached (clone-node-max)',
+  node: 'node unavailable for instances',
+  collective: 'the parent clone cannot run there',
 };
 
 function colocationText(score: number, id: string, other: string): string {
   const implied = IMPLIED[id];
-  if (implied) return `it must be where ${other} is, ${implied}`;
+  if (implied) return `implicit colocation with ${other}, ${implied}`;
   const wanted =
-    score > 0 ? `where ${other} will be` : `colocation with ${other}, which is elsewhere or must be avoided`;
+    score > 0 ? `colocation with ${other}` : `colocation with ${other}, which is elsewhere or must be avoided`;
   return `${wanted} (constraint ${id})`;
 }

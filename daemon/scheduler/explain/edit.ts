@@ -78,7 +78,7 @@ const FAILURE = /^(?:fail-count|last-failure)-(.+)#[^#]*$/;
 
 /** Forget failures of a primitive, on a node or everywhere: the history goes with them, as probes will make it anew. */
 export const clearFailures = (resource: string, node: string | undefined): Edit => ({
-  text: `clear the failures of ${resource}${node === undefined ? '' : ` on ${node}`}, once their cause is mended`,
+  text: `clean up ${resource}${node === undefined ? '' : ` on ${node}`} after fixing the cause of the failure`,
   command: `crm resource cleanup ${resource}${node === undefined ? '' : ` ${node}`}`,
   apply(cib) {
     let changed = false;

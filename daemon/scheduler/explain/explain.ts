@@ -26,9 +26,9 @@ export interface ExplainOptions {
  */
 export function explain(cluster: Cluster, resource: string, node?: string, options: ExplainOptions = {}): Explanation {
   const subject = subjectNamed(cluster, resource);
-  if (!subject) throw new CibError('ENXIO', `there is no resource ${resource}`);
+  if (!subject) throw new CibError('ENXIO', `resource ${resource} not found`);
   const nodes = nodesAsked(cluster, node);
-  if (node !== undefined && nodes.length === 0) throw new CibError('ENXIO', `there is no node ${node}`);
+  if (node !== undefined && nodes.length === 0) throw new CibError('ENXIO', `node ${node} not found`);
   const runs = isUp(subject, node);
   const all = accountsOf(subject, cluster.nodes);
   // Of a clone that is up, instances to spare have no node: nothing to be told

@@ -13,7 +13,7 @@ export function operationText({ cluster }: Resource, node: Node, id: string): st
   if (here) return resultOf(here, ' there');
   for (const other of cluster.nodes) {
     const elsewhere = operationOn(other);
-    if (elsewhere) return `${resultOf(elsewhere, ` on ${other.name}`)}: it is no use to try elsewhere`;
+    if (elsewhere) return `${resultOf(elsewhere, ` on ${other.name}`)}: a fatal error bans it from all nodes`;
   }
   return `operation ${id} failed there`;
 
@@ -38,12 +38,13 @@ export function countText(primitive: Primitive, node: Node): string {
   if (failCount <= 0) return 'it failed there';
   const last = lastFailure(primitive, node);
   if (failCount < INFINITY_SCORE) {
-    const threshold = `it failed there too often (migration-threshold=${primitive.migrationThreshold})`;
-    return last ? `${threshold}; the last time, ${resultOf(last)}` : threshold;
+    const threshold = `fail count reached the limit (migration-threshold=${primitive.migrationThreshold})`;
+    return last ? `${threshold}; most recently, ${resultOf(last)}` : threshold;
   }
   const result = last ? resultOf(last, ' there') : 'it failed there';
-  if (isFatal(primitive, node, 'start')) return `${result}: one failed start is enough (start-failure-is-fatal)`;
-  return isFatal(primitive, node, 'stop') ? `${result}: one failed stop is enough` : result;
+  if (isFatal(primitive, node, 'start'))
+    return `${result}: a failed start bans it from the node (start-failure-is-fatal)`;
+  return isFatal(primitive, node, 'stop') ? `${result}: a failed stop bans it from the node` : result;
 }
 
 /** Whether a single failure of an operation was counted as if there had been any number. */

@@ -20,16 +20,15 @@ export function obstaclesOf({ primitives, resource }: Subject): Obstacle[] {
 }
 
 function* clusterObstacles({ options, quorate, haveFencing }: Cluster): IterableIterator<Obstacle> {
-  if (options.stopAll)
-    yield { kind: 'stop-all-resources', text: 'all resources are to be stopped (stop-all-resources)' };
+  if (options.stopAll) yield { kind: 'stop-all-resources', text: 'all resources are disabled (stop-all-resources)' };
   if (options.maintenanceMode) {
-    yield { kind: 'maintenance', text: 'the whole cluster is in maintenance (maintenance-mode)' };
+    yield { kind: 'maintenance', text: 'the cluster is in maintenance mode (maintenance-mode)' };
   }
   if (!quorate && options.noQuorumPolicy !== 'ignore') {
     yield { kind: 'quorum', text: `the cluster has no quorum (no-quorum-policy=${options.noQuorumPolicy})` };
   }
   if (options.fencingEnabled && !haveFencing) {
-    const text = 'fencing is enabled, but there is no device for it: nothing is started, stopped or moved';
+    const text = 'fencing is enabled, but no fencing device is configured: nothing is started, stopped or moved';
     yield { kind: 'no-fencing-device', text };
   }
 }
@@ -42,7 +41,7 @@ function* ownObstacles(primitive: Primitive): IterableIterator<Obstacle> {
       limit === Role.stopped ? `target-role of ${id} is Stopped` : `target-role of ${id} is ${meta.get('target-role')}`;
     if (limit === Role.stopped || limit === Role.unpromoted) yield { kind: 'target-role', resource: id, text };
   }
-  if (removed) yield { kind: 'removed', resource: id, text: `${id} is not configured any more` };
+  if (removed) yield { kind: 'removed', resource: id, text: `${id} is orphaned (removed from the configuration)` };
   if (blocked) yield { kind: 'blocked', resource: id, text: blockedText(primitive) };
   else if (activeNodes.some((node) => node.maintenance)) {
     const [node] = activeNodes.filter((each) => each.maintenance);
@@ -50,7 +49,7 @@ function* ownObstacles(primitive: Primitive): IterableIterator<Obstacle> {
   } else if (maintenance && !cluster.options.maintenanceMode) {
     yield { kind: 'maintenance', resource: id, text: `${id} is in maintenance` };
   } else if (!managed && !maintenance && cluster.haveFencing === cluster.options.fencingEnabled) {
-    yield { kind: 'unmanaged', resource: id, text: `${id} is not managed (is-managed=false)` };
+    yield { kind: 'unmanaged', resource: id, text: `${id} is unmanaged (is-managed=false)` };
   }
   for (let up: Resource | undefined = primitive; up; up = up.parent) {
     for (const { ticket, id: constraint } of up.tickets) {
@@ -65,7 +64,7 @@ function* ownObstacles(primitive: Primitive): IterableIterator<Obstacle> {
 function blockedText({ id, tickets, failed }: Primitive): string {
   const frozen = tickets.find(({ ticket, lossPolicy }) => !ticket.granted && lossPolicy === 'freeze');
   if (frozen) return `${id} is frozen, as ticket ${frozen.ticket.id} was lost`;
-  return `${id} is blocked${failed ? ' after a failure' : ''}: it is left alone until its failures are cleared`;
+  return `${id} is blocked${failed ? ' after a failure' : ''}: no recovery until it is cleaned up`;
 }
 
 function* waits(primitive: Primitive): IterableIterator<Obstacle> {
@@ -82,7 +81,7 @@ function* waits(primitive: Primitive): IterableIterator<Obstacle> {
   if (!start || (start.optional && start.runnable)) return;
   for (const { action } of start.before) {
     if (action.task === 'stonith' && !action.optional) {
-      yield { kind: 'fencing', resource: id, text: `${id} waits until ${action.node?.name} is fenced` };
+      yield { kind: 'fencing', resource: id, text: `${id} is waiting for ${action.node?.name} to be fenced` };
     }
   }
   if (start.runnable || destinationOf(primitive)) return;
@@ -114,7 +113,7 @@ function rootsOf(action: Action, seen: Set<Action>): Action[] {
 function* absentObstacles(primitive: Primitive): IterableIterator<Obstacle> {
   for (const first of absentBefore(primitive)) {
     const why = targetRole(first) === Role.stopped ? ': its target-role is Stopped' : '';
-    const text = `${primitive.id} comes after ${first.id}, which is not going to run${why}`;
+    const text = `${primitive.id} is ordered after ${first.id}, which will not run${why}`;
     yield { kind: 'ordering', resource: primitive.id, text };
   }
 }
@@ -138,16 +137,20 @@ const UPWARD = /_(?:start|running|promote|promoted)_0$|^(?:start|running|promote
 
 function orderingObstacle({ id }: Primitive, root: Action): Obstacle {
   if (root.task === 'monitor' && root.node?.pending) {
-    const text = `${root.node.name} is joining: ${id} starts once it is known not to run there`;
+    const text = `${root.node.name} is joining: ${id} starts after it is probed there`;
     return { kind: 'joining', resource: id, text };
   }
   const of = root.resource ? ` of ${root.resource.id}` : root.node ? ` of ${root.node.name}` : '';
   const why = whyUnrunnable(root);
-  return { kind: 'ordering', resource: id, text: `${id} comes after ${root.task}${of}, which cannot be done${why}` };
+  return {
+    kind: 'ordering',
+    resource: id,
+    text: `${id} is ordered after ${root.task}${of}, which is unrunnable${why}`,
+  };
 }
 
 function whyUnrunnable({ resource, node, reason, task }: Action): string {
-  if (node && !node.online) return `: ${node.name} is ${node.unclean ? 'lost and cannot be fenced' : 'offline'}`;
+  if (node && !node.online) return `: ${node.name} is ${node.unclean ? 'unclean and cannot be fenced' : 'offline'}`;
   if (reason !== undefined) return `: ${reason}`;
   if (!resource || task !== 'start') return '';
   if (resource.nextRole === Role.stopped && targetRole(resource) === Role.stopped) {

@@ -8,24 +8,20 @@ export function explanationText(explanation: Explanation): string {
   const states = standings.map((each) => `  ${standingText(each)}`);
   const noted = obstacles.map(({ text }) => `  ${text}`);
   const paragraphs = [[verdict(explanation), ...states]];
-  if (noted.length > 0 && runs) paragraphs.push(['To be noted:', ...noted]);
+  if (noted.length > 0 && runs) paragraphs.push(['Notes:', ...noted]);
   // Who asks why it does not run wants to read that first, however many parts it has.
   if (noted.length > 0 && !runs)
-    paragraphs.splice(0, 1, [verdict(explanation)], ['What stands in the way:', ...noted], ['State:', ...states]);
+    paragraphs.splice(0, 1, [verdict(explanation)], ['Blocked by:', ...noted], ['State:', ...states]);
   const links = explanation.chain.flatMap(({ text, reasons }) => [
     `  ${text}`,
     ...reasons.map((reason) => `    ${reason}`),
   ]);
   if (links.length > 0) paragraphs.push(['Dependencies:', ...links]);
   const chosen = nodes.filter((each) => node === undefined || each.node === node || each.chosen);
-  if (chosen.length > 0) paragraphs.push(['What nodes are worth:', ...chosen.flatMap(accountLines)]);
+  if (chosen.length > 0) paragraphs.push(['Node scores:', ...chosen.flatMap(accountLines)]);
   if (tie !== undefined) paragraphs.push([`${tie}.`]);
-  if (remedy)
-    paragraphs.push([
-      `The smallest change that would alter this: ${remedy.change}. Then ${remedy.result}.`,
-      `  ${remedy.command}`,
-    ]);
-  else if (!runs && !passes(obstacles)) paragraphs.push(['No single change was found that would alter this.']);
+  if (remedy) paragraphs.push([`Suggested change: ${remedy.change}. Then ${remedy.result}.`, `  ${remedy.command}`]);
+  else if (!runs && !passes(obstacles)) paragraphs.push(['No single change was found that would resolve this.']);
   return `${paragraphs.map((lines) => lines.join('\n')).join('\n\n')}\n`;
 }
 
@@ -34,13 +30,13 @@ function verdict({ resource, node, runs, standings, obstacles }: Explanation): s
   const where = node === undefined ? '' : ` on ${node}`;
   if (is && runs && node === undefined && standings.some(moves)) return `${resource} is running, and will be moved.`;
   if (is && runs && standings.some(restarts)) return `${resource} is running${where}, and will be restarted.`;
-  if (is && runs) return `${resource} is running${where}, and stays up.`;
+  if (is && runs) return `${resource} is running${where}.`;
   if (is && node !== undefined) return `${resource} is running on ${node}, but will not stay there.`;
-  if (is && standings.some(({ next }) => next)) return `${resource} is running, but not all of it will be.`;
+  if (is && standings.some(({ next }) => next)) return `${resource} is running, but will be partly stopped.`;
   if (is) return `${resource} is running, and will be stopped.`;
-  if (runs) return `${resource} is not running${where} yet; it will be.`;
-  if (passes(obstacles)) return `${resource} is not running${where} yet: it has to wait.`;
-  return `${resource} is not running${where}, and will not be.`;
+  if (runs) return `${resource} is not running${where} yet; a start is scheduled.`;
+  if (passes(obstacles)) return `${resource} is not running${where} yet: its start is waiting.`;
+  return `${resource} is not running${where}, and no start is scheduled.`;
 }
 
 const moves = ({ activeOn, next }: Standing): boolean =>
@@ -60,7 +56,7 @@ function standingText({ resource, activeOn, role, next, managed, actions, failur
     return `${task}${where}${reason === undefined ? '' : ` because of ${reason}`}`;
   });
   const failed = failures.length > 0 ? `, failed (${failures.join('; ')})` : '';
-  return `${resource}: ${change}${failed}${managed ? '' : ' (not managed)'}${how.length > 0 ? ` [${how.join('; ')}]` : ''}`;
+  return `${resource}: ${change}${failed}${managed ? '' : ' (unmanaged)'}${how.length > 0 ? ` [${how.join('; ')}]` : ''}`;
 }
 
 function accountLines(account: NodeAccount): string[] {
@@ -77,7 +73,7 @@ function accountLines(account: NodeAccount): string[] {
   if (!promotion) return lines;
   return [
     ...lines,
-    `    to be promoted: ${scoreText(promotion.score)}`,
+    `    promotion score: ${scoreText(promotion.score)}`,
     ...promotion.contributions.map((part) => `  ${partText(part)}`),
   ];
 }

@@ -10,11 +10,11 @@ export function tieOf({ primitives }: Subject, accounts: readonly NodeAccount[])
   if (!chosen || equals.length < 2) return undefined;
   const { placementStrategy } = primitive.cluster.options;
   const criteria = [
-    ...(placementStrategy === 'balanced' ? ['the one with the most room'] : []),
-    ...(placementStrategy === 'minimal' ? [] : ['the one with the fewest resources so far', 'the one it runs on']),
-    'the first by name',
+    ...(placementStrategy === 'balanced' ? ['most free capacity'] : []),
+    ...(placementStrategy === 'minimal' ? [] : ['fewest assigned resources', 'current node']),
+    'node name',
   ];
   const names = equals.map(({ node }) => node).join(', ');
-  const rule = `${names} are worth the same: of such nodes, ${criteria.join(', or else ')} is chosen`;
-  return primitive.stickiness > 0 ? rule : `${rule}; resource-stickiness would keep it where it runs`;
+  const rule = `${names} have equal scores: the tie is broken by ${criteria.join(', then ')}`;
+  return primitive.stickiness > 0 ? rule : `${rule}; resource-stickiness would keep it on its current node`;
 }

@@ -94,7 +94,7 @@ class Story {
       counter.acknowledged = value;
       this.known.set(counter.name, value);
     }
-    const damaged = daemon.logged.filter((line) => /acknowledged are lost|cannot be applied/.test(line));
+    const damaged = daemon.logged.filter((line) => /is corrupt at byte|Could not replay/.test(line));
     for (const line of damaged) this.problems.push(`life ${life}: ${line}`);
   }
 

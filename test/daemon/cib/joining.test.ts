@@ -6,5 +6,5 @@ t.test('a daemon that cannot join the others does not go on as if it had', async
   const membership = { ...aloneMembership({ id: 1, name: 'node1' }, 1), join: () => Promise.reject(new Error('busy')) };
   const log: string[] = [];
   await new Promise<void>((lost) => clusterOrdering(membership, 1, (_, text) => log.push(text), lost)(0, 0, () => {}));
-  t.same(log, ['cannot join the other CIB daemons: busy']);
+  t.same(log, ['Could not join the CIB process group: busy']);
 });

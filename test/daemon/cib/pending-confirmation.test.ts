@@ -60,7 +60,7 @@ t.test('a change that is not confirmed is taken back, and what came later stays'
   const document = await documentOf(life);
   t.match(document, 'name="a" value="1"');
   t.match(document, 'name="b" value="1"');
-  t.match(life.logged.join('\n'), 'notice: the change to 0.3.0 was not confirmed: it has been taken back');
+  t.match(life.logged.join('\n'), 'notice: Rolled back the unconfirmed change to 0.3.0');
   t.equal(await ask(life, { operation: 'confirm' }), 'ENXIO', 'there is nothing left to confirm');
   const last = (await life.scheduler.until(life.driver.history({ last: 1 }))).at(-1);
   t.equal(last?.client, 'rollback');

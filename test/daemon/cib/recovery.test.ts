@@ -51,7 +51,7 @@ t.test('an empty directory', async (t) => {
   for (const path of disk.paths) disk.put(path, '');
   const { document, logged } = await look(disk);
   t.match(document, /<cib .*epoch="0"/);
-  t.match(logged.join('\n'), /error: .*cib.xml cannot be used: [\s\S]*moved it to/);
+  t.match(logged.join('\n'), /error: .*cib.xml cannot be used: [\s\S]*Archived the unusable CIB as/);
   t.same(named(disk, 'cib.auto'), [at('cib.auto.1/cib.xml')], 'what was there is kept');
 });
 
@@ -145,7 +145,7 @@ t.test('other white space than was written is told of, and mended', async (t) =>
   disk.put(at('cib.xml'), text.replace('  <configuration>', '\t\t<configuration>'));
   const { document, logged } = await look(disk);
   t.equal(document, before);
-  t.match(logged.join('\n'), /warning: .*other white space/);
+  t.match(logged.join('\n'), /warning: Whitespace in .* has changed/);
   t.equal(String(disk.get(at('cib.xml'))), text);
 });
 
@@ -156,7 +156,7 @@ t.test('a torn tail of the journal is cut off', async (t) => {
   disk.put(segment, Buffer.concat([disk.get(segment) as Buffer, Buffer.from('MRJ1 torn')]));
   const { document, logged } = await look(disk);
   t.equal(document, before);
-  t.match(logged.join('\n'), /notice: .*cut short/);
+  t.match(logged.join('\n'), /notice: .*incomplete write/);
 });
 
 t.test('damage in the middle of the journal is told, and what follows is not applied', async (t) => {
@@ -167,7 +167,7 @@ t.test('damage in the middle of the journal is told, and what follows is not app
   data[data.length >> 1]! ^= 1;
   disk.put(segment, data);
   const { document, logged } = await look(disk);
-  t.match(logged.join('\n'), /error: .*damaged at byte \d+: changes that had been acknowledged are lost/);
+  t.match(logged.join('\n'), /error: .*corrupt at byte \d+: acknowledged changes are lost/);
   t.ok(disk.get(`${segment}.damaged`), 'kept for inspection');
   t.ok(valuesIn(document).size > 0, 'what came before is there');
   t.equal((await look(disk)).document, document, 'and stays so');

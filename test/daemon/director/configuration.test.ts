@@ -91,35 +91,35 @@ t.test('everything that is wrong is told with its line', async (t) => {
   const rows: [lines: readonly string[], first: Problem, ...others: Problem[]][] = [
     [
       ['quiescent=maybe', 'chekinterval=5'],
-      [1, /^quiescent: 'maybe' is none of yes, no/],
-      [2, /no such directive/],
+      [1, /^quiescent: invalid value 'maybe': expected one of yes, no/],
+      [2, /unknown directive/],
     ],
-    [['real=10.0.0.2:80 gate'], [1, /^real: belongs to a virtual server/]],
-    [['connecttimeout=5'], [1, /has given way to negotiatetimeout/]],
+    [['real=10.0.0.2:80 gate'], [1, /^real: is a virtual server directive/]],
+    [['connecttimeout=5'], [1, /is obsolete: use negotiatetimeout/]],
     [
       [virtual, '  real=10.0.0.2:80', '  receive="("'],
       [2, /is not ADDRESS/],
-      [3, /no regular expression/],
+      [3, /invalid regular expression/],
     ],
     [
       [virtual, '  autoreload=yes'],
-      [2, /for the whole file/],
+      [2, /is a global directive/],
     ],
     [
       [virtual, '  real6=[::1]:80 gate'],
-      [2, /it is called real/],
+      [2, /use real/],
     ],
     [
       [virtual, '  checktype=negotiate', virtual, ' checktype=on'],
-      [3, /there before/],
+      [3, /duplicate virtual server/],
     ],
     [
       [virtual, ' scheduler=round'],
-      [2, /is none of rr, wrr/],
+      [2, /expected one of rr, wrr/],
     ],
     [
       [virtual, ' persistent=5', ' netmask=24'],
-      [1, /netmask 24 is not like/],
+      [1, /invalid netmask 24/],
     ],
     [
       [virtual, ' real=10.0.0.2 gate l:5'],
@@ -127,7 +127,7 @@ t.test('everything that is wrong is told with its line', async (t) => {
     ],
     [['virtual=10.0.0.1:0'], [1, /non-persistent/]],
     [['virtual=nobody:80'], [1, /nobody has no IPv4 address/]],
-    [['virtual=10.0.0.1:99999'], [1, /is no port/]],
+    [['virtual=10.0.0.1:99999'], [1, /invalid port/]],
   ];
   for (const [lines, [line, text], ...others] of rows) {
     const error = await read(...lines).then(

@@ -30,7 +30,7 @@ t.test('files of a node', async (t) => {
 });
 
 t.test('programs that work on the host', async (t) => {
-  t.match(withheld(NODE, 'killall'), /have no killall/);
+  t.match(withheld(NODE, 'killall'), /killall is not available/);
   t.equal(withheld(NODE, 'corosync-cfgtool'), undefined);
   t.equal(withheld({}, 'killall'), undefined);
 });

@@ -56,7 +56,7 @@ t.test('where nothing looks after services, daemons are started as they are', as
   await services.start(undefined, 'corosync');
   t.equal(log.at(-1), 'corosync');
   await services.disable(undefined, 'corosync');
-  await t.rejects(services.enable(undefined, 'corosync'), { message: /neither systemd nor/ });
+  await t.rejects(services.enable(undefined, 'corosync'), { message: /no service manager found/ });
   await t.rejects(services.start(undefined, 'other'), { message: /cannot start other/ });
 });
 
@@ -70,7 +70,7 @@ t.test('a node of a lab starts with it; a client of several is none', async (t) 
   await node.services.enable('n1', 'corosync');
   await t.rejects(node.services.disable('n1', 'corosync'), { message: /'crm lab up' starts all nodes/ });
   const client = scripts({ 'printenv METRONOME_DIR': { stdout: '/lab/n1:/lab/n2\n' } });
-  await t.rejects(client.services.stop(undefined, 'pacemaker'), { message: /name a node/ });
+  await t.rejects(client.services.stop(undefined, 'pacemaker'), { message: /specify a node/ });
 });
 
 t.test('a unit that systemd enables while it complains is enabled', async (t) => {

@@ -38,7 +38,7 @@ t.test('a client is served if it has a version in common with the daemon', async
   for (const offer of [0, helloId(), helloId({ min: max, max: max + 1 })])
     t.equal(await connect(offer).client.request({}), 1);
   const { client, served } = connect(helloId({ min: 90, max: 91 }));
-  await t.rejects(client.request({}), { code: 'EPROTONOSUPPORT', message: /the client 90-91/ });
+  await t.rejects(client.request({}), { code: 'EPROTONOSUPPORT', message: /client 90-91/ });
   t.same(served, []);
 });
 

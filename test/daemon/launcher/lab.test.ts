@@ -26,7 +26,7 @@ t.test('the node has joined in the state that was asked for', async (t) => {
 
 t.test('every daemon answers a ping, and finds nothing wrong with it', async (t) => {
   await Promise.all(SUBDAEMONS.map(({ socket }) => ping(socket, { METRONOME_DIR: node })));
-  t.notMatch(readFileSync(join(node, 'log', 'pacemaker.log'), 'utf8'), /out of turn|internal error/);
+  t.notMatch(readFileSync(join(node, 'log', 'pacemaker.log'), 'utf8'), /unexpected message|internal error/);
 });
 
 t.test('the next launcher takes the daemons over, and stops them', async (t) => {

@@ -56,29 +56,29 @@ t.test('what is given counts, and what follows from it', async (t) => {
 t.test('mistakes are told with their line', async (t) => {
   const quorum = (lines: string) => `${NODES}quorum {\n${lines}\n}`;
   const mistakes: readonly (readonly [string, string])[] = [
-    ['totem {\n version: 3\n}', "corosync.conf:2: totem.version: must be 2, the only version there is, and is '3'"],
-    [
-      'totem {\n\n token: soon\n}',
-      "corosync.conf:3: totem.token: must be a number from 0 to 4294967295, and is 'soon'",
-    ],
+    ['totem {\n version: 3\n}', "corosync.conf:2: totem.version: must be 2 (got '3')"],
+    ['totem {\n\n token: soon\n}', "corosync.conf:3: totem.token: must be a number from 0 to 4294967295 (got 'soon')"],
     [`totem {\n token: 10\n}\n${NODES}`, 'corosync.conf:2: totem.token: 10 ms is less than 30 ms'],
     ['totem {\n', 'corosync.conf:1: section totem is not closed'],
-    ['totem {\n}', 'corosync.conf: nodelist: there is no node'],
+    ['totem {\n}', 'corosync.conf: nodelist: no nodes defined'],
     ['nodelist {\n node {\n  name: x\n }\n}', 'corosync.conf:2: nodelist.node: ring0_addr is missing'],
-    [NODES.replace('192.0.2.2', '192.0.2.1'), 'corosync.conf:6: nodelist.node: two has the id or address of one'],
+    [
+      NODES.replace('192.0.2.2', '192.0.2.1'),
+      'corosync.conf:6: nodelist.node: two has the same node ID or address as one',
+    ],
     [
       NODES.replace('name: one', 'ring1_addr: 198.51.100.1'),
-      'corosync.conf:2: nodelist.node: the embedded engine has one link; for several, run Corosync',
+      'corosync.conf:2: nodelist.node: the embedded engine supports one link; use Corosync for multiple links',
     ],
-    [quorum(' two_node: yes'), "corosync.conf:13: quorum.two_node: must be a number from 0 to 1, and is 'yes'"],
+    [quorum(' two_node: yes'), "corosync.conf:13: quorum.two_node: must be a number from 0 to 1 (got 'yes')"],
     [
       quorum(' two_node: 1\n auto_tie_breaker: 1'),
-      'corosync.conf:12: quorum: two_node and auto_tie_breaker cannot go together',
+      'corosync.conf:12: quorum: two_node cannot be combined with auto_tie_breaker',
     ],
   ];
   for (const [text, located] of mistakes) t.equal(mistake(text), located);
   const elsewhere = { name: 'elsewhere', addresses: [] };
-  t.equal(mistake(NODES, elsewhere), 'corosync.conf:1: no node of the nodelist is this one, elsewhere');
+  t.equal(mistake(NODES, elsewhere), 'corosync.conf:1: local node elsewhere not found in the nodelist');
 });
 
 t.test('a node finds itself by a name that resolves to one of its addresses', async (t) => {

@@ -23,5 +23,5 @@ t.test('nodes of several hosts are given theirs', async (t) => {
   const file = `${folder}/corosync.conf`;
   t.throws(() => readKey(document, file, nodesAt('127.0.0.1', '192.0.2.7')), { code: 'ENOENT' });
   const named = parseDocument(`totem {\n  keyfile: ${folder}/short\n}\n`, file);
-  t.throws(() => readKey(named, file, nodesAt('127.0.0.1')), /has 127 bytes/);
+  t.throws(() => readKey(named, file, nodesAt('127.0.0.1')), /too short \(127 bytes/);
 });

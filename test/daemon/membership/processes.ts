@@ -94,7 +94,7 @@ export class Processes {
     await new Promise<void>((resolve, reject) => {
       child.stderr?.on('data', (text) => {
         log += text;
-        if (log.includes('serves on')) resolve();
+        if (log.includes('listening on')) resolve();
       });
       child.once('exit', (code) => reject(new Error(`node ${node} ended with ${code}: ${log}`)));
     });

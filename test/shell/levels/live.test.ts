@@ -138,10 +138,10 @@ t.test('a cluster has a history', async (t) => {
     t.match(output(), 'rolled back in 0.5 minutes');
     t.ok(await run('property batch-limit=8'));
     t.notOk(await run('commit confirm 1'));
-    t.match(output(), 'another change waits to be confirmed');
+    t.match(output(), 'another change is awaiting confirmation');
     t.ok(await run('refresh', 'confirm', 'cd /'), output());
     t.notOk(await run('configure confirm'));
-    t.match(output(), 'no change waits to be confirmed');
+    t.match(output(), 'no change is awaiting confirmation');
     t.ok(await run('configure get_property batch-limit'));
     t.match(output(), /^7$/m);
   });

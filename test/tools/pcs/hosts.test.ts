@@ -135,7 +135,7 @@ t.test('the service of a quorum device comes and goes with the cluster', async (
 
 t.test('no node is added without a certificate for the quorum device', async (t) => {
   const { member, run } = await stoppedCluster(t, ONE_NODE + DEVICE);
-  t.match(await run(ADD), { code: 1, stderr: /n3: .*this host is no quorum device/ });
+  t.match(await run(ADD), { code: 1, stderr: /n3: .*no quorum device is set up/ });
   t.notMatch(member.files.get(PATHS.corosync), /n2/);
 });
 

@@ -142,10 +142,15 @@ t.test('what stands in the way', (t) => {
   const cases: readonly (readonly [string, Situation, string, RegExp])[] = [
     ['target-role', { resources: off('x') }, 'target-role', /target-role of x is Stopped/],
     ['stop-all', { resources: x, options: { 'stop-all-resources': 'true' } }, 'stop-all-resources', /stop-all/],
-    ['maintenance', { resources: x, options: { 'maintenance-mode': 'true' } }, 'maintenance', /whole cluster/],
-    ['unmanaged', { resources: primitive('x', meta('x', { 'is-managed': 'false' })) }, 'unmanaged', /not managed/],
+    [
+      'maintenance',
+      { resources: x, options: { 'maintenance-mode': 'true' } },
+      'maintenance',
+      /cluster is in maintenance mode/,
+    ],
+    ['unmanaged', { resources: primitive('x', meta('x', { 'is-managed': 'false' })) }, 'unmanaged', /unmanaged/],
     ['quorum', { resources: x, quorum: false }, 'quorum', /no quorum/],
-    ['no device', { resources: x, options: { 'fencing-enabled': 'true' } }, 'no-fencing-device', /no device/],
+    ['no device', { resources: x, options: { 'fencing-enabled': 'true' } }, 'no-fencing-device', /no fencing device/],
     [
       'a node that joins',
       {
@@ -154,14 +159,14 @@ t.test('what stands in the way', (t) => {
         options: { 'fencing-enabled': 'true' },
       },
       'joining',
-      /n2 is joining: x starts once it is known not to run there/,
+      /n2 is joining: x starts after it is probed there/,
     ],
     ['no node', { resources: x, nodes: ['!n1'] }, 'no-node', /no node can run x/],
     [
       'an ordering',
       { resources: x + off('y'), constraints: order('o', 'y', 'x') },
       'ordering',
-      /x comes after start of y, which cannot be done: its target-role is Stopped/,
+      /x is ordered after start of y, which is unrunnable: its target-role is Stopped/,
     ],
     [
       'a ticket',
@@ -179,7 +184,10 @@ t.test('what stands in the way', (t) => {
       what,
     );
     const [verdict = '', ...first] = explanationText(explanation).split('\n');
-    t.match(verdict, kind === 'joining' ? /x is not running yet: it has to wait/ : /x is not running, and will not be/);
+    t.match(
+      verdict,
+      kind === 'joining' ? /x is not running yet: its start is waiting/ : /x is not running, and no start is scheduled/,
+    );
     t.match(first.slice(0, 3).join('\n'), text, `${what}, in the first lines`);
   }
   t.same(why({ resources: x }, 'x').obstacles, [], 'nothing');
@@ -318,7 +326,7 @@ t.test('failures that keep it from nodes', (t) => {
       'a single start of a clone',
       { resources: `<clone id="X">${x}</clone>`, transient: everywhere(counted('start_0', 'INFINITY')) },
       failed('start', 1),
-      /start failed there \(Error occurred: disk on fire\): one failed start is enough \(start-failure-is-fatal\)/,
+      /start failed there \(Error occurred: disk on fire\): a failed start bans it from the node \(start-failure-is-fatal\)/,
     ],
     [
       'the same of a member of a group',
@@ -342,13 +350,13 @@ t.test('failures that keep it from nodes', (t) => {
       'a single start',
       { resources: x, transient: everywhere(counted('start_0', 'INFINITY')) },
       failed('start', 1),
-      /start failed there \(Error occurred: disk on fire\): one failed start is enough \(start-failure-is-fatal\)/,
+      /start failed there \(Error occurred: disk on fire\): a failed start bans it from the node \(start-failure-is-fatal\)/,
     ],
     [
       'as often as it may',
       { resources: x, transient: everywhere(counted('monitor_10000', '2')) },
       failed('monitor', 1),
-      /it failed there too often \(migration-threshold=2\); the last time, probe failed \(Error occurred: disk on fire\)/,
+      /fail count reached the limit \(migration-threshold=2\); most recently, probe failed \(Error occurred: disk on fire\)/,
     ],
   ];
   for (const [what, situation, history, text] of cases) {
@@ -373,10 +381,15 @@ t.test('nodes that are worth the same', (t) => {
   const sticky = primitive('x', meta('x', { 'resource-stickiness': 1 }));
   const clone = `<clone id="X">${x}</clone>`;
   const cases: readonly (readonly [string, Situation, string, RegExp | undefined])[] = [
-    ['by load', { resources: x }, 'x', /^n1, n2, n3 are .* fewest resources .*; resource-stickiness would keep it/],
-    ['by name', { resources: x, options: { 'placement-strategy': 'minimal' } }, 'x', /nodes, the first by name is/],
-    ['by room', { resources: x, options: { 'placement-strategy': 'balanced' } }, 'x', /the one with the most room/],
-    ['not yet held', { resources: sticky, nodes: ['n1', 'n2', '!n3'] }, 'x', /^n1, n2 are .* is chosen$/],
+    [
+      'by load',
+      { resources: x },
+      'x',
+      /^n1, n2, n3 have equal scores.* fewest assigned resources.*; resource-stickiness would keep it/,
+    ],
+    ['by name', { resources: x, options: { 'placement-strategy': 'minimal' } }, 'x', /broken by node name/],
+    ['by room', { resources: x, options: { 'placement-strategy': 'balanced' } }, 'x', /most free capacity/],
+    ['not yet held', { resources: sticky, nodes: ['n1', 'n2', '!n3'] }, 'x', /^n1, n2 have equal scores.* node name$/],
     ['held by stickiness', { resources: sticky, active: { x: 'n2' } }, 'x', undefined],
     ['preferred', { resources: x, constraints: location('a', 'x', 'n2', '1') }, 'x', undefined],
     ['nowhere', { resources: x, nodes: ['!n1', '!n2'] }, 'x', undefined],
@@ -408,8 +421,8 @@ t.test('groups and clones as a whole', (t) => {
 });
 
 t.test('what does not exist', (t) => {
-  t.throws(() => why({ resources: primitive('x') }, 'y'), { code: 'ENXIO', message: 'there is no resource y' });
-  t.throws(() => why({ resources: primitive('x') }, 'x', 'n9'), { code: 'ENXIO', message: 'there is no node n9' });
+  t.throws(() => why({ resources: primitive('x') }, 'y'), { code: 'ENXIO', message: 'resource y not found' });
+  t.throws(() => why({ resources: primitive('x') }, 'x', 'n9'), { code: 'ENXIO', message: 'node n9 not found' });
   t.end();
 });
 
