@@ -2,7 +2,7 @@
  * node build/bench/scheduler.mjs [--gencib PATH] [--ref CRM_SIMULATE] [--runs N] [--largest SIZE] [CIB…]
  *
  * What deciding costs. In a warm process: how soon there is a new transition after one operation failed
- * on a settled cluster, with what is kept of the configuration and without. Given a generator of CIBs,
+ * on a settled cluster. Given a generator of CIBs,
  * every kind and size of them, and given a crm_simulate to compare with, both tools in turn as whole
  * processes: wall time, CPU time and peak memory, their ratios, and the exponent by which each of
  * ours grows with nodes times resources.
@@ -97,33 +97,27 @@ async function reschedule(title, file) {
   const { parseXml } = await import('../../dist/js/cib/xml/parse.js');
   const { Cib } = await import('../../dist/js/cib/document/cib.js');
   const { Editor } = await import('../../dist/js/cib/document/editor.js');
-  const { Rescheduler } = await import('../../dist/js/daemon/scheduler/reschedule.js');
   const { schedule } = await import('../../dist/js/daemon/scheduler/schedule.js');
   const cib = new Cib(parseXml(readFileSync(file, 'utf8')));
-  const rescheduler = new Rescheduler(cib);
   const monitors = [...(cib.root.child('status')?.walk() ?? [])].filter(
     (entry) => entry.name === 'lrm_rsc_op' && entry.get('operation') === 'monitor' && entry.get('interval') !== '0',
   );
-  const times = (decide) => {
-    const taken = [];
-    let used = process.cpuUsage();
-    for (let i = 0; i < 60; i++) {
-      if (i === 20) used = process.cpuUsage();
-      const editor = new Editor(cib);
-      editor.setAttribute(monitors[(i * 37) % monitors.length], 'rc-code', '1');
-      const start = performance.now();
-      decide({ now: 1.8e12 + i * 1000 });
-      taken.push(performance.now() - start);
-      editor.rollback();
-    }
-    const { user, system } = process.cpuUsage(used);
-    const warm = taken.slice(20).sort((a, b) => a - b);
-    const cpu = (user + system) / 1000 / warm.length;
-    return `${warm[0].toFixed(0)} ms at least, ${warm[20].toFixed(0)} in the middle, ${cpu.toFixed(0)} of CPU`;
-  };
-  console.log(`${title}: a failed monitor, decided again`);
-  console.log(`  knowing the configuration   ${times((run) => rescheduler.schedule(run))}`);
-  console.log(`  anew                        ${times((run) => schedule(cib.root, run))}`);
+  const taken = [];
+  let used = process.cpuUsage();
+  for (let i = 0; i < 60; i++) {
+    if (i === 20) used = process.cpuUsage();
+    const editor = new Editor(cib);
+    editor.setAttribute(monitors[(i * 37) % monitors.length], 'rc-code', '1');
+    const start = performance.now();
+    schedule(cib.root, { now: 1.8e12 + i * 1000 });
+    taken.push(performance.now() - start);
+    editor.rollback();
+  }
+  const { user, system } = process.cpuUsage(used);
+  const warm = taken.slice(20).sort((a, b) => a - b);
+  const cpu = (user + system) / 1000 / warm.length;
+  console.log(`${title}: transition after a failed monitor`);
+  console.log(`  minimum ${warm[0].toFixed(0)} ms, median ${warm[20].toFixed(0)} ms, CPU ${cpu.toFixed(0)} ms`);
 }
 
 if (values.gencib) {

@@ -1,12 +1,12 @@
 import t from 'tap';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { ConfigurationCache } from '../../../cib/cluster/model/configuration-cache.js';
 import { Cib } from '../../../cib/document/cib.js';
 import { Editor } from '../../../cib/document/editor.js';
 import { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
 import { graphXml } from '../../../daemon/scheduler/graph/graph-xml.js';
-import { Rescheduler } from '../../../daemon/scheduler/reschedule.js';
 import { schedule } from '../../../daemon/scheduler/schedule.js';
 import { SimulatedCluster } from '../../../daemon/simulation/simulated-cluster.js';
 import { simulateTransition } from '../../../daemon/simulation/transition.js';
@@ -119,7 +119,7 @@ function apply(editor: Editor, [kind, at, value]: Change): void {
   }
 }
 
-t.test('deciding again is deciding anew, whatever happened in between', async () => {
+t.test('a configuration cache stays valid through changes of status and time', async () => {
   const change: fc.Arbitrary<Change> = fc.tuple(
     fc.constantFrom(...KINDS, ...KINDS.slice(0, 5), ...KINDS.slice(0, 5)),
     fc.nat(500),
@@ -129,27 +129,21 @@ t.test('deciding again is deciding anew, whatever happened in between', async ()
   fc.assert(
     fc.property(fc.array(fc.tuple(fc.array(change, { maxLength: 3 }), minutes), { maxLength: 8 }), (steps) => {
       const cib = new Cib(SETTLED.clone());
-      const rescheduler = new Rescheduler(cib);
+      let configurationCache = new ConfigurationCache();
       let now = START;
       for (const [changes, passed] of steps) {
         const editor = new Editor(cib);
         for (const one of changes) apply(editor, one);
+        if (editor.changesConfiguration) configurationCache = new ConfigurationCache();
         // Some are taken back, as a change that turns out to be invalid is
         if (passed % 5 === 4) editor.rollback();
         now += passed * 60_000;
-        const [again, anew] = [rescheduler.schedule({ now, scores: true }), schedule(cib.root, { now, scores: true })];
+        const again = schedule(cib.root, { now, scores: true, configurationCache });
+        const anew = schedule(cib.root, { now, scores: true });
         if (said(again) !== said(anew)) return false;
       }
       return true;
     }),
     { numRuns: 60 },
   );
-});
-
-t.test('one that is closed is told of nothing any more', async (t) => {
-  const cib = new Cib(SETTLED.clone());
-  const rescheduler = new Rescheduler(cib);
-  t.equal(cib.indexes.length, 1);
-  rescheduler.close();
-  t.equal(cib.indexes.length, 0);
 });
