@@ -5,6 +5,7 @@ import type {
   ExecutionStatus,
   ResourceAction,
 } from '../clients/executor/executor.js';
+import { Heap } from '../host/heap.js';
 import { invariant } from '../host/invariant.js';
 import type { Machine, Tick } from '../host/machine.js';
 
@@ -78,6 +79,7 @@ interface Call {
 }
 
 interface Resource {
+  readonly id: string;
   agent: AgentReference;
   /** In the order in which they are to run; one that is delayed holds up the others, unless it recurs. */
   queue: Call[];
@@ -86,6 +88,14 @@ interface Resource {
   resting: Call[];
   /** It goes when nothing runs any more. */
   forgotten: boolean;
+  /** Its entry in the timer heap; earlier entries are obsolete. */
+  timer: Timer | undefined;
+}
+
+/** When a resource's next call is due. */
+interface Timer {
+  readonly at: number;
+  readonly resource: Resource;
 }
 
 const CANCELLED: RunResult = { status: 'cancelled', exitStatus: 0, exitReason: '', output: '' };
@@ -99,6 +109,8 @@ const sameAgent = (a: AgentReference, b: AgentReference) =>
  */
 export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
   private readonly resources = new Map<string, Resource>();
+  private readonly byRun = new Map<number, Resource>();
+  private readonly timers = new Heap<Timer>((a, b) => a.at < b.at);
   private lastRun = 0;
   private effects: CoreEffect[] = [];
 
@@ -108,22 +120,37 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
   }
 
   get deadline(): number | undefined {
-    let earliest: number | undefined;
-    const consider = (call: Call | undefined) => {
-      if (call && (earliest === undefined || call.notBefore < earliest)) earliest = call.notBefore;
-    };
-    for (const { queue, running, resting } of this.resources.values()) {
-      if (!running) for (const call of foremost(queue)) consider(call);
-      for (const call of resting) consider(call);
-    }
-    return earliest;
+    return this.timers.first?.at;
   }
 
   step(event: CoreEvent | Tick, now: number): readonly CoreEffect[] {
     this.effects = [];
     this.take(event, now);
-    for (const [id, resource] of this.resources) this.proceed(id, resource, now);
+    for (const resource of this.affectedBy(event)) if (resource) this.proceed(resource, now);
+    if (event.kind === 'ended') this.byRun.delete(event.run);
+    for (let timer = this.timers.first; timer; timer = this.timers.first) {
+      const isCurrent = timer === timer.resource.timer;
+      if (isCurrent && timer.at > now) break;
+      this.timers.removeFirst();
+      if (isCurrent) this.proceed(timer.resource, now);
+    }
     return this.effects;
+  }
+
+  private affectedBy(event: CoreEvent | Tick): Iterable<Resource | undefined> {
+    switch (event.kind) {
+      case 'tick':
+        return [];
+      case 'gone':
+      case 'doubt':
+        return this.resources.values();
+      case 'ended':
+        return [this.byRun.get(event.run)];
+      case 'execute':
+        return [this.resources.get(event.action.resource)];
+      default:
+        return [this.resources.get(event.resource)];
+    }
   }
 
   private take(event: CoreEvent | Tick, now: number): void {
@@ -182,7 +209,7 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
   private register(id: string, agent: AgentReference, now: number): Resource {
     const known = this.resources.get(id);
     if (!known) {
-      const resource = { agent, queue: [], running: undefined, resting: [], forgotten: false };
+      const resource = { id, agent, queue: [], running: undefined, resting: [], forgotten: false, timer: undefined };
       this.resources.set(id, resource);
       return resource;
     }
@@ -227,7 +254,7 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
   }
 
   private ended(event: CoreEvent & { readonly kind: 'ended' }, now: number): void {
-    const resource = [...this.resources.values()].find(({ running }) => running?.run === event.run);
+    const resource = this.byRun.get(event.run);
     const call = resource?.running?.call;
     invariant(resource && call, 'a run ends once, and its resource is kept until then');
     resource.running = undefined;
@@ -267,8 +294,19 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
     this.effects.push({ kind: 'tell', client: call.options.private ? call.client : undefined, result });
   }
 
+  private proceed(resource: Resource, now: number): void {
+    this.beginDue(resource, now);
+    const { running, resting, queue } = resource;
+    let at = Infinity;
+    for (const { notBefore } of running ? resting : resting.concat(foremost(queue))) if (notBefore < at) at = notBefore;
+    invariant(at > now, 'no call that could begin is left waiting');
+    if (at === resource.timer?.at) return;
+    resource.timer = at === Infinity ? undefined : { at, resource };
+    if (resource.timer) this.timers.push(resource.timer);
+  }
+
   /** Put what is due in the queue, and begin the next if nothing runs. */
-  private proceed(id: string, resource: Resource, now: number): void {
+  private beginDue(resource: Resource, now: number): void {
     const due = resource.resting.filter(({ notBefore }) => notBefore <= now);
     if (due.length > 0) {
       resource.resting = resource.resting.filter((call) => !due.includes(call));
@@ -276,7 +314,7 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
       resource.queue.push(...due);
     }
     if (resource.running) return;
-    if (resource.queue.length === 0 && resource.forgotten) this.resources.delete(id);
+    if (resource.queue.length === 0 && resource.forgotten) this.resources.delete(resource.id);
     const next = foremost(resource.queue).find(({ notBefore }) => notBefore <= now);
     if (!next) return;
     resource.queue.splice(resource.queue.indexOf(next), 1);
@@ -284,6 +322,7 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
     invariant(sameAgent(next.action.agent, resource.agent), 'an action runs with the registered agent');
     next.startedAt = now;
     resource.running = { run: ++this.lastRun, call: next };
+    this.byRun.set(this.lastRun, resource);
     this.effects.push({ kind: 'run', run: this.lastRun, call: next.call, action: next.action });
   }
 }

@@ -1,3 +1,4 @@
+import { Heap } from '../../daemon/host/heap.js';
 import type { Cancel } from '../../daemon/host/time/clock.js';
 
 interface Planned {
@@ -22,14 +23,14 @@ const settle = (): Promise<void> => new Promise((resolve) => setImmediate(resolv
 export class Timeline {
   /** Milliseconds since the beginning. */
   now = 0;
-  private readonly heap: Planned[] = [];
+  private readonly heap = new Heap(isBefore);
   private planned = 0;
   /** Events since time has passed. */
   private still = 0;
 
   after(delay: number, action: () => void): Cancel {
     const item: Planned = { at: this.now + Math.max(0, delay), order: this.planned++, action };
-    this.push(item);
+    this.heap.push(item);
     return () => {
       item.action = undefined;
     };
@@ -51,9 +52,9 @@ export class Timeline {
   }
 
   private next(end: number): boolean {
-    const [first] = this.heap;
+    const { first } = this.heap;
     if (!first || first.at > end) return false;
-    this.pop();
+    this.heap.removeFirst();
     if (first.action) {
       this.still = first.at === this.now ? this.still + 1 : 0;
       if (this.still > ENDLESS) throw new Error(`time stands still after ${this.now} ms: something never sleeps`);
@@ -61,33 +62,5 @@ export class Timeline {
       first.action();
     }
     return true;
-  }
-
-  private push(item: Planned): void {
-    const { heap } = this;
-    let at = heap.length;
-    while (at > 0) {
-      const parent = (at - 1) >> 1;
-      if (!isBefore(item, heap[parent] as Planned)) break;
-      heap[at] = heap[parent] as Planned;
-      at = parent;
-    }
-    heap[at] = item;
-  }
-
-  private pop(): void {
-    const { heap } = this;
-    const last = heap.pop() as Planned;
-    if (heap.length === 0) return;
-    let at = 0;
-    for (;;) {
-      let child = 2 * at + 1;
-      if (child >= heap.length) break;
-      if (child + 1 < heap.length && isBefore(heap[child + 1] as Planned, heap[child] as Planned)) child++;
-      if (!isBefore(heap[child] as Planned, last)) break;
-      heap[at] = heap[child] as Planned;
-      at = child;
-    }
-    heap[at] = last;
   }
 }
