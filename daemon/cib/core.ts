@@ -237,7 +237,8 @@ export class Core {
       const isDoubtful = !free && entry.kind === 'request' && entry.isDoubtful === true;
       this.waiting.push({ sequence, free, isDoubtful, job, result });
       this.watch(job, sequence, result, effects);
-      if (this.journal !== 'interrupted') effects.push({ kind: 'append', sequence, payload: change.payload });
+      const kind = free && change.isRoutine ? 'defer' : 'append';
+      if (this.journal !== 'interrupted') effects.push({ kind, sequence, payload: change.payload });
     }
     // The slot must become free at the same place in the order on all nodes, and commits have no such place.
     if (job.rollback && replicated) this.reverted(result, effects);

@@ -263,6 +263,7 @@ export class LiveDocument {
     const change: CommittedUpdate = {
       payload: changePayload(this.signatureOf(origin), now, from, version, patch, undo, rank),
       configuration: changesConfiguration(outcome),
+      isRoutine: rank === undefined && origin?.client.startsWith('pacemaker-') === true,
       inverse: undo,
     };
     this.rollbacks.set(change, () => {

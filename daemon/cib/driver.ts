@@ -125,6 +125,7 @@ export class Driver {
   }
 
   tick(): void {
+    this.writer.flush();
     this.ordering.tick();
     for (const job of this.postponed.splice(0)) this.ordering.submit(job);
     this.step({ kind: 'tick', now: this.world.now(), leads: this.ordering.leads });
@@ -184,7 +185,9 @@ export class Driver {
   }
 
   private checkIdle(): void {
-    if (this.whenIdle && this.core.idle && this.writer.isIdle) this.whenIdle();
+    if (!this.whenIdle) return;
+    this.writer.flush();
+    if (this.core.idle && this.writer.isIdle) this.whenIdle();
   }
 
   private execute(effect: Effect): void {
@@ -194,6 +197,9 @@ export class Driver {
         return;
       case 'append':
         this.append(effect);
+        return;
+      case 'defer':
+        this.writer.defer({ sequence: effect.sequence, payload: effect.payload });
         return;
       case 'begin':
         this.performed = effect.sequence;
@@ -281,7 +287,7 @@ export class Driver {
     }
   }
 
-  private notify(clients: readonly number[], { payload, configuration }: CommittedUpdate, job: Job): void {
+  private notify(clients: readonly number[], { payload, configuration, isRoutine }: CommittedUpdate, job: Job): void {
     const { user = 'root', client = '', command } = job.request.origin ?? {};
     if (configuration && job.client !== NOBODY && !client.startsWith('pacemaker-')) {
       const version = /"to":"([^"]*)"/.exec(payload)?.[1] ?? '';
@@ -291,7 +297,6 @@ export class Driver {
     // A tool that waits for its reply gets it first.
     if (this.touched.size === 1) this.flush();
     const patch = payload.slice(payload.indexOf('\n') + 1);
-    const isRoutine = !configuration && !job.isTakeover && client.startsWith('pacemaker-');
     const concerned = this.interests.concerned(clients, patch, isRoutine);
     if (concerned.length === 0) return;
     const head = JSON.stringify({ user, client, isTakeover: job.isTakeover });

@@ -10,6 +10,8 @@ export interface CommittedUpdate {
   readonly payload: string;
   /** It changed the configuration, which the CIB file holds. */
   readonly configuration: boolean;
+  /** A cluster daemon changed only status, which it writes again after a crash. */
+  readonly isRoutine?: boolean;
   /** The patchset that takes it back, if it changed the configuration. */
   readonly inverse: string | undefined;
 }
@@ -51,6 +53,8 @@ export type Effect =
     }
   /** To the journal; a change, unless `record` says otherwise. */
   | { readonly kind: 'append'; readonly record?: number; readonly sequence: number; readonly payload: string }
+  /** The same for a change that may wait for the next tick. */
+  | { readonly kind: 'defer'; readonly sequence: number; readonly payload: string }
   | { readonly kind: 'begin'; readonly sequence: number; readonly term: number }
   /** Ask for it once more, soon. */
   | { readonly kind: 'resubmit'; readonly job: Job }

@@ -43,6 +43,8 @@ export interface WriterOptions {
 export class Writer {
   private queue: Item[] = [];
   private writing = false;
+  /** The queue holds more than deferred records. */
+  private isDue = false;
   private probing = false;
   private readonly endMark: EndMark;
   private isMarkDue = false;
@@ -91,6 +93,17 @@ export class Writer {
   append(item: Item): void {
     this.queue.push(item);
     if ('snapshot' in item) this.isCheckpointDue = true;
+    this.flush();
+  }
+
+  /** Append a record that nobody waits for: it is written with the next item, or by `flush`. */
+  defer(record: Unwritten): void {
+    this.queue.push(record);
+  }
+
+  flush(): void {
+    if (this.queue.length === 0) return;
+    this.isDue = true;
     if (this.writing) return;
     this.writing = true;
     void this.write();
@@ -131,7 +144,8 @@ export class Writer {
   /** Group commit: what comes in while one write is on its way to the disk shares the next one. */
   private async write(): Promise<void> {
     await this.options.pause();
-    while (this.queue.length > 0) {
+    while (this.isDue) {
+      this.isDue = false;
       const items = this.queue;
       this.queue = [];
       const { isMarkDue } = this;

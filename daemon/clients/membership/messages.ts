@@ -58,6 +58,8 @@ export class MessageGroup<Message> {
   private readonly early: Buffer[] = [];
   private members: readonly GroupMember[] = [];
   private readonly offers = new Map<string, Offer>();
+  /** The last header of each member, which hardly ever changes. */
+  private readonly headers = new Map<string, { readonly line: string; readonly header: Header | undefined }>();
   private drops = 0;
   private log: Log = () => {};
 
@@ -74,6 +76,7 @@ export class MessageGroup<Message> {
       changed: (members, joined, left) => {
         this.members = members;
         this.drops = 0;
+        this.headers.clear();
         for (const member of left) this.offers.delete(keyOf(member));
         this.negotiate(listener);
         // A header alone announces this member's versions
@@ -119,9 +122,12 @@ export class MessageGroup<Message> {
 
   private receive(data: Buffer, from: GroupMember, listener: MessageListener<Message>): void {
     const bodyStart = data.indexOf(NEWLINE) + 1;
-    const header = readHeader(data.toString('utf8', 0, bodyStart));
-    if (!this.offers.has(keyOf(from))) {
-      this.offers.set(keyOf(from), header ?? { ...UNVERSIONED, since: 0 });
+    const sender = keyOf(from);
+    const line = data.toString('utf8', 0, bodyStart);
+    if (this.headers.get(sender)?.line !== line) this.headers.set(sender, { line, header: readHeader(line) });
+    const header = this.headers.get(sender)?.header;
+    if (!this.offers.has(sender)) {
+      this.offers.set(sender, header ?? { ...UNVERSIONED, since: 0 });
       this.negotiate(listener);
     }
     if (header && bodyStart === data.length) return;
