@@ -10,7 +10,7 @@ import { PANIC } from '../host/processes/panic.js';
 import { Dc } from './dc/dc.js';
 import type { DcHost } from './dc/host.js';
 import { Departure } from './departure.js';
-import type { ControllerEffect, ControllerEvent } from './effects.js';
+import { type ControllerEffect, type ControllerEvent, followsHistory } from './effects.js';
 import { type Candidate, Electorate, elect } from './election.js';
 import { FencingLedger, fencingText, isPowerOff } from './fencing-ledger.js';
 import { Join } from './join.js';
@@ -95,14 +95,24 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
   }
 
   get deadline(): number | undefined {
-    return earliest(this.departure.deadline, this.join.deadline, this.dc?.deadline, this.electAt);
+    return earliest(
+      this.departure.deadline,
+      this.join.deadline,
+      this.dc?.deadline,
+      this.electAt,
+      this.resources.local.batch.deadline,
+    );
   }
 
   isQuorate(): boolean {
     return this.view.quorate;
   }
 
-  readonly emit = (effect: ControllerEffect): void => void this.effects.push(effect);
+  readonly emit = (effect: ControllerEffect): void => {
+    if (followsHistory(effect)) this.resources.local.batch.flush();
+    this.effects.push(effect);
+  };
+
   readonly log: Log = (level, text, event) => this.emit({ kind: 'log', level, text, event });
 
   private send(message: ControllerMessage): void {
@@ -131,6 +141,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     }
     this.join.proceed();
     this.departure.proceed();
+    this.resources.local.batch.proceed(now);
     this.check();
     return this.effects;
   }

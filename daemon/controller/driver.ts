@@ -162,14 +162,18 @@ export class ControllerDriver implements Service {
   }
 
   /** The DC asks less of a busy node. */
-  private watchLoad(): void {
-    const { clock, processors, actionLimit } = this.world;
+  private measureLoad(): void {
+    const { processors, actionLimit } = this.world;
     if (!processors) return;
     const { average, cores } = processors();
     const before = this.load;
     this.load = { ...loadOf(average, cores, this.controller.options.loadThreshold), limit: actionLimit };
     if (before?.strain !== this.load.strain) this.tellLoad();
-    clock.after(LOAD_INTERVAL, () => this.watchLoad());
+  }
+
+  private watchLoad(): void {
+    this.measureLoad();
+    this.world.clock.after(LOAD_INTERVAL, () => this.watchLoad());
   }
 
   /** Answer a client. @throws CibError */
@@ -226,6 +230,8 @@ export class ControllerDriver implements Service {
       const configuration = new Element('configuration', {}, output ? [output] : []);
       const options = configuredOptions(new Element('cib', {}, [configuration]), this.world.clock.now());
       this.machine.post({ kind: 'options', options });
+      // A new load-threshold applies at once.
+      if (this.load) this.measureLoad();
       const { watchdog } = this.world;
       const problem = this.controller.options.watchdogProblem(watchdog !== undefined, watchdog ?? 0);
       this.lacksWatchdog = problem !== undefined;

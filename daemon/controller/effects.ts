@@ -95,3 +95,15 @@ export type ControllerEffect =
   | Exclude<OperationEffect, { readonly kind: 'record' | 'erase' | 'answer' | 'migration-obsolete' }>;
 
 export type Emit = (effect: ControllerEffect) => void;
+
+const AFTER_HISTORY: ReadonlySet<ControllerEffect['kind']> = new Set([
+  'write',
+  'dc-write',
+  'flush',
+  'schedule',
+  'exit',
+]);
+
+/** Whether an effect must not overtake the resource history that was recorded before it. */
+export const followsHistory = (effect: ControllerEffect): boolean =>
+  effect.kind === 'send' ? effect.message.kind !== 'ask' : AFTER_HISTORY.has(effect.kind);

@@ -49,8 +49,8 @@ export type OperationEffect =
   | { readonly kind: 'execute'; readonly action: ResourceAction }
   | ({ readonly kind: 'cancel'; readonly request: Cancellation } & OnNode)
   | ({ readonly kind: 'forget'; readonly resource: string } & OnNode)
-  /** Write to the status section of the CIB: what a node_state gets. */
-  | { readonly kind: 'record'; readonly state: Element }
+  /** Add the entries of an `lrm_resource` to the CIB. `isUrgent`: without waiting for other operations. */
+  | { readonly kind: 'record'; readonly resource: Element; readonly isUrgent: boolean }
   /**
    * Delete from the CIB, then tell the DC: what is asked for may depend on its being gone.
    */

@@ -1,5 +1,6 @@
 import type { CibError } from '../../../cib/result/error.js';
 import type { ControllerEffect, Emit } from '../effects.js';
+import { HistoryBatch } from './batch.js';
 import type { Answer, OperationEvent } from './effects.js';
 import { addHistory } from './history.js';
 import type { NodeOperations } from './operations.js';
@@ -8,6 +9,9 @@ import type { NodeOperations } from './operations.js';
 export class OperationEffects {
   /** What waits until it is in the CIB, by the number of the write. */
   private readonly answers = new Map<number, Answer>();
+  readonly batch = new HistoryBatch((resources) =>
+    this.emit({ kind: 'write', request: addHistory(this.operations.stateOf(resources)) }),
+  );
 
   constructor(
     readonly operations: NodeOperations,
@@ -21,8 +25,10 @@ export class OperationEffects {
   step(event: OperationEvent): void {
     for (const effect of this.operations.step(event)) {
       if (effect.kind === 'answer') this.answer(effect.answer);
-      else if (effect.kind === 'record') this.emit({ kind: 'write', request: addHistory(effect.state) });
-      else if (effect.kind === 'migration-obsolete') this.emit({ kind: 'send', message: effect });
+      else if (effect.kind === 'record') {
+        this.batch.add(effect.resource);
+        if (effect.isUrgent) this.batch.flush();
+      } else if (effect.kind === 'migration-obsolete') this.emit({ kind: 'send', message: effect });
       else if (effect.kind === 'erase') {
         const id = this.nextWrite();
         if (effect.answer) this.answers.set(id, effect.answer);

@@ -1,7 +1,12 @@
 import { Exit } from '../../../cib/cluster/history/operation.js';
 import { int } from '../../../cib/number/int.js';
 import { Element } from '../../../cib/xml/element.js';
-import type { ActionResult, AgentReference, ResourceAction } from '../../clients/executor/executor.js';
+import {
+  type ActionResult,
+  type AgentReference,
+  isRemoteNode,
+  type ResourceAction,
+} from '../../clients/executor/executor.js';
 import { isSameName } from '../../clients/membership/registry.js';
 import { invariant } from '../../host/invariant.js';
 import type { LogLevel } from '../../host/logging/log.js';
@@ -323,8 +328,10 @@ export class NodeOperations {
       if (!keepsLock(result)) history.lockedAt &&= 0;
     }
     for (const entry of entries) history.entries.set(entry.id as string, entry);
+    // Fencing this node makes up for a lost record, unless the operation concerns another node.
+    const isUrgent = this.isRemote || action.startsWith('migrate_') || isRemoteNode(request.agent);
     if (writesCib)
-      this.effects.push({ kind: 'record', state: this.stateOf([this.resourceElement(resource, history, entries)]) });
+      this.effects.push({ kind: 'record', resource: this.resourceElement(resource, history, entries), isUrgent });
     if (action === 'stop' && status === 'done' && result.exitStatus === Exit.ok) this.endMigrations(resource, history);
   }
 
@@ -348,7 +355,8 @@ export class NodeOperations {
     return element;
   }
 
-  private stateOf(resources: readonly Element[]): Element {
+  /** The `node_state` that holds these `lrm_resource` elements. */
+  stateOf(resources: readonly Element[]): Element {
     const { id, name } = this.node;
     const lrm = new Element('lrm', { id }, [new Element('lrm_resources', {}, resources)]);
     const remote = this.isRemote ? { remote_node: 'true' } : {};

@@ -2,6 +2,7 @@ import { INFINITY_SCORE } from '../../../cib/number/score.js';
 import { isRemoteNode } from '../../clients/executor/executor.js';
 import { invariant } from '../../host/invariant.js';
 import type { GraphAction, Synapse, TransitionGraph } from './graph.js';
+import { ReadyQueue } from './ready-queue.js';
 
 /** What follows a transition; of several wishes, the last in this list is granted. */
 const SEQUELS = ['done', 'wait', 'restart', 'shutdown'] as const;
@@ -30,6 +31,8 @@ type State = 'waiting' | 'running' | 'confirmed' | 'lost';
 interface Job {
   readonly place: number;
   readonly synapse: Synapse;
+  /** Names of the nodes whose load it counts to. */
+  readonly nodes: readonly string[];
   state: State;
   hasFailed: boolean;
   /** Inputs that are not confirmed. */
@@ -39,6 +42,25 @@ interface Job {
 }
 
 const isMigration = ({ task }: GraphAction): boolean => task === 'migrate_to' || task === 'migrate_from';
+
+const disconnects = ({ task, resource }: GraphAction): boolean =>
+  task === 'stop' && resource !== undefined && isRemoteNode(resource.agent);
+
+/** Whose load an action counts to: both ends of a migration; for a remote node, the host of its connection. */
+function nodesOf(action: GraphAction): string[] {
+  const { kind, router, parameters, node } = action;
+  if (kind !== 'resource') return [];
+  if (router === undefined && isMigration(action)) {
+    const ends = [parameters['CRM_meta_migrate_source'], parameters['CRM_meta_migrate_target']];
+    return ends.filter((end) => end !== undefined);
+  }
+  const name = router ?? node?.name;
+  return name === undefined ? [] : [name];
+}
+
+/** All that `mayBegin` looks at. */
+const laneOf = ({ synapse: { action, priority }, nodes }: Job): string =>
+  `${action.kind} ${priority} ${isMigration(action)} ${disconnects(action) && action.id} ${nodes.join(' ')}`;
 
 /**
  * A transition being carried out: it says which actions may begin, and is told of their ends. What
@@ -53,8 +75,11 @@ export class TransitionExecution {
   private readonly jobs: Job[];
   private readonly byId: ReadonlyMap<number, Job>;
   private readonly dependents = new Map<number, Job[]>();
-  /** Nothing that they wait for is left; by place. */
-  private ready: Job[];
+  private readonly ready = new ReadyQueue<Job>();
+  /** Jobs that take nodes down. */
+  private readonly downing: readonly Job[];
+  /** By node id and operation key. */
+  private readonly cancellations = new Map<string, GraphAction>();
   private running = 0;
   /** Those whose time runs. */
   private readonly timed = new Set<Job>();
@@ -68,6 +93,7 @@ export class TransitionExecution {
       return {
         place,
         synapse,
+        nodes: nodesOf(synapse.action),
         state: 'waiting',
         hasFailed: false,
         missing: synapse.inputs.length,
@@ -81,8 +107,11 @@ export class TransitionExecution {
         if (known) known.push(job);
         else this.dependents.set(input, [job]);
       }
+      const { action } = job.synapse;
+      if (action.task === 'cancel') this.cancellations.set(`${action.node?.id} ${action.key}`, action);
+      if (job.missing === 0) this.ready.add(laneOf(job), job);
     }
-    this.ready = this.jobs.filter(({ missing }) => missing === 0);
+    this.downing = this.jobs.filter(({ synapse }) => synapse.action.downed.length > 0);
   }
 
   /**
@@ -92,39 +121,29 @@ export class TransitionExecution {
   advance(now: number): GraphAction[] {
     const begun: GraphAction[] = [];
     if (this.isComplete) return begun;
-    for (let moved = true; moved; ) {
-      moved = false;
-      const round = this.ready.sort((a, b) => a.place - b.place);
-      this.ready = [];
-      for (const job of round) {
-        if (job.state !== 'waiting') continue;
-        if (!this.mayBegin(job)) {
-          this.ready.push(job);
-          continue;
-        }
-        moved = true;
-        this.begin(job, now);
-        begun.push(job.synapse.action);
-      }
+    const batch = this.limits.total(this.graph.batchLimit);
+    while (batch <= 0 || this.running < batch) {
+      const job = this.ready.take(this.mayBegin);
+      if (!job) break;
+      if (job.state !== 'waiting') continue;
+      this.begin(job, now);
+      begun.push(job.synapse.action);
     }
     this.isComplete = begun.length === 0 && this.running === 0;
     return begun;
   }
 
-  private mayBegin({ synapse: { action, priority } }: Job): boolean {
-    const batch = this.limits.total(this.graph.batchLimit);
-    if (batch > 0 && this.running >= batch) return false;
+  private readonly mayBegin = ({ synapse: { action, priority }, nodes }: Job): boolean => {
     if (action.kind === 'pseudo') return true;
     if (priority < this.abortPriority) return false;
-    if (action.task === 'stop' && this.carriesActions(action)) return false;
-    return action.kind !== 'resource' || this.nodesOf(action).every((node) => this.hasRoom(node, action));
-  }
+    if (disconnects(action) && this.carriesActions(action)) return false;
+    return nodes.every((node) => this.hasRoom(node, action));
+  };
 
   /** The scheduler does not order notifications before the stop of the remote connection that carries their results. */
   private carriesActions({ resource, node }: GraphAction): boolean {
-    if (!resource || !isRemoteNode(resource.agent)) return false;
     return [...this.timed].some(
-      ({ synapse: { action } }) => action.node?.name === resource.id && action.router === node?.name,
+      ({ synapse: { action } }) => action.node?.name === resource?.id && action.router === node?.name,
     );
   }
 
@@ -133,17 +152,6 @@ export class TransitionExecution {
     const { migrationLimit } = this.graph;
     if (jobs >= this.limits.perNode(node)) return false;
     return !(isMigration(action) && migrationLimit > 0 && migrations >= migrationLimit);
-  }
-
-  /** Whose load an action counts to: both ends of a migration; of a remote node, the node before it. */
-  private nodesOf(action: GraphAction): string[] {
-    const { router, parameters, node } = action;
-    if (router === undefined && isMigration(action)) {
-      const ends = [parameters['CRM_meta_migrate_source'], parameters['CRM_meta_migrate_target']];
-      return ends.filter((end) => end !== undefined);
-    }
-    const name = router ?? node?.name;
-    return name === undefined ? [] : [name];
   }
 
   private begin(job: Job, now: number): void {
@@ -155,7 +163,7 @@ export class TransitionExecution {
       this.end(job, true);
       return;
     }
-    if (action.kind === 'resource') this.count(action, 1);
+    this.count(job, 1);
     // The fencer keeps the time of its actions itself, and always answers
     const timeout = action.kind === 'fencing' ? undefined : action.timeout || this.graph.networkDelay;
     if (timeout === undefined) return;
@@ -163,8 +171,8 @@ export class TransitionExecution {
     this.timed.add(job);
   }
 
-  private count(action: GraphAction, by: number): void {
-    for (const node of this.nodesOf(action)) {
+  private count({ synapse: { action }, nodes }: Job, by: number): void {
+    for (const node of nodes) {
       const load = this.load.get(node) ?? { jobs: 0, migrations: 0 };
       load.jobs += by;
       if (isMigration(action)) load.migrations += by;
@@ -176,7 +184,7 @@ export class TransitionExecution {
     const { action } = job.synapse;
     if (job.state === 'running') {
       this.running--;
-      if (action.kind === 'resource' && job.deadline !== undefined) this.count(action, -1);
+      if (job.deadline !== undefined) this.count(job, -1);
     }
     job.state = 'confirmed';
     job.hasFailed = !succeeded;
@@ -186,7 +194,7 @@ export class TransitionExecution {
       // What is needed at any cost is done after a failure, too
       if (next.state !== 'waiting' || (!succeeded && next.synapse.priority < INFINITY_SCORE)) continue;
       next.missing--;
-      if (next.missing === 0) this.ready.push(next);
+      if (next.missing === 0) this.ready.add(laneOf(next), next);
     }
   }
 
@@ -264,7 +272,7 @@ export class TransitionExecution {
 
   /** An action that was begun, has not failed, and takes this node down: its fencing, if that is one of several. */
   takesDown(node: string): GraphAction | undefined {
-    const begun = this.jobs
+    const begun = this.downing
       .filter(({ state, hasFailed }) => state !== 'waiting' && !hasFailed)
       .map(({ synapse }) => synapse.action);
     const actions = begun.filter(({ downed }) => downed.includes(node));
@@ -273,9 +281,7 @@ export class TransitionExecution {
 
   /** The cancellation of a recurring operation, if it is part of this. */
   cancellation(key: string, node: string): GraphAction | undefined {
-    const isIt = ({ task, key: own, node: at }: GraphAction): boolean =>
-      task === 'cancel' && own === key && at?.id === node;
-    return this.jobs.find(({ synapse }) => isIt(synapse.action))?.synapse.action;
+    return this.cancellations.get(`${node} ${key}`);
   }
 
   get counts(): TransitionCounts {

@@ -51,7 +51,12 @@ class OneNode {
       for (const effect of this.operations.step(event)) {
         if (effect.kind === 'describe') tell({ kind: 'described', agent: effect.agent, metadata: METADATA });
         else if (effect.kind === 'record')
-          this.change({ operation: 'modify', section: 'status', input: effect.state, options: { canCreate: true } });
+          this.change({
+            operation: 'modify',
+            section: 'status',
+            input: this.operations.stateOf([effect.resource]),
+            options: { canCreate: true },
+          });
         else if (effect.kind === 'answer') answer(effect.answer);
         else if (effect.kind === 'cancel') tell({ kind: 'cancelled', request: effect.request, found: false });
         else if (effect.kind === 'erase') {

@@ -1,0 +1,28 @@
+import { Heap } from '../../host/heap.js';
+
+/**
+ * Jobs whose inputs are confirmed, in graph order. Jobs that the same limits hold back share a lane, so that finding
+ * the next one costs a look at each lane instead of each job.
+ */
+export class ReadyQueue<Job extends { readonly place: number }> {
+  private readonly lanes = new Map<string, Heap<Job>>();
+
+  add(lane: string, job: Job): void {
+    let jobs = this.lanes.get(lane);
+    if (!jobs) this.lanes.set(lane, (jobs = new Heap((a, b) => a.place < b.place)));
+    jobs.push(job);
+  }
+
+  /** Remove the first job that may begin. @param mayBegin must say the same of all jobs of a lane */
+  take(mayBegin: (job: Job) => boolean): Job | undefined {
+    let best: Heap<Job> | undefined;
+    this.lanes.forEach((jobs, lane) => {
+      const { first } = jobs;
+      if (!first) this.lanes.delete(lane);
+      else if (first.place < (best?.first?.place ?? Infinity) && mayBegin(first)) best = jobs;
+    });
+    const job = best?.first;
+    best?.removeFirst();
+    return job;
+  }
+}
