@@ -1,4 +1,4 @@
-/** Fencing by watchdogs alone (diskless SBD): the one rule for its timeouts. All times are in seconds. */
+/** The rules for SBD's timeouts, shared by set-up, the daemons and the health check. All times are in seconds. */
 import { CibError } from '../result/error.js';
 import { parseInterval } from '../time/interval.js';
 import type { Element } from '../xml/element.js';
@@ -10,7 +10,17 @@ export const WATCHDOG_AGENT = 'fence_watchdog';
 /** For how long a partitioned node may believe that it has quorum, with a quorum device: its default `sync_timeout`. */
 export const DEVICE_SYNC = 30;
 /** `SBD_WATCHDOG_TIMEOUT` with a quorum device. */
-export const WITH_DEVICE = DEVICE_SYNC + 5;
+export const watchdogForQdevice = (sync: number): number => Math.ceil(sync) + 5;
+export const WITH_DEVICE = watchdogForQdevice(DEVICE_SYNC);
+export const outlastsQdevice = (sbd: number, sync = DEVICE_SYNC): boolean => sbd > sync;
+
+/** The shortest safe `msgwait` of a disk. */
+export const msgwaitFor = (watchdog: number): number => 2 * watchdog;
+
+/** The shortest safe timeout for fencing that is known to wait this long. */
+export const withMargin = (wait: number): number => Math.ceil(1.2 * wait);
+/** The `fencing-timeout` to configure for it: never below the default. */
+export const fencingTimeoutFor = (wait: number): number => Math.max(60, withMargin(wait));
 
 /** A time as sbd and Pacemaker read it: `30`, `30s`, `1min`. Undefined if it is absent, zero or invalid. */
 export function watchdogSeconds(text: string | undefined): number | undefined {

@@ -312,7 +312,7 @@ export const succeeded = ({ status, exitStatus }: DeviceResult): boolean => stat
 export const isEligible = ({ traits }: Device, action: string, isSelf: boolean): boolean =>
   isSelf || !traits.onTarget.includes(action);
 
-const limited = ({ base, max }: { base: number; max: number }): { base: number; max: number } => {
+export const limited = ({ base, max }: { base: number; max: number }): { base: number; max: number } => {
   const most = max === 0 ? base : max;
   return { base: Math.min(base, most), max: most };
 };

@@ -1,4 +1,4 @@
-/** What single failures would lead to: a CIB in, a line of consequences for each node and resource out. */
+/** Simulates single failures of nodes and resources, and reports the consequences of each. */
 
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Node } from '../../cib/cluster/model/node.js';
@@ -8,6 +8,7 @@ import { Role } from '../../cib/cluster/model/role.js';
 import type { Element } from '../../cib/xml/element.js';
 import { destinationOf, hostName } from '../scheduler/explain/subject.js';
 import { schedule } from '../scheduler/schedule.js';
+import { criticalPaths, type Downtime, downtimeOf, downtimeText, type Timing } from './downtime.js';
 import { countFailure, historyFor, recordResult } from './result.js';
 import { SimulatedCluster } from './simulated-cluster.js';
 
@@ -27,6 +28,8 @@ export interface Consequence {
   readonly promoted: readonly Shift[];
   /** Nodes that would be fenced. */
   readonly fenced: readonly string[];
+  /** Of the resources that are recovered after a node fails. */
+  readonly downtime: readonly Downtime[];
 }
 
 interface Shift {
@@ -36,15 +39,20 @@ interface Shift {
 }
 
 export interface AuditOptions {
-  readonly nodes: boolean;
+  /** Fail all nodes, none, or the named ones. */
+  readonly nodes: boolean | readonly string[];
   readonly resources: boolean;
   /** Milliseconds since 1970. */
   readonly now: number;
+  /** Nodes whose loss costs quorum; guessed from the number of nodes if absent. */
+  readonly essential?: readonly string[] | undefined;
+  /** Without it no downtime is predicted. */
+  readonly timing?: Timing;
 }
 
 /**
- * Let every node fail, and every active primitive (so that it cannot go on where it is), one at a time,
- * and see what would be left. It begins with the cluster as it will be once all is done that is due.
+ * Fails each node, and each active primitive permanently on its node, one at a time. The baseline is the placement
+ * after the pending transition.
  * @param cib only read
  */
 export function* audit(cib: Element, options: AuditOptions): IterableIterator<Consequence> {
@@ -55,10 +63,10 @@ export function* audit(cib: Element, options: AuditOptions): IterableIterator<Co
     simulated: new SimulatedCluster(copy, Math.floor(options.now / 1000)),
     before: placesOf(cluster),
   };
-  if (options.nodes) {
-    for (const node of cluster.nodes) {
-      if (node.kind === 'cluster' && node.online && !node.unclean) yield loseNode(baseline, cluster, node);
-    }
+  for (const node of cluster.nodes) {
+    const isWanted = typeof options.nodes === 'boolean' ? options.nodes : options.nodes.includes(node.name);
+    if (isWanted && node.kind === 'cluster' && node.online && !node.unclean)
+      yield loseNode(baseline, cluster, node, options);
   }
   if (!options.resources) return;
   for (const [primitive, node] of activePrimitives(cluster)) yield failResource(baseline, cluster, primitive, node);
@@ -70,18 +78,46 @@ interface Baseline {
   readonly before: Placements;
 }
 
-function loseNode(baseline: Baseline, cluster: Cluster, node: Node): Consequence {
+function loseNode(baseline: Baseline, cluster: Cluster, node: Node, { essential, timing }: AuditOptions): Consequence {
   const { cib } = baseline;
   const quorum = cib.get('have-quorum');
   const after = withState(baseline, cluster, node, (state) => {
     state.set('in_ccm', 'false').set('crmd', 'offline').set('join', 'down').set('expected', 'member');
-    if (!keepsQuorum(cluster, node)) cib.set('have-quorum', '0');
+    if (essential?.includes(node.name) ?? !keepsQuorum(cluster, node)) cib.set('have-quorum', '0');
   });
   if (quorum !== undefined) cib.set('have-quorum', quorum);
-  return compare({ kind: 'node', node: node.name }, baseline.before, after);
+  const consequence = compare({ kind: 'node', node: node.name }, baseline.before, after);
+  return timing ? { ...consequence, downtime: predictDowntime(baseline.before, after, timing) } : consequence;
 }
 
-/** The rest are more than half of all; of two nodes, one alone goes on, as is usual there. */
+/** A resource is down from the failure until its first instance is back in service, unless one stays in service. */
+function predictDowntime(before: Placements, after: Cluster, timing: Timing): Downtime[] {
+  const paths = criticalPaths(after.graph ?? { synapses: [] }, timing);
+  const instances = new Map<string, Primitive[]>();
+  for (const each of primitivesOf(after)) {
+    const bundle = bundleOf(each);
+    const isService = bundle ? (bundle.child ? cloneOf(each) : each.isReplicaContainer) : !each.fenceDevice;
+    if (isService) instances.set(nameOf(each), [...(instances.get(nameOf(each)) ?? []), each]);
+  }
+  return [...instances].flatMap(([resource, all]) => {
+    const { nodes = [], promoted = [] } = before.get(resource) ?? {};
+    const task = promoted.length > 0 ? 'promote' : 'start';
+    const serving = all.filter((each) =>
+      task === 'promote' ? each.role === Role.promoted : each.activeNodes.length > 0,
+    );
+    if (nodes.length === 0 || !serving.every(isInterrupted)) return [];
+    const [first] = all
+      .flatMap(({ actions }) => actions.filter((action) => action.task === task && !action.pseudo))
+      .flatMap((action) => paths.get(action) ?? [])
+      .sort((a, b) => a.ms - b.ms);
+    return first ? [downtimeOf(resource, first, timing)] : [];
+  });
+}
+
+const isInterrupted = ({ actions }: Primitive): boolean =>
+  actions.some(({ task, optional }) => !optional && (task === 'stop' || task === 'demote'));
+
+/** Assumes one vote per node, and `two_node` for two nodes. */
 function keepsQuorum({ nodes }: Cluster, lost: Node): boolean {
   const members = nodes.filter(({ kind }) => kind === 'cluster');
   const left = members.filter((node) => node !== lost && node.online).length;
@@ -144,7 +180,7 @@ function activePrimitives(cluster: Cluster): Map<Primitive, Node> {
   return active;
 }
 
-function* primitivesOf({ resources }: Cluster): IterableIterator<Primitive> {
+export function* primitivesOf({ resources }: Cluster): IterableIterator<Primitive> {
   for (const top of resources) for (const each of within(top)) if (isPrimitive(each)) yield each;
 }
 
@@ -155,14 +191,15 @@ interface Placement {
 /** By configured resource: of instances, together. */
 type Placements = ReadonlyMap<string, Placement>;
 
-function placesOf(cluster: Cluster): Placements {
+/** @param lost a failed node: the scheduler leaves unmanaged resources there, but they no longer run */
+function placesOf(cluster: Cluster, lost?: string): Placements {
   const places = new Map<string, Placement>();
   for (const each of primitivesOf(cluster)) {
     const id = nameOf(each);
     const place = places.get(id) ?? { nodes: [], promoted: [] };
     places.set(id, place);
     const destination = destinationOf(each);
-    if (!destination) continue;
+    if (!destination || destination.node.name === lost) continue;
     place.nodes.push(destination.node.name);
     if (destination.role === Role.promoted) place.promoted.push(hostName(destination.node) ?? destination.node.name);
   }
@@ -178,7 +215,7 @@ function nameOf(primitive: Primitive): string {
 }
 
 function compare(failure: Consequence['failure'], before: Placements, cluster: Cluster): Consequence {
-  const after = placesOf(cluster);
+  const after = placesOf(cluster, failure.kind === 'node' ? failure.node : undefined);
   const found = { down: [] as string[], unpromoted: [] as string[], promoted: [] as Shift[] };
   const fewer: Consequence['fewer'][number][] = [];
   const moved: Shift[] = [];
@@ -199,7 +236,7 @@ function compare(failure: Consequence['failure'], before: Placements, cluster: C
   const fenced = cluster.actions.flatMap(({ task, optional, node }) =>
     task === 'stonith' && !optional && node ? [node.name] : [],
   );
-  return { failure, ...found, fewer, moved, fenced: [...new Set(fenced)] };
+  return { failure, ...found, fewer, moved, fenced: [...new Set(fenced)], downtime: [] };
 }
 
 function without(list: readonly string[], others: readonly string[]): string[] {
@@ -212,12 +249,13 @@ function without(list: readonly string[], others: readonly string[]): string[] {
 }
 
 /** A line for what fails, and one for each consequence. */
-export function consequenceText({ failure, down, fewer, unpromoted, promoted, moved, fenced }: Consequence): string {
+export function consequenceText(consequence: Consequence): string {
+  const { failure, down, fewer, unpromoted, promoted, moved, fenced, downtime } = consequence;
   const what =
     failure.kind === 'node' ? `node ${failure.node} fails` : `resource ${failure.resource} fails on ${failure.node}`;
   const lines = [
-    ...down.map((resource) => `  ${resource} goes down`),
-    ...unpromoted.map((resource) => `  ${resource} is promoted nowhere`),
+    ...down.map((resource) => `  ${resource} is not recovered`),
+    ...unpromoted.map((resource) => `  ${resource} has no promoted instance`),
     ...promoted.map(
       ({ resource, from, to }) =>
         `  ${resource} is promoted on ${to.join(', ')}${from.length > 0 ? ` instead of ${from.join(', ')}` : ''}`,
@@ -225,14 +263,14 @@ export function consequenceText({ failure, down, fewer, unpromoted, promoted, mo
     ...fewer.map(({ resource, before, after }) => `  ${resource} has ${after} of ${before} instances`),
     ...moved.map(({ resource, from, to }) => `  ${resource} moves from ${from.join(', ')} to ${to.join(', ')}`),
     ...fenced.map((node) => `  ${node} is fenced`),
+    ...downtime.map((each) => `  ${downtimeText(each)}`),
   ];
-  return `${[`If ${what}:`, ...(lines.length > 0 ? lines : ['  nothing is lost or moved'])].join('\n')}\n`;
+  return `${[`If ${what}:`, ...(lines.length > 0 ? lines : ['  no resource is affected'])].join('\n')}\n`;
 }
 
-/** What it all comes to. */
 export function auditSummary(consequences: readonly Consequence[]): string {
   const harmful = consequences.filter(({ down, unpromoted }) => down.length > 0 || unpromoted.length > 0);
   const count = `${consequences.length} ${consequences.length === 1 ? 'failure' : 'failures'} simulated`;
-  if (harmful.length === 0) return `${count}: no single one of them would bring a resource down.\n`;
-  return `${count}: ${harmful.length} of them would bring resources down.\n`;
+  if (harmful.length === 0) return `${count}: no single point of failure.\n`;
+  return `${count}: ${harmful.length} of them would cause a lasting outage.\n`;
 }

@@ -57,7 +57,7 @@ export function guarded(service: Service, equivalent: Equivalent, env: ClientEnv
 }
 
 /** Whom ACLs bind cannot watch the CIB. */
-async function isBound(client: LiveClient): Promise<boolean> {
+export async function isBound(client: LiveClient): Promise<boolean> {
   try {
     await client.subscribe(() => {});
     return false;

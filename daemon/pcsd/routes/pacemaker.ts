@@ -1,8 +1,8 @@
-import type { User } from '../access.js';
+import { SUPERUSER, type User } from '../access.js';
 import type { Answer } from '../exchange.js';
 import { BadRequest, result } from '../files.js';
 import type { PcsdHost } from '../host.js';
-import { dataOf, type Form, json, type Routes, runPcs } from './route.js';
+import { dataOf, type Form, json, ok, type Routes, refused, runPcs } from './route.js';
 
 /** What Pacemaker on this host says, and what it is to forget. */
 
@@ -57,8 +57,18 @@ async function removeNodes(form: Form, host: PcsdHost): Promise<Answer> {
   return json(result('success'));
 }
 
+/** This node's part of `crm cluster health`. It queries fence devices, and crm refuses a user whom ACLs restrict. */
+async function healthFacts(form: Form, host: PcsdHost, { name }: User): Promise<Answer> {
+  const node = form.get('node') ?? '';
+  if (!/^\w[\w.:-]*$/.test(node)) throw new BadRequest("'node' must be a node name");
+  const args = ['cluster', 'health', `--facts=${node}`];
+  const { status, output, answer } = await host.run('crm', args, name === SUPERUSER ? {} : { user: name });
+  return status === 0 ? ok(answer ?? output) : refused(output);
+}
+
 export const PACEMAKER_ROUTES: Routes = {
   cluster_status_plaintext: { needs: 'read', run: clusterStatus },
+  health_facts: { needs: 'write', run: healthFacts },
   pacemaker_node_status: { needs: 'read', run: (_, host) => pacemakerStatus(host) },
   remove_nodes_from_cib: { needs: 'write', run: removeNodes },
 };

@@ -1,69 +1,46 @@
-import { createHash } from 'node:crypto';
 import { CibError } from '../../../cib/result/error.js';
-import { type Services, servicesBy } from '../../../daemon/host/processes/services.js';
-import { configurationFile } from '../../../tools/setup/corosync/file.js';
-import { onEach } from '../../../tools/setup/remote/fanout.js';
-import { clusterNodes } from '../../../tools/setup/remote/members.js';
-import type { Runner } from '../../../tools/setup/remote/runner.js';
+import { CODES, type HealthFinding } from '../../../tools/health/codes.js';
 import { list, maybe, object, oneOf, text } from '../../answer/shape.js';
 import { oneOf as oneWordOf } from '../../grammar/expectation.js';
 import { type OptionTable, optionsHelp, withOptions } from '../../grammar/options.js';
 import { type CommandResult, command } from '../../level.js';
-import type { Session } from '../../session.js';
-import { runTool } from '../../tool.js';
-
-/** Something that was looked at. */
-interface Check {
-  /** Undefined: the cluster as a whole. */
-  readonly node?: string;
-  readonly check: string;
-  readonly state: 'ok' | 'warning' | 'error';
-  readonly text: string;
-}
+import type { Console } from '../../session.js';
+import { DOWNTIME } from '../root/audit.js';
 
 const OPTIONS = {
-  local: { flags: ['-l', '--local'], summary: 'this node only' },
-  fix: { flags: ['-f', '--fix'], summary: 'fix problems where possible' },
+  local: { flags: ['-l', '--local'], summary: 'check this node only' },
+  fix: { flags: ['-f', '--fix'], summary: 'enable pacemaker at boot where it is disabled' },
+  strict: { flags: ['--strict'], summary: 'fail on any warning or error' },
+  cibOnly: { flags: ['--cib-only'], summary: 'contact no node and no fence device' },
+  facts: { flags: ['--facts'], value: 'NAME', summary: 'print the raw facts of this node, named NAME (internal)' },
 } as const satisfies OptionTable;
 
 const COMPONENTS = ['hawk2', 'sbd', 'sles16'];
 
-/** Per cent of a disk that may be in use. */
-const FULL = 90;
-
 export const HEALTH = command({
   name: 'health',
-  summary: 'Check the cluster',
-  help: `Whether nodes can be reached, the services run and start with the system, disks have room, the nodes have the same configuration of corosync, and the configuration of the cluster is sound. It fails if anything is wrong.\n\n${optionsHelp(OPTIONS)}`,
-  examples: ['health', 'health --local'],
+  summary: 'Check that the cluster is ready to fail over',
+  help: `The basic checks cover services, disk space, corosync.conf and the validity of the CIB; an error there fails the command.\n\nThe readiness check compares timeouts, rehearses fencing without fencing a node, checks that every node can take over, and predicts downtime. Its findings have a code in brackets, and fail the command only with --strict.\n\n${optionsHelp(OPTIONS)}`,
+  examples: ['health', 'health --strict', 'health --local'],
   grammar: withOptions(OPTIONS, oneWordOf('<component>', COMPONENTS)),
-  async run({ options, words }, session): Promise<CommandResult<Check[]>> {
-    const [component] = words;
+  async run({ options, words: [component] }, session): Promise<CommandResult<HealthFinding[]>> {
     if (component !== undefined) {
       throw new CibError(
         'ENOTSUP',
-        `the health of ${component} is not checked here: leave out the name for the cluster's`,
+        `the health of ${component} is not checked here: omit the name to check the cluster`,
       );
     }
-    const runner = await session.runner();
-    const services = servicesBy(runner);
-    const nodes = options.local ? [session.host] : await clusterNodes(session);
-    const results = await onEach(nodes, (node) => examine(session, runner, services, node, options.fix));
-    const checks = results.flatMap((result): Check[] =>
-      result.ok
-        ? result.value.checks
-        : [
-            {
-              node: result.node,
-              check: 'reachable',
-              state: 'error',
-              text: result.error.message.replace(`${result.node}: `, ''),
-            },
-          ],
-    );
-    const sums = new Map(results.flatMap((result) => (result.ok ? [[result.node, result.value.sum] as const] : [])));
-    const value = [...checks, ...sameEverywhere(sums, configurationFile(session.env)), await soundness(session)];
-    return { value, failed: value.some(({ state }) => state === 'error') };
+    const { healthReport, ownFacts } = await import('../../../tools/health/report.js');
+    if (options.facts !== undefined) {
+      session.console.out(`${JSON.stringify(await ownFacts(session, options.facts))}\n`);
+      return {};
+    }
+    const progress = (node: string): void => {
+      if (session.canAsk) session.say('info', `Checking ${node}`);
+    };
+    const value = await healthReport(session, { ...options, progress });
+    const failed = value.some(({ state, code }) => (options.strict ? state !== 'ok' : state === 'error' && !code));
+    return { value, failed };
   },
   output: list(
     'check',
@@ -72,69 +49,24 @@ export const HEALTH = command({
       check: text(),
       state: oneOf(['ok', 'warning', 'error']),
       text: text(),
+      code: maybe(oneOf(Object.keys(CODES), 'Absent from the basic checks')),
+      resource: maybe(text()),
+      fix: maybe(text('A command line that clears the finding')),
+      inspect: maybe(text('A command line that helps to find the remedy')),
+      downtime: maybe(DOWNTIME),
     }),
   ),
   render: {
-    text: (checks: readonly Check[], { console }) =>
-      checks
-        .map(({ node, state, text }) => {
-          const mark = console.paint.state[state === 'warning' ? 'warn' : state];
-          return `${mark(state.toUpperCase().padEnd(7))} ${node ?? 'cluster'}: ${text}\n`;
-        })
-        .join(''),
+    text: (findings: readonly HealthFinding[], { console }) =>
+      findings.map((each) => findingText(each, console)).join(''),
   },
 });
 
-interface Examined {
-  readonly checks: Check[];
-  /** Digest of its corosync.conf; undefined if it has none. */
-  readonly sum: string | undefined;
-}
-
-async function examine(
-  session: Session,
-  runner: Runner,
-  services: Services,
-  node: string,
-  fix: boolean,
-): Promise<Examined> {
-  const host = node === session.host ? undefined : node;
-  const checks: Check[] = [];
-  for (const service of ['corosync', 'pacemaker']) {
-    const { active, enabled } = await services.state(host, service);
-    const running = active === 'active';
-    checks.push({ node, check: service, state: running ? 'ok' : 'error', text: `${service} is ${active}` });
-    // Corosync is started by pacemaker where that is enabled.
-    if (service === 'corosync' || enabled === 'enabled' || active === 'unknown') continue;
-    if (fix) await services.enable(host, service);
-    const text = `${service} does not start with the system`;
-    checks.push({ node, check: 'enabled', state: fix ? 'ok' : 'warning', text: fix ? `${text}: it does now` : text });
-  }
-  const { stdout } = await runner.run(host, ['df', '-P', '/', '/var']);
-  const full = stdout.split('\n').flatMap((line) => {
-    const [, used, place] = /\s(\d+)%\s+(\/\S*)$/.exec(line) ?? [];
-    return used !== undefined && Number(used) >= FULL ? [`${place} is ${used} % full`] : [];
-  });
-  checks.push({
-    node,
-    check: 'disk',
-    state: full.length > 0 ? 'warning' : 'ok',
-    text: full.length > 0 ? [...new Set(full)].join(', ') : 'disks have room',
-  });
-  const content = await runner.read(host, configurationFile(session.env));
-  return { checks, sum: content && createHash('sha1').update(content).digest('hex') };
-}
-
-function sameEverywhere(sums: ReadonlyMap<string, string | undefined>, path: string): Check[] {
-  if (sums.size < 2) return [];
-  const same = new Set(sums.values()).size === 1;
-  const text = same ? `${path} is the same on all nodes` : `${path} differs between nodes: see \`corosync diff\``;
-  return [{ check: 'corosync.conf', state: same ? 'ok' : 'error', text }];
-}
-
-async function soundness(session: Session): Promise<Check> {
-  const { status, output, complaints } = await runTool(session, 'crm_verify', ['-L']);
-  const said = (complaints || output).trim().split('\n')[0];
-  if (status === 0) return { check: 'configuration', state: 'ok', text: 'the configuration is sound' };
-  return { check: 'configuration', state: 'error', text: said || `crm_verify exited with status ${status}` };
+function findingText({ node, state, text, code, fix, inspect }: HealthFinding, { paint }: Console): string {
+  const mark = paint.state[state === 'warning' ? 'warn' : state](state.toUpperCase().padEnd(7));
+  return [
+    `${mark} ${node ?? 'cluster'}: ${text}${code ? ` [${code}]` : ''}\n`,
+    fix ? `        fix: ${fix}\n` : '',
+    inspect ? `        inspect: ${inspect}\n` : '',
+  ].join('');
 }

@@ -12,38 +12,49 @@ const FAILURE = either(
   object({ kind: oneOf(['resource']), resource: text(), node: text() }),
 );
 
+export const DOWNTIME = object({
+  resource: text(),
+  seconds: number('From the failure until the resource is started or promoted again'),
+  detection: number('Seconds'),
+  fencing: number('Seconds'),
+  recovery: number('Seconds'),
+  unrecorded: list('step', text(), 'Steps without a recorded duration, which make the prediction a lower bound'),
+});
+
 export const AUDIT = command({
   name: 'audit',
   summary: 'Audit the cluster for single points of failure',
-  help: 'Simulates the failure of each node and the permanent local failure of each active resource, one at a time, and lists the resources that would stop, be promoted elsewhere, lose instances or move. `nodes` or `resources` limits the audit to those. The command fails if any resource would go down. Each failure costs one scheduler run.',
+  help: 'Simulates the failure of each node and the permanent local failure of each active resource, one at a time, and lists the resources that would stop, be promoted elsewhere, lose instances or move. For a failed node it also predicts the downtime of each recovered resource. `nodes` or `resources` limits the audit to those. The command fails if any resource would go down. Each failure costs one scheduler run.',
   examples: ['audit', 'audit nodes'],
   grammar: flags('nodes', 'resources'),
   output: list(
     'consequence',
     object({
       failure: FAILURE,
-      down: { ...RESOURCES, about: 'Resources of which nothing would be left running' },
+      down: { ...RESOURCES, about: 'Resources that would have no active instance' },
       fewer: list(
         'clone',
         object({ resource: text(), before: number('Instances'), after: number('Instances') }),
         'Clones that would have fewer instances',
       ),
-      unpromoted: { ...RESOURCES, about: 'Resources that would have no promoted instance any more' },
+      unpromoted: { ...RESOURCES, about: 'Resources that would have no promoted instance' },
       promoted: { ...SHIFTS, about: 'Resources whose promoted instances would be on other nodes' },
       moved: SHIFTS,
       fenced: list('node', text()),
+      downtime: list('resource', DOWNTIME, 'Empty unless a node fails'),
     }),
   ),
   async run(given, session) {
-    const [cib, { audit, auditSummary, consequenceText }] = await Promise.all([
+    const [cib, { audit, auditSummary, consequenceText }, { localAuditOptions }] = await Promise.all([
       currentCib(session),
       import('../../../daemon/simulation/audit.js'),
+      import('../../../tools/health/report.js'),
     ]);
     const streams = session.options.format === 'text';
     const consequences: Consequence[] = [];
     const all = given.size === 0;
     const request = { nodes: all || given.has('nodes'), resources: all || given.has('resources') };
-    for (const each of audit(cib, { ...request, now: session.now().getTime() })) {
+    for (const each of audit(cib, { ...request, ...(await localAuditOptions(session, cib)) })) {
       consequences.push(each);
       // There may be many: show each as it is known
       if (streams) session.console.out(consequenceText(each));

@@ -1,4 +1,4 @@
-import { selfFencingTime, watchdogSeconds } from '../../../cib/options/watchdog.js';
+import { fencingTimeoutFor, msgwaitFor, selfFencingTime, watchdogSeconds } from '../../../cib/options/watchdog.js';
 import { CibError } from '../../../cib/result/error.js';
 import { clusterOptions } from '../../../tools/configuration/make.js';
 import { configure } from '../../../tools/configuration/workspace/configure.js';
@@ -103,18 +103,18 @@ function timeoutsWanted(now: Timeouts, changes: ReadonlyMap<string, string>): Ti
   const dumping = given('crashdump-watchdog');
   const wanted = {
     watchdog: watchdog ?? (msgwait === undefined ? now.watchdog : Math.max(1, Math.floor(msgwait / 2))),
-    msgwait: msgwait ?? (watchdog === undefined ? now.msgwait : 2 * watchdog),
+    msgwait: msgwait ?? (watchdog === undefined ? now.msgwait : msgwaitFor(watchdog)),
     allocate: given('allocate') ?? now.allocate,
     loop: given('loop') ?? now.loop,
   };
-  return dumping === undefined ? wanted : { ...wanted, msgwait: 2 * wanted.watchdog + dumping };
+  return dumping === undefined ? wanted : { ...wanted, msgwait: msgwaitFor(wanted.watchdog) + dumping };
 }
 
 const same = (a: Timeouts, b: Timeouts): boolean =>
   (Object.keys(a) as (keyof Timeouts)[]).every((name) => a[name] === b[name]);
 
 /** The cluster has to wait for longer than the disks and watchdogs do. */
-const fencingTimeout = (seconds: number): number => Math.max(60, Math.ceil(1.2 * (30 + seconds)));
+const fencingTimeout = (seconds: number): number => fencingTimeoutFor(30 + seconds);
 
 async function change(
   state: SbdState,
@@ -149,7 +149,7 @@ async function change(
     );
     const now = timeoutsIn(await dump(runner, devices[0] as string), devices[0] as string);
     const wanted = timeoutsWanted(now, changes);
-    if (wanted.msgwait < 2 * wanted.watchdog) {
+    if (wanted.msgwait < msgwaitFor(wanted.watchdog)) {
       session.say('warning', "It's recommended to set msgwait timeout >= 2*watchdog timeout");
     }
     if (!same(now, wanted)) {

@@ -35,8 +35,8 @@ t.test('a node fails', (t) => {
   t.match(lost['n1'], { down: ['y'], fenced: ['n1'], fewer: [{ resource: 'c', before: 3, after: 2 }] });
   t.match(lost['n1']?.moved, [{ resource: 'x', from: ['n1'] }]);
   t.match(lost['n2'], { down: [], moved: [] });
-  t.match(consequenceText(lost['n1'] as Consequence), /^If node n1 fails:\n {2}y goes down\n/);
-  t.match(auditSummary(Object.values(lost)), '3 failures simulated: 1 of them would bring resources down.');
+  t.match(consequenceText(lost['n1'] as Consequence), /^If node n1 fails:\n {2}y is not recovered\n/);
+  t.match(auditSummary(Object.values(lost)), '3 failures simulated: 1 of them would cause a lasting outage.');
   t.end();
 });
 
@@ -69,7 +69,7 @@ t.test('a resource fails', (t) => {
 t.test('nothing lost', (t) => {
   const lost = consequences({ resources: primitive('x'), active: { x: 'n1' } }, 'nodes');
   t.equal(consequenceText(lost['n2'] as Consequence), 'If node n2 fails:\n  n2 is fenced\n');
-  t.match(auditSummary(Object.values(lost)), /no single one of them/);
+  t.match(auditSummary(Object.values(lost)), /no single point of failure/);
   t.end();
 });
 

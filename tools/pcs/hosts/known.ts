@@ -11,7 +11,7 @@ import { setting } from '../system/settings.js';
 import { checkNodes, labOf } from './lab.js';
 
 /** Hosts whose pcsd this one may speak to: `pcs host auth` adds them. Users other than root have their own. */
-function fileOf({ env }: PcsContext): string {
+function fileOf({ env }: Pick<PcsContext, 'env'>): string {
   const given = setting(env, 'pcsd_known_hosts_location');
   if (given !== undefined) return given;
   return process.getuid?.() === 0 || isLab(env)
@@ -33,7 +33,7 @@ export const knownAddress = (context: PcsContext, name: string): string | undefi
 export const isKnown = (context: PcsContext, name: string): boolean =>
   labOf(context)?.settings.nodes.includes(name) ?? Object.hasOwn(readKnownHosts(context).known_hosts, name);
 
-export function readKnownHosts(context: PcsContext): KnownHosts {
+export function readKnownHosts(context: Pick<PcsContext, 'env'>): KnownHosts {
   const path = fileOf(context);
   return parseKnownHosts(existsSync(path) ? readFileSync(path, 'utf8') : undefined);
 }

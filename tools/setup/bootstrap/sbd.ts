@@ -1,4 +1,10 @@
-import { DEVICE_SYNC, selfFencingTime, WITH_DEVICE, watchdogSeconds } from '../../../cib/options/watchdog.js';
+import {
+  fencingTimeoutFor,
+  outlastsQdevice,
+  selfFencingTime,
+  WITH_DEVICE,
+  watchdogSeconds,
+} from '../../../cib/options/watchdog.js';
 import { CibError } from '../../../cib/result/error.js';
 import { isActive } from '../../../daemon/host/processes/services.js';
 import { clusterOptions, primitive } from '../../configuration/make.js';
@@ -41,7 +47,7 @@ export async function checkSbdForQdevice({ runner, services }: Setup): Promise<v
   const settings = await readSettings(runner, undefined);
   if (
     devicesOf(settings).length > 0 ||
-    (watchdogSeconds(settingOf(settings, 'SBD_WATCHDOG_TIMEOUT')) ?? 0) > DEVICE_SYNC
+    outlastsQdevice(watchdogSeconds(settingOf(settings, 'SBD_WATCHDOG_TIMEOUT')) ?? 0)
   )
     return;
   throw new CibError(
@@ -96,8 +102,8 @@ export async function joinSbd(setup: Setup, seed: string): Promise<void> {
 export async function configureSbd({ context }: Setup, options: SbdOptions, hasQdevice: boolean): Promise<void> {
   const { devices } = options;
   const reset = selfFencingTime(watchdogTime(options, hasQdevice));
-  const fencing = Math.ceil(1.2 * (devices.length > 0 ? 30 + DEFAULTS.msgwait : reset));
-  const timeout = { 'stonith-enabled': 'true', 'stonith-timeout': `${Math.max(60, fencing)}s` };
+  const fencing = fencingTimeoutFor(devices.length > 0 ? 30 + DEFAULTS.msgwait : reset);
+  const timeout = { 'stonith-enabled': 'true', 'stonith-timeout': `${fencing}s` };
   const parameters = { devices: devices.join(','), pcmk_delay_max: '30s' };
   await configure(
     await context.cib(),

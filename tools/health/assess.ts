@@ -1,0 +1,27 @@
+/** The readiness check as a pure function from the CIB and the nodes' facts to findings. */
+import type { Element } from '../../cib/xml/element.js';
+import { checkAgents } from './checks/agents.js';
+import { checkFailover } from './checks/failover.js';
+import { checkFencing } from './checks/fencing.js';
+import { checkOperations } from './checks/operations.js';
+import { checkQuorum } from './checks/quorum.js';
+import { checkTimeouts } from './checks/timeouts.js';
+import { finding, type HealthFinding } from './codes.js';
+import type { NodeFacts } from './facts.js';
+import { type Survey, survey } from './survey.js';
+
+function* checkCoverage({ facts }: Survey): Iterable<HealthFinding> {
+  for (const { node, gaps } of facts.values()) {
+    for (const { subject, reason } of gaps)
+      yield finding('not-checked', `cannot check ${subject}: ${reason}`, { node });
+  }
+}
+
+const CHECKS = [checkCoverage, checkTimeouts, checkOperations, checkFencing, checkQuorum, checkAgents, checkFailover];
+
+export function assess(cib: Element, nodes: readonly NodeFacts[], now: number): HealthFinding[] {
+  const input = survey(cib, nodes, now);
+  const findings = CHECKS.flatMap((check) => [...check(input)]);
+  // Clone instances, and nodes that share a device, lead to the same finding.
+  return [...new Map(findings.map((each) => [`${each.node} ${each.text}`, each])).values()];
+}

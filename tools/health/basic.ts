@@ -1,0 +1,75 @@
+/** The basic checks: services, disk space, corosync.conf and the validity of the CIB. They need no running cluster. */
+import { createHash } from 'node:crypto';
+import { servicesBy } from '../../daemon/host/processes/services.js';
+import type { SetupContext } from '../setup/context.js';
+import { configurationFile } from '../setup/corosync/file.js';
+import { onEach } from '../setup/remote/fanout.js';
+import type { Host } from '../setup/remote/runner.js';
+import type { HealthFinding } from './codes.js';
+import type { BasicFacts, NodeFacts } from './facts.js';
+
+const FULL_PERCENT = 90;
+
+/** @param facts nodes that have reported are contacted again only to fix something */
+export async function basicChecks(
+  context: SetupContext,
+  nodes: readonly string[],
+  facts: readonly NodeFacts[],
+  fix: boolean,
+): Promise<HealthFinding[]> {
+  const results = await onEach(nodes, async (node) => {
+    const reported = facts.find((each) => each.node === node)?.basic;
+    const needsFix = fix && reported?.checks.some(({ check }) => check === 'enabled');
+    return reported && !needsFix ? reported : basicFacts(context, node === context.host ? undefined : node, node, fix);
+  });
+  const checks = results.flatMap((result): readonly HealthFinding[] => {
+    if (result.ok) return result.value.checks;
+    const { node, error } = result;
+    return [{ node, check: 'reachable', state: 'error', text: error.message.replace(`${node}: `, '') }];
+  });
+  const sums = new Map(results.flatMap((result) => (result.ok ? [[result.node, result.value.digest] as const] : [])));
+  return [...checks, ...sameEverywhere(sums, configurationFile(context.env))];
+}
+
+export async function basicFacts(context: SetupContext, host: Host, node: string, fix: boolean): Promise<BasicFacts> {
+  const runner = await context.runner();
+  const services = servicesBy(runner);
+  const checks: HealthFinding[] = [];
+  for (const service of ['corosync', 'pacemaker']) {
+    const { active, enabled } = await services.state(host, service);
+    const running = active === 'active';
+    checks.push({ node, check: service, state: running ? 'ok' : 'error', text: `${service} is ${active}` });
+    // Corosync is started by pacemaker where that is enabled.
+    if (service === 'corosync' || enabled === 'enabled' || active === 'unknown') continue;
+    if (fix) await services.enable(host, service);
+    const text = `${service} does not start with the system`;
+    checks.push({ node, check: 'enabled', state: fix ? 'ok' : 'warning', text: fix ? `${text}: it does now` : text });
+  }
+  const { stdout } = await runner.run(host, ['df', '-P', '/', '/var']);
+  const full = stdout.split('\n').flatMap((line) => {
+    const [, used, place] = /\s(\d+)%\s+(\/\S*)$/.exec(line) ?? [];
+    return used !== undefined && Number(used) >= FULL_PERCENT ? [`${place} is ${used} % full`] : [];
+  });
+  checks.push({
+    node,
+    check: 'disk',
+    state: full.length > 0 ? 'warning' : 'ok',
+    text: full.length > 0 ? [...new Set(full)].join(', ') : 'disks have room',
+  });
+  const content = await runner.read(host, configurationFile(context.env));
+  return { checks, digest: content && createHash('sha1').update(content).digest('hex') };
+}
+
+function sameEverywhere(sums: ReadonlyMap<string, string | undefined>, path: string): HealthFinding[] {
+  if (sums.size < 2) return [];
+  const same = new Set(sums.values()).size === 1;
+  const text = same ? `${path} is the same on all nodes` : `${path} differs between nodes: see \`corosync diff\``;
+  return [{ check: 'corosync.conf', state: same ? 'ok' : 'error', text }];
+}
+
+export async function verifyConfiguration(context: SetupContext): Promise<HealthFinding> {
+  const { status, output, complaints } = await context.runTool('crm_verify', ['-L']);
+  const said = (complaints || output).trim().split('\n')[0];
+  if (status === 0) return { check: 'configuration', state: 'ok', text: 'the configuration is sound' };
+  return { check: 'configuration', state: 'error', text: said || `crm_verify exited with status ${status}` };
+}

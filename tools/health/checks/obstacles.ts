@@ -1,0 +1,131 @@
+/** Temporary settings that are easily forgotten, and can block a recovery. */
+import { failures } from '../../../cib/cluster/failcounts.js';
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import type { Node } from '../../../cib/cluster/model/node.js';
+import { bundleOf, printableId, within } from '../../../cib/cluster/model/relations.js';
+import { INFINITY_SCORE } from '../../../cib/number/score.js';
+import { isTrue } from '../../../cib/options/boolean.js';
+import type { Element } from '../../../cib/xml/element.js';
+import { primitivesOf } from '../../../daemon/simulation/audit.js';
+import { finding, type HealthFinding } from '../codes.js';
+import { configuredId, hostsOf } from '../survey.js';
+import { crm, setProperty } from './fixes.js';
+
+export interface Obstacle {
+  readonly finding: HealthFinding;
+  /** What it is called in a sentence. */
+  readonly name: string;
+  /** Selects the elements of the CIB that it consists of. */
+  matches(element: Element): boolean;
+}
+
+export const obstaclesIn = (cluster: Cluster): Obstacle[] => [
+  ...constraints(cluster),
+  ...failCounts(cluster),
+  ...nodeModes(cluster),
+  ...unmanaged(cluster),
+];
+
+const isOfNode = (element: Element | undefined, node: Node): boolean =>
+  element !== undefined && (element.get('uname') === node.name || isOfNode(element.parent ?? undefined, node));
+
+function* constraints({ cib, locations }: Cluster): Iterable<Obstacle> {
+  for (const xml of cib.child('configuration')?.child('constraints')?.elements('rsc_location') ?? []) {
+    const id = xml.id ?? '';
+    if (!/^cli-(ban|prefer)-/.test(id)) continue;
+    const ids = [...xml.walk()].map((each) => each.id);
+    // One whose lifetime has expired applies to no node.
+    if (!locations.some((each) => ids.includes(each.id) && each.nodes.length > 0)) continue;
+    const resource = xml.get('rsc') ?? '';
+    yield {
+      finding: finding('leftover-constraint', `${id}, left by a move or ban, still restricts ${resource}`, {
+        resource,
+        fix: crm('configure', 'delete', id),
+      }),
+      name: id,
+      matches: (element) => element.id === id,
+    };
+  }
+}
+
+function* failCounts(cluster: Cluster): Iterable<Obstacle> {
+  const primitives = new Map([...primitivesOf(cluster)].map((each) => [printableId(each), each]));
+  for (const primitive of primitives.values()) {
+    if (primitive.removed || primitive.migrationThreshold <= 0) continue;
+    const resource = configuredId(primitive);
+    for (const node of cluster.nodes) {
+      const { failCount } = failures(primitive, node, { effective: true });
+      if (failCount < primitive.migrationThreshold) continue;
+      const count = failCount >= INFINITY_SCORE ? 'INFINITY' : failCount;
+      yield {
+        finding: finding(
+          'fail-count',
+          `cannot run ${resource}: its fail count (${count}) has reached migration-threshold`,
+          {
+            node: node.name,
+            resource,
+            fix: crm('resource', 'cleanup', bundleOf(primitive)?.id ?? resource, node.name),
+          },
+        ),
+        name: `the fail count of ${resource} on ${node.name}`,
+        matches: (element) =>
+          element.get('name')?.split(/[:#]/)[0] === `fail-count-${resource}` && isOfNode(element, node),
+      };
+    }
+  }
+}
+
+const NODE_MODES = [
+  { attribute: 'standby', code: 'node-standby', verb: 'online' },
+  { attribute: 'maintenance', code: 'maintenance', verb: 'ready' },
+] as const;
+
+function* nodeModes(cluster: Cluster): Iterable<Obstacle> {
+  for (const node of hostsOf(cluster)) {
+    for (const { attribute, code, verb } of NODE_MODES) {
+      if (!isTrue(node.attributes.get(attribute))) continue;
+      yield {
+        finding: finding(code, `is in ${attribute} mode, so it cannot take over`, {
+          node: node.name,
+          fix: crm('node', verb, node.name),
+        }),
+        name: `${attribute} mode of ${node.name}`,
+        matches: (element) => element.get('name') === attribute && isOfNode(element, node),
+      };
+    }
+  }
+}
+
+function* unmanaged({ options, resources, resourceDefaults }: Cluster): Iterable<Obstacle> {
+  if (options.maintenanceMode) {
+    yield {
+      finding: finding('maintenance', 'the cluster is in maintenance mode, and recovers no resources', {
+        fix: setProperty('maintenance-mode', 'false'),
+      }),
+      name: 'maintenance-mode',
+      matches: (element) => element.get('name') === 'maintenance-mode',
+    };
+  }
+  const affected = resources.flatMap((top) => [...within(top)]).filter(({ managed }) => !managed);
+  if (affected.length === 0) return;
+  for (const owner of new Set([resourceDefaults, ...affected.map(({ xml }) => xml)])) {
+    const pairs = [...(owner?.elements('meta_attributes') ?? [])].flatMap((set) => [...set.elements('nvpair')]);
+    for (const pair of pairs) {
+      const [name, value] = [pair.get('name') ?? '', pair.get('value')];
+      const disables = name === 'maintenance' ? isTrue(value) : name === 'is-managed' && !isTrue(value);
+      if (!disables) continue;
+      const normal = String(name === 'is-managed');
+      const resource = owner?.id;
+      const setting = `${name}=${value} of ${resource ?? 'rsc_defaults'}`;
+      const details =
+        resource === undefined
+          ? { fix: crm('configure', 'rsc_defaults', `${name}=${normal}`) }
+          : { resource, fix: crm('resource', 'meta', resource, 'set', name, normal) };
+      yield {
+        finding: finding('maintenance', `${setting} disables recovery`, details),
+        name: setting,
+        matches: (element) => element.name === 'nvpair' && element.id === pair.id,
+      };
+    }
+  }
+}

@@ -1,0 +1,32 @@
+/** Does quorum survive the loss of any one node? */
+import { finding, type HealthFinding } from '../codes.js';
+import { hostsOf, membersOf, type Survey } from '../survey.js';
+import { crm, onNode, setCorosync } from './fixes.js';
+
+export function* checkQuorum({ cluster, facts, membership }: Survey): Iterable<HealthFinding> {
+  for (const { name: node, kind, remote } of hostsOf(cluster).filter(({ online }) => !online)) {
+    const remedy =
+      kind === 'cluster'
+        ? { fix: crm('cluster', 'start', node) }
+        : { inspect: crm('resource', 'why', remote?.id ?? node) };
+    yield finding('node-offline', 'is offline, so it cannot take over and was not checked', { node, ...remedy });
+  }
+  for (const [node, each] of facts) {
+    if (each.membership?.qdevice?.voting !== false) continue;
+    yield finding('qdevice-no-vote', 'the qdevice is configured, but gives this node no vote', {
+      node,
+      inspect: onNode(node, 'corosync-qdevice-tool', '-sv'),
+    });
+  }
+  const members = membersOf(cluster);
+  if (!membership?.essential.length || members.length < 2 || cluster.options.noQuorumPolicy === 'ignore') return;
+  const lacksTwoNode =
+    members.length === 2 && !membership.twoNode && !membership.qdevice && !cluster.options.haveWatchdog;
+  yield finding(
+    'quorum-at-risk',
+    cluster.quorate
+      ? `the cluster loses quorum if ${membership.essential.join(' or ')} fails`
+      : 'the cluster has no quorum',
+    lacksTwoNode ? { fix: setCorosync('quorum.two_node', 1) } : { inspect: crm('corosync', 'status', 'quorum') },
+  );
+}

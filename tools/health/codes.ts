@@ -1,0 +1,74 @@
+/** The findings of the readiness check. Scripts match these codes, so they never change; docs/health.md lists them. */
+import type { Downtime } from '../../daemon/simulation/downtime.js';
+
+export type Severity = 'ok' | 'warning' | 'error';
+
+export const CODES = {
+  'not-checked': ['coverage', 'warning'],
+
+  'token-short': ['timeouts', 'warning'],
+  'consensus-short': ['timeouts', 'warning'],
+  'qdevice-sync-short': ['timeouts', 'warning'],
+  'watchdog-below-qdevice': ['timeouts', 'error'],
+  'watchdog-timeout-short': ['timeouts', 'error'],
+  'watchdog-timeout-tight': ['timeouts', 'warning'],
+  'msgwait-short': ['timeouts', 'error'],
+  'fencing-timeout-short': ['timeouts', 'error'],
+  'fencing-timeout-tight': ['timeouts', 'warning'],
+  'priority-delay-short': ['timeouts', 'warning'],
+  'operation-timeout-short': ['timeouts', 'error'],
+  'operation-timeout-tight': ['timeouts', 'warning'],
+
+  'fencing-ready': ['fencing', 'ok'],
+  'fencing-disabled': ['fencing', 'error'],
+  'fencing-impossible': ['fencing', 'error'],
+  'fencing-device-failed': ['fencing', 'warning'],
+  'fencing-target-off': ['fencing', 'error'],
+  'fencing-action-unsafe': ['fencing', 'error'],
+  'fencing-heuristics-alone': ['fencing', 'error'],
+  'fencing-race': ['fencing', 'warning'],
+  'sbd-inactive': ['fencing', 'error'],
+  'sbd-two-node': ['fencing', 'error'],
+
+  'quorum-at-risk': ['quorum', 'error'],
+  'qdevice-no-vote': ['quorum', 'warning'],
+
+  'agent-missing': ['takeover', 'error'],
+  'software-missing': ['takeover', 'warning'],
+  'unit-enabled': ['takeover', 'error'],
+  'node-offline': ['takeover', 'warning'],
+  'node-standby': ['takeover', 'warning'],
+  'leftover-constraint': ['takeover', 'warning'],
+  'fail-count': ['takeover', 'warning'],
+  maintenance: ['takeover', 'warning'],
+  'recovery-blocked': ['takeover', 'error'],
+  'no-failover': ['takeover', 'warning'],
+
+  downtime: ['downtime', 'ok'],
+} as const satisfies Record<string, readonly [area: string, severity: Severity]>;
+
+export type HealthCode = keyof typeof CODES;
+
+/** One line of the report. */
+export interface HealthFinding {
+  /** Undefined for the cluster as a whole. */
+  readonly node?: string | undefined;
+  readonly check: string;
+  readonly state: Severity;
+  readonly text: string;
+  /** Absent from the basic checks, which alone decide the exit status without `--strict`. */
+  readonly code?: HealthCode;
+  readonly resource?: string;
+  /** A shell command line that clears the finding. */
+  readonly fix?: string | undefined;
+  /** Where no command can know the remedy: one that helps to find it. */
+  readonly inspect?: string | undefined;
+  readonly downtime?: Downtime;
+}
+
+type Details = Omit<HealthFinding, 'check' | 'state' | 'text' | 'code'>;
+
+export function finding(code: HealthCode, text: string, details: Details = {}): HealthFinding {
+  const [check, state] = CODES[code];
+  return { code, check, state, text, ...details };
+}

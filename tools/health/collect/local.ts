@@ -1,0 +1,137 @@
+/** Collects the facts of this node. Whatever fails becomes a gap, and the rest is still collected. */
+import { dirname, join } from 'node:path';
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import type { Primitive } from '../../../cib/cluster/model/resource.js';
+import { WATCHDOG_AGENT, watchdogSeconds } from '../../../cib/options/watchdog.js';
+import { CibError } from '../../../cib/result/error.js';
+import { agentFile, unitFile, unitName } from '../../../daemon/agents/list.js';
+import { connectFencer } from '../../../daemon/clients/fencer/live.js';
+import { openAdministration } from '../../../daemon/clients/membership/open.js';
+import { hostFenceAgents } from '../../../daemon/fencer/agents.js';
+import { readConfiguration } from '../../../daemon/fencer/configuration.js';
+import { UNKNOWN_AGENT } from '../../../daemon/fencer/device.js';
+import { logFile } from '../../../daemon/host/fs/directories.js';
+import { EVENTS_FILE } from '../../../daemon/host/logging/events.js';
+import { isActive, servicesBy } from '../../../daemon/host/processes/services.js';
+import { primitivesOf } from '../../../daemon/simulation/audit.js';
+import type { SetupContext } from '../../setup/context.js';
+import type { Runner } from '../../setup/remote/runner.js';
+import { DEFAULTS, dump, timeoutsIn } from '../../setup/sbd/disk.js';
+import { devicesOf, readSettings, settingOf } from '../../setup/sbd/sysconfig.js';
+import { basicFacts } from '../basic.js';
+import type { AgentFacts, DeviceRehearsal, MembershipFacts, NodeFacts, RecordedDuration, SbdFacts } from '../facts.js';
+import { agentSpec, fencingTargets, membersOf } from '../survey.js';
+import { durationsIn } from './events.js';
+import { membershipFacts } from './membership.js';
+import { rehearse } from './rehearsal.js';
+
+const EVENTS_TAIL_BYTES = 4 * 1024 * 1024;
+
+type Gaps = NodeFacts['gaps'][number][];
+
+async function attempt<Value>(gaps: Gaps, subject: string, result: Promise<Value>): Promise<Value | undefined> {
+  try {
+    return await result;
+  } catch (error) {
+    if (!(error instanceof CibError)) throw error;
+    gaps.push({ subject, reason: error.message });
+    return undefined;
+  }
+}
+
+const isRemote = ({ nodes }: Cluster, node: string): boolean =>
+  nodes.some(({ name, kind }) => name === node && kind !== 'cluster');
+
+/** What a prediction of downtime needs. It runs no agent. */
+export async function timingFacts(context: SetupContext, cluster: Cluster, node: string): Promise<NodeFacts> {
+  const runner = await context.runner();
+  const gaps: Gaps = [];
+  const sbd = await attempt(gaps, 'SBD', sbdFacts(runner));
+  if (isRemote(cluster, node)) return { node, sbd, gaps };
+  const membership = await attempt(gaps, 'Corosync', askEngine(context, cluster));
+  const durations = await attempt(gaps, 'recorded durations', recordedDurations(context, runner));
+  return { node, sbd, membership, durations, gaps };
+}
+
+/** @param node the name of this node in the CIB */
+export async function localFacts(context: SetupContext, cluster: Cluster, node: string): Promise<NodeFacts> {
+  const timing = await timingFacts(context, cluster, node);
+  const gaps = [...timing.gaps];
+  const agents = await attempt(gaps, 'agents', agentFacts(context, cluster));
+  if (isRemote(cluster, node)) return { ...timing, agents, gaps };
+  const basic = await attempt(gaps, 'services', basicFacts(context, undefined, node, false));
+  const rehearsal = await attempt(gaps, 'fence devices', askFencer(context, cluster, node));
+  return { ...timing, agents, basic, rehearsal, gaps };
+}
+
+async function askEngine({ env }: SetupContext, cluster: Cluster): Promise<MembershipFacts> {
+  const engine = await openAdministration(env, 'crm');
+  try {
+    return await membershipFacts(engine, membersOf(cluster));
+  } finally {
+    engine.close();
+  }
+}
+
+async function askFencer(context: SetupContext, cluster: Cluster, node: string): Promise<DeviceRehearsal[]> {
+  const { devices } = readConfiguration(cluster.cib, { node, now: cluster.run.now, watchdogSeconds: undefined });
+  const agents = hostFenceAgents(context.env, () => {});
+  const traits = new Map(
+    [...new Set(devices.map(({ agent }) => agent))].map((agent) => [agent, agents.describe(agent)]),
+  );
+  const fencer = await connectFencer(context.env, 'crm');
+  try {
+    return await rehearse({
+      fencer,
+      devices,
+      targets: fencingTargets(cluster).flatMap(({ name }) => (name === node ? [] : [name])),
+      describe: async (agent) => (await traits.get(agent)) ?? UNKNOWN_AGENT,
+      now: () => context.now().getTime(),
+    });
+  } finally {
+    fencer.close();
+  }
+}
+
+async function sbdFacts(runner: Runner): Promise<SbdFacts> {
+  const services = servicesBy(runner);
+  const active = (await isActive(services, undefined, 'sbd')) || (await isActive(services, undefined, 'sbd_remote'));
+  const settings = await readSettings(runner, undefined);
+  const disks = (active ? devicesOf(settings) : []).map(async (path) => {
+    const { watchdog, msgwait } = timeoutsIn(await dump(runner, path), path);
+    return { path, watchdog, msgwait };
+  });
+  const watchdog = watchdogSeconds(settingOf(settings, 'SBD_WATCHDOG_TIMEOUT')) ?? DEFAULTS.watchdog;
+  return { active, watchdog, disks: await Promise.all(disks) };
+}
+
+async function recordedDurations({ env }: SetupContext, runner: Runner): Promise<RecordedDuration[]> {
+  const file = join(dirname(logFile(env)), EVENTS_FILE);
+  const { status, stdout, stderr } = await runner.run(undefined, ['tail', '-c', String(EVENTS_TAIL_BYTES), file]);
+  if (status !== 0) throw new CibError('EIO', stderr.trim());
+  return durationsIn(stdout);
+}
+
+async function agentFacts(context: SetupContext, cluster: Cluster): Promise<AgentFacts[]> {
+  const agents = new Map([...primitivesOf(cluster)].map((each) => [agentSpec(each), each.agent]));
+  const found: AgentFacts[] = [];
+  for (const [agent, name] of agents) found.push({ agent, state: await agentState(context, name) });
+  return found;
+}
+
+async function agentState(context: SetupContext, agent: Primitive['agent']): Promise<AgentFacts['state']> {
+  const { class: standard, provider, type } = agent;
+  const runner = await context.runner();
+  if (['systemd', 'service', 'lsb'].includes(standard)) {
+    const state = (await runner.run(undefined, ['systemctl', 'is-enabled', '--', unitName(type)])).stdout.trim();
+    if (state === 'enabled') return state;
+    if (standard === 'systemd' && state.startsWith('masked')) return 'masked';
+    if (standard !== 'lsb' && unitFile(type) !== undefined) return 'installed';
+  }
+  if (type === WATCHDOG_AGENT) return 'installed';
+  const file = agentFile({ standard, type, ...(provider !== undefined && { provider }) }, context.env);
+  if (file === undefined) return 'missing';
+  // A plugin of cluster-glue may be a library.
+  const runs = standard === 'stonith' || (await runner.run(undefined, ['test', '-x', file])).status === 0;
+  return runs ? 'installed' : 'missing';
+}

@@ -1,0 +1,46 @@
+/** Fetches the facts of another node: through pcsd if `pcs host auth` has authenticated it, otherwise through ssh. */
+import { CibError } from '../../../cib/result/error.js';
+import { ask, problemOf } from '../../pcs/hosts/client.js';
+import { readKnownHosts } from '../../pcs/hosts/known.js';
+import type { SetupContext } from '../../setup/context.js';
+import { type NodeFacts, parseFacts } from '../facts.js';
+
+const TIMEOUT_SECONDS = 300;
+/** Exit status of timeout(1). */
+const TIMED_OUT = 124;
+
+export async function remoteFacts(context: SetupContext, node: string): Promise<NodeFacts> {
+  const reasons: string[] = [];
+  for (const transport of [throughPcsd, throughSsh]) {
+    try {
+      const answer = await transport(context, node);
+      if (answer === undefined) continue;
+      const facts = parseFacts(answer);
+      if (facts?.node === node) return facts;
+      reasons.push('invalid answer; does it run the same version?');
+    } catch (error) {
+      if (!(error instanceof CibError)) throw error;
+      reasons.push(error.message.replace(`${node}: `, ''));
+    }
+  }
+  return { node, gaps: [{ subject: 'this node', reason: reasons.join('; ') }] };
+}
+
+async function throughPcsd(context: SetupContext, node: string): Promise<string | undefined> {
+  const hosts = readKnownHosts(context).known_hosts;
+  const known = Object.hasOwn(hosts, node) ? hosts[node] : undefined;
+  const destination = known?.dest_list[0];
+  if (!destination) return undefined;
+  const reply = await ask(destination, 'health_facts', { node }, { ...known, seconds: TIMEOUT_SECONDS });
+  const problem = problemOf(node, reply);
+  if (reply.kind === 'answered' && problem === undefined) return reply.body;
+  throw new CibError('ENOTCONN', problem);
+}
+
+async function throughSsh(context: SetupContext, node: string): Promise<string> {
+  const argv = ['timeout', String(TIMEOUT_SECONDS), 'crm', 'cluster', 'health', `--facts=${node}`];
+  const { status, stdout, stderr } = await (await context.runner()).run(node, argv);
+  if (status === 0) return stdout;
+  if (status === TIMED_OUT) throw new CibError('ETIME', `no answer within ${TIMEOUT_SECONDS} seconds`);
+  throw new CibError('EIO', stderr.trim().split('\n')[0] || `crm exited with status ${status}`);
+}

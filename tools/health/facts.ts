@@ -1,0 +1,130 @@
+/** What a node reports about itself. It crosses the network as JSON, and holds no resource parameters. */
+import { type Check, isFlag, isText, listOf, oneOf, optional, record } from '../../daemon/ipc/shape.js';
+import type { HealthFinding } from './codes.js';
+
+export interface BasicFacts {
+  readonly checks: readonly HealthFinding[];
+  /** Digest of corosync.conf, if the node has one. */
+  readonly digest?: string | undefined;
+}
+
+/** The running membership engine. Times are in milliseconds. */
+export interface MembershipFacts {
+  readonly token: number;
+  readonly consensus: number;
+  /** From a node's failure to the new membership. */
+  readonly detection: number;
+  /** Members whose loss would leave the others without quorum. */
+  readonly essential: readonly string[];
+  readonly twoNode: boolean;
+  readonly qdevice?: { readonly timeout: number; readonly syncTimeout: number; readonly voting: boolean } | undefined;
+}
+
+/** Times are in seconds. */
+export interface SbdFacts {
+  readonly active: boolean;
+  /** `SBD_WATCHDOG_TIMEOUT`; the header of a disk overrides it. */
+  readonly watchdog: number;
+  readonly disks: readonly { readonly path: string; readonly watchdog: number; readonly msgwait: number }[];
+}
+
+/** A successful operation or fencing action of the past. */
+export interface RecordedDuration {
+  /** A resource, or the target of fencing. */
+  readonly subject: string;
+  readonly action: string;
+  readonly intervalMs: number;
+  readonly node: string;
+  readonly ms: number;
+  /** When it ended, in milliseconds since 1970. */
+  readonly at: number;
+}
+
+/** The `action` of a recorded fencing. */
+export const FENCE_ACTION = 'stonith';
+
+/** What a device answered about a target that the fencer would use it for. */
+export interface TargetRehearsal {
+  readonly target: string;
+  /** For an agent without `status`: `listed` if the device answered another query, otherwise `untested`. */
+  readonly answer: 'on' | 'off' | 'listed' | 'untested' | 'failed';
+  readonly reason: string;
+  readonly ms: number;
+}
+
+export interface DeviceRehearsal {
+  readonly device: string;
+  /** Why `monitor` or `list` failed. */
+  readonly failure?: string;
+  readonly targets: readonly TargetRehearsal[];
+}
+
+export interface AgentFacts {
+  /** `class:provider:type` or `class:type`. */
+  readonly agent: string;
+  readonly state: 'installed' | 'missing' | 'masked' | 'enabled';
+}
+
+export interface NodeFacts {
+  readonly node: string;
+  readonly basic?: BasicFacts | undefined;
+  readonly membership?: MembershipFacts | undefined;
+  readonly sbd?: SbdFacts | undefined;
+  readonly durations?: readonly RecordedDuration[] | undefined;
+  readonly rehearsal?: readonly DeviceRehearsal[] | undefined;
+  readonly agents?: readonly AgentFacts[] | undefined;
+  /** What could not be collected, and why. */
+  readonly gaps: readonly { readonly subject: string; readonly reason: string }[];
+}
+
+const isNumber: Check = Number.isFinite;
+const records = (shape: Readonly<Record<string, Check>>): Check => listOf(record(shape));
+
+const NODE_FACTS = record({
+  node: isText,
+  basic: optional(
+    record({
+      checks: records({ check: isText, state: oneOf('ok', 'warning', 'error'), text: isText }),
+      digest: optional(isText),
+    }),
+  ),
+  membership: optional(
+    record({
+      token: isNumber,
+      consensus: isNumber,
+      detection: isNumber,
+      essential: listOf(isText),
+      twoNode: isFlag,
+      qdevice: optional(record({ timeout: isNumber, syncTimeout: isNumber, voting: isFlag })),
+    }),
+  ),
+  sbd: optional(
+    record({
+      active: isFlag,
+      watchdog: isNumber,
+      disks: records({ path: isText, watchdog: isNumber, msgwait: isNumber }),
+    }),
+  ),
+  durations: optional(
+    records({ subject: isText, action: isText, intervalMs: isNumber, node: isText, ms: isNumber, at: isNumber }),
+  ),
+  rehearsal: optional(
+    records({
+      device: isText,
+      failure: optional(isText),
+      targets: records({ target: isText, answer: isText, reason: isText, ms: isNumber }),
+    }),
+  ),
+  agents: optional(records({ agent: isText, state: isText })),
+  gaps: records({ subject: isText, reason: isText }),
+});
+
+/** Undefined if the text is not a node's facts. A login script may have printed lines before them. */
+export function parseFacts(text: string): NodeFacts | undefined {
+  try {
+    const value: unknown = JSON.parse(text.trimEnd().split('\n').at(-1) ?? '');
+    return NODE_FACTS(value) ? (value as NodeFacts) : undefined;
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,112 @@
+/** Drives `crm cluster health`: reads the CIB, collects the nodes' facts, and hands both to the checks. */
+import { hostname } from 'node:os';
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import { unpack } from '../../cib/cluster/unpack.js';
+import { CibError } from '../../cib/result/error.js';
+import { upgradeConfigured } from '../../cib/upgrade/configured.js';
+import type { Element } from '../../cib/xml/element.js';
+import { isBound } from '../../daemon/clients/cib/guard.js';
+import { openLive } from '../../daemon/clients/cib/live.js';
+import type { SetupContext } from '../setup/context.js';
+import { clusterNodes } from '../setup/remote/members.js';
+import { assess } from './assess.js';
+import { basicChecks, verifyConfiguration } from './basic.js';
+import { finding, type HealthFinding } from './codes.js';
+import { localFacts, timingFacts } from './collect/local.js';
+import { remoteFacts } from './collect/remote.js';
+import type { NodeFacts } from './facts.js';
+import { auditOptions } from './prediction.js';
+import { hostsOf, membersOf, survey } from './survey.js';
+
+export interface HealthRequest {
+  readonly local: boolean;
+  readonly cibOnly: boolean;
+  readonly fix: boolean;
+  progress(node: string): void;
+}
+
+export async function healthReport(context: SetupContext, request: HealthRequest): Promise<HealthFinding[]> {
+  let cluster: Cluster;
+  try {
+    cluster = await readCluster(context);
+  } catch (error) {
+    if (!(error instanceof CibError)) throw error;
+    const unchecked = finding('not-checked', `cannot check failover readiness: ${error.message}`);
+    return [...(await basics(context, request, [], [])), unchecked];
+  }
+  const obstacle = (await whyNoFacts(context)) ?? (request.cibOnly ? 'only the CIB was read' : undefined);
+  const facts = obstacle === undefined ? await collect(context, cluster, request) : [];
+  const skipped = obstacle === undefined ? [] : [`cannot check fence devices, agents, Corosync and SBD: ${obstacle}`];
+  if (request.local) skipped.push('cannot check the other nodes: --local was given');
+  const findings = assess(cluster.cib, facts, cluster.run.now);
+  return [
+    ...(await basics(
+      context,
+      request,
+      membersOf(cluster).map(({ name }) => name),
+      facts,
+    )),
+    ...skipped.map((text) => finding('not-checked', text)),
+    ...findings.filter(({ node }) => !request.local || node === undefined || isThisHost(context, node)),
+  ];
+}
+
+/** What this node answers when another one runs the check. */
+export async function ownFacts(context: SetupContext, node: string): Promise<NodeFacts> {
+  const obstacle = await whyNoFacts(context);
+  if (obstacle !== undefined) throw new CibError('EACCES', `Cannot collect facts: ${obstacle}`);
+  const cluster = await readCluster(context);
+  if (!cluster.nodes.some(({ name }) => name === node)) throw new CibError('ENXIO', `Unknown node '${node}'`);
+  return localFacts(context, cluster, node);
+}
+
+/** What `crm audit` can learn about votes and durations without contacting other nodes. */
+export async function localAuditOptions(context: SetupContext, cib: Element): Promise<ReturnType<typeof auditOptions>> {
+  const now = context.now().getTime();
+  const hasFacts = (await whyNoFacts(context)) === undefined;
+  const facts = hasFacts ? [await timingFacts(context, unpack(cib, { now }), context.host)] : [];
+  return auditOptions(survey(cib, facts, now));
+}
+
+/** Facts describe the live cluster, and reveal more than ACLs may allow. */
+async function whyNoFacts(context: SetupContext): Promise<string | undefined> {
+  if ((await context.cib()).backend !== 'live') return 'the CIB is a file or a shadow copy';
+  // The test subscribes to changes, so it gets a connection of its own.
+  const client = await openLive(context.env, 'crm');
+  try {
+    return (await isBound(client)) ? 'ACLs restrict this user, so the findings cover only the readable CIB' : undefined;
+  } finally {
+    await client.close();
+  }
+}
+
+async function readCluster(context: SetupContext): Promise<Cluster> {
+  const { output } = await (await context.cib()).call({ operation: 'query' });
+  if (!output) throw new CibError('EACCES');
+  return unpack((await upgradeConfigured(output)).root, { now: context.now().getTime() });
+}
+
+const isThisHost = ({ host }: SetupContext, node: string): boolean => node === host || node === hostname();
+
+/** One node at a time: many fence devices accept only one session. */
+async function collect(context: SetupContext, cluster: Cluster, request: HealthRequest): Promise<NodeFacts[]> {
+  const facts: NodeFacts[] = [];
+  for (const { name, online } of hostsOf(cluster)) {
+    const isLocal = isThisHost(context, name);
+    if (!online || (request.local && !isLocal)) continue;
+    request.progress(name);
+    facts.push(isLocal ? await localFacts(context, cluster, name) : await remoteFacts(context, name));
+  }
+  return facts;
+}
+
+async function basics(
+  context: SetupContext,
+  { local, cibOnly, fix }: HealthRequest,
+  members: readonly string[],
+  facts: readonly NodeFacts[],
+): Promise<HealthFinding[]> {
+  if (cibOnly) return [await verifyConfiguration(context)];
+  const nodes = local ? [context.host] : members.length > 0 ? members : await clusterNodes(context);
+  return [...(await basicChecks(context, nodes, facts, fix)), await verifyConfiguration(context)];
+}

@@ -1,0 +1,52 @@
+/** The input of every check: the CIB, unpacked once, and the facts of the nodes. */
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import type { Node } from '../../cib/cluster/model/node.js';
+import { bundleOf } from '../../cib/cluster/model/relations.js';
+import type { Primitive } from '../../cib/cluster/model/resource.js';
+import type { Element } from '../../cib/xml/element.js';
+import { type Configuration, readConfiguration } from '../../daemon/fencer/configuration.js';
+import { schedule } from '../../daemon/scheduler/schedule.js';
+import { DEFAULTS } from '../setup/sbd/disk.js';
+import { Durations } from './durations.js';
+import type { MembershipFacts, NodeFacts } from './facts.js';
+
+export interface Survey {
+  readonly cluster: Cluster;
+  /** By node name; a node that was not asked is absent. */
+  readonly facts: ReadonlyMap<string, NodeFacts>;
+  readonly membership: MembershipFacts | undefined;
+  /** What the fencer of each online cluster node reads from the CIB. */
+  readonly fencers: ReadonlyMap<string, Configuration>;
+  readonly durations: Durations;
+}
+
+export function survey(cib: Element, nodes: readonly NodeFacts[], now: number): Survey {
+  const cluster = schedule(cib, { now });
+  const facts = new Map(nodes.map((each) => [each.node, each]));
+  const fencers = new Map<string, Configuration>();
+  for (const { name } of membersOf(cluster).filter(({ online }) => online)) {
+    const sbd = facts.get(name)?.sbd ?? nodes.find((each) => each.sbd)?.sbd;
+    fencers.set(name, readConfiguration(cib, { node: name, now, watchdogSeconds: sbd?.watchdog ?? DEFAULTS.watchdog }));
+  }
+  return {
+    cluster,
+    facts,
+    membership: nodes.find((each) => each.membership)?.membership,
+    fencers,
+    durations: new Durations(cluster, nodes),
+  };
+}
+
+export const membersOf = ({ nodes }: Cluster): Node[] => nodes.filter(({ kind }) => kind === 'cluster');
+
+/** Every node but the containers of bundles. */
+export const hostsOf = ({ nodes }: Cluster): Node[] => nodes.filter(({ remote }) => !remote || !bundleOf(remote));
+
+/** A guest node is fenced by stopping its container, so it needs no device. */
+export const fencingTargets = ({ nodes }: Cluster): Node[] => nodes.filter(({ kind }) => kind !== 'guest');
+
+/** The id in the configuration, without an instance number. */
+export const configuredId = ({ xml, id }: Pick<Primitive, 'xml' | 'id'>): string => xml.id ?? id;
+
+export const agentSpec = ({ agent }: Primitive): string =>
+  [agent.class, agent.provider, agent.type].filter(Boolean).join(':');
