@@ -185,11 +185,17 @@ async function agentOf(resource: string, ask: Ask): Promise<AgentReference> {
   return agent;
 }
 
-const EVENT_NAMES = { registered: 'register', forgotten: 'unregister', result: 'exec_complete', leaving: 'shutdown' };
+const EVENT_NAMES = {
+  registered: 'register',
+  forgotten: 'unregister',
+  result: 'exec_complete',
+  leaving: 'shutdown',
+  disconnected: 'disconnect',
+};
 
 function eventText(event: ExecutorEvent): string {
   const type = `NEW_EVENT event_type:${EVENT_NAMES[event.kind]}`;
-  if (event.kind === 'leaving') return `${type} node:${event.node}`;
+  if ('node' in event) return `${type} node:${event.node}`;
   if (event.kind !== 'result') return `${type} rsc_id:${event.resource} action:none rc:ok op_status:Done`;
   const { request, exitStatus, status } = event.result;
   const result = `rc:${exitText(exitStatus)} op_status:${executionText(Execution[status])}`;

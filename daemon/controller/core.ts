@@ -209,6 +209,9 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
       case 'remote-leaves':
         this.resources.remotes.leave(event.node);
         return;
+      case 'remote-lost':
+        this.resources.remotes.lose(event.node);
+        return;
       case 'shutdown':
         this.leave();
         return;
@@ -359,7 +362,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
           this.emit({ kind: 'remote-alert', node: message.node, state: message.state });
         return;
       case 'migration-obsolete':
-        this.resources.dropMigration(message.resource, message.target);
+        this.resources.dropMigration(message);
         return;
       case 'request':
         if (message.to === this.self.id) this.requests.perform(message.request, from, message.id);

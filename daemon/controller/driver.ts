@@ -136,7 +136,9 @@ export class ControllerDriver implements Service {
         machine.post({ kind: 'operation', event: { kind: 'ended', result }, node: result.request.node });
       driver.alerts.operationEnded(result);
     });
-    executor.onLeaving((node) => machine.post({ kind: 'remote-leaves', node }));
+    executor.onRemoteEvent((node, event) =>
+      machine.post({ kind: event === 'leaving' ? 'remote-leaves' : 'remote-lost', node }),
+    );
     membership.onView((view) => {
       driver.hadQuorum ||= view.quorate;
       machine.post({ kind: 'view', view });

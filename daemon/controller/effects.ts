@@ -56,6 +56,7 @@ export type ControllerEvent =
   | { readonly kind: 'operation'; readonly event: OperationEvent; readonly node?: string | undefined }
   /** A remote node behind this one wants to stop. */
   | { readonly kind: 'remote-leaves'; readonly node: string }
+  | { readonly kind: 'remote-lost'; readonly node: string }
   /** All writes before the `flush` with this id have ended. */
   | { readonly kind: 'flushed'; readonly id: number }
   /** A client asks, on this node or on a remote one behind it. */

@@ -2,7 +2,7 @@ import type { ControllerRequest } from '../clients/controller/controller.js';
 import type { FencingAction } from '../clients/fencer/fencer.js';
 import type { Candidate } from './election.js';
 import type { NodeLoad } from './load.js';
-import type { Answer } from './operations/effects.js';
+import type { Answer, MigrationObsolete } from './operations/effects.js';
 import type { RequestResult } from './requests.js';
 import type { GraphAction } from './transition/graph.js';
 
@@ -46,7 +46,7 @@ export type ControllerMessage =
   /** From the node that hosts the connection. */
   | { readonly kind: 'remote-state'; readonly node: string; readonly state: 'connecting' | 'member' | 'lost' }
   /** History entries of finished migrations of a resource to `target` are to be dropped. */
-  | { readonly kind: 'migration-obsolete'; readonly resource: string; readonly target: string }
+  | MigrationObsolete
   /** A client of the sender asks another node's controller. */
   | { readonly kind: 'request'; readonly to: number; readonly id: number; readonly request: ControllerRequest }
   | { readonly kind: 'response'; readonly to: number; readonly id: number; readonly outcome: RequestResult }

@@ -68,7 +68,7 @@ export const CONTROLLER_PROTOCOL: GroupProtocol<ControllerMessage> = {
       answer: { answer: { key: 'string', exitStatus: 'number', refused: maybe('string') } },
       exiting: { isClean: 'boolean' },
       'remote-state': { node: 'string', state: 'string' },
-      'migration-obsolete': { resource: 'string', target: 'string' },
+      'migration-obsolete': { resource: 'string', target: 'string', source: maybe('string') },
       request: { to: 'number', id: 'number', request: { $kinds: REQUESTS } },
       response: {
         to: 'number',

@@ -123,6 +123,12 @@ export class ExecutorDriver implements Service {
     for (const caller of this.listeners.keys()) caller.send(event);
   }
 
+  /** The connection may have no monitor, and the actions that it carried will have no results. */
+  loseRemote(node: string): void {
+    this.doubt(['ocf'], 'remote');
+    this.tell({ kind: 'disconnected', node });
+  }
+
   /** What monitors of such agents found may no longer be so. */
   doubt(standards: readonly string[], type?: string): void {
     this.machine.post({ kind: 'doubt', standards, type });

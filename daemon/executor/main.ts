@@ -89,7 +89,7 @@ const run = (name: string, args: readonly string[], open: Serve): Promise<number
         }
         return remote;
       },
-      lost: () => driver.doubt(['ocf'], 'remote'),
+      lost: (node) => driver.loseRemote(node),
       ended: (result) => driver.tell({ kind: 'result', result }),
       leaving: (node) => driver.tell({ kind: 'leaving', node }),
     });

@@ -21,8 +21,8 @@ export interface RemoteNodesOptions {
   readonly clock: Clock;
   /** @throws CibError */
   readonly connect: (host: string, port: number, name: string) => Promise<RemoteExecutor>;
-  /** A connection has ended: monitors should look again. */
-  readonly lost: () => void;
+  /** A connection has ended without a stop. */
+  readonly lost: (node: string) => void;
   /** What an action that was passed on has come to. */
   readonly ended: (result: ActionResult) => void;
   /** A node wants to stop. */
@@ -127,7 +127,7 @@ export class RemoteNodes {
       if (this.connected.get(node) !== executor) return;
       this.connected.delete(node);
       this.lost.add(node);
-      lost();
+      lost(node);
     });
   }
 }

@@ -36,6 +36,9 @@ export class Reality {
 
   /** Whether the network lets a resource migrate between two nodes. */
   reaches = (_from: string, _to: string): boolean => true;
+  /** By remote node, what breaks its connection. */
+  readonly disconnections = new Map<string, () => void>();
+  onMigrated: ((source: string) => void) | undefined;
   private readonly off = new Set<string>();
 
   of(node: string): Map<string, Activity> {
@@ -68,6 +71,7 @@ export class Reality {
   migrate(resource: string, from: string, to: string): boolean {
     if (this.off.has(to) || !this.reaches(from, to) || !this.of(from).delete(resource)) return false;
     this.set(to, resource, 'started');
+    this.onMigrated?.(from);
     return true;
   }
 
@@ -162,7 +166,7 @@ export function executorDriver(
     new RemoteNodes({
       clock: host.clock,
       connect,
-      lost: () => driver.doubt(['ocf'], 'remote'),
+      lost: (node) => driver.loseRemote(node),
       ended: (result) => driver.tell({ kind: 'result', result }),
       leaving: (node) => driver.tell({ kind: 'leaving', node }),
     });
@@ -185,7 +189,12 @@ export function simulatedExecutor(
     const ping = async () => {
       if (reality.of(name).has(DEAF)) throw new CibError('ETIME', `${name} does not answer`);
     };
-    return { ...executor, ping, onShutdown: (listener) => void reality.shutdowns.set(name, listener) };
+    return {
+      ...executor,
+      ping,
+      onShutdown: (listener) => void reality.shutdowns.set(name, listener),
+      onClosed: (listener) => void reality.disconnections.set(name, listener),
+    };
   });
   return clientOf(driver, host);
 }

@@ -104,8 +104,8 @@ export interface Executor {
   alert(alert: AlertRun): Promise<void>;
   /** Results of all clients' actions, also of those that have gone. */
   onResult(listener: (result: ActionResult) => void): void;
-  /** A remote node wants to stop: it does when its connection has been stopped. */
-  onLeaving(listener: (node: string) => void): void;
+  /** A remote node asks to shut down, or its connection is lost. */
+  onRemoteEvent(listener: (node: string, event: 'leaving' | 'disconnected') => void): void;
   /** The executor has ended, or cannot be reached any more. */
   onClosed(listener: () => void): void;
   close(): void;

@@ -33,7 +33,9 @@ export type ExecutorRequest =
 export type ExecutorEvent =
   | { readonly kind: 'result'; readonly result: ActionResult }
   | { readonly kind: 'registered' | 'forgotten'; readonly resource: string }
-  | { readonly kind: 'leaving'; readonly node: string };
+  | { readonly kind: 'leaving'; readonly node: string }
+  /** The connection to a remote node is lost. */
+  | { readonly kind: 'disconnected'; readonly node: string };
 
 /** The reply of a remote node to the request `greet`. A client that greets also answers each `shutdown` with a request. */
 export interface RemoteGreeting {
@@ -76,10 +78,10 @@ export function executorOver(connection: Connection): Executor {
       // If the executor has gone, onClosed tells.
       ask({ kind: 'listen' }).catch(() => {});
     },
-    onLeaving(listener) {
+    onRemoteEvent(listener) {
       connection.onEvent((event) => {
         const told = event as ExecutorEvent;
-        if (told.kind === 'leaving') listener(told.node);
+        if (told.kind === 'leaving' || told.kind === 'disconnected') listener(told.node, told.kind);
       });
     },
     onClosed: (listener) => connection.onClosed(listener),

@@ -69,10 +69,10 @@ export class Dispatcher {
   }
 
   /** If this migration is interrupted, the scheduler would take an old `migrate_from` for its second half. */
-  private dropEarlierMigration({ resource, parameters }: GraphAction): void {
+  private dropEarlierMigration({ node, resource, parameters }: GraphAction): void {
     const id = resource?.id ?? '';
     const target = parameters['CRM_meta_migrate_target'] ?? '';
-    this.host.emit({ kind: 'send', message: { kind: 'migration-obsolete', resource: id, target } });
+    this.host.emit({ kind: 'send', message: { kind: 'migration-obsolete', resource: id, target, source: node?.id } });
   }
 
   private erase(xpath: string): void {

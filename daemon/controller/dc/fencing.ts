@@ -7,6 +7,9 @@ import type { Sequel } from '../transition/execution.js';
 import type { GraphAction } from '../transition/graph.js';
 import type { DcHost } from './host.js';
 
+/** How long the fencing of a remote node also answers further requests of the scheduler. */
+const REMOTE_FENCING_VALIDITY_MS = 60_000;
+
 interface Attempt {
   readonly action: GraphAction;
   readonly request: FencingRequest;
@@ -21,6 +24,8 @@ export class FencingRequests {
   private lastId = 0;
   /** Consecutive failures, by target. */
   private readonly failures = new Map<string, number>();
+  /** When each node was last fenced in this term. */
+  private readonly fencedAt = new Map<string, number>();
 
   /** @param ended is called with `done` on success, else with what is to follow the transition */
   constructor(
@@ -41,9 +46,19 @@ export class FencingRequests {
       delay: Number(parameters['CRM_meta_priority_fencing_delay'] ?? 0) * 1000 || 0,
     };
     this.attempts.set(++this.lastId, { action, request, isSent: false });
-    if (this.isInProgress(request))
+    if (this.isRepetition(request)) {
+      this.host.log('notice', `Not fencing ${node.name} again: it has not been connected since it was fenced`);
+      this.end(this.lastId, 'done');
+    } else if (this.isInProgress(request))
       this.host.log('notice', `Waiting for the fencing of ${node.name} that is in progress`);
     else this.send(this.lastId);
+  }
+
+  /** Fencing a remote node breaks its connection. If no node can host that, the scheduler wants it fenced for this, too. */
+  private isRepetition({ target, action }: FencingRequest): boolean {
+    const { now, ledger } = this.host;
+    if (action === 'on' || now > (this.fencedAt.get(target) ?? -Infinity) + REMOTE_FENCING_VALIDITY_MS) return false;
+    return ledger.fencedNodes.some(({ kind, name }) => kind !== 'cluster' && name === target);
   }
 
   private isInProgress({ target, action }: FencingRequest): boolean {
@@ -74,6 +89,7 @@ export class FencingRequests {
   /** A node was fenced, at anyone's request. */
   nodeFenced(name: string): void {
     this.failures.delete(name);
+    this.fencedAt.set(name, this.host.now);
     for (const [id, { request, isSent }] of this.attempts)
       if (!isSent && isSameName(request.target, name)) this.end(id, 'done');
   }

@@ -4,7 +4,7 @@ import { Element } from '../../../cib/xml/element.js';
 import { xpathLiteral } from '../../../cib/xpath/literal.js';
 import { isSameName, type NodeIdentity } from '../../clients/membership/registry.js';
 import type { ClusterNodes, NodeRecord } from '../nodes.js';
-import { remoteState, statePath } from '../operations/history.js';
+import { remoteState, removeHistory, statePath } from '../operations/history.js';
 
 /** Where Pacemaker's own options are. */
 const OPTIONS = 'cib-bootstrap-options';
@@ -56,7 +56,7 @@ export const absence = ({ id }: NodeRecord): Request => ({
 /** A fenced node runs nothing. @param time seconds since 1970-01-01 UTC */
 export function fenced({ id, name, kind }: NodeIdentity, time: number): Request[] {
   // The attribute manager removes attributes only later, and `terminate` among them would fence the node again.
-  const erasure = [remove(`${statePath(id)}/lrm`), remove(`${statePath(id)}/transient_attributes`)];
+  const erasure = [...removeHistory(id, false), remove(`${statePath(id)}/transient_attributes`)];
   if (kind === 'cluster') return erasure;
   const state = { in_ccm: '0', crmd: '0', join: 'down', expected: 'down', node_fenced: String(time) };
   return [remoteState(name, state), ...erasure];

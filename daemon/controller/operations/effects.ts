@@ -25,10 +25,12 @@ export type OperationEvent =
   | { readonly kind: 'cancelled'; readonly request: Cancellation; readonly found: boolean };
 
 /** Earlier migrations of a resource to `target` no longer tell where it is. */
-interface MigrationObsolete {
+export interface MigrationObsolete {
   readonly kind: 'migration-obsolete';
   readonly resource: string;
   readonly target: string;
+  /** Id of the node from which a new migration begins, if one does. */
+  readonly source?: string | undefined;
 }
 
 export interface Cancellation {

@@ -30,11 +30,20 @@ export const replaceHistory = (state: Element, keepsLocks: boolean): Request[] =
   addHistory(state),
 ];
 
+/** Marks the `lrm_resource` of a migration's target, until an operation there shows the resource's state. */
+export const MIGRATION_SOURCE = 'migration-source';
+
+/** Only the source's history says that a resource may run on the target. Without it, the target must be probed. */
+export function migrationTargetsPath(source: string, resource?: string): string {
+  const which = resource === undefined ? '' : `[@id=${xpathLiteral(resource)}]`;
+  return `/cib/status/node_state/lrm/lrm_resources/lrm_resource${which}[@${MIGRATION_SOURCE}=${xpathLiteral(source)}]`;
+}
+
 /** What the CIB says of a node's resources is old; which of them wait for it may have to stay. */
 export function removeHistory(id: string, keepsLocks: boolean): Request[] {
   const history = `${statePath(id)}/lrm`;
-  if (!keepsLocks) return [{ operation: 'delete', xpath: history }];
   const resources = `${history}/lrm_resources/lrm_resource`;
-  const old = [`${resources}[not(@shutdown-lock) or @shutdown-lock='0']`, `${resources}/lrm_rsc_op`];
+  const unlocked = [`${resources}[not(@shutdown-lock) or @shutdown-lock='0']`, `${resources}/lrm_rsc_op`];
+  const old = [migrationTargetsPath(id), ...(keepsLocks ? unlocked : [history])];
   return old.map((xpath) => ({ operation: 'delete', xpath, options: { multiple: true } }));
 }

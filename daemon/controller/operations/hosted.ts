@@ -3,7 +3,7 @@ import type { CibError } from '../../../cib/result/error.js';
 import type { Member } from '../../clients/membership/membership.js';
 import type { Emit } from '../effects.js';
 import type { ControllerOptions } from '../options.js';
-import type { Answer, OperationEvent } from './effects.js';
+import type { Answer, MigrationObsolete, OperationEvent } from './effects.js';
 import { replaceHistory } from './history.js';
 import { OperationEffects } from './local.js';
 import { NodeOperations } from './operations.js';
@@ -67,7 +67,7 @@ export class HostedResources {
     for (const node of this.nodes) node.step({ kind: 'term-ended' });
   }
 
-  dropMigration(resource: string, target: string): void {
-    for (const node of this.nodes) node.step({ kind: 'migration-obsolete', resource, target });
+  dropMigration(event: MigrationObsolete): void {
+    for (const node of this.nodes) node.step(event);
   }
 }

@@ -14,25 +14,10 @@ import type { GraphAction, GraphNode } from '../transition/graph.js';
 import { readKey } from '../transition/key.js';
 import type { Answer, Cancellation, OperationEffect, OperationEvent } from './effects.js';
 import { hasFailed, historyEntries, type OperationResult } from './entry.js';
-import { historyPath } from './history.js';
+import { historyPath, migrationTargetsPath } from './history.js';
+import { callOf, isRecoveredByPromotion, type ResourceHistory, resourceElement, settle } from './resource-history.js';
 import { readable, tellResult } from './told.js';
 import { type AgentTraits, NO_TRAITS, readTraits } from './traits.js';
-
-/** What is known of a resource on this node: the same entries as in the CIB. */
-interface ResourceHistory {
-  readonly agent: AgentReference;
-  readonly entries: Map<string, Element>;
-  /** A resource is stopped with the parameters that it was started with. */
-  parameters: Readonly<Record<string, string>> | undefined;
-  lastCall: number;
-  wasMigrationTarget?: boolean;
-  /** An entry to drop at the next successful stop. */
-  obsoleteMigration?: Element;
-  /** Attributes of the history itself. */
-  container: string | undefined;
-  /** Seconds since 1970-01-01 UTC; 0 once the lock is lifted, which the CIB has to be told. */
-  lockedAt: number | undefined;
-}
 
 interface Asked {
   readonly action: GraphAction;
@@ -54,8 +39,6 @@ const LONGEST_DELAY = 5 * 60 * 1000;
 
 const nameOf = ({ standard, provider, type }: AgentReference): string =>
   [standard, ...(provider === undefined ? [] : [provider]), type].join(':');
-/** -1 while it is pending. */
-const callOf = (entry: Element | undefined): number => int(entry?.get('call-id'), -1);
 
 function transitionOf(key: string): string {
   const parts = readKey(key);
@@ -122,6 +105,8 @@ export class NodeOperations {
         break;
       case 'migration-obsolete':
         this.dropMigration(event.resource, event.target);
+        if (event.source !== undefined && isSameName(event.target, this.node.name))
+          this.expectMigration(event.resource, event.source);
         break;
       case 'disconnected':
         this.abandon();
@@ -215,7 +200,10 @@ export class NodeOperations {
     const what = readable(request.action, request.interval);
     this.log('notice', `Requesting local execution of ${what} operation for ${request.resource} on ${this.node.name}`);
     if (action.lockedAt > 0 || history.lockedAt) history.lockedAt = action.lockedAt;
-    if (request.action === 'demote') this.dropRecoveredFailure(request.resource, history);
+    if (request.action === 'demote' && isRecoveredByPromotion(request.resource, history))
+      this.erase(request.resource, `${request.resource}_last_failure_0`);
+    // A probe may come before the migration has ended.
+    if (changesState(request) || request.interval > 0) history.migrationSource &&= '';
     if (changesState(request)) this.endRecurring(request.resource, history);
     if (!UNRECORDED.has(request.action)) {
       const pending = {
@@ -232,15 +220,6 @@ export class NodeOperations {
       const exitStatus = action.expected;
       this.effects.push({ kind: 'answer', answer: { key, exitStatus } });
     }
-  }
-
-  /** A demotion overwrites the entry that shows the recovery, and the scheduler would recover the resource again. */
-  private dropRecoveredFailure(resource: string, { entries }: ResourceHistory): void {
-    const id = `${resource}_last_failure_0`;
-    const failure = entries.get(id);
-    const last = entries.get(`${resource}_last_0`);
-    if (!failure || last?.get('operation') !== 'promote' || callOf(last) <= callOf(failure)) return;
-    this.erase(resource, id);
   }
 
   /** A monitor expects a state that is about to change. */
@@ -324,35 +303,15 @@ export class NodeOperations {
     if (status !== 'pending') {
       history.lastCall = Math.max(history.lastCall, call);
       const expected = readKey(request.userData)?.expected ?? Exit.ok;
-      if (!hasFailed(result, expected) && interval === 0) this.settle(history, action, parameters);
+      if (!hasFailed(result, expected) && interval === 0) settle(history, action, parameters);
       if (!keepsLock(result)) history.lockedAt &&= 0;
     }
     for (const entry of entries) history.entries.set(entry.id as string, entry);
     // Fencing this node makes up for a lost record, unless the operation concerns another node.
     const isUrgent = this.isRemote || action.startsWith('migrate_') || isRemoteNode(request.agent);
     if (writesCib)
-      this.effects.push({ kind: 'record', resource: this.resourceElement(resource, history, entries), isUrgent });
+      this.effects.push({ kind: 'record', resource: resourceElement(resource, history, entries), isUrgent });
     if (action === 'stop' && status === 'done' && result.exitStatus === Exit.ok) this.endMigrations(resource, history);
-  }
-
-  /** What an operation that worked means to what was there before. */
-  private settle(history: ResourceHistory, action: string, parameters: ResourceAction['parameters']): void {
-    if (/^(?:start|migrate_from|reload|reload-agent|monitor)$/.test(action)) history.parameters = parameters;
-    if (action === 'monitor') return;
-    // Whatever recurred ended with the state in which it did
-    for (const [id, entry] of history.entries)
-      if (entry.get('interval') !== '0' && !id.endsWith('_last_failure_0')) history.entries.delete(id);
-  }
-
-  private resourceElement(id: string, history: ResourceHistory, entries: readonly Element[]): Element {
-    const { agent, container, lockedAt } = history;
-    const element = new Element('lrm_resource', { id, class: agent.standard });
-    if (agent.provider !== undefined) element.set('provider', agent.provider);
-    element.set('type', agent.type);
-    if (lockedAt !== undefined) element.set('shutdown-lock', String(lockedAt));
-    if (container !== undefined) element.set('container', container);
-    for (const entry of entries) element.append(entry.clone());
-    return element;
   }
 
   /** The `node_state` that holds these `lrm_resource` elements. */
@@ -370,11 +329,13 @@ export class NodeOperations {
 
   /** All that is known of the node's resources. */
   history(): Element {
-    const resources = [...this.resources].map(([id, history]) => {
+    // A migration may have started a resource here, and its source may have lost its history since.
+    const known = [...this.resources].filter(([, { migrationSource }]) => !migrationSource);
+    const resources = known.map(([id, history]) => {
       const entries = [...history.entries.values()].map((entry) => {
         return entry.clone().set('crm-debug-origin', 'build_active_RAs');
       });
-      return this.resourceElement(id, history, entries);
+      return resourceElement(id, history, entries);
     });
     return this.stateOf(resources);
   }
@@ -403,6 +364,13 @@ export class NodeOperations {
     this.resources.get(resource)?.entries.delete(id);
     const xpath = historyPath(this.node.name, resource, id);
     this.effects.push({ kind: 'erase', xpath, answer: { key: request.key, exitStatus: Exit.ok } });
+  }
+
+  private expectMigration(resource: string, source: string): void {
+    const history = this.resources.get(resource);
+    if (!history) return;
+    history.migrationSource = source;
+    this.effects.push({ kind: 'record', resource: resourceElement(resource, history, []), isUrgent: true });
   }
 
   /** The scheduler pairs the two halves of a migration by node names alone, so neither may outlive the other. */
@@ -447,6 +415,8 @@ export class NodeOperations {
   private forget(resource: string, answer: Answer): void {
     if (this.resources.has(resource))
       this.effects.push({ kind: 'migration-obsolete', resource, target: this.node.name });
+    if (this.resources.get(resource)?.entries.has(`${resource}_migrate_to_0`))
+      this.effects.push({ kind: 'erase', xpath: migrationTargetsPath(this.node.id, resource) });
     this.resources.delete(resource);
     this.effects.push(
       { kind: 'forget', resource, node: this.place },

@@ -136,6 +136,12 @@ export class RemoteNodes {
     this.host.emit({ kind: 'send', message: { kind: 'remote-state', node, state: isUp ? 'member' : 'lost' } });
   }
 
+  /** Fail the actions that a lost connection carried, unless a recurring monitor is about to, or another node has it. */
+  lose(node: string): void {
+    const connection = this.connections.get(node);
+    if (!connection?.health && !connection?.isHandedOver) this.step(node, { kind: 'disconnected' });
+  }
+
   /** A node without power does not close its connection, and the next monitor may be a long way off. */
   fenced(node: string): void {
     const connection = this.connections.get(node);

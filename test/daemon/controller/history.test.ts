@@ -87,3 +87,15 @@ t.test('a remote node raises node alerts, and is not fenced when its connection 
   t.same([...new Set(alerts.map((alert) => alert['CRM_alert_desc']))], ['lost', 'member']);
   t.same(scene.fenced, []);
 });
+
+t.test('the target is probed when the source of an unfinished migration loses its history', async (t) => {
+  const scene = await Scene.of({ resources: MIGRATING });
+  scene.reality.onMigrated = () => {
+    scene.crash(1);
+    scene.announce({ target: 'node1', action: 'off', origin: 'node2', client: 'stonith_admin' });
+    void moveTo(scene, 'node3');
+  };
+  await moveTo(scene, 'node2');
+  await scene.pass();
+  t.same(scene.reality.places('a'), ['node3']);
+});

@@ -66,7 +66,8 @@ export class Faults {
     // No cluster is safe from a stop, a demotion or a probe that lies.
     if (!fault || (fault === 'lies' && action !== 'start' && interval === 0)) return false;
     this.oracle.checksDependencies = false;
-    if (action === 'stop') this.oracle.blame(node);
+    // The remote node goes with the host of its connection, if no other node can take that over.
+    if (action === 'stop') for (const name of new Set([node, REMOTE])) this.oracle.blame(name);
     return fault;
   }
 
@@ -113,6 +114,12 @@ export class Faults {
       ...(this.usesMaintenance
         ? { 'maintenance mode on or off': () => site.change(machine, maintenance(random.chance(0.5))) }
         : { shutdown: () => machine?.shutDown() }),
+      ...(resource === 'vm' && {
+        'migrate vm here, and lose its source': () => {
+          site.reality.onMigrated = (source) => this.loseSource(source);
+          return site.change(machine, move(resource, node));
+        },
+      }),
       ...(configuration.hasRemote && {
         'the remote node reboots': () => {
           oracle.blame(REMOTE);
@@ -121,6 +128,20 @@ export class Faults {
         },
       }),
     };
+  }
+
+  /** Between the two halves of a migration, only the source's history shows where the resource is. */
+  private loseSource(name: string): void {
+    const { site } = this;
+    const node = site.hosts.find((host) => host.name === name);
+    site.reality.onMigrated = undefined;
+    if (!node) return;
+    site.note(`*** ${name}: crashes in mid-migration`);
+    site.timeline.after(0, () => {
+      this.crash(name);
+      if (site.random.chance(0.5)) this.fence(node);
+      else this.bootSoon(name);
+    });
   }
 
   private crash(name: string): void {
@@ -195,6 +216,7 @@ export class Faults {
   repair(): void {
     this.agentFault = false;
     this.failingStops.clear();
+    this.site.reality.onMigrated = undefined;
     Object.assign(this.site.switchFaults, { failing: 0, late: 0, slow: 0 });
     this.heal();
   }

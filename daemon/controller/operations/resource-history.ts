@@ -1,0 +1,53 @@
+/** One resource's history on one node, and the rules for entries that would mislead the scheduler if they stayed. */
+import { int } from '../../../cib/number/int.js';
+import { Element } from '../../../cib/xml/element.js';
+import type { AgentReference } from '../../clients/executor/executor.js';
+import { MIGRATION_SOURCE } from './history.js';
+
+/** The same entries as in the CIB. */
+export interface ResourceHistory {
+  readonly agent: AgentReference;
+  readonly entries: Map<string, Element>;
+  /** A resource is stopped with the parameters that it was started with. */
+  parameters: Readonly<Record<string, string>> | undefined;
+  lastCall: number;
+  wasMigrationTarget?: boolean;
+  /** An entry to drop at the next successful stop. */
+  obsoleteMigration?: Element;
+  /** Id of the node that is migrating the resource here; empty once an operation here has followed. */
+  migrationSource?: string;
+  container: string | undefined;
+  /** Seconds since 1970-01-01 UTC; 0 once the lock is lifted, which the CIB has to be told. */
+  lockedAt: number | undefined;
+}
+
+/** -1 while it is pending. */
+export const callOf = (entry: Element | undefined): number => int(entry?.get('call-id'), -1);
+
+export function resourceElement(id: string, history: ResourceHistory, entries: readonly Element[]): Element {
+  const { agent, container, lockedAt, migrationSource } = history;
+  const element = new Element('lrm_resource', { id, class: agent.standard });
+  if (agent.provider !== undefined) element.set('provider', agent.provider);
+  element.set('type', agent.type);
+  if (lockedAt !== undefined) element.set('shutdown-lock', String(lockedAt));
+  if (container !== undefined) element.set('container', container);
+  if (migrationSource !== undefined) element.set(MIGRATION_SOURCE, migrationSource);
+  for (const entry of entries) element.append(entry.clone());
+  return element;
+}
+
+/** Update a history for a non-recurring operation that has succeeded. */
+export function settle(history: ResourceHistory, action: string, parameters: Readonly<Record<string, string>>): void {
+  if (/^(?:start|migrate_from|reload|reload-agent|monitor)$/.test(action)) history.parameters = parameters;
+  if (action === 'monitor') return;
+  // Recurring operations end with the state in which they ran.
+  for (const [id, entry] of history.entries)
+    if (entry.get('interval') !== '0' && !id.endsWith('_last_failure_0')) history.entries.delete(id);
+}
+
+/** A demotion overwrites the entry that shows such a recovery, and the scheduler would recover the resource again. */
+export function isRecoveredByPromotion(resource: string, { entries }: ResourceHistory): boolean {
+  const failure = entries.get(`${resource}_last_failure_0`);
+  const last = entries.get(`${resource}_last_0`);
+  return failure !== undefined && last?.get('operation') === 'promote' && callOf(last) > callOf(failure);
+}
