@@ -161,6 +161,7 @@ export class SimulatedCluster {
 
   private switchOff(node: string): void {
     this.fenced.push({ node, at: this.timeline.now });
+    this.reality.clear(node);
     this.crash(this.members.find(({ name }) => name === node)?.id ?? 0);
   }
 
