@@ -1,30 +1,26 @@
-import { execFileSync, spawn } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import type { Server } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { inNamespace } from '../namespace.js';
 import { Terminal } from '../pty.js';
-import { bootImage, discardDisk } from '../systemd.js';
+import { Container } from './container.js';
 import { debianImage } from './image.js';
+import type { Machine } from './machine.js';
+import { addressOf, GATEWAY, ip } from './network.js';
 import { fenceAgent, servePowerSwitch } from './power-switch.js';
 
-const NETWORK = '192.168.1';
-/** The test's own address on the hosts' network. It is also their default gateway and their power switch. */
-export const GATEWAY = `${NETWORK}.254`;
-const WAIT_TIMEOUT_MS = 180_000;
-const POLL_INTERVAL_MS = 250;
+export { addressOf, GATEWAY };
+
+/** For how long and how often `until` tries. */
+const POLLING = { timeoutMs: 180_000, intervalMs: 250 };
 const LOGIN = {
   HOME: '/root',
   USER: 'root',
   PATH: '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin',
 };
-
-const ip = (words: string): string => execFileSync('ip', words.split(' '), { encoding: 'utf8' });
-const numberOf = (host: string): string => host.slice('node'.length);
-const macOf = (host: string): string => `02:00:00:00:00:${numberOf(host).padStart(2, '0')}`;
-export const addressOf = (host: string): string => `${NETWORK}.${numberOf(host)}`;
 
 /**
  * Guards a test file that boots hosts: builds the image, then runs the file again in a network namespace.
@@ -47,25 +43,31 @@ export class DebianHosts {
   readonly fenced: string[] = [];
   /** Whether a host that is fenced with `reboot` boots again by itself. */
   bootsAfterFencing = true;
-  private readonly initPids = new Map<string, number>();
+  private readonly machines: ReadonlyMap<string, Machine>;
   /** The last power operation of each host: they run one at a time. */
   private readonly operations = new Map<string, Promise<void>>();
   private readonly powerSwitch: Server;
-  private isolated: readonly string[] = [];
 
   private constructor(
     count: number,
-    private readonly image: string,
+    machineFor: (host: string) => Machine,
+    private readonly polling: typeof POLLING,
   ) {
     this.names = Array.from({ length: count }, (_, index) => `node${index + 1}`);
     ip('link add switch address 02:00:00:00:00:fe up type bridge');
     ip(`address add ${GATEWAY}/24 dev switch`);
+    this.machines = new Map(this.names.map((host) => [host, machineFor(host)]));
     this.powerSwitch = servePowerSwitch(this, GATEWAY);
   }
 
   /** @param packages as given to `withDebianHosts` */
-  static async start(count: number, packages: readonly string[] = []): Promise<DebianHosts> {
-    const hosts = new DebianHosts(count, debianImage(packages));
+  static start(count: number, packages: readonly string[] = []): Promise<DebianHosts> {
+    const image = debianImage(packages);
+    return DebianHosts.startOn(count, (host) => new Container(host, image));
+  }
+
+  static async startOn(count: number, machineFor: (host: string) => Machine, polling = POLLING): Promise<DebianHosts> {
+    const hosts = new DebianHosts(count, machineFor, polling);
     const addresses = hosts.names.map((host) => `${addressOf(host)} ${host}\n`).join('');
     await hosts.each(async (host) => {
       await hosts.boot(host);
@@ -77,11 +79,16 @@ export class DebianHosts {
 
   each = <Result>(task: (host: string) => Promise<Result>): Promise<Result[]> => Promise.all(this.names.map(task));
 
-  isOn = (host: string): boolean => existsSync(`/proc/${this.initPids.get(host)}`);
+  private machine(host: string): Machine {
+    const machine = this.machines.get(host);
+    if (!machine) throw new Error(`unknown host '${host}'`);
+    return machine;
+  }
 
-  private nsenterArgs(host: string, script: string): string[] {
-    const pid = String(this.initPids.get(host));
-    return ['-t', pid, '-m', '-u', '-i', '-n', '-p', 'bash', '--norc', '-ec', `exec 2>&1; cd; ${script}`];
+  isOn = (host: string): boolean => this.machine(host).isOn;
+
+  private commandLine(host: string, script: string): [string, ...string[]] {
+    return this.machine(host).commandLine(['bash', '--norc', '-ec', `exec 2>&1; cd; ${script}`]);
   }
 
   /** Runs a script with `bash -e` in /root. The output includes stderr. */
@@ -91,7 +98,8 @@ export class DebianHosts {
     input: string | Buffer = '',
   ): Promise<{ status: number; output: string }> {
     if (!this.isOn(host)) return { status: 255, output: `${host} is off` };
-    const child = spawn('nsenter', this.nsenterArgs(host, script), { env: LOGIN, stdio: ['pipe', 'pipe', 'ignore'] });
+    const [program, ...args] = this.commandLine(host, script);
+    const child = spawn(program, args, { env: LOGIN, stdio: ['pipe', 'pipe', 'ignore'] });
     child.stdin.on('error', () => {}).end(input);
     const [output, [status]] = await Promise.all([text(child.stdout), once(child, 'exit')]);
     return { status: status ?? 255, output };
@@ -106,7 +114,7 @@ export class DebianHosts {
 
   /** Repeats a script until its output matches or, without a pattern, until it succeeds. @throws on timeout */
   async until(host: string, script: string, expected?: RegExp): Promise<string> {
-    for (const deadline = performance.now() + WAIT_TIMEOUT_MS; ; await sleep(POLL_INTERVAL_MS)) {
+    for (const deadline = performance.now() + this.polling.timeoutMs; ; await sleep(this.polling.intervalMs)) {
       const { status, output } = await this.attempt(host, script);
       if (expected ? expected.test(output) : status === 0) return output;
       if (performance.now() > deadline)
@@ -116,7 +124,7 @@ export class DebianHosts {
 
   /** Runs a script on a terminal. */
   terminal = (host: string, script: string): Terminal =>
-    new Terminal(['nsenter', ...this.nsenterArgs(host, script)], { env: LOGIN, cwd: '/', columns: 200 });
+    new Terminal(this.commandLine(host, script), { env: LOGIN, cwd: '/', columns: 200 });
 
   async write(host: string, path: string, content: string | Buffer, mode = '644'): Promise<void> {
     await this.run(host, `mkdir -p "$(dirname '${path}')"; cat > '${path}'; chmod ${mode} '${path}'`, content);
@@ -133,23 +141,13 @@ export class DebianHosts {
   /** Powers a host on, unless it is on. It keeps its disk, but gets a new network stack. */
   boot = (host: string): Promise<void> =>
     this.enqueue(host, async () => {
-      if (this.isOn(host)) return;
-      this.unplug(host);
-      ip(`netns add ${host}`);
-      this.filter(host);
-      ip(`link add ${host} up master switch type veth peer name eth0 address ${macOf(host)} netns ${host}`);
-      for (const link of ['lo', 'eth0']) ip(`-n ${host} link set ${link} up`);
-      ip(`-n ${host} address add ${addressOf(host)}/24 dev eth0`);
-      ip(`-n ${host} route add default via ${GATEWAY}`);
-      this.initPids.set(host, await bootImage(host, this.image));
+      if (!this.isOn(host)) await this.machine(host).powerOn();
     });
 
-  /** Cuts a host's power. Unlike a real disk, its disk keeps data that was not synced. */
+  /** Cuts a host's power. */
   crash = (host: string): Promise<void> =>
     this.enqueue(host, async () => {
-      // First, so that the kernel cannot close the host's connections
-      this.unplug(host);
-      if (this.isOn(host)) process.kill(this.initPids.get(host) as number, 'SIGKILL');
+      this.machine(host).powerOff();
       await this.poweredOff(host);
     });
 
@@ -166,32 +164,19 @@ export class DebianHosts {
     if (action === 'reboot' && this.bootsAfterFencing) void this.boot(host);
   }
 
-  private async poweredOff(host: string): Promise<void> {
-    while (this.isOn(host)) await sleep(10);
-    this.initPids.delete(host);
-  }
-
-  private unplug(host: string): void {
-    if (!existsSync(`/run/netns/${host}`)) return;
-    ip(`link delete ${host}`);
-    ip(`netns delete ${host}`);
+  /** Waits until a host is off. @throws on timeout */
+  async poweredOff(host: string): Promise<void> {
+    for (const deadline = performance.now() + this.polling.timeoutMs; this.isOn(host); await sleep(10))
+      if (performance.now() > deadline) throw new Error(`${host} is still on`);
   }
 
   /** Partitions the network into these hosts and the rest, also across boots. All still reach the fence device. */
   cut(...hosts: readonly string[]): void {
-    this.isolated = hosts;
-    for (const host of this.names) if (existsSync(`/run/netns/${host}`)) this.filter(host);
+    for (const [host, machine] of this.machines)
+      machine.block(this.names.filter((peer) => hosts.includes(peer) !== hosts.includes(host)));
   }
 
   heal = (): void => this.cut();
-
-  private filter(host: string): void {
-    const unreachable = this.names.filter((peer) => this.isolated.includes(peer) !== this.isolated.includes(host));
-    const rules = unreachable.map((peer) => `ether saddr ${macOf(peer)} drop;`).join(' ');
-    const chain = `chain cut { type filter hook prerouting priority -500; ${rules} }`;
-    const script = `add table ip cut; delete table ip cut; table ip cut { ${chain}; }`;
-    execFileSync('ip', ['netns', 'exec', host, 'nft', script]);
-  }
 
   /** The end of each host's cluster log, for the report of a failed test. */
   async logs(lines = 60): Promise<string> {
@@ -203,7 +188,7 @@ export class DebianHosts {
     this.bootsAfterFencing = false;
     this.powerSwitch.close().closeAllConnections();
     await this.each(this.crash);
-    for (const host of this.names) discardDisk(host);
+    for (const machine of this.machines.values()) machine.discard();
     ip('link delete switch');
   }
 }

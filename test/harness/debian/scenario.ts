@@ -9,7 +9,11 @@ export async function runStages(
   { count, packages }: { readonly count: number; readonly packages?: readonly string[] },
   stages: Readonly<Record<string, Stage>>,
 ): Promise<void> {
-  const hosts = await DebianHosts.start(count, packages);
+  await runStagesOn(t, await DebianHosts.start(count, packages), stages);
+}
+
+/** The same on hosts that have been started. They end with the test. */
+export async function runStagesOn(t: Test, hosts: DebianHosts, stages: Readonly<Record<string, Stage>>): Promise<void> {
   t.teardown(() => hosts.end());
   for (const [name, stage] of Object.entries(stages)) {
     await t.test(name, (t) => stage(t, hosts));
