@@ -29,6 +29,9 @@ const OCF = '/usr/lib/ocf/resource.d';
 /** Commands for labs and tests, and those whose names belong to other packages. `metronome NAME` runs them. */
 const PRIVATE_COMMAND = /^(?:corosync|ipvsadm|fence_lab|cts-exec-helper)/;
 
+/** DLM's package has files of the same names. */
+export const DLM_FILES = ['sbin/dlm_stonith', 'share/man/man8/dlm_stonith.8.gz'];
+
 export const template = (name) => readFileSync(at('build', 'package', 'files', name), 'utf8');
 
 /** A shell script that can call the functions of scripts/functions.sh. */

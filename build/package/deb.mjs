@@ -2,7 +2,16 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { contents, DESCRIPTION, isConfiguration, SUMMARY, shellScript, stage, template } from './contents.mjs';
+import {
+  contents,
+  DESCRIPTION,
+  DLM_FILES,
+  isConfiguration,
+  SUMMARY,
+  shellScript,
+  stage,
+  template,
+} from './contents.mjs';
 
 const ARCHITECTURES = { x64: 'amd64', arm64: 'arm64' };
 const MAINTAINER = `${process.env.DEBFULLNAME ?? 'The metronome contributors'} <${process.env.DEBEMAIL ?? 'metronome@example.org'}>`;
@@ -27,11 +36,16 @@ const REPLACED = {
 const REPLACED_NAMES = Object.keys(REPLACED).join(', ');
 const PROVIDED = Object.entries(REPLACED).map(([name, version]) => `${name} (= ${version})`);
 
+/** Whichever package is installed first, dlm_controld runs our fence agent. */
+const divertDlm = (action) =>
+  DLM_FILES.map((path) => `dpkg-divert --quiet --package metronome --rename --${action} /usr/${path}`).join('\n');
+
 const SCRIPTS = {
-  preinst: 'case $1 in install | upgrade) before_install ;; esac',
+  preinst: `case $1 in install | upgrade)\nbefore_install\n${divertDlm('add')}\nesac`,
   postinst: 'case $1 in configure) after_install ;; esac',
   prerm: 'case $1 in remove) before_removal ;; esac',
-  postrm: 'case $1 in remove) after_removal ;; esac',
+  postrm: `case $1 in remove) after_removal ;; esac
+case $1 in remove | abort-install)\n${divertDlm('remove')}\nesac`,
 };
 
 /** Purging pacemaker-common deletes the CIB: recommending it keeps `apt autoremove --purge` away from it. */

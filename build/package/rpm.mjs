@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { contents, DESCRIPTION, isConfiguration, SUMMARY, shellScript, stage } from './contents.mjs';
+import { contents, DESCRIPTION, DLM_FILES, isConfiguration, SUMMARY, shellScript, stage } from './contents.mjs';
 
 const ARCHITECTURES = { x64: 'x86_64', arm64: 'aarch64' };
 
@@ -57,7 +57,10 @@ ${fileList(entries)}
 
 export function writeRpm(build, { scratch, output, fast }) {
   const root = join(scratch, 'root');
-  const entries = contents(build, { settingsDirectory: '/etc/sysconfig' });
+  // rpm has no diversions
+  const entries = contents(build, { settingsDirectory: '/etc/sysconfig' }).filter(
+    ({ path }) => !DLM_FILES.includes(path),
+  );
   stage(entries, root);
   const specFile = join(scratch, 'metronome.spec');
   writeFileSync(specFile, spec(build, entries, root));

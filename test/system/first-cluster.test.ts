@@ -9,6 +9,13 @@ const PACKAGES = ['apache2', 'booth', 'libnss-extrausers', 'sbd'];
 const PAGE = 'first-cluster';
 const PASSWORD = 'correct-horse';
 
+/** The real package would start a daemon that needs its kernel module. */
+const INSTALL_FAKE_DLM = `mkdir -p dlm/DEBIAN dlm/usr/{sbin,share/man/man8}
+echo DLM | tee dlm/usr/sbin/dlm_stonith > dlm/usr/share/man/man8/dlm_stonith.8.gz
+printf 'Package: dlm-controld\\nVersion: 1\\nArchitecture: all\\nMaintainer: none\\nDescription: fake\\n' > dlm/DEBIAN/control
+dpkg-deb --build dlm
+dpkg --install dlm.deb`;
+
 const configurations = (hosts: DebianHosts): Promise<string[]> =>
   hosts.each((host) => hosts.run(host, 'cat /etc/corosync/corosync.conf'));
 
@@ -30,10 +37,13 @@ async function join(hosts: DebianHosts, host: string): Promise<string> {
 }
 
 const STAGES: Record<string, Stage> = {
-  async 'the package installs beside sbd, booth and Corosync'(t, hosts) {
+  async 'the package installs beside sbd, booth, DLM and Corosync'(t, hosts) {
     const file = buildPackage('deb');
     await hosts.each((host) => hosts.upload(host, file, '/root/metronome.deb'));
+    await hosts.run('node1', INSTALL_FAKE_DLM);
     const output = await followManual(hosts, 'install', 'Debian');
+    await hosts.run('node2', INSTALL_FAKE_DLM);
+    await hosts.each((host) => hosts.run(host, 'test /usr/sbin/dlm_stonith -ef /usr/sbin/crm'));
     t.match(output, /^metronome \d+\.\d+\.\d+ \(commit \w+\)$/m);
     t.match(output, ' 0 to remove');
     t.notMatch(await hosts.run('node1', 'corosync -v'), 'metronome');
@@ -132,6 +142,7 @@ const STAGES: Record<string, Stage> = {
   async 'removing the package keeps the CIB'(t, hosts) {
     await hosts.run('node1', 'crm_attribute -n site -v kept');
     await followManual(hosts, 'install', 'Remove');
+    t.equal(await hosts.run('node1', 'cat /usr/sbin/dlm_stonith'), 'DLM\n');
     t.match(await hosts.run('node1', 'cat /var/lib/pacemaker/cib/cib.xml'), 'value="kept"');
     t.equal((await hosts.attempt('node1', "find /usr/lib -name 'metronome*'; pgrep -l pacemaker")).output, '');
   },
