@@ -175,6 +175,11 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
       case 'nodes':
         if (this.nodes.configure(event.nodes)) this.dc?.nodesChanged(this.nodes.all());
         return;
+      case 'legacy-agents':
+        if (event.areConfigured === this.options.hasLegacyAgents) return;
+        this.options.hasLegacyAgents = event.areConfigured;
+        this.dc?.nodesChanged(this.nodes.all());
+        return;
       case 'options':
         this.options.update(event.options);
         return;

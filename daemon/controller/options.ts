@@ -49,6 +49,8 @@ type Name = (typeof HEEDED)[number];
 
 /** Cluster options that the controller itself heeds, as they are now. */
 export class ControllerOptions {
+  /** A configured agent needs words instead of timestamps in `node_state`. */
+  hasLegacyAgents = false;
   private values: ReadonlyMap<string, string> = new Map();
 
   constructor(private readonly loads = new NodeLoads()) {}

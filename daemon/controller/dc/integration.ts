@@ -143,12 +143,13 @@ export class Integration {
     this.owesPresence = false;
     const nodes = host.nodes.all();
     const unrecorded = host.ledger.fencedNodes.filter(({ id }) => !this.recorded.has(id));
+    const { hasLegacyAgents } = host.options;
     const accounted = nodes.filter((node) => !isUnaccounted(node));
     outbox.write([
-      ...presence(accounted, host.isQuorate()),
+      ...presence(accounted, host.isQuorate(), hasLegacyAgents),
       ...unrecorded.flatMap((node) => fenced(node, host.time())),
     ]);
-    for (const node of nodes.filter(isUnaccounted)) outbox.write([absence(node)], 'optional');
+    for (const node of nodes.filter(isUnaccounted)) outbox.write([absence(node, hasLegacyAgents)], 'optional');
     for (const { id, name } of unrecorded) {
       this.recorded.add(id);
       host.emit({ kind: 'forget-attributes', node: name });

@@ -15,12 +15,19 @@ function merge(section: string, input: Element): Request {
 
 const remove = (xpath: string): Request => ({ operation: 'delete', xpath });
 
-function nodeState({ id, name, member, online, controller, expected }: NodeRecord): Element {
+/** @param inWords as Pacemaker before 2.1.7. A pending node keeps its timestamp, for `node-pending-timeout`. */
+function membership({ member, online }: NodeRecord, inWords: boolean): { in_ccm: string; crmd: string } {
+  if (!inWords) return { in_ccm: String(member), crmd: String(online) };
+  const isPending = member > 0 && online === 0;
+  return { in_ccm: String(isPending ? member : member > 0), crmd: online > 0 ? 'online' : 'offline' };
+}
+
+function nodeState(node: NodeRecord, inWords: boolean): Element {
+  const { id, name, controller, expected } = node;
   const state = new Element('node_state', {
     id: String(id),
     uname: name,
-    in_ccm: String(member),
-    crmd: String(online),
+    ...membership(node, inWords),
     'crm-debug-origin': 'peer_update_callback',
   });
   // A lost node with join=down would count as fenced on request.
@@ -34,7 +41,7 @@ export const isUnaccounted = ({ member, online, expected }: NodeRecord): boolean
   member === 0 && online === 0 && expected === undefined;
 
 /** Quorum and the state of nodes. */
-export function presence(nodes: readonly NodeRecord[], isQuorate: boolean): Request[] {
+export function presence(nodes: readonly NodeRecord[], isQuorate: boolean, inWords: boolean): Request[] {
   // A remote node's state under the name of a cluster member would hide the member's history.
   const shadows = nodes
     .filter(({ member }) => member > 0)
@@ -42,15 +49,22 @@ export function presence(nodes: readonly NodeRecord[], isQuorate: boolean): Requ
   return [
     { operation: 'modify', input: new Element('cib', { 'have-quorum': isQuorate ? '1' : '0' }) },
     ...shadows,
-    merge('status', new Element('status', {}, nodes.map(nodeState))),
+    merge(
+      'status',
+      new Element(
+        'status',
+        {},
+        nodes.map((node) => nodeState(node, inWords)),
+      ),
+    ),
   ];
 }
 
 /** The CIB's `expected` stays, and decides whether the node is fenced. Fails if the CIB has no state for it. */
-export const absence = ({ id }: NodeRecord): Request => ({
+export const absence = (node: NodeRecord, inWords: boolean): Request => ({
   operation: 'modify',
-  xpath: statePath(String(id)),
-  input: new Element('node_state', { id: String(id), in_ccm: '0', crmd: '0' }),
+  xpath: statePath(String(node.id)),
+  input: new Element('node_state', { id: String(node.id), ...membership(node, inWords) }),
 });
 
 /** A fenced node runs nothing. @param time seconds since 1970-01-01 UTC */

@@ -279,3 +279,21 @@ t.test('nobody who is there is fenced because a CIB does not know of it', async 
   await cluster.until('all resources run', () => allRun(cluster));
   t.same(cluster.fenced, []);
 });
+
+t.test('node states are words while an agent is configured that cannot read timestamps', async (t) => {
+  const cluster = await start({ fencing: true });
+  const stateOf = async (id: number) => {
+    await cluster.timeline.play(30_000);
+    const state = cluster.cib.root.child('status')?.child('node_state', String(id));
+    return ['in_ccm', 'crmd', 'expected'].map((name) => state?.get(name)).join(' ');
+  };
+  const dc = coordinatorOf(cluster);
+  t.match(await stateOf(dc), /^\d{10} \d{10} member$/);
+  const input = parseXml('<primitive id="mirror" class="ocf" provider="linbit" type="drbd"/>');
+  await cluster.cib.perform({ operation: 'create', section: 'resources', input });
+  t.equal(await stateOf(dc), 'true online member');
+  cluster.crash(dc);
+  t.equal(await stateOf(dc), 'false offline down');
+  await cluster.cib.perform({ operation: 'delete', xpath: "//primitive[@id='mirror']" });
+  t.equal(await stateOf(dc), '0 0 down');
+});
