@@ -37,6 +37,8 @@ const seconds = (milliseconds: number) => Math.floor(milliseconds / 1000);
 
 /** Carries out what the core decides, and serves clients. */
 export class ExecutorDriver implements Service {
+  /** Wraps the start of every resource action. */
+  track = (_action: ResourceAction, start: () => RunningOperation): RunningOperation => start();
   private readonly core = new ExecutorCore();
   private readonly machine: Running<CoreEvent>;
   private readonly clients = new Map<Caller, number>();
@@ -182,7 +184,7 @@ export class ExecutorDriver implements Service {
 
   private start(action: ResourceAction): RunningOperation {
     try {
-      return this.options.agents.start(action);
+      return this.track(action, () => this.options.agents.start(action));
     } catch (error) {
       return alreadyEnded(failureOf(error));
     }

@@ -4,6 +4,7 @@ import { connectRemoteExecutor, KEY_FILE, REMOTE_PORT } from '../clients/executo
 import { connectFencer } from '../clients/fencer/live.js';
 import { systemAccounts } from '../host/accounts.js';
 import { connectSystemBus } from '../host/dbus/bus.js';
+import { isLab } from '../host/lab.js';
 import { runDaemon } from '../host/processes/lifetime.js';
 import { type DaemonSettings, rotateLogs } from '../host/settings.js';
 import { systemClock } from '../host/time/clock.js';
@@ -15,6 +16,7 @@ import { FenceDevices } from './fencing.js';
 import { RemoteService, serveRemote } from './remote.js';
 import { RemoteNodes } from './remote-nodes.js';
 import { SystemdUnits } from './systemd.js';
+import { disklessSbd } from './watchdog/settings.js';
 
 const keyFile = (): string => process.env['PCMK_authkey_location'] || KEY_FILE;
 
@@ -46,13 +48,21 @@ export function runRemoteExecutor(args: readonly string[]): Promise<number> {
       log('warning', `Cannot accept cluster connections until the authentication key ${keyFile()} exists`);
     const port = settings.port ?? Number(env['PCMK_remote_port'] || REMOTE_PORT);
     const service = new RemoteService(driver, log, systemClock, env['PCMK_node_start_state']);
+    const sbd = isLab(env) ? undefined : disklessSbd(env);
+    const watchdog = sbd && (await (await import('./watchdog/main.js')).startWatchdog(sbd, log));
+    if (watchdog) {
+      driver.track = (action, start) => watchdog.track(action, start);
+      service.onHostChanged = (isConnected) => watchdog.hostChanged(isConnected);
+    }
     const common = { mode: 0o600, accounts: systemAccounts, log };
     const closeLocal = await serve(driver, { path: `${directory}/executor`, ...common });
     const address = env['PCMK_remote_address'] || undefined;
     const remote = await serveRemote(service, { directory, key: readKey, port, address, ...common });
     log('notice', 'Pacemaker remote executor successfully started and accepting connections');
     return async () => {
+      await watchdog?.withdraw();
       await service.leave();
+      watchdog?.close();
       remote.close();
       closeLocal();
     };
@@ -82,7 +92,9 @@ const run = (name: string, args: readonly string[], open: Serve): Promise<number
         const remote = await connectRemoteExecutor({ name: node, host, port, key: readKey() }, process.env, name);
         try {
           // It brings the CIB client along, which most executors never need.
-          if (remote.startState) await (await import('./start-state.js')).applyStartState(node, remote.startState, log);
+          const { applyStartState, clearWatchdogPromise } = await import('./start-state.js');
+          if (!remote.isResumed) await clearWatchdogPromise(node, process.env);
+          if (remote.startState) await applyStartState(node, remote.startState, log);
         } catch (error) {
           remote.close();
           throw error;

@@ -25,6 +25,8 @@ export class RemoteService implements Service {
   /** Cluster nodes that acknowledge shutdown requests, and those that have yet to. */
   private readonly greeted = new WeakSet<Caller>();
   private readonly silent = new WeakSet<Caller>();
+  /** Called when clients here reach another cluster node, or none. */
+  onHostChanged: (isConnected: boolean) => void = () => {};
   private hasServed = false;
   private lastChannel = 0;
   private ending: (() => void) | undefined;
@@ -37,7 +39,10 @@ export class RemoteService implements Service {
   ) {}
 
   request(body: unknown, caller: Caller): unknown {
-    if (!this.hosts.includes(caller)) this.hosts.push(caller);
+    if (!this.hosts.includes(caller)) {
+      this.hosts.push(caller);
+      this.onHostChanged(true);
+    }
     this.silent.delete(caller);
     const kind = (body as { kind?: unknown } | null)?.kind;
     if (kind === 'greet') {
@@ -71,6 +76,7 @@ export class RemoteService implements Service {
       this.channels.delete(channel);
       connection.destroy();
     }
+    if (at === this.hosts.length) this.onHostChanged(at > 0);
     if (this.hosts.length === 0) this.ending?.();
   }
 

@@ -1,5 +1,6 @@
+import { promisedWatchdogSeconds, WATCHDOG_ATTRIBUTE } from '../../cib/options/remote-watchdog.js';
 import { openLive } from '../clients/cib/live.js';
-import { STANDBY, setStandby } from '../clients/cib/start-state.js';
+import { removeNodeAttribute, STANDBY, setStandby } from '../clients/cib/start-state.js';
 import type { Log } from '../host/logging/log.js';
 
 /** Put a remote node in standby or online, as it has asked, before its connection counts as started. @throws CibError */
@@ -11,6 +12,18 @@ export async function applyStartState(node: string, state: string, log: Log): Pr
   const cib = await openLive(process.env, 'pacemaker-execd', {});
   try {
     await cib.call(setStandby({ id: node, name: node }, standby));
+  } finally {
+    await cib.close();
+  }
+}
+
+/** A restarted remote node may lack sbd: its old promise to self-fence must go before it runs resources. @throws CibError */
+export async function clearWatchdogPromise(node: string, env: NodeJS.ProcessEnv): Promise<void> {
+  const cib = await openLive(env, 'pacemaker-execd', {});
+  try {
+    const { output } = await cib.call({ operation: 'query', section: 'nodes' });
+    if (promisedWatchdogSeconds(output, node) !== undefined)
+      await cib.call(removeNodeAttribute(node, WATCHDOG_ATTRIBUTE));
   } finally {
     await cib.close();
   }

@@ -2,6 +2,7 @@ import { parameters } from '../../cib/cluster/meta.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { groupOf, isClone, isPrimitive, printableId } from '../../cib/cluster/model/relations.js';
 import type { Resource } from '../../cib/cluster/model/resource.js';
+import { remoteSelfFences } from '../../cib/options/remote-watchdog.js';
 import {
   fencingWatchdogSeconds,
   selfFences,
@@ -20,7 +21,7 @@ export interface Configuration {
   /** Devices that this node may use. */
   readonly devices: readonly FencingDevice[];
   readonly levels: readonly FencingLevel[];
-  /** Cluster nodes that self-fence within so many milliseconds. Never remote nodes: nothing resets one that is cut off. */
+  /** Nodes that self-fence within so many milliseconds. */
   readonly watchdog: { readonly timeout: number; readonly nodes: readonly string[] } | undefined;
   /** Has a node this permanent attribute? */
   hasAttribute(node: string, name: string, value: string): boolean;
@@ -54,8 +55,10 @@ export function readConfiguration(cib: Element, { node, now, watchdogSeconds }: 
   const seconds = fencingWatchdogSeconds(cluster.options.text.get('fencing-watchdog-timeout') ?? '0', watchdogSeconds);
   const devices = cluster.resources.flatMap((resource) => devicesIn(cluster, resource, localNode));
   const listed = watchdogNodes(configuration?.child('resources'));
+  const hasPromised = (name: string) => remoteSelfFences(configuration?.child('nodes'), name, seconds ?? 0);
   const nodes = cluster.nodes
-    .filter(({ kind, name }) => kind === 'cluster' && selfFences(listed, name))
+    .filter(({ kind, name }) => kind === 'cluster' || (kind === 'remote' && hasPromised(name)))
+    .filter(({ name }) => selfFences(listed, name))
     .map(({ name }) => name);
   const isMine = seconds !== undefined && nodes.includes(localNode);
   const self = { id: WATCHDOG_ID, agent: WATCHDOG_AGENT, parameters: { pcmk_host_list: node } };

@@ -376,6 +376,10 @@ export class OperationInCharge {
       this.fail('error', 'Target is a cluster member and has not self-fenced');
       return;
     }
+    if (this.selfFencing !== 'begun' && this.around.watchdog() === undefined) {
+      this.fail('error', 'Watchdog fencing of the target was disabled before it completed');
+      return;
+    }
     this.log('notice', `Self-fencing (${this.plan.action}) by ${target} for ${client} assumed complete`);
     this.finish();
   }

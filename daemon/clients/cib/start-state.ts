@@ -13,12 +13,22 @@ interface NodeIdentity {
   readonly name: string;
 }
 
-export function setStandby({ id, name }: NodeIdentity, value: string): Request {
-  const pair = new Element('nvpair', { id: `nodes-${id}-standby`, name: 'standby', value });
+const attributePath = (id: NodeIdentity['id'], attribute: string): string =>
+  `/cib/configuration/nodes/node[@id='${id}']/instance_attributes/nvpair[@name='${attribute}']`;
+
+export const removeNodeAttribute = (id: NodeIdentity['id'], attribute: string): Request => ({
+  operation: 'delete',
+  xpath: attributePath(id, attribute),
+});
+
+export const setStandby = (node: NodeIdentity, value: string): Request => setNodeAttribute(node, 'standby', value);
+
+export function setNodeAttribute({ id, name }: NodeIdentity, attribute: string, value: string): Request {
+  const pair = new Element('nvpair', { id: `nodes-${id}-${attribute}`, name: attribute, value });
   const set = new Element('instance_attributes', { id: `nodes-${id}` }, [pair]);
   const input = new Element('node', { id: String(id), uname: name }, [set]);
   if (id === name) input.set('type', 'remote');
-  const others = `/cib/configuration/nodes/node[@id='${id}']/instance_attributes/nvpair[@name='standby' and @id!='${pair.id}']`;
+  const others = `${attributePath(id, attribute)}[@id!='${pair.id}']`;
   return {
     operation: 'transaction',
     requests: [

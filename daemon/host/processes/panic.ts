@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync, readlinkSync, writeFileSync } from 'node:fs';
 import { isLab } from '../lab.js';
 import type { Log } from '../logging/log.js';
+import type { Credentials } from '../net/credentials.js';
 import { startOf } from './process.js';
 import { hostKernel, resetHost } from './reset.js';
 
@@ -21,8 +22,21 @@ function aboutProcess(pid: number, file: 'cmdline' | 'comm' | 'status'): string 
 }
 
 /** Whether a process is one of sbd's. Anybody can take that name: only root's count. */
-export const isSbd = (pid: number): boolean =>
+const isSbd = (pid: number): boolean =>
   aboutProcess(pid, 'comm') === 'sbd\n' && /^Uid:\s+0\s/m.test(aboutProcess(pid, 'status'));
+
+/** Pacemaker's tools are kept out, too: they would take sbd's CIB for the cluster's. */
+export const isSbdWatcher = ({ uid, pid }: Credentials): boolean => uid === 0 && isSbd(pid);
+
+/** Whether a process has a watchdog device open. */
+export function holdsWatchdog(pid: number): boolean {
+  const directory = `/proc/${pid}/fd`;
+  try {
+    return readdirSync(directory).some((fd) => readlinkSync(`${directory}/${fd}`).startsWith('/dev/watchdog'));
+  } catch {
+    return false;
+  }
+}
 
 /** The process that feeds the watchdog of this node, if one does: none of its watchers, and no `sbd list`. */
 export function findSbd(env: Environment): number | undefined {
@@ -48,10 +62,10 @@ function isHostItself(): boolean {
 }
 
 /** End this host, without a word to anybody. @returns only if nothing could */
-export function panic(env: Environment, log: Log): void {
+export function panic(env: Environment, log: Log, { viaSbd = true } = {}): void {
   // A cluster in a directory of its own is a guest here: it ends itself, and nothing else.
   if (env['METRONOME_DIR'] !== undefined) return;
-  const sbd = findSbd(env);
+  const sbd = viaSbd ? findSbd(env) : undefined;
   if (sbd !== undefined) {
     log('error', `Signaling sbd[${sbd}] to panic the system`);
     try {

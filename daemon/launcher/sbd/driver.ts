@@ -2,16 +2,15 @@ import { booleanValue } from '../../../cib/options/boolean.js';
 import { CibError } from '../../../cib/result/error.js';
 import { openLive } from '../../clients/cib/live.js';
 import type { LauncherState } from '../../clients/launcher/launcher.js';
+import { CHANGED, cibReply, pingReply } from '../../clients/sbd/messages.js';
+import { cibOf } from '../../clients/sbd/standing.js';
 import type { Log } from '../../host/logging/log.js';
-import type { Credentials } from '../../host/net/credentials.js';
-import { isSbd } from '../../host/processes/panic.js';
+import { isSbdWatcher } from '../../host/processes/panic.js';
 import type { Clock } from '../../host/time/clock.js';
 import type { Packet } from '../../ipc/libqb/packet.js';
 import { type QbClient, type QbService, serveLibqb } from '../../ipc/libqb/server.js';
 import type { LauncherEvent } from '../core.js';
-import { CHANGED, cibReply, pingReply } from './messages.js';
 import { Observer } from './observer.js';
-import { cibOf } from './standing.js';
 
 export interface SbdWorld {
   readonly env: NodeJS.ProcessEnv;
@@ -24,9 +23,6 @@ export interface SbdWorld {
   isQuorate(): boolean;
   post(event: LauncherEvent): void;
 }
-
-/** Pacemaker's tools are kept out, too: they would take sbd's CIB for the cluster's. */
-const isWatcher = ({ uid, pid }: Credentials): boolean => uid === 0 && isSbd(pid);
 
 /** Answers sbd's watcher of Pacemaker, which lets the watchdog be fed only while it hears that all is well. */
 export class SbdDriver {
@@ -79,7 +75,7 @@ export class SbdDriver {
   }
 
   private readonly cib: QbService = {
-    admits: (peer) => isWatcher(peer) && !this.isCibOver,
+    admits: (peer) => isSbdWatcher(peer) && !this.isCibOver,
     received: (client, request) => {
       const operation = request.message.get('cib_op');
       // sbd takes a subscription back only to make it anew.
@@ -98,7 +94,7 @@ export class SbdDriver {
 
   private readonly launcher: QbService = {
     // The watcher that follows one that was dismissed is for the next launcher, which waits for its first ping.
-    admits: (peer) => isWatcher(peer) && !this.dismissed,
+    admits: (peer) => isSbdWatcher(peer) && !this.dismissed,
     received: (client, request) => {
       const { clock, post } = this.world;
       if (request.message.get('crm_task') !== 'ping') throw new CibError('ENOTSUP');

@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import { CibError } from '../../../cib/result/error.js';
 import type { LiveClient } from '../../clients/cib/client.js';
+import { type Standing, standingIn, UNKNOWN } from '../../clients/sbd/standing.js';
 import type { Clock } from '../../host/time/clock.js';
-import { type Standing, standingIn, UNKNOWN } from './standing.js';
 
 /** Milliseconds between two readings of a CIB that keeps changing: at least, and at most. */
 const [PAUSE, LONGEST_PAUSE] = [100, 1000];

@@ -2,8 +2,8 @@ import { setImmediate as turn } from 'node:timers/promises';
 import t from 'tap';
 import { CibError } from '../../../../cib/result/error.js';
 import type { Reply } from '../../../../daemon/clients/cib/client.js';
+import { cibOf, type Standing, UNKNOWN } from '../../../../daemon/clients/sbd/standing.js';
 import { type ObservedCib, Observer } from '../../../../daemon/launcher/sbd/observer.js';
-import { cibOf, type Standing, UNKNOWN } from '../../../../daemon/launcher/sbd/standing.js';
 
 const WELL: Standing = { hasCoordinator: true, quorate: true, state: 'online' };
 const says = (standing: Standing) => async () => ({ output: cibOf(standing, 'alice') }) as Reply;

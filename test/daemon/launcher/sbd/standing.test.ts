@@ -1,7 +1,7 @@
 import t from 'tap';
 import { upgradeConfigured } from '../../../../cib/upgrade/configured.js';
 import { parseXml } from '../../../../cib/xml/parse.js';
-import { cibOf, standingIn } from '../../../../daemon/launcher/sbd/standing.js';
+import { cibOf, standingIn } from '../../../../daemon/clients/sbd/standing.js';
 
 const NOW = 1_800_000_000_000;
 

@@ -1,6 +1,6 @@
 /** What sbd's calls of libcib (cib_native.c) and libcrmcommon (ipc_pacemakerd.c) expect to hear. */
 import { Element } from '../../../cib/xml/element.js';
-import type { LauncherState } from '../../clients/launcher/launcher.js';
+import type { LauncherState } from '../launcher/launcher.js';
 
 /** Signing on, subscribing, and seeing whether anybody is there need nothing but a yes. */
 const OPERATIONS: readonly string[] = ['register', 'cib_notify', 'noop', 'cib_query'];

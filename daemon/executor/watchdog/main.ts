@@ -1,0 +1,71 @@
+import { existsSync, rmSync, writeFileSync } from 'node:fs';
+import { hostname } from 'node:os';
+import { CibError } from '../../../cib/result/error.js';
+import { openLive } from '../../clients/cib/live.js';
+import { connectController } from '../../clients/controller/controller.js';
+import { connectFencer } from '../../clients/fencer/live.js';
+import type { Log } from '../../host/logging/log.js';
+import { findSbd, holdsWatchdog, PANIC, panic } from '../../host/processes/panic.js';
+import { systemClock as clock } from '../../host/time/clock.js';
+import { SYSTEM_RUN_DIRECTORY } from '../../ipc/location.js';
+import { type ClusterLink, RemoteWatchdog } from './driver.js';
+import { SbdService } from './sbd.js';
+import type { DisklessSbd } from './settings.js';
+
+const NAME = 'pacemaker-remoted';
+/** systemd restarts sbd with a crashed daemon, which disarms the watchdog. This file has the next daemon self-fence. */
+const NEEDED_FILE = `${SYSTEM_RUN_DIRECTORY}/watchdog-needed`;
+
+/** Through this daemon's own proxy sockets. */
+async function connect(env: NodeJS.ProcessEnv): Promise<ClusterLink> {
+  const opening = [
+    openLive(env, NAME, { command: NAME }),
+    connectController(env, NAME),
+    connectFencer(env, NAME),
+  ] as const;
+  const close = () => void Promise.allSettled(opening.map(async (client) => (await client).close()));
+  try {
+    const [cib, controller, fencer] = await Promise.all(opening);
+    return { cib, controller, fencer, close };
+  } catch (error) {
+    close();
+    throw error;
+  }
+}
+
+/** Starts to answer sbd, which may start later or never. @returns undefined if that is impossible */
+export async function startWatchdog({ seconds, node }: DisklessSbd, log: Log): Promise<RemoteWatchdog | undefined> {
+  const { env } = process;
+  const selfFence = (reason: string): never => {
+    log('error', `Watchdog self-fencing required: ${reason}`);
+    // Not through sbd, which may be stopping or not yet have its watchdog open.
+    panic(env, log, { viaSbd: false });
+    process.exit(PANIC);
+  };
+  if (existsSync(NEEDED_FILE)) selfFence('the previous pacemaker-remoted died with active resources');
+  const sbd = new SbdService(node ?? hostname().toLowerCase());
+  try {
+    await sbd.serve(clock, log);
+  } catch (error) {
+    if (!(error instanceof CibError)) throw error;
+    log('warning', `Watchdog self-fencing is unavailable: ${error.message}`);
+    return undefined;
+  }
+  let inquisitor: number | undefined;
+  const watchdog = new RemoteWatchdog({
+    clock,
+    log,
+    seconds,
+    connect: () => connect(env),
+    isMonitored() {
+      inquisitor = sbd.hasWatcher ? (inquisitor ?? findSbd(env)) : undefined;
+      if (inquisitor !== undefined && !holdsWatchdog(inquisitor)) inquisitor = undefined;
+      return inquisitor !== undefined;
+    },
+    reportHealth: (isHealthy) => sbd.reportHealth(isHealthy),
+    markNeeded: (isNeeded) => (isNeeded ? writeFileSync(NEEDED_FILE, '') : rmSync(NEEDED_FILE, { force: true })),
+    panic: selfFence,
+  });
+  watchdog.tick();
+  return watchdog;
+}

@@ -1,0 +1,50 @@
+import { CHANGED, cibReply, pingReply } from '../../clients/sbd/messages.js';
+import { cibOf } from '../../clients/sbd/standing.js';
+import type { Log } from '../../host/logging/log.js';
+import { isSbdWatcher } from '../../host/processes/panic.js';
+import type { Clock } from '../../host/time/clock.js';
+import type { Packet } from '../../ipc/libqb/packet.js';
+import { type QbClient, type QbService, serveLibqb } from '../../ipc/libqb/server.js';
+
+/** Answers sbd's Pacemaker watcher on a remote node. If this process hangs or dies, sbd resets the host. */
+export class SbdService {
+  /** With the requests by which they have subscribed. */
+  private readonly subscribers = new Map<QbClient, Packet>();
+  private isHealthy = true;
+
+  /** @param node the name that sbd looks for in the CIB */
+  constructor(private readonly node: string) {}
+
+  get hasWatcher(): boolean {
+    return this.subscribers.size > 0;
+  }
+
+  reportHealth(isHealthy: boolean): void {
+    this.isHealthy = isHealthy;
+    for (const [client, request] of this.subscribers) client.tell(request, CHANGED);
+  }
+
+  /** @throws CibError as `serveLibqb` */
+  serve(clock: Clock, log: Log): Promise<void> {
+    const launcher: QbService = {
+      admits: isSbdWatcher,
+      received: (client, request) => client.reply(request, pingReply(request.message, 'running', clock.now())),
+      closed: () => {},
+    };
+    return serveLibqb({ cib_ro: this.cib, pacemakerd: launcher }, log);
+  }
+
+  private readonly cib: QbService = {
+    admits: isSbdWatcher,
+    received: (client, request) => {
+      const operation = request.message.get('cib_op');
+      if (operation === 'cib_notify') this.subscribers.set(client, request);
+      const standing = { hasCoordinator: true, quorate: true, state: this.isHealthy ? 'online' : 'unclean' } as const;
+      client.reply(
+        request,
+        cibReply(request.message, operation === 'cib_query' ? cibOf(standing, this.node) : undefined),
+      );
+    },
+    closed: (client) => this.subscribers.delete(client),
+  };
+}
