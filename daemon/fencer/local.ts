@@ -220,9 +220,15 @@ export class LocalDevices {
       const what = `'reboot' action${target === undefined ? '' : ` targeting ${target}`} using ${device.id} to 'off'`;
       this.output.log('notice', `Remapping ${what} because agent '${device.agent}' does not support reboot`);
     }
+    const parameters = agentParameters(device, remapped ? 'off' : action, target);
+    if (PROOFS.has(action) && /^\s*(off|reboot)\s*$/i.test(parameters['action'] ?? '')) {
+      const reason = `Refusing to run '${action}' as '${parameters['action']}': a query must not fence a node`;
+      this.ended(run, { status: 'error', exitStatus: 1, reason, output: '' }, now);
+      return;
+    }
     this.output.effect({
       ...{ kind: 'run', run, device: device.id, agent: device.agent },
-      parameters: agentParameters(device, remapped ? 'off' : action, target),
+      parameters,
       timeout: command.deviceTimeout * 1000 - (now - command.startedAt),
     });
   }
