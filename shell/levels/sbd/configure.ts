@@ -1,4 +1,10 @@
-import { fencingTimeoutFor, msgwaitFor, selfFencingTime, watchdogSeconds } from '../../../cib/options/watchdog.js';
+import {
+  fencingTimeoutFor,
+  msgwaitFor,
+  selfFencingTime,
+  watchdogSeconds,
+  withMargin,
+} from '../../../cib/options/watchdog.js';
 import { CibError } from '../../../cib/result/error.js';
 import { clusterOptions } from '../../../tools/configuration/make.js';
 import { configure } from '../../../tools/configuration/workspace/configure.js';
@@ -10,6 +16,7 @@ import { assignments } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
 import { remarks } from '../../result.js';
 import { wholeCib } from '../node/show.js';
+import { scheduleNow } from '../schedule.js';
 import { hostOf, needsRunning, restartFor, type SbdState, sbdState, withForce, writeSettings } from './state.js';
 
 const VIEWS = ['disk_metadata', 'sysconfig', 'property'] as const;
@@ -140,7 +147,11 @@ async function change(
     const seconds =
       selfFencingTime(watchdogSeconds(watchdog ?? settingOf(settings, 'SBD_WATCHDOG_TIMEOUT')) ?? 5) +
       Number(dumping ?? 0);
-    if (watchdog !== undefined || dumping !== undefined) options['stonith-watchdog-timeout'] = `${seconds}s`;
+    if (watchdog !== undefined || dumping !== undefined) {
+      options['stonith-watchdog-timeout'] = `${seconds}s`;
+      const { fencingTimeoutMs } = (await scheduleNow(session, { validateOnly: true })).options;
+      if (fencingTimeoutMs < 1000 * withMargin(seconds)) options['stonith-timeout'] = `${fencingTimeoutFor(seconds)}s`;
+    }
   } else {
     await checkDevices(
       runner,

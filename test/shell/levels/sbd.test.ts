@@ -94,6 +94,7 @@ t.test('the watchdog alone', async (t) => {
   t.ok((await step('sbd configure watchdog-timeout=20 crashdump-watchdog-timeout=60')).ok);
   t.equal(of('beta'), 'SBD_WATCHDOG_TIMEOUT=20\nSBD_OPTS="-W -C 60 -Z"\n');
   t.match(saved(), 'name="stonith-watchdog-timeout" value="100s"');
+  t.match(saved(), 'name="stonith-timeout" value="120s"');
   t.match(await step('sbd configure msgwait-timeout=20'), { ok: false, said: /msgwait-timeout is for SBD on disks/ });
   t.match(await step('sbd device add /dev/a'), { ok: false, said: /Only works for disk-based SBD/ });
 });
