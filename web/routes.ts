@@ -1,5 +1,6 @@
 import { CibError } from '../cib/result/error.js';
 import type { LiveClient } from '../daemon/clients/cib/client.js';
+import { isBound } from '../daemon/clients/cib/guard.js';
 import type { Clock } from '../daemon/host/time/clock.js';
 import type { Answer, Exchange } from '../daemon/pcsd/exchange.js';
 import type { PcsdHost, Ran } from '../daemon/pcsd/host.js';
@@ -11,6 +12,7 @@ import { streamEvents } from './events.js';
 import type { ClusterFeeds } from './feeds.js';
 import { agentNames, describeAgent } from './look/agents.js';
 import { configured } from './look/configured.js';
+import { healthOf } from './look/health.js';
 import { historyOf } from './look/history.js';
 import { explained } from './look/why.js';
 import { failure, json } from './reply.js';
@@ -85,6 +87,17 @@ export const ROUTES: Readonly<Record<string, Route>> = {
   why: reading((client, query, { clock }) => explained(client, query.get('resource') ?? '', clock.now())),
   configured: reading((client, query) => configured(client, query.get('id') ?? '')),
   history: reading((client) => historyOf(client)),
+  health: reading((_client, _query, { exchange, as }) => healthOf(exchange.host, as, 'cib')),
+  /** It queries nodes and fence devices with the rights of pcsd. */
+  rehearse: {
+    method: 'POST',
+    run: (visit) =>
+      withClient(visit, 'health check', async (client) =>
+        (await isBound(client))
+          ? failure(403, 'The full check is not available to users whom ACLs restrict.')
+          : json(await healthOf(visit.exchange.host, visit.as, 'nodes')),
+      ),
+  },
   agents: { method: 'GET', run: () => json(agentNames(process.env)) },
   agent: reading((_, query) => describeAgent(query.get('name') ?? '', process.env)),
   /** Nobody there can be asked who may: the cluster does not run. */

@@ -16,6 +16,9 @@ import { failure } from './reply.js';
 const PATIENCE = 10_000;
 /** Of a request, what the other host has to know; no cookie of the browser is among them. */
 const FORWARDED = ['accept', 'accept-encoding', 'content-type', 'last-event-id'];
+/** The health check waits for every node and fence device. */
+const HEALTH_PATHS = ['/page/health', '/page/rehearse'];
+const HEALTH_TIMEOUT_MS = 600_000;
 
 const knownTo = (host: PcsdHost): KnownHosts['known_hosts'] =>
   parseKnownHosts(host.read(PATHS.knownHosts)?.toString('utf8')).known_hosts;
@@ -52,7 +55,7 @@ export async function forward(exchange: Exchange, { name, groups }: User): Promi
       path: query === undefined ? rest : `${rest}?${query}`,
       headers: { ...headers, Cookie: cookies.join('; '), 'Content-Length': Buffer.byteLength(body) },
       createConnection: () => connection.socket,
-    }).setTimeout(PATIENCE);
+    }).setTimeout(HEALTH_PATHS.includes(rest) ? HEALTH_TIMEOUT_MS : PATIENCE);
     sent.on('response', (answer) => {
       sent.setTimeout(0);
       response.writeHead(answer.statusCode ?? 502, answer.headers);

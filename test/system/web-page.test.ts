@@ -50,6 +50,14 @@ t.test('the page of a cluster', { skip: !CHROMIUM && 'chromium is not installed'
     t.match(await pcs('resource config'), 'Resource: website');
   });
 
+  await t.test('the health view shows findings and their fixes', async (t) => {
+    await page.getByRole('link', { name: 'Health' }).click();
+    t.match(await page.getByRole('region', { name: 'Errors' }).innerText(), /fencing-disabled.*stonith-enabled=true/s);
+    await page.getByRole('button', { name: 'Run full check' }).click();
+    await page.getByText('node2: pacemaker is active').waitFor();
+    await page.getByRole('link', { name: 'Status' }).click();
+  });
+
   await t.test('a failover is seen as it happens', async (t) => {
     const place = placeOf(page, 'website');
     const node = (await place.getAttribute('data-node')) ?? '';

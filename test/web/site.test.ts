@@ -29,6 +29,7 @@ const access: ClusterAccess = {
     return {
       call: async () => ({ output: parseXml(cibWith({ resources })) }),
       subscribe: async (listener: () => void) => {
+        if (user === 'restricted') throw new CibError('EACCES');
         changed = listener;
       },
       onClosed() {},
@@ -57,7 +58,7 @@ const options: SiteOptions = {
   identify: async ({ user, password }) =>
     password === 'right' ? { kind: 'accepted', user: { name: String(user), groups } } : { kind: 'refused' },
   actsAs: ({ name }) => name,
-  may: ({ name }) => name !== 'outsider',
+  may: ({ name }, need) => name !== 'outsider' && (name !== 'reader' || need === 'read'),
   start: async (node) => ({ status: node === 'node2' ? 0 : 1, output: 'not known here' }),
 };
 const host = new FakeHost();
@@ -194,4 +195,17 @@ t.test('another cluster is seen through one of its hosts, as the same user', asy
 
 t.test('who may not look is not shown the cluster at the door', async (t) => {
   t.equal((await logIn('outsider')).body.update.kind, 'lost');
+});
+
+t.test("the health check runs with the user's rights", async (t) => {
+  const runs = t.capture(host, 'run', async () => ({ status: 0, output: '', answer: '{"result":[]}' }));
+  const health = ['-o', 'json', 'cluster', 'health'];
+  for (const user of ['reader', 'restricted']) {
+    const { cookie } = await logIn(user);
+    t.equal((await fetch(`${origin}/page/health`, { headers: { cookie } })).status, 200);
+    t.equal((await post('rehearse', {}, { cookie })).status, 403);
+    t.same(runs.args(), [['crm', [...health, '--cib-only'], { user }]]);
+  }
+  t.equal((await post('rehearse', {}, { cookie: (await logIn('admin')).cookie })).status, 200);
+  t.same(runs.args(), [['crm', health, { user: 'admin' }]]);
 });

@@ -7,6 +7,7 @@ import { Clusters } from './clusters.js';
 import { CommandBar } from './command.js';
 import { CreatePanel } from './create.js';
 import { Grid } from './grid.js';
+import { Health } from './health.js';
 import { History } from './history.js';
 import { Constraints, Fencing } from './lists.js';
 import { useLive } from './live.js';
@@ -100,6 +101,7 @@ function Body({ view, place: { tab, subject }, isOld }: BodyProps) {
       )}
       {tab === 'constraints' && <Constraints view={view} />}
       {tab === 'fencing' && <Fencing view={view} />}
+      {tab === 'health' && <Health />}
       {tab === 'history' && <History view={view} />}
       <footer class="keys soft">
         <kbd>:</kbd> run a pcs command · <kbd>/</kbd> search resources · <kbd>Esc</kbd> close

@@ -11,6 +11,7 @@ export const TABS = {
   cluster: 'Status',
   constraints: 'Constraints',
   fencing: 'Fencing',
+  health: 'Health',
   history: 'History',
   clusters: 'Clusters',
 } as const;

@@ -1,0 +1,19 @@
+import { CibError } from '../../cib/result/error.js';
+import type { PcsdHost } from '../../daemon/pcsd/host.js';
+import type { HealthFinding } from '../../tools/health/codes.js';
+
+/**
+ * The findings of `crm cluster health`. It runs as a process, so that its scheduler runs do not block pcsd.
+ * @param user whose ACLs apply; undefined for this process's own rights
+ */
+export async function healthOf(
+  host: PcsdHost,
+  user: string | undefined,
+  scope: 'cib' | 'nodes',
+): Promise<HealthFinding[]> {
+  const args = ['-o', 'json', 'cluster', 'health', ...(scope === 'cib' ? ['--cib-only'] : [])];
+  const { answer = '', output } = await host.run('crm', args, user === undefined ? {} : { user });
+  const { result } = (answer.startsWith('{') ? JSON.parse(answer) : {}) as { result?: HealthFinding[] };
+  if (!result) throw new CibError('EIO', `The health check failed: ${output.trim()}`);
+  return result;
+}

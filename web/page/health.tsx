@@ -1,0 +1,70 @@
+import { useEffect, useState } from 'preact/hooks';
+import type { HealthFinding } from '../../tools/health/codes.js';
+import { get, post } from './request.js';
+
+const SECTIONS: Readonly<Record<string, (finding: HealthFinding) => boolean>> = {
+  Errors: ({ state }) => state === 'error',
+  Warnings: ({ state }) => state === 'warning',
+  'Predicted downtime': ({ code }) => code === 'downtime',
+  Passed: ({ state, code }) => state === 'ok' && code !== 'downtime',
+};
+
+/** The readiness check. Opening the view reads only the CIB; nodes and fence devices are queried on request. */
+export function Health() {
+  const [report, setReport] = useState<{ readonly findings: readonly HealthFinding[]; readonly time: Date }>();
+  const [problem, setProblem] = useState('');
+  const [isBusy, setBusy] = useState(true);
+  const load = (request: Promise<HealthFinding[]>): void => {
+    setBusy(true);
+    setProblem('');
+    request
+      .then((findings) => setReport({ findings, time: new Date() }))
+      .catch((error: Error) => setProblem(error.message))
+      .finally(() => setBusy(false));
+  };
+  useEffect(() => load(get('health')), []);
+  return (
+    <>
+      <p>
+        <button type="button" disabled={isBusy} onClick={() => load(post('rehearse', {}))}>
+          Run full check
+        </button>{' '}
+        <span class="soft" aria-live="polite">
+          It queries all nodes and fence devices, and fences no node.{' '}
+          {isBusy ? 'Checking …' : report && `Last checked at ${report.time.toLocaleTimeString()}.`}
+        </span>
+      </p>
+      {problem !== '' && (
+        <p class="problem" role="alert">
+          {problem}
+        </p>
+      )}
+      {Object.entries(SECTIONS).map(([title, belongs]) => (
+        <Section key={title} title={title} findings={report?.findings.filter(belongs) ?? []} />
+      ))}
+    </>
+  );
+}
+
+function Section({ title, findings }: { readonly title: string; readonly findings: readonly HealthFinding[] }) {
+  if (findings.length === 0) return null;
+  return (
+    <section aria-label={title}>
+      <h2>{title}</h2>
+      <ul class="cards">
+        {findings.map(({ node, state, text, code, fix, inspect }) => (
+          <li key={`${node} ${text}`} class={state === 'error' ? 'failed' : ''}>
+            <div>
+              <b>{node ?? 'cluster'}</b>: {text} {code && <span class="soft">[{code}]</span>}
+              {(fix ?? inspect) && (
+                <p>
+                  {fix ? 'Fix' : 'Inspect'}: <code>{fix ?? inspect}</code>
+                </p>
+              )}
+            </div>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
