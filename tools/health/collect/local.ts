@@ -2,11 +2,12 @@
 import { dirname, join } from 'node:path';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Primitive } from '../../../cib/cluster/model/resource.js';
-import { WATCHDOG_AGENT, watchdogSeconds } from '../../../cib/options/watchdog.js';
+import { WATCHDOG_AGENT } from '../../../cib/options/watchdog.js';
 import { CibError } from '../../../cib/result/error.js';
 import { agentFile, unitFile, unitName } from '../../../daemon/agents/list.js';
 import { connectFencer } from '../../../daemon/clients/fencer/live.js';
 import { openAdministration } from '../../../daemon/clients/membership/open.js';
+import { disklessSbd } from '../../../daemon/executor/watchdog/settings.js';
 import { hostFenceAgents } from '../../../daemon/fencer/agents.js';
 import { readConfiguration } from '../../../daemon/fencer/configuration.js';
 import { UNKNOWN_AGENT } from '../../../daemon/fencer/device.js';
@@ -101,7 +102,8 @@ async function sbdFacts(runner: Runner): Promise<SbdFacts> {
     const { watchdog, msgwait } = timeoutsIn(await dump(runner, path), path);
     return { path, watchdog, msgwait };
   });
-  const watchdog = watchdogSeconds(settingOf(settings, 'SBD_WATCHDOG_TIMEOUT')) ?? DEFAULTS.watchdog;
+  const variables = ['SBD_WATCHDOG_TIMEOUT', 'SBD_OPTS'].map((name) => [name, settingOf(settings, name)]);
+  const watchdog = disklessSbd(Object.fromEntries(variables))?.seconds ?? DEFAULTS.watchdog;
   return { active, watchdog, disks: await Promise.all(disks) };
 }
 

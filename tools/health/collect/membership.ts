@@ -19,15 +19,17 @@ export async function membershipFacts(engine: Engine, nodes: readonly Member[]):
   const token = await number('runtime.config.totem.token');
   const consensus = await number('runtime.config.totem.consensus');
   if (!token || !consensus) throw new CibError('ENXIO', 'Corosync reports no token or consensus timeout');
-  // Only Corosync has this key. It waits for consensus after losing the token; the embedded engine does not.
+  // The embedded engine lacks this key.
   const isCorosync = (await number('runtime.config.totem.token_retransmit')) !== undefined;
   const configured = (await number('totem.token')) || totemSettings(1).token;
   const tokenCoefficient = (token - configured) / Math.max(1, nodes.length - 2);
   const votes = await engine.votes(engine.self);
+  const awaitsConsensus =
+    isCorosync || votes?.flags.some((flag) => flag === 'AutoTieBreaker' || flag === 'LastManStanding');
   return {
     token,
     consensus,
-    detection: isCorosync
+    detection: awaitsConsensus
       ? token + consensus
       : totemSettings(nodes.length, { token: configured, tokenCoefficient }).silence,
     essential: await essentialNodes(engine, nodes),
@@ -56,7 +58,9 @@ async function essentialNodes(engine: Engine, nodes: readonly Member[]): Promise
     const left = votes.total - votes.votes;
     const isTie = votes.flags.includes('AutoTieBreaker') && 2 * left === votes.highestExpected;
     const winsTie = isTie && tieBreaker !== Number(id) && members.includes(tieBreaker);
-    if (left < votes.quorum && !winsTie) essential.push(name);
+    // After a reload, `votes.quorum` may be stale until the next membership change.
+    const quorum = votes.flags.includes('2Node') && members.length <= 2 ? 1 : Math.floor(votes.highestExpected / 2) + 1;
+    if (left < quorum && !winsTie) essential.push(name);
   }
   return essential;
 }

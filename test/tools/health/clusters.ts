@@ -1,0 +1,232 @@
+/** A healthy cluster, and variations that are each broken in one way. */
+import type { HealthCode } from '../../../tools/health/codes.js';
+import type { DeviceRehearsal, MembershipFacts, NodeFacts, TargetRehearsal } from '../../../tools/health/facts.js';
+import { cibOf, type Situation } from '../../daemon/scheduler/placed.js';
+import { meta, pairs, primitive } from '../../harness/cib.js';
+
+export interface Variation extends Partial<Situation> {
+  readonly devices?: string;
+  readonly topology?: string;
+  readonly membership?: Partial<MembershipFacts>;
+  /** Of every node. */
+  readonly facts?: Partial<NodeFacts>;
+  /** The status of n2 holds this result of probing web. */
+  readonly probe?: number;
+}
+
+const NODES = ['n1', 'n2', 'n3'];
+
+export const device = (parameters: Record<string, string> = {}, type = 'fence_power', id = 'power'): string =>
+  `<primitive id="${id}" class="stonith" type="${type}">${pairs('instance_attributes', `${id}-params`, parameters)}</primitive>`;
+
+const answers = (answer: TargetRehearsal['answer'] = 'on', targets = NODES, id = 'power'): DeviceRehearsal => ({
+  device: id,
+  targets: targets.map((target) => ({ target, answer, reason: '', ms: 0 })),
+});
+
+const ban = (node: string, id = `cli-ban-web-on-${node}`, rsc = 'web'): string =>
+  `<rsc_location id="${id}" rsc="${rsc}" node="${node}" score="-INFINITY"/>`;
+
+const banUntil = (end: string): string => `<rsc_location id="cli-ban-web-on-n2" rsc="web">
+  <rule id="rule" score="-INFINITY"><expression id="on" attribute="#uname" operation="eq" value="n2"/>
+  <date_expression id="until" operation="lt" end="${end}"/></rule></rsc_location>`;
+
+const level = (index: number, devices: string): string =>
+  `<fencing-level id="level-${index}" target-pattern="n.*" index="${index}" devices="${devices}"/>`;
+
+export const took = (subject: string, action: string, ms: number) => ({
+  subject,
+  action,
+  intervalMs: 0,
+  node: 'n1',
+  ms,
+  at: 1,
+});
+
+export function cibFor({
+  devices = device(),
+  resources = primitive('web'),
+  topology,
+  probe,
+  ...rest
+}: Variation): string {
+  const options = { 'fencing-enabled': 'true', ...rest.options };
+  const xml = cibOf({ active: { web: 'n1' }, ...rest, resources: resources + devices, options });
+  const probed = `<lrm_resource id="web" class="ocf" provider="pacemaker" type="Dummy"><lrm_rsc_op id="web_last_0"
+    operation="monitor" call-id="1" rc-code="${probe}" op-status="0" interval="0" transition-key="1:1:7:x"/></lrm_resource>`;
+  return xml
+    .replace('<tags></tags>', topology ? `<fencing-topology>${topology}</fencing-topology>` : '')
+    .replace('<lrm id="2"><lrm_resources>', probe ? `$&${probed}` : '$&');
+}
+
+export const factsFor = ({ nodes = NODES, membership, facts }: Variation): NodeFacts[] =>
+  nodes
+    .filter((node) => !node.startsWith('!'))
+    .map((node) => ({
+      node,
+      membership: { token: 3000, consensus: 3600, detection: 6600, essential: [], twoNode: false, ...membership },
+      sbd: { active: false, watchdog: 5, disks: [] },
+      rehearsal: [answers()],
+      gaps: [],
+      ...facts,
+    }));
+
+export const PAIR: Variation = {
+  nodes: ['n1', 'n2'],
+  membership: { twoNode: true },
+  devices: device({ pcmk_delay_max: '10s' }),
+};
+const QDEVICE = { timeout: 10_000, syncTimeout: 30_000, voting: true };
+const HEURISTICS: Variation = {
+  devices: device() + device({}, 'fence_heuristics_ping', 'ping'),
+  facts: { rehearsal: [answers(), answers('untested', NODES, 'ping')] },
+};
+
+export const diskless = (timeout: string, watchdog = 5, active = true): Variation => ({
+  devices: '',
+  options: { 'have-watchdog': 'true', 'stonith-watchdog-timeout': timeout, 'stonith-timeout': '84s' },
+  facts: { rehearsal: [], sbd: { active, watchdog, disks: [] } },
+});
+
+export const disk = (watchdog: number, msgwait: number): Variation => ({
+  devices: device({}, 'fence_sbd'),
+  facts: { sbd: { active: true, watchdog: 5, disks: [{ path: '/dev/sdb', watchdog, msgwait }] } },
+});
+
+const unit = (state: 'enabled' | 'masked' | 'missing'): Variation => ({
+  resources: `${primitive('web')}<primitive id="proxy" class="systemd" type="nginx"/>`,
+  facts: { agents: [{ agent: 'systemd:nginx', state }] },
+});
+
+export const HEALTHY: Readonly<Record<string, Variation>> = {
+  'three nodes': {},
+  'two nodes with a random delay': PAIR,
+  'two nodes with a delay for one': { ...PAIR, devices: device({ pcmk_delay_base: 'n1:5s' }) },
+  'two nodes with a priority delay': {
+    ...PAIR,
+    devices: device(),
+    resources: primitive('web', meta('web', { priority: 1 })),
+    options: { 'priority-fencing-delay': '15s' },
+  },
+  'SBD on a disk, as set up': disk(5, 10),
+  'diskless SBD, as set up': diskless('15s'),
+  'diskless SBD with a qdevice, as set up': {
+    ...diskless('70s', 35),
+    nodes: ['n1', 'n2'],
+    membership: { qdevice: QDEVICE },
+  },
+  'heuristics on the level of a real device': { ...HEURISTICS, topology: level(1, 'ping,power') },
+  'an expired ban': { constraints: banUntil('2020-01-01') },
+  'a fail count below the threshold': { transient: { n2: { 'fail-count-web#monitor_10000': '1' } } },
+  'software missing where the resource may not run': { probe: 5, constraints: ban('n2', 'never') },
+  'software missing where a colocation keeps the resource away': {
+    probe: 5,
+    resources: primitive('web') + primitive('disk'),
+    constraints: `${ban('n2', 'never', 'disk')}<rsc_colocation id="with" rsc="web" with-rsc="disk" score="INFINITY"/>`,
+  },
+};
+
+type Broken = Readonly<Record<string, readonly [Variation, ...HealthCode[]]>>;
+
+/** The printed fixes of these change only the CIB. */
+export const BROKEN_IN_CIB: Broken = {
+  'fencing disabled': [{ options: { 'fencing-enabled': 'false' } }, 'fencing-disabled'],
+  'two nodes without a delay': [{ ...PAIR, devices: device() }, 'fencing-race'],
+  'two nodes with equal delays': [{ ...PAIR, devices: device({ pcmk_delay_base: '20s' }) }, 'fencing-race'],
+  'a priority delay below the random one': [
+    { ...PAIR, options: { 'priority-fencing-delay': '5s' } },
+    'priority-delay-short',
+  ],
+  'heuristics without a topology': [HEURISTICS, 'fencing-heuristics-alone'],
+  'status mapped to reboot': [{ devices: device({ pcmk_status_action: 'reboot' }) }, 'fencing-action-unsafe'],
+  'recovery before the watchdog fires': [diskless('5s'), 'watchdog-timeout-short'],
+  'recovery just after the watchdog fires': [diskless('8s'), 'watchdog-timeout-tight'],
+  'self-fencing close to the fencing timeout': [diskless('80s'), 'fencing-timeout-tight'],
+  'msgwait above the fencing timeout': [disk(60, 120), 'fencing-timeout-short'],
+  "an agent's delay above its timeout": [
+    { devices: device({ delay: '30', pcmk_reboot_timeout: '20s' }) },
+    'fencing-timeout-short',
+  ],
+  'a start close to the default timeout': [
+    { facts: { durations: [took('web', 'start', 18_000)] } },
+    'operation-timeout-tight',
+  ],
+  'a stop timeout below the last stop': [
+    {
+      resources: primitive(
+        'web',
+        '<operations><op id="web-stop" name="stop" interval="0" timeout="30s"/></operations>',
+      ),
+      facts: { durations: [took('web', 'stop', 45_000)] },
+    },
+    'operation-timeout-short',
+  ],
+  'a ban from one of two spare nodes': [{ constraints: banUntil('2100-01-01') }, 'leftover-constraint'],
+  'a ban from the only spare node': [{ ...PAIR, constraints: ban('n2') }, 'leftover-constraint', 'recovery-blocked'],
+  'the spare node in standby': [{ ...PAIR, attributes: { n2: { standby: 'on' } } }, 'node-standby', 'recovery-blocked'],
+  'the spare node in maintenance': [
+    { ...PAIR, attributes: { n2: { maintenance: 'true' } } },
+    'maintenance',
+    'recovery-blocked',
+  ],
+  'the cluster in maintenance': [{ options: { 'maintenance-mode': 'true' } }, 'maintenance', 'recovery-blocked'],
+  'an unmanaged resource': [
+    { resources: primitive('web', meta('web', { 'is-managed': 'false' })) },
+    'maintenance',
+    'recovery-blocked',
+  ],
+  'a group in maintenance': [
+    { resources: `<group id="site">${meta('site', { maintenance: 'true' })}${primitive('web')}</group>` },
+    'maintenance',
+    'recovery-blocked',
+  ],
+};
+
+export const BROKEN: Broken = {
+  ...BROKEN_IN_CIB,
+  'a short token': [{ membership: { token: 300 } }, 'token-short'],
+  'consensus below token': [{ membership: { consensus: 2000 } }, 'consensus-short'],
+  'a short sync_timeout': [{ membership: { qdevice: { ...QDEVICE, syncTimeout: 5000 } } }, 'qdevice-sync-short'],
+  'qnetd down': [{ membership: { qdevice: { ...QDEVICE, voting: false } } }, 'qdevice-no-vote'],
+  'a qdevice added to diskless SBD': [
+    { ...diskless('15s'), membership: { qdevice: QDEVICE } },
+    'watchdog-below-qdevice',
+  ],
+  'msgwait equal to the watchdog timeout': [disk(10, 10), 'msgwait-short'],
+  'sbd stopped': [diskless('15s', 5, false), 'sbd-inactive'],
+  'diskless SBD on two nodes': [{ ...PAIR, ...diskless('15s') }, 'sbd-two-node'],
+  'two nodes without two_node': [{ ...PAIR, membership: { essential: ['n1', 'n2'] } }, 'quorum-at-risk'],
+  'one of three nodes offline': [
+    { nodes: ['n1', 'n2', '!n3'], membership: { essential: ['n1', 'n2'] } },
+    'node-offline',
+    'quorum-at-risk',
+  ],
+  'a node missing from the host list': [{ facts: { rehearsal: [answers('on', ['n1', 'n2'])] } }, 'fencing-impossible'],
+  'a device that only its target may use': [
+    { ...PAIR, constraints: ban('n2', 'never', 'power') },
+    'fencing-impossible',
+  ],
+  'a level with a deleted device': [{ topology: level(1, 'power,gone') }, 'fencing-impossible'],
+  'kdump as the only device': [{ devices: device({}, 'fence_kdump') }, 'fencing-impossible'],
+  'a wrong password': [{ facts: { rehearsal: [answers('failed')] } }, 'fencing-device-failed', 'fencing-impossible'],
+  'a wrong plug': [{ facts: { rehearsal: [answers('off')] } }, 'fencing-target-off'],
+  'heuristics on a level of its own': [
+    { ...HEURISTICS, topology: level(1, 'ping') + level(2, 'power') },
+    'fencing-heuristics-alone',
+  ],
+  'a missing unit': [unit('missing'), 'agent-missing'],
+  'a masked unit': [unit('masked'), 'agent-missing'],
+  'a unit enabled at boot': [unit('enabled'), 'unit-enabled'],
+  'a probe that misses software': [{ probe: 5 }, 'software-missing'],
+  'a failed start on the spare node': [
+    { ...PAIR, transient: { n2: { 'fail-count-web#start_0': 'INFINITY' } } },
+    'fail-count',
+    'recovery-blocked',
+  ],
+  'a resource tied to one node': [{ ...PAIR, constraints: ban('n2', 'never') }, 'no-failover'],
+  'a device that cannot be queried': [{ facts: { rehearsal: [answers('untested')] } }, 'not-checked'],
+  'unreachable nodes': [
+    { facts: { rehearsal: undefined, gaps: [{ subject: 'this node', reason: 'no ssh' }] } },
+    'not-checked',
+  ],
+};
