@@ -401,7 +401,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     const { id } = this.self;
     switch (order.kind) {
       case 'sync':
-        for (const fencing of order.fencings) this.ledger.end(fencing);
+        for (const fencing of order.fencings) this.ledger.accountedByDc(fencing);
         if (!order.nodes.includes(id)) return;
         if (term !== this.join.term) this.resources.dropUnbegun();
         // With record-pending=false, only a rewrite shows a new DC the actions that are running.

@@ -46,6 +46,15 @@ export class FencingLedger {
     return true;
   }
 
+  /**
+   * A late report of this action must not hit a target that rejoins. While the target is absent the report still
+   * counts, or this node would fence it again as the next DC; its join comes with another call of this.
+   */
+  accountedByDc(id: string): void {
+    const action = this.pending.find((each) => each.id === id);
+    if (!action || this.nodes.byName(action.target)?.controller !== 'absent') this.end(id);
+  }
+
   hasEnded(id: string): boolean {
     return this.known.has(id);
   }
