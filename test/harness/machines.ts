@@ -109,8 +109,8 @@ export class Machines {
 
   /** Switch all off, and take the network down: others may follow. */
   end(): void {
-    for (const [name, pid] of this.pids) {
-      process.kill(pid, 'SIGKILL');
+    for (const [name, init] of this.inits) {
+      init.kill('SIGKILL');
       ip('link', 'del', name);
       ip('netns', 'del', name);
     }

@@ -1,0 +1,62 @@
+/** Three nodes with many resources: ours, then Pacemaker. */
+import { setTimeout as pause } from 'node:timers/promises';
+import { inNamespace } from '../../../dist/js/test/harness/namespace.js';
+import { median, options, printRow, until } from './common.mjs';
+import { NEEDED, OURS, PACEMAKER, withStack } from './stack.mjs';
+
+const COUNT = Number(options.resources);
+/** Pacemaker applies a new load-threshold only every 30 s. */
+const SETTLING_MS = 31_000;
+
+async function cpuOf(stack, work) {
+  const before = stack.total('cpu');
+  await work();
+  return stack.total('cpu') - before;
+}
+
+function commandTime(stack, command) {
+  const seconds = stack.run(`TIMEFORMAT=%R; for run in $(seq 9); do time ${command} >/dev/null 2>&1; done`);
+  return 1000 * median(seconds.trim().split('\n').map(Number));
+}
+
+async function cut(stack, figures) {
+  const survivors = ['node1', 'node2'];
+  const before = stack.active(survivors);
+  stack.link('node3', 'down');
+  const cutAt = Date.now();
+  const first = await until('a resource has recovered', () => stack.active(survivors) > before, { interval: 5 });
+  const rest = await until('all have recovered', () => stack.active(survivors) === COUNT);
+  const line = stack.run("grep 'Completed service synchronization' /var/log/corosync/corosync.log | tail -1");
+  const reportedAt = Date.parse(`${new Date().getFullYear()} ${/^\w+ \d+ [\d:.]+/.exec(line)[0]}`);
+  figures['cut to first recovery, s'] = first;
+  figures['  after Corosync reported the loss, s'] = first - (reportedAt - cutAt) / 1000;
+  figures['cut to full recovery, s'] = first + rest;
+}
+
+async function measure(stack) {
+  const figures = {};
+  await pause(SETTLING_MS);
+  figures['memory per node, empty, MB'] = stack.total('memory') / 3;
+  figures["  daemons' CPU for that, s"] = await cpuOf(stack, async () => {
+    stack.configure(COUNT, '10s');
+    figures['probe and start all, s'] = await until('all resources run', () => stack.active() === COUNT);
+    stack.idle();
+  });
+  await pause(10_000);
+  figures['CPU for 30 s of monitors, s'] = await cpuOf(stack, () => pause(30_000));
+  figures['memory per node, at work, MB'] = stack.total('memory') / 3;
+  figures['crm_mon -1, ms'] = commandTime(stack, 'crm_mon -1');
+  stack.run('crm_attribute -N node2 -n standby -v on');
+  figures['evacuate a node, s'] = await until('node2 is empty', () => stack.active(['node1', 'node3']) === COUNT);
+  stack.run('crm_attribute -N node2 -n standby -v off');
+  stack.idle();
+  await cut(stack, figures);
+  return figures;
+}
+
+if (inNamespace(NEEDED)) {
+  const ours = await withStack(OURS, 3, measure);
+  const theirs = await withStack(PACEMAKER, 3, measure);
+  printRow(`${COUNT} resources on Corosync`, ['ours', 'Pacemaker', 'ratio']);
+  for (const [name, figure] of Object.entries(ours)) printRow(name, [figure, theirs[name], figure / theirs[name]]);
+}
