@@ -16,7 +16,7 @@ if (!outfile) throw new Error('usage: bun compile.js JSON, with at least outfile
 const substitutes = {
   name: 'substitutes',
   setup(build) {
-    build.onResolve({ filter: /\/(?:daemon-stream|libc|md5|socket-listener|spawn)\.js$/ }, ({ path }) => ({
+    build.onResolve({ filter: /\/(?:checksum|daemon-stream|libc|md5|socket-listener|spawn)\.js$/ }, ({ path }) => ({
       path: join(import.meta.dir, basename(path)),
     }));
     // koffi asks for its native part by a package's name, which Bun looks for from the working directory upwards:
@@ -29,9 +29,27 @@ const substitutes = {
   },
 };
 
+/**
+ * These built-in modules take up to 1.5 MB each, in every daemon that imports one for a rare case. In the executable
+ * an import loads them when it is first used.
+ */
+const lazyBuiltins = {
+  name: 'lazy built-ins',
+  setup(build) {
+    build.onResolve({ filter: /^node:(?:child_process|crypto|net|zlib)$/ }, ({ path, importer }) =>
+      importer.includes('/node_modules/') ? undefined : { path: path.slice('node:'.length), namespace: 'lazy' },
+    );
+    build.onLoad({ filter: /./, namespace: 'lazy' }, ({ path }) => ({
+      contents: `for (const name of ${JSON.stringify(Object.keys(process.getBuiltinModule(path) ?? {}))})
+        Object.defineProperty(exports, name, { enumerable: true, get: () => process.getBuiltinModule('${path}')[name] });`,
+      loader: 'js',
+    }));
+  },
+};
+
 await Bun.build({
   entrypoints: [join(import.meta.dir, 'main.js')],
-  plugins: [substitutes],
+  plugins: [substitutes, lazyBuiltins],
   define: {
     COMPILED_BUILD: JSON.stringify(identity),
     ...(protocol && { COMPILED_PROTOCOL: JSON.stringify(protocol) }),

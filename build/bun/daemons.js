@@ -1,17 +1,25 @@
 /**
  * In the executable only, before anything else: a daemon wakes for a moment, again and again, all its life. Bun's
  * allocator takes each rest of a tenth of a second for the time to tidy up, and whoever wakes it meanwhile has to
- * wait: that was a quarter of what a change of the cluster took of the processors. Once in ten seconds is enough.
+ * wait: that was a quarter of what a change of the cluster took of the processors. Once in two seconds is enough.
  */
 import { statSync } from 'node:fs';
 import { basename } from 'node:path';
 import { restartWith, takeBack } from './restart.js';
+import { trimMemoryWhenIdle } from './trim-memory.js';
 
 const DAEMONS = /^(?:corosync|pacemakerd|pacemaker-(?:attrd|based|controld|execd|fenced|remoted|schedulerd)|pcsd)$/;
 /** They only tell something, and end. */
 const TOLD = new Set(['metadata', 'version']);
-/** In milliseconds. */
-const SETTINGS = { MIMALLOC_PURGE_HOLES_MIN_INTERVAL: '10000', MIMALLOC_PURGE_DELAY: '2000' };
+const SETTINGS = {
+  // In milliseconds
+  MIMALLOC_PURGE_HOLES_MIN_INTERVAL: '2000',
+  MIMALLOC_PURGE_DELAY: '500',
+  // Reserves and helper threads that only pay for a large, busy heap
+  MIMALLOC_PURGE_HOLES_LARGE_FLOOR: '0',
+  BUN_JSC_useWarmUpMarkedBlocks: '0',
+  BUN_JSC_numberOfGCMarkers: '1',
+};
 
 /** By the link that it was called by, as a process goes by the name of what it executes: if that is this program. */
 function linkOf(argv0) {
@@ -28,7 +36,10 @@ function linkOf(argv0) {
 function begin() {
   const { argv, argv0 } = process;
   const words = argv.slice(2);
-  if (!DAEMONS.test(basename(argv0)) || TOLD.has(words[0] ?? '') || takeBack(SETTINGS)) return;
+  if (!DAEMONS.test(basename(argv0)) || TOLD.has(words[0] ?? '')) return;
+  // The embedded engine must not pause.
+  if (basename(argv0) !== 'corosync') trimMemoryWhenIdle();
+  if (takeBack(SETTINGS)) return;
   const file = linkOf(argv0);
   if (file !== undefined) restartWith(SETTINGS, file, ...words);
 }

@@ -12,6 +12,7 @@ import { rebase } from '../../cib/patch/rebase.js';
 import { patchsetText } from '../../cib/patch/text.js';
 import { CibError } from '../../cib/result/error.js';
 import { Element } from '../../cib/xml/element.js';
+import { ownStrings } from '../../cib/xml/own-strings.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import { RepeatedTag } from '../../cib/xml/repeated-tag.js';
 import { openTag, serializePretty, serializeTo } from '../../cib/xml/serialize.js';
@@ -119,6 +120,7 @@ export class LiveDocument {
       return { kind: 'ok', version: this.cib.version, output: [serializePretty(this.pong())], change: undefined };
     const done = (outcome: OperationOutput) => this.conclude(outcome, entry);
     try {
+      for (const { input } of request.requests ?? [request]) if (input?.children.length) ownStrings(input);
       const outcome = performNow(this.cib, request, daemonEnvironment(this.validation)(now));
       return outcome instanceof Promise ? outcome.then(done).catch((error) => this.failed(error)) : done(outcome);
     } catch (error) {
@@ -130,7 +132,7 @@ export class LiveDocument {
   install({ text, configurationTerm, lineage = NO_LINEAGE }: ReplicaDocument, term: number, now: number): Performed {
     const editor = new Editor(this.cib);
     const from = this.cib.version;
-    editor.become(this.cib.root, parseXml(text));
+    editor.become(this.cib.root, ownStrings(parseXml(text)));
     this.validation.reset();
     this.term = term;
     return this.describe({ version: this.cib.version, from, edits: editor }, CLUSTER, now, {

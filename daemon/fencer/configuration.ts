@@ -69,8 +69,7 @@ export function readConfiguration(cib: Element, { node, now, watchdogSeconds }: 
     ],
     levels: [...(configuration?.child('fencing-topology')?.elements('fencing-level') ?? [])].flatMap(levelOf),
     watchdog: seconds === undefined ? undefined : { timeout: 1000 * seconds, nodes },
-    hasAttribute: (name, attribute, value) =>
-      attributesOf(configuration, name).some((pair) => pair.get('name') === attribute && pair.get('value') === value),
+    hasAttribute: attributeTest(configuration?.child('nodes')?.clone()),
   };
 }
 
@@ -117,8 +116,14 @@ function targetOf(level: Element): LevelTarget | undefined {
   return { kind: 'attribute', name: attribute, value };
 }
 
-function attributesOf(configuration: Element | undefined, name: string): Element[] {
-  const nodes = [...(configuration?.child('nodes')?.elements('node') ?? [])];
+/** A function of its own, so that the result keeps only the nodes in memory, and not the unpacked cluster. */
+function attributeTest(section: Element | undefined): Configuration['hasAttribute'] {
+  return (name, attribute, value) =>
+    attributesOf(section, name).some((pair) => pair.get('name') === attribute && pair.get('value') === value);
+}
+
+function attributesOf(section: Element | undefined, name: string): Element[] {
+  const nodes = section?.elements('node') ?? [];
   const sets = nodes
     .filter((node) => isSameName(node.get('uname') ?? '', name))
     .flatMap((node) => [...node.elements('instance_attributes')]);

@@ -105,7 +105,7 @@ export interface Unwritten {
 }
 
 /** Largest buffer that is kept for the next records, in bytes. */
-const KEPT_BUFFER = 4 * 1024 * 1024;
+const KEPT_BUFFER = 256 * 1024;
 
 /** Makes records as they are written. One buffer serves for all, as they are written one after the other. */
 export class RecordEncoder {

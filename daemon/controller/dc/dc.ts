@@ -255,6 +255,7 @@ export class Dc {
   private endTransition(execution: TransitionExecution): void {
     const { host } = this;
     host.emit(this.story.end(execution));
+    execution.release();
     if (execution.sequel === 'restart') this.calculation.markDue();
     const { recheckBy } = execution.graph;
     const untilRecheck = recheckBy > 0 ? Math.max(1, recheckBy - host.time()) * 1000 : 0;

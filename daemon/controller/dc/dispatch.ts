@@ -52,7 +52,8 @@ export class Dispatcher {
   }
 
   private ask(target: NodeRecord, action: GraphAction, key: string): void {
-    if (target === this.host.self) this.host.execute(action, key);
+    // A copy, as other nodes get: the history keeps its strings, which are slices of the whole graph's text.
+    if (target === this.host.self) this.host.execute(JSON.parse(JSON.stringify(action)), key);
     else {
       this.host.log('notice', `Asking ${target.name} to execute ${action.key} on ${action.node?.name}`);
       this.outbox.order({ kind: 'ask', to: target.id, action, key });

@@ -73,7 +73,7 @@ export class TransitionExecution {
   isComplete = false;
   private abortPriority = 0;
   private readonly jobs: Job[];
-  private readonly byId: ReadonlyMap<number, Job>;
+  private readonly byId: Map<number, Job>;
   private readonly dependents = new Map<number, Job[]>();
   private readonly ready = new ReadyQueue<Job>();
   /** Jobs that take nodes down. */
@@ -86,7 +86,7 @@ export class TransitionExecution {
   private readonly load = new Map<string, { jobs: number; migrations: number }>();
 
   constructor(
-    readonly graph: TransitionGraph,
+    public graph: TransitionGraph,
     private readonly limits: LoadLimits = NO_LIMITS,
   ) {
     this.jobs = graph.synapses.map((synapse, place) => {
@@ -299,6 +299,15 @@ export class TransitionExecution {
   get isStuck(): boolean {
     const { incomplete } = this.counts;
     return this.isComplete && incomplete > 0 && this.abortPriority <= 0;
+  }
+
+  /** Free a complete transition's actions, but for those that late changes of the CIB are matched with. */
+  release(): void {
+    invariant(this.isComplete, 'only a complete transition is released');
+    this.graph = { ...this.graph, synapses: [] };
+    this.jobs.length = 0;
+    this.byId.clear();
+    this.dependents.clear();
   }
 
   /** What became of it, for the log. @param source where its input is saved */

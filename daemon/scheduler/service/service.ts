@@ -1,4 +1,5 @@
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { md5 } from '../../../cib/digest/md5.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
@@ -16,8 +17,8 @@ const DEPTH = 256;
 
 /** The scheduler as a daemon: decides on the CIBs that it is given, and saves them. */
 export class SchedulerService implements Service {
-  /** The last CIB that was decided on, without its times, and where it is. */
-  private last: { readonly text: string; readonly file: string | undefined } | undefined;
+  /** The last input, and where it is saved. */
+  private last: { readonly digest: string; readonly file: string | undefined } | undefined;
   /** Each is logged once, not with every transition. */
   private readonly deprecations = new Set<string>();
 
@@ -43,10 +44,11 @@ export class SchedulerService implements Service {
     for (const line of changeLog(cluster.changes)) this.log('notice', `Actions: ${line}`);
     const has = (level: 'error' | 'warning'): boolean => cluster.findings.some((finding) => finding.level === level);
     const series: Series = has('error') ? 'pe-error' : has('warning') ? 'pe-warn' : 'pe-input';
-    if (this.last?.text !== text) {
+    const digest = md5().update(text).digest('hex');
+    if (this.last?.digest !== digest) {
       const failed = ({ message }: Error) =>
         this.log('warning', `Could not save the input of the scheduler: ${message}`);
-      this.last = { text, file: await this.inputs.save(series, text, cluster.options.text, failed) };
+      this.last = { digest, file: await this.inputs.save(series, text, cluster.options.text, failed) };
     }
     const { file } = this.last;
     const kind = { 'pe-error': ' (with errors)', 'pe-warn': ' (with warnings)', 'pe-input': '' }[series];

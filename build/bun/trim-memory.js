@@ -1,0 +1,35 @@
+/** Daemons work in bursts, after which the runtime would keep garbage and compiled code for minutes. */
+
+const FIRST_TRIM_MS = 3000;
+const CHECK_INTERVAL_MS = 10_000;
+/** A daemon that has used less CPU time than this in an interval is not held up by a collection. */
+const IDLE_CPU_MICROSECONDS = 200_000;
+const MIN_GROWTH_BYTES = 4 * 1024 * 1024;
+
+/** Return memory to the system after start-up, and whenever the daemon has grown and is idle again. */
+export function trimMemoryWhenIdle() {
+  let lastCpu = 0;
+  /** The smallest size since the last trim. */
+  let smallest = 0;
+  const check = () => {
+    const { user } = process.cpuUsage();
+    const size = residentBytes();
+    if (user - lastCpu < IDLE_CPU_MICROSECONDS && size > smallest + MIN_GROWTH_BYTES) {
+      Bun.shrink();
+      smallest = size;
+    }
+    smallest = Math.min(smallest, size);
+    lastCpu = user;
+    setTimeout(check, CHECK_INTERVAL_MS).unref();
+  };
+  setTimeout(check, FIRST_TRIM_MS).unref();
+}
+
+function residentBytes() {
+  try {
+    return process.memoryUsage.rss();
+  } catch {
+    // No descriptor is left to read it with.
+    return 0;
+  }
+}
