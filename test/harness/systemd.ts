@@ -28,6 +28,10 @@ done
 mknod -m 666 dev/tty c 5 0
 for folder in dev/shm tmp; do mount -t tmpfs -o mode=1777 tmpfs $folder; done
 mount -t tmpfs -o mode=755 tmpfs run
+# A volume that can hold overlays, which the root cannot, and one that all hosts share
+mkdir -p $disk/volume /run/shared-volume mnt/local mnt/shared
+mount --bind $disk/volume mnt/local
+mount --bind /run/shared-volume mnt/shared
 mkdir run/old
 pivot_root . run/old
 cd /

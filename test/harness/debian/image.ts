@@ -1,4 +1,6 @@
+import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
+import { mkdirSync } from 'node:fs';
 import { cachedDirectory } from './cache.js';
 
 /** A minimal server. The hosts have no package mirror, so the dependencies of our package are preinstalled. */
@@ -44,4 +46,10 @@ function layer(script: string, args: readonly string[]): string {
 export function debianImage(packages: readonly string[] = []): string {
   const base = layer(BOOTSTRAP, BASE_PACKAGES);
   return packages.length === 0 ? base : `${layer(ADD_LAYER, [base, ...[...packages].sort()])}:${base}`;
+}
+
+/** Mounts an image read-only in the test's namespace. @param packages at least one */
+export function mountImage(packages: readonly string[], directory: string): void {
+  mkdirSync(directory, { recursive: true });
+  execFileSync('mount', ['-t', 'overlay', '-o', `lowerdir=${debianImage(packages)}`, 'overlay', directory]);
 }
