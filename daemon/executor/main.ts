@@ -39,7 +39,13 @@ export function runExecutor(args: readonly string[]): Promise<number> {
 }
 
 /** `pacemaker-remoted`: the same on a node without the cluster stack, for the cluster nodes that connect. */
-export function runRemoteExecutor(args: readonly string[]): Promise<number> {
+export async function runRemoteExecutor(args: readonly string[]): Promise<number> {
+  const isInit = process.pid === 1;
+  if (isInit || ['vars', 'full'].includes(process.env['PCMK_remote_pid1'] ?? '')) {
+    const { loadContainerSettings, runContainerInit } = await import('./container-init.js');
+    loadContainerSettings(process.env);
+    if (isInit) return runContainerInit('pacemaker-remoted', args);
+  }
   return run('pacemaker-remoted', args, async (settings, driver, directory) => {
     const { log } = settings;
     const env = process.env;

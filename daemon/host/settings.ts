@@ -5,7 +5,7 @@ import { daemonAccount } from './accounts.js';
 import { logFile as defaultLog, isLogUnwanted } from './fs/directories.js';
 import { isLab } from './lab.js';
 import { EVENTS_FILE } from './logging/events.js';
-import { type Log, type LogLevel, openLog, withSyslog } from './logging/log.js';
+import { type Log, type LogLevel, openLog, tee, withSyslog } from './logging/log.js';
 import { rotate } from './logging/log-file.js';
 import { openSyslog } from './logging/syslog.js';
 import { readDaemonOptions, type Shown } from './options/daemon.js';
@@ -80,7 +80,8 @@ export function openNodeLog(
   const logFile = file ?? (isLogUnwanted(env) ? '/dev/null' : defaultLog(env));
   const events = join(folder, EVENTS_FILE);
   const level: LogLevel = isVerbose || isEnabled(env['PCMK_debug'], name) ? 'debug' : 'info';
-  const detail = openLog(name, level, now, logFile, events);
+  const toFile = openLog(name, level, now, logFile, events);
+  const detail = isEnabled(env['PCMK_stderr'], name) ? tee(toFile, openLog(name, level, now)) : toFile;
   const facility = logFacility(env);
   const log = facility ? withSyslog(detail, openSyslog(name, facility), env['PCMK_logpriority']) : detail;
   return { log, logFile, events };

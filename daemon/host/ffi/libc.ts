@@ -14,6 +14,7 @@ export interface Libc {
   sched_setscheduler(pid: number, policy: number, parameters: Int32Array): number;
   sendto(fd: number, data: Buffer, size: number, flags: number, address: Buffer, addressSize: number): unknown;
   socket(domain: number, type: number, protocol: number): number;
+  waitpid(pid: number, status: Int32Array, options: number): number;
 }
 
 /**
@@ -39,5 +40,6 @@ export async function loadLibc(): Promise<Libc> {
       'long sendto(int fd, const void *data, size_t size, int flags, const void *address, uint32_t length)',
     ),
     socket: libc.func('int socket(int domain, int type, int protocol)'),
+    waitpid: libc.func('int waitpid(int pid, void *status, int options)'),
   };
 }

@@ -45,6 +45,12 @@ export function openLog(name: string, lowest: LogLevel, now: () => number, file?
   };
 }
 
+export const tee =
+  (...logs: readonly Log[]): Log =>
+  (level, text, event) => {
+    for (const log of logs) log(level, text, event);
+  };
+
 /**
  * A log whose lines go to the system's, too.
  * @param lowest severity that does; `notice` if there is no such
