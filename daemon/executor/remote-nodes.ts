@@ -34,6 +34,8 @@ export class RemoteNodes {
   private readonly connected = new Map<string, RemoteExecutor>();
   /** Lost without having been stopped. */
   private readonly lost = new Set<string>();
+  /** Resources whose stop is running on this node. */
+  private readonly stopping = new Set<string>();
 
   constructor(private readonly options: RemoteNodesOptions) {}
 
@@ -62,6 +64,16 @@ export class RemoteNodes {
       void this.perform(action, attempt).catch(failureOf).then(end);
     });
     return { ended, kill };
+  }
+
+  /** Notes an action on another resource, which may be the container or virtual machine of a guest node. */
+  watchLauncher({ resource, action }: ResourceAction, running: RunningOperation): RunningOperation {
+    if (action === 'stop') {
+      this.stopping.add(resource);
+      const ended = () => this.stopping.delete(resource);
+      running.ended.then(ended, ended);
+    }
+    return running;
   }
 
   close(): void {
@@ -96,12 +108,12 @@ export class RemoteNodes {
 
   /** Try until the time is over, also after a failed handshake: the port of a container is open before its daemon runs. */
   private async open({ resource: node, parameters }: ResourceAction, attempt: Attempt): Promise<Execution> {
-    const { server, addr, port } = parameters;
+    const { server, addr, port, CRM_meta_container: launcher } = parameters;
     while (!attempt.isOver && !this.connected.has(node)) {
       try {
         const executor = await this.options.connect(server ?? addr ?? node, Number(port ?? REMOTE_PORT), node);
         if (attempt.isOver) executor.close();
-        else this.admit(node, executor);
+        else this.admit(node, executor, launcher);
       } catch (error) {
         if (!(error instanceof CibError)) throw error;
         attempt.obstacle = error.message;
@@ -117,12 +129,16 @@ export class RemoteNodes {
     if (this.connected.delete(node)) this.lost.add(node);
   }
 
-  private admit(node: string, executor: RemoteExecutor): void {
+  private admit(node: string, executor: RemoteExecutor, launcher: string | undefined): void {
     const { ended, leaving, lost } = this.options;
     this.connected.set(node, executor);
     this.lost.delete(node);
     executor.onResult((result) => ended({ ...result, request: { ...result.request, node } }));
-    executor.onShutdown(() => leaving(node));
+    executor.onShutdown(() => {
+      // The guest would wait for a transition that cannot begin before this stop has ended.
+      if (launcher !== undefined && this.stopping.has(launcher)) executor.close();
+      else leaving(node);
+    });
     executor.onClosed(() => {
       if (this.connected.get(node) !== executor) return;
       this.connected.delete(node);
