@@ -77,7 +77,10 @@ export class ClientRequests {
         return;
       }
       case 'forget':
-        host.operate({ kind: 'forget', resource: request.resource, key }, request.remote);
+        host.operate(
+          { kind: request.failureOnly ? 'clear-failure' : 'forget', resource: request.resource, key },
+          request.remote,
+        );
         return;
       case 'fail':
         host.operate({ kind: 'fail', resource: request.resource, agent: request.agent }, request.remote);

@@ -40,7 +40,7 @@ const node = maybe('string');
 const REQUESTS = {
   status: { node },
   nodes: { node },
-  forget: { node, remote: maybe('string'), resource: 'string' },
+  forget: { node, remote: maybe('string'), resource: 'string', failureOnly: maybe('boolean') },
   fail: { node, remote: maybe('string'), resource: 'string', agent: AGENT },
   purge: { node, removed: 'string' },
   shutdown: { node },

@@ -184,7 +184,7 @@ export function simulatedExecutor(
   fault: Fault = () => false,
 ): Executor {
   const world = { random, reality, fault };
-  const driver = executorDriver(node, host, world, async (name) => {
+  const driver = executorDriver(node, host, world, async (_address, _port, name) => {
     const executor = clientOf(executorDriver(name, host, world), host);
     const ping = async () => {
       if (reality.of(name).has(DEAF)) throw new CibError('ETIME', `${name} does not answer`);

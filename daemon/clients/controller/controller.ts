@@ -34,11 +34,16 @@ export interface ResourceRoute {
   readonly remote?: string | undefined;
 }
 
+export interface CleanupScope extends ResourceRoute {
+  /** Remove only the recorded failure, and keep the rest of the history. Release 0.1.0 ignores this. */
+  readonly failureOnly?: boolean | undefined;
+}
+
 /** What clients ask the controller; without a node, that of the local one. */
 export type ControllerRequest =
   | { readonly kind: 'status'; readonly node?: string | undefined }
   | { readonly kind: 'nodes'; readonly node?: undefined }
-  | ({ readonly kind: 'forget'; readonly resource: string } & ResourceRoute)
+  | ({ readonly kind: 'forget'; readonly resource: string } & CleanupScope)
   | ({ readonly kind: 'fail'; readonly resource: string; readonly agent: AgentReference } & ResourceRoute)
   | { readonly kind: 'purge'; readonly node?: string | undefined; readonly removed: string }
   | { readonly kind: 'shutdown'; readonly node?: string | undefined };
@@ -49,7 +54,7 @@ export interface ControllerClient {
   status(node?: string): Promise<ControllerStatus>;
   nodes(): Promise<KnownNodes>;
   /** Forget the history of a resource on a node, so that it is looked for again. */
-  forget(resource: string, route: ResourceRoute): Promise<void>;
+  forget(resource: string, scope: CleanupScope): Promise<void>;
   /** Take a resource for failed. */
   fail(resource: string, agent: AgentReference, route: ResourceRoute): Promise<void>;
   /** Have the controller of a node forget another node, unless that is still there. */
@@ -69,7 +74,7 @@ export function controllerOver(connection: Connection): ControllerClient {
   return {
     status: (node) => ask({ kind: 'status', node }),
     nodes: () => ask({ kind: 'nodes' }),
-    forget: (resource, route) => ask({ kind: 'forget', resource, ...route }),
+    forget: (resource, scope) => ask({ kind: 'forget', resource, ...scope }),
     fail: (resource, agent, route) => ask({ kind: 'fail', resource, agent, ...route }),
     purge: (removed, node) => ask({ kind: 'purge', removed, node }),
     shutDown: (node) => ask({ kind: 'shutdown', node }),

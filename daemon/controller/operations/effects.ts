@@ -19,6 +19,8 @@ export type OperationEvent =
   | { readonly kind: 'disconnected' }
   /** A client wants a resource to be looked for anew; the key is for the answer. */
   | { readonly kind: 'forget'; readonly resource: string; readonly key: string }
+  /** A client cleans up a resource whose state must stay known. */
+  | { readonly kind: 'clear-failure'; readonly resource: string; readonly key: string }
   /** A client takes a resource for failed. */
   | { readonly kind: 'fail'; readonly resource: string; readonly agent: AgentReference }
   /** An operation that does not recur any more; false if there was none. */

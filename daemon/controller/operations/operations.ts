@@ -114,6 +114,10 @@ export class NodeOperations {
       case 'forget':
         this.forget(event.resource, { key: event.key, exitStatus: Exit.ok });
         break;
+      case 'clear-failure':
+        this.clearFailure(event.resource);
+        this.erase(event.resource, `${event.resource}_last_failure_0`, { key: event.key, exitStatus: Exit.ok });
+        break;
       case 'fail':
         this.fail(event);
         break;
@@ -399,9 +403,9 @@ export class NodeOperations {
   }
 
   /** Remove a history entry, here and in the CIB. */
-  private erase(resource: string, id: string): void {
+  private erase(resource: string, id: string, answer?: Answer): void {
     this.resources.get(resource)?.entries.delete(id);
-    this.effects.push({ kind: 'erase', xpath: historyPath(this.node.name, resource, id) });
+    this.effects.push({ kind: 'erase', xpath: historyPath(this.node.name, resource, id), ...(answer && { answer }) });
   }
 
   /** Nobody has seen the failure: it is told as if a monitor had. */

@@ -83,13 +83,22 @@ export class Cleaner {
     const xpath = `//node_state[@uname=${xpathLiteral(node.name)}]//lrm_resource[@id=${xpathLiteral(name)}]`;
     // Nobody on a node that is off can be asked: its history is but in the CIB.
     const reply = node.online
-      ? controller.forget(name, routeTo(node))
+      ? controller.forget(name, { ...routeTo(node), failureOnly: keepsNodeOnline(resource, node) })
       : client.call({ operation: 'delete', xpath }).then(() => undefined);
     // Looked at when all have been asked.
     reply.catch(() => undefined);
     this.replies.push(reply);
   }
 }
+
+/**
+ * Whether a resource is the working connection, container or virtual machine of a remote or guest node. Without its
+ * history the scheduler would take that node for lost, and recover everything on it.
+ */
+const keepsNodeOnline = (resource: Resource, host: Node): boolean =>
+  !resource.failed &&
+  resource.activeNodes.includes(host) &&
+  resource.cluster.nodes.some(({ online, remote }) => online && (remote === resource || remote?.launcher === resource));
 
 const intervalOf = (text: string | undefined): number | undefined =>
   text === undefined ? undefined : parseInterval(text);

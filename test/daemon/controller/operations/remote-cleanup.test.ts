@@ -1,0 +1,59 @@
+import t from 'tap';
+import { unpack } from '../../../../cib/cluster/unpack.js';
+import type { ControllerClient } from '../../../../daemon/clients/controller/controller.js';
+import { Cleaner, type Rememberers } from '../../../../tools/resources/history/cleaner.js';
+import { Report } from '../../../../tools/resources/report.js';
+import { meta } from '../../../harness/cib.js';
+import { DEAF } from '../../../simulator/agents.js';
+import { device, monitor, prefers, Scene, service } from '../scene.js';
+
+/** In each, `a` runs on the node `far-0`. */
+const LAYOUTS = {
+  bundle: `<bundle id="far"><podman image="i"/><network control-port="3123"/>${service('a')}</bundle>`,
+  guest: service('a') + service('vm', meta('vm', { 'remote-node': 'far-0' })),
+  remote: `${service('a')}<primitive id="far-0" class="ocf" provider="pacemaker" type="remote">${monitor('far')}</primitive>`,
+};
+
+const sceneOf = (layout: keyof typeof LAYOUTS): Promise<Scene> =>
+  Scene.of({ resources: device() + LAYOUTS[layout], constraints: layout === 'bundle' ? '' : prefers('a', 'far-0') });
+
+/** Does what `crm_resource` does on node3. @returns what the cluster logs afterwards */
+async function run(scene: Scene, command: 'cleanup' | 'refresh', only?: string): Promise<string> {
+  const cluster = unpack(scene.cib.root.clone(), { now: 0 });
+  const forget: ControllerClient['forget'] = async (resource, scope) => {
+    if ((only ?? resource) === resource)
+      await scene.running.get(3)?.driver?.request({ kind: 'forget', resource, ...scope });
+  };
+  const daemons = { controller: { forget }, attributes: { clearFailures: async () => {} } } as unknown as Rememberers;
+  const cleaner = new Cleaner(daemons, cluster, new Report(true));
+  if (command === 'cleanup') await cleaner.forgetFailures(cluster.nodes, undefined, {});
+  else await cleaner.forgetAll(cluster.nodes, undefined);
+  const log = await scene.pass();
+  await cleaner.finish();
+  return log;
+}
+
+const RESTART = /(?:start|stop) operation/;
+
+for (const layout of ['bundle', 'guest', 'remote'] as const) {
+  t.test(`${layout}: a refresh restarts nothing`, async (t) => {
+    const scene = await sceneOf(layout);
+    for (const resource of ['far-0', 'vm', 'far-podman-0'])
+      t.notMatch(await run(scene, 'refresh', resource), RESTART, resource);
+    const log = await run(scene, 'refresh');
+    t.notMatch(log, RESTART);
+    t.match(log, 'probe operation for a on far-0');
+    t.same([scene.reality.places('a'), scene.fenced], [['far-0'], []]);
+  });
+
+  t.test(`${layout}: cleaning up a recovered connection restarts nothing`, async (t) => {
+    const scene = await sceneOf(layout);
+    scene.reality.set('far-0', DEAF, 'started');
+    while (!scene.text.includes('far-0_last_failure_0')) await scene.pass(0.5);
+    scene.reality.clear('far-0');
+    await scene.pass();
+    t.same(scene.reality.places('a'), ['far-0']);
+    t.notMatch(await run(scene, 'cleanup'), RESTART);
+    t.notMatch(scene.text, 'far-0_last_failure_0');
+  });
+}
