@@ -17,6 +17,8 @@ interface Setting extends Partial<ClusterOptions> {
   readonly options?: Options;
   readonly resources?: string;
   readonly constraints?: string;
+  /** Milliseconds after the simulation's epoch. */
+  readonly startsAfter?: number;
 }
 
 /** A simulated cluster as an administrator deals with it; unless told otherwise, `a` runs on the first of three nodes. */
@@ -25,10 +27,12 @@ export class Scene extends SimulatedCluster {
     options = {},
     resources = device() + service('a'),
     constraints = prefers('a', 'node1'),
+    startsAfter = 0,
     ...rest
   }: Setting = {}): Promise<Scene> {
     const cib = cibWith({ crm_config: pairs('cluster_property_set', 'o', options), resources, constraints });
     const scene = new Scene({ seed: 1, nodes: 3, cib, ...rest });
+    scene.timeline.run(startsAfter);
     // To load the library for such paths takes real time, of which the simulation knows nothing.
     await scene.cib.perform({ operation: 'query', xpath: '/cib[not(@x) or @y]' });
     for (const { id } of scene.members) scene.start(id);
