@@ -1,0 +1,80 @@
+/** Faults that every database recipe must survive while a client writes. */
+import type { Test } from 'tap';
+import { waitForNodes } from './cluster.js';
+import { addressOf, type DebianHosts } from './hosts.js';
+import { DATABASE_ADDRESS, type DatabaseWriter } from './mariadb.js';
+import type { Stage } from './scenario.js';
+
+export interface Database {
+  readonly writer: DatabaseWriter;
+  /** The id of its primitive. */
+  readonly resource: string;
+  /** Whether every host runs a promoted instance with its own copy of the data. */
+  readonly isReplicated: boolean;
+}
+
+/** The host that has the database's address. @throws unless there is exactly one */
+export async function activeHost(hosts: DebianHosts): Promise<string> {
+  const addresses = await hosts.each((host) => hosts.attempt(host, 'ip -o address'));
+  const [host, ...others] = hosts.names.filter((_, index) => addresses[index]?.output.includes(DATABASE_ADDRESS));
+  if (!host || others.length > 0) throw new Error(`${DATABASE_ADDRESS} is on [${[host, ...others]}]`);
+  return host;
+}
+
+/** Waits until all instances run and the cluster is idle. */
+export async function waitForDatabase(hosts: DebianHosts, { resource, isReplicated }: Database): Promise<void> {
+  const [role, count] = isReplicated ? ['Promoted', hosts.names.length] : ['Started', 1];
+  const instances = new RegExp(
+    `(?:<resource id="${resource}" [^>]* role="${role}"[^>]*failed="false".*){${count}}`,
+    's',
+  );
+  await waitForNodes(hosts);
+  await hosts.until('node1', 'crm_resource --wait --timeout 60s; crm_mon --output-as=xml', instances);
+}
+
+/** Asserts that the database is complete again. @param fenced the hosts fenced since the last check */
+export async function assertRecovered(
+  t: Test,
+  hosts: DebianHosts,
+  database: Database,
+  fenced: readonly string[] = [],
+): Promise<void> {
+  const { writer, isReplicated } = database;
+  await waitForDatabase(hosts, database);
+  const servers = isReplicated ? hosts.names.map(addressOf) : [DATABASE_ADDRESS];
+  const lost = await Promise.all(servers.map((server) => writer.lostWrites(server)));
+  t.same(lost.flat(), [], `none of ${writer.acknowledged.length} acknowledged writes is lost`);
+  t.same(
+    hosts.fenced.splice(0),
+    fenced.map((host) => `reboot ${host}`),
+    'no other host was fenced',
+  );
+}
+
+async function assertHealthy(t: Test, hosts: DebianHosts): Promise<void> {
+  const { status, output } = await hosts.attempt('node1', 'crm cluster health');
+  t.comment(output);
+  t.equal(status, 0);
+  t.notMatch(output, /^ERROR/m);
+}
+
+const failover =
+  (database: Database, fault: 'crash' | 'cut'): Stage =>
+  async (t, hosts) => {
+    const victim = await activeHost(hosts);
+    const survivor = hosts.names.find((host) => host !== victim) as string;
+    hosts.bootsAfterFencing = false;
+    await hosts[fault](victim);
+    await hosts.until(survivor, 'crm_mon -1', new RegExp(`OFFLINE: \\[ ${victim} \\]`));
+    t.same(await database.writer.lostWrites(), [], `the database serves without ${victim}`);
+    t.not(await activeHost(hosts), victim);
+    hosts.heal();
+    await hosts.boot(victim);
+    await assertRecovered(t, hosts, database, [victim]);
+  };
+
+export const failoverStages = (database: Database): Record<string, Stage> => ({
+  'the health check finds no error': assertHealthy,
+  'the active host crashes': failover(database, 'crash'),
+  'the active host is cut off': failover(database, 'cut'),
+});
