@@ -18,6 +18,8 @@ import type { NodeFacts } from './facts.js';
 import { auditOptions } from './prediction.js';
 import { hostsOf, membersOf, survey } from './survey.js';
 
+const RESTRICTED = 'ACLs restrict this user, so the findings cover only the readable CIB';
+
 export interface HealthRequest {
   readonly local: boolean;
   readonly cibOnly: boolean;
@@ -27,25 +29,26 @@ export interface HealthRequest {
 
 export async function healthReport(context: SetupContext, request: HealthRequest): Promise<HealthFinding[]> {
   let cluster: Cluster;
+  let obstacle: string | undefined;
   try {
+    obstacle = await whyNoFacts(context);
     cluster = await readCluster(context);
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
-    const unchecked = finding('not-checked', `cannot check failover readiness: ${error.message}`);
+    const reason = obstacle === RESTRICTED ? 'ACLs hide too much of the CIB from this user' : error.message;
+    const unchecked = finding('not-checked', `cannot check failover readiness: ${reason}`);
+    // A filtered CIB fails verification although the real one is valid.
+    if (obstacle === RESTRICTED && request.cibOnly) return [unchecked];
     return [...(await basics(context, request, [], [])), unchecked];
   }
-  const obstacle = (await whyNoFacts(context)) ?? (request.cibOnly ? 'only the CIB was read' : undefined);
+  if (request.cibOnly) obstacle ??= 'only the CIB was read';
   const facts = obstacle === undefined ? await collect(context, cluster, request) : [];
   const skipped = obstacle === undefined ? [] : [`cannot check fence devices, agents, Corosync and SBD: ${obstacle}`];
   if (request.local) skipped.push('cannot check the other nodes: --local was given');
   const findings = assess(cluster.cib, facts, cluster.run.now);
+  const members = membersOf(cluster).map(({ name }) => name);
   return [
-    ...(await basics(
-      context,
-      request,
-      membersOf(cluster).map(({ name }) => name),
-      facts,
-    )),
+    ...(await basics(context, request, members, facts)),
     ...skipped.map((text) => finding('not-checked', text)),
     ...findings.filter(({ node }) => !request.local || node === undefined || isThisHost(context, node)),
   ];
@@ -74,7 +77,7 @@ async function whyNoFacts(context: SetupContext): Promise<string | undefined> {
   // The test subscribes to changes, so it gets a connection of its own.
   const client = await openLive(context.env, 'crm');
   try {
-    return (await isBound(client)) ? 'ACLs restrict this user, so the findings cover only the readable CIB' : undefined;
+    return (await isBound(client)) ? RESTRICTED : undefined;
   } finally {
     await client.close();
   }

@@ -77,6 +77,8 @@ t.test('a lab of two nodes', async (t) => {
   );
   await expect('ACLs keep a user from the devices', ['not-checked'], `CIB_user=nobody ${HEALTH}`);
   t.match(await sh('CIB_user=nobody crm cluster health --facts=node1'), { status: 1, output: /ACLs restrict/ });
+  await run('crm configure role owner read ref:web; crm configure acl_target daemon owner');
+  t.match(await run('CIB_user=daemon crm cluster health --cib-only'), /^WARNING .*ACLs hide too much.*\n$/);
 
   const actions = new Set(readFileSync(join(directory, 'actions'), 'utf8').trim().split('\n'));
   t.same([...actions].sort(), ['list', 'monitor', 'status'], 'the rehearsal never fenced');
