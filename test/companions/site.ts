@@ -33,7 +33,7 @@ for command in $0; do ln -sf ${BIN}/$command /usr/sbin/; done
 printf 'default:\\n  corosync.totem.token: 1000\\n' > /etc/crm/profiles.yml
 echo "$1" > /etc/init.d/pacemaker
 [ -d /run/systemd/system ] || exit 0
-for unit in $(ls ${UNITS}); do sed s,@SBIN@,/usr/sbin, ${UNITS}/$unit > /lib/systemd/system/$unit; done
+for unit in $(cd ${UNITS}; ls *.service); do sed s,@SBIN@,/usr/sbin, ${UNITS}/$unit > /lib/systemd/system/$unit; done
 systemctl daemon-reload`;
 
 /** The hosts let each other log in. */
