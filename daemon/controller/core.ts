@@ -345,7 +345,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
         this.beginElection();
         return;
       case 'synced':
-        this.admit(sender);
+        this.admit(sender, message.term);
         this.dc?.synced(from, message.term, message.round);
         return;
       case 'rejoin':
@@ -391,10 +391,12 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     this.ledger.clear(String(id));
   }
 
-  private admit(node: NodeRecord): void {
+  private admit(node: NodeRecord, term: string): void {
     if (node.controller !== 'joining') return;
     this.expectMember(node.id);
-    node.controller = 'joined';
+    // A rebooted node first joins itself as DC. That must not let it in while its fencing is still pending.
+    const isOurTerm = term === (this.ownTerm ?? this.followedTerm);
+    if (isOurTerm || this.ledger.pendingFor(node.name).length === 0) node.controller = 'joined';
   }
 
   private obey(order: DcOrder, term: string): void {

@@ -236,3 +236,13 @@ t.test('a node asks to rejoin if the DC learns of its reboot after it has joined
   order({ kind: 'sync', term: 'new', round: 1, nodes: [1], rewrite: [], fencings: [] });
   t.same(order({ kind: 'fenced', term: 'new', action: reboot('node1') }), ['rejoin']);
 });
+
+t.test('a node that is being fenced does not get in by a late join of its own term', async (t) => {
+  const node = new Bench();
+  node.group([1, 2, 3]);
+  node.step({ kind: 'fencing-pending', actions: [{ ...reboot('node4'), state: 'pending' }] });
+  node.group([1, 2, 3, 4]);
+  const effects = node.step({ kind: 'message', from: 4, message: { kind: 'synced', term: 'its own', round: 1 } });
+  t.same(sent(effects), []);
+  t.equal(node.controller.nodes.get(4)?.controller, 'joining');
+});
