@@ -1,6 +1,6 @@
 import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
-import { parseXml } from '../../cib/xml/parse.js';
+import { parseAgentXml } from './metadata-xml.js';
 
 /** What an agent says of itself. */
 export interface AgentMetadata {
@@ -44,8 +44,7 @@ export interface Action {
 
 /** Read a metadata document. @throws CibError `bad_xml` if it is none */
 export function parseMetadata(text: string): AgentMetadata {
-  // Agents declare a document type that nobody needs.
-  const root = parseXml(text.replace(/<!DOCTYPE[^>[]*(\[[^\]]*\])?[^>]*>/, ''));
+  const root = parseAgentXml(text);
   if (root.name !== 'resource-agent') throw new CibError('bad_xml', 'meta-data contains no resource-agent element');
   return {
     name: root.get('name') ?? '',

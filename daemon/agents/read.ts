@@ -3,7 +3,7 @@ import { CibError } from '../../cib/result/error.js';
 import { endText, startProgram } from '../host/processes/program.js';
 import { keep, recall } from './cache.js';
 import { agentFile, ocfDirectory } from './list.js';
-import { type AgentMetadata, parseMetadata } from './metadata.js';
+import type { AgentMetadata } from './metadata.js';
 import { type AgentName, agentText, type Environment } from './name.js';
 import { pluginMetadata } from './plugins.js';
 import { scriptMetadata, unitMetadata } from './service-metadata.js';
@@ -24,7 +24,11 @@ const parsed = new Map<string, Promise<AgentMetadata>>();
 export function readAgent(agent: AgentName, env: Environment): Promise<AgentMetadata> {
   const key = `${ocfDirectory(env)} ${agentText(agent)}`;
   let known = parsed.get(key);
-  if (!known) parsed.set(key, (known = readMetadata(agent, env).then(parseMetadata)));
+  if (!known)
+    parsed.set(
+      key,
+      (known = readMetadata(agent, env).then(async (text) => (await import('./metadata.js')).parseMetadata(text))),
+    );
   return known;
 }
 

@@ -12,10 +12,10 @@ import { systemHost } from './system.js';
 export const PORT = 2224;
 
 /** The host's certificate, made when it is first needed. */
-function certificateOf(host: PcsdHost): Certificate {
+async function certificateOf(host: PcsdHost): Promise<Certificate> {
   const [certificate, key] = [host.read(PATHS.certificate), host.read(PATHS.key)];
   if (certificate && key) return { certificate: certificate.toString('utf8'), key: key.toString('utf8') };
-  const made = selfSigned(hostname(), host.now());
+  const made = await selfSigned(hostname(), host.now());
   host.write(PATHS.key, made.key, 0o600);
   host.write(PATHS.certificate, made.certificate, 0o600);
   return made;
@@ -26,7 +26,7 @@ const startWith =
   async ({ log, port }) => {
     const { env } = process;
     const host = systemHost(env, systemClock.now, log);
-    const server = servePcsd(host, checkBySystem, certificateOf(host), { ...AREAS, ...others() });
+    const server = servePcsd(host, checkBySystem, await certificateOf(host), { ...AREAS, ...others() });
     server.listen(port ?? Number(env['PCSD_PORT'] || PORT), env['PCSD_BIND_ADDR'] || undefined);
     await once(server, 'listening');
     log('notice', 'pcsd is accepting connections');

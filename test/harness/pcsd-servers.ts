@@ -19,9 +19,10 @@ interface Served {
 
 /** A pcsd for each host, on loopback. @param directory for files of the test */
 export async function serveHosts(hosts: readonly FakeHost[], directory: string): Promise<Served> {
+  const certificate = await selfSigned('host', NOW);
   const servers = hosts.map((host) => {
     host.files.set(PATHS.tokens, JSON.stringify([{ token: TOKEN, username: 'hacluster', creation_date: '' }]));
-    return servePcsd(host as PcsdHost, async () => false, selfSigned('host', NOW));
+    return servePcsd(host as PcsdHost, async () => false, certificate);
   });
   const ports = servers.map(async (server) => {
     server.listen(0, '127.0.0.1');

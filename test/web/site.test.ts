@@ -167,7 +167,7 @@ t.test('another cluster is seen through one of its hosts, as the same user', asy
   const other = new FakeHost();
   other.files.set(PATHS.tokens, JSON.stringify([{ token: 'secret', username: 'hacluster', creation_date: '' }]));
   const areas = siteOf({ ...options, secure: true, may: ({ groups }) => groups.includes('haclient') });
-  const remote = servePcsd(other, async () => false, selfSigned('other', NOW), areas);
+  const remote = servePcsd(other, async () => false, await selfSigned('other', NOW), areas);
   t.teardown(() => {
     remote.closeAllConnections();
     remote.close();

@@ -4,6 +4,27 @@ import { connect as connectSecurely } from 'node:tls';
 /** Bytes that are held until they are read: a server that talks without end must not fill the memory. */
 const MOST_UNREAD = 16 * 1024 * 1024;
 
+interface Server {
+  readonly address: string;
+  readonly port: number;
+}
+
+/** @param signal destroys the socket @throws if the connection fails */
+export async function openSocket({ address, port }: Server, signal: AbortSignal, secure: boolean): Promise<Socket> {
+  // Who is asked is known by its address: there is no name that a certificate could vouch for
+  const socket = secure
+    ? connectSecurely({ host: address, port, rejectUnauthorized: false })
+    : connect({ host: address, port });
+  const abort = () => socket.destroy(new Error('timed out'));
+  signal.addEventListener('abort', abort, { once: true });
+  socket.once('close', () => signal.removeEventListener('abort', abort));
+  await new Promise<void>((resolve, reject) => {
+    socket.once(secure ? 'secureConnect' : 'connect', resolve);
+    socket.once('error', reject);
+  });
+  return socket;
+}
+
 /** An end to which one writes, and from which one reads lines or bytes as they are asked for. */
 export class Conversation {
   private received = Buffer.alloc(0);
@@ -32,23 +53,8 @@ export class Conversation {
   }
 
   /** @param signal ends it @throws if nobody answers */
-  static async open(
-    { address, port }: { readonly address: string; readonly port: number },
-    signal: AbortSignal,
-    secure = false,
-  ): Promise<Conversation> {
-    // Who is asked is known by its address: there is no name that a certificate could vouch for
-    const socket = secure
-      ? connectSecurely({ host: address, port, rejectUnauthorized: false })
-      : connect({ host: address, port });
-    const abort = () => socket.destroy(new Error('timed out'));
-    signal.addEventListener('abort', abort, { once: true });
-    socket.once('close', () => signal.removeEventListener('abort', abort));
-    await new Promise<void>((resolve, reject) => {
-      socket.once(secure ? 'secureConnect' : 'connect', resolve);
-      socket.once('error', reject);
-    });
-    return new Conversation(socket);
+  static async open(server: Server, signal: AbortSignal, secure = false): Promise<Conversation> {
+    return new Conversation(await openSocket(server, signal, secure));
   }
 
   get localAddress(): { readonly address: string; readonly port: number } {

@@ -3,9 +3,6 @@ import { type Check, patternOf } from '../configuration/check.js';
 import type { Protocol } from '../configuration/directives.js';
 import { endpoint } from '../table.js';
 import { Conversation } from './conversation.js';
-import { readLdapEntry } from './ldap.js';
-import { queryMysql } from './mysql.js';
-import { queryPostgres } from './pgsql.js';
 
 type Talk = (talk: Conversation, check: Check, signal: AbortSignal) => Promise<unknown>;
 
@@ -130,9 +127,8 @@ export function sipRequest(
 const TALKS: Readonly<Partial<Record<Protocol, Talk>>> = {
   ...{ smtp, submission: smtp, pop, pops: pop, imap, imaps: imap },
   ...{ nntp, ftp, simpletcp, tcp: simpletcp, redis, sip },
-  ...{ ldap: readLdapEntry, ldaps: readLdapEntry, pgsql: queryPostgres, mysql: queryMysql },
 };
-const SECURE: ReadonlySet<Protocol> = new Set(['pops', 'imaps', 'ldaps']);
+const SECURE: ReadonlySet<Protocol> = new Set(['pops', 'imaps']);
 
 /** @returns undefined if the service speaks otherwise */
 export function talkOf({ service }: Check): ((check: Check, signal: AbortSignal) => Promise<string>) | undefined {

@@ -5,6 +5,7 @@ import { askPlainly, askRadius, askSip } from './datagrams.js';
 import { askDns } from './dns.js';
 import { checkHttp } from './http.js';
 import { talkOf } from './lines.js';
+import { checkLogin, LOGINS } from './logins.js';
 import { checkExternal, ping } from './program.js';
 
 /**
@@ -54,6 +55,8 @@ function negotiateWith(check: Check, signal: AbortSignal): Promise<string> {
   if (check.service === 'sip' && check.transport === 'udp') return askSip(check, signal);
   if (check.transport === 'udp' && (check.service === 'udp' || check.service === 'simpletcp'))
     return askPlainly(check, signal);
+  const login = LOGINS[check.service];
+  if (login) return checkLogin(login, check, signal);
   const talk = talkOf(check);
   if (talk) return talk(check, signal);
   return checkHttp(check, signal);

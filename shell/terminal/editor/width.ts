@@ -1,8 +1,7 @@
 /** Text as a terminal draws it: characters as people see them, and the columns they take. */
+import { eastAsianWidth } from 'get-east-asian-width';
 
 const ASCII = /^[\x20-\x7e]*$/;
-const WIDE =
-  /[\u1100-\u115f\u231a\u231b\u2e80-\u303e\u3041-\ua4cf\ua960-\ua97f\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f\uff00-\uff60\uffe0-\uffe6\u{1f300}-\u{1f64f}\u{1f680}-\u{1f6ff}\u{1f900}-\u{1f9ff}\u{20000}-\u{3fffd}]/u;
 const INVISIBLE = /^[\p{Mark}\p{Format}]$/u;
 
 let segmenter: Intl.Segmenter | undefined;
@@ -18,7 +17,7 @@ export function characters(text: string): string[] {
 function widthOf(character: string): number {
   if (character.length === 1 && character >= ' ' && character <= '~') return 1;
   if (INVISIBLE.test(character)) return 0;
-  return WIDE.test(character) ? 2 : 1;
+  return eastAsianWidth(character.codePointAt(0) ?? 0);
 }
 
 /** Columns that a text takes, if there are enough. */

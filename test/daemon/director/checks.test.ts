@@ -138,3 +138,27 @@ t.test('datagrams', async (t) => {
     t.equal(result.up, up, `${JSON.stringify(given)} ${result.text}`);
   }
 });
+
+t.test('a login fails, and nothing else, at a server that hangs, closes or speaks another protocol', async (t) => {
+  const replies = [
+    '',
+    'HTTP/1.1 400 Bad Request\r\n\r\n',
+    'R\0\0\0\x08\0\0\0\x63',
+    '\x01\0\0\0\x0a',
+    '0\x03\x02\x05\x01',
+  ];
+  for (const service of ['mysql', 'pgsql', 'ldap', 'ldaps'] as const)
+    for (const reply of [...replies, undefined]) {
+      const server = createServer((socket) => {
+        socket.on('error', () => {}).resume();
+        if (reply !== undefined) socket.end(reply);
+      });
+      const check = { ...CHECK, service, login: 'u', ...(reply === undefined && { negotiateTime: 50 }) };
+      const result = await served(server, (port) => runCheck({ ...check, port }, true, {}));
+      t.same(
+        [result.up, result.text === 'timed out'],
+        [false, reply === undefined],
+        `${service} ${JSON.stringify(reply)}: ${result.text}`,
+      );
+    }
+});

@@ -144,7 +144,7 @@ t.test('nonsense of an administrator harms no other files, and is answered', asy
 });
 
 t.test('two hundred who say nothing keep nobody else out', async (t) => {
-  const server = servePcsd(new FakeHost() as PcsdHost, async () => false, selfSigned('n1', NOW));
+  const server = servePcsd(new FakeHost() as PcsdHost, async () => false, await selfSigned('n1', NOW));
   server.listen(0, '127.0.0.1');
   await once(server, 'listening');
   const { port } = server.address() as AddressInfo;

@@ -15,7 +15,7 @@ const TOKENS = JSON.stringify([
   { token: 'super', username: 'hacluster', creation_date: '' },
   { token: 'nobody', username: 'nobody', creation_date: '' },
 ]);
-const made = selfSigned('node1', NOW);
+const made = await selfSigned('node1', NOW);
 
 let host: FakeHost;
 /** Each test has a host of its own. */
@@ -50,6 +50,7 @@ async function ask(path: string, form: Readonly<Record<string, string>> = {}, co
 
 t.test('a certificate names the host and is signed by itself', async (t) => {
   const certificate = new X509Certificate(made.certificate);
+  t.equal(certificate.subjectAltName, 'DNS:node1');
   t.equal(certificate.subject, 'CN=node1');
   t.ok(certificate.verify(certificate.publicKey));
   t.ok(Date.parse(certificate.validTo) > NOW);

@@ -14,7 +14,7 @@ import { answering } from '../../../daemon/pcsd/server.js';
 import { pcs } from '../../harness/pcs.js';
 import { FakeHost, NOW } from '../../harness/pcsd-host.js';
 
-const [own, other] = [selfSigned('a', NOW), selfSigned('b', NOW)];
+const [own, other] = [await selfSigned('a', NOW), await selfSigned('b', NOW)];
 const home = t.testdir({ 'a.crt': own.certificate, 'a.key': own.key, 'b.key': other.key, token: 'secret' });
 const at = (name: string): string => join(home, name);
 const env = {

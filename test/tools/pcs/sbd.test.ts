@@ -71,7 +71,7 @@ t.test('a saved configuration goes to the nodes that it tells of, when none of t
   const path = join(directory, 'backup.tar.bz2');
   const texts = { 'version.txt': '1', 'cib.xml': '<cib/>', 'corosync.conf': COROSYNC };
   const files = new Map(Object.entries(texts).map(([name, text]) => [name, Buffer.from(text)]));
-  writeFileSync(path, pack('bzip2', tar(files, NOW), path));
+  writeFileSync(path, pack('bzip2', await tar(files, NOW), path));
   const restored = () => hosts.map(({ ran }) => ran.filter((line) => line.startsWith('pcs')));
 
   hosts[1]?.running.add('corosync');

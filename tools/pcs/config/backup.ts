@@ -82,7 +82,7 @@ export async function backup([name, ...others]: readonly string[], context: PcsC
   if (path !== undefined && existsSync(path) && !context.has('force')) {
     throw new Refused(`'${path}' already exists, use --force to overwrite`);
   }
-  const archive = pack('bzip2', tar(await filesOf(context), context.world.now().getTime()), path ?? 'the backup');
+  const archive = pack('bzip2', await tar(await filesOf(context), context.world.now().getTime()), path ?? 'the backup');
   if (path === undefined) {
     process.stdout.write(archive);
     return;

@@ -32,10 +32,10 @@ async function archiveOf(path: string | undefined): Promise<Buffer> {
 }
 
 /** @throws Refused if this is no backup, or one of a version that is not known */
-function filesIn(context: PcsContext, archive: Buffer): Files {
+async function filesIn(context: PcsContext, archive: Buffer): Promise<Files> {
   let files: Files;
   try {
-    files = untar(Buffer.from(unpack(archive[0] === 0x1f ? 'gzip' : 'bzip2', archive, 'the tarball')));
+    files = await untar(Buffer.from(unpack(archive[0] === 0x1f ? 'gzip' : 'bzip2', archive, 'the tarball')));
   } catch (error) {
     throw new Refused(`unable to read the tarball: ${(error as Error).message}`);
   }
@@ -58,7 +58,7 @@ function filesIn(context: PcsContext, archive: Buffer): Files {
 export async function restore([path, ...others]: readonly string[], context: PcsContext): Promise<void> {
   if (others.length > 0) throw new CommandLineError();
   const archive = await archiveOf(path);
-  const files = filesIn(context, archive);
+  const files = await filesIn(context, archive);
   return context.has('local') ? restoreHere(context, files) : restoreAll(context, files, archive);
 }
 

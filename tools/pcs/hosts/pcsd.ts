@@ -55,10 +55,10 @@ export function useCertificate(words: readonly string[], context: PcsContext): v
 }
 
 /** `pcs client cert-key-gen`, as older guides have it: a new one that the host signs itself. */
-export function makeCertificate(words: readonly string[], context: PcsContext): void {
+export async function makeCertificate(words: readonly string[], context: PcsContext): Promise<void> {
   context.reports.deprecation("This command is 'pcs pcsd certkey <certificate file> <key file>' today.");
   if (words.length > 0) throw new CommandLineError();
-  const { certificate, key } = selfSigned(hostname(), context.world.now().getTime());
+  const { certificate, key } = await selfSigned(hostname(), context.world.now().getTime());
   replaceCertificate(context, certificate, key);
 }
 

@@ -46,7 +46,7 @@ export async function collectReport(context: ReportContext, options: ReportOptio
   if (told.length === 0) throw new CibError('ENXIO', 'no node could be told of');
   await hideSecrets(context, files, options);
   describe(context, files, told, options);
-  write(files, path, options, context.now().getTime(), await compressor(runner, options));
+  await write(files, path, options, context.now().getTime(), await compressor(runner, options));
   return { path, nodes: told, from: options.from, to: options.to };
 }
 
@@ -104,7 +104,7 @@ export async function gatherForOther(
   remark: (text: string) => void,
 ): Promise<string> {
   const files = await gather(context, options, remark);
-  return `${MARK}${gzipSync(tar(files, context.now().getTime())).toString('base64')}\n`;
+  return `${MARK}${gzipSync(await tar(files, context.now().getTime())).toString('base64')}\n`;
 }
 
 const isText = (path: string): boolean => !/\.(gz|bz2|xz|zst)$/.test(path);
@@ -179,7 +179,7 @@ async function compressor(runner: Runner, { directory, compressor: program }: Re
 }
 
 /** The directory in an archive has the name of the archive. */
-function write(
+async function write(
   files: Files,
   path: string,
   { destination, directory, overwrite }: ReportOptions,
@@ -190,7 +190,7 @@ function write(
   try {
     if (!directory) {
       const inside = new Map([...files].map(([file, content]) => [`${name}/${file}`, content]));
-      writeDurably(path, pack(tar(inside, now), path), 0o600);
+      writeDurably(path, pack(await tar(inside, now), path), 0o600);
       return;
     }
     if (overwrite && statSync(path, { throwIfNoEntry: false })) rmSync(path, { recursive: true });

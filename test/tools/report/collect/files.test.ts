@@ -11,22 +11,22 @@ const FILES = new Map([
   ['r/a/block', Buffer.alloc(512, 'x')],
   ['r/b/bytes', Buffer.from([0, 255, 10, 13])],
   ['r/ü', Buffer.from('text')],
+  ['n'.repeat(200), Buffer.from('needs an extended header')],
   [LONG, Buffer.from('far down')],
 ]);
 
-t.test('tar can read what is written, and so can we', (t) => {
+t.test('tar can read what is written, and so can we', async (t) => {
   const directory = t.testdir();
-  const archive = tar(FILES, 1_000_000_000_000);
+  const archive = await tar(FILES, 1_000_000_000_000);
   writeFileSync(join(directory, 'r.tar'), archive);
   const { status, stderr } = spawnSync('tar', ['-C', directory, '-xf', join(directory, 'r.tar')], { encoding: 'utf8' });
   t.same([status, stderr], [0, '']);
   for (const [path, content] of FILES) t.same(readFileSync(join(directory, path)), content, path);
   t.equal(statSync(join(directory, 'r/ü')).mtimeMs, 1_000_000_000_000);
-  t.same([...untar(archive)], [...FILES]);
-  t.throws(() => untar(archive.subarray(0, 3000)), { message: 'the archive is cut off or damaged' });
-  t.throws(() => untar(tar(new Map([['r/../../x', Buffer.alloc(0)]]), 0)), { message: /leads out/ });
-  t.throws(() => tar(new Map([['n'.repeat(300), Buffer.alloc(0)]]), 0), { message: /too long/ });
-  t.end();
+  t.same([...(await untar(archive))], [...FILES]);
+  for (const length of [0, 1024, 2300, 3000]) await t.rejects(untar(archive.subarray(0, length)), { code: 'EINVAL' });
+  await t.rejects(untar(Buffer.from(archive).fill('y', 1024, 1025)), { code: 'EINVAL' }, 'a wrong checksum');
+  await t.rejects(untar(await tar(new Map([['r/../../x', Buffer.alloc(0)]]), 0)), { message: /leads out/ });
 });
 
 t.test('secrets are hidden, nothing else is', (t) => {
