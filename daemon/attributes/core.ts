@@ -4,7 +4,7 @@ import type { GroupMember, Member } from '../clients/membership/membership.js';
 import { invariant } from '../host/invariant.js';
 import type { ClusterEvent } from '../host/logging/events.js';
 import type { LogEffect, LogLevel } from '../host/logging/log.js';
-import type { Machine, Tick } from '../host/machine.js';
+import { earliest, type Machine, type Tick } from '../host/machine.js';
 import { type AttributeChange, type AttributeTable, applyUpdate, clearedFailures, keyOf, toSent } from './attribute.js';
 import { Gathering } from './gathering.js';
 import { merge } from './merge.js';
@@ -114,9 +114,7 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
   }
 
   get deadline(): number | undefined {
-    const times = [this.gathering.deadline, this.writer === this.self ? this.writes.deadline : undefined];
-    const known = times.filter((time) => time !== undefined);
-    return known.length === 0 ? undefined : Math.min(...known);
+    return earliest(this.gathering.deadline, this.writer === this.self ? this.writes.deadline : undefined);
   }
 
   /** Values of an attribute, by node; of all nodes if none is named. Undefined if there is no such attribute. */

@@ -40,8 +40,8 @@ export type ControllerEvent =
   | { readonly kind: 'group'; readonly members: readonly GroupMember[]; readonly left: readonly GroupMember[] }
   | { readonly kind: 'message'; readonly from: number; readonly message: ControllerMessage }
   | { readonly kind: 'nodes'; readonly nodes: ConfiguredNodes }
-  /** Cluster options, after each change of the configuration. */
   | { readonly kind: 'legacy-agents'; readonly areConfigured: boolean }
+  /** Cluster options, after each change of the configuration. */
   | { readonly kind: 'options'; readonly options: ReadonlyMap<string, string> }
   /** The CIB has changed: a v2 patchset. */
   | { readonly kind: 'cib'; readonly patch: Element }

@@ -4,7 +4,7 @@ import { isSameName } from '../clients/membership/registry.js';
 import { invariant } from '../host/invariant.js';
 import type { ClusterEvent } from '../host/logging/events.js';
 import type { LogLevel } from '../host/logging/log.js';
-import type { Machine, Tick } from '../host/machine.js';
+import { earliest, type Machine, type Tick } from '../host/machine.js';
 import type { Configuration } from './configuration.js';
 import { type CapableDevice, includesName } from './device.js';
 import type { FencerEffect, FencerEvent, FencerSettings } from './events.js';
@@ -47,9 +47,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
   }
 
   get deadline(): number | undefined {
-    const times = [this.local.deadline, ...[...this.inCharge.values()].map(({ deadline }) => deadline)];
-    const known = times.filter((time) => time !== undefined);
-    return known.length === 0 ? undefined : Math.min(...known);
+    return earliest(this.local.deadline, ...[...this.inCharge.values()].map(({ deadline }) => deadline));
   }
 
   step(event: FencerEvent | Tick, now: number): readonly FencerEffect[] {

@@ -3,7 +3,7 @@ import type { LauncherState } from '../clients/launcher/launcher.js';
 import { invariant } from '../host/invariant.js';
 import type { ClusterEvent } from '../host/logging/events.js';
 import type { LogEffect, LogLevel } from '../host/logging/log.js';
-import type { Machine, Tick } from '../host/machine.js';
+import { earliest, type Machine, type Tick } from '../host/machine.js';
 import { FATAL, PANIC } from '../host/processes/panic.js';
 import type { ProcessEnd } from '../host/processes/subdaemon.js';
 import type { DaemonName } from '../ipc/location.js';
@@ -97,10 +97,7 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
   }
 
   get deadline(): number | undefined {
-    const due = [this.forceAt, this.liveness.deadline, ...this.children.map(({ respawnAt }) => respawnAt)].filter(
-      (at) => at !== undefined,
-    );
-    return due.length > 0 ? Math.min(...due) : undefined;
+    return earliest(this.forceAt, this.liveness.deadline, ...this.children.map(({ respawnAt }) => respawnAt));
   }
 
   step(event: LauncherEvent | Tick, now: number): readonly LauncherEffect[] {
