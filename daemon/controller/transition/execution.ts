@@ -58,9 +58,9 @@ function nodesOf(action: GraphAction): string[] {
   return name === undefined ? [] : [name];
 }
 
-/** All that `mayBegin` looks at. */
+/** All that decides whether a job may begin. */
 const laneOf = ({ synapse: { action, priority }, nodes }: Job): string =>
-  `${action.kind} ${priority} ${isMigration(action)} ${disconnects(action) && action.id} ${nodes.join(' ')}`;
+  `${action.kind} ${priority} ${isMigration(action)} ${(action.kind === 'cluster' || disconnects(action)) && action.id} ${nodes.join(' ')}`;
 
 /**
  * A transition being carried out: it says which actions may begin, and is told of their ends. What
@@ -80,6 +80,8 @@ export class TransitionExecution {
   private readonly downing: readonly Job[];
   /** By node id and operation key. */
   private readonly cancellations = new Map<string, GraphAction>();
+  /** Unfinished probes, by node id. */
+  private readonly probes = new Map<string | undefined, number>();
   private running = 0;
   /** Those whose time runs. */
   private readonly timed = new Set<Job>();
@@ -109,6 +111,7 @@ export class TransitionExecution {
       }
       const { action } = job.synapse;
       if (action.task === 'cancel') this.cancellations.set(`${action.node?.id} ${action.key}`, action);
+      this.countProbe(action, 1);
       if (job.missing === 0) this.ready.add(laneOf(job), job);
     }
     this.downing = this.jobs.filter(({ synapse }) => synapse.action.downed.length > 0);
@@ -123,7 +126,10 @@ export class TransitionExecution {
     if (this.isComplete) return begun;
     const batch = this.limits.total(this.graph.batchLimit);
     while (batch <= 0 || this.running < batch) {
-      const job = this.ready.take(this.mayBegin);
+      // With nothing else to do, the remaining probes can only be waiting for the shutdown themselves.
+      const job =
+        this.ready.take((next) => this.mayBegin(next) && !this.awaitsProbes(next)) ??
+        (this.running === 0 ? this.ready.take(this.mayBegin) : undefined);
       if (!job) break;
       if (job.state !== 'waiting') continue;
       this.begin(job, now);
@@ -139,6 +145,15 @@ export class TransitionExecution {
     if (disconnects(action) && this.carriesActions(action)) return false;
     return nodes.every((node) => this.hasRoom(node, action));
   };
+
+  /** The scheduler lets a node shut down beside its probes, but what they would find would be left running. */
+  private awaitsProbes({ synapse: { action } }: Job): boolean {
+    return action.task === 'do_shutdown' && (this.probes.get(action.node?.id) ?? 0) > 0;
+  }
+
+  private countProbe({ task, interval, node }: GraphAction, by: number): void {
+    if (task === 'monitor' && interval === 0) this.probes.set(node?.id, (this.probes.get(node?.id) ?? 0) + by);
+  }
 
   /** The scheduler does not order notifications before the stop of the remote connection that carries their results. */
   private carriesActions({ resource, node }: GraphAction): boolean {
@@ -186,6 +201,7 @@ export class TransitionExecution {
       this.running--;
       if (job.deadline !== undefined) this.count(job, -1);
     }
+    this.countProbe(action, -1);
     job.state = 'confirmed';
     job.hasFailed = !succeeded;
     job.deadline = undefined;

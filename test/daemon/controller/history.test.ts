@@ -99,3 +99,16 @@ t.test('the target is probed when the source of an unfinished migration loses it
   await scene.pass();
   t.same(scene.reality.places('a'), ['node3']);
 });
+
+t.test('a node that shuts down during a refresh leaves nothing running', async (t) => {
+  for (const node of [1, 2, 3]) {
+    const scene = await Scene.of({ options: { 'transition-delay': '1s' } });
+    await moveTo(scene, `node${node}`);
+    await scene.pass();
+    void scene.running.get(node)?.driver?.request({ kind: 'forget', resource: 'a' });
+    scene.shutDown(node);
+    await scene.pass();
+    t.notOk(scene.running.has(node));
+    t.notOk(scene.reality.of(`node${node}`).has('a'));
+  }
+});

@@ -124,7 +124,9 @@ export class Oracle {
     const { synapses } = readGraph(parseXml(calculate({ cib, now, transition: 0 })));
     const work = synapses
       .map(({ action }) => action)
-      .filter(({ kind, task }) => kind !== 'pseudo' && !NO_WORK.has(task));
+      .filter(({ kind, task }) => kind !== 'pseudo' && !NO_WORK.has(task))
+      // In maintenance mode, it also cancels a monitor again of which only a failure is left.
+      .filter(({ task, key }) => task !== 'cancel' || cib?.includes(`id="${key}"`));
     if (work.length === 0) return;
     this.site.log.push(cib);
     this.fail(`the DC is idle, but the scheduler wants ${work.map(({ key }) => key).join(', ')}`);
