@@ -13,7 +13,7 @@ export function run(command, args, options = {}) {
   const { status, error, signal } = spawnSync(command, args, { cwd: root, stdio: 'inherit', ...options });
   if (error) throw error;
   if (status !== 0) {
-    if (signal) console.error(`${command}: ended by ${signal}`);
+    if (signal) console.error(`${command}: terminated by ${signal}`);
     process.exit(status ?? 1);
   }
 }

@@ -122,7 +122,8 @@ function closeBackDoors(file) {
       content[at] = '='.charCodeAt(0);
       found++;
     }
-    if (found === 0) throw new Error(`the executable does not know ${name}: how is it told options now?`);
+    if (found === 0)
+      throw new Error(`${name} not found in the executable: check how this Bun version reads runtime options`);
   }
   // Another file, as the one that is there may be running
   rmSync(file);

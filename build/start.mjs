@@ -44,13 +44,15 @@ if (isNew) {
 if (process.stdin.isTTY && process.stdout.isTTY) {
   crm(['lab', 'page']);
   console.error(
-    `In another terminal, a shell on a node: METRONOME_LAB=${LAB} ${at('dist', 'bin', 'crm')} lab sh node1`,
+    `In another terminal, open a shell on a node: METRONOME_LAB=${LAB} ${at('dist', 'bin', 'crm')} lab sh node1`,
   );
-  console.error("Try 'status', then 'lab kill node1' and 'status' again; Tab and 'help' lead on. 'quit' ends the lab.");
+  console.error(
+    "Try 'status', then 'lab kill node1' and 'status' again. Tab and 'help' list the commands; 'quit' stops the lab.",
+  );
   process.on('SIGINT', () => {});
   process.exitCode = crm([]).status ?? 1;
 } else {
   crm(['status']);
-  console.log('Started without a terminal, so no shell: run `npm start` on one.');
+  console.log('No terminal, so no shell was started: run `npm start` in a terminal.');
 }
 crm(['lab', 'down'], { stdio: ['ignore', 'ignore', 'inherit'] });

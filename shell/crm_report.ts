@@ -5,22 +5,22 @@ import { processContext, processStreams } from '../tools/command/process.js';
 import { runCommand } from '../tools/command/run.js';
 
 const OPTIONS = {
-  from: value('TIME', 'Time before the problems began: "YYYY-M-D H:M:S", or H:M:S today', { short: 'f' }),
-  to: value('TIME', 'Time at which they were over (now)', { short: 't' }),
-  nodes: value('NODES', 'Names of the nodes, where the cluster does not run here', { short: 'n', aliases: ['node'] }),
-  'single-node': flag('Ask no other node', { short: 'S', aliases: ['sos-mode'] }),
-  'as-directory': flag('Leave the result as a directory', { short: 'd' }),
-  dest: value('DEST', 'Directory or archive to make', { complete: 'file' }),
-  logfile: value('FILE', 'A further log to take', { short: 'l', complete: 'file' }),
-  'no-search': flag('Take no logs but those named', { short: 'M' }),
-  mask: value('PATTERN', 'What else is secret, beside passw.*', { short: 'p' }),
-  lines: value('PATTERN', 'Which lines of logs the analysis shows', { short: 'L' }),
+  from: value('TIME', 'Start time: "YYYY-M-D H:M:S", or H:M:S today', { short: 'f' }),
+  to: value('TIME', 'End time (default: now)', { short: 't' }),
+  nodes: value('NODES', 'Node names; needed if the cluster is not running locally', { short: 'n', aliases: ['node'] }),
+  'single-node': flag('Collect from the local node only', { short: 'S', aliases: ['sos-mode'] }),
+  'as-directory': flag('Create a directory instead of an archive', { short: 'd' }),
+  dest: value('DEST', 'Output directory or archive', { complete: 'file' }),
+  logfile: value('FILE', 'Extra log file to collect', { short: 'l', complete: 'file' }),
+  'no-search': flag('Collect only the specified logs', { short: 'M' }),
+  mask: value('PATTERN', 'Extra pattern of sensitive parameter names, besides passw.*', { short: 'p' }),
+  lines: value('PATTERN', 'Pattern of log lines to include in the analysis', { short: 'L' }),
   user: value('USER', 'Log in to other nodes as this user (root)', { short: 'u' }),
-  rsh: value('COMMAND', 'How to reach other nodes: ssh, with options', { short: 'e' }),
-  corosync: flag('Accepted for old scripts: there is no other kind of cluster', { short: 'C', hidden: true }),
-  cluster: value('TYPE', 'Accepted for old scripts', { short: 'c', hidden: true }),
-  'max-depth': value('NUMBER', 'Accepted for old scripts', { short: 'D', hidden: true }),
-  sanitize: flag('Accepted for old scripts: secrets are always hidden', { short: 's', hidden: true }),
+  rsh: value('COMMAND', 'Remote shell command: ssh, with options', { short: 'e' }),
+  corosync: flag('Ignored; Corosync is the only cluster type', { short: 'C', hidden: true }),
+  cluster: value('TYPE', 'Ignored; accepted for compatibility', { short: 'c', hidden: true }),
+  'max-depth': value('NUMBER', 'Ignored; accepted for compatibility', { short: 'D', hidden: true }),
+  sanitize: flag('Ignored; secrets are always hidden', { short: 's', hidden: true }),
 } as const;
 
 type Given = Args<keyof typeof OPTIONS>;
@@ -55,24 +55,23 @@ export function reportWords(args: Given, isVerbose: boolean): string[] {
 
 function sshOptions(command: string | undefined): string[] {
   const [program = 'ssh', ...options] = command?.split(/\s+/).filter(Boolean) ?? [];
-  if (!/(?:^|\/)ssh$/.test(program)) throw new UsageError(`other nodes are reached by ssh, not by ${program}`);
+  if (!/(?:^|\/)ssh$/.test(program)) throw new UsageError(`unsupported remote shell ${program}: use ssh`);
   return options;
 }
 
 export const crmReport = command({
   name: 'crm_report',
-  summary: 'collect what is needed to find out about problems of a cluster',
+  summary: 'collect cluster diagnostics for troubleshooting',
   usage: '[DEST]',
-  description:
-    'Logs, states and configurations of all nodes, of the time in question, in one archive. `crm report` does the same.',
+  description: 'Archives the logs, status and configuration of all nodes for a time range. Equivalent to `crm report`.',
   options: OPTIONS,
   positional: { title: 'DEST', complete: 'file' },
   examples: [
     {
-      text: 'What happened that afternoon',
+      text: 'Collect a report for one afternoon',
       command: 'crm_report -f "2026-9-5 13:05:00" -t "2026-9-5 14:00:00" outage',
     },
-    { text: 'The last twelve hours, of this node alone', command: 'crm_report -S report.tar.bz2' },
+    { text: 'Collect the last twelve hours from the local node', command: 'crm_report -S report.tar.bz2' },
   ],
   async run(args, { verbosity }) {
     const words = reportWords(args, verbosity > 0);

@@ -124,7 +124,7 @@ function commandText({ summary, help, usage, aliases, examples, needsLive }: Com
   const parts = [topic(summary)];
   if (help) parts.push(wrap(help));
   parts.push(`${header('Usage:')}\n\n${indent(usage)}`);
-  if (aliases.length > 0) parts.push(`Also called: ${aliases.join(', ')}`);
+  if (aliases.length > 0) parts.push(`Aliases: ${aliases.join(', ')}`);
   if (examples.length > 0)
     parts.push(`${header('Examples:')}\n\n${examples.map((line) => `  ${block(line)}`).join('\n')}`);
   if (needsLive) parts.push('Needs a running cluster.');

@@ -22,7 +22,7 @@ export function findEntry(level: Level, name: string): Entry {
   );
   const hint =
     begun.length > 1
-      ? ` (it could be ${begun.map((entry) => entry.name).join(', ')})`
+      ? ` (ambiguous: ${begun.map((entry) => entry.name).join(', ')})`
       : near === undefined
         ? ''
         : ` (did you mean ${near}?)`;

@@ -18,15 +18,15 @@ export interface CommandLine {
 }
 
 export const OPTIONS = {
-  file: value('FILE', 'run the commands in a file, or of standard input for -', { short: 'f' }),
+  file: value('FILE', 'read commands from a file (- for standard input)', { short: 'f' }),
   cib: value('NAME', 'work on this shadow copy', { short: 'c' }),
   force: flag('answer every question with yes', { short: 'F' }),
   no: flag('answer every question with no', { short: 'n' }),
-  wait: flag('wait until the cluster has settled after each change', { short: 'w' }),
+  wait: flag('wait for the transition to complete after each change', { short: 'w' }),
   display: value('TYPE', 'output style', { short: 'D', values: DISPLAYS }),
   opt: value(
     'FORMAT',
-    'print text, xml or json: a document for each command, as `crm schema` says; or, for this run, SECTION.NAME=VALUE',
+    'output format: text, xml or json (see `crm schema`); or SECTION.NAME=VALUE to set an option for this run',
     { short: 'o' },
   ),
   'regression-tests': flag('show each line of a script before it is run', { short: 'R' }),

@@ -18,4 +18,4 @@ export const succeeded = (ok: boolean): CommandResult<never> | undefined => (ok 
 
 /** It was not done without being confirmed. Who was asked knows that; a script has to be told, though crmsh does not. */
 export const unconfirmed = ({ canAsk, command, options }: Session): CommandResult<never> =>
-  canAsk || options.regression ? { failed: true } : failure(`${command}: this has to be confirmed: --force does it`);
+  canAsk || options.regression ? { failed: true } : failure(`${command}: confirmation required: use --force`);

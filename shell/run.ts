@@ -76,7 +76,7 @@ async function perform(session: Session, text: string): Promise<LineResult> {
   try {
     let words = splitWords(text);
     const odd = typographicQuote(text);
-    if (odd) session.say('warning', `${odd} is a quote of printed text, which quotes nothing here: use " or '`);
+    if (odd) session.say('warning', `typographic quote ${odd} is not treated as a quote: use " or '`);
     for (; words.length > 0; words = words.slice(1)) {
       const [first] = words as [Word];
       if (isHere(session, first)) continue;
@@ -139,7 +139,7 @@ async function entryOrPlace(session: Session, name: string) {
   } catch (error) {
     const place = error instanceof CibError ? await placeOf(session.stack[0] as Level, session.level, name) : undefined;
     if (place === undefined || !(error instanceof CibError)) throw error;
-    throw new CibError(error.code, `No such command here (it is \`${place}\`)`);
+    throw new CibError(error.code, `No such command at this level (use \`${place}\`)`);
   }
 }
 
@@ -161,7 +161,7 @@ async function runCommand(session: Session, command: Command, words: readonly Wo
     return {};
   }
   if (command.needsLive && (await session.cib()).backend !== 'live') {
-    throw new CibError('ENOTCONN', 'this needs a running cluster');
+    throw new CibError('ENOTCONN', 'this command needs a running cluster');
   }
   if (command.skill) await checkSkill(session, command.skill);
   let input: unknown;

@@ -11,21 +11,25 @@ export interface Topic {
 export const TOPICS: readonly Topic[] = [
   {
     name: 'Interface',
-    summary: 'How the shell is used',
-    text: `Commands are grouped in levels. Typing the name of a level enters it; \`up\` leaves it, \`cd\` goes anywhere, \`ls\` and \`help\` tell what is there. A whole path may stand on one line, as in \`configure show\`: the command is run and the shell stays where it was. The same words work as arguments of \`crm\` in a script.
+    summary: 'Using the shell',
+    text: `Commands are grouped in levels. Typing the name of a level enters it; \`up\` leaves it, \`cd\` changes to any level, and \`ls\` and \`help\` list its commands. A full path such as \`configure show\` runs the command without changing the level. The same words work as arguments of \`crm\` in a script.
 
-The beginning of a name is enough where only one begins so, and so are a few of its letters: cfg is configure, rsc is resource. Tab completes names, ids, attributes and values.
+Names can be shortened to a unique prefix or abbreviation: cfg is configure, rsc is resource. Tab completes names, ids, attributes and values.
 
-A line that ends in a backslash goes on in the next one. Lines that begin with # are comments.`,
+A line that ends in a backslash continues on the next line. Lines that begin with # are comments.`,
   },
   {
     name: 'Shadows',
     summary: 'Working on a copy of the configuration',
-    text: `A shadow copy is a CIB in a file. \`cib new NAME\` makes one from the cluster's and goes over to it; from then on everything is done to the copy, and the prompt names it. \`cib status\` shows what changed in the copy and in the cluster, \`cib rebase\` brings the copy up to date, \`cib commit\` merges its edits into the cluster, \`cib use live\` goes back.`,
+    text:
+      'A shadow copy is a CIB in a file. `cib new NAME` copies the live CIB and switches to the copy; commands ' +
+      'then apply to the copy, and the prompt shows its name. `cib status` shows what changed in the copy and in ' +
+      'the cluster, `cib rebase` brings the copy up to date, `cib commit` merges its edits into the cluster, `cib ' +
+      'use live` switches back.',
   },
   {
     name: 'RuleExpressions',
-    summary: 'Rules: when and where something applies',
+    summary: 'Rule expressions',
     text: `A rule is written
 
   rule [$id=<id>] [$role=<role>] [<score>:] <expression> [and|or <expression> ...]
@@ -41,30 +45,34 @@ and an expression is one of
   date in start=<date> <duration>
   date spec <parts>
 
-Operators are lt, gt, lte, gte, eq and ne. Without a score, a rule counts as inf. All expressions of a rule are joined by the same word, \`and\` or \`or\`.`,
+Operators are lt, gt, lte, gte, eq and ne. The default score is inf. All expressions of a rule are joined by the same word, \`and\` or \`or\`.`,
   },
   {
     name: 'Resourcesets',
-    summary: 'Constraints on more than two resources',
-    text: `Where a constraint takes two resources it also takes sets of them:
+    summary: 'Resource sets in constraints',
+    text: `Constraints on two resources also accept resource sets:
 
   order o1 Mandatory: a b ( c d ) e
 
-Members of a plain set follow one another. Those in round brackets are independent of one another, and of those in square brackets one is enough. A change of role or action begins a new set.`,
+A plain set is sequential. Parentheses mean sequential=false, and square brackets also mean require-all=false. A change of role or action begins a new set.`,
   },
   {
     name: 'AttributeListReferences',
     summary: 'Sharing a list of attributes',
-    text: `Attributes written for one object can be used by another: give the list an id with \`$id=<id>\` and name it elsewhere by \`$id-ref=<id>\`. The id of an object stands for the first list of that kind in it.`,
+    text:
+      'Objects can share an attribute set: define it with `$id=<id>` and reference it with `$id-ref=<id>`. An ' +
+      "object's ID refers to its first set of that type.",
   },
   {
     name: 'Checks',
-    summary: 'What is checked before a commit',
-    text: `\`verify\`, and \`commit\` by itself, check that the configuration conforms to its schema and that everything it refers to exists. Errors stop a commit; warnings are only told.`,
+    summary: 'Checks before a commit',
+    text:
+      '`verify` and `commit` validate the configuration against its schema and check its references. Errors block ' +
+      'a commit; warnings do not.',
   },
   {
     name: 'CommandLine',
-    summary: 'Options of crm',
+    summary: 'Command-line options',
     text: `  crm [OPTIONS] [COMMAND ...]
 
 ${optionsText()}`,

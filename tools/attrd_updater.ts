@@ -15,7 +15,7 @@ import type { Context } from './command/context.js';
 
 const OPTIONS = {
   name: value('NAME', 'Name of the attribute', { short: 'n', group: 'required', complete: 'attribute' }),
-  pattern: value('PATTERN', 'All attributes whose names match this (with -B, -D, -U or -Y)', {
+  pattern: value('PATTERN', 'Select attributes by regular expression (with -B, -D, -U or -Y)', {
     short: 'P',
     group: 'required',
   }),
@@ -32,26 +32,26 @@ const OPTIONS = {
     short: 'd',
     group: 'additional',
   }),
-  set: value('SET', '(Advanced) Set to keep the attribute in', { short: 's', group: 'additional' }),
-  node: value('NODE', 'Operate on this node, in place of the local one', {
+  set: value('SET', '(Advanced) Attribute set to use', { short: 's', group: 'additional' }),
+  node: value('NODE', 'Target node (default: the local node)', {
     short: 'N',
     group: 'additional',
     complete: 'node',
   }),
   all: flag('Show the value of the attribute on all nodes', { short: 'A', group: 'additional' }),
-  lifetime: value('SECTION', 'Accepted, but attributes last until reboot', {
+  lifetime: value('SECTION', 'Ignored; transient attributes last until reboot', {
     short: 'l',
     aliases: ['S', 'section'],
     group: 'additional',
     values: ['nodes', 'forever', 'status', 'reboot'],
   }),
-  private: flag('Never write the attribute to the CIB, if this creates it', { short: 'p', group: 'additional' }),
-  wait: value('UNTIL', 'Return once the change has been acknowledged, or can be seen here or in all of the cluster', {
+  private: flag('Create the attribute as private: never written to the CIB', { short: 'p', group: 'additional' }),
+  wait: value('UNTIL', 'Wait until the change is acknowledged, visible locally, or visible on all nodes', {
     short: 'W',
     group: 'additional',
     values: ['no', 'local', 'cluster'],
   }),
-  utilization: flag('Make it a utilization attribute, if this creates it (with -B, -U or -Y)', {
+  utilization: flag('Create it as a utilization attribute (with -B, -U or -Y)', {
     short: 'z',
     group: 'additional',
   }),
@@ -89,7 +89,7 @@ function checkValues(args: Args<Name>): void {
 
 export const attrdUpdater = command({
   name: 'attrd_updater',
-  summary: 'query and update node attributes by way of the attribute manager',
+  summary: 'query and update node attributes through the attribute manager',
   formats: ['text', 'xml', 'json', 'none'],
   groups: [
     { id: 'required', title: 'Required Arguments:', help: 'Show required arguments' },

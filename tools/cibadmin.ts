@@ -77,13 +77,13 @@ export const cibadmin = command<Shown, typeof OPTIONS>({
     },
     { text: "Remove the resource 'old'", command: `cibadmin --delete --xml-text '<primitive id="old"/>'` },
     { text: 'Remove all resources', command: `cibadmin --replace --scope resources --xml-text '<resources/>'` },
-    { text: 'Replace the whole CIB by a file', command: 'cibadmin --replace --xml-file $HOME/pacemaker.xml' },
+    { text: 'Replace the whole CIB with a file', command: 'cibadmin --replace --xml-file $HOME/pacemaker.xml' },
     {
       text: 'Make sure that no older configuration can replace this one',
       command: `cibadmin --modify --score --xml-text '<cib admin_epoch="admin_epoch++"/>'`,
     },
     {
-      text: 'See what user tony may write (green), read (blue) and not see (red)',
+      text: 'Show what user tony can write (green), can read (blue) and cannot access (red)',
       command: 'cibadmin --show-access=color --query --user tony | less -r',
     },
   ],

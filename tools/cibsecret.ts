@@ -22,18 +22,17 @@ export const cibsecret = command({
   name: 'cibsecret',
   summary: 'manage sensitive information in the CIB',
   usage: '<subcommand> [options]',
-  description: `Keeps values of resource parameters that not everybody who can read the CIB may see in files of root, and
-only a reference to them in the CIB. The files are not encrypted. They have to be the same on all nodes: changes are
-brought to the others by pssh, pdsh or ssh; nodes that are down need "cibsecret sync" later. No agent is told of a
-change before its resource is started again.
+  description: `Stores sensitive resource parameters in root-owned files, with only a reference in the CIB. The files
+are not encrypted and must be identical on all nodes. Changes are copied to the other nodes with pssh, pdsh or ssh;
+run "cibsecret sync" later for nodes that are offline. Restart the resource for a change to take effect.
 
 Sub-commands:
 
   check <resource-id> <resource-parameter>        compare the secret with its checksum
-  delete <resource-id> <resource-parameter>       forget the secret, here and in the CIB
+  delete <resource-id> <resource-parameter>       delete the secret and its CIB reference
   get <resource-id> <resource-parameter>          show the secret
   set <resource-id> <resource-parameter> [value]  set the secret (from standard input if not given)
-  stash <resource-id> <resource-parameter>        make a value that is in the CIB a secret
+  stash <resource-id> <resource-parameter>        move a value from the CIB into a secret
   sync                                            copy all secrets to the other nodes
   unstash <resource-id> <resource-parameter>      put the secret back into the CIB`,
   formats: ['text', 'xml', 'json', 'none'],

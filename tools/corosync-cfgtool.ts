@@ -26,14 +26,14 @@ interface Value {
 const OPTIONS = {
   status: flag("Show this node's links", { short: 's' }),
   nodes: flag('Show the other nodes, and the links to each', { short: 'n' }),
-  brief: flag('With --status: a digit for each node', { short: 'b' }),
+  brief: flag('With --status: brief output, one digit per node', { short: 'b' }),
   if: value('LINK', 'With --status: only the link with this number or address', { short: 'i' }),
-  reload: flag('Read corosync.conf again, on all nodes', { short: 'R' }),
-  reopen: flag('Open the log files again, after they were rotated', { short: 'L' }),
-  kill: value('ID', 'End Corosync on this node', { short: 'k', check: checkNumber }),
-  address: value('ID', 'Show the addresses of this node', { short: 'a', check: checkNumber }),
-  shutdown: flag('End Corosync on this host, if nothing needs it', { short: 'H' }),
-  force: flag('With --shutdown: whoever needs it'),
+  reload: flag('Reload corosync.conf on all nodes', { short: 'R' }),
+  reopen: flag('Reopen the log files after rotation', { short: 'L' }),
+  kill: value('ID', 'Kill Corosync on the given node', { short: 'k', check: checkNumber }),
+  address: value('ID', 'Show the addresses of the given node', { short: 'a', check: checkNumber }),
+  shutdown: flag('Shut down the local Corosync, unless a client objects', { short: 'H' }),
+  force: flag('With --shutdown: ignore objections from clients'),
   reset: flag('Has no effect', { short: 'r', hidden: true, deprecated: true }),
 } as const;
 
@@ -44,7 +44,7 @@ export const corosyncCfgtool = command({
   options: OPTIONS,
   run(args, context): Promise<CommandResult<Value>> | CommandResult<Value> {
     const asked = args.last('status', 'nodes', 'reload', 'reopen', 'kill', 'address', 'shutdown');
-    if (!asked) return { exit: 1, errors: [`${context.program}: say what to do, as --help lists it`] };
+    if (!asked) return { exit: 1, errors: [`${context.program}: no action specified; see --help`] };
     return withEngine(context, async (engine) => {
       const { value } = asked;
       switch (asked.name) {

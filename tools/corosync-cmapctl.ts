@@ -21,25 +21,28 @@ interface Value {
 }
 
 const OPTIONS = {
-  map: value('MAP', 'The configuration, or counters', { short: 'm', values: ['icmap', 'default', 'stats'] }),
+  map: value('MAP', 'Map to use: configuration or statistics', { short: 'm', values: ['icmap', 'default', 'stats'] }),
   binary: flag('Show binary values', { short: 'b' }),
   quiet: flag('With --get: values only', { short: 'q' }),
   get: flag('Show these keys', { short: 'g' }),
   set: flag('Set KEY, of TYPE, to VALUE; for type bin, VALUE is a file', { short: 's' }),
   delete: flag('Delete these keys', { short: 'd' }),
-  'delete-prefix': flag('Delete all keys that begin like these', { short: 'D' }),
+  'delete-prefix': flag('Delete all keys with these prefixes', { short: 'D' }),
   load: value('FILE', 'Set and delete what FILE lists: KEY TYPE VALUE, ^KEY, ^^PREFIX', {
     short: 'p',
     complete: 'file',
   }),
-  track: flag('Show changes of these keys', { short: 't' }),
-  'track-prefix': flag('Show changes of keys that begin like these', { short: 'T' }),
-  clear: value('WHAT', 'Set counters to 0', { short: 'C', values: ['knet', 'ipc', 'totem', 'schedmiss', 'all'] }),
+  track: flag('Track changes to these keys', { short: 't' }),
+  'track-prefix': flag('Track changes to keys with these prefixes', { short: 'T' }),
+  clear: value('WHAT', 'Reset statistics counters', {
+    short: 'C',
+    values: ['knet', 'ipc', 'totem', 'schedmiss', 'all'],
+  }),
 } as const;
 
 export const corosyncCmapctl = command({
   name: 'corosync-cmapctl',
-  summary: "show and set Corosync's configuration as it is now",
+  summary: "show and set Corosync's runtime configuration",
   usage: '[KEY…]',
   positional: { title: 'KEY', many: true },
   formats: ['text', 'xml', 'json'],

@@ -13,11 +13,11 @@ interface Value {
 
 export const corosyncCpgtool = command({
   name: 'corosync-cpgtool',
-  summary: 'show groups of processes and who is in them',
+  summary: 'show CPG groups and their members',
   formats: ['text', 'xml', 'json'],
   options: {
-    delimiter: value('CHARACTER', 'Put this between the fields', { short: 'd' }),
-    raw: flag('Show names of groups as they are, whatever they hold', { short: 'e' }),
+    delimiter: value('CHARACTER', 'Field delimiter', { short: 'd' }),
+    raw: flag('Do not escape group names', { short: 'e' }),
     names: flag('Show names of groups only', { short: 'n' }),
   },
   run: (args, context): Promise<CommandResult<Value>> =>

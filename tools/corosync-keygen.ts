@@ -17,10 +17,10 @@ const checkSize = (text: string): string | undefined =>
 
 export const corosyncKeygen = command({
   name: 'corosync-keygen',
-  summary: "make the key that a cluster's nodes know each other by",
+  summary: 'generate the Corosync authentication key',
   options: {
-    'key-file': value('FILE', `Write it to FILE instead of ${KEY_FILE}`, { short: 'k', complete: 'file' }),
-    'random-file': value('FILE', 'Take random bytes from FILE instead of the system', { short: 'r', complete: 'file' }),
+    'key-file': value('FILE', `Write the key to FILE instead of ${KEY_FILE}`, { short: 'k', complete: 'file' }),
+    'random-file': value('FILE', 'Read random bytes from FILE instead of the system', { short: 'r', complete: 'file' }),
     size: value('BYTES', 'Length of the key', { short: 's', check: checkSize }),
     'less-secure': flag('Has no effect', { short: 'l', hidden: true, deprecated: true }),
   },

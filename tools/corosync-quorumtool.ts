@@ -34,17 +34,17 @@ const DEVICE_ID = 0;
 
 const OPTIONS = {
   status: flag('Show votes, quorum and members; the default', { short: 's' }),
-  monitor: flag('Show them again at each change', { short: 'm' }),
+  monitor: flag('Monitor the quorum status for changes', { short: 'm' }),
   list: flag('Show the members only', { short: 'l' }),
   'all-addresses': flag('Show all addresses of each member', { short: 'a' }),
-  parsable: flag('Show a column for the quorum device in any case, for scripts', { short: 'p' }),
-  votes: value('VOTES', 'Give a node so many votes, until Corosync is restarted', { short: 'v', check: checkNumber }),
-  node: value('ID', 'The node for --votes; this one if absent', { short: 'n', check: checkNumber }),
-  expected: value('VOTES', 'Expect so many votes of the whole cluster', { short: 'e', check: checkNumber }),
+  parsable: flag('Always show the qdevice column, for scripts', { short: 'p' }),
+  votes: value('VOTES', 'Set the votes of a node until Corosync restarts', { short: 'v', check: checkNumber }),
+  node: value('ID', 'Node for --votes (default: the local node)', { short: 'n', check: checkNumber }),
+  expected: value('VOTES', 'Set the expected votes of the cluster', { short: 'e', check: checkNumber }),
   hexadecimal: flag('Show ids of nodes as hexadecimal numbers', { short: 'H' }),
-  addresses: flag('Show addresses in the place of names', { short: 'i' }),
+  addresses: flag('Show addresses instead of names', { short: 'i' }),
   order: value('a|n|i', 'Sort members by address, name or id', { short: 'o', values: ['a', 'n', 'i'] }),
-  'forget-device': flag('(Dangerous) Go on without the quorum device, whatever it does', { short: 'f' }),
+  'forget-device': flag('(Dangerous) Force the quorum device to unregister', { short: 'f' }),
 } as const;
 
 export const corosyncQuorumtool = command({

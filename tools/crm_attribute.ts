@@ -65,26 +65,26 @@ const OPTIONS = {
     group: 'command',
   }),
   default: value('VALUE', '(Advanced) Value to show if none is configured', { short: 'd', group: 'additional' }),
-  lifetime: value('LIFETIME', 'How long a node attribute lasts', {
+  lifetime: value('LIFETIME', 'Lifetime of the attribute', {
     short: 'l',
     group: 'additional',
     values: ['reboot', 'forever'],
   }),
-  node: value('NODE', 'Operate on an attribute of this node, in place of a cluster option', {
+  node: value('NODE', 'Operate on an attribute of this node instead of a cluster option', {
     short: 'N',
     aliases: ['U', 'node-uname'],
     group: 'additional',
     complete: 'node',
   }),
-  type: value('SECTION', 'Part of the configuration the option is in', {
+  type: value('SECTION', 'CIB section that contains the attribute', {
     short: 't',
     group: 'additional',
     values: ['crm_config', 'rsc_defaults', 'op_defaults', 'tickets'],
   }),
-  score: flag('Let an update NAME++ or NAME+=N add to the score that is there (on even without this option)', {
+  score: flag('Treat NAME++ and NAME+=N as score increments (currently always on)', {
     group: 'additional',
   }),
-  wait: value('UNTIL', 'Return once the change has been acknowledged, or can be seen here or in all of the cluster', {
+  wait: value('UNTIL', 'Wait until the change is acknowledged, visible locally, or visible on all nodes', {
     short: 'W',
     group: 'additional',
     values: ['no', 'local', 'cluster'],
@@ -134,11 +134,11 @@ export const crmAttribute = command({
   options: OPTIONS,
   examples: [
     {
-      text: 'Say that the node web1 is in the office',
+      text: 'Set the location attribute of node web1',
       command: 'crm_attribute --node web1 --name location --update office',
     },
-    { text: 'Ask where it is, for a script', command: 'crm_attribute --node web1 --name location --query --quiet' },
-    { text: 'Forget it', command: 'crm_attribute --node web1 --name location --delete' },
+    { text: 'Print only its value', command: 'crm_attribute --node web1 --name location --query --quiet' },
+    { text: 'Delete the attribute', command: 'crm_attribute --node web1 --name location --delete' },
     { text: 'Show a cluster option', command: 'crm_attribute --name cluster-delay --query' },
   ],
   async run(args, context): Promise<CommandResult<Value>> {

@@ -18,13 +18,13 @@ interface Value {
 }
 
 const OPTIONS = {
-  original: value('FILE', 'File with the original XML; --original-string goes before it', {
+  original: value('FILE', 'File with the original XML; --original-string overrides it', {
     short: 'o',
     group: 'xml',
     complete: 'file',
   }),
-  'original-string': value('STRING', 'The original XML itself', { short: 'O', group: 'xml' }),
-  new: value('FILE', 'Compare with the XML in this file; --new-string goes before it', {
+  'original-string': value('STRING', 'The original XML as a string', { short: 'O', group: 'xml' }),
+  new: value('FILE', 'Compare with the XML in this file; --new-string overrides it', {
     short: 'n',
     group: 'operation',
     complete: 'file',
@@ -36,11 +36,11 @@ const OPTIONS = {
     complete: 'file',
   }),
   cib: flag(
-    'The XML is a CIB: leave attributes that only changed places out of a difference and add a digest; check versions before a patch is applied',
+    'Treat the XML as a CIB: ignore attribute order, add a digest, and check versions before applying a patch',
     { short: 'c', group: 'additional' },
   ),
-  'no-version': flag('Leave versions out of the difference', { short: 'u', group: 'additional' }),
-  stdin: flag('Read the original XML, or else the other one, from standard input', { short: 's', hidden: true }),
+  'no-version': flag('Omit versions from the patch', { short: 'u', group: 'additional' }),
+  stdin: flag('Read the original XML, or else the new XML, from standard input', { short: 's', hidden: true }),
 } as const;
 
 type Given = Args<keyof typeof OPTIONS>;
@@ -111,7 +111,7 @@ async function difference(
 
 export const crmDiff = command({
   name: 'crm_diff',
-  summary: 'compare two Pacemaker configurations, or apply the difference to one of them',
+  summary: 'compare two Pacemaker configurations, or apply a patch',
   usage: '[ORIGINAL NEW]',
   formats: ['text', 'xml', 'json'],
   positional: { title: 'FILE', complete: 'file', many: true },
@@ -122,7 +122,7 @@ export const crmDiff = command({
   ],
   options: OPTIONS,
   examples: [
-    { text: 'What changed between two saved configurations', command: 'crm_diff cib-old.xml cib-new.xml' },
+    { text: 'Compare two saved configurations', command: 'crm_diff cib-old.xml cib-new.xml' },
     {
       text: 'Save the change as a patch',
       command: 'crm_diff --original cib-old.xml --new cib-new.xml > patch.xml',

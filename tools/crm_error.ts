@@ -102,11 +102,11 @@ export const crmError = command({
   options: {
     name: flag('Show the symbolic name of each error too', { short: 'n' }),
     list: flag('Show every known error (the default if no code is given)', { short: 'l' }),
-    exit: flag('Take the numbers as exit statuses of command-line tools', { short: 'X' }),
-    rc: flag("Take the numbers as Pacemaker's standard return codes", { short: 'r' }),
-    silent: flag('Accepted for old scripts: print descriptions only', { short: 's', hidden: true }),
+    exit: flag('Interpret the numbers as exit statuses of command-line tools', { short: 'X' }),
+    rc: flag("Interpret the numbers as Pacemaker's standard return codes", { short: 'r' }),
+    silent: flag('For compatibility: print descriptions only', { short: 's', hidden: true }),
   },
-  examples: [{ text: 'What does exit status 105 of a tool mean', command: 'crm_error --exit --name 105' }],
+  examples: [{ text: 'Explain exit status 105', command: 'crm_error --exit --name 105' }],
   run(args): { value: Value } {
     const family = FAMILIES[args.last('exit', 'rc')?.name ?? 'legacy'];
     const listed = args.has('list') || args.positional.length === 0;

@@ -47,7 +47,7 @@ export const crmFailcount = command({
   options: {
     quiet: flag('Print only the count', { short: 'q', aliases: ['Q'] }),
     query: flag('Show the fail count of the resource', { short: 'G', aliases: ['get-value'], group: 'command' }),
-    delete: flag('Forget the failures of the resource', { short: 'D', aliases: ['delete-attr'], group: 'command' }),
+    delete: flag('Clear the fail count of the resource', { short: 'D', aliases: ['delete-attr'], group: 'command' }),
     resource: value('value', 'Name of the resource (required)', {
       short: 'r',
       aliases: ['resource-id'],
@@ -56,7 +56,7 @@ export const crmFailcount = command({
     }),
     operation: value('value', 'Only failures of this operation', { short: 'n', group: 'additional' }),
     interval: value('value', 'Interval of the operation', { short: 'I', group: 'additional' }),
-    node: value('value', 'Operate on this node, in place of the local one', {
+    node: value('value', 'Target node (default: the local node)', {
       short: 'N',
       aliases: ['U', 'uname'],
       group: 'additional',

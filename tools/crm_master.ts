@@ -31,13 +31,13 @@ export const crmMaster = command({
       group: 'additional',
       complete: 'resource',
     }),
-    node: value('NODE', 'Operate on this node, in place of the local one', {
+    node: value('NODE', 'Target node (default: the local node)', {
       short: 'N',
       aliases: ['U', 'uname'],
       group: 'additional',
       complete: 'node',
     }),
-    lifetime: value('VALUE', 'Until when the score lasts (forever if not given)', {
+    lifetime: value('VALUE', 'Lifetime of the score (default: forever)', {
       short: 'l',
       group: 'additional',
       values: ['reboot', 'forever'],

@@ -123,8 +123,10 @@ export const crmMon = command<Value, typeof OPTIONS>({
   summary: "show the state of the cluster's nodes and resources",
   description:
     'Output consists of sections: attributes, bans, counts, dc, failcounts, failures, fencing (fencing-failed,\n' +
-    'fencing-pending, fencing-succeeded), maint-mode, nodes, operations, options, resources, stack, tickets and times;\n' +
-    '"summary" stands for stack, dc, times, counts and maint-mode. XML shows all of them unless told otherwise, text\n' +
+    'fencing-pending, fencing-succeeded), maint-mode, nodes, operations, options, resources, stack, tickets and ' +
+    'times;\n' +
+    '"summary" stands for stack, dc, times, counts and maint-mode. By default, XML shows all sections, and text ' +
+    'shows\n' +
     'the summary, nodes, resources and failures.',
   formats: ['text', 'html', 'xml', 'json', 'console', 'none'],
   groups: [
@@ -134,11 +136,11 @@ export const crmMon = command<Value, typeof OPTIONS>({
   options: OPTIONS,
   examples: [
     { text: 'Show the status once', command: 'crm_mon -1' },
-    { text: 'Show inactive resources too, all by node', command: 'crm_mon -1 --group-by-node --inactive' },
-    { text: 'Show all that is known, as XML', command: 'crm_mon --output-as=xml' },
+    { text: 'Include inactive resources, and group by node', command: 'crm_mon -1 --group-by-node --inactive' },
+    { text: 'Show the full status as XML', command: 'crm_mon --output-as=xml' },
     { text: 'Watch the cluster on a terminal, in detail', command: 'crm_mon --interval=5s --show-detail' },
     {
-      text: 'Keep a page for a web server up to date',
+      text: 'Keep an HTML status page up to date',
       command: 'crm_mon --daemonize --output-as=html --output-to=/srv/www/cluster.html',
     },
   ],

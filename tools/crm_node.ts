@@ -24,19 +24,19 @@ type Value =
   | { readonly kind: 'removed' };
 
 const OPTIONS = {
-  quiet: flag('Print less', { short: 'Q' }),
+  quiet: flag('Reduce output', { short: 'Q' }),
   'cluster-id': flag("Show this node's cluster id", { short: 'i', group: 'commands' }),
   list: flag('Show all nodes that are or were members of the cluster', { short: 'l', group: 'commands' }),
   name: flag('Show the name of this node in the cluster', { short: 'n', group: 'commands' }),
   partition: flag('Show the members of this partition', { short: 'p', group: 'commands' }),
   quorum: flag('Show 1 if this partition has quorum, 0 if not', { short: 'q', group: 'commands' }),
   'name-for-id': value('ID', 'Show the name of the node with this cluster id', { short: 'N', group: 'commands' }),
-  remove: value('NAME', '(Advanced) Remove a node that is stopped, and not part of the lower layers any more', {
+  remove: value('NAME', '(Advanced) Remove a stopped node that has already been removed from Corosync', {
     short: 'R',
     group: 'commands',
     complete: 'node',
   }),
-  force: flag('Do it even if it is dangerous', { short: 'f', group: 'additional' }),
+  force: flag('Force a dangerous operation', { short: 'f', group: 'additional' }),
   corosync: flag('Has no effect', { short: 'C', hidden: true, deprecated: true }),
 };
 

@@ -4,7 +4,7 @@ import type { Report } from './resources/report.js';
 
 export const crmResource = command<Report, typeof OPTIONS>({
   name: 'crm_resource',
-  summary: 'query and change resources, and the agents they are made of',
+  summary: 'query and manage resources and resource agents',
   formats: ['text', 'xml', 'json', 'none'],
   groups: [
     { id: 'queries', title: 'Queries:', help: 'Show queries' },
@@ -16,10 +16,10 @@ export const crmResource = command<Report, typeof OPTIONS>({
   options: OPTIONS,
   positional: { title: 'NAME=VALUE', many: true },
   examples: [
-    { text: 'What an agent takes', command: 'crm_resource --show-metadata ocf:heartbeat:IPaddr2' },
-    { text: 'Have vip run on web1', command: 'crm_resource --resource vip --move --node web1' },
-    { text: 'Let it run where it wants again', command: 'crm_resource --resource vip --clear' },
-    { text: 'What keeps vip from running on web2', command: 'crm_resource --resource vip --why --node web2' },
+    { text: 'Show the parameters of an agent', command: 'crm_resource --show-metadata ocf:heartbeat:IPaddr2' },
+    { text: 'Move vip to web1', command: 'crm_resource --resource vip --move --node web1' },
+    { text: 'Clear the move constraint', command: 'crm_resource --resource vip --clear' },
+    { text: 'Explain why vip is not running on web2', command: 'crm_resource --resource vip --why --node web2' },
     {
       text: 'Stop vip',
       command: 'crm_resource --resource vip --meta --set-parameter target-role --parameter-value Stopped',

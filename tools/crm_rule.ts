@@ -31,35 +31,33 @@ const SENTENCES: Partial<Record<ErrorCode, (rule: string) => string>> = {
 
 export const crmRule = command({
   name: 'crm_rule',
-  summary: 'tell whether rules of the configuration are in effect',
+  summary: 'check whether rules in the configuration are in effect',
   description:
-    'Rules can be judged that hold exactly one date_expression: a range, or a date_spec that limits the years.',
+    'Only rules with exactly one date_expression can be checked: a range, or a date_spec that specifies years.',
   formats: ['text', 'xml', 'json', 'none'],
   groups: [
     { id: 'modes', title: 'Modes (mutually exclusive):', help: 'Show modes of operation' },
-    { id: 'data', title: 'Data:', help: 'Show where the configuration can come from' },
-    { id: 'additional', title: 'Additional Options:', help: 'Show what else can be given' },
+    { id: 'data', title: 'Data:', help: 'Show data source options' },
+    { id: 'additional', title: 'Additional Options:', help: 'Show additional options' },
   ],
   options: {
-    check: flag('Tell whether the rules are in effect', { short: 'c', group: 'modes' }),
-    'xml-text': value('XML', 'Look into this XML, or standard input if it is "-", instead of the CIB', {
+    check: flag('Check whether the rules are in effect', { short: 'c', group: 'modes' }),
+    'xml-text': value('XML', 'Read this XML instead of the CIB ("-" for standard input)', {
       short: 'X',
       group: 'data',
     }),
-    date: value('DATE', 'Judge the rules as of this date and time instead of now', {
+    date: value('DATE', 'Evaluate the rules as of this date and time instead of now', {
       short: 'd',
       group: 'additional',
       complete: 'date',
     }),
-    rule: value('ID', 'Id of a rule to judge; may be given several times', {
+    rule: value('ID', 'ID of a rule to check; may be repeated', {
       short: 'r',
       group: 'additional',
       complete: 'rule',
     }),
   },
-  examples: [
-    { text: 'Was a rule in effect at new year', command: 'crm_rule --check --rule my-rule --date 2030-01-01' },
-  ],
+  examples: [{ text: 'Check a rule for a given date', command: 'crm_rule --check --rule my-rule --date 2030-01-01' }],
 
   async run(args, context): Promise<CommandResult<readonly Check[]>> {
     if (!args.has('check')) throw new UsageError('No mode operation given');

@@ -38,12 +38,12 @@ interface Value {
 }
 
 const OPTIONS = {
-  which: flag('Name the active shadow copy', { short: 'w', group: 'queries' }),
+  which: flag('Print the name of the active shadow copy', { short: 'w', group: 'queries' }),
   display: flag('Print the active shadow copy', { short: 'p', group: 'queries' }),
-  diff: flag('Print what differs between the cluster and the active shadow copy', { short: 'd', group: 'queries' }),
+  diff: flag('Print the differences between the cluster and the active shadow copy', { short: 'd', group: 'queries' }),
   file: flag('Print the path of the active shadow copy', { short: 'F', group: 'queries' }),
-  create: value('name', "Make a shadow copy of the cluster's configuration", { short: 'c', group: 'commands' }),
-  'create-empty': value('name', 'Make a shadow copy with an empty configuration; see --validate-with', {
+  create: value('name', "Create a shadow copy of the cluster's configuration", { short: 'c', group: 'commands' }),
+  'create-empty': value('name', 'Create a shadow copy with an empty configuration; see --validate-with', {
     short: 'e',
     group: 'commands',
   }),
@@ -58,17 +58,21 @@ const OPTIONS = {
   ),
   delete: value('name', 'Delete the shadow copy', { short: 'D', group: 'commands', complete: 'shadow' }),
   edit: flag('Open the active shadow copy in $EDITOR', { short: 'E', group: 'commands' }),
-  reset: value('name', 'Make the shadow copy anew from the cluster; needs --force', {
+  reset: value('name', 'Reset the shadow copy to the live CIB; needs --force', {
     short: 'r',
     group: 'commands',
     complete: 'shadow',
   }),
-  switch: value('name', '(Advanced) Go over to the shadow copy', { short: 's', group: 'commands', complete: 'shadow' }),
-  force: flag('(Advanced) Do it even where something would be overwritten', { short: 'f', group: 'additional' }),
+  switch: value('name', '(Advanced) Make this the active shadow copy', {
+    short: 's',
+    group: 'commands',
+    complete: 'shadow',
+  }),
+  force: flag('(Advanced) Allow overwriting or deleting data', { short: 'f', group: 'additional' }),
   merge: flag("With --commit: merge the copy's edits and keep the cluster's newer changes; fail on a conflict", {
     group: 'additional',
   }),
-  batch: flag('(Advanced) Start no shell', { short: 'b', group: 'additional' }),
+  batch: flag('(Advanced) Do not start a shell', { short: 'b', group: 'additional' }),
   all: flag('(Advanced) With --commit: the whole CIB, status included', { short: 'a', group: 'additional' }),
   'validate-with': value('schema', '(Advanced) Schema for --create-empty', {
     short: 'v',
@@ -352,7 +356,9 @@ export const crmShadow = command<Value, typeof OPTIONS>({
   summary: 'try configuration changes on a copy of the CIB',
   usage: '<query>|<command>',
   description:
-    'A shadow copy is a CIB of its own in a file. While one is active (CIB_shadow names it), cibadmin, crm_resource and\nthe other tools read and change it and leave the cluster alone, until it is committed.',
+    'A shadow copy is a separate CIB in a file. While one is active (CIB_shadow names it), cibadmin, crm_resource ' +
+    'and\n' +
+    'the other tools read and change it instead of the live CIB. The cluster changes only when it is committed.',
   formats: ['text', 'xml', 'json', 'none'],
   groups: [
     { id: 'queries', title: 'Queries:', help: 'Show query help' },
@@ -361,12 +367,12 @@ export const crmShadow = command<Value, typeof OPTIONS>({
   ],
   options: OPTIONS,
   examples: [
-    { text: "Try something on a copy of the cluster's configuration", command: 'crm_shadow --create test' },
+    { text: "Create a copy of the cluster's configuration", command: 'crm_shadow --create test' },
     { text: 'Start from an empty configuration', command: 'crm_shadow --create-empty test' },
     { text: 'See what the copy would change', command: 'crm_shadow --diff' },
     { text: "Merge the copy's edits into the cluster", command: 'crm_shadow --commit test --merge' },
     { text: "Replace the cluster's configuration with the copy", command: 'crm_shadow --commit test --force' },
-    { text: 'Throw the copy away', command: 'crm_shadow --delete test --force' },
+    { text: 'Delete the copy', command: 'crm_shadow --delete test --force' },
   ],
   async run(args, context) {
     if (args.positional.length > 0) throw new UsageError(`non-option ARGV-elements: ${args.positional.join(' ')}`);

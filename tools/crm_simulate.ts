@@ -20,68 +20,72 @@ const ARTIFACT = { group: 'artifact' } as const;
 const SOURCE = { group: 'source' } as const;
 
 const OPTIONS = {
-  quiet: flag('Show only what was asked for', { short: 'Q' }),
-  run: flag('Show what the cluster would do', { short: 'R', ...OPERATION }),
-  simulate: flag('Show it, pretend to do it, and show the state that results', { short: 'S', ...OPERATION }),
+  quiet: flag('Show only the requested output', { short: 'Q' }),
+  run: flag('Calculate and show the transition', { short: 'R', ...OPERATION }),
+  simulate: flag('Also simulate the transition and show the resulting status', { short: 'S', ...OPERATION }),
   'in-place': flag('Like --simulate, and write the result back to the input', { short: 'X', ...OPERATION }),
   'show-attrs': flag('Show node attributes', { short: 'A', ...OPERATION }),
   'show-failcounts': flag('Show fail counts of resources', { short: 'c', ...OPERATION }),
-  'show-scores': flag('Show the scores by which nodes are chosen', { short: 's', ...OPERATION }),
-  'show-utilization': flag('Show capacities of nodes and what resources take of them', { short: 'U', ...OPERATION }),
+  'show-scores': flag('Show the allocation score of each node', { short: 's', ...OPERATION }),
+  'show-utilization': flag('Show node capacity and resource utilization', { short: 'U', ...OPERATION }),
   profile: value('DIR', 'Measure the time taken for each XML file of a directory', {
     short: 'P',
     aliases: ['test-dir'],
     complete: 'directory',
     ...OPERATION,
   }),
-  repeat: value('N', 'With --profile: run each file so many times', { short: 'N', ...OPERATION }),
+  repeat: value('N', 'With --profile: number of runs per file', { short: 'N', ...OPERATION }),
   pending: flag('Show pending operations (they are always shown)', { short: 'j', hidden: true, ...OPERATION }),
-  'node-up': value('NODE', 'Pretend that a node comes online', { short: 'u', complete: 'node', ...EVENT }),
-  'node-down': value('NODE', 'Pretend that a node goes offline', { short: 'd', complete: 'node', ...EVENT }),
-  'node-fail': value('NODE', 'Pretend that a node fails', { short: 'f', complete: 'node', ...EVENT }),
-  'op-inject': value('OPSPEC', 'Pretend that an operation had a result', { short: 'i', ...EVENT }),
-  'op-fail': value('OPSPEC', 'If the operation takes place in the simulation, let it end with that result', {
+  'node-up': value('NODE', 'Simulate a node coming online', { short: 'u', complete: 'node', ...EVENT }),
+  'node-down': value('NODE', 'Simulate a node going offline', { short: 'd', complete: 'node', ...EVENT }),
+  'node-fail': value('NODE', 'Simulate a node failure', { short: 'f', complete: 'node', ...EVENT }),
+  'op-inject': value('OPSPEC', 'Inject an operation result before scheduling', { short: 'i', ...EVENT }),
+  'op-fail': value('OPSPEC', 'Fail the operation with this result if the simulation runs it', {
     short: 'F',
     ...EVENT,
   }),
-  'set-datetime': value('DATETIME', 'Pretend that it is this time (ISO 8601)', {
+  'set-datetime': value('DATETIME', 'Simulated date and time (ISO 8601)', {
     short: 't',
     complete: 'date',
     ...EVENT,
   }),
-  quorum: value('QUORUM', "Pretend that there is quorum ('1' or 'true'), or none", { short: 'q', ...EVENT }),
-  watchdog: value('DEVICE', "Pretend that there is an active watchdog ('1' or 'true'), or none", {
+  quorum: value('QUORUM', "Simulated quorum state ('1' or 'true' for quorate)", { short: 'q', ...EVENT }),
+  watchdog: value('DEVICE', "Simulated watchdog state ('1' or 'true' for active)", {
     short: 'w',
     ...EVENT,
   }),
-  'ticket-grant': value('TICKET', 'Pretend that a ticket is granted', { short: 'g', complete: 'ticket', ...EVENT }),
-  'ticket-revoke': value('TICKET', 'Pretend that a ticket is revoked', { short: 'r', complete: 'ticket', ...EVENT }),
-  'ticket-standby': value('TICKET', 'Pretend that a ticket is put in standby', {
+  'ticket-grant': value('TICKET', 'Inject a ticket grant', { short: 'g', complete: 'ticket', ...EVENT }),
+  'ticket-revoke': value('TICKET', 'Inject a ticket revocation', { short: 'r', complete: 'ticket', ...EVENT }),
+  'ticket-standby': value('TICKET', 'Put a ticket in standby for the simulation', {
     short: 'b',
     complete: 'ticket',
     ...EVENT,
   }),
-  'ticket-activate': value('TICKET', 'Pretend that a ticket leaves standby', {
+  'ticket-activate': value('TICKET', 'Activate a ticket for the simulation', {
     short: 'e',
     complete: 'ticket',
     ...EVENT,
   }),
-  'save-input': value('FILE', 'Write the CIB that is decided upon to a file', {
+  'save-input': value('FILE', 'Write the scheduler input to a file', {
     short: 'I',
     complete: 'file',
     ...ARTIFACT,
   }),
-  'save-output': value('FILE', 'Write the CIB that results to a file', { short: 'O', complete: 'file', ...ARTIFACT }),
-  'save-graph': value('FILE', 'Write the transition to a file, as XML', { short: 'G', complete: 'file', ...ARTIFACT }),
-  'save-dotfile': value('FILE', 'Write the transition to a file, for dot(1)', {
+  'save-output': value('FILE', 'Write the resulting CIB to a file', { short: 'O', complete: 'file', ...ARTIFACT }),
+  'save-graph': value('FILE', 'Write the transition graph to a file, as XML', {
+    short: 'G',
+    complete: 'file',
+    ...ARTIFACT,
+  }),
+  'save-dotfile': value('FILE', 'Write the transition graph to a file, in dot(1) format', {
     short: 'D',
     complete: 'file',
     ...ARTIFACT,
   }),
-  'all-actions': flag('Draw actions that need not be done, too', { short: 'a', ...ARTIFACT }),
-  'live-check': flag('Take the CIB of the running cluster', { short: 'L', aliases: ['live'], ...SOURCE }),
-  'xml-file': value('FILE', 'Take the CIB from a file', { short: 'x', complete: 'file', ...SOURCE }),
-  'xml-pipe': flag('Take the CIB from standard input', { short: 'p', ...SOURCE }),
+  'all-actions': flag('Include optional actions in the graph', { short: 'a', ...ARTIFACT }),
+  'live-check': flag('Read the live CIB', { short: 'L', aliases: ['live'], ...SOURCE }),
+  'xml-file': value('FILE', 'Read the CIB from a file', { short: 'x', complete: 'file', ...SOURCE }),
+  'xml-pipe': flag('Read the CIB from standard input', { short: 'p', ...SOURCE }),
 } as const;
 
 type Name = keyof typeof OPTIONS;
@@ -249,11 +253,11 @@ export const crmSimulate = command<Simulation, typeof OPTIONS>({
   options: OPTIONS,
   examples: [
     {
-      text: 'A monitor finds memcached stopped, and then it cannot be stopped: what would the cluster do',
+      text: 'Simulate a failed monitor of memcached, followed by a failed stop',
       command:
         'crm_simulate -LS --op-inject memcached_monitor_20000@node1=7 --op-fail memcached_stop_0@node1=1 --save-output /tmp/memcached.xml',
     },
-    { text: 'And what after that', command: 'crm_simulate -S --xml-file /tmp/memcached.xml' },
+    { text: 'Simulate the next transition', command: 'crm_simulate -S --xml-file /tmp/memcached.xml' },
   ],
   run,
   render: { text: simulationText, xml: simulationElements },

@@ -25,20 +25,20 @@ export const crmStandby = command({
       group: 'command',
       values: ['on', 'off'],
     }),
-    delete: flag('Forget the setting, for good and until reboot', {
+    delete: flag('Delete both the permanent and the transient setting', {
       short: 'D',
       aliases: ['delete-attr'],
       group: 'command',
     }),
     on: flag('The same as --update on', { group: 'command' }),
     off: flag('The same as --update off', { group: 'command' }),
-    node: value('NODE', 'Operate on this node, in place of the local one', {
+    node: value('NODE', 'Target node (default: the local node)', {
       short: 'N',
       aliases: ['U', 'uname'],
       group: 'additional',
       complete: 'node',
     }),
-    lifetime: value('VALUE', 'Until when the setting lasts', {
+    lifetime: value('VALUE', 'Lifetime of the setting', {
       short: 'l',
       group: 'additional',
       values: ['reboot', 'forever'],
@@ -49,7 +49,7 @@ export const crmStandby = command({
       group: 'additional',
     }),
   },
-  examples: [{ text: 'Let no resource run on web1 for now', command: 'crm_standby --node web1 --update on' }],
+  examples: [{ text: 'Put web1 in standby', command: 'crm_standby --node web1 --update on' }],
   async run(args, context): Promise<CommandResult<ScriptReport>> {
     const given = args.last('query', 'update', 'delete', 'on', 'off');
     const request: AttributeRequest = {

@@ -13,20 +13,20 @@ const OPTIONS = {
   constraints: flag('Show the constraints on the tickets as XML', { short: 'c', group: 'queries' }),
   grant: flag('Grant the ticket to this site', { short: 'g', group: 'commands' }),
   revoke: flag('Revoke the ticket from this site', { short: 'r', group: 'commands' }),
-  standby: flag('Have this site do without the ticket, gracefully, though it is granted', {
+  standby: flag('Put the ticket in standby, stopping dependent resources gracefully', {
     short: 's',
     group: 'commands',
   }),
-  activate: flag('Have this site use the ticket again after --standby', { short: 'a', group: 'commands' }),
+  activate: flag('Activate the ticket after --standby', { short: 'a', group: 'commands' }),
   'get-attr': value('ATTRIBUTE', 'Show an attribute of the ticket', { short: 'G', group: 'advanced' }),
   'set-attr': value('ATTRIBUTE', 'Set an attribute of the ticket (with -v)', { short: 'S', group: 'advanced' }),
   'delete-attr': value('ATTRIBUTE', 'Delete an attribute of the ticket', { short: 'D', group: 'advanced' }),
   cleanup: flag('Delete all state of the ticket at this site', { short: 'C', group: 'advanced' }),
   'attr-value': value('VALUE', 'Value for -S', { short: 'v', group: 'additional' }),
-  default: value('VALUE', '(Advanced) Value for -G to show if there is none', { short: 'd', group: 'additional' }),
-  force: flag('(Advanced) Do it even if it is not known to be safe', { short: 'f', group: 'additional' }),
+  default: value('VALUE', '(Advanced) Default value for -G', { short: 'd', group: 'additional' }),
+  force: flag('(Advanced) Force a potentially unsafe operation', { short: 'f', group: 'additional' }),
   ticket: value('ID', 'The ticket', { short: 't', group: 'additional', complete: 'ticket' }),
-  node: value('NODE', 'Accepted for old scripts: a ticket is granted to a site, and so to all its nodes', {
+  node: value('NODE', 'Ignored; a ticket applies to all nodes of a site', {
     group: 'additional',
     complete: 'node',
   }),
@@ -96,8 +96,8 @@ export const crmTicket = command({
   options: OPTIONS,
   examples: [
     { text: 'Show all tickets', command: 'crm_ticket --details' },
-    { text: 'Which resources depend on ticketA', command: 'crm_ticket --ticket ticketA --constraints' },
-    { text: 'Let go of ticketA without harm', command: 'crm_ticket --ticket ticketA --standby' },
+    { text: 'Show the constraints that depend on ticketA', command: 'crm_ticket --ticket ticketA --constraints' },
+    { text: 'Put ticketA in standby', command: 'crm_ticket --ticket ticketA --standby' },
   ],
   async run(args, context): Promise<CommandResult<Shown>> {
     try {

@@ -17,7 +17,7 @@ interface Value {
 }
 
 const OPTIONS = {
-  quiet: flag('Print no verdict', { short: 'q' }),
+  quiet: flag('Do not print the result', { short: 'q' }),
   'live-check': flag('Check the configuration of the running cluster', {
     short: 'L',
     aliases: ['live'],
@@ -25,7 +25,7 @@ const OPTIONS = {
   }),
   'xml-file': value('FILE', 'Check the configuration in a file', { short: 'x', group: 'data', complete: 'file' }),
   'xml-pipe': flag('Check the configuration on standard input', { short: 'p', group: 'data' }),
-  'xml-text': value('XML', 'Check the configuration in this text', { short: 'X', group: 'data' }),
+  'xml-text': value('XML', 'Check the configuration in this XML string', { short: 'X', group: 'data' }),
   'save-xml': value('FILE', 'Write the configuration that was checked to a file', {
     short: 'S',
     group: 'additional',
@@ -103,7 +103,8 @@ export const crmVerify = command<Value, typeof OPTIONS>({
   name: 'crm_verify',
   summary: 'check a configuration for errors',
   description:
-    'Checks that a CIB conforms to the schema it names, that its references resolve, and that the cluster can work with\nit. Exits with 0 if so, with 78 if something is wrong or doubtful; -V says what and where.',
+    'Checks that a CIB validates against its schema, that its references resolve, and that the scheduler accepts\n' +
+    'it. Exits with 0 if it is valid, or 78 on errors or warnings; -V shows the details.',
   formats: ['text', 'xml', 'json', 'none'],
   groups: [
     { id: 'data', title: 'Data sources:', help: 'Show data options' },
@@ -112,7 +113,7 @@ export const crmVerify = command<Value, typeof OPTIONS>({
   options: OPTIONS,
   examples: [
     { text: 'Check the configuration of the running cluster', command: 'crm_verify --live-check' },
-    { text: 'Check a file and say where it is wrong', command: 'crm_verify --xml-file file.xml --verbose' },
+    { text: 'Check a file and show the errors', command: 'crm_verify --xml-file file.xml --verbose' },
   ],
   async run(args, context) {
     if (!args.last('live-check', 'xml-file', 'xml-pipe', 'xml-text')) {

@@ -35,8 +35,8 @@ export const crmadmin = command({
     { id: 'additional', title: 'Additional Options:', help: 'Show additional options' },
   ],
   options: {
-    quiet: flag('Print only what was asked for', { short: 'q' }),
-    status: value('NODE', 'Show the state of the controller of this node', {
+    quiet: flag('Print only the requested value', { short: 'q' }),
+    status: value('NODE', 'Show the controller state of the given node', {
       short: 'S',
       group: 'command',
       complete: 'node',
@@ -48,7 +48,7 @@ export const crmadmin = command({
       group: 'command',
     }),
     health: flag('Not supported', { short: 'H', hidden: true, deprecated: true }),
-    timeout: value('DURATION', 'Give up after this time (30s if not given; 0: never)', {
+    timeout: value('DURATION', 'Timeout (default: 30s; 0: none)', {
       short: 't',
       group: 'additional',
     }),
@@ -56,7 +56,7 @@ export const crmadmin = command({
       short: 'B',
       group: 'additional',
     }),
-    'ipc-name': value('NAME', 'Name to introduce this program by (with -P)', { short: 'i', group: 'additional' }),
+    'ipc-name': value('NAME', 'IPC name to use (with -P)', { short: 'i', group: 'additional' }),
   },
   async run(args, context): Promise<CommandResult<Value>> {
     const timeoutMs = parseTimeout(args.value('timeout') ?? DEFAULT_TIMEOUT);

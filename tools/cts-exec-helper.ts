@@ -17,32 +17,32 @@ const TIME_LIMIT = 20_000;
 
 export const ctsExecHelper = command({
   name: 'cts-exec-helper',
-  summary: 'ask the executor for one thing, or wait for an event of it',
-  description: 'Made for the tests of Pacemaker; administrators use crm_resource.',
+  summary: 'send a request to the executor, or wait for an event',
+  description: "Intended for Pacemaker's regression tests; administrators use crm_resource.",
   options: {
-    'api-call': value('CALL', 'What to ask for', {
+    'api-call': value('CALL', 'API call to make', {
       short: 'c',
       values: [
         ...['register_rsc', 'unregister_rsc', 'get_rsc_info', 'exec', 'cancel'],
         ...['metadata', 'list_agents', 'list_ocf_providers'],
       ],
     }),
-    'is-running': flag('Does the resource run here?', { short: 'R' }),
-    listen: value('EVENT', 'Wait for this event, whoever gave rise to it', { short: 'l' }),
-    timeout: value('MS', 'Give up after this time, which is also what an action may take', { short: 't' }),
+    'is-running': flag('Check whether the resource is running locally', { short: 'R' }),
+    listen: value('EVENT', 'Wait for this event from any client', { short: 'l' }),
+    timeout: value('MS', 'Timeout of the call and of the action', { short: 't' }),
     'no-wait': flag('Do not wait for anything after the call', { short: 'w' }),
-    'notify-orig': flag('Tell no other client of the results', { short: 'n' }),
-    'notify-changes': flag('Tell of a repeated action when its result changes', { short: 'o' }),
+    'notify-orig': flag('Do not notify other clients of results', { short: 'n' }),
+    'notify-changes': flag('Report a recurring action only when its result changes', { short: 'o' }),
     tls: flag('Connect to pacemaker-remoted on this host, as a cluster node does', { short: 'S' }),
     'rsc-id': value('ID', 'The resource', { short: 'r', complete: 'resource' }),
-    class: value('CLASS', 'Class of its agent', { short: 'C' }),
-    provider: value('PROVIDER', 'Provider of its agent', { short: 'P' }),
-    type: value('TYPE', 'Type of its agent', { short: 'T' }),
-    action: value('ACTION', 'What to do, or to cancel', { short: 'a' }),
-    interval: value('INTERVAL', 'How often to do it', { short: 'i' }),
-    'start-delay': value('MS', 'Wait so long before the first time', { short: 's' }),
+    class: value('CLASS', 'Agent class', { short: 'C' }),
+    provider: value('PROVIDER', 'Agent provider', { short: 'P' }),
+    type: value('TYPE', 'Agent type', { short: 'T' }),
+    action: value('ACTION', 'Action to execute or cancel', { short: 'a' }),
+    interval: value('INTERVAL', 'Action interval', { short: 'i' }),
+    'start-delay': value('MS', 'Start delay', { short: 's' }),
     'param-key': value('NAME', 'Name of a parameter for the agent', { short: 'k' }),
-    'param-val': value('VALUE', 'Its value', { short: 'v' }),
+    'param-val': value('VALUE', 'Parameter value', { short: 'v' }),
   },
   async run(args, context): Promise<CommandResult<string>> {
     if (args.has('is-running')) return isRunning(args, context);

@@ -14,18 +14,20 @@ const TIMEOUT = 300_000;
  */
 export const dlmStonith = command({
   name: 'dlm_stonith',
-  summary: 'have the cluster fence a node for the distributed lock manager',
-  description: 'dlm_controld runs it, and says on standard input which node: "node=ID", "fail_time=SECONDS".',
+  summary: 'request fencing of a node for the distributed lock manager',
+  description: 'dlm_controld runs it and passes the target on standard input: "node=ID", "fail_time=SECONDS".',
   formats: ['text', 'none'],
   options: {
     node: value('ID', 'Node to be fenced', { short: 'n' }),
-    time: value('SECONDS', 'When it failed, since 1970: having been fenced later is enough', { short: 't' }),
+    time: value('SECONDS', 'Failure time in seconds since 1970; any later fencing satisfies the request', {
+      short: 't',
+    }),
   },
   async run(args, context): Promise<CommandResult<undefined>> {
     const told = args.has('node') ? '' : await context.stdin();
     const from = (name: string): string | undefined => new RegExp(`^${name}=(.*)$`, 'm').exec(told)?.[1]?.trim();
     const id = args.value('node') ?? from('node');
-    if (id === undefined) return { exit: 'USAGE', errors: ['dlm_stonith: say which node: --node ID'] };
+    if (id === undefined) return { exit: 'USAGE', errors: ['dlm_stonith: no node specified: use --node ID'] };
     const failedAt = Number(args.value('time') ?? from('fail_time') ?? Number.NaN) * 1000;
     const target = await nameOf(id, context);
     const fencer = await context.fencer();
@@ -50,7 +52,7 @@ async function nameOf(id: string, context: Context): Promise<string> {
       ?.elements('node')
       .find((node) => node.id === id)
       ?.get('uname') ?? (await configuredName(id, context));
-  if (name === undefined) throw new CibError('ENXIO', `there is no node with the id ${id}`);
+  if (name === undefined) throw new CibError('ENXIO', `unknown node ID ${id}`);
   return name;
 }
 

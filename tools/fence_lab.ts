@@ -7,14 +7,14 @@ const NOTHING = { value: { text: '' } };
 
 export const fenceLab = fenceAgent({
   name: 'fence_lab',
-  summary: "switch the power of a lab's nodes (fence agent)",
-  short: "Power switch of a lab's nodes",
-  long: 'Ends all processes of a node of the lab that METRONOME_LAB names, and starts it again.',
+  summary: 'control the power of lab nodes (fence agent)',
+  short: 'Fence agent for lab nodes',
+  long: 'Kills and restarts all processes of a node in the lab at METRONOME_LAB.',
   actions: ['on', 'off', 'reboot', 'status', 'list', 'monitor'],
   default: 'reboot',
   async act(action, node, _given, { env }) {
     const directory = env['METRONOME_LAB'];
-    if (!directory) throw new CibError('ENXIO', 'METRONOME_LAB does not say which lab is meant');
+    if (!directory) throw new CibError('ENXIO', 'METRONOME_LAB is not set');
     const lab = new Lab(directory, env);
     const act: SwitchPower = (wanted, target) => {
       if (wanted !== 'on') lab.kill(target);
@@ -39,7 +39,7 @@ export const fenceLab = fenceAgent({
       case 'serve':
         return servePower(lab.layout, act);
       default:
-        throw new CibError('EINVAL', `fence_lab does not know the action ${action}`);
+        throw new CibError('EINVAL', `fence_lab: unknown action ${action}`);
     }
   },
 });

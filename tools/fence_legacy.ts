@@ -11,9 +11,11 @@ const PATIENCE = 600_000;
 /** The way from fence agents to the older plugins of cluster-glue, which its `stonith` command runs. */
 export const fenceLegacy = fenceAgent({
   name: 'fence_legacy',
-  summary: 'use a stonith plugin of cluster-glue (fence agent)',
-  short: 'Plugins of cluster-glue as fence agents',
-  long: 'Runs the plugin that the parameter "plugin" names, such as external/ssh, by the stonith command of cluster-glue.',
+  summary: 'run a cluster-glue stonith plugin (fence agent)',
+  short: 'Fence agent for cluster-glue plugins',
+  long:
+    'Runs the plugin that the parameter "plugin" names, such as external/ssh, with the stonith command of ' +
+    'cluster-glue.',
   actions: ['on', 'off', 'reboot', 'status', 'list', 'monitor'],
   default: 'reboot',
   async act(action, target, given, { env }) {

@@ -23,47 +23,46 @@ const group = 'ipvs';
 /** Rules of nftables have nothing like these. */
 const IPVS_ONLY = {
   connection: flag('With --list: the connections', { short: 'c', group }),
-  'persistent-conn': flag('With --list: how many clients stay with each server', { group }),
+  'persistent-conn': flag('With --list: persistent connection counts', { group }),
   'tun-info': flag('With --list: the tunnels', { group }),
-  timeout: flag('With --list: how long idle connections are kept', { group }),
-  set: flag('Keep idle connections for the seconds that follow: TCP TCPFIN UDP', { group }),
-  daemon: flag('With --list: how connections are shared with other directors', { group }),
-  'start-daemon': value('ROLE', 'Share connections, as master or backup', { group }),
-  'stop-daemon': value('ROLE', 'Share them no longer', { group }),
-  syncid: value('NUMBER', 'Tells groups of directors apart', { group }),
-  'sync-maxlen': value('BYTES', 'The longest datagram between directors', { group }),
-  'mcast-interface': value('NAME', 'The interface for these datagrams', { group }),
-  'mcast-group': value('ADDRESS', 'Their address', { group }),
-  'mcast-port': value('PORT', 'Their port', { group }),
-  'mcast-ttl': value('HOPS', 'How far they go', { group }),
+  timeout: flag('With --list: idle connection timeouts', { group }),
+  set: flag('Set idle connection timeouts in seconds: TCP TCPFIN UDP', { group }),
+  daemon: flag('With --list: status of the sync daemon', { group }),
+  'start-daemon': value('ROLE', 'Start the sync daemon, as master or backup', { group }),
+  'stop-daemon': value('ROLE', 'Stop the sync daemon', { group }),
+  syncid: value('NUMBER', 'Sync ID of this group of directors', { group }),
+  'sync-maxlen': value('BYTES', 'Maximum length of a sync message', { group }),
+  'mcast-interface': value('NAME', 'Multicast interface for sync messages', { group }),
+  'mcast-group': value('ADDRESS', 'Multicast group for sync messages', { group }),
+  'mcast-port': value('PORT', 'Port for sync messages', { group }),
+  'mcast-ttl': value('HOPS', 'TTL of sync messages', { group }),
 };
 
 export const ipvsadm = command({
   name: 'ipvsadm',
-  summary: 'show and change how connections are spread over servers',
-  description:
-    'Works on the load balancer of the kernel, IPVS, and where there is none on rules of nftables that do the same.',
+  summary: 'show and edit the virtual server table',
+  description: 'Manages IPVS, the kernel load balancer, or equivalent nftables rules if IPVS is not available.',
   formats: ['text', 'xml', 'json'],
   groups: [
-    { id: 'service', title: 'Services:', help: 'Show how services are named and set up' },
-    { id: 'server', title: 'Servers:', help: 'Show how servers are named and set up' },
-    { id: group, title: 'Only with IPVS:', help: 'Show what only IPVS can do' },
+    { id: 'service', title: 'Services:', help: 'Show virtual service options' },
+    { id: 'server', title: 'Servers:', help: 'Show real server options' },
+    { id: group, title: 'Only with IPVS:', help: 'Show IPVS-only options' },
   ],
   script: { misuse: 'INVALID_PARAM' },
   options: {
-    list: flag('Show services and their servers', { short: 'L', aliases: ['l'] }),
-    save: flag('Show the commands that make the table', { short: 'S' }),
-    restore: flag('Carry out commands from standard input, a line each', { short: 'R' }),
+    list: flag('List virtual services and their real servers', { short: 'L', aliases: ['l'] }),
+    save: flag('Print the table as commands for --restore', { short: 'S' }),
+    restore: flag('Read commands from standard input, one per line', { short: 'R' }),
     clear: flag('Remove all services', { short: 'C' }),
-    zero: flag('Count from zero again', { short: 'Z' }),
+    zero: flag('Reset the counters', { short: 'Z' }),
     ...CHANGE_OPTIONS,
-    numeric: flag('Addresses and ports as numbers, as always without IPVS', { short: 'n' }),
-    stats: flag('With --list: what was counted'),
-    rate: flag('With --list: what was counted in the last second'),
-    thresholds: flag('With --list: limits to connections'),
+    numeric: flag('Show numeric addresses and ports (always the case without IPVS)', { short: 'n' }),
+    stats: flag('With --list: statistics'),
+    rate: flag('With --list: rates per second'),
+    thresholds: flag('With --list: connection thresholds'),
     exact: flag('Do not shorten large numbers', { short: 'X' }),
-    sort: flag('Sorted, as always', { hidden: true }),
-    nosort: flag('In any order', { hidden: true }),
+    sort: flag('Sort the output (the default)', { hidden: true }),
+    nosort: flag('Allow unsorted output', { hidden: true }),
     ...IPVS_ONLY,
     version: flag('Display version information, then exit', { short: 'v' }),
   },
@@ -91,7 +90,8 @@ export const ipvsadm = command({
 /** @throws CibError */
 async function withNftables(engine: NftablesEngine, args: Args, context: Context): Promise<CommandResult<Listing>> {
   const foreign = args.last('pe', ...Object.keys(IPVS_ONLY));
-  if (foreign) throw new CibError('EINVAL', `--${foreign.name} takes IPVS, and nftables stands in for it here`);
+  if (foreign)
+    throw new CibError('EINVAL', `--${foreign.name} requires IPVS, but this host uses the nftables fallback`);
   if (args.last(...CHANGES)) await engine.apply([await readChange(args)]);
   else if (args.has('restore')) await engine.apply(await readChanges(await context.stdin()));
   else if (args.has('clear')) await engine.apply(changesBetween(await engine.read(), []));

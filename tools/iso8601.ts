@@ -47,8 +47,8 @@ export const iso8601 = command({
   description: 'ISO 8601 is explained at https://en.wikipedia.org/wiki/ISO_8601',
   formats: ['text', 'xml', 'json'],
   groups: [
-    { id: 'commands', title: 'Commands:', help: 'Show what can be parsed' },
-    { id: 'modifiers', title: 'Output modifiers:', help: 'Show how results can be written' },
+    { id: 'commands', title: 'Commands:', help: 'Show command options' },
+    { id: 'modifiers', title: 'Output modifiers:', help: 'Show output modifiers' },
   ],
   options: {
     now: flag('Show the current date and time', { short: 'n', group: 'commands' }),
@@ -62,7 +62,7 @@ export const iso8601 = command({
       short: 'D',
       group: 'commands',
     }),
-    expected: value('TEXT', 'Exit with an error unless the resulting date reads like this (needs -n or -d)', {
+    expected: value('TEXT', 'Exit with an error unless the resulting date matches this text (needs -n or -d)', {
       short: 'E',
       group: 'commands',
     }),
@@ -73,8 +73,8 @@ export const iso8601 = command({
     week: flag('Show dates as year, week and weekday', { short: 'W', group: 'modifiers' }),
   },
   examples: [
-    { text: 'When does a maintenance window of 90 minutes end', command: "iso8601 -d '2030-05-01 22:00Z' -D PT90M" },
-    { text: 'Which week is it', command: 'iso8601 --now --week' },
+    { text: 'Calculate the end of a 90-minute maintenance window', command: "iso8601 -d '2030-05-01 22:00Z' -D PT90M" },
+    { text: 'Show the current week', command: 'iso8601 --now --week' },
   ],
 
   run(args, context): CommandResult<Value> {

@@ -20,15 +20,15 @@ const STATUS = { failed: 1, misconfigured: 2, stopped: 3 } as const;
 
 export const ldirectord = command({
   name: 'ldirectord',
-  summary: 'spread connections over the servers that answer',
+  summary: 'monitor real servers and manage the virtual server table',
   usage: '[CONFIGURATION] start|stop|restart|try-restart|reload|status',
   description:
-    'CONFIGURATION is a file, or the name of one in /etc/ha.d, where ldirectord.cf is the usual one. The servers that ' +
-    'it lists are checked again and again, and only those that work get new connections.',
+    'CONFIGURATION is a path, or a file name in /etc/ha.d (default: ldirectord.cf). The real servers are checked ' +
+    'periodically, and only healthy ones receive new connections.',
   positional: { title: 'CONFIGURATION', complete: 'file', many: true },
   options: {
     debug: flag('With start: stay in the foreground, and log to standard output', { short: 'd' }),
-    background: flag('With start: be the process in the background', { hidden: true }),
+    background: flag('With start: run as the background process', { hidden: true }),
     version: flag('Display version information, then exit', { short: 'v' }),
   },
   async run(args, context): Promise<CommandResult<undefined>> {
@@ -36,7 +36,7 @@ export const ldirectord = command({
     if (order === undefined || args.positional.length > 2)
       return {
         exit: 'USAGE',
-        errors: [`${context.program}: one of ${ORDERS.join(', ')} is expected, after the configuration`],
+        errors: [`${context.program}: expected one of ${ORDERS.join(', ')} after the configuration`],
       };
     const given = args.positional.slice(0, -1);
     const instance = findInstance(given[0]);

@@ -14,13 +14,13 @@ type Value = { readonly features: readonly string[] };
 
 export const pacemakerd = command({
   name: 'pacemakerd',
-  summary: 'start the cluster on this node, and look after its daemons',
+  summary: 'start and supervise the cluster daemons on this node',
   formats: ['text', 'xml', 'json', 'none'],
   options: {
-    features: flag('Show the version, and what this build can do', { short: 'F' }),
+    features: flag('Show the version and supported features', { short: 'F' }),
     shutdown: flag('Stop the cluster on this node, and wait until it has stopped', { short: 'S' }),
     standby: flag('Start this node in standby', { short: 's' }),
-    foreground: flag('Stay in the foreground, as it always does', { short: 'f' }),
+    foreground: flag('Run in the foreground (always the case)', { short: 'f' }),
     'pid-file': value('FILE', 'Not used', { short: 'p' }),
   },
   async run(args, context): Promise<CommandResult<Value>> {

@@ -24,9 +24,10 @@ const NOT_CONNECTED = 'Transport endpoint is not connected';
 
 export const stonithAdmin = command<Value, typeof OPTIONS>({
   name: 'stonith_admin',
-  summary: 'fence agents, fencing devices and what was fenced',
+  summary: 'manage fence devices, fence nodes and show the fencing history',
   description:
-    'What is installed can be listed, described and checked on any host. Devices, levels, history and fencing itself\nare matters of the fencer, which runs with the cluster.',
+    'Installed agents can be listed, described and validated on any host. Commands for devices, levels, history\n' +
+    'and fencing require a running fencer.',
   formats: ['text', 'xml', 'json', 'none'],
   groups: [
     { id: 'definition', title: 'Device Definition Commands:', help: 'Show device definition help' },
@@ -36,10 +37,10 @@ export const stonithAdmin = command<Value, typeof OPTIONS>({
   ],
   options: OPTIONS,
   examples: [
-    { text: 'Which fence agents there are', command: 'stonith_admin --list-installed' },
-    { text: 'What an agent takes', command: 'stonith_admin --metadata --agent fence_ipmilan' },
+    { text: 'List the installed fence agents', command: 'stonith_admin --list-installed' },
+    { text: 'Show the parameters of an agent', command: 'stonith_admin --metadata --agent fence_ipmilan' },
     {
-      text: 'Check parameters before a device is made of them',
+      text: 'Validate parameters before creating a device',
       command: 'stonith_admin --validate --agent fence_ipmilan --option ip=10.0.0.9 --option username=admin',
     },
   ],

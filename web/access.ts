@@ -19,7 +19,7 @@ const PATIENCE = 5000;
 /** What is asked for, unless it takes so long that nobody will answer any more. @throws CibError `ETIME` */
 export function answered<Answer>(answer: Promise<Answer>, clock: Clock, patience = PATIENCE): Promise<Answer> {
   return new Promise((resolve, reject) => {
-    const cancel = clock.after(patience, () => reject(new CibError('ETIME', 'the cluster does not answer')));
+    const cancel = clock.after(patience, () => reject(new CibError('ETIME', 'the cluster is not responding')));
     answer.then(resolve, reject).finally(cancel);
   });
 }

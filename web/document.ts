@@ -30,7 +30,7 @@ export class Document {
    */
   with(state: unknown): Answer {
     if (this.assets.size === 0)
-      return reply(503, 'text/plain', 'This build has no web page: npm run build makes it.\n');
+      return reply(503, 'text/plain', 'This build does not include the web UI: run npm run build.\n');
     const path = (name: string): string => `/page/${this.assets.get(name)?.path}`;
     // No element can end within it
     const data = JSON.stringify(state).replaceAll('<', '\\u003c');

@@ -95,7 +95,7 @@ export class Feed {
       if (!(error instanceof CibError)) throw error;
       void this.client?.close();
       this.client = undefined;
-      const message = error.code === 'ENOTCONN' ? 'it does not run on this host' : error.message;
+      const message = error.code === 'ENOTCONN' ? 'the cluster is not running on this host' : error.message;
       this.tell((this.state = { kind: 'lost', message }));
     }
     this.cost = this.clock.monotonic() - begun;
@@ -104,7 +104,7 @@ export class Feed {
   private async seen(): Promise<ClusterView> {
     const client = (this.client ??= await this.connect());
     const { output } = await answered(client.call({ operation: 'query' }), this.clock);
-    if (!output) throw new CibError('EACCES', 'you may not see anything of this cluster');
+    if (!output) throw new CibError('EACCES', 'permission denied: cannot read the CIB');
     const { root } = await upgradeConfigured(output);
     return viewOf(unpack(root, { now: this.clock.now() }), await this.fencing(client));
   }

@@ -66,7 +66,7 @@ const changing = (
   method: 'POST',
   async run(visit) {
     const { request, digest } = (await sentBy(visit.exchange)) as { request?: unknown; digest?: unknown };
-    if (!isChangeRequest(request)) return failure(400, 'That is no change that is known here.');
+    if (!isChangeRequest(request)) return failure(400, 'Invalid change request.');
     // What is told in the history
     return withClient(visit, commandsOf(request).join('; '), (client) => use(client, request, String(digest), visit));
   },

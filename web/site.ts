@@ -82,10 +82,10 @@ class Site {
       return json({}, { 'Set-Cookie': this.logOut(request) });
     }
     const route = Object.hasOwn(ROUTES, path) ? ROUTES[path] : undefined;
-    if (!route || route.method !== request.method) return failure(404, 'There is no such page.');
+    if (!route || route.method !== request.method) return failure(404, 'Page not found.');
     const { access, clock, actsAs, may, start } = this.options;
     const { user } = visitor;
-    if (!may(user, route.method === 'GET' ? 'read' : 'write', host)) return failure(403, 'You may not do that here.');
+    if (!may(user, route.method === 'GET' ? 'read' : 'write', host)) return failure(403, 'Permission denied.');
     return route.run({ as: actsAs(user), exchange, access, feeds: this.feeds, clock, start });
   };
 
@@ -130,9 +130,10 @@ class Site {
     const result = await identify(form, exchange);
     if (result.kind === 'later') {
       const headers = { 'Retry-After': String(result.seconds) };
-      return failure(429, `Too many log-ins. Try again in ${result.seconds} s.`, headers);
+      return failure(429, `Too many login attempts. Try again in ${result.seconds} s.`, headers);
     }
-    if (result.kind === 'refused') return failure(403, 'No user of group haclient has this name and password.');
+    if (result.kind === 'refused')
+      return failure(403, 'Invalid user name or password, or the user is not in the haclient group.');
     return { user: result.user, cookie: this.cookie.holding(this.sessions.begin(result.user, clock.now())) };
   }
 
@@ -155,9 +156,9 @@ class Site {
   };
 }
 
-const NOBODY = failure(401, 'You are not logged in any more.');
-const UNSEEN: State = { kind: 'lost', message: 'you may not look at it' };
-const FOREIGN = failure(403, 'This request comes from another site.');
+const NOBODY = failure(401, 'Your session has expired.');
+const UNSEEN: State = { kind: 'lost', message: 'permission denied' };
+const FOREIGN = failure(403, 'Cross-origin request refused.');
 
 /** `/` is the page, what it asks for is below `/page`, and below `/via/HOST/page` that of another cluster. */
 export function siteOf(options: SiteOptions): Areas {

@@ -14,7 +14,7 @@ export async function startNode(node: string | undefined, host: PcsdHost): Promi
   const known = Object.hasOwn(hosts, node) ? hosts[node] : undefined;
   const [destination] = known?.dest_list ?? [];
   if (!known || !destination)
-    return { status: 1, output: `${node} is not known here. On this host: pcs host auth ${node}` };
+    return { status: 1, output: `Not authenticated to ${node}. On this host, run: pcs host auth ${node}` };
   const reply = await ask(destination, 'cluster_start', {}, { ...known, seconds: PATIENCE });
   const problem = problemOf(node, reply);
   return { status: problem === undefined ? 0 : 1, output: problem ?? '' };

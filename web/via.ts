@@ -32,7 +32,7 @@ export async function forward(exchange: Exchange, { name, groups }: User): Promi
   const hosts = knownTo(host);
   const known = Object.hasOwn(hosts, to) ? hosts[to] : undefined;
   const [destination] = known?.dest_list ?? [];
-  if (!known || !destination) return failure(404, `${to} is not known here: pcs host auth ${to}`);
+  if (!known || !destination) return failure(404, `Not authenticated to ${to}; run: pcs host auth ${to}`);
   const body = request.method === 'POST' ? await exchange.body() : '';
   const headers = Object.fromEntries(
     FORWARDED.flatMap((each) => (request.headers[each] ? [[each, request.headers[each]]] : [])),
@@ -46,7 +46,7 @@ export async function forward(exchange: Exchange, { name, groups }: User): Promi
   const connection = await connectPinned(destination, known.fingerprints, AbortSignal.timeout(PATIENCE)).catch(
     (error: Error) => error,
   );
-  if (!('socket' in connection)) return failure(502, `${to} cannot be asked: ${connection.message}`);
+  if (!('socket' in connection)) return failure(502, `Request to ${to} failed: ${connection.message}`);
   return new Promise((resolve) => {
     const sent = ask({
       host: destination.addr,
@@ -62,8 +62,8 @@ export async function forward(exchange: Exchange, { name, groups }: User): Promi
       pipeline(answer, response).catch(() => {});
       resolve(undefined);
     });
-    sent.on('timeout', () => sent.destroy(new Error('it does not answer')));
-    sent.on('error', (error) => resolve(failure(502, `${to} cannot be asked: ${error.message}`)));
+    sent.on('timeout', () => sent.destroy(new Error('no response')));
+    sent.on('error', (error) => resolve(failure(502, `Request to ${to} failed: ${error.message}`)));
     response.on('close', () => sent.destroy());
     sent.end(body);
   });

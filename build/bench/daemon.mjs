@@ -240,8 +240,9 @@ for (const command of commands) {
       costs.set(`${name} ${depth}`, cost);
       const ratio = (rate / single).toFixed(1);
       console.log(
-        `  ${name} CIB, ${CLIENTS} clients, ${depth} each under way: ${rate.toFixed(0)}/s = ${ratio} x single, ` +
-          `${cost.toFixed(1)} us of CPU each, longest wait ${longest.toFixed(0)} ms${failed ? `, ${failed} FAILED` : ''}`,
+        `  ${name} CIB, ${CLIENTS} clients, ${depth} in flight each: ${rate.toFixed(0)}/s = ${ratio} x single, ` +
+          `${cost.toFixed(1)} us of CPU each, longest wait ${longest.toFixed(0)} ` +
+          `ms${failed ? `, ${failed} FAILED` : ''}`,
       );
     }
     const often = ['--checkpoint-bytes', '4000000'];
@@ -251,7 +252,7 @@ for (const command of commands) {
   for (const depth of [1, 8, 32]) {
     const cost = costs.get(`10 MB ${depth}`) / costs.get(`10 KB ${depth}`);
     console.log(
-      `  an update with 10 MB takes ${cost.toFixed(2)} x the CPU time of one with 10 KB (${depth} under way)`,
+      `  an update with 10 MB takes ${cost.toFixed(2)} x the CPU time of one with 10 KB (${depth} in flight)`,
     );
   }
 }

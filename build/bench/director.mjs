@@ -57,7 +57,7 @@ async function measure([program, ...words], web) {
   director.kill();
   await ended;
   const working = new Set((await log).match(/Added real server: \S+/g)).size;
-  if (working !== SERVERS) throw new Error(`${working} of ${SERVERS} servers were found working`);
+  if (working !== SERVERS) throw new Error(`${working} of ${SERVERS} servers were healthy`);
   return { round: taken / ROUNDS, second: taken / seconds };
 }
 
@@ -67,7 +67,7 @@ if (inNamespace(['ipvsadm', 'nft'])) {
     answer.end('it works');
     if (socket.localAddress === '127.0.1.1') web.emit('round');
   }).listen(80, '0.0.0.0');
-  console.log(`ms of the processor for ${SERVERS} servers, ours to theirs; goal 0.5`);
+  console.log(`CPU ms for ${SERVERS} servers, metronome/upstream; goal 0.5`);
   for (let run = 0; run < RUNS; run++) {
     const ours = await measure([at('dist', 'bin', 'ldirectord')], web);
     const theirs = await measure([...WITHOUT_IPVS, PEER], web);

@@ -117,15 +117,15 @@ if (inNamespace(['corosync'])) {
   const corosync = await CorosyncNodes.start(3, process.env.TMPDIR ?? tmpdir(), TOKEN);
   const ours = [embedded, await join(embedded)];
   const theirs = [corosync, await join(corosync)];
-  console.log(`embedded engine to Corosync, medians of ${RUNS} runs in turn`);
-  await compare('ms until a node that is cut off is lost', ours, theirs, detection, 0);
-  await compare('messages a second, one node sends', ours, theirs, (_, group) => rate(group, 1), 0);
-  await compare('messages a second, all send', ours, theirs, (_, group) => rate(group, 3), 0);
-  await compare('ms for the way of a message', ours, theirs, (_, group) => latency(group), 2);
+  console.log(`embedded engine vs Corosync, medians of ${RUNS} alternating runs`);
+  await compare('ms to detect an isolated node', ours, theirs, detection, 0);
+  await compare('messages/s, one sender', ours, theirs, (_, group) => rate(group, 1), 0);
+  await compare('messages/s, all nodes sending', ours, theirs, (_, group) => rate(group, 3), 0);
+  await compare('ms message latency', ours, theirs, (_, group) => latency(group), 2);
   const [mine, other] = [memory(embedded.processOf(1)), memory(corosync.processOf(1))];
   for (const [title, name] of [
     ['MB resident', 'resident'],
-    ['MB of its own', 'own'],
+    ['MB private', 'own'],
   ])
     console.log(
       `${title.padEnd(44)} ${(mine[name] / other[name]).toFixed(2)}   ${mine[name].toFixed(0)} / ${other[name].toFixed(0)}`,

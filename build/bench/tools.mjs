@@ -41,7 +41,7 @@ const quantile = (sorted, q) => sorted[Math.round((sorted.length - 1) * q)];
 /** Time both in turn; prints a line. */
 function pair(title, command, goal, extra) {
   if (!existsSync(join(values.peer, command[0])))
-    return console.log(`${title.padEnd(34)} Pacemaker's is not installed`);
+    return console.log(`${title.padEnd(34)} upstream tool is not installed`);
   const ratios = [];
   const [mine, theirs] = [[], []];
   for (let i = -2; i < runs; i++) {
@@ -68,13 +68,13 @@ async function daemon() {
   return child;
 }
 
-console.log(`ours to theirs, median of ${runs} paired runs (quartiles)\n`);
+console.log(`metronome/upstream, median of ${runs} paired runs (quartiles)\n`);
 pair('crm_error 0', ['crm_error', '0'], '1.2');
 pair('cibadmin -Q, on a file', ['cibadmin', '-Q'], '-', { CIB_file: values.cib });
 pair('crm configure show, on a file', ['crm', 'configure', 'show'], '0.1', { CIB_file: values.cib });
 
 if (time(values.peer, ['cibadmin', '-Q']) === undefined) {
-  console.log("against a daemon: needs a running cluster of Pacemaker's (and root)");
+  console.log('against a daemon: needs a running Pacemaker cluster (and root)');
 } else {
   const child = await daemon();
   const option = ['-t', 'crm_config', '-n', 'cluster-name'];

@@ -67,7 +67,7 @@ function side(folders, chosen) {
   const command = [process.execPath, self, '--side', '--output', output].map(quote).join(' ');
   const script = [...mounts, `exec ${command}`].join(' && ');
   const { status } = spawnSync('unshare', ['-m', 'sh', '-c', script], { stdio: ['ignore', 'inherit', 'inherit'] });
-  if (status !== 0) throw new Error('the lines could not be run: this needs unshare, mount, and to be root');
+  if (status !== 0) throw new Error('could not run the commands: root, unshare and mount are required');
   return JSON.parse(readFileSync(output, 'utf8'));
 }
 
@@ -84,7 +84,7 @@ function installedTools() {
 }
 
 for (const client of values.clients.split(',')) {
-  if (!clients.includes(client)) console.log(`${client}: not installed, left out`);
+  if (!clients.includes(client)) console.log(`${client}: not installed, skipped`);
 }
 try {
   const theirs = installedTools().map(mask);
@@ -101,7 +101,9 @@ try {
     }
     const shared = also !== undefined && wrong.every((part) => ours[i][part] === also[i][part]);
     if (shared) total.also++;
-    console.log(`[${start}] ${line}: differs in ${wrong.join(', ')}${shared ? ' (as with the further tools)' : ''}`);
+    console.log(
+      `[${start}] ${line}: differs in ${wrong.join(', ')}${shared ? ' (same as with the additional tools)' : ''}`,
+    );
     if (!values.verbose) continue;
     for (const part of wrong) {
       writeFileSync(join(temporary, 'theirs'), `${theirs[i][part]}\n`);
@@ -112,7 +114,8 @@ try {
   }
   for (const [client, { lines, same, also }] of Object.entries(totals)) {
     console.log(
-      `${client}: ${same} of ${lines} lines give the same${values.also ? `; ${also} more differ as with the further tools` : ''}`,
+      `${client}: ${same} of ${lines} lines ` +
+        `match${values.also ? `; ${also} more differ as with the additional tools` : ''}`,
     );
   }
 } finally {

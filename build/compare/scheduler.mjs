@@ -107,4 +107,4 @@ for (const name of values.generators.split(',')) {
 rmSync(folder, { recursive: true });
 const compared = all.same + all.differs;
 const rate = ((100 * all.same) / Math.max(1, compared)).toFixed(2);
-console.log(`compare: ${all.same} of ${compared} inputs that are taken give the same (${rate} %)`);
+console.log(`compare: ${all.same} of ${compared} accepted inputs match (${rate} %)`);

@@ -137,7 +137,7 @@ try {
     for (let i = 0; i < Number(values.count); i++) await compare(tool, Number(values.seed) + i);
     const { lines, same } = totals[tool];
     console.log(
-      `${tool}: ${same} of ${lines} command lines give the same (${((100 * same) / Math.max(1, lines)).toFixed(1)} %)`,
+      `${tool}: ${same} of ${lines} command lines match (${((100 * same) / Math.max(1, lines)).toFixed(1)} %)`,
     );
   }
 } finally {

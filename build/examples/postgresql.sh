@@ -25,7 +25,7 @@ set_up() {
     crm lab sh "$node" install -d -o postgres -g postgres -m 700 /var/lib/pgsql "$data"
   done
 
-  echo 'Making a database on node1, and copies of it on the others …'
+  echo 'Creating a database on node1 and replicas on the other nodes …'
   on node1 "initdb --auth=trust --no-sync $data >/dev/null"
   on node1 "cat >>$data/postgresql.conf" <<CONF
 listen_addresses = '*'
@@ -80,7 +80,7 @@ fail_over() {
   writer=$!
   until [ "$(wc -l <"$notes/committed")" -ge 20 ]; do sleep 1; done
 
-  echo "Cutting the power of $primary, the primary; $standby is its synchronous standby …"
+  echo "Powering off $primary, the primary; $standby is its synchronous standby …"
   crm lab kill "$primary"
   before=$(wc -l <"$notes/committed")
   until [ "$(wc -l <"$notes/committed")" -ge $((before + 20)) ]; do sleep 1; done

@@ -45,7 +45,7 @@ function smokeTest(native, { arch, executable }) {
   ]) {
     const emulated = execFileSync(emulator, ['-L', libraries, executable, ...args]);
     if (!emulated.equals(execFileSync(native.executable, args)))
-      throw new Error(`${args[0]} prints something else on ${arch}:\n${emulated}`);
+      throw new Error(`${args[0]} output differs on ${arch}:\n${emulated}`);
   }
   console.error(`The ${arch} smoke test passed under ${emulator}`);
 }

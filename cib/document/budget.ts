@@ -12,7 +12,7 @@ export class Budget {
   /** @throws CibError `E2BIG` */
   spend(steps: number): void {
     this.left -= steps;
-    if (this.left < 0) throw new CibError('E2BIG', `${this.subject} takes too many steps on this CIB`);
+    if (this.left < 0) throw new CibError('E2BIG', `${this.subject} exceeds the complexity limit for this CIB`);
   }
 }
 

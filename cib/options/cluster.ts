@@ -3,7 +3,7 @@ import type { Option, OptionList } from './option.js';
 const DURING_JOIN: Omit<Option, 'name' | 'default' | 'short'> = { type: 'duration', advanced: true };
 const SAVED_INPUTS: Omit<Option, 'name' | 'default' | 'short'> = {
   type: 'integer',
-  long: 'With 0 none are kept, with -1 all of them.',
+  long: '0 keeps none; -1 keeps all.',
 };
 const HEALTH_SCORE = 'Has an effect only if node-health-strategy is "custom" or "progressive".';
 
@@ -19,71 +19,69 @@ export const CLUSTER_OPTIONS: OptionList = {
       name: 'dc-version',
       type: 'version',
       generated: true,
-      short: 'Version that runs on the Designated Controller (DC)',
-      long: 'Ends with a hash of the exact source it was built from. Meant for diagnosis.',
+      short: 'Software version of the Designated Controller (DC)',
+      long: 'Diagnostic value that ends with the hash of the source revision.',
     },
     {
       name: 'cluster-infrastructure',
       type: 'string',
       generated: true,
-      short: 'Messaging layer the cluster currently runs on',
-      long: 'Meant for information and diagnosis.',
+      short: 'Cluster layer in use',
+      long: 'Informational only.',
     },
     {
       name: 'cluster-name',
       type: 'string',
-      short: 'A name for the cluster',
-      long:
-        'Optional, and mostly for the people who run it; rules can refer to it as the node attribute ' +
-        '#cluster-name, and agents and other tools may use it.',
+      short: 'Cluster name',
+      long: 'Optional. Available to rules as the node attribute #cluster-name, and to agents and other tools.',
     },
     {
       name: 'dc-deadtime',
       type: 'duration',
       default: '20s',
-      short: 'How long a starting node waits for an answer from other nodes',
-      long: 'A good value depends on how fast and how busy the network is, and on its switches.',
+      short: 'Timeout for a starting node to discover an existing DC',
+      long: 'Tune it to the latency and load of the network and its switches.',
     },
     {
       name: 'cluster-recheck-interval',
       type: 'duration',
       default: '15min',
-      short: 'How often to look at the cluster again if nothing happens',
+      short: 'Maximum interval between scheduler runs',
       long:
-        'The cluster reacts to events, and knows in advance when most failure timeouts and date rules change ' +
-        'their result. This interval covers the remaining rules and guards against mistakes. ' +
-        'It is in seconds if no unit is given (such as in "5min"); 0 turns it off.',
+        'The scheduler runs on events, and when most failure timeouts and date rules are due. This interval covers ' +
+        'the remaining rules and acts as a fallback. The default unit is seconds (or give one, as in "5min"); 0 ' +
+        'disables it.',
     },
     {
       ...DURING_JOIN,
       name: 'election-timeout',
       default: '2min',
-      short: 'Give up an election that takes longer than this; a need to change it points to a bug',
+      short: 'DC election timeout; should not need changing',
     },
     {
       ...DURING_JOIN,
       name: 'shutdown-escalation',
       default: '20min',
-      short: 'Exit at once if a shutdown takes longer than this; a need to change it points to a bug',
+      short: 'Timeout for a clean shutdown, after which the controller exits; should not need changing',
     },
     {
       ...DURING_JOIN,
       name: 'join-integration-timeout',
       default: '3min',
-      short: 'How long joining nodes may take to be integrated; a need to change it points to a bug',
+      short: 'Timeout for the integration phase of a node join; should not need changing',
     },
     {
       ...DURING_JOIN,
       name: 'join-finalization-timeout',
       default: '30min',
-      short: 'How long joining nodes may take to become members; a need to change it points to a bug',
+      short: 'Timeout for the finalization phase of a node join; should not need changing',
     },
     {
       name: 'transition-delay',
       type: 'duration',
       default: '0s',
       advanced: true,
-      short: 'Pause before recovery starts, which slows down every recovery',
+      short: 'Delay before each transition; slows down every recovery',
       long: 'Lets further events arrive first, for configurations that depend on the order of ping updates.',
     },
     {
@@ -91,64 +89,64 @@ export const CLUSTER_OPTIONS: OptionList = {
       type: 'select',
       default: 'stop',
       values: ['stop', 'freeze', 'ignore', 'demote', 'fence', 'suicide'],
-      short: 'What a partition without quorum does',
+      short: 'Policy for a partition without quorum',
     },
     {
       name: 'shutdown-lock',
       type: 'boolean',
       default: 'false',
-      short: 'Keep resources reserved for a node that was shut down cleanly',
+      short: 'Keep resources locked to their node after its clean shutdown',
       long:
-        'If true, resources that ran on the node do not run anywhere else until they have started there again ' +
-        '(or until shutdown-lock-limit has passed, if it is set). Fencing resources, connections to remote nodes, ' +
-        'instances of clones and bundles, and promoted roles are never reserved.',
+        'If true, resources that ran on the node do not run anywhere else until they have started there again (or ' +
+        'until shutdown-lock-limit has passed, if it is set). Fencing resources, connections to remote nodes, ' +
+        'instances of clones and bundles, and promoted roles are never locked.',
     },
     {
       name: 'shutdown-lock-limit',
       type: 'duration',
       default: '0',
-      short: 'How long shutdown-lock keeps resources reserved',
-      long: 'Counted from the start of the shutdown, whether or not the node has come back; 0 means for ever.',
+      short: 'Maximum duration of a shutdown lock',
+      long: 'Counted from the start of the shutdown, whether or not the node has rejoined; 0 means no limit.',
     },
     {
       name: 'enable-acl',
       type: 'boolean',
       default: 'false',
-      short: 'Check access to the CIB against access control lists (ACLs)',
+      short: 'Enforce access control lists (ACLs) on the CIB',
     },
     {
       name: 'symmetric-cluster',
       type: 'boolean',
       default: 'true',
-      short: 'Let resources run on every node unless a constraint says otherwise',
+      short: 'Allow resources on all nodes by default (opt-out cluster)',
     },
     {
       name: 'maintenance-mode',
       type: 'boolean',
       default: 'false',
-      short: 'Neither monitor nor start nor stop any resource',
+      short: 'Maintenance mode: do not start, stop or monitor any resource',
     },
     {
       name: 'start-failure-is-fatal',
       type: 'boolean',
       default: 'true',
       short: 'Ban a resource from a node where it failed to start',
-      long: 'If false, the failure is counted, and migration-threshold of the resource decides.',
+      long: 'If false, a failed start increments the fail count, and migration-threshold applies.',
     },
     {
       name: 'enable-startup-probes',
       type: 'boolean',
       default: 'true',
       deprecated: true,
-      short: 'Look for resources that are already active when a node starts',
+      short: 'Probe for active resources when a node starts',
     },
     {
       name: 'fence-remote-without-quorum',
       type: 'boolean',
       default: 'false',
       advanced: true,
-      short: 'Let a partition without quorum fence remote nodes',
-      long: 'Otherwise it leaves those of its own remote nodes alone that it thinks it can restart.',
+      short: 'Allow a partition without quorum to fence remote nodes',
+      long: 'If false, it does not fence its own remote nodes that it expects to be able to restart.',
     },
     {
       name: 'fencing-enabled',
@@ -156,10 +154,10 @@ export const CLUSTER_OPTIONS: OptionList = {
       default: 'true',
       advanced: true,
       alias: 'stonith-enabled',
-      short: 'Fence nodes as part of recovery',
+      short: 'Enable node fencing (STONITH)',
       long:
-        'If false, a node that does not answer is taken to be harmless and its resources are recovered elsewhere; ' +
-        'if it is alive after all, both halves run the same resources, and data can be lost.',
+        'If false, the resources of an unresponsive node are recovered without fencing. If the node is still ' +
+        'running (split brain), resources run twice and data can be lost.',
     },
     {
       name: 'fencing-action',
@@ -167,7 +165,7 @@ export const CLUSTER_OPTIONS: OptionList = {
       default: 'reboot',
       values: ['reboot', 'off'],
       alias: 'stonith-action',
-      short: 'What a fence device is asked to do with a node',
+      short: 'Action used to fence a node',
     },
     {
       name: 'fencing-reaction',
@@ -175,17 +173,17 @@ export const CLUSTER_OPTIONS: OptionList = {
       default: 'stop',
       values: ['stop', 'panic'],
       alias: 'fence-reaction',
-      short: 'What a node does that is told of its own fencing',
+      short: 'Reaction of a node that learns it has been fenced',
       long:
-        'It can still hear of it if fencing is misconfigured, or cuts storage but not the network. "stop" stops ' +
-        'the cluster software for good, "panic" reboots the node at once (and stops if that fails).',
+        'This can happen with misconfigured fencing, or with fabric fencing that cuts only storage. "stop" stops ' +
+        'the cluster services without respawning; "panic" reboots the node immediately (and stops if that fails).',
     },
     {
       name: 'fencing-timeout',
       type: 'duration',
       default: '60s',
       alias: 'stonith-timeout',
-      short: 'How long an on, off or reboot action of a fence device may take unless configured for it',
+      short: 'Default timeout for the on, off and reboot actions of fence devices',
     },
     {
       name: 'have-watchdog',
@@ -194,18 +192,18 @@ export const CLUSTER_OPTIONS: OptionList = {
       generated: true,
       short: 'Whether a watchdog is in use',
       long:
-        'Set by the cluster where it detects SBD; a configured value is ignored. Together with a ' +
-        'fencing-watchdog-timeout other than 0 it means that nodes fence themselves by their watchdog, ' +
-        'without a fencing resource.',
+        'Set by the cluster when it detects SBD; a configured value is ignored. Together with a ' +
+        'fencing-watchdog-timeout other than 0 it means that nodes self-fence by watchdog, without a fencing ' +
+        'resource.',
     },
     {
       name: 'fencing-watchdog-timeout',
       type: 'timeout',
       default: '0',
       alias: 'stonith-watchdog-timeout',
-      short: 'When a lost node can be taken to have been stopped by its watchdog',
+      short: 'Time after which a lost node is assumed to have self-fenced by watchdog',
       long:
-        'A positive time is used as given. With 0 watchdogs are not relied on. A negative value stands for twice ' +
+        'A positive time is used as given. 0 disables watchdog fencing. A negative value means twice ' +
         'SBD_WATCHDOG_TIMEOUT of the local node, or 0 if that is not set. Data is at risk unless this is longer ' +
         'than SBD_WATCHDOG_TIMEOUT on every node with SBD (nodes where it is not refuse to start), and, for a ' +
         'negative value, unless SBD_WATCHDOG_TIMEOUT is the same everywhere.',
@@ -215,14 +213,14 @@ export const CLUSTER_OPTIONS: OptionList = {
       type: 'score',
       default: '10',
       alias: 'stonith-max-attempts',
-      short: 'After how many failures fencing of a node is no longer retried at once',
+      short: 'Number of failed fencing attempts after which immediate retries stop',
     },
     {
       name: 'concurrent-fencing',
       type: 'boolean',
       default: 'true',
       deprecated: true,
-      short: 'Fence several nodes at the same time',
+      short: 'Allow fencing several nodes in parallel',
     },
     {
       name: 'startup-fencing',
@@ -236,25 +234,25 @@ export const CLUSTER_OPTIONS: OptionList = {
       name: 'priority-fencing-delay',
       type: 'duration',
       default: '0',
-      short: 'Delay the fencing of the side whose resources matter more',
+      short: 'Delay fencing of the partition with the higher resource priority',
       long:
-        'Where the own partition has no majority, a fencing aimed at the lost nodes with the highest sum of resource ' +
-        'priorities waits this long, so that they are likely to win. A promoted instance counts one more if ' +
-        'its priority is not 0. Delays by pcmk_delay_base and pcmk_delay_max come on top: choose at least ' +
-        'twice the longest of those. 0 turns it off.',
+        'When the local partition has no majority, fencing of the lost nodes with the highest sum of resource ' +
+        'priorities is delayed by this time, so that they are likely to win the fence race. A promoted instance ' +
+        'adds 1 to a nonzero priority. pcmk_delay_base and pcmk_delay_max are added to this delay, so use at least ' +
+        'twice the longest of those. 0 disables it.',
     },
     {
       name: 'node-pending-timeout',
       type: 'duration',
       default: '0',
-      short: 'How long a node may be in the cluster before its controller has joined',
-      long: 'It is fenced after that, so that the rest can go on; 0 means never.',
+      short: "Timeout for a pending node's controller to join",
+      long: 'A node that is still pending after this time is fenced; 0 disables the timeout.',
     },
     {
       name: 'cluster-delay',
       type: 'duration',
       default: '60s',
-      short: 'How long a message between nodes may take',
+      short: 'Allowance for network delay between nodes',
       long:
         'An action counts as failed if the Designated Controller (DC) has no result this long after the ' +
         "action's own timeout. A good value depends on the network and on the load of the nodes.",
@@ -263,20 +261,20 @@ export const CLUSTER_OPTIONS: OptionList = {
       name: 'load-threshold',
       type: 'percentage',
       default: '80%',
-      short: 'Load of a node up to which the cluster may use it',
-      long: 'Recovery becomes slower as the use of the system (currently its CPU) comes near this.',
+      short: 'Node load at which the cluster throttles actions',
+      long: 'Recovery slows down as the CPU load approaches this value.',
     },
     {
       name: 'node-action-limit',
       type: 'integer',
       default: '0',
-      short: 'How many actions may run at once on a node (0: twice its cores)',
+      short: 'Limit on concurrent actions per node (0: twice the CPU cores)',
     },
     {
       name: 'batch-limit',
       type: 'integer',
       default: '0',
-      short: 'How many actions may run at once in the whole cluster',
+      short: 'Limit on concurrent actions in the cluster',
       long:
         'A good value depends on the network and on the load of the nodes. ' +
         'With 0 a limit is computed whenever a node has a high load.',
@@ -285,7 +283,7 @@ export const CLUSTER_OPTIONS: OptionList = {
       name: 'migration-limit',
       type: 'integer',
       default: '-1',
-      short: 'How many live migrations may run at once on a node (-1: any number)',
+      short: 'Limit on concurrent live migrations per node (-1: unlimited)',
     },
     {
       name: 'cluster-ipc-limit',
@@ -305,7 +303,7 @@ export const CLUSTER_OPTIONS: OptionList = {
       default: 'true',
       deprecated: true,
       alias: 'stop-orphan-resources',
-      short: 'Stop resources that are no longer configured',
+      short: 'Stop orphaned resources (removed from the configuration)',
     },
     {
       name: 'cancel-removed-actions',
@@ -313,41 +311,41 @@ export const CLUSTER_OPTIONS: OptionList = {
       default: 'true',
       deprecated: true,
       alias: 'stop-orphan-actions',
-      short: 'Cancel recurring actions that are no longer configured',
+      short: 'Cancel orphaned recurring actions (removed from the configuration)',
     },
     {
       ...SAVED_INPUTS,
       name: 'pe-error-series-max',
       default: '-1',
-      short: 'How many scheduler inputs to keep that led to errors',
+      short: 'Number of pe-error files (scheduler inputs with errors) to keep',
     },
     {
       ...SAVED_INPUTS,
       name: 'pe-warn-series-max',
       default: '5000',
-      short: 'How many scheduler inputs to keep that led to warnings',
+      short: 'Number of pe-warn files (scheduler inputs with warnings) to keep',
     },
     {
       ...SAVED_INPUTS,
       name: 'pe-input-series-max',
       default: '4000',
-      short: 'How many scheduler inputs to keep that led to neither errors nor warnings',
+      short: 'Number of pe-input files (other scheduler inputs) to keep',
     },
     {
       name: 'node-health-strategy',
       type: 'select',
       default: 'none',
       values: ['none', 'migrate-on-red', 'only-green', 'progressive', 'custom'],
-      short: 'What node health attributes lead to',
+      short: 'Effect of node health attributes on placement',
       long:
-        'Something outside the cluster has to set the attributes: their names begin with "#health", ' +
-        'their values are "red", "yellow" or "green".',
+        'A health agent or external tool must set the attributes: their names begin with "#health", their values ' +
+        'are "red", "yellow" or "green".',
     },
     {
       name: 'node-health-base',
       type: 'score',
       default: '0',
-      short: 'Health score every node begins with',
+      short: 'Initial health score of each node',
       long: 'Has an effect only if node-health-strategy is "progressive".',
     },
     {
@@ -376,7 +374,7 @@ export const CLUSTER_OPTIONS: OptionList = {
       type: 'select',
       default: 'default',
       values: ['default', 'utilization', 'minimal', 'balanced'],
-      short: 'How resources are spread over nodes',
+      short: 'Strategy for assigning resources to nodes',
     },
   ],
 };

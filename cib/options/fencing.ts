@@ -7,15 +7,15 @@ const forCommand = (command: string): Option[] => [
     type: 'string',
     default: command,
     advanced: true,
-    short: `Command to use in place of '${command}'`,
-    long: `For a device that lacks '${command}', or has a command of its own that suits better.`,
+    short: `Agent action that replaces '${command}'`,
+    long: `For a device that lacks '${command}' or has a more suitable action.`,
   },
   {
     name: `pcmk_${command}_timeout`,
     type: 'timeout',
     default: '60s',
     advanced: true,
-    short: `How long '${command}' may take, in place of fencing-timeout`,
+    short: `Timeout for '${command}', overriding fencing-timeout`,
     long: `For a device that is much slower or faster than others at '${command}'.`,
   },
   {
@@ -23,8 +23,8 @@ const forCommand = (command: string): Option[] => [
     type: 'integer',
     default: '2',
     advanced: true,
-    short: `How often to try '${command}' within its timeout`,
-    long: `A device that serves one connection at a time can fail because it is busy; '${command}' is then tried again.`,
+    short: `Number of attempts at '${command}' within its timeout`,
+    long: `A device that serves one connection at a time can fail because it is busy; '${command}' is then retried.`,
   },
 ];
 
@@ -32,21 +32,21 @@ const forCommand = (command: string): Option[] => [
 export const FENCING_PARAMETERS: OptionList = {
   agent: 'fence-attributes',
   short: 'Fencing resource common parameters',
-  long: 'Parameters of every fencing resource. The cluster itself acts on them, neither the agent nor its library.',
+  long: 'Parameters of every fencing resource. They are interpreted by the fencer, not by the agent.',
   options: [
     {
       name: 'pcmk_host_argument',
       type: 'string',
       advanced: true,
-      short: 'Parameter of the agent that names the node to fence',
+      short: 'Agent parameter that receives the fencing target',
       long:
-        'Without a value it is "port" or "plug" if the agent has such a parameter. ' +
-        '"none" (the default otherwise) passes no further parameter.',
+        'Defaults to "port" or "plug" if the agent has such a parameter. "none" (the default otherwise) passes no ' +
+        'extra parameter.',
     },
     {
       name: 'pcmk_host_map',
       type: 'string',
-      short: 'Ports by node name, for a device that does not know node names',
+      short: 'Map of node names to device ports',
       long: 'In "node1:1;node2:2,3", node1 is port 1, node2 is ports 2 and 3.',
     },
     {
@@ -61,35 +61,35 @@ export const FENCING_PARAMETERS: OptionList = {
       name: 'pcmk_host_check',
       type: 'select',
       values: ['dynamic-list', 'static-list', 'status', 'none'],
-      short: 'How to find out which nodes the device can fence',
+      short: 'Method for determining the targets of the device',
       long:
         '"dynamic-list" asks the device for a list, "static-list" reads pcmk_host_list, "status" asks the device ' +
-        'about each node, "none" takes it that it can fence all. Without a value it is "static-list" if ' +
-        'pcmk_host_list or pcmk_host_map is set, otherwise "dynamic-list" or "status" if the device has the ' +
-        'command list or status, otherwise "none".',
+        'about each node, "none" assumes it can fence any node. Defaults to "static-list" if pcmk_host_list or ' +
+        'pcmk_host_map is set, otherwise "dynamic-list" or "status" if the device supports the list or status ' +
+        'action, otherwise "none".',
     },
     {
       name: 'pcmk_delay_max',
       type: 'duration',
       default: '0s',
-      short: 'Wait a random time, at most this long, before fencing',
+      short: 'Maximum random delay before fencing',
       long: 'A random part is added to pcmk_delay_base such that the sum stays below this.',
     },
     {
       name: 'pcmk_delay_base',
       type: 'string',
       default: '0s',
-      short: 'Wait this long before fencing',
+      short: 'Static delay before fencing',
       long:
-        'Keeps two nodes from fencing each other at the same time. Either one time for all nodes, or one for each, ' +
-        'as in "node1:1s;node2:5". With pcmk_delay_max, a random time is added.',
+        'Prevents a fence race between two nodes. Specify one delay for all targets, or one per node, as in ' +
+        '"node1:1s;node2:5". pcmk_delay_max adds a random delay.',
     },
     {
       name: 'pcmk_action_limit',
       type: 'integer',
       default: '1',
-      short: 'How many actions the device may perform at once',
-      long: 'Has an effect only if concurrent-fencing is true; -1 means any number.',
+      short: 'Limit on concurrent actions of the device',
+      long: 'Has an effect only if concurrent-fencing is true; -1 means unlimited.',
     },
     ...['reboot', 'off', 'on', 'list', 'monitor', 'status'].flatMap(forCommand),
   ],

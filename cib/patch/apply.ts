@@ -86,7 +86,7 @@ function checkVersion(root: Element, source: VersionTriple | undefined, target: 
     if (have > want) throw new CibError('old_data', `document is newer than the patchset (${place})`);
   }
   if (!to.some((part, i) => part > (from[i] as number))) {
-    throw new CibError('old_data', `versions do not rise in the patchset (${place})`);
+    throw new CibError('old_data', `the patchset does not increase the version (${place})`);
   }
 }
 
@@ -94,7 +94,7 @@ function checkDigest(root: Element, expected: string | undefined, options: Apply
   if (!options.checkDigest || expected === undefined) return;
   const digest = contentDigest(root);
   if (digest !== expected.toLowerCase()) {
-    throw new CibError('diff_failed', `the result has digest ${digest}, the patchset says ${expected}`);
+    throw new CibError('diff_failed', `digest mismatch: the result has ${digest}, the patchset expects ${expected}`);
   }
 }
 
@@ -185,7 +185,7 @@ class Application {
       return;
     }
     if (change.position >= length) {
-      throw new CibError('diff_failed', `${change.path} cannot move to ${change.position} of ${length}`, {
+      throw new CibError('diff_failed', `${change.path} cannot move to position ${change.position} of ${length}`, {
         path: change.path,
       });
     }
@@ -198,12 +198,14 @@ class Application {
   private element(change: { readonly path: string; readonly operation: string }): Element {
     const { node } = this.need(change.path);
     if (node.kind === 'element') return node;
-    throw new CibError('bad_xml_patch', `${change.path} is no element (${change.operation})`, { path: change.path });
+    throw new CibError('bad_xml_patch', `${change.path} is not an element (${change.operation})`, {
+      path: change.path,
+    });
   }
 
   private need(path: string): Found {
     const found = this.lookup.find(path);
-    if (!found) throw new CibError('diff_failed', `there is no ${path}`, { path });
+    if (!found) throw new CibError('diff_failed', `${path} not found`, { path });
     return found;
   }
 }

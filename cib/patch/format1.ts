@@ -86,7 +86,7 @@ function add(target: Element, added: Element, edits: Edits): void {
     } else if (child.kind !== 'element' || child.get(MARKER) === 'added:top') {
       edits.insertAt(target, target.children.length, withoutMarkers(child));
     } else {
-      throw new CibError('diff_failed', `there is no ${child.name} (${child.id ?? 'without id'}) in ${target.name}`);
+      throw new CibError('diff_failed', `${child.name} (${child.id ?? 'without id'}) not found in ${target.name}`);
     }
   }
 }

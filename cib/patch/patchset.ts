@@ -111,8 +111,9 @@ function writeChange(change: PatchChange): Element {
  */
 export function readPatchset(diff: Element): Patchset {
   const format = diff.get('format') ?? '1';
-  if (diff.name !== 'diff') throw new CibError('EINVAL', `a patchset is a 'diff' element, not '${diff.name}'`);
-  if (format !== '2') throw new CibError('EINVAL', `cannot read a patchset of format ${format}`);
+  if (diff.name !== 'diff')
+    throw new CibError('EINVAL', `invalid patchset: expected a 'diff' element, got '${diff.name}'`);
+  if (format !== '2') throw new CibError('EINVAL', `unsupported patchset format ${format}`);
   const version = diff.child('version');
   const source = readVersion(version?.child('source'));
   const target = readVersion(version?.child('target'));
@@ -181,7 +182,7 @@ function readPosition(change: Element, path: string): number | undefined {
   if (text === undefined) return undefined;
   const position = readInt(text);
   if (position === undefined || position < 0) {
-    throw new CibError('bad_xml_patch', `'${text}' is not a position (${path})`, { path });
+    throw new CibError('bad_xml_patch', `invalid position '${text}' (${path})`, { path });
   }
   return position;
 }

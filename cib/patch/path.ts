@@ -20,7 +20,7 @@ export function parsePath(path: string): Step[] {
   STEP.lastIndex = 0;
   for (let at = 0; at < path.length; at = STEP.lastIndex) {
     const match = STEP.exec(path);
-    if (!match) throw new CibError('bad_xml_patch', `'${path}' is not a path a patchset can use`, { path });
+    if (!match) throw new CibError('bad_xml_patch', `invalid patchset path '${path}'`, { path });
     const [, name, id] = match as unknown as [string, string, string | undefined];
     steps.push(id === undefined ? { name } : { name, id });
   }

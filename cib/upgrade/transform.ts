@@ -26,6 +26,6 @@ export class CopyBudget {
   /** @throws TransformError */
   spend(copies: number): void {
     this.#left -= copies;
-    if (this.#left < 0) throw new TransformError(`references unfold into more than ${MAX_COPIES} elements`);
+    if (this.#left < 0) throw new TransformError(`references expand to more than ${MAX_COPIES} elements`);
   }
 }

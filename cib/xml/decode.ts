@@ -34,7 +34,7 @@ function decoderOf(encoding: string): TextDecoder {
   try {
     return new TextDecoder(encoding, { fatal: true });
   } catch {
-    throw new CibError('EILSEQ', `the text is in an unknown encoding, ${encoding}`, { line: 1 });
+    throw new CibError('EILSEQ', `unknown encoding ${encoding}`, { line: 1 });
   }
 }
 

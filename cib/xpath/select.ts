@@ -43,7 +43,7 @@ export function select(tree: Cib | Element, expression: string): Match[] {
   const plain = parsePlain(expression);
   if (plain) return selectPlain(tree, plain);
   if (expression.length > LONGEST_XPATH)
-    throw new CibError('E2BIG', `an XPath expression of more than ${LONGEST_XPATH} characters`);
+    throw new CibError('E2BIG', `XPath expression exceeds the limit of ${LONGEST_XPATH} characters`);
   if (!engine) throw new Error(`XPath engine is not loaded, and needed for ${expression}`);
   return engine.evaluate('root' in tree ? tree.root : tree, expression);
 }

@@ -17,13 +17,13 @@ export const ELEMENT: Shape = named('element', () => byName(either(text(), list(
 /** Elements of whatever names. */
 export const ELEMENTS: Shape = byName(
   either(text(), list('element', ELEMENT)),
-  'Elements by name: of each its attributes, its text, and elements in it',
+  'Elements by name, each with its attributes, text and children',
 );
 
 /** Shapes of elements by their names; each can be there any number of times. */
 type Names = Readonly<Record<string, Shape>>;
 
-const ORDER = maybe(text('Names of these elements as they come, if they take turns'));
+const ORDER = maybe(text('Element names in document order, if they are interleaved'));
 
 const lists = (names: Names): Record<string, Shape> => ({
   ...Object.fromEntries(Object.entries(names).map(([name, shape]) => [name, maybe(list(name, shape))])),

@@ -9,10 +9,10 @@ export const HELP_OUTPUT: Shape = either(
     name: text(),
     summary: text('One line'),
     help: maybe(text('Paragraphs')),
-    usage: text('What it takes'),
+    usage: text('Argument syntax'),
     aliases: list('alias', text()),
     examples: list('example', text()),
-    needsLive: flag('It works on a running cluster only'),
+    needsLive: flag('Requires a running cluster'),
   }),
   object({
     kind: oneOf(['level']),

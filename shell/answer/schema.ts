@@ -19,14 +19,14 @@ export function documentSchema(command: string, summary: string, output: Shape |
     description: summary,
     ...record(
       {
-        'api-version': { type: 'string', description: 'Version of the output of the tools' },
+        'api-version': { type: 'string', description: 'Output API version' },
         request: { type: 'string', description: 'The command line' },
         ...(result && {
-          result: { ...result, description: output.about ?? 'Absent if it fails before it finds anything' },
+          result: { ...result, description: output.about ?? 'Absent if the command fails without a result' },
         }),
         messages: {
           type: 'array',
-          description: 'Remarks and warnings',
+          description: 'Informational messages and warnings',
           items: record({ level: { enum: ['warning', 'info'] }, text: { type: 'string' } }, ['level', 'text']),
         },
         status: {

@@ -67,7 +67,7 @@ const SECTIONS = {
   nodes: NODES,
   resources: {
     ...element('', { ...KINDS, item: element('text') }),
-    about: 'With an item that says so if there are none',
+    about: 'Contains a placeholder item if there are none',
   },
   node_attributes: element('', { node: element('name', { attribute: element('name value? expected?') }) }),
   node_history: HISTORY,
@@ -118,8 +118,8 @@ const PRETENDED = {
 const SCORES = element('', {
   node_weight: element('function node score id'),
   promotion_score: element('id score node?'),
-  capacity: { ...ELEMENT, about: 'Of a node' },
-  utilization: { ...ELEMENT, about: 'By a resource, of a node' },
+  capacity: { ...ELEMENT, about: 'Node capacity' },
+  utilization: { ...ELEMENT, about: 'Utilization of a node by a resource' },
 });
 
 /** What the cluster would do. */

@@ -100,7 +100,7 @@ async function placesFrom(stack: readonly Level[], partial: string): Promise<Can
   const below = (way.at(-1) as Level).entries.filter(isLevel);
   return [
     ...(way.length > 1 && steps.every((step) => step === '..')
-      ? [{ text: `${before}..`, open: true, about: 'The level above' }]
+      ? [{ text: `${before}..`, open: true, about: 'The parent level' }]
       : []),
     ...below.map(({ name, summary }) => ({ text: before + name, open: true, about: summary })),
   ];

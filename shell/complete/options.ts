@@ -12,10 +12,10 @@ const own = (name: string, short: string, values?: readonly string[]): Option =>
 });
 
 const OPERATION: readonly Option[] = [
-  own('interval', 'how often the operation is repeated; 0 for once'),
-  own('timeout', 'how long it may take'),
-  own('start-delay', 'how long to wait before the first time'),
-  own('on-fail', 'what to do if it fails', [
+  own('interval', 'interval of a recurring operation; 0 runs it once'),
+  own('timeout', 'operation timeout'),
+  own('start-delay', 'delay before the first run'),
+  own('on-fail', 'recovery action on failure', [
     'ignore',
     'block',
     'demote',
@@ -25,55 +25,55 @@ const OPERATION: readonly Option[] = [
     'standby',
     'restart-container',
   ]),
-  own('role', 'role the resource has to be in', ['Started', 'Stopped', 'Promoted', 'Unpromoted']),
-  own('enabled', 'whether it is done at all', ['true', 'false']),
-  own('record-pending', 'whether it is recorded when it begins', ['true', 'false']),
+  own('role', 'role to which the operation applies', ['Started', 'Stopped', 'Promoted', 'Unpromoted']),
+  own('enabled', 'whether the operation is enabled', ['true', 'false']),
+  own('record-pending', 'record the operation while it is pending', ['true', 'false']),
 ];
 const NODE: readonly Option[] = [
-  own('standby', 'run nothing here', ['on', 'off']),
-  own('maintenance', 'leave alone what runs here', ['true', 'false']),
+  own('standby', 'standby mode', ['on', 'off']),
+  own('maintenance', 'maintenance mode', ['true', 'false']),
 ];
 const CLONE: readonly Option[] = [
-  own('clone-max', 'how many instances there are'),
-  own('clone-node-max', 'how many instances a node may have'),
-  own('clone-min', 'how many have to run before what depends on them'),
-  own('notify', 'tell instances of one another', ['true', 'false']),
-  own('globally-unique', 'each instance is something of its own', ['true', 'false']),
-  own('ordered', 'start them one after the other', ['true', 'false']),
-  own('interleave', 'wait for instances of the same node only', ['true', 'false']),
+  own('clone-max', 'maximum number of instances'),
+  own('clone-node-max', 'maximum instances per node'),
+  own('clone-min', 'minimum running instances before dependent resources start'),
+  own('notify', 'send notifications to the instances', ['true', 'false']),
+  own('globally-unique', 'instances are unique instead of anonymous', ['true', 'false']),
+  own('ordered', 'start instances sequentially', ['true', 'false']),
+  own('interleave', 'order only against instances on the same node', ['true', 'false']),
   own('promotable', 'instances can be promoted', ['true', 'false']),
-  own('promoted-max', 'how many may be promoted'),
-  own('promoted-node-max', 'how many may be promoted on a node'),
+  own('promoted-max', 'maximum number of promoted instances'),
+  own('promoted-node-max', 'maximum promoted instances per node'),
 ];
 
 const CONTAINER: readonly Option[] = [
-  own('image', 'what the containers are made of'),
-  own('replicas', 'how many containers there are'),
-  own('replicas-per-host', 'how many of them a node may have'),
-  own('promoted-max', 'how many may be promoted'),
-  own('network', 'network setting that the container engine is given'),
-  own('options', 'more for the command line of the container engine'),
-  own('run-command', 'what is run in the container'),
+  own('image', 'container image'),
+  own('replicas', 'number of replicas'),
+  own('replicas-per-host', 'maximum replicas per node'),
+  own('promoted-max', 'maximum number of promoted instances'),
+  own('network', 'network option for the container engine'),
+  own('options', 'extra options for the container engine'),
+  own('run-command', 'command to run in the container'),
 ];
 const NETWORK: readonly Option[] = [
-  own('ip-range-start', 'address of the first container; the others have those after it'),
-  own('host-netmask', 'bits of the network part of these addresses'),
-  own('host-interface', 'where the addresses are put on the node'),
-  own('control-port', 'where the executor in the container listens'),
-  own('add-host', 'whether containers know the addresses of one another', ['true', 'false']),
+  own('ip-range-start', 'first IP address of the range assigned to replicas'),
+  own('host-netmask', 'CIDR prefix length of the replica addresses'),
+  own('host-interface', 'host interface for the replica addresses'),
+  own('control-port', 'Pacemaker Remote port in the container'),
+  own('add-host', 'add the replica addresses to /etc/hosts in each container', ['true', 'false']),
 ];
 const PORT_MAPPING: readonly Option[] = [
   own('id', 'name of the mapping'),
   own('port', 'port on the node'),
   own('internal-port', 'port in the container'),
-  own('range', 'several ports, first-last'),
+  own('range', 'port range, first-last'),
 ];
 const STORAGE_MAPPING: readonly Option[] = [
   own('id', 'name of the mapping'),
   own('source-dir', 'directory on the node'),
-  own('source-dir-root', 'directory on the node, below which each container has its own'),
-  own('target-dir', 'where it is in the container'),
-  own('options', 'how it is mounted'),
+  own('source-dir-root', 'host directory with one subdirectory per replica'),
+  own('target-dir', 'mount point in the container'),
+  own('options', 'mount options'),
 ];
 
 /**

@@ -7,10 +7,10 @@ export async function keepEdits(session: Session): Promise<void> {
   if (!workspace?.isChanged) return;
   const { location } = await session.cib();
   const older = workspace.isResumed ? undefined : findDraft(location, session.env);
-  if (older) session.say('warning', `the edits of ${told(older)} that were kept are replaced`);
+  if (older) session.say('warning', `replacing the saved edits from ${told(older)}`);
   if (keepDraft(location, session.env, workspace, session.now())) {
-    session.say('info', 'the edits are kept: they will be offered when you come back');
-  } else session.say('warning', 'the edits are lost: there is no place to keep them');
+    session.say('info', 'uncommitted edits saved: `configure resume` restores them');
+  } else session.say('warning', 'uncommitted edits are lost: they could not be saved');
 }
 
 const told = ({ time }: Draft): string => `${new Date(time).toISOString().slice(0, 16).replace('T', ' ')} UTC`;
@@ -22,7 +22,7 @@ export async function offerEdits(session: Session): Promise<void> {
   if (!draft) return;
   session.say(
     'info',
-    `there are edits of ${told(draft)} that were not committed: \`resume\` takes them up, \`resume drop\` drops them`,
+    `found uncommitted edits from ${told(draft)}: \`resume\` restores them, \`resume drop\` discards them`,
   );
 }
 

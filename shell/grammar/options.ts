@@ -116,8 +116,8 @@ function give(
   reader.expect(expectation);
   if (attached === undefined && reader.done) reader.fail(`${flag} needs a value: ${title}`);
   const value = attached ?? reader.any(expectation);
-  if (choices && !choices.includes(value)) reader.fail(`${flag} is one of ${choices.join(', ')}`, reader.at - 1);
-  if (number && !/^\d+$/.test(value)) reader.fail(`${flag} is a number`, reader.at - 1);
+  if (choices && !choices.includes(value)) reader.fail(`${flag} must be one of ${choices.join(', ')}`, reader.at - 1);
+  if (number && !/^\d+$/.test(value)) reader.fail(`${flag} must be a number`, reader.at - 1);
   values.set(name, many ? [...(values.get(name) ?? []), value] : [value]);
 }
 

@@ -72,7 +72,7 @@ export function splitWords(line: string): Word[] {
   const wrong = line.search(UNPRINTABLE);
   if (wrong >= 0) {
     const code = line.charCodeAt(wrong).toString(16).toUpperCase().padStart(4, '0');
-    throw new CibError('EINVAL', `character U+${code} cannot be used`, { column: wrong + 1 });
+    throw new CibError('EINVAL', `invalid character U+${code}`, { column: wrong + 1 });
   }
   const words = scanWords(line);
   const open = words.at(-1);

@@ -45,7 +45,10 @@ export function drawImage(graph: string, format: string, file: string, env: Envi
 export function showGraph(file: string, env: Environment, program: string): void {
   const viewer = program ? findProgram(program, env) : (findProgram('dotty', env) ?? findProgram('xdot', env));
   if (viewer === undefined || !(env['DISPLAY'] || env['WAYLAND_DISPLAY'])) {
-    throw new CibError('ENOENT', viewer === undefined ? 'dotty not found' : 'there is no display to show a graph on');
+    throw new CibError(
+      'ENOENT',
+      viewer === undefined ? 'dotty not found' : 'cannot show the graph: no display available',
+    );
   }
   spawn(viewer, [file], { detached: true, stdio: 'ignore' }).unref();
 }

@@ -17,6 +17,6 @@ export function refuseUnknown(words: readonly string[], known: readonly string[]
   const strange = words.find((each) => !known.includes(each) && !each.startsWith('-'));
   if (strange === undefined) return;
   const near = nearest(strange, known);
-  const hint = near === undefined ? `it is one of ${known.join(', ')}` : `did you mean ${near}?`;
-  throw new CibError('EINVAL', `'${strange}' means nothing here (${hint})`);
+  const hint = near === undefined ? `expected one of ${known.join(', ')}` : `did you mean ${near}?`;
+  throw new CibError('EINVAL', `invalid argument '${strange}' (${hint})`);
 }

@@ -54,7 +54,7 @@ export function attributeCommand({ owner, attribute, set, tool, onNodes, lines, 
       if (onNodes?.includes(action) && (await session.cib()).backend !== 'live') {
         throw new CibError(
           'ENOTCONN',
-          `${action} changes files of the nodes, not this CIB: it needs a running cluster`,
+          `${action} requires a running cluster: it changes files on the nodes, not this CIB`,
         );
       }
       const args = line(id, name, value ?? '');
@@ -64,7 +64,7 @@ export function attributeCommand({ owner, attribute, set, tool, onNodes, lines, 
   };
 }
 
-export const ATTRIBUTE_OUTPUT: Shape = object({ name: text(), value: text() }, 'The attribute that was asked for');
+export const ATTRIBUTE_OUTPUT: Shape = object({ name: text(), value: text() }, 'The requested attribute');
 
 /** What a tool shows of an attribute, for programs: the same, whichever tool it is. @param name if it is known */
 export async function attributeFrom(

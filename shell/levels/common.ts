@@ -11,8 +11,10 @@ import type { Session } from '../session.js';
 const HELP = command({
   name: 'help',
   aliases: ['?', '-h', '--help'],
-  summary: 'Explain a command, a level or a topic',
-  help: 'Without a subject, tell what can be done here. With one, explain that: a command of this level, a level, a level and its command, or a topic. `help topics` lists the topics.',
+  summary: 'Show help for a command, level or topic',
+  help:
+    'Without an argument, lists the commands of the current level. The argument can be a command, a level, a level ' +
+    'and its command, or a topic. `help topics` lists the topics.',
   examples: ['help', 'help primitive', 'help configure show', 'help topics'],
   grammar: many(word(free('<subject>'))),
   explains: 'topics',
@@ -20,7 +22,7 @@ const HELP = command({
   async run(subject, session) {
     const { helpAbout, helpText } = await import('../help.js');
     const found = await helpAbout(session.stack, subject);
-    if (found === undefined) throw new CibError('EINVAL', `there is no help about '${subject.join(' ')}'`);
+    if (found === undefined) throw new CibError('EINVAL', `no help for '${subject.join(' ')}'`);
     return { value: session.options.format === 'text' ? helpText(found, session.console.paint) : found };
   },
 });
@@ -28,7 +30,9 @@ const HELP = command({
 export const CD = command({
   name: 'cd',
   summary: 'Go to another level',
-  help: 'Levels are named as directories are: `..` is the level above, `/` or nothing the uppermost one, and steps are joined by slashes.',
+  help:
+    'Levels are addressed like directories, with slashes: `..` is the parent level, and `/` or no argument is the ' +
+    'top level.',
   examples: ['cd ..', 'cd ../cib', 'cd /configure'],
   grammar: optional(word({ title: '<path>' })),
   async run(path = '/', session) {
@@ -51,7 +55,7 @@ async function enter(session: Session, name: string): Promise<void> {
 
 const LS = command({
   name: 'ls',
-  summary: 'List the levels and commands that are here',
+  summary: 'List the sublevels and commands of the current level',
   grammar: nothing,
   run: (_, session) => ({
     value: session.level.entries
@@ -80,8 +84,8 @@ function columns(names: readonly string[]): string {
 const QUIT = command({
   name: 'quit',
   aliases: ['bye', 'exit'],
-  summary: 'Leave the shell',
-  help: 'On a terminal, asks what to do with edits that are not committed; a script commits them.',
+  summary: 'Exit the shell',
+  help: 'On a terminal, asks what to do with uncommitted edits; a script commits them.',
   grammar: nothing,
   async run(_, session) {
     let ok = true;
@@ -98,7 +102,7 @@ export const COMMON: readonly Command[] = [HELP, CD, LS, QUIT];
 export const UP: Command = command({
   name: 'up',
   aliases: ['end', 'back'],
-  summary: 'Go to the level above',
+  summary: 'Go to the parent level',
   grammar: nothing,
   async run(_, session) {
     const ok = await goUp(session, false);

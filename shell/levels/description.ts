@@ -25,9 +25,9 @@ export const CONFIGURATION: Shape = object({
     'object',
     object({
       id: text(),
-      kind: text('Command that makes it; xml for a whole CIB'),
+      kind: text('Command that defines the object; xml for a whole CIB'),
       text: text('The command'),
-      definition: { ...ELEMENTS, about: 'What it is in the CIB, in the form of all elements' },
+      definition: { ...ELEMENTS, about: 'The CIB element, in the generic element format' },
     }),
   ),
 });

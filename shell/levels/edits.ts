@@ -70,7 +70,7 @@ export async function isWanted(session: Session, impact: Impact): Promise<boolea
   if (impact.effects.length === 0) return true;
   const { impactText } = await import('../../tools/configuration/impact/impact.js');
   session.narrate(impactText(impact));
-  return !impact.interrupts || session.ask('Something that runs is interrupted. Do you want to commit?');
+  return !impact.interrupts || session.ask('Running resources will be interrupted. Do you want to commit?');
 }
 
 /** What the edits at hand would set going now. */

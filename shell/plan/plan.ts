@@ -19,11 +19,11 @@ export interface PlannedChange {
 
 export const PLANNED_CHANGE: Shape = object({
   change: oneOf(['create', 'update', 'delete']),
-  kind: text('Command that makes such objects'),
+  kind: text('Object type'),
   id: text(),
-  before: maybe(text('The command that made it')),
-  after: maybe(text('The command that makes it')),
-  lines: list('line', text(), 'Lines that go (-) and come (+)'),
+  before: maybe(text('Definition before the change')),
+  after: maybe(text('Definition after the change')),
+  lines: list('line', text(), 'Removed (-) and added (+) lines'),
 });
 
 /** How a configuration differs from another, object by object, in the order of `show`. */

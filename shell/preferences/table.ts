@@ -40,7 +40,7 @@ const color = (name: string, value: string, what: string): Preference => ({
   kind: 'color',
   value,
   values: COLORS,
-  summary: `how ${what} looks`,
+  summary: `style of ${what}`,
 });
 
 const COLORS = [
@@ -61,46 +61,51 @@ const COLORS = [
 ];
 
 const CORE: readonly Preference[] = [
-  program('core.editor', ['vim', 'vi', 'emacs', 'nano'], 'editor that edit opens', 'EDITOR'),
-  program('core.pager', ['less', 'more', 'pg'], 'program that shows long output', 'PAGER'),
+  program('core.editor', ['vim', 'vi', 'emacs', 'nano'], 'editor command', 'EDITOR'),
+  program('core.pager', ['less', 'more', 'pg'], 'pager command', 'PAGER'),
   string('core.user', '', 'user to run privileged programs as'),
-  string('core.hosts', '', 'users and hosts to reach other nodes by'),
-  flag('core.no_generating_ssh_key', 'no', 'make no ssh keys'),
-  choice('core.skill_level', 'expert', ['operator', 'administrator', 'expert'], 'commands that are allowed'),
-  flag('core.sort_elements', 'yes', 'show the configuration sorted by kind and id'),
-  choice('core.check_frequency', 'always', ['always', 'on-verify', 'never'], 'when agents are asked to check'),
-  choice('core.check_mode', 'strict', ['strict', 'relaxed'], 'whether what agents object to is an error'),
-  flag('core.wait', 'no', 'wait until the cluster has settled after a change'),
-  flag('core.add_quotes', 'yes', 'quote arguments with blanks that come from the command line'),
+  string('core.hosts', '', 'user@host entries for SSH to other nodes'),
+  flag('core.no_generating_ssh_key', 'no', 'do not generate SSH keys'),
+  choice(
+    'core.skill_level',
+    'expert',
+    ['operator', 'administrator', 'expert'],
+    'skill level, which limits the available commands',
+  ),
+  flag('core.sort_elements', 'yes', 'show the configuration sorted by type and id'),
+  choice('core.check_frequency', 'always', ['always', 'on-verify', 'never'], 'when semantic checks run'),
+  choice('core.check_mode', 'strict', ['strict', 'relaxed'], 'whether a failed semantic check is an error'),
+  flag('core.wait', 'no', 'wait for the transition to complete after a change'),
+  flag('core.add_quotes', 'yes', 'quote command-line arguments that contain spaces'),
   choice('core.manage_children', 'ask', ['ask', 'never', 'always'], 'clear an attribute in the members of a group'),
-  flag('core.force', 'no', 'as if --force was always given'),
-  flag('core.debug', 'no', 'tell more than is useful'),
-  program('core.ptest', ['crm_simulate'], 'program that simulates transitions, if not this one does'),
+  flag('core.force', 'no', 'always behave as with --force'),
+  flag('core.debug', 'no', 'print debug messages'),
+  program('core.ptest', ['crm_simulate'], 'external program for simulating transitions'),
   program('core.dotty', ['dotty'], 'program that shows graphs'),
   program('core.dot', ['dot'], 'program that draws graphs'),
-  flag('core.ignore_missing_metadata', 'no', 'do not mind agents that are not here'),
+  flag('core.ignore_missing_metadata', 'no', 'ignore missing agent metadata'),
   string('core.report_tool_options', '', 'options given to report by history'),
-  string('core.lock_timeout', '120', 'seconds to wait for a lock of another crm'),
+  string('core.lock_timeout', '120', 'seconds to wait for a lock held by another crm'),
   flag('core.no_ssh', 'no', 'never connect to other nodes'),
-  flag('core.has_ra_advised_op', 'no', 'give new resources the operations that agents advise'),
-  flag('core.has_fa_advised_op', 'no', 'the same for fence devices'),
+  flag('core.has_ra_advised_op', 'no', 'add advised operations to new resources'),
+  flag('core.has_fa_advised_op', 'no', 'add advised operations to new fence devices'),
   flag('core.OCF_1_1_SUPPORT', 'no', 'write roles as Promoted and Unpromoted'),
   string('core.obscure_pattern', 'passw*', 'attributes whose values are not shown'),
 ];
 
 const PATHS: readonly Preference[] = [
   directory('path.sharedir', '/usr/share/crmsh', 'templates and cluster scripts'),
-  ofNode('path.cache', 'cache', 'kept data'),
+  ofNode('path.cache', 'cache', 'cache directory'),
   ofNode('path.crm_config', 'cib', 'the CIB'),
-  directory('path.crm_daemon_dir', '/usr/lib/pacemaker', 'has no effect: what daemons know is known here'),
+  directory('path.crm_daemon_dir', '/usr/lib/pacemaker', 'has no effect: daemon metadata is built in'),
   string('path.crm_daemon_user', 'hacluster', 'user the daemons run as'),
   directory('path.ocf_root', '/usr/lib/ocf', 'resource agents'),
   directory('path.crm_dtd_dir', '/usr/share/pacemaker', 'has no effect: schemas are built in'),
-  ofNode('path.pe_state_dir', 'inputs', 'inputs of past transitions'),
+  ofNode('path.pe_state_dir', 'inputs', 'saved scheduler inputs'),
   directory('path.heartbeat_dir', '/var/lib/heartbeat', 'traces of resource agents'),
   directory('path.hb_delnode', '/usr/share/heartbeat/hb_delnode', 'has no effect'),
-  directory('path.nagios_plugins', '/usr/lib/nagios/plugins', 'has no effect: agents of nagios are gone'),
-  directory('path.hawk_wizards', '/srv/www/hawk/config/wizard', 'wizards of hawk'),
+  directory('path.nagios_plugins', '/usr/lib/nagios/plugins', 'has no effect: Nagios agents are not supported'),
+  directory('path.hawk_wizards', '/srv/www/hawk/config/wizard', 'Hawk wizards'),
 ];
 
 const LOOKS: readonly Preference[] = [
@@ -109,10 +114,10 @@ const LOOKS: readonly Preference[] = [
     kind: 'choices',
     value: 'color',
     values: ['plain', 'color-always', 'color', 'uppercase'],
-    summary: 'how output is marked',
+    summary: 'output style',
   },
   color('error', 'red bold', 'an error'),
-  color('ok', 'green bold', 'what is well'),
+  color('ok', 'green bold', 'a success message'),
   color('warn', 'yellow bold', 'a warning'),
   color('info', 'cyan', 'a remark'),
   color('help_keyword', 'blue bold underline', 'a keyword in help'),
@@ -123,8 +128,8 @@ const LOOKS: readonly Preference[] = [
   color('identifier', 'normal', 'an id'),
   color('attr_name', 'cyan', 'the name of an attribute'),
   color('attr_value', 'red', 'the value of an attribute'),
-  color('resource_reference', 'green', 'a resource that is referred to'),
-  color('id_reference', 'green', 'an id that is referred to'),
+  color('resource_reference', 'green', 'a resource reference'),
+  color('id_reference', 'green', 'an id reference'),
   color('score', 'magenta', 'a score'),
   color('ticket', 'magenta', 'a ticket'),
 ];
@@ -138,15 +143,15 @@ const LOGS = [
 ];
 
 const REPORT: readonly Preference[] = [
-  string('report.from_time', '-12H', 'where a report begins'),
-  flag('report.compress', 'yes', 'make an archive'),
+  string('report.from_time', '-12H', 'default start time of a report'),
+  flag('report.compress', 'yes', 'create an archive'),
   string('report.compress_prog', 'gzip', 'program that compresses the archive'),
-  flag('report.speed_up', 'no', 'leave out what takes long'),
-  string('report.collect_extra_logs', LOGS.join(' '), 'further files to collect'),
+  flag('report.speed_up', 'no', 'skip the slow steps'),
+  string('report.collect_extra_logs', LOGS.join(' '), 'extra files to collect'),
   flag('report.remove_exist_dest', 'no', 'overwrite an existing report'),
   flag('report.single_node', 'no', 'this node only'),
-  string('report.sanitize_rule', 'passw.*', 'names whose values are left out'),
-  string('report.verbosity', '0', 'how much is told'),
+  string('report.sanitize_rule', 'passw.*', 'parameter names whose values are hidden'),
+  string('report.verbosity', '0', 'verbosity level'),
 ];
 
 /** How something looks if the user has not said how: `keyword`, `score` … */

@@ -16,7 +16,7 @@ export function installing(packages: readonly string[]): readonly string[] {
   return [
     '/bin/sh',
     '-c',
-    [...branches, 'echo "there is no package manager that is known" >&2; exit 1'].join('\n'),
+    [...branches, 'echo "no supported package manager found" >&2; exit 1'].join('\n'),
     'install',
     ...packages,
   ];

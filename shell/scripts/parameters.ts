@@ -4,14 +4,14 @@ import { type Given, isRecord, type Parameter, type Scalar, type Script, type St
 
 /** Parameters that every script has. */
 export const COMMON = {
-  nodes: { about: 'Nodes that the script is for; all of the cluster if none are given' },
+  nodes: { about: 'Target nodes (default: all cluster nodes)' },
   dry_run: { initial: 'no', about: 'Only show what would be done' },
-  action: { about: 'Carry out a single action: its number, as verify counts them' },
-  statefile: { about: 'File that keeps the state from one single action to the next' },
+  action: { about: 'Run a single action, numbered as in verify' },
+  statefile: { about: 'File that stores the state between single actions' },
   user: { about: 'User to log in as on other nodes' },
-  sudo: { initial: 'no', about: 'Use sudo where the rights of root are needed' },
+  sudo: { initial: 'no', about: 'Use sudo for commands that require root' },
   port: { about: 'Port to connect to on other nodes' },
-  timeout: { initial: '600', about: 'Seconds after which a command on a node is given up' },
+  timeout: { initial: '600', about: 'Timeout in seconds for a command on a node' },
 } as const satisfies Record<string, { readonly initial?: string; readonly about: string }>;
 
 export type CommonName = keyof typeof COMMON;

@@ -19,7 +19,7 @@ export async function readYaml(text: string): Promise<Source> {
     throw new CibError('EINVAL', `Failed to parse script main: ${(error as Error).message.split('\n')[0]}`);
   }
   const document: unknown = Array.isArray(read) ? read[0] : read;
-  if (!isRecord(document)) throw new CibError('EINVAL', 'Failed to parse script main: it is no mapping');
+  if (!isRecord(document)) throw new CibError('EINVAL', 'Failed to parse script main: expected a YAML mapping');
   return document['version'] === FORMAT || String(document['version']) === String(FORMAT)
     ? document
     : upgraded(document);

@@ -70,7 +70,7 @@ export class Stage {
     if (node === this.world.self || this.spread.includes(node)) return;
     const command = ['mkdir', '-m', '700', this.directory];
     const { status, stderr } = await this.world.runner.run(this.addressOf(node), command);
-    if (status !== 0) throw new CibError('EEXIST', `${node}: cannot make ${this.directory}: ${stderr.trim()}`);
+    if (status !== 0) throw new CibError('EEXIST', `${node}: cannot create ${this.directory}: ${stderr.trim()}`);
     this.spread = [...this.spread, node];
   }
 
@@ -290,6 +290,6 @@ function parsed(text: string): unknown {
   try {
     return text.trim() === '' ? {} : JSON.parse(text);
   } catch {
-    throw new CibError('EINVAL', `this is no JSON: ${text.trim().split('\n')[0]}`);
+    throw new CibError('EINVAL', `invalid JSON: ${text.trim().split('\n')[0]}`);
   }
 }

@@ -26,7 +26,7 @@ const VIRTUAL_IP: Source = {
   version: FORMAT,
   category: 'Basic',
   shortdesc: 'Virtual IP address',
-  longdesc: 'An address that is always on one of the nodes, and moves with what needs it.',
+  longdesc: 'A floating IP address that fails over between nodes.',
   include: [
     {
       agent: 'ocf:heartbeat:IPaddr2',
@@ -68,9 +68,8 @@ const FILESYSTEM: Source = {
 const MAILTO: Source = {
   version: FORMAT,
   category: 'Basic',
-  shortdesc: 'Mail when something moves',
-  longdesc:
-    'Sends mail to somebody whenever a node takes over, or gives up. Put it into the group that it is to watch.',
+  shortdesc: 'Email notification on failover',
+  longdesc: 'Sends an email when it starts or stops on a node. Add it to the group that you want to watch.',
   include: [
     {
       agent: 'ocf:heartbeat:MailTo',
@@ -92,12 +91,13 @@ const webServer = (name: string, shortdesc: string, agent: string, packageName: 
   category: 'Server',
   shortdesc,
   longdesc:
-    'A group of an address, the server, and, if wanted, a file system with its data. The configuration of the server has to be the same on all nodes, and the system must not start it by itself.',
+    'A group of a virtual IP address, the server and an optional file system for its data. The server ' +
+    'configuration must be identical on all nodes, and the service must be disabled at boot.',
   parameters: [
     parameter('install', {
       type: 'boolean',
       value: false,
-      shortdesc: 'Install the server, and keep the system from starting it',
+      shortdesc: 'Install the server and disable it at boot',
     }),
   ],
   include: [
@@ -112,7 +112,7 @@ const webServer = (name: string, shortdesc: string, agent: string, packageName: 
   ],
   actions: [
     { install: [packageName], when: 'install', shortdesc: 'Install the web server' },
-    { service: [{ [packageName]: 'disable' }], when: 'install', shortdesc: 'Leave the server to the cluster' },
+    { service: [{ [packageName]: 'disable' }], when: 'install', shortdesc: 'Disable the server at boot' },
     { include: 'filesystem' },
     { include: 'virtual-ip' },
     { include: name },
@@ -124,7 +124,7 @@ const EXPORTFS: Source = {
   version: FORMAT,
   category: 'NFS',
   shortdesc: 'Directory exported by NFS',
-  longdesc: 'Exports a directory to clients. An NFS server has to run already.',
+  longdesc: 'Exports a directory to clients. An NFS server must already be running.',
   include: [
     {
       agent: 'ocf:heartbeat:exportfs',
@@ -145,8 +145,9 @@ const EXPORTFS: Source = {
 const NFSSERVER: Source = {
   version: FORMAT,
   category: 'NFS',
-  shortdesc: 'NFS server that moves between nodes',
-  longdesc: 'A group of a file system, the NFS server with its state on it, an exported directory and an address.',
+  shortdesc: 'Highly available NFS server',
+  longdesc:
+    'A group of a file system, the NFS server with its state on it, an exported directory and a virtual IP address.',
   include: [
     {
       agent: 'ocf:heartbeat:nfsserver',
@@ -171,7 +172,7 @@ const DATABASE: Source = {
   version: FORMAT,
   category: 'Database',
   shortdesc: 'MariaDB or MySQL',
-  longdesc: 'A group of a file system with the data, the database, and its address.',
+  longdesc: 'A group of a file system with the data, the database, and a virtual IP address.',
   include: [
     {
       agent: 'ocf:heartbeat:mysql',

@@ -92,7 +92,7 @@ function monitorIn(drafts: PlacedDraft[], words: readonly Word[], reading: Parse
   const { resource } = monitor;
   const known = drafts.find(({ kind, element }) => kind === PRIMITIVE && element.id === resource)?.element;
   const element = known ?? reading.primitive?.(resource)?.clone();
-  if (!element) throw new CibError('ENXIO', `monitor: there is no primitive ${resource}`);
+  if (!element) throw new CibError('ENXIO', `monitor: primitive ${resource} not found`);
   addMonitor(element, monitor);
   if (!known) drafts.push({ kind: PRIMITIVE, element, line });
 }

@@ -11,7 +11,7 @@ export type LoadTemplate = (name: string) => string;
 const HOW_TO = `# How to fill this in:
 #
 # Write values at the end of the lines that begin with '%%', and change nothing else.
-# What follows '%required' has to be given, what follows '%optional' need not be.
+# Parameters under '%required' are mandatory; those under '%optional' are not.
 # Lines that begin with # are comments; add your own.`;
 
 interface Parts {
@@ -46,7 +46,7 @@ export function instantiate(
     HOW_TO,
     '',
     ...filled,
-    '# Nothing below this line is to be changed.',
+    '# Do not change anything below this line.',
     '',
     '%generate',
     ...body,

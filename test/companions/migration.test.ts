@@ -18,7 +18,7 @@ if (inNamespace(['corosync', 'pacemakerd', 'crm', 'fence_dummy', 'sshd']))
       ['crm_attribute -n site -v third', 'migrate', BIN, /metronome/],
     ] as const) {
       site.on('node1', change);
-      t.match(site.on('node1', `${BIN}/crm cluster ${migrate} -y`), / services went on meanwhile\n$/, migrate);
+      t.match(site.on('node1', `${BIN}/crm cluster ${migrate} -y`), / resources kept running\n$/, migrate);
       t.match(site.on('node1', `${folder}/crm_mon -1`), stack);
       t.match(site.on('node1', `${folder}/crm_attribute -n site -Gq`), change.split(' ').at(-1), 'as it was last');
       t.match(site.on('node2', '/usr/sbin/crm_mon -1'), stack, '/usr/sbin reaches the running stack');
@@ -32,7 +32,7 @@ if (inNamespace(['corosync', 'pacemakerd', 'crm', 'fence_dummy', 'sshd']))
     if (migration.exitCode === null) await once(migration, 'exit');
     t.match(
       site.on('node1', 'cat /run/said'),
-      /Lost meanwhile: node3.*interrupted.*Fence .* node3.*or maintenance-mode is off/s,
+      /Nodes lost during the restart: node3.*interrupted.*Fence .* node3.*or maintenance-mode is disabled/s,
     );
     t.same(site.look(['node1', 'node2']), before.slice(0, 2), 'services of the others go on');
   });

@@ -27,11 +27,11 @@ if (inNamespace(PROGRAMS))
       await interrupt('node1', '', /Stopping/, () => site.on('node1', 'kill -KILL $(cat /run/driver)'));
       t.match(
         site.on('node1', `${migrate} --status`),
-        /node3: .*leaves its services alone until the migration is over/s,
+        /node3: .*Resources are unmanaged until the migration completes/s,
       );
       t.match(
         site.on('node2', `${migrate} -y`),
-        /goes on.*metronome runs the cluster; 8 services went on/s,
+        /Resuming.*metronome runs the cluster; 8 resources kept running/s,
         'elsewhere',
       );
       t.same(site.look(), before, 'nothing was restarted');
@@ -48,7 +48,10 @@ if (inNamespace(PROGRAMS))
       const [other = ''] = others;
       const before = site.look(others);
       await interrupt(driver, '--back', /Stopping/, () => site.hosts.kill(driver));
-      const lost = new RegExp(`Lost meanwhile: ${driver}.*interrupted.*${driver}: cannot be reached`, 's');
+      const lost = new RegExp(
+        `Nodes lost during the restart: ${driver}.*interrupted.*${driver}: cannot be reached`,
+        's',
+      );
       t.match(site.on(other, `${migrate} --back -y`), lost);
       t.same(site.look(others), before, 'services of the others go on');
       site.hosts.powerOn(driver);

@@ -40,12 +40,12 @@ t.test('the page of a cluster', { skip: !CHROMIUM && 'chromium is not installed'
     await page.getByRole('link', { name: '+ New resource' }).click();
     await page.getByLabel('Agent').fill('ocf:metronome:Dummy');
     await page.getByLabel('Name').fill('website');
-    await page.getByRole('button', { name: 'Show what would happen' }).click();
+    await page.getByRole('button', { name: 'Preview changes' }).click();
     const dialog = page.getByRole('dialog');
     await dialog.getByText('Start website').waitFor();
     t.match(await dialog.innerText(), 'pcs resource create website ocf:metronome:Dummy');
     t.notMatch(await pcs('resource config'), 'website', 'nothing was changed yet');
-    await dialog.getByRole('button', { name: 'Do it' }).click();
+    await dialog.getByRole('button', { name: 'Apply' }).click();
     await placeOf(page, 'website').waitFor();
     t.match(await pcs('resource config'), 'Resource: website');
   });
@@ -74,7 +74,7 @@ t.test('the page of a cluster', { skip: !CHROMIUM && 'chromium is not installed'
     await change.getByRole('button', { name: 'Undo' }).click();
     const dialog = page.getByRole('dialog');
     await dialog.getByText('Stop website').waitFor();
-    await dialog.getByRole('button', { name: 'Do it' }).click();
+    await dialog.getByRole('button', { name: 'Apply' }).click();
     await page.getByRole('link', { name: 'Cluster' }).click();
     await placeOf(page, 'website').waitFor({ state: 'detached' });
   });

@@ -23,7 +23,7 @@ t.teardown(async () => {
 
 /** Typed on node2, one after the other. */
 const STORY: readonly (readonly [line: string, prints: RegExp])[] = [
-  ['host auth node1 node2 node3 -u hacluster -p secret', /no log-in is needed/],
+  ['host auth node1 node2 node3 -u hacluster -p secret', /already authenticated/],
   ['cluster setup web node1 node2 node3', /Error: .*'crm lab up'/s],
   ['pcsd status', /node1: Online\n {2}node2: Online\n {2}node3: Online\n/],
   ['cluster enable --all', /node3: Cluster Enabled/],
@@ -35,7 +35,7 @@ const STORY: readonly (readonly [line: string, prints: RegExp])[] = [
   ['status nodes corosync', /Online: node1 node2\n/],
   ['cluster cib', /^(?!.*uname="node3").*uname="node2"/s],
   ['cluster node add node3 --start --wait', /using '127\.0\.0\.3'.*node3: Started/s],
-  ['cluster node add node9', /Error: 'node9' is no node of this lab: 'crm lab add' adds one/],
+  ['cluster node add node9', /Error: 'node9' is not in this lab: 'crm lab add' adds a node/],
   ['cluster kill', /^$/],
   ['stonith sbd watchdog list', /Error: .*sbd is not available in this lab/s],
 ];
@@ -86,7 +86,7 @@ t.test('a line in quotes is read by a shell on the node', async (t) => {
 
 /** What would work on the host, or on all nodes at once. */
 const WITH_CRM: Readonly<Record<string, RegExp>> = {
-  'cluster remove -y node2': /ERROR: .*the nodes of a lab are set up by it/,
+  'cluster remove -y node2': /ERROR: .*not available in this lab/,
   'cluster crash_test --kill-corosync': /ERROR: .*'crm lab kill'/,
   'cluster rename web': /restart the cluster/,
 };

@@ -50,7 +50,7 @@ t.test('a cluster of real processes starts, loses its coordinator, and goes on',
     'who does not say which lab is told',
   );
   const past = await lab('sh', 'node1', process.execPath, MAIN, 'crm', 'history', 'events');
-  const turns = [`${coordinator} is elected DC`, `${coordinator} is lost`, 'is elected DC', 'cluster starts here'];
+  const turns = [`${coordinator} is elected DC`, `${coordinator} is lost`, 'is elected DC', 'services are starting'];
   t.match(past, new RegExp(turns.join('[^]*')), 'all nodes tell of it, in order');
   await lab('stop', 'node1');
   t.match(await lab('status'), 'node1: down');

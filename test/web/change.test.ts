@@ -36,12 +36,12 @@ const CASES: readonly (readonly [line: string, effects: readonly string[], probl
   ['resource disable nosuch', [], /nosuch/],
   ['resource nonsense', [], /./],
   ["resource disable 'g", [], /quotation/],
-  ['cluster destroy', [], /cannot be done here/],
-  ['cluster cib-push /etc/passwd', [], /cannot be done here/],
-  ['resource cleanup', [], /cannot be done here/],
-  ['resource disable g -f /etc/passwd', [], /cannot be done here/],
-  ['resource disable g --wait', [], /cannot be done here/],
-  ['resource update a x=1 --agent-validation', [], /cannot be done here/],
+  ['cluster destroy', [], /not available in the web UI/],
+  ['cluster cib-push /etc/passwd', [], /not available in the web UI/],
+  ['resource cleanup', [], /not available in the web UI/],
+  ['resource disable g -f /etc/passwd', [], /not available in the web UI/],
+  ['resource disable g --wait', [], /not available in the web UI/],
+  ['resource update a x=1 --agent-validation', [], /not available in the web UI/],
 ];
 
 for (const [line, effects, problem] of CASES) {

@@ -7,7 +7,7 @@ export const OUTPUT_GROUP: HelpGroup = { id: 'output', title: 'Output Options:',
 
 export const COMMON_OPTIONS: OptionTable = {
   version: { kind: 'flag', short: '$', help: 'Display version information, then exit' },
-  verbose: { kind: 'count', short: 'V', help: 'Say more on standard error; may be given several times' },
+  verbose: { kind: 'count', short: 'V', help: 'Increase verbosity on standard error; may be repeated' },
 };
 
 export function outputOptions(command: Command): OptionTable {
@@ -30,7 +30,7 @@ export function outputOptions(command: Command): OptionTable {
       complete: 'file',
     },
     ...(formats.includes('text')
-      ? { 'text-fancy': { kind: 'flag', help: 'Accepted for old scripts: text looks the same', group: 'output' } }
+      ? { 'text-fancy': { kind: 'flag', help: 'Ignored; accepted for compatibility', group: 'output' } }
       : {}),
   };
 }

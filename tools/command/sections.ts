@@ -35,7 +35,7 @@ export function readValues(file: string): Values {
       continue;
     }
     const [, name, value = ''] = /^([^=:]+?)\s*[=:]\s*(.*)$/.exec(line) ?? [];
-    if (name === undefined) throw fail(`'${line}' is no option`);
+    if (name === undefined) throw fail(`invalid option line '${line}'`);
     last = `${section}.${name}`;
     values.set(last, value);
   }

@@ -26,7 +26,7 @@ export async function withEngine<Value>(
 
 /** A number of an option, such as a node's id. */
 export const checkNumber = (text: string, option: string): string | undefined =>
-  /^\d{1,10}$/.test(text) ? undefined : `${option}: '${text}' is no number`;
+  /^\d{1,10}$/.test(text) ? undefined : `${option}: invalid number '${text}'`;
 
 /** Names of the configured nodes, by id; one without a name is missing. */
 export async function nodeNames(engine: Administration): Promise<ReadonlyMap<number, string>> {

@@ -34,7 +34,7 @@ export const fenceAgent = (agent: FenceAgent) =>
   command({
     name: agent.name,
     summary: agent.summary,
-    description: 'Without options they are read from standard input, as "name=value" lines.',
+    description: 'Without arguments, options are read from standard input, as "name=value" lines.',
     formats: ['text'],
     options: {
       action: value('ACTION', [...agent.actions, 'metadata'].join(', '), { short: 'o' }),
@@ -71,8 +71,8 @@ function metadataOf(agent: FenceAgent): string {
   const root = new Element('resource-agent', { name: agent.name, shortdesc: agent.short }, [
     new Element('longdesc', {}, [new Text(agent.long)]),
     new Element('parameters', {}, [
-      parameter('action', '-o, --action=[action]', 'What to do', { default: agent.default }),
-      parameter('plug', '-n, --plug=[id]', 'What to do it with: a node, or its port', {}),
+      parameter('action', '-o, --action=[action]', 'Fencing action', { default: agent.default }),
+      parameter('plug', '-n, --plug=[id]', 'Target node or port', {}),
     ]),
     new Element(
       'actions',

@@ -12,36 +12,40 @@ const nameAndValue = (text: string): string | undefined =>
   /^[^=]+=./s.test(text) ? undefined : `Invalid option: -o ${text}: Bad name/value pair given`;
 
 export const OPTIONS = {
-  quiet: flag('Say less', { short: 'q' }),
+  quiet: flag('Reduce output', { short: 'q' }),
 
-  register: value('DEVICE', 'Make a device known to the fencer; wants --agent, takes --option and --env-option', {
+  register: value('DEVICE', 'Register a device; requires --agent, accepts --option and --env-option', {
     short: 'R',
     ...DEFINITION,
   }),
-  deregister: value('DEVICE', 'Make the fencer forget a device', { short: 'D', ...DEFINITION }),
+  deregister: value('DEVICE', 'Unregister a device', { short: 'D', ...DEFINITION }),
   'register-level': value(
     'TARGET',
-    'Make a level of the topology known, for a node, @PATTERN or ATTRIBUTE=VALUE; wants --index and --device',
+    'Register a fencing level for a node, @PATTERN or ATTRIBUTE=VALUE; requires --index and --device',
     { short: 'r', ...DEFINITION },
   ),
-  'deregister-level': value('TARGET', 'Make the fencer forget a level of the topology; wants --index', {
+  'deregister-level': value('TARGET', 'Unregister a fencing level; requires --index', {
     short: 'd',
     ...DEFINITION,
   }),
 
   list: value('HOST', 'List the devices that can fence a host', { short: 'l', complete: 'node', ...QUERIES }),
-  'list-registered': flag('List the devices that the fencer knows', { short: 'L', ...QUERIES }),
-  'list-installed': flag('List the fence agents that are installed here', { short: 'I', ...QUERIES }),
-  'list-targets': value('DEVICE', 'List what a device can fence', { short: 's', ...QUERIES }),
-  metadata: flag('Show what an agent says of itself; wants --agent', { short: 'M', ...QUERIES }),
+  'list-registered': flag('List the registered devices', { short: 'L', ...QUERIES }),
+  'list-installed': flag('List the installed fence agents', { short: 'I', ...QUERIES }),
+  'list-targets': value('DEVICE', 'List the targets of a device', { short: 's', ...QUERIES }),
+  metadata: flag('Show the metadata of an agent; requires --agent', { short: 'M', ...QUERIES }),
   query: value('DEVICE', 'Check the state of a device', { short: 'Q', ...QUERIES }),
-  history: value('NODE', "Show the last fencing of a node, or of all ('*'); -V shows all, and what is pending", {
-    short: 'H',
-    complete: 'node',
-    ...QUERIES,
-  }),
+  history: value(
+    'NODE',
+    "Show the last fencing of a node, or of all ('*'); -V shows the full history and pending actions",
+    {
+      short: 'H',
+      complete: 'node',
+      ...QUERIES,
+    },
+  ),
   last: value('NODE', 'Show when a node was last fenced', { short: 'h', complete: 'node', ...QUERIES }),
-  validate: flag('Check whether an agent can work with parameters; wants --agent, takes --option and --env-option', {
+  validate: flag('Validate device parameters; requires --agent, accepts --option and --env-option', {
     short: 'K',
     ...QUERIES,
   }),
@@ -49,16 +53,16 @@ export const OPTIONS = {
   fence: value('HOST', 'Fence a host', { short: 'F', complete: 'node', ...FENCE }),
   unfence: value('HOST', 'Unfence a host', { short: 'U', complete: 'node', ...FENCE }),
   reboot: value('HOST', 'Reboot a host', { short: 'B', complete: 'node', ...FENCE }),
-  confirm: value('HOST', 'Vouch that a host is down and may be taken for fenced', {
+  confirm: value('HOST', 'Manually confirm that a host is down', {
     short: 'C',
     complete: 'node',
     ...FENCE,
   }),
 
-  cleanup: flag('Clean up (with --history)', { short: 'c', ...ADDITIONAL }),
-  broadcast: flag('Ask all nodes (with --history)', { short: 'b', ...ADDITIONAL }),
+  cleanup: flag('Clear the fencing history (with --history)', { short: 'c', ...ADDITIONAL }),
+  broadcast: flag('Synchronize the history from all nodes (with --history)', { short: 'b', ...ADDITIONAL }),
   agent: value('AGENT', 'Fence agent to use, such as fence_ipmilan', { short: 'a', ...ADDITIONAL }),
-  option: value('NAME=VALUE', 'Parameter of the device; may be given many times', {
+  option: value('NAME=VALUE', 'Device parameter; may be repeated', {
     short: 'o',
     check: nameAndValue,
     ...ADDITIONAL,
@@ -67,20 +71,20 @@ export const OPTIONS = {
     short: 'e',
     ...ADDITIONAL,
   }),
-  tag: value('TAG', 'Mark what is logged of this request', { short: 'T', ...ADDITIONAL }),
+  tag: value('TAG', 'Tag that identifies this request in the logs', { short: 'T', ...ADDITIONAL }),
   device: value('DEVICE', 'Device of a level; with --validate, the one whose secrets to use', {
     short: 'v',
     ...ADDITIONAL,
   }),
   index: value('LEVEL', 'Level of the topology, 1 to 9', { short: 'i', check: whole, ...ADDITIONAL }),
-  timeout: value('SECONDS', 'How long to wait (120 if not given)', { short: 't', check: whole, ...ADDITIONAL }),
-  delay: value('SECONDS', 'Wait before fencing; -1 switches off what delays are configured', {
+  timeout: value('SECONDS', 'Timeout in seconds (default: 120)', { short: 't', check: whole, ...ADDITIONAL }),
+  delay: value('SECONDS', 'Fencing delay; -1 disables the configured delays', {
     short: 'y',
     check: whole,
     ...ADDITIONAL,
   }),
-  'as-node-id': flag("The node is given by Corosync's number (with --last)", { short: 'n', ...ADDITIONAL }),
-  tolerance: value('SECONDS', 'Do nothing if the same was done that short a time ago', ADDITIONAL),
+  'as-node-id': flag('Interpret the node as a Corosync node ID (with --last)', { short: 'n', ...ADDITIONAL }),
+  tolerance: value('SECONDS', 'Skip fencing if the same action succeeded within this time', ADDITIONAL),
 } as const;
 
 /** What can be asked for; of several, the one that is last here is done. */

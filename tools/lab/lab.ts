@@ -78,7 +78,8 @@ export class Lab {
     const nodes = Array.from({ length: wanted }, (_, at) => known[at] ?? `node${at + 1}`);
     const isOther = netns !== before.netns || engine !== before.engine;
     const isUp = known.some((node) => this.runs(node));
-    if (isOther && isUp) throw new CibError('EBUSY', "the lab runs with nodes of another kind: 'crm lab down' first");
+    if (isOther && isUp)
+      throw new CibError('EBUSY', "the lab is running in a different mode: run 'crm lab down' first");
     // While it was down, another lab may have come.
     const isOusted = !isUp && !hasPage(directory) && takenPorts().has(before.port);
     const port = isOusted ? freePort(directory) : before.port;
@@ -181,7 +182,7 @@ export class Lab {
   async cut(nodes: readonly string[]): Promise<{ readonly near: readonly string[]; readonly far: readonly string[] }> {
     const far = (nodes.length > 1 ? nodes.slice(1) : nodes).map((node) => this.check(node));
     const near = this.nodes.filter((node) => !far.includes(node));
-    if (near.length === 0) throw new CibError('EINVAL', 'a cut needs nodes on both sides');
+    if (near.length === 0) throw new CibError('EINVAL', 'each partition needs at least one node');
     if (this.hasMachines) {
       this.machines.plug(far);
       return { near, far };
@@ -266,7 +267,8 @@ export class Lab {
     const states = (await this.status()).map(({ node, state, controller }) => `${node}: ${controller?.state ?? state}`);
     throw new CibError(
       'ETIME',
-      `the lab did not settle in ${patience / 1000} s (${states.join(', ')}): see the logs in ${this.layout.directory}`,
+      `the lab did not become idle within ${patience / 1000} s (${states.join(', ')}): see the logs in ` +
+        `${this.layout.directory}`,
     );
   }
 

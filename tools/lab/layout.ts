@@ -79,7 +79,7 @@ export class LabLayout {
 
   /** @throws CibError `ENXIO` if there is no lab */
   get settings(): LabSettings {
-    if (!this.exists) throw new CibError('ENXIO', `there is no lab in ${this.directory}: 'crm lab up' makes one`);
+    if (!this.exists) throw new CibError('ENXIO', `there is no lab in ${this.directory}: 'crm lab up' creates one`);
     const { format, ...settings } = JSON.parse(readFileSync(this.file, 'utf8'));
     checkStoreFormat(format, this.file);
     return { ...ON_LOOPBACK, ...(settings as LabSettings) };

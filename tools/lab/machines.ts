@@ -120,7 +120,7 @@ export class Machines {
 
   private needClient(): string {
     if (this.client !== undefined) return this.client;
-    throw new CibError('ENXIO', "the lab's network is not there: 'crm lab up', on the host and not on a node");
+    throw new CibError('ENXIO', "the lab network is down: run 'crm lab up' on the host, not on a node");
   }
 
   /** Make the network. @throws CibError that says what this host lacks */
@@ -140,17 +140,16 @@ export class Machines {
   }
 
   private checkHost(): void {
-    if (process.getuid?.() !== 0)
-      throw new CibError('EPERM', 'nodes with a network of their own need root; a lab without --netns does not');
+    if (process.getuid?.() !== 0) throw new CibError('EPERM', '--netns requires root; a lab without it does not');
     const path = (this.env['PATH'] ?? '').split(':');
     for (const [name, packaged] of Object.entries(PROGRAMS))
       if (!path.some((folder) => existsSync(join(folder, name))))
-        throw new CibError('ENOENT', `there is no program ${name}: install the package ${packaged}`);
+        throw new CibError('ENOENT', `${name} not found: install the package ${packaged}`);
     if (this.layout.settings.engine === 'corosync' && !existsSync(COROSYNC))
-      throw new CibError('ENOENT', `there is no ${COROSYNC}: install the package corosync, or leave out --engine`);
+      throw new CibError('ENOENT', `${COROSYNC} not found: install the package corosync, or omit --engine`);
     const part = LAYERED.find((folder) => this.layout.directory.startsWith(`${folder}/`));
     if (part !== undefined)
-      throw new CibError('EINVAL', `such a lab cannot be below ${part}: choose another place by METRONOME_LAB`);
+      throw new CibError('EINVAL', `a --netns lab cannot be under ${part}: set METRONOME_LAB to another directory`);
   }
 
   /** Switch a node on. @param output descriptor of a file for what it says besides its logs */

@@ -34,7 +34,7 @@ export async function openPage(layout: LabLayout, env: Environment): Promise<str
   if (!hasPage(directory)) {
     // The link would hand its key to whoever that is.
     if (await isServed(port))
-      throw new CibError('EBUSY', `another program has port ${port}: 'crm lab down' and 'up' find a free one`);
+      throw new CibError('EBUSY', `port ${port} is in use: run 'crm lab down' and 'crm lab up' to select a free one`);
     const output = openSync(join(place, 'output.log'), 'a', 0o640);
     const environment = { ...layout.clientEnvironment(env), [NODE_MARK]: place };
     const args = ['--port', String(port), '--logfile', join(place, 'page.log')];
@@ -42,7 +42,7 @@ export async function openPage(layout: LabLayout, env: Environment): Promise<str
     closeSync(output);
   }
   for (let looks = 0; !(await isServed(port)); looks++) {
-    if (looks === LOOKS) throw new CibError('ETIME', `the page does not come up: see the logs in ${place}`);
+    if (looks === LOOKS) throw new CibError('ETIME', `the web UI failed to start: see the logs in ${place}`);
     await new Promise((resolve) => setTimeout(resolve, PAUSE));
   }
   return `http://127.0.0.1:${port}/#key=${newKey(directory)}`;

@@ -28,5 +28,5 @@ export function freePort(directory: string, taken = takenPorts()): number {
     const port = FIRST + ((sum + step) % COUNT);
     if (!taken.has(port)) return port;
   }
-  throw new CibError('EBUSY', `a lab needs a port, and all from ${FIRST} to ${FIRST + COUNT - 1} are taken`);
+  throw new CibError('EBUSY', `no free port for the lab between ${FIRST} and ${FIRST + COUNT - 1}`);
 }

@@ -44,5 +44,5 @@ export async function askPower(layout: LabLayout, action: string, node: string):
     );
     stream.write(Buffer.from(`${action} ${node}\n`));
   });
-  if (answer !== '\n') throw new CibError('EIO', answer.trim() || 'the power switch of the lab has gone');
+  if (answer !== '\n') throw new CibError('EIO', answer.trim() || "lost the connection to the lab's power switch");
 }

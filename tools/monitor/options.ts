@@ -4,15 +4,15 @@ const display = { group: 'display' };
 const additional = { group: 'additional' };
 
 export const OPTIONS = {
-  quiet: flag('Leave out when the status was looked at', { short: 'Q' }),
-  include: value('SECTION(s)', 'Show these sections too, separated by commas', { short: 'I', ...display }),
-  exclude: value('SECTION(s)', 'Leave out these sections, separated by commas', { short: 'U', ...display }),
-  node: value('NODE', 'Of nodes, show only this one, or those with this tag', { complete: 'node', ...display }),
-  resource: value('RSC', 'Of resources, show only this one, or those with this tag', {
+  quiet: flag('Omit the "Last updated" time', { short: 'Q' }),
+  include: value('SECTION(s)', 'Include these sections (comma-separated)', { short: 'I', ...display }),
+  exclude: value('SECTION(s)', 'Exclude these sections (comma-separated)', { short: 'U', ...display }),
+  node: value('NODE', 'Show only this node, or nodes with this tag', { complete: 'node', ...display }),
+  resource: value('RSC', 'Show only this resource, or resources with this tag', {
     complete: 'resource',
     ...display,
   }),
-  'group-by-node': flag('Show resources below the node they are active on', { short: 'n', ...display }),
+  'group-by-node': flag('List resources under their nodes', { short: 'n', ...display }),
   inactive: flag('Show inactive resources too', { short: 'r', ...display }),
   failcounts: flag('Show fail counts of resources', { short: 'f', ...display }),
   operations: flag('Show the operation history of resources', { short: 'o', ...display }),
@@ -20,16 +20,16 @@ export const OPTIONS = {
   tickets: flag('Show tickets', { short: 'c', ...display }),
   'fence-history': optional(
     'LEVEL',
-    'Show the history of fencing: 0 none, 1 failed and pending (the default), 2 succeeded too, 3 all of it',
+    'Show the fencing history: 0 none, 1 failed and pending (the default), 2 succeeded too, 3 all of it',
     { short: 'm', ...display },
   ),
-  'neg-locations': optional('PREFIX', 'Show bans, all or those whose id begins so', { short: 'L', ...display }),
+  'neg-locations': optional('PREFIX', 'Show bans, optionally filtered by ID prefix', { short: 'L', ...display }),
   'show-node-attributes': flag('Show node attributes', { short: 'A', ...display }),
-  'hide-headers': flag('Leave out the summary', { short: 'D', ...display }),
-  'show-detail': flag('Show more: ids of nodes, each instance of a clone, and the like', { short: 'R', ...display }),
+  'hide-headers': flag('Omit the summary', { short: 'D', ...display }),
+  'show-detail': flag('Show details such as node IDs and each clone instance', { short: 'R', ...display }),
   'show-description': flag('Show descriptions of resources', display),
-  brief: flag('Count resources by agent in place of naming them', { short: 'b', ...display }),
-  pending: flag('Show what is under way; it is shown anyway', { short: 'j', hidden: true }),
+  brief: flag('Count resources by agent instead of listing them', { short: 'b', ...display }),
+  pending: flag('Show pending operations (always on)', { short: 'j', hidden: true }),
   'as-xml': flag('Same as --output-as=xml', { short: 'X', hidden: true, deprecated: true }),
   'simple-status': flag('Show the state of the nodes in one line, for monitoring', {
     short: 's',
@@ -47,7 +47,7 @@ export const OPTIONS = {
   'html-cgi': flag('Begin HTML output with the header that CGI needs', { group: 'output' }),
   'html-stylesheet': value('URI', 'Link HTML output to this style sheet', { group: 'output' }),
   'html-title': value('TITLE', 'Title of HTML output', { group: 'output' }),
-  interval: value('TIMESPEC', 'How often to look again (5 seconds by default)', { short: 'i', ...additional }),
+  interval: value('TIMESPEC', 'Refresh interval (default: 5 seconds)', { short: 'i', ...additional }),
   'one-shot': flag('Show the status once, then exit', { short: '1', ...additional }),
   daemonize: flag('Run in the background, with --output-to or --external-agent', { short: 'd', ...additional }),
   'external-agent': value('FILE', 'Program to run when resource operations take place', {
@@ -55,13 +55,13 @@ export const OPTIONS = {
     complete: 'file',
     ...additional,
   }),
-  'external-recipient': value('RCPT', 'Who the program is to tell', { short: 'e', ...additional }),
-  'watch-fencing': flag('Tell --external-agent of fencing, in place of resource operations', {
+  'external-recipient': value('RCPT', 'Recipient passed to --external-agent', { short: 'e', ...additional }),
+  'watch-fencing': flag('Notify --external-agent of fencing instead of resource operations', {
     short: 'W',
     ...additional,
   }),
-  'xml-file': value('FILE', 'Show the status in this file', { short: 'x', hidden: true, complete: 'file' }),
-  'pid-file': value('FILE', 'Write the process id of --daemonize there', {
+  'xml-file': value('FILE', 'Read the CIB from this file', { short: 'x', hidden: true, complete: 'file' }),
+  'pid-file': value('FILE', 'PID file for --daemonize', {
     short: 'p',
     hidden: true,
     deprecated: true,

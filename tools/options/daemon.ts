@@ -37,20 +37,20 @@ const LISTS: Readonly<Record<string, () => OptionList>> = {
   'pacemaker-based': () => ({
     agent: 'pacemaker-based',
     short: 'Options of the CIB manager',
-    long: 'Cluster options that the manager of the Cluster Information Base (CIB) heeds',
+    long: 'Cluster options that apply to the Cluster Information Base (CIB) manager',
     options: clusterOptions((name) => OF_BASED.includes(name)),
   }),
   'pacemaker-controld': () => ({
     agent: 'pacemaker-controld',
     short: 'Options of the controller',
-    long: 'Cluster options that the controller heeds',
+    long: 'Cluster options that apply to the controller',
     options: clusterOptions((name) => OF_CONTROLD.includes(name)),
   }),
   'pacemaker-fenced': () => ({ ...FENCING_PARAMETERS, agent: 'pacemaker-fenced' }),
   'pacemaker-schedulerd': () => ({
     agent: 'pacemaker-schedulerd',
     short: 'Options of the scheduler',
-    long: 'Cluster options that the scheduler heeds',
+    long: 'Cluster options that apply to the scheduler',
     options: clusterOptions((name) => !OF_BASED.includes(name) && !OF_CONTROLD.includes(name)),
   }),
 };
@@ -69,7 +69,7 @@ export function runDescribed(name: string, args: readonly string[]): number {
     process.stdout.write(answer);
     return 0;
   }
-  process.stderr.write(`${name}: there is no such daemon here yet; '${name} metadata' tells its options\n`);
+  process.stderr.write(`${name}: this daemon is not available; '${name} metadata' lists its options\n`);
   return UNAVAILABLE;
 }
 

@@ -50,7 +50,7 @@ export async function runLine(
     say({ severity: 'error', text });
     return 1;
   };
-  if (renewed) say({ severity: 'deprecation', text: `This command is 'pcs ${renewed.join(' ')}' today.` });
+  if (renewed) say({ severity: 'deprecation', text: `This command has been replaced by 'pcs ${renewed.join(' ')}'.` });
   let route: Route = { path: [], command: undefined, words: [] };
   try {
     const line = parseLine(argv);

@@ -244,7 +244,7 @@ function parsedDate(date: string, clock: DateTime): DateTime | undefined {
 }
 
 function graphOf({ graph }: Cluster): Graph {
-  if (!graph) throw new Error('a decision without a transition');
+  if (!graph) throw new Error('the scheduler produced no transition');
   return graph;
 }
 

@@ -52,7 +52,7 @@ export async function run(words: readonly string[], client: CibClient | undefine
     .split('\n')
     .map((line) => line.replace(/^(?:Error|Warning|Deprecation Warning): /, '').trim())
     .filter(Boolean);
-  if (status !== 0) throw new CibError('EINVAL', said.join('\n') || output || `pcs ended with status ${status}`);
+  if (status !== 0) throw new CibError('EINVAL', said.join('\n') || output || `pcs exited with status ${status}`);
   return { output, remarks: said };
 }
 
@@ -62,5 +62,5 @@ async function check(words: readonly string[]): Promise<void> {
   const options = [...line.given.keys()];
   const isEditing = EDITED.has(line.words[0] ?? '') && (!command || command.options?.includes('f'));
   if (isEditing && options.every((name) => OPTIONS.has(name))) return;
-  throw new CibError('EPERM', `pcs ${quoteWords(words)}: that cannot be done here; type it on a node`);
+  throw new CibError('EPERM', `pcs ${quoteWords(words)}: not available in the web UI; run it on a node`);
 }

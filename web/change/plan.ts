@@ -61,7 +61,7 @@ export async function carryOut(
 
 async function prepare(client: LiveClient, request: ChangeRequest, now: () => number): Promise<Prepared> {
   const { output: base } = await client.call({ operation: 'query' });
-  if (!base) throw new CibError('EACCES', 'you may not see the configuration');
+  if (!base) throw new CibError('EACCES', 'permission denied: cannot read the configuration');
   const commands = commandsOf(request);
   if (request.kind === 'operation') {
     const { words, foresee } = operationOf(request);

@@ -36,7 +36,7 @@ export const agentNames = (env: Environment): string[] =>
 /** @throws CibError if there is no such agent, or it gives no answer */
 export async function describeAgent(text: string, env: Environment): Promise<AgentDescription> {
   const name = parseAgent(text);
-  if (!name) throw new CibError('EINVAL', `'${text}' is no name of an agent: choose one of the list`);
+  if (!name) throw new CibError('EINVAL', `invalid agent name '${text}': choose one from the list`);
   const { short, long, parameters, actions } = await readAgent(name, env);
   const shown = parameters.filter(({ deprecated, generated }) => !deprecated && !generated);
   return {

@@ -14,7 +14,7 @@ export interface Configured {
 export async function configured(client: CibClient, id: string): Promise<Configured> {
   const { output } = await client.call({ operation: 'query', section: 'resources' });
   const found = [...(output?.walk() ?? [])].find((element) => element.id === id);
-  if (!found) throw new CibError('ENXIO', `there is no resource ${id}`);
+  if (!found) throw new CibError('ENXIO', `resource ${id} not found`);
   const standard = found.get('class');
   return {
     ...(standard !== undefined && {

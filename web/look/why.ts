@@ -9,7 +9,7 @@ import { translated } from '../../tools/pcs/resource/why.js';
 /** Why a resource is where it is; what would alter that is told in commands of `pcs`. @throws CibError */
 export async function explained(client: CibClient, resource: string, now: number): Promise<Explanation> {
   const { output } = await client.call({ operation: 'query' });
-  if (!output) throw new CibError('EACCES', 'you may not see the configuration');
+  if (!output) throw new CibError('EACCES', 'permission denied: cannot read the configuration');
   const { root } = await upgradeConfigured(output);
   const found = explain(schedule(root, { now, explain: true }), resource);
   const { remedy } = found;

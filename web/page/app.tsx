@@ -26,7 +26,7 @@ export function App({ first }: { readonly first: Visit }) {
     const key = takeKey();
     if (key === undefined || visit.user !== undefined) return;
     logIn<Visit>({ key }).then(setVisit, () => {
-      setNotice('This link has been used already. Ask for a new one: crm lab page');
+      setNotice('This login link has already been used. For a new one, run: crm lab page');
     });
   }, []);
   const { user, update } = visit;

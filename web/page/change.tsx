@@ -36,7 +36,7 @@ export function ChangeDialog({ request, close }: Props) {
       const done = await post<{ plan?: Plan; revision?: string }>('apply', { request, digest: plan?.digest });
       if (!done.plan) return close(done.revision);
       setPlan(done.plan);
-      setNotice('The cluster has changed meanwhile. This is what would happen now:');
+      setNotice('The cluster has changed since the preview. Updated impact:');
     } catch (error) {
       setNotice((error as Error).message);
     }
@@ -45,7 +45,7 @@ export function ChangeDialog({ request, close }: Props) {
   const isNothing = plan && plan.changes.length === 0 && request.kind !== 'operation';
   return (
     <dialog ref={dialog} class="change" onClose={() => close()}>
-      <h2>{plan?.problem === undefined ? 'What will happen' : 'This cannot be done'}</h2>
+      <h2>{plan?.problem === undefined ? 'Change preview' : 'Cannot apply this change'}</h2>
       {plan?.commands.map((command) => (
         <code key={command} class="command">
           {command}
@@ -60,7 +60,7 @@ export function ChangeDialog({ request, close }: Props) {
         </button>
         {plan && plan.problem === undefined && !isNothing && (
           <button type="button" class={plan.interrupts ? 'danger' : 'primary'} disabled={busy} onClick={apply}>
-            {busy ? 'Applying …' : 'Do it'}
+            {busy ? 'Applying …' : 'Apply'}
           </button>
         )}
       </footer>
@@ -75,10 +75,10 @@ function PlanText({ plan, isNothing }: { readonly plan: Plan; readonly isNothing
     <>
       {remarks.length > 0 && <pre class="remarks">{remarks.join('\n')}</pre>}
       {isNothing ? <p>Nothing would be changed.</p> : <Effects effects={effects} />}
-      {unknown !== undefined && <p class="problem">What else will happen is not known: {unknown}</p>}
+      {unknown !== undefined && <p class="problem">Further impact is unknown: {unknown}</p>}
       {changes.length > 0 && (
         <details>
-          <summary>The configuration</summary>
+          <summary>Configuration changes</summary>
           <pre>{changes.join('\n')}</pre>
         </details>
       )}

@@ -44,7 +44,8 @@ export function Clusters({ open }: Props) {
         ))}
       </ul>
       <p class="soft">
-        Other clusters are listed here once this host knows one of their nodes: <code>pcs host auth NODE</code>
+        Other clusters are listed here once this host has authenticated to one of their nodes:{' '}
+        <code>pcs host auth NODE</code>
       </p>
     </main>
   );

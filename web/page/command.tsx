@@ -28,7 +28,7 @@ export function CommandBar() {
       <span aria-hidden="true">pcs</span>
       <input
         ref={input}
-        aria-label="A command of pcs: what it would do is shown first"
+        aria-label="pcs command (previewed before it is applied)"
         placeholder="resource disable …"
         autocapitalize="none"
         autocomplete="off"

@@ -26,7 +26,7 @@ export function CreatePanel({ view }: { readonly view: ClusterView }) {
   };
   const groups = view.resources.filter(({ takesMembers }) => takesMembers).map(({ id }) => id);
   return (
-    <Panel title="New resource" about="What the cluster would do with it is shown first.">
+    <Panel title="New resource" about="You can review the impact before the resource is created.">
       <form class="fields" onSubmit={submit}>
         <label>
           Agent
@@ -57,7 +57,7 @@ export function CreatePanel({ view }: { readonly view: ClusterView }) {
         )}
         {!isFencing && <PlaceField groups={groups} canPromote={typeof agent === 'object' && agent.promotable} />}
         <button type="submit" class="primary">
-          Show what would happen
+          Preview changes
         </button>
       </form>
     </Panel>
@@ -73,12 +73,12 @@ const PlaceField = ({ groups, canPromote }: PlaceProps) => (
   <label>
     Runs
     <select name="place">
-      <option value="">on one node</option>
-      <option value="clone">on every node</option>
-      {canPromote && <option value="promotable">on every node, promoted on one</option>}
+      <option value="">on one node (primitive)</option>
+      <option value="clone">on every node (clone)</option>
+      {canPromote && <option value="promotable">on every node (promotable clone)</option>}
       {groups.map((group) => (
         <option key={group} value={`group ${group}`}>
-          in group {group}, after the others
+          in group {group}, as the last member
         </option>
       ))}
     </select>

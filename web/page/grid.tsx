@@ -131,7 +131,7 @@ function Row({ resource, names, folding }: RowProps) {
       </th>
       {places.length === 0 ? (
         <td class="nowhere" colSpan={names.size}>
-          {state === 'off' ? 'Off' : 'Stopped'}
+          {state === 'off' ? 'Disabled' : 'Stopped'}
         </td>
       ) : (
         [...names].map(([node, name]) => <Cell key={node} name={name} place={at.get(node)} />)

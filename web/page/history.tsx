@@ -14,7 +14,7 @@ export function History({ view }: { readonly view: ClusterView }) {
     get<PastChange[]>('history').then(setChanges, (error: Error) => setProblem(error.message));
   }, [revision]);
   if (problem !== '') return <p class="problem">Cannot load the history: {problem}</p>;
-  if (!changes) return <p class="soft">Reading the history …</p>;
+  if (!changes) return <p class="soft">Loading the history …</p>;
   return (
     <ol class="cards history">
       {changes.map(({ revision: at, time, user, command, node, ids, canUndo }) => (

@@ -22,7 +22,7 @@ export function Constraints({ view: { constraints, tickets, summary } }: { reado
             </button>
           </li>
         ))}
-        {constraints.length === 0 && <li class="soft">There are no constraints: everything may run anywhere.</li>}
+        {constraints.length === 0 && <li class="soft">No constraints are configured.</li>}
       </ul>
       {tickets.length > 0 && (
         <Pairs title="Tickets" pairs={tickets.map(({ id, state }) => ({ name: id, value: state }))} />

@@ -22,7 +22,7 @@ const certain = ({ view, version }: Live): Live => ({ view, ...(version !== unde
 /** The cluster after an update. */
 export function after(live: Live, update: Update): Live {
   if (update.kind === 'lost')
-    return { ...live, isLost: true, trouble: `The cluster cannot be seen: ${update.message}` };
+    return { ...live, isLost: true, trouble: `Cluster status unavailable: ${update.message}` };
   if (update.kind === 'view') return { view: update.view, version: update.version };
   return { view: live.view && withDifference(live.view, update.change), version: update.version };
 }
@@ -35,7 +35,7 @@ export function useLive(first: Update, ended: () => void): Live {
     let events: EventSource | undefined;
     let silence: ReturnType<typeof setTimeout> | undefined;
     const doubt = (): void =>
-      setLive((before) => ({ ...before, trouble: 'No word from the server: this may be out of date.' }));
+      setLive((before) => ({ ...before, trouble: 'No response from the server: the status may be out of date.' }));
     /** Something was heard. */
     const listen = (): void => {
       clearTimeout(silence);

@@ -39,7 +39,7 @@ export function Login({ notice, done }: Props) {
         <button type="submit" class="primary" disabled={busy}>
           {busy ? 'Logging in …' : 'Log in'}
         </button>
-        <p class="hint">An account of this host in group haclient, such as hacluster.</p>
+        <p class="hint">Use a local account in the haclient group, such as hacluster.</p>
       </form>
     </main>
   );

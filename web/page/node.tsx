@@ -38,7 +38,7 @@ export function NodePanel({ view, node }: Props) {
       <section>
         <h3>Active resources</h3>
         {here.length === 0 ? (
-          <p class="soft">Nothing.</p>
+          <p class="soft">None.</p>
         ) : (
           <ul class="plain">
             {here.map((resource) => (

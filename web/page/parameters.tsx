@@ -39,7 +39,7 @@ export function ParameterFields({ parameters, values }: Props) {
       ))}
       {others.length > 0 && (
         <details>
-          <summary>{others.length} more parameters</summary>
+          <summary>More parameters ({others.length})</summary>
           {others.map((parameter) => (
             <Field key={parameter.name} parameter={parameter} value={undefined} />
           ))}

@@ -11,7 +11,7 @@ export function ThemeButton() {
     setTheme(next);
   };
   return (
-    <button type="button" onClick={change} title="Light, dark, or as the system has it">
+    <button type="button" onClick={change} title="Theme: light, dark or system">
       {LABELS[theme]}
     </button>
   );

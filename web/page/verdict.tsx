@@ -57,6 +57,6 @@ export function countsOf({ nodes, resources }: ClusterView): string {
   return [
     `${online} of ${plural(nodes.length, 'node')} online`,
     `${running} of ${wanted} running`,
-    ...(off > 0 ? [`${off} switched off`] : []),
+    ...(off > 0 ? [`${off} disabled`] : []),
   ].join(' · ');
 }

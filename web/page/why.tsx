@@ -28,7 +28,7 @@ export function Why({ resource, view }: Props) {
   const { runs, obstacles, chain, nodes } = found;
   return (
     <section>
-      <h3>{runs ? 'Placement' : 'Why it does not run'}</h3>
+      <h3>{runs ? 'Placement' : 'Why it is not running'}</h3>
       <ul class="plain">
         {obstacles.map(({ text }) => (
           <li key={text} class={runs ? '' : 'problem'}>
@@ -81,10 +81,10 @@ function Remedy({ explanation: { remedy } }: { readonly explanation: Explanation
   const lines = remedy.command.split('; ');
   return (
     <p>
-      To change this: {remedy.change}. Then {remedy.result}.{' '}
+      Suggested change: {remedy.change}. Then {remedy.result}.{' '}
       {lines.every((line) => line.startsWith('pcs ')) && (
         <button type="button" onClick={() => run(...lines.map((line) => line.slice(4)))}>
-          Show what would happen
+          Preview changes
         </button>
       )}
     </p>

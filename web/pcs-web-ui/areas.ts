@@ -92,7 +92,7 @@ export function pcsWebUi(door: Door, folder = FOLDERS.find(existsSync)): Areas {
       if (name === 'get_cluster_properties_definition') {
         return { ...json(null), body: (await run(['property', name], undefined, door.now)).output };
       }
-      return { status: 404, body: 'This can be done on our own page, at /' };
+      return { status: 404, body: 'Use the built-in web UI at / for this action' };
     }),
   };
 }
@@ -102,10 +102,10 @@ const named = (code: string, label: string, description = '') => ({ code, label,
 const permissionsFor = (host: PcsdHost) => ({
   user_types: [named('user', 'User'), named('group', 'Group')],
   permission_types: [
-    named('read', 'Read', 'Look at the cluster'),
-    named('write', 'Write', 'Change it'),
-    named('grant', 'Grant', 'Change what others may'),
-    named('full', 'Full', 'Change all, and see its keys'),
+    named('read', 'Read', 'View the cluster'),
+    named('write', 'Write', 'Modify the cluster'),
+    named('grant', 'Grant', 'Manage permissions'),
+    named('full', 'Full', 'Full access, including keys'),
   ],
   permissions_dependencies: { also_allows: { write: ['read'], full: ['read', 'write', 'grant'] } },
   users_permissions: permissionsBy(host.read(PATHS.settings)?.toString('utf8')),
@@ -115,8 +115,7 @@ const isAjax = ({ request }: Exchange): boolean => request.headers['x-requested-
 
 /** A file of the page; its own addresses below `/ui` are all the same document. */
 function fileIn(folder: string | undefined, path: string): Answer {
-  if (folder === undefined)
-    return { status: 404, body: 'pcs-web-ui is not installed; the page of this cluster is at /' };
+  if (folder === undefined) return { status: 404, body: 'pcs-web-ui is not installed; the built-in web UI is at /' };
   const isFile = /^(?:[\w-][\w.-]*\/)*[\w-]+\.[\w.]+$/.test(path) && existsSync(join(folder, path));
   const file = join(folder, isFile ? path : 'index.html');
   return {

@@ -38,7 +38,7 @@ export function constraintViews(cib: Element): ConstraintView[] {
 
 function location({ resource_id, resource_pattern, role, attributes }: Constraints['location'][number]) {
   const { node, score, rules, constraint_id } = attributes;
-  const who = named(resource_id ?? `resources like ${resource_pattern}`, role);
+  const who = named(resource_id ?? `resources matching ${resource_pattern}`, role);
   const where = rules.length > 0 ? 'is placed by a rule' : `${isNegative(score) ? 'avoids' : 'prefers'} ${node}`;
   return view('location', constraint_id, `${who} ${where}${strength(score)}`, [resource_id]);
 }
@@ -46,7 +46,7 @@ function location({ resource_id, resource_pattern, role, attributes }: Constrain
 function colocation(constraint: Constraints['colocation'][number]) {
   const { resource_id: first, with_resource_id: second, attributes } = constraint;
   const { score, constraint_id } = attributes;
-  const how = isNegative(score) ? 'keeps away from' : 'runs with';
+  const how = isNegative(score) ? 'is anti-colocated with' : 'is colocated with';
   const text = `${named(first, constraint.resource_role)} ${how} ${named(second, constraint.with_resource_role)}`;
   return view('colocation', constraint_id, text + strength(score), [first, second]);
 }
@@ -55,7 +55,7 @@ function order({ attributes, ...constraint }: Constraints['order'][number]) {
   const { first_resource_id: first, then_resource_id: then, first_action: action } = constraint;
   const isOptional = attributes.kind === 'Optional' || attributes.score === '0';
   const text = `${action ?? 'start'} ${first}, then ${constraint.then_action ?? action ?? 'start'} ${then}`;
-  return view('order', attributes.constraint_id, `${text}${isOptional ? ', if both are due' : ''}`, [first, then]);
+  return view('order', attributes.constraint_id, `${text}${isOptional ? ' (optional)' : ''}`, [first, then]);
 }
 
 /** @param between what stands between two sets */

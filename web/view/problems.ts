@@ -20,15 +20,15 @@ export function problemsOf(view: ClusterView): Problem[] {
 function* clusterProblems({ summary, fencing }: ClusterView): IterableIterator<Problem> {
   const [cluster] = summary;
   if (!cluster) return;
-  if (!cluster.quorum) yield { level: 'critical', text: 'No quorum: resources are not started here' };
+  if (!cluster.quorum) yield { level: 'critical', text: 'No quorum: resources are not started in this partition' };
   for (const { target, state, settled } of fencing) {
     if (state === 'pending') yield { level: 'warning', text: `${target} is being fenced`, node: target };
     else if (state === 'failed' && !settled)
       yield { level: 'critical', text: `${target} could not be fenced`, node: target };
   }
   if (cluster.dc === undefined) yield { level: 'warning', text: 'No DC is elected' };
-  if (cluster.stopAll) yield { level: 'warning', text: 'All resources are to be stopped (stop-all-resources)' };
-  if (cluster.maintenance) yield { level: 'notice', text: 'Maintenance: the cluster leaves all resources alone' };
+  if (cluster.stopAll) yield { level: 'warning', text: 'All resources are disabled (stop-all-resources)' };
+  if (cluster.maintenance) yield { level: 'notice', text: 'Maintenance mode: all resources are unmanaged' };
   if (cluster.fencing === 'no device') {
     yield {
       level: 'critical',
@@ -40,7 +40,7 @@ function* clusterProblems({ summary, fencing }: ClusterView): IterableIterator<P
 }
 
 function nodeProblems({ id, state, health, kind }: NodeView): Problem[] {
-  if (state === 'unclean') return [{ level: 'critical', text: `${id} is lost, and not fenced yet`, node: id }];
+  if (state === 'unclean') return [{ level: 'critical', text: `${id} is unclean (not yet fenced)`, node: id }];
   if (state === 'offline')
     return [{ level: kind === 'cluster' ? 'warning' : 'notice', text: `${id} is offline`, node: id }];
   if (state === 'pending') return [{ level: 'notice', text: `${id} is joining`, node: id }];
@@ -62,16 +62,16 @@ function* resourceProblems({ resources, failures }: ClusterView): IterableIterat
   }
   const told = new Set(resources.filter(({ state }) => state === 'failed').map(({ id }) => id));
   const older = new Set(failures.map(({ resource }) => resource).filter((id) => !told.has(id)));
-  for (const id of older) yield { level: 'notice', text: `${id} has failed before`, resource: id };
+  for (const id of older) yield { level: 'notice', text: `${id} has past failures`, resource: id };
 }
 
 function resourceProblem({ id, state, flags }: ResourceView): Omit<Problem, 'resource'> | undefined {
   if (state === 'failed') {
     return {
       level: 'critical',
-      text: flags.includes('blocked') ? `${id} has failed, and is left alone` : `${id} has failed`,
+      text: flags.includes('blocked') ? `${id} has failed and is blocked` : `${id} has failed`,
     };
   }
-  if (state === 'stopped') return { level: 'critical', text: `${id} does not run` };
+  if (state === 'stopped') return { level: 'critical', text: `${id} is not running` };
   return undefined;
 }

@@ -99,7 +99,7 @@ async function loseNodes(lab) {
     for (let run = 0; run < Number(options.runs); run++) times.push(await failover(lab, fault));
     show(`failover after ${name}`, times, 's');
   }
-  show('without service in a rolling restart', await rollingRestart(lab), 's');
+  show('downtime in a rolling restart', await rollingRestart(lab), 's');
 }
 
 for (const count of options.nodes.split(','))
@@ -119,6 +119,6 @@ for (const count of options.nodes.split(','))
       for (const each of [lab, beside]) crm(each, 'sh node1 crm configure', SERVICE);
       await loseNodes(lab);
       const isDisturbed = readFileSync(beside.layout.logFile('node1'), 'utf8').includes('is now lost');
-      if (isDisturbed || places(beside).length !== 1) throw new Error('the lab beside it was disturbed');
+      if (isDisturbed || places(beside).length !== 1) throw new Error('the neighbouring lab was affected');
     });
   });

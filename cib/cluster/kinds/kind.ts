@@ -28,6 +28,6 @@ const MOST_INSTANCES = 65_536;
  */
 export function checkInstances(id: string, count: number): void {
   if (count > MOST_INSTANCES) {
-    throw new CibError('unpack_error', `${id} is to have ${count} instances, of ${MOST_INSTANCES} at most`);
+    throw new CibError('unpack_error', `${id} has ${count} instances configured; the limit is ${MOST_INSTANCES}`);
   }
 }

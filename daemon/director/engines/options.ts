@@ -5,7 +5,7 @@ export const CHANGE_OPTIONS = {
   'add-service': flag('Add a virtual service', { short: 'A' }),
   'edit-service': flag('Edit a virtual service', { short: 'E' }),
   'delete-service': flag('Delete a virtual service and its real servers', { short: 'D' }),
-  'add-server': flag('Add a real server to a virtual service', { short: 'a' }),
+  'add-server': flag('Add a real server', { short: 'a' }),
   'edit-server': flag('Edit a real server', { short: 'e' }),
   'delete-server': flag('Delete a real server', { short: 'd' }),
   'tcp-service': value('ADDRESS:PORT', 'TCP', { short: 't', group: 'service' }),

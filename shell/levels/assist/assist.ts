@@ -89,12 +89,12 @@ const WEAK_BOND = command({
     workspace.edit((editor) => made.map((words) => create(editor, readObject(plainWords(words), reading))));
     return session.answer && { value: { constraint, dummy } };
   },
-  output: object({ constraint: text('Id of what was made'), dummy: text('Id of what was made') }),
+  output: object({ constraint: text('ID of the created object'), dummy: text('ID of the created object') }),
 });
 
 export const ASSIST = level({
   name: 'assist',
   summary: 'Assistants for multi-step configuration changes',
-  help: 'Each command makes or changes several objects of the configuration being edited at once.',
+  help: 'Each command stages changes to several configuration objects at once.',
   entries: [TEMPLATE, WEAK_BOND],
 });

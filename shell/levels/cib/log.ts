@@ -26,7 +26,7 @@ export interface LoggedChange {
 /** The daemon's client; files have no journal. @throws CibError if another CIB is in use */
 export async function journalOf(session: Session): Promise<LiveClient> {
   const client = await session.cib();
-  if (client.backend !== 'live') throw new CibError('ENOTSUP', 'only the CIB of a running cluster has a history');
+  if (client.backend !== 'live') throw new CibError('ENOTSUP', 'the change history requires a running cluster');
   return client as LiveClient;
 }
 
@@ -38,7 +38,7 @@ export const LOG = command({
   grammar: optional(word(free('<count>'))),
   async run(count, session) {
     const last = count === undefined ? DEFAULT_COUNT : Number(count);
-    if (!Number.isInteger(last) || last < 1) throw new CibError('EINVAL', `'${count}' is not a number of changes`);
+    if (!Number.isInteger(last) || last < 1) throw new CibError('EINVAL', `invalid number of changes '${count}'`);
     await loadTables(session);
     const entries = await (await journalOf(session)).history({ last, configuration: true });
     const value = entries.map(
@@ -56,12 +56,12 @@ export const LOG = command({
   output: list(
     'change',
     object({
-      revision: text('Version it led to'),
+      revision: text('Resulting CIB version'),
       time: text('ISO 8601, UTC'),
       user: text(),
       client: text(),
       command: maybe(text('Command line of the client')),
-      node: maybe(text('Where it was made')),
+      node: maybe(text('Node on which the change was made')),
     }),
   ),
   render: {

@@ -13,7 +13,7 @@ export const REDO = command({
   async run(revision, session) {
     const { redoChange } = await import('../../../tools/configuration/journal/redo.js');
     await redoChange(await journalOf(session), revision);
-    return { messages: [{ level: 'info', text: `change ${revision} made again` }] };
+    return { messages: [{ level: 'info', text: `change ${revision} redone` }] };
   },
 });
 

@@ -17,7 +17,9 @@ const NAME_OR_OPTION: Expectation = { title: '<shadow>', complete: () => OPTIONS
 export const NEW = command({
   name: 'new',
   summary: 'Create a shadow copy and switch to it',
-  help: 'Copies the configuration of the cluster, or makes an empty one with `empty`. Without a name the copy is a temporary one, which goes away when it is committed or left. An existing copy is overwritten only with `force`.',
+  help:
+    'Copies the configuration of the cluster, or creates an empty one with `empty`. Without a name the copy is ' +
+    'temporary, and is deleted when you commit or leave it. An existing copy is overwritten only with `force`.',
   examples: ['new test', 'new test empty', 'new'],
   grammar: {
     usage: '[<shadow>] [withstatus] [force] [empty]',
@@ -38,8 +40,8 @@ export const NEW = command({
 
 export const USE = command({
   name: 'use',
-  summary: 'Work on a shadow copy, or on the cluster again',
-  help: 'Without a name, or with `live`, go back to the CIB of the cluster.',
+  summary: 'Switch to a shadow copy or to the live CIB',
+  help: 'Without a name, or with `live`, switches to the live CIB.',
   examples: ['use test', 'use live'],
   grammar: sequence({ name: optional(word(SHADOW_OR_LIVE)), withstatus: optional(choice('withstatus')) }),
   async run({ name }, session) {
@@ -77,7 +79,7 @@ export const DELETE = command({
 export const IMPORT = command({
   name: 'import',
   summary: 'Import a CIB file as a shadow copy and switch to it',
-  help: 'The file may be compressed. Without a name the copy is called as the file is.',
+  help: 'The file may be compressed. The name defaults to that of the file.',
   examples: ['import /var/lib/pacemaker/pengine/pe-input-12.bz2 problem'],
   grammar: sequence({
     file: word(FILE),

@@ -21,7 +21,7 @@ const REVISION = free('<revision>');
 export const SHOW = command({
   name: 'show',
   summary: 'Show the configuration as it was at a revision',
-  help: 'In crm syntax, or in XML after `xml`. `log` lists the revisions. Without one, the configuration as it is.',
+  help: 'In crm syntax, or in XML after `xml`. `log` lists the revisions. Defaults to the current configuration.',
   examples: ['show 0.12.0', 'show xml 0.12.0'],
   grammar: sequence({ xml: optionalWord('xml'), revision: optional(word(REVISION)) }),
   async run({ xml, revision }, session): Promise<{ value: string | Described }> {
@@ -54,8 +54,10 @@ async function currentOf(session: Session): Promise<Element> {
 
 export const DIFF = command({
   name: 'diff',
-  summary: 'Show what differs between two revisions, or between the shadow copy in use and the cluster',
-  help: 'With one revision, what has changed since. With none, a terminal shows what committing the shadow copy in use would change, in crm syntax; a pipe gets the XML differences between the cluster and the copy.',
+  summary: 'Compare two revisions, or the current shadow copy with the cluster',
+  help:
+    'With one revision, shows the changes since then. With none, a terminal shows what committing the shadow copy ' +
+    'in use would change, in crm syntax; a pipe gets the XML differences between the cluster and the copy.',
   examples: ['diff', 'diff 0.12.0', 'diff 0.12.0 0.15.0'],
   grammar: sequence({ from: optional(word(REVISION)), to: optional(word(REVISION)) }),
   async run({ from, to }, session) {

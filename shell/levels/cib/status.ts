@@ -65,7 +65,7 @@ function statusText({ shadow, base, cluster, commit, mine, theirs, conflicts }: 
 export const STATUS = command({
   name: 'status',
   summary: 'Show what changed in a shadow copy, and in the cluster, since the copy was made',
-  help: 'Without a name, the copy in use. Also lists the conflicts that `commit` or `rebase` would meet.',
+  help: 'Defaults to the copy in use. Also lists the conflicts that `commit` or `rebase` would report.',
   examples: ['status', 'status test'],
   grammar: optional(word(SHADOW)),
   run: async (name, session) => ({ value: await statusOf(session, name) }),

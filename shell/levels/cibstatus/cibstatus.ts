@@ -44,7 +44,9 @@ const LOAD = command({
 const SAVE = command({
   name: 'save',
   summary: 'Write the changed status to a file or shadow copy',
-  help: 'Without a place, to where it was loaded from. In a CIB that exists only the status is replaced. The status of a running cluster cannot be written.',
+  help:
+    'Defaults to the source from which it was loaded. In an existing CIB, only the status section is replaced. The ' +
+    'live status cannot be written.',
   grammar: optional(word(SOURCE)),
   skill: 'expert',
   async run(place, session) {
@@ -70,7 +72,7 @@ const SAVE = command({
 
 const ORIGIN = command({
   name: 'origin',
-  summary: 'Show where the status comes from',
+  summary: 'Show the source of the status section',
   grammar: nothing,
   skill: 'administrator',
   async run(_, session) {
@@ -91,7 +93,7 @@ interface StatusChange {
 
 const SHOW = command({
   name: 'show',
-  summary: 'Show the status, or what was changed in it',
+  summary: 'Show the status section, or the edits to it',
   grammar: optional(choice('changed')),
   skill: 'administrator',
   async run(changed, session): Promise<{ value: Elements | readonly StatusChange[] }> {
@@ -100,8 +102,8 @@ const SHOW = command({
     return { value: new Elements([(await readCib(file)).child('status') as Element]) };
   },
   output: either(
-    list('change', object({ what: text(), change: text() }), 'What was changed'),
-    elements({ status: { ...ELEMENT, about: 'The status as it is pretended to be' } }),
+    list('change', object({ what: text(), change: text() }), 'The edits'),
+    elements({ status: { ...ELEMENT, about: 'The simulated status section' } }),
   ),
   render: {
     text: (shown: Elements | readonly StatusChange[]) =>

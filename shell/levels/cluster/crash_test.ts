@@ -12,13 +12,16 @@ import { showTool } from '../../tool.js';
 /** Breaking something on purpose. */
 
 const OPTIONS = {
-  sbd: { flags: ['--kill-sbd'], summary: 'kill sbd: this node is fenced, or it starts again' },
-  corosync: { flags: ['--kill-corosync'], summary: 'kill corosync: this node is fenced, or it starts again' },
-  pacemakerd: { flags: ['--kill-pacemakerd'], summary: 'kill pacemakerd: it starts again' },
+  sbd: { flags: ['--kill-sbd'], summary: 'kill sbd: this node is fenced, or sbd is restarted' },
+  corosync: { flags: ['--kill-corosync'], summary: 'kill corosync: this node is fenced, or corosync is restarted' },
+  pacemakerd: { flags: ['--kill-pacemakerd'], summary: 'kill pacemakerd: it is restarted' },
   fence: { flags: ['--fence-node'], value: 'NODE', summary: 'fence a node' },
-  split: { flags: ['--split-brain-iptables'], summary: 'block the ports of corosync: one side is fenced' },
+  split: {
+    flags: ['--split-brain-iptables'],
+    summary: 'block the Corosync ports (split brain): one partition is fenced',
+  },
   loop: { flags: ['-l', '--kill-loop'], summary: 'kill the daemon repeatedly, until it is no longer restarted' },
-  force: { flags: ['-f', '--force'], summary: 'do not ask' },
+  force: { flags: ['-f', '--force'], summary: 'do not ask for confirmation' },
 } as const satisfies OptionTable;
 
 type Options = GivenOptions<typeof OPTIONS>['options'];
@@ -33,20 +36,20 @@ const [MOST_KILLS, PATIENCE, STEP] = [20, 60_000, 2000];
 export const CRASH_TEST = command({
   name: 'crash_test',
   summary: 'Inject a failure to test recovery and fencing',
-  help: `For a cluster that is not in use yet. One test at a time.\n\n${optionsHelp(OPTIONS)}`,
+  help: `Do not use on a production cluster. Runs one test at a time.\n\n${optionsHelp(OPTIONS)}`,
   examples: ['crash_test --kill-corosync', 'crash_test --fence-node beta'],
   grammar: made(withOptions(OPTIONS), ({ options }) => {
-    if (testsIn(options).length > 1) throw new CibError('EINVAL', 'one test at a time');
+    if (testsIn(options).length > 1) throw new CibError('EINVAL', 'specify only one test');
     return options;
   }),
   misuse: 2,
   async run(options, session): Promise<CommandResult<never> | undefined> {
     const kill = CASES.find((name) => options[name]);
-    if (testsIn(options).length === 0) throw new CibError('EINVAL', 'no test is named: see `help crash_test`');
-    if (options.loop && !kill) throw new CibError('EINVAL', '--kill-loop is for tests that kill a process');
+    if (testsIn(options).length === 0) throw new CibError('EINVAL', 'no test specified: see `help crash_test`');
+    if (options.loop && !kill) throw new CibError('EINVAL', '--kill-loop applies only to tests that kill a process');
     // Processes and the firewall are those of the host, and of other labs.
     if (options.fence === undefined && isLab(session.env)) {
-      throw new CibError('ENOTSUP', "nodes of a lab are broken from outside: 'crm lab kill', 'freeze' and 'cut'");
+      throw new CibError('ENOTSUP', "not available in a lab: use 'crm lab kill', 'freeze' or 'cut'");
     }
     const services = servicesBy(await session.runner());
     for (const service of ['corosync', 'pacemaker', ...(kill === 'sbd' ? ['sbd'] : [])]) {
@@ -70,7 +73,7 @@ async function processOf(session: Session, name: string): Promise<string | undef
 }
 
 async function killed(session: Session, name: string, options: Options): Promise<CommandResult<never>> {
-  const what = options.loop ? 'This node is going to be fenced.' : 'This node may be fenced.';
+  const what = options.loop ? 'This node will be fenced.' : 'This node may be fenced.';
   if (!(await agreed(session, options, `Kill ${name}. ${what}`))) return { failed: true };
   const runner = await session.runner();
   for (let times = 0; times < (options.loop ? MOST_KILLS : 1); times++) {
@@ -81,7 +84,7 @@ async function killed(session: Session, name: string, options: Options): Promise
     const after = await returned(session, name, before);
     session.say('info', `Success! Process ${name}(pid ${after}) is restarted!`);
   }
-  return remarks(options.loop ? `${name} has come back each of ${MOST_KILLS} times` : `${name} has come back`);
+  return remarks(options.loop ? `${name} was restarted all ${MOST_KILLS} times` : `${name} was restarted`);
 }
 
 /** Wait until a process is there again. @throws CibError `ETIME` */
@@ -97,7 +100,7 @@ async function returned(session: Session, name: string, before: string): Promise
 
 async function fenced(session: Session, node: string, options: Options): Promise<CommandResult<never> | undefined> {
   if (!(await clusterNodes(session)).includes(node)) throw new CibError('ENXIO', `Node "${node}" not in cluster!`);
-  if (!(await agreed(session, options, `Node ${node} is going to be fenced.`))) return { failed: true };
+  if (!(await agreed(session, options, `Node ${node} will be fenced.`))) return { failed: true };
   const request = ['-t', 'status', '-N', node, '-n', 'terminate', '-v', 'true'];
   return succeeded(await showTool(session, 'crm_attribute', request));
 }
@@ -106,8 +109,8 @@ async function fenced(session: Session, node: string, options: Options): Promise
 async function split(session: Session, options: Options): Promise<CommandResult<never>> {
   const runner = await session.runner();
   const others = (await clusterNodes(session)).filter((node) => node !== session.host);
-  if (others.length === 0) throw new CibError('ENXIO', 'there is no other node to be cut off from');
-  if (!(await agreed(session, options, 'This node is cut off from the others. One side is going to be fenced.'))) {
+  if (others.length === 0) throw new CibError('ENXIO', 'a split brain test requires at least two nodes');
+  if (!(await agreed(session, options, 'This node will be isolated from the others. One partition will be fenced.'))) {
     return { failed: true };
   }
   const rules = others.flatMap((node) => [
@@ -119,10 +122,10 @@ async function split(session: Session, options: Options): Promise<CommandResult<
       const { status, stderr } = await runner.run(undefined, ['iptables', '-w', '-I', ...rule]);
       if (status !== 0) throw new CibError('EIO', `iptables failed: ${stderr.trim()}`);
     }
-    session.say('info', `Cut off from ${others.join(', ')} for ${PATIENCE / 1000} seconds`);
+    session.say('info', `Isolated from ${others.join(', ')} for ${PATIENCE / 1000} seconds`);
     await session.sleep(PATIENCE);
   } finally {
     for (const rule of rules) await runner.run(undefined, ['iptables', '-w', '-D', ...rule]);
   }
-  return remarks('This node is connected again, and was not fenced');
+  return remarks('Connectivity restored; this node was not fenced');
 }

@@ -20,7 +20,7 @@ interface NodeRun {
 export const RUN: Command = command({
   name: 'run',
   summary: 'Run a command on nodes',
-  help: 'On all nodes, or on those that are named. The command is one word: quote it if it has blanks. A shell reads it there.',
+  help: 'Defaults to all nodes. The command runs in a shell on each node; quote it if it contains spaces.',
   examples: ['run uptime', "run 'systemctl status corosync' alpha"],
   grammar: sequence({ line: word(free('<command>')), nodes: many(word(NODE)) }),
   skill: 'expert',
@@ -68,7 +68,7 @@ export async function push(session: Session, path: string, nodes: readonly strin
 export const COPY = command({
   name: 'copy',
   summary: 'Copy a file to other nodes',
-  help: 'To the same place there, with its permissions: to all other nodes, or to those that are named.',
+  help: 'Keeps the path and permissions. Defaults to all other nodes.',
   examples: ['copy /etc/hosts', 'copy /etc/drbd.conf beta'],
   grammar: sequence({ path: word(FILE), nodes: many(word(NODE)) }),
   run: async ({ path, nodes }, session) => push(session, path, nodes.length > 0 ? nodes : await otherNodes(session)),
@@ -96,8 +96,8 @@ export async function compare(
 
 export const COMPARISON_OUTPUT: Shape = object({
   path: text(),
-  text: text('Unified differences, or lines of a table of checksums'),
-  same: flag('The file is the same everywhere'),
+  text: text('Unified diff, or rows of a checksum table'),
+  same: flag('The file is identical on all nodes'),
 });
 
 export const comparison = { text: ({ text }: Comparison): string => text };
@@ -105,7 +105,9 @@ export const comparison = { text: ({ text }: Comparison): string => text };
 export const DIFF = command({
   name: 'diff',
   summary: 'Compare a file between nodes',
-  help: 'Shows how the file of each of the other nodes differs from that of this one. If only others are named, the first two are compared. With `--checksum`, checksums only.',
+  help:
+    'Compares the local file with its copy on each other node. If only other nodes are specified, compares the ' +
+    'first two. `--checksum` shows only checksums.',
   examples: ['diff /etc/hosts', 'diff /etc/hosts --checksum', 'diff /etc/hosts beta gamma'],
   grammar: sequence({ path: word(FILE), words: compared }),
   run: ({ path, words }, session) => compare(session, path, words),

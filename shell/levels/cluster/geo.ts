@@ -11,7 +11,7 @@ import { MANNER } from './setup.js';
 const CLUSTERS = {
   flags: ['-s', '--clusters'],
   value: 'DESC',
-  summary: 'the sites: name=address, separated by commas or blanks',
+  summary: 'the sites: name=address, separated by commas or spaces',
 } as const;
 const NODE = { flags: ['-c', '--cluster-node'], value: 'HOST', summary: 'a node of the existing geo cluster' } as const;
 const AGENT = { flags: ['--use-ssh-agent'], summary: 'use the keys of the ssh agent', old: true } as const;
@@ -20,7 +20,7 @@ const INIT = {
   ...MANNER,
   clusters: CLUSTERS,
   arbitrator: { flags: ['-a', '--arbitrator'], value: 'IP', summary: 'address of the arbitrator' },
-  tickets: { flags: ['-t', '--tickets'], value: 'LIST', summary: 'tickets to make, separated by commas or blanks' },
+  tickets: { flags: ['-t', '--tickets'], value: 'LIST', summary: 'tickets to create, separated by commas or spaces' },
 } as const satisfies OptionTable;
 
 const needed = (value: string | undefined, option: string): string => {
@@ -32,7 +32,7 @@ export const GEO_INIT = command({
   name: 'geo_init',
   aliases: ['geo-init'],
   summary: 'Make this cluster a site of a geo cluster',
-  help: `The first of several: the others join with \`geo_join\`.\n\n${optionsHelp(INIT)}`,
+  help: `Creates the first site; the others join with \`geo_join\`.\n\n${optionsHelp(INIT)}`,
   examples: ['geo_init -y --clusters paris=192.168.10.10,lyon=192.168.11.10 --tickets ticketA'],
   grammar: made(withOptions(INIT), ({ options }) => ({
     ...options,

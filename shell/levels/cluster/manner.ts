@@ -19,14 +19,14 @@ export interface Manner {
 export async function setupFor(session: Session, { quiet, yes, inLab }: Manner): Promise<Setup> {
   if (!yes && !session.canAsk && !session.options.force) {
     throw new CibError('ENOTSUP', 'No pseudo-tty detected! Use -t option to ssh if calling remotely.', {}, [
-      'Without a terminal nobody can be asked: give --yes',
+      'Confirmation requires a terminal: use --yes',
     ]);
   }
   // It would change the host's own files.
   if (!inLab && isLab(session.env)) {
     throw new CibError(
       'ENOTSUP',
-      "the nodes of a lab are set up by it: 'crm lab add' adds one; 'crm lab up --netns' makes machines, where this works",
+      "not available in this lab: add a node with 'crm lab add', or use a lab started with 'crm lab up --netns'",
     );
   }
   const [runner, preferences] = await Promise.all([session.runner(), session.preferences()]);

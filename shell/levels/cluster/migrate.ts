@@ -11,18 +11,18 @@ import { MANNER } from './setup.js';
 const OPTIONS = {
   ...MANNER,
   status: { flags: ['--status'], summary: 'show the progress of the migration and the daemons on each node' },
-  back: { flags: ['--back'], summary: 'from metronome to Pacemaker' },
-  pacemaker: { flags: ['--pacemaker'], value: 'DIR', summary: 'where the commands of Pacemaker are (/usr/sbin)' },
+  back: { flags: ['--back'], summary: 'migrate from metronome back to Pacemaker' },
+  pacemaker: { flags: ['--pacemaker'], value: 'DIR', summary: "directory of Pacemaker's commands (/usr/sbin)" },
 } as const;
 
 export const MIGRATE = command({
   name: 'migrate',
   summary: 'Migrate a running cluster from Pacemaker, or back to it',
-  help: `The services of the cluster go on meanwhile. It leaves them alone (maintenance-mode), Pacemaker's daemons are replaced on all nodes, Corosync stays, the new ones find what runs, and the cluster is in charge again. Before that it is asked what it would do: if anything would be interrupted, it stays in maintenance, and says what.
+  help: `Resources and Corosync keep running. The cluster enters maintenance mode, the daemons are replaced on all nodes, and the new daemons probe the resources. Maintenance mode ends only if a simulation shows that no resource would be interrupted; otherwise the affected resources are listed.
 
-metronome has to be installed on all nodes, beside Pacemaker and not in its place, and all nodes have to be online. If this is interrupted, the cluster leaves its services alone until it is done again: it goes on from where it stopped, and --back leads back from there, too. --status tells how things are.
+metronome must be installed alongside Pacemaker on all nodes, and all nodes must be online. After an interruption, the cluster stays in maintenance mode: run the command again to resume, or use --back to revert. --status shows the progress.
 
-From then on the service \`pacemaker\` starts the chosen daemons, also with the system, and Pacemaker's commands in /usr/sbin reach them.
+Afterwards the \`pacemaker\` service starts the selected daemons, also at boot, and the commands in /usr/sbin connect to them.
 
 ${optionsHelp(OPTIONS)}`,
   examples: ['migrate', 'migrate --back'],
@@ -34,11 +34,11 @@ ${optionsHelp(OPTIONS)}`,
     const folder = prefix === undefined ? commandFolder() : `${prefix}/sbin`;
     const pacemaker = { name: 'Pacemaker', folder: options.pacemaker ?? '/usr/sbin' };
     if (folder === undefined || folder === pacemaker.folder)
-      throw new CibError('EINVAL', `metronome must be installed beside Pacemaker, and not in ${pacemaker.folder}`);
+      throw new CibError('EINVAL', `metronome must be installed alongside Pacemaker, not in ${pacemaker.folder}`);
     const metronome = { name: 'metronome', folder };
     const setup = await setupFor(session, { ...options, yes: options.yes || options.status });
     if (options.status) return remarks(...(await standing(setup, [metronome, pacemaker])));
-    if (!(await setup.confirm('Replace the cluster daemons on all nodes, while services go on?'))) return {};
+    if (!(await setup.confirm('Replace the cluster daemons on all nodes? Resources keep running.'))) return {};
     await switchStacks(setup, pacemaker, metronome, options.back);
     await session.disconnect();
     return {};

@@ -22,7 +22,7 @@ export const RENAME = command({
   async run(name, session) {
     const setup = await setupFor(session, { quiet: false, yes: true, inLab: true });
     await checkRunning(setup, undefined, true, "Can't rename cluster when cluster service is stopped");
-    if (!/^[\w.-]+$/.test(name)) throw new CibError('EINVAL', `'${name}' is no name for a cluster`);
+    if (!/^[\w.-]+$/.test(name)) throw new CibError('EINVAL', `invalid cluster name '${name}'`);
     const root = readConfiguration(session.env);
     if (valuesAt(root, 'totem.cluster_name')[0] === name) throw new CibError('EINVAL', 'Expected a different name');
     const nodes = await otherNodes(session);

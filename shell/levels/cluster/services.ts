@@ -87,7 +87,7 @@ const switching = (name: 'enable' | 'disable', summary: string, extra: string): 
   command({
     name,
     summary,
-    help: `Without a node, on this one. With \`--now\`, ${extra}.`,
+    help: `Defaults to the local node. With \`--now\`, ${extra}.`,
     examples: [name, `${name} --all`],
     grammar: nodeChoice(true),
     skill: 'administrator',
@@ -140,5 +140,5 @@ export const RESTART = command({
   },
 });
 
-export const ENABLE = switching('enable', 'Enable the cluster services at boot', 'start it, too');
-export const DISABLE = switching('disable', 'Disable the cluster services at boot', 'stop it, too');
+export const ENABLE = switching('enable', 'Enable the cluster services at boot', 'also starts the services');
+export const DISABLE = switching('disable', 'Disable the cluster services at boot', 'also stops the services');

@@ -34,7 +34,12 @@ const AGENT = {
 const INIT = {
   ...MANNER,
   name: { flags: ['-n', '--name'], value: 'NAME', summary: 'name of the cluster (hacluster)' },
-  nodes: { flags: ['-N', '--node'], value: 'NODE', many: true, summary: 'node that joins when this one is up' },
+  nodes: {
+    flags: ['-N', '--node'],
+    value: 'NODE',
+    many: true,
+    summary: 'additional node to join after initialization',
+  },
   interfaces: INTERFACE,
   transport: {
     flags: ['-t', '--transport'],
@@ -95,8 +100,8 @@ const INIT = {
   lvm: { flags: ['-C', '--cluster-lvm2'], summary: 'use cluster LVM: not supported' },
   mountPoint: { flags: ['-m', '--mount-point'], value: 'DIR', summary: 'mount point: not supported' },
   force: { flags: ['-F', '--force'], summary: 'the same as --yes', old: true },
-  keepKeys: { flags: ['--no-overwrite-sshkey'], summary: 'keys are never overwritten', old: true },
-  noCsync2: { flags: ['--skip-csync2-sync'], summary: 'csync2 is not used', old: true },
+  keepKeys: { flags: ['--no-overwrite-sshkey'], summary: 'ignored: keys are never overwritten', old: true },
+  noCsync2: { flags: ['--skip-csync2-sync'], summary: 'ignored: csync2 is not used', old: true },
   ...AGENT,
 } as const satisfies OptionTable;
 
@@ -116,7 +121,7 @@ function initOptions(options: InitOptions, stage: InitStage | undefined): InitRe
     throw invalid(`${options.lvm ? '-C' : '-m'} is valid only together with -o or -g option`);
   }
   if (storage) {
-    throw new CibError('ENOTSUP', 'cluster file systems are not set up here: configure dlm and Filesystem resources');
+    throw new CibError('ENOTSUP', 'cluster file system setup is not supported: configure dlm and Filesystem resources');
   }
   return {
     name: options.name ?? 'hacluster',
@@ -177,7 +182,7 @@ async function done(session: Session): Promise<CommandResult<never>> {
 export const INIT_COMMAND = command({
   name: 'init',
   summary: 'Initialize a new cluster on this node',
-  help: `Corosync is configured, keys are made, the cluster is started here, and further nodes join it. All of it is done step after step (${INIT_STAGES.join(', ')}); with the name of a step, only that.
+  help: `Configures Corosync, generates keys, starts the cluster on this node and joins any additional nodes. The stages are ${INIT_STAGES.join(', ')}; specify a stage to run only that one.
 
 ${optionsHelp(INIT)}`,
   examples: [
@@ -198,7 +203,7 @@ ${optionsHelp(INIT)}`,
 
 const JOIN = {
   ...MANNER,
-  seed: { flags: ['-c', '--cluster-node'], value: 'HOST', summary: 'a node of the cluster' },
+  seed: { flags: ['-c', '--cluster-node'], value: 'HOST', summary: 'an existing cluster node' },
   interfaces: INTERFACE,
   watchdog: {
     flags: ['-w', '--watchdog'],
@@ -212,7 +217,7 @@ const JOIN = {
 export const JOIN_COMMAND = command({
   name: 'join',
   summary: 'Join this node to a cluster',
-  help: `What the nodes of the cluster share is fetched from one of them, this node becomes part of its configuration, and the cluster is started here. The steps are ${JOIN_STAGES.join(', ')}; with the name of a step, only that.
+  help: `Copies the configuration and keys from an existing node, adds this node to the node list and starts the cluster on it. The stages are ${JOIN_STAGES.join(', ')}; specify a stage to run only that one.
 
 ${optionsHelp(JOIN)}`,
   examples: ['join -y -c alpha', 'join -y -c 192.168.1.1 -i eth1'],
@@ -231,7 +236,7 @@ ${optionsHelp(JOIN)}`,
 const REMOVE = {
   ...MANNER,
   node: { flags: ['-c', '--cluster-node'], value: 'HOST', summary: 'node to remove' },
-  force: { flags: ['-F', '--force'], summary: 'this node itself may be removed' },
+  force: { flags: ['-F', '--force'], summary: 'allow removing the local node' },
   qdevice: { flags: ['--qdevice'], summary: 'remove the quorum device instead of a node' },
   ...AGENT,
 } as const satisfies OptionTable;
@@ -240,7 +245,7 @@ export const REMOVE_COMMAND = command({
   name: 'remove',
   aliases: ['delete'],
   summary: 'Remove nodes from the cluster',
-  help: `They are stopped, and what makes them nodes of this cluster is removed from them. The last node can be removed with --force.
+  help: `Stops the cluster on the nodes and deletes their cluster configuration. Removing the last node requires --force.
 
 ${optionsHelp(REMOVE)}`,
   examples: ['remove beta', 'remove -y -c beta', 'remove --qdevice -y'],

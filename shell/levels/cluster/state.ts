@@ -24,7 +24,7 @@ function clusterName({ env }: Session): string | undefined {
 
 export const STATUS: Command = command({
   name: 'status',
-  summary: 'Show whether the cluster runs, and its membership',
+  summary: 'Show the status of the cluster services and membership',
   grammar: nothing,
   async run(_, session) {
     const runner = await session.runner();
@@ -40,8 +40,8 @@ export const STATUS: Command = command({
     return { value };
   },
   output: object({
-    name: maybe(text('Of the cluster, if it is configured')),
-    services: byName(object({ active: text(), sub: text(), enabled: text() }, 'As systemd has it')),
+    name: maybe(text('Cluster name, if configured')),
+    services: byName(object({ active: text(), sub: text(), enabled: text() }, 'State reported by systemd')),
     links: maybe(text('Links of this node, as corosync-cfgtool prints them')),
   }),
   render: {

@@ -51,12 +51,17 @@ const APPLIED: Grammar<Apply> = {
 export const APPLY = command({
   name: 'apply',
   summary: 'Apply a file as the desired configuration',
-  help: 'The file holds the wanted configuration in crm syntax or XML; - is standard input. What it does not have goes, except for nodes and the attributes that the cluster and its agents maintain; with selectors, that is true of what they select, and the rest is not touched. Nothing is written if there is nothing to change, so that it can be done again and again. A file without statements is refused, unless crm runs with --force.\n\nWith --plan nothing is written at all: the changes are shown with what the cluster would do, and the exit status is 0 if there are none and 2 if there are some.',
+  help:
+    'The file contains the desired configuration in crm syntax or XML; - is standard input. Objects missing from ' +
+    'the file are deleted, except nodes and the attributes that the cluster and its agents maintain. Selectors ' +
+    'limit the command to the matching objects. It is idempotent: nothing is written if nothing differs. A file ' +
+    'without statements is refused, unless crm runs with --force.\n\n' +
+    '--plan only shows the changes and their impact; the exit status is 0 without changes and 2 with changes.',
   examples: ['apply cluster.crm', 'apply cluster.crm --plan', 'apply web.crm type:location'],
   grammar: APPLIED,
   skill: 'administrator',
   async run({ file, plan, selectors }, session) {
-    if ((await session.workspace()).isChanged) throw new CibError('EBUSY', 'commit or drop the edits first');
+    if ((await session.workspace()).isChanged) throw new CibError('EBUSY', 'commit or discard the staged edits first');
     session.dropWorkspace();
     try {
       return await applied(session, file, plan, selectors);

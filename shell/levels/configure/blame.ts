@@ -23,11 +23,16 @@ export const BLAME = command({
     object({
       element: text(),
       id: text(),
-      name: maybe(text('Of an attribute')),
+      name: maybe(text('Attribute name')),
       value: maybe(text()),
       by: {
-        ...object({ revision: text(), time: text('ISO 8601, UTC'), user: text(), command: text('Or the client') }),
-        about: 'Absent if it was not changed since the journal begins',
+        ...object({
+          revision: text(),
+          time: text('ISO 8601, UTC'),
+          user: text(),
+          command: text('Command line, or the client name'),
+        }),
+        about: 'Absent if the last change predates the journal',
         optional: true,
       },
     }),

@@ -14,8 +14,8 @@ interface Edits {
 
 export const CHANGES = command({
   name: 'diff',
-  summary: 'Show the edits that are not committed yet',
-  help: 'Object by object in crm syntax; after `xml`, as the patchset that would be sent.',
+  summary: 'Show the uncommitted edits',
+  help: 'Shows each changed object in crm syntax, or the patchset with `xml`.',
   examples: ['diff', 'diff xml'],
   grammar: optional(choice('xml')),
   async run(form, session): Promise<{ value: Edits }> {

@@ -50,7 +50,7 @@ async function isAcceptable(session: Session, { force }: CommitRequest): Promise
   if (session.env['METRONOME_LAB'] && findings.length > 0) {
     const { NEEDS_FENCING } = await import('../../../cib/cluster/resources.js');
     if (findings.some(({ text }) => text === NEEDS_FENCING))
-      session.say('info', 'what fences the nodes of a lab: crm configure primitive power stonith:fence_lab');
+      session.say('info', 'to configure fencing in a lab: crm configure primitive power stonith:fence_lab');
   }
   if (accepted) return true;
   if (!force) return session.ask('Do you still want to commit?');
@@ -78,7 +78,7 @@ async function tell(session: Session, error: CibError): Promise<void> {
   const conflicts = await describeConflicts(await session.cib(), base, error.conflicts, await secretNames(session));
   session.say('error', error.message);
   for (const conflict of conflicts) session.say('error', conflict);
-  session.say('info', '`commit mine` or `commit theirs` settles it; what is not in conflict is merged');
+  session.say('info', 'resolve with `commit mine` or `commit theirs`; non-conflicting changes are merged');
 }
 
 const WORDS = ['force', 'replace', 'mine', 'theirs', 'confirm'];

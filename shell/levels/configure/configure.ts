@@ -35,7 +35,7 @@ import { XPATH } from './xpath.js';
 
 export const CONFIGURE = level({
   name: 'configure',
-  summary: 'The configuration of the cluster',
+  summary: 'Cluster configuration',
   help: 'Defines, edits and shows nodes, resources, constraints and properties in crm syntax. Edits are staged until `commit` writes them to the CIB as one change; a single command given from another level, or from a script, is committed at once.',
   entries: [
     SHOW,

@@ -9,9 +9,9 @@ export const CONFIRM = command({
   grammar: nothing,
   async run(_, session) {
     await withCluster(session, (client) => {
-      if (client.backend !== 'live') throw new CibError('ENOTCONN', 'this needs a running cluster');
+      if (client.backend !== 'live') throw new CibError('ENOTCONN', 'this command needs a running cluster');
       return client.call({ operation: 'confirm' });
     });
-    return { messages: [{ level: 'info', text: 'confirmed: the change stays' }] };
+    return { messages: [{ level: 'info', text: 'commit confirmed' }] };
   },
 });

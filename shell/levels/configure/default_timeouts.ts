@@ -18,7 +18,7 @@ export const DEFAULT_TIMEOUTS = command({
   name: 'default-timeouts',
   aliases: ['default_timeouts'],
   summary: 'Set operation timeouts to the values that the agent advises',
-  help: 'Operations that the resource needs and does not have are added with their timeouts.',
+  help: 'Missing operations are added with their advised timeouts.',
   examples: ['default-timeouts vip web'],
   grammar: many(word(fromWorld('<primitive>', (world) => world.ids('primitive'))), 1),
   async run(ids, session) {

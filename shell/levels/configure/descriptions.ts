@@ -13,7 +13,9 @@ export const DESCRIPTIONS: Readonly<Record<string, Description>> = {
   node: {
     summary: 'Define a node',
     usage: `[<id>:] <name>[:member|remote] [description=<text>]\n  [attributes <list>] [utilization <list>]\n  ${SETS}`,
-    help: 'Attributes of a node that exists are added to those it has. Nodes themselves appear by joining the cluster.',
+    help:
+      'For an existing node, the attributes are added to its current ones. Nodes are created automatically when ' +
+      'they join the cluster.',
     examples: ['node n1 attributes standby=on', 'node n1 utilization memory=4096'],
   },
   rsc_template: {
@@ -24,7 +26,9 @@ export const DESCRIPTIONS: Readonly<Record<string, Description>> = {
   primitive: {
     summary: 'Define a primitive resource',
     usage: `<id> {[<class>:[<provider>:]]<type>|@<template>} [description=<text>]\n  [[params] <list>] [meta <list>] [utilization <list>]\n  [operations {$id=<id>|$id-ref=<id>}]\n  [op <operation> [<attribute>=<value> ...] [op_params <list>] [op_meta <list>] ...]\n  ${SETS}`,
-    help: 'The class is ocf if it is left out, and the provider is looked for. Options of an operation that are not its own are passed to the agent.',
+    help:
+      'The class defaults to ocf, and the provider is detected. Unrecognized operation options are passed to the ' +
+      'agent.',
     examples: ['primitive vip IPaddr2 ip=192.168.1.10 op monitor interval=10s', 'primitive web1 @web params port=8080'],
   },
   bundle: {

@@ -41,8 +41,8 @@ async function editUntilGood(session: Session, { text, take }: Excerpt, file: st
   for (;;) {
     const status = await openEditor(session, file, place.line);
     if (status !== 0) {
-      const how = status === 127 ? 'cannot be run' : `ended with status ${status}`;
-      session.say('error', `the editor '${session.env['EDITOR'] || 'vi'}' ${how}: nothing is changed`);
+      const how = status === 127 ? 'cannot be run' : `exited with status ${status}`;
+      session.say('error', `the editor '${session.env['EDITOR'] || 'vi'}' ${how}: nothing was changed`);
       return false;
     }
     try {

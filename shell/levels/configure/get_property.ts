@@ -13,7 +13,9 @@ export const GET_PROPERTY = command({
   name: 'get_property',
   aliases: ['get-property'],
   summary: 'Show the value of a cluster property',
-  help: 'That is its default if it is not set. With -t, true or false is shown whatever way it is spelt, and false if there is no value. Without a name, the options are listed.',
+  help:
+    'Shows the default if the property is not set. -t normalizes the value to true or false (false if there is no ' +
+    'value). Without a name, lists the properties.',
   examples: ['get_property stonith-enabled', 'get_property -t maintenance-mode'],
   grammar: many(word({ title: '[-t] <option>', complete: (world) => world.attributes('property') })),
   async run(words, session) {
@@ -32,7 +34,7 @@ export const GET_PROPERTY = command({
     });
     return { value };
   },
-  output: list('property', object({ name: text(), value: maybe(text('Absent where properties are only listed')) })),
+  output: list('property', object({ name: text(), value: maybe(text('Absent when only listing properties')) })),
   render: { text: (found: readonly { name: string; value?: string | undefined }[]) => lines(found) },
 });
 

@@ -12,7 +12,10 @@ const FORMATS = ['png', 'svg', 'pdf', 'ps', 'gif', 'jpg', 'dot'];
 export const GRAPH = command({
   name: 'graph',
   summary: 'Draw the configuration',
-  help: 'With a file, the graph is written there in the language of dot(1), or drawn as an image if a format is given (graphviz does that); - is standard output. Without one, it is shown in a window. `exportsettings` writes the colours and styles to a file, where they can be changed.',
+  help:
+    'Writes the graph to a file in dot(1) format, or as an image (using graphviz) if a format is given; - is ' +
+    'standard output. Without a file, opens a window. `exportsettings` writes the colours and styles to a file for ' +
+    'editing.',
   examples: ['graph dot cluster.dot', 'graph dot cluster.svg svg', 'graph exportsettings'],
   grammar: sequence({
     what: optional(choice('dot', 'exportsettings')),
@@ -20,7 +23,7 @@ export const GRAPH = command({
     format: optional(word(oneOf('<format>', FORMATS))),
   }),
   skill: 'administrator',
-  output: text('The graph in the language of dot(1)'),
+  output: text('The graph in dot(1) format'),
   async run({ what, file, format }, session) {
     const [{ configurationGraph, STYLES }, { deliverGraph, writeText }] = await Promise.all([
       import('../../graph/dot.js'),

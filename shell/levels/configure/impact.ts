@@ -14,18 +14,20 @@ export const IMPACT_OUTPUT: Shape = object({
       from: maybe(text('Node')),
       to: maybe(text('Node')),
       reason: maybe(text()),
-      blocked: flag('It should be done, and cannot'),
-      interrupts: flag('Something that runs is interrupted'),
+      blocked: flag('The action is required but blocked'),
+      interrupts: flag('A running resource is interrupted'),
     }),
   ),
-  interrupts: flag('Something that runs is interrupted, or a node is fenced'),
-  unknown: maybe(text('Why it cannot be said, or not in full')),
+  interrupts: flag('A running resource is interrupted, or a node is fenced'),
+  unknown: maybe(text('Why the impact is unknown or incomplete')),
 });
 
 export const IMPACT = command({
   name: 'impact',
   summary: 'Summarize the impact of committing the staged edits',
-  help: 'What will be started, stopped, moved, restarted or fenced because of the edits; what would happen anyway is left out. `commit` on a terminal says the same, and asks if something that runs is interrupted.',
+  help:
+    'Lists the starts, stops, moves, restarts and fencing that the edits would cause, omitting actions that would ' +
+    'happen anyway. On a terminal, `commit` shows the same summary and asks before interrupting a running resource.',
   grammar: nothing,
   run: async (_, session) => ({ value: await impactNow(session) }),
   output: IMPACT_OUTPUT,

@@ -20,13 +20,13 @@ const inner = (name: string, summary: string, run: Command<string[]>['run']): Co
   });
 
 export const INTERNAL: readonly Command[] = [
-  inner('_regtest', 'Show what tests compare', () => undefined),
-  inner('_test', 'Check what is being edited for consistency', () => undefined),
+  inner('_regtest', 'Internal command for regression tests', () => undefined),
+  inner('_test', 'Check the staged configuration for consistency', () => undefined),
   inner('_objects', 'List the ids of objects', async (_, session) => {
     const workspace = await session.workspace();
     return { value: workspace.objects.map(({ id }) => id) };
   }),
-  inner('_keywords', 'List the kinds of objects', () => ({
+  inner('_keywords', 'List the object types', () => ({
     value: OBJECT_KINDS.map(({ name }) => name).sort(),
   })),
 ];

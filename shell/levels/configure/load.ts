@@ -30,7 +30,11 @@ const GRAMMAR: Grammar<Load> = {
 export const LOAD = command({
   name: 'load',
   summary: 'Load a configuration from a file',
-  help: 'The file holds crm syntax, or XML after `xml`; - is standard input, and a URL of http or https will do. `update` changes and adds what the file has. `push` also deletes what it does not have, nodes excepted. `replace` does the same, and forgets the ids of what was there. Both refuse a file without statements, unless crm runs with --force.',
+  help:
+    'The file contains crm syntax, or XML after `xml`; - is standard input, and HTTP(S) URLs are accepted. ' +
+    '`update` adds and modifies objects. `push` also deletes objects missing from the file, except nodes. ' +
+    '`replace` is like `push`, but does not preserve existing element IDs. Both refuse a file without statements, ' +
+    'unless crm runs with --force.',
   examples: ['load update extra.crm', 'load xml replace cib.xml', 'load push -'],
   grammar: GRAMMAR,
   async run({ xml, method, file }, session) {
@@ -38,7 +42,7 @@ export const LOAD = command({
     const text = await contentOf(file);
     const at = physicalLines(text).findIndex((line) => !line.startsWith('#') && typographicQuote(line) !== undefined);
     if (at >= 0 && !xml)
-      session.say('warning', `${file}:${at + 1}: quotes of printed text quote nothing here: use " or '`);
+      session.say('warning', `${file}:${at + 1}: typographic quotes are not treated as quotes: use " or '`);
     if (method === 'replace' && workspace.isChanged && session.canAsk) {
       if (!(await session.ask('This operation will erase all changes. Do you want to proceed?')))
         return { failed: true };

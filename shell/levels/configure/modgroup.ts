@@ -29,7 +29,7 @@ export const MODGROUP = command({
           throw new CibError('EINVAL', `${primitive} is not member of ${group}`);
         }
         if ([...found.element.elements('primitive')].length === 1) {
-          throw new CibError('EINVAL', `${primitive} is all that ${group} has: delete the group instead`);
+          throw new CibError('EINVAL', `${primitive} is the only member of ${group}: delete the group instead`);
         }
         member.element.remove();
         editor.section('resources').append(member.element);

@@ -4,7 +4,7 @@ import { command } from '../../level.js';
 export const REFRESH = command({
   name: 'refresh',
   summary: 'Reload the configuration from the CIB',
-  help: 'Edits that are not committed are dropped; on a terminal, you are asked.',
+  help: 'Discards uncommitted edits, after confirmation on a terminal.',
   grammar: nothing,
   async run(_, session) {
     const { isChanged = false, isResumed = false } = session.openWorkspace ?? {};

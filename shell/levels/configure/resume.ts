@@ -13,13 +13,13 @@ export const RESUME = command({
     const { location } = await session.cib();
     checkDraftFormat(location, session.env);
     const draft = findDraft(location, session.env);
-    if (!draft) throw new CibError('ENXIO', 'there are no edits that were left uncommitted');
+    if (!draft) throw new CibError('ENXIO', 'no saved edits to resume');
     if (drop) {
       dropDraft(location, session.env);
-      return remarks('the edits are dropped');
+      return remarks('saved edits discarded');
     }
-    if ((await session.workspace()).isChanged) throw new CibError('EBUSY', 'commit or drop the edits at hand first');
+    if ((await session.workspace()).isChanged) throw new CibError('EBUSY', 'commit or discard the staged edits first');
     await session.resume(draft.base, draft.cib, draft.changed);
-    return remarks('`diff` shows the edits, `refresh` drops them');
+    return remarks('`diff` shows the edits, `refresh` discards them');
   },
 });

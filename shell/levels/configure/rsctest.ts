@@ -21,7 +21,10 @@ export const RSCTEST = command({
     const { resources, nodes } = named(workspace, ids);
     const untried = resources.find((resource) => !canTry(resource));
     if (untried)
-      throw new CibError('ENOTSUP', `${untried.id}: operations of class ${untried.get('class')} cannot be run by hand`);
+      throw new CibError(
+        'ENOTSUP',
+        `${untried.id}: agents of class ${untried.get('class')} cannot be executed directly`,
+      );
     const trier = new Trier(session, resources);
     if (!(await trier.areStopped(workspace.nodes))) return failure('Stop all resources before testing!');
     for (const node of nodes.length > 0 ? nodes : workspace.nodes) {
@@ -40,7 +43,7 @@ function named(workspace: Workspace, ids: readonly string[]): { resources: Eleme
     if (!found) throw new CibError('ENXIO', `element ${id} does not exist`);
     if (found.element.name === 'node') nodes.push(found.element.get('uname') ?? id);
     else if (!RESOURCES.has(found.element.name) || nodes.length > 0)
-      throw new CibError('EINVAL', `${id} is no resource`);
+      throw new CibError('EINVAL', `${id} is not a resource`);
     else resources.push(...[...found.element.walk()].filter(({ name }) => name === 'primitive'));
   }
   if (resources.length === 0) throw new CibError('EINVAL', 'specify at least one resource');

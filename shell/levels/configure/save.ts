@@ -42,5 +42,5 @@ export const SAVE = command({
     }
     return undefined;
   },
-  output: textShape('What the file would hold'),
+  output: textShape('The file contents'),
 });

@@ -8,7 +8,7 @@ import { command } from '../../level.js';
 export const SCHEMA = command({
   name: 'schema',
   summary: 'Show or change the schema of the configuration',
-  help: 'Changing it does not transform anything: the configuration has to conform to the new schema as it is.',
+  help: 'The configuration is not transformed: it must already validate against the new schema.',
   examples: ['schema', 'schema pacemaker-3.9'],
   grammar: optional(word(oneOf('<schema>', SCHEMAS))),
   async run(name, session) {

@@ -32,7 +32,9 @@ async function pathsIn(session: Session, id: string): Promise<Candidate[]> {
 export const SET = command({
   name: 'set',
   summary: 'Change one value of an object',
-  help: 'The value has to be there already: an attribute of any of its sets, or one of an operation. Of several operations of a name, the interval says which.',
+  help:
+    'Changes an existing attribute of an object or of one of its operations. If several operations have the same ' +
+    'name, specify the interval.',
   examples: ['set vip.ip 192.168.1.20', 'set vip.monitor.timeout 30s', 'set vip.monitor.10s.timeout 30s'],
   grammar: sequence({ path: word(PATH), value: word(free('<value>')) }),
   skill: 'administrator',
@@ -41,7 +43,7 @@ export const SET = command({
     if (rest.length < 1 || rest.length > 3) {
       throw new CibError('EINVAL', `Invalid path: "${path}"; Valid path: "id.[op_type.][interval.]name"`);
     }
-    if (value === HIDDEN) throw new CibError('EINVAL', `${HIDDEN} stands for a value that is not shown`);
+    if (value === HIDDEN) throw new CibError('EINVAL', `${HIDDEN} is the placeholder of a hidden value`);
     const workspace = await session.workspace();
     workspace.edit((editor) => {
       const object = editor.find(id);

@@ -42,7 +42,11 @@ function chosenFrom(
 export const SHOW = command({
   name: 'show',
   summary: 'Show the configuration, or a part of it',
-  help: 'Shows objects in crm syntax, or in XML after `xml`. Without a selector, all of them. A selector is an id, a pattern with * and ?, a kind, the objects of a tag, what is related to a resource or an agent, or those that were changed since the last commit. `and` between two selectors keeps what both name. Values of attributes named in obscure:<pattern> are not shown; without that, those that the option core.obscure_pattern names: passwords.',
+  help:
+    'Shows objects in crm syntax, or in XML after `xml`. Defaults to all objects. A selector is an ID, a glob ' +
+    'pattern, a type, a tag, the objects related to a resource or agent, or those changed since the last commit. ' +
+    '`and` intersects two selectors. obscure:<pattern> hides the values of matching attributes; the default is ' +
+    'core.obscure_pattern, which matches passwords.',
   examples: ['show', 'show type:primitive', 'show xml vip', 'show related:vip', 'show obscure:secret*'],
   grammar: SELECTORS,
   async run(words, session): Promise<{ value: string | Described }> {

@@ -8,16 +8,16 @@ const ANCIENT = /^(pacemaker-)?0\.6/;
 export const UPGRADE = command({
   name: 'upgrade',
   summary: 'Upgrade the configuration to the newest schema',
-  help: 'Transforms the CIB itself, at once. Configurations that can be worked with as they are, are upgraded only with `force`.',
+  help: 'Upgrades the CIB immediately, without staging. If the current schema is still supported, `force` is required.',
   grammar: optional(choice('force')),
   skill: 'administrator',
   async run(force, session) {
     const workspace = await session.workspace();
     const current = workspace.cib.get('validate-with') ?? '';
     if (!force && !session.options.force && current !== '' && !ANCIENT.test(current)) {
-      throw new CibError('EINVAL', `${current} can be worked with: give force to upgrade all the same`);
+      throw new CibError('EINVAL', `${current} is still supported: use force to upgrade anyway`);
     }
-    if (workspace.isChanged) throw new CibError('EBUSY', 'commit or drop the edits first');
+    if (workspace.isChanged) throw new CibError('EBUSY', 'commit or discard the staged edits first');
     await (await session.cib()).call({ operation: 'upgrade' });
     session.dropWorkspace();
     const { cib } = await session.workspace();

@@ -16,7 +16,9 @@ export const VALIDATE_ALL = command({
   name: 'validate-all',
   aliases: ['validate_all'],
   summary: 'Validate the parameters of a resource with its agent',
-  help: 'Runs the agent on this host with the parameters as edited. Agents of class ocf that know the action can do that.',
+  help:
+    'Runs the validate-all action on this host with the staged parameters. Requires an OCF agent that supports the ' +
+    'action.',
   examples: ['validate-all vip'],
   grammar: word(fromWorld('<primitive>', (world) => world.ids('primitive'))),
   skill: 'administrator',

@@ -5,7 +5,9 @@ import { verifyAsSet } from '../edits.js';
 export const VERIFY = command({
   name: 'verify',
   summary: 'Check the configuration',
-  help: 'Checks that the configuration conforms to its schema and that what it refers to exists, and asks the agents whether their parameters and times are right. `commit` checks the same for what was changed.',
+  help:
+    'Validates the configuration against its schema, checks references, and checks parameters and timeouts against ' +
+    'agent metadata. `commit` runs the same checks on changed objects.',
   grammar: nothing,
   async run(_, session) {
     const { errors, findings, accepted } = await verifyAsSet(session, await session.workspace(), false);

@@ -40,12 +40,12 @@ export function changeConfiguration({ env }: Session, change: (root: Section) =>
 
 /** Other nodes have the old one still. */
 const changed = ({ env }: Session): CommandResult<never> =>
-  remarks(`${configurationFile(env)} has changed: the other nodes need it too, and Corosync has to reload it`);
+  remarks(`${configurationFile(env)} has changed: run \`corosync push\`, then \`corosync reload\``);
 
 const GET = command({
   name: 'get',
   summary: 'Show a value of the configuration',
-  help: 'A path names sections and the key, as in totem.transport; where there are several, all values.',
+  help: 'The path consists of sections and a key, as in totem.transport. All matching values are shown.',
   examples: ['get totem.cluster_name', 'get nodelist.node.ring0_addr'],
   grammar: word(PATH),
   skill: 'administrator',
@@ -57,12 +57,12 @@ const GET = command({
 const SET = command({
   name: 'set',
   summary: 'Change a value of the configuration',
-  help: 'Where there are several sections of a name, the index says which, from 0; one more than there are makes another.',
+  help: 'The index, starting at 0, selects among sections with the same name. The next unused index creates a section.',
   examples: ['set totem.token 5000', 'set nodelist.node.name gamma 2'],
   grammar: sequence({ path: word(PATH), value: word(free('<value>')), index: optional(word(free('<index>'))) }),
   skill: 'administrator',
   run({ path, value, index = '0' }, session) {
-    if (!/^\d+$/.test(index)) throw new CibError('EINVAL', `'${index}' is not an index`);
+    if (!/^\d+$/.test(index)) throw new CibError('EINVAL', `invalid index '${index}'`);
     changeConfiguration(session, (root) => setAt(root, path, value, Number(index)));
     return changed(session);
   },
@@ -132,7 +132,7 @@ const ADD_NODE = command({
   name: 'add-node',
   aliases: ['add_node'],
   summary: 'Add a node to the configuration',
-  help: 'It gets the lowest id that is free.',
+  help: 'Assigns the lowest unused node ID.',
   examples: ['add-node 10.10.10.3 gamma'],
   grammar: sequence({ address: word(free('<address>')), name: optional(word(free('<name>'))) }),
   skill: 'administrator',
@@ -146,7 +146,7 @@ const DEL_NODE = command({
   name: 'del-node',
   aliases: ['del_node'],
   summary: 'Remove a node from the configuration',
-  help: 'By its name or address.',
+  help: 'Specify the node by name or address.',
   grammar: node,
   skill: 'administrator',
   run(which, session) {
@@ -157,8 +157,8 @@ const DEL_NODE = command({
 
 export const COROSYNC = level({
   name: 'corosync',
-  summary: 'The configuration of Corosync',
-  help: 'Shows and changes corosync.conf of this node. What is not changed stays as it is written, comments included.',
+  summary: 'Corosync configuration',
+  help: 'Shows and edits the local corosync.conf, preserving formatting and comments.',
   entries: [
     STATUS,
     SHOW,

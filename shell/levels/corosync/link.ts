@@ -64,7 +64,7 @@ function pairOf(text: string, what: string, emptyToo: boolean): [string, string]
   return [name, value];
 }
 
-const told = (text: string) => remarks(text, 'The other nodes need the new configuration too');
+const told = (text: string) => remarks(text, 'Run `corosync push` to copy the configuration to the other nodes');
 
 const SHOW = command({
   name: 'show',
@@ -112,7 +112,7 @@ const ADD = command({
 const UPDATE = command({
   name: 'update',
   summary: 'Change addresses or options of a link',
-  help: 'An option without a value is set back to its default.',
+  help: 'An option without a value is reset to its default.',
   examples: ['update 1 alpha=10.1.0.9', 'update 0 options knet_link_priority='],
   grammar: sequence({ which: number, change: given(true) }),
   run({ which, change: { addresses, options } }, session) {

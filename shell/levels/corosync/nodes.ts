@@ -14,7 +14,7 @@ import { COMPARISON_OUTPUT, compare, compared, comparison, push } from '../clust
 export const PUSH = command({
   name: 'push',
   summary: 'Copy the configuration to other nodes',
-  help: 'To all others, or to those that are named. Corosync reads it with `reload`.',
+  help: 'Defaults to all other nodes. Run `reload` afterwards to apply it.',
   examples: ['push', 'push beta gamma'],
   grammar: many(node),
   skill: 'administrator',
@@ -34,14 +34,14 @@ export const PULL = command({
     if (!content) throw new CibError('ENOENT', `Failed to retrieve ${path} from ${from}: No such file`);
     if ((await runner.read(undefined, path))?.equals(content)) return remarks('No change.');
     writeConfiguration(parseDocument(content.toString('utf8'), `${from}:${path}`), session.env);
-    return remarks(`${path} is now that of ${from}`);
+    return remarks(`${path} copied from ${from}`);
   },
 });
 
 export const DIFF = command({
   name: 'diff',
   summary: 'Compare the configuration between nodes',
-  help: 'Shows how that of each other node differs from that of this one; with `--checksum`, checksums only.',
+  help: 'Compares the local corosync.conf with that of each other node. `--checksum` shows only checksums.',
   examples: ['diff', 'diff --checksum', 'diff beta gamma'],
   grammar: compared,
   run: (words, session: Session) => compare(session, configurationFile(session.env), words),

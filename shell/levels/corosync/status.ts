@@ -78,7 +78,7 @@ export const STATUS = command({
     }
     return { value: await answer(session, QUESTIONS[which](session)) };
   },
-  output: text('What the tool of Corosync prints'),
+  output: text('Output of the Corosync tool'),
 });
 
 export const RELOAD = command({
@@ -89,6 +89,6 @@ export const RELOAD = command({
   skill: 'administrator',
   async run(_, session) {
     await reload(session, undefined);
-    return remarks('Corosync has read its configuration again on all nodes');
+    return remarks('Corosync configuration reloaded on all nodes');
   },
 });

@@ -30,7 +30,7 @@ async function tell(explorer: Explorer, kind?: 'node' | 'resource', names: reado
 
 /** That there is nothing of what was asked for is worth a word: its name may be wrong. */
 const silence = (found: Told, names: readonly string[]): Message[] =>
-  found.length > 0 || names.length === 0 ? [] : [{ level: 'info', text: `nothing is told of ${names.join(', ')}` }];
+  found.length > 0 || names.length === 0 ? [] : [{ level: 'info', text: `no events found for ${names.join(', ')}` }];
 
 export const lineOf = (told: string | ToldEvent): string => (typeof told === 'string' ? told : storyLine(told));
 
@@ -39,14 +39,14 @@ const asStory = {
     list(
       'event',
       object({
-        time: text('By the clock of the first node'),
-        nodes: list('node', text(), 'Who has seen it'),
-        text: text('In words'),
+        time: text('Time on the clock of the first node'),
+        nodes: list('node', text(), 'Nodes that logged the event'),
+        text: text('Event description'),
         kind: text(),
-        event: maybe(byName(anything(), 'The same as data')),
+        event: maybe(byName(anything(), 'Structured event data')),
       }),
     ),
-    { ...LINES, about: 'Lines of logs, where there is nothing else' },
+    { ...LINES, about: 'Log lines, if no structured events are available' },
   ),
   render: { text: (told: Told) => told.map((one) => `${lineOf(one)}\n`).join('') },
 };
@@ -74,7 +74,7 @@ export const NODE_EVENTS = command({
 export const RESOURCE_EVENTS = command({
   name: 'resource',
   summary: 'Show resource events',
-  help: 'A group or clone stands for what is in it.',
+  help: 'A group or clone includes its members.',
   grammar: many(word(RESOURCE), 1),
   skill: 'administrator',
   run: async (ids, session): Promise<CommandResult<Told>> => tell(await currentExplorer(session), 'resource', ids),

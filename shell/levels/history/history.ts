@@ -8,7 +8,9 @@ import { GRAPH, PEINPUTS, TRANSITION, TRANSITIONS } from './transitions.js';
 export const HISTORY = level({
   name: 'history',
   summary: 'Cluster history: logs, transitions and past configurations',
-  help: 'Reads the logs and the saved transitions of a report, and shows what happened to nodes and resources in a span of time. The changes of the configuration are in `cib log`.',
+  help:
+    'Reads the logs and the saved transitions of a report, and shows what happened to nodes and resources in a ' +
+    'time range. For configuration changes, see `cib log`.',
   entries: [
     SOURCE,
     LIMIT,

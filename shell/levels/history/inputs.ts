@@ -120,7 +120,7 @@ const comparing = (name: 'diff' | 'wdiff', program: string, args: (a: string, b:
         rmSync(directory, { recursive: true });
       }
     },
-    output: { ...LINES, about: `What ${program} prints` },
+    output: { ...LINES, about: `Output of ${program}` },
     render: { text: (lines: readonly string[]) => lines.map((line) => `${line}\n`).join('') },
   });
 

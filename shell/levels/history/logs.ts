@@ -87,13 +87,13 @@ export const INFO = command({
     source: text('The report'),
     created: text(),
     creator: text(),
-    from: maybe(text('As the logs have it')),
-    to: maybe(text('As the logs have it')),
+    from: maybe(text('Timestamp from the logs')),
+    to: maybe(text('Timestamp from the logs')),
     nodes: list('node', text()),
     groups: list('group', text()),
     clones: list('clone', text()),
     resources: list('resource', text()),
-    transitions: list('transition', object({ number: number(), eventful: flag('Something happened in it') })),
+    transitions: list('transition', object({ number: number(), eventful: flag('The transition had actions') })),
   }),
   render: { text: infoText },
 });
@@ -134,7 +134,7 @@ function infoText(info: Info): string {
 export const LOG = command({
   name: 'log',
   summary: 'Show the merged logs of nodes',
-  help: 'Without a name, of all nodes.',
+  help: 'Defaults to all nodes.',
   grammar: many(word(NODE)),
   skill: 'administrator',
   run: async (nodes, session) => shown((await explorerOf(session)).log(nodes)),
@@ -191,7 +191,11 @@ export const REFRESH = command({
     const count = [...events.values()].reduce((sum, list) => sum + list.length, 0);
     return { value: { transitions: transitions.length, events: count, missing } };
   },
-  output: object({ transitions: number(), events: number(), missing: number('Inputs that the report lacks') }),
+  output: object({
+    transitions: number(),
+    events: number(),
+    missing: number('Scheduler inputs missing from the report'),
+  }),
   render: {
     text({ transitions, events, missing }: { transitions: number; events: number; missing: number }) {
       const lost = missing > 0 ? ` and ${missing} missing PE input files` : '';
@@ -203,7 +207,7 @@ export const REFRESH = command({
 export const SETNODES = command({
   name: 'setnodes',
   summary: 'Choose the nodes whose logs are collected',
-  help: 'For a live cluster; a report has the nodes that it has.',
+  help: 'Applies only to a live cluster, not to a report.',
   grammar: many(word(NODE), 1),
   skill: 'administrator',
   async run(names, session): Promise<CommandResult<never> | undefined> {

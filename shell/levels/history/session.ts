@@ -50,9 +50,9 @@ export const SESSION = command({
     return undefined;
   },
   output: object({
-    session: maybe(text('The session at hand, if it is one')),
+    session: maybe(text('The current session, if any')),
     sessions: maybe(list('session', text())),
-    archive: maybe(text('Where the session was packed into')),
+    archive: maybe(text('Path of the session archive')),
   }),
   render: { text: toldText },
 });

@@ -45,11 +45,11 @@ const told = ({ file, node, path, start, end, tags }: Transition): Told => ({
 });
 
 const TOLD = {
-  name: text('Name of its saved input'),
+  name: text('Name of the scheduler input'),
   node: text('DC'),
-  path: text('Its saved input'),
-  start: text('As the logs have it'),
-  end: maybe(text('Absent if it was not finished')),
+  path: text('Scheduler input file'),
+  start: text('Timestamp from the logs'),
+  end: maybe(text('Absent if the transition did not complete')),
   tags: list('tag', text()),
 };
 
@@ -61,12 +61,15 @@ export const PE = found('<pe>', async ({ session }) => {
   return (await (await explorerOf(session)).transitions()).map(({ file }) => String(numberOf(file)));
 });
 
-const AUTHOR = object({ client: maybe(text()), user: maybe(text()), origin: maybe(text()) }, 'Whose change led to it');
+const AUTHOR = object(
+  { client: maybe(text()), user: maybe(text()), origin: maybe(text()) },
+  'Origin of the change that triggered it',
+);
 
 export const PEINPUTS = command({
   name: 'peinputs',
   summary: 'List the saved scheduler inputs',
-  help: 'All, or those of numbers and ranges. With `v`, who had changed what.',
+  help: 'Lists all inputs, or the given numbers and ranges. `v` adds the origin of each change.',
   examples: ['peinputs', 'peinputs 440:444 446 v'],
   grammar: { ...many(word(PE)), usage: '[<number>|<from>:<to> ...] [v]' },
   skill: 'administrator',
@@ -145,7 +148,11 @@ const isOption = (text: string): boolean => OPTIONS.includes(text) || /^v+$/.tes
 export const TRANSITION = command({
   name: 'transition',
   summary: 'Show the actions and logs of a transition',
-  help: 'One is meant by the number of its saved input, by its place from the end (0, -1 …) or by its file (`pe-input-17`, or `alpha:pe-input-17` if several nodes have one); without any, the last. `log` shows its part of the logs, `tags` what it was about, `save` makes a shadow copy of its input. With scores or utilization, the decision is made again and shown.',
+  help:
+    'Select a transition by scheduler input number, by offset from the latest (0, -1 …) or by file name ' +
+    '(`pe-input-17`, or `alpha:pe-input-17` if several nodes have one); the default is the latest. `log` shows its ' +
+    'log lines, `tags` its tags, and `save` creates a shadow copy from its input. `scores` or `utilization` reruns ' +
+    'the scheduler and shows the result.',
   examples: ['transition', 'transition -1', 'transition 444 scores', 'transition log 49', 'transition save 0 problem'],
   grammar: {
     ...many(word({ ...PE, complete: () => ['showdot', 'log', 'tags', 'save', ...OPTIONS].map((text) => ({ text })) })),
@@ -177,7 +184,7 @@ export const TRANSITION = command({
   output: either(
     object({
       ...TOLD,
-      actions: byName(number(), 'How many actions there were, by what became of them'),
+      actions: byName(number(), 'Number of actions, by outcome'),
       events: list('line', text()),
       simulation: maybe(SIMULATION_OUTPUT),
     }),
@@ -193,7 +200,7 @@ export async function logOf(explorer: Explorer, transition: Transition): Promise
   const lines = await explorer.during(transition, () => explorer.log());
   if (lines.length > 0) return { value: lines };
   const { name, node, start, end } = told(transition);
-  const text = `the logs have no line of the time of ${node}:${name} (${start} - ${clockOf(end)})`;
+  const text = `no log lines found for ${node}:${name} (${start} - ${clockOf(end)})`;
   return { value: lines, messages: [{ level: 'info', text }] };
 }
 
@@ -243,7 +250,7 @@ async function showDot(session: Session, { path }: Transition): Promise<undefine
     import('../../graph/deliver.js'),
   ]);
   const graph = await transitionGraph(session, path);
-  if (graph === undefined) throw new CibError('EIO', `${path}: no graph can be made of it`);
+  if (graph === undefined) throw new CibError('EIO', `${path}: cannot generate a graph`);
   await deliverGraph(session, graph, {});
   return undefined;
 }
@@ -259,7 +266,7 @@ export const GRAPH = command({
   summary: 'Draw the configuration of a transition',
   grammar: { ...many(word(PE), 1), usage: '<pe> [dot [<file> [<format>]]]' },
   skill: 'administrator',
-  help: 'In a window; with `dot`, into a file: in the language of dot(1), or as an image of a format.',
+  help: 'Opens a window. With `dot`, writes a file in dot(1) format or in the given image format.',
   examples: ['graph 49', 'graph 49 dot cluster.dot', 'graph -1 dot cluster.svg svg'],
   async run([which, kind, file, format, ...rest], session): Promise<CommandResult<never> | undefined> {
     if ((kind !== undefined && kind !== 'dot') || rest.length > 0)

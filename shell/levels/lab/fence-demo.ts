@@ -11,7 +11,10 @@ const PATIENCE = 60_000;
 export const FENCE_DEMO = command({
   name: 'fence-demo',
   summary: 'Freeze a node and watch the cluster fence it',
-  help: 'A frozen node may still hold its resources, so they may start elsewhere only once its power was cut. The others do that by the fence agent `fence_lab`, and the node boots again. The cluster needs a resource of it, and stonith-enabled=true: that of `npm start` has both.',
+  help:
+    'A frozen node may still hold its resources, so it must be fenced before they are recovered. Another node ' +
+    'reboots it with the `fence_lab` agent. Requires a fence_lab resource and stonith-enabled=true; the `npm ' +
+    'start` lab has both.',
   grammar: optional(labNode),
   async run(given, session) {
     const lab = openLab(session);
@@ -20,27 +23,27 @@ export const FENCE_DEMO = command({
     const [target] = given === undefined ? running.map(({ node }) => node).reverse() : [lab.check(given)];
     const witness = running.find(({ node }) => node !== target)?.node;
     if (target === undefined || witness === undefined)
-      throw new CibError('EINVAL', 'two nodes must run: one is fenced by the other');
+      throw new CibError('EINVAL', 'fencing requires at least two running nodes');
     const fencer = await connectFencer(lab.layout.environment(witness, session.env), 'crm');
     try {
       if ((await fencer.devices(target)).length === 0)
-        throw new CibError('ENXIO', `nothing can fence ${target}: crm configure primitive power stonith:fence_lab`);
+        throw new CibError('ENXIO', `no fencing device for ${target}: crm configure primitive power stonith:fence_lab`);
       const fenced = new Promise<string>((resolve, reject) => {
-        fencer.onClosed(() => reject(new CibError('ENOTCONN', `${witness} has gone, too`)));
+        fencer.onClosed(() => reject(new CibError('ENOTCONN', `${witness} is also down`)));
         fencer.onEvent((event) => {
           if (event.kind === 'fenced' && event.action.target === target && event.action.state === 'success')
             resolve(event.action.delegate ?? witness);
         });
-        setTimeout(() => reject(new CibError('ETIME', `nobody has fenced ${target}`)), PATIENCE).unref();
+        setTimeout(() => reject(new CibError('ETIME', `${target} was not fenced`)), PATIENCE).unref();
       });
-      session.narrate(`${target} hangs: it says nothing, and may still hold its resources\n`);
+      session.narrate(`${target} is frozen: it is unresponsive and may still hold its resources\n`);
       lab.freeze(target);
       const by = await fenced;
-      session.narrate(`${by} has cut its power and switched it on again: its resources may start elsewhere\n`);
+      session.narrate(`${by} has fenced it (reboot): its resources can be recovered elsewhere\n`);
     } finally {
       fencer.close();
     }
     await lab.settled(PATIENCE);
-    return remarks(`${target} was fenced, and is back`);
+    return remarks(`${target} was fenced and has rejoined`);
   },
 });

@@ -9,6 +9,8 @@ import { ADD, DOWN, UP } from './whole.js';
 export const LAB = level({
   name: 'lab',
   summary: 'A test cluster on this host',
-  help: 'The nodes of a lab are ordinary processes, and need no privileges. They can be killed, frozen and started again without harm to anything else. Where the lab is, METRONOME_LAB says; else it is in the home directory.',
+  help:
+    'Lab nodes are ordinary, unprivileged processes that you can safely kill, freeze and restart. METRONOME_LAB ' +
+    'sets the lab directory, which is under the home directory by default.',
   entries: [ADD, CUT, DOWN, FENCE_DEMO, FREEZE, HEAL, KILL, LOGS, PAGE, SH, START, STATUS, STOP, THAW, UP],
 });

@@ -18,7 +18,7 @@ const line = ({ node, state, controller }: LabNodeStatus): string =>
 
 export const STATUS = command({
   name: 'status',
-  summary: 'Show which nodes of the lab run',
+  summary: 'Show the status of the lab nodes',
   grammar: nothing,
   output: object({
     nodes: list(
@@ -48,7 +48,9 @@ const programIn = (words: readonly string[], { env }: Session): readonly string[
 export const SH = command({
   name: 'sh',
   summary: 'Run a shell or a command on a lab node',
-  help: 'With a command, that is run in its place; one in quotes is read by a shell there. Without a terminal, the shell reads what it is told from standard input. `client` is a machine beside the nodes, where these have a network (`up --netns`).',
+  help:
+    'Without a command, starts a shell, which reads standard input if there is no terminal. A quoted command is ' +
+    'run by a shell on the node. In a lab started with `up --netns`, `client` is an extra host on the same network.',
   examples: ['sh node1', 'sh node1 crm_mon -1', "sh node1 'pcs status | head -3'", 'sh client ping 192.0.2.1'],
   grammar: sequence({ node: labMachine, words: many(word(free('<command>'))) }),
   async run({ node, words }, session) {
@@ -57,7 +59,7 @@ export const SH = command({
     const { runInTerminal } = session.console;
     const [env = '', ...args] = lab.commandOn(node, program);
     const status = runInTerminal ? await runInTerminal(env, args) : spawnSync(env, args, { stdio: 'inherit' }).status;
-    return status === 0 ? undefined : failure(`lab: ${program.join(' ')} ended with status ${status}`);
+    return status === 0 ? undefined : failure(`lab: ${program.join(' ')} exited with status ${status}`);
   },
 });
 

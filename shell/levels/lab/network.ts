@@ -11,7 +11,7 @@ export const CUT = command({
   grammar: many(labNode, 1),
   async run(nodes, session) {
     const { near, far } = await openLab(session).cut(nodes);
-    return remarks(`${far.join(', ')} and ${near.join(', ')} do not hear each other any more`);
+    return remarks(`Network partitioned between ${far.join(', ')} and ${near.join(', ')}`);
   },
 });
 
@@ -21,6 +21,6 @@ export const HEAL = command({
   grammar: nothing,
   async run(_, session) {
     await openLab(session).heal();
-    return remarks('All nodes hear each other');
+    return remarks('All network partitions healed');
   },
 });

@@ -4,12 +4,12 @@ import { labNode, openLab } from './open.js';
 
 export const KILL = command({
   name: 'kill',
-  summary: 'Cut the power of a node',
-  help: 'All its processes are gone at once; its files stay. `start` boots it again.',
+  summary: 'Power off a node',
+  help: 'Kills all its processes and keeps its files. `start` boots it again.',
   grammar: labNode,
   run(node, session) {
     openLab(session).kill(node);
-    return remarks(`${node} is dead`);
+    return remarks(`${node} is powered off`);
   },
 });
 
@@ -29,14 +29,14 @@ export const THAW = command({
   grammar: labNode,
   run(node, session) {
     openLab(session).thaw(node);
-    return remarks(`${node} goes on`);
+    return remarks(`${node} has resumed`);
   },
 });
 
 export const START = command({
   name: 'start',
   summary: 'Start the cluster on a node',
-  help: 'One whose Corosync does not run is booted anew: what was left running there ends.',
+  help: 'If Corosync is not running on the node, the node is rebooted, which kills any leftover processes.',
   grammar: labNode,
   run(node, session) {
     openLab(session).start(node);

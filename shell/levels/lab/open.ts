@@ -20,7 +20,10 @@ export function openLab(session: Pick<Session, 'env'>): Lab {
   if (lab.layout.exists || session.env['METRONOME_LAB']) return lab;
   const running = runningLabs().map((directory) => `export METRONOME_LAB=${directory}`);
   if (running.length === 0) return lab;
-  throw new CibError('ENXIO', `there is no lab in ${lab.layout.directory}; for one that runs: ${running.join(' or ')}`);
+  throw new CibError(
+    'ENXIO',
+    `there is no lab in ${lab.layout.directory}; to use a running lab: ${running.join(' or ')}`,
+  );
 }
 
 const nodes = async (): Promise<readonly string[]> => {

@@ -5,10 +5,10 @@ import { openLab } from './open.js';
 
 export const PAGE = command({
   name: 'page',
-  summary: "Serve the lab's web page, and show a link that logs in",
+  summary: "Serve the lab's web UI and print a login link",
   help: 'The web UI listens on loopback only. Each call prints a new single-use login link.',
   grammar: nothing,
   async run(_, session) {
-    return remarks(`The lab as a web page: ${await openLab(session).page()}`);
+    return remarks(`Web UI: ${await openLab(session).page()}`);
   },
 });

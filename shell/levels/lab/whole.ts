@@ -22,7 +22,7 @@ const KIND = {
 } as const satisfies OptionTable;
 
 const END = {
-  delete: { flags: ['--delete'], summary: 'delete their files, too: the next lab is a new one' },
+  delete: { flags: ['--delete'], summary: 'also delete the lab files' },
 } as const satisfies OptionTable;
 
 /** How many nodes, and of what kind; undefined what is to stay as it is. */
@@ -39,10 +39,10 @@ const WANTED = made(withOptions(KIND, free('<number of nodes>')), ({ options, wo
 
 export const UP = command({
   name: 'up',
-  summary: 'Start a lab, all its nodes at once',
-  help: `A new lab has so many nodes, or three. One that is there is started as it was left, with more nodes if that is asked for; \`down --delete\` makes room for a new one.
+  summary: 'Start all nodes of a lab',
+  help: `A new lab has three nodes by default. An existing lab restarts with its saved state, and grows if more nodes are requested; \`down --delete\` removes it.
 
-With \`--netns\` agents of real services work as on real hosts: a node has its own addresses, processes and /run, and changes to /etc and /var are its own. \`sh ${CLIENT}\` is a machine beside the nodes, to try their services from.
+With \`--netns\`, real resource agents work as on separate hosts: each node has its own addresses, processes, /run, /etc and /var. \`sh ${CLIENT}\` opens an extra host from which to test the services.
 
 ${optionsHelp(KIND)}`,
   examples: ['up', 'up 5', 'up 3 --netns', 'up --engine corosync'],
@@ -53,9 +53,9 @@ ${optionsHelp(KIND)}`,
     await lab.settled(PATIENCE);
     const isLarger = count !== undefined && nodes.length > count;
     return remarks(
-      `${nodes.join(', ')}: online, and nothing left to do`,
-      ...(isLarger ? [`The lab had ${nodes.length} nodes already; for a new one: crm lab down --delete`] : []),
-      'On one of them: crm lab sh node1',
+      `${nodes.join(', ')}: online, cluster is idle`,
+      ...(isLarger ? [`The lab already has ${nodes.length} nodes; to start over: crm lab down --delete`] : []),
+      'Open a shell on a node: crm lab sh node1',
     );
   },
 });
@@ -68,7 +68,7 @@ export const ADD = command({
     const lab = openLab(session);
     const nodes = lab.up(lab.nodes.length + 1);
     await lab.settled(PATIENCE);
-    return remarks(`${nodes.at(-1)} is there`);
+    return remarks(`${nodes.at(-1)} has been added`);
   },
 });
 

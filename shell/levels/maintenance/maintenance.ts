@@ -33,7 +33,7 @@ const switching = (name: 'on' | 'off', summary: string): Command<string | undefi
   command({
     name,
     summary,
-    help: 'Without a resource, of the whole cluster.',
+    help: 'Without a resource, applies to the whole cluster.',
     examples: [name, `${name} vip`],
     grammar: optional(resource),
     skill: 'administrator',
@@ -89,15 +89,18 @@ async function checkRunsHere(session: Session, id: string): Promise<void> {
 
 const ACTION = command({
   name: 'action',
-  summary: 'Run an operation of a resource agent by hand',
-  help: 'Only while the resource or the cluster is in maintenance, so that the cluster does not interfere. It runs on this node, where the resource must be running for anything but start, monitor, meta-data and validate-all. With `ssh` it runs on all nodes, except for start, promote, demote, recover and meta-data.',
+  summary: 'Run a resource agent action manually',
+  help:
+    'The resource or the cluster must be in maintenance mode. The action runs on this node, where the resource ' +
+    'must be running for anything but start, monitor, meta-data and validate-all. With `ssh` it runs on all nodes, ' +
+    'except for start, promote, demote, recover and meta-data.',
   examples: ['action vip monitor', 'action vip validate-all'],
   grammar: sequence({ id: resource, action: choice(...ACTIONS), ssh: optional(choice('ssh')) }),
   skill: 'administrator',
   output: object({
     state: maybe(oneOf(['ok', 'not running', 'promoted'])),
     status: number('Exit status of the agent'),
-    lines: list('line', text(), 'What the agent said'),
+    lines: list('line', text(), 'Output of the agent'),
   }),
   render: { text: ({ lines }: ActionRun) => lines.map((line) => `${line}\n`).join('') },
   async run({ id, action, ssh }, session) {
@@ -131,6 +134,6 @@ const ACTION = command({
 export const MAINTENANCE = level({
   name: 'maintenance',
   summary: 'Maintenance mode and manual agent actions',
-  help: 'Puts the cluster or a resource into maintenance, and runs operations of its agent by hand.',
+  help: 'Puts the cluster or a resource in maintenance mode, and runs agent actions manually.',
   entries: [switching('on', 'Enable maintenance mode'), switching('off', 'Disable maintenance mode'), ACTION],
 });

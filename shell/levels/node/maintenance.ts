@@ -13,7 +13,9 @@ import { nodeName } from './names.js';
 export const MAINTENANCE = command({
   name: 'maintenance',
   summary: 'Put a node in maintenance mode',
-  help: 'Nothing is started, stopped or monitored there. Without a name, on this node. Resources that have their own setting are asked about.',
+  help:
+    'No resource is started, stopped or monitored on the node. Defaults to the local node. Prompts for resources ' +
+    'that have their own maintenance setting.',
   grammar: optional(node),
   waits: true,
   async run(given, session) {
@@ -42,7 +44,7 @@ export const MAINTENANCE = command({
 export const READY = command({
   name: 'ready',
   summary: 'Take a node out of maintenance mode',
-  help: 'Without a name, of this node.',
+  help: 'Defaults to the local node.',
   grammar: optional(node),
   waits: true,
   run: async (name, session) =>

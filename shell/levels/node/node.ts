@@ -8,7 +8,7 @@ import { ONLINE, STANDBY } from './standby.js';
 export const NODE = level({
   name: 'node',
   summary: 'Node management: standby, maintenance, fencing, attributes',
-  help: 'Shows the nodes and their attributes, and tells the cluster how to treat them. Each change is written at once.',
+  help: 'Shows and changes the state and attributes of nodes. Each change is committed at once.',
   entries: [
     SHOW,
     STANDBY,

@@ -17,7 +17,7 @@ const TRUE = /^(true|online|[1-9]\d*)$/;
 export const DELETE = command({
   name: 'delete',
   summary: 'Remove a node from the cluster',
-  help: 'Its attributes, its state and its history go with it. A node that is online has to be stopped first.',
+  help: 'Also deletes its attributes, state and history. Stop the cluster on the node first.',
   grammar: node,
   async run(given, session) {
     const name = await nodeName(session, given);
@@ -41,7 +41,7 @@ export const DELETE = command({
 export const CLEARSTATE = command({
   name: 'clearstate',
   summary: 'Confirm that a node is down, and clear its state',
-  help: 'For a node that is known to be off but could not be fenced. If it is not off, data can be lost.',
+  help: 'Use only for a node that is powered off but could not be fenced. If it is still running, data can be lost.',
   grammar: optional(node),
   waits: true,
   async run(given, session) {
@@ -76,7 +76,7 @@ async function fencer(
 ): Promise<CommandResult<never> | undefined> {
   const { status, output, complaints } = await askFencer(session, args, what);
   const told = (complaints || output).trim();
-  return status === 0 ? undefined : failure(told || `the fencer answers with status ${status}`);
+  return status === 0 ? undefined : failure(told || `the fencer returned status ${status}`);
 }
 
 const isRemote = (node: Element): boolean => ['remote', 'guest'].includes(node.get('type') ?? '');
@@ -92,7 +92,7 @@ export const FENCE = command({
     const found = nodeNamed(await wholeCib(session), name);
     if (!found) throw new CibError('ENXIO', `Node '${name}' not found in CIB`);
     if ((await session.cib()).backend !== 'live') {
-      throw new CibError('ENOTCONN', 'fencing needs a running cluster, and none runs here');
+      throw new CibError('ENOTCONN', 'fencing needs a running cluster on this node');
     }
     const { currentState } = await import('../../../tools/configuration/state.js');
     const { cluster } = await currentState(await session.cib(), session.now());

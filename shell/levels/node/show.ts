@@ -59,7 +59,7 @@ export const SHOW = command({
   name: 'show',
   aliases: ['list'],
   summary: 'Show the nodes and their attributes',
-  help: 'Without a name, all of them.',
+  help: 'Defaults to all nodes.',
   examples: ['show', 'show alpha'],
   grammar: optional(node),
   async run(name, session) {
@@ -75,7 +75,7 @@ export const SHOW = command({
       id: text(),
       type: text('member, remote or guest'),
       online: flag(),
-      further: byName(text(), 'Further attributes of its element'),
+      further: byName(text(), 'Other XML attributes of the node'),
       sets: list('set', list('attribute', object({ name: text(), value: text() })), 'Node attributes, by set'),
     }),
   ),

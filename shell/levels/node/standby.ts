@@ -70,7 +70,7 @@ const transientStandby = (cib: Element, node: Element): string | undefined =>
 export const STANDBY = command({
   name: 'standby',
   summary: 'Put nodes in standby',
-  help: 'Without a name, this node; with `--all`, every one. With `reboot` it lasts until the node is restarted.',
+  help: 'Defaults to the local node; `--all` selects all nodes. With `reboot`, standby lasts until the node restarts.',
   examples: ['standby alpha', 'standby alpha reboot', 'standby --all'],
   grammar: { ...NODES, usage: `${NODES.usage} [reboot|forever]` },
   waits: true,
@@ -106,7 +106,7 @@ async function standbyNodes(session: Session): Promise<string[]> {
 export const ONLINE = command({
   name: 'online',
   summary: 'Take nodes out of standby',
-  help: 'Without a name, of this node; with `--all`, of every one.',
+  help: 'Defaults to the local node; `--all` selects all nodes.',
   grammar: { ...many(word(found('<node>', ({ session }) => standbyNodes(session)))), usage: NODES.usage },
   waits: true,
   run: (words, session) =>

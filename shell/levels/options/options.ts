@@ -23,7 +23,7 @@ function valuesFor(name: string): readonly string[] {
 const SET = command({
   name: 'set',
   summary: 'Set an option',
-  help: 'It holds until the end of the session, or for good after `save`. A single command given to crm saves it at once.',
+  help: 'The value lasts for the session unless you `save` it. When run as a single crm command, it is saved at once.',
   examples: ['set core.editor nano', 'set color.style plain'],
   grammar: {
     usage: '<option> <value>',
@@ -44,7 +44,7 @@ const SHOW = command({
   name: 'show',
   aliases: ['list'],
   summary: 'Show options and their values',
-  help: 'Those that were set; with `all`, every one; with a name (or its beginning or end), that.',
+  help: 'Shows the options that are set, every option with `all`, or those that match a name, prefix or suffix.',
   examples: ['show', 'show all', 'show core.pager'],
   grammar: optional(
     word({
@@ -118,7 +118,7 @@ function short(
 /** Accepted and without effect, as in crmsh: colours are options of their own. */
 const COLORSCHEME = command({
   name: 'colorscheme',
-  summary: 'Has no effect; set the options of color instead',
+  summary: 'Has no effect; set the color options instead',
   grammar: word(free('<colors>')),
   run: () => undefined,
 });
@@ -126,24 +126,26 @@ const COLORSCHEME = command({
 export const OPTIONS = level({
   name: 'options',
   summary: 'User preferences',
-  help: 'Options of the shell: which editor and pager, how output looks, what is checked. They are kept in ~/.config/crm/crm.conf, for all users in /etc/crm/crm.conf.',
+  help:
+    'Shell options such as the editor, pager, output style and checks. They are stored in ~/.config/crm/crm.conf, ' +
+    'and system-wide in /etc/crm/crm.conf.',
   entries: [
     SET,
     SHOW,
     SAVE,
     RESET,
-    short('skill-level', 'core.skill_level', 'Which commands are allowed'),
-    short('editor', 'core.editor', 'Program that edit opens'),
-    short('pager', 'core.pager', 'Program that shows long output'),
-    short('user', 'core.user', 'User to run privileged programs as', { grammar: optional(word(free('<user>'))) }),
-    short('output', 'color.style', 'How output is marked'),
+    short('skill-level', 'core.skill_level', 'Set the skill level, which limits the available commands'),
+    short('editor', 'core.editor', 'Set the editor'),
+    short('pager', 'core.pager', 'Set the pager'),
+    short('user', 'core.user', 'Set the user for privileged commands', { grammar: optional(word(free('<user>'))) }),
+    short('output', 'color.style', 'Set the output style'),
     COLORSCHEME,
-    short('check-frequency', 'core.check_frequency', 'When agents are asked to check parameters'),
-    short('check-mode', 'core.check_mode', 'Whether what agents object to stops a commit'),
+    short('check-frequency', 'core.check_frequency', 'Set when semantic checks run'),
+    short('check-mode', 'core.check_mode', 'Set whether failed semantic checks block a commit'),
     short('sort-elements', 'core.sort_elements', 'Show the configuration sorted'),
-    short('wait', 'core.wait', 'Wait until the cluster has settled after each change'),
-    short('add-quotes', 'core.add_quotes', 'Quote arguments of the command line that have blanks'),
-    short('manage-children', 'core.manage_children', 'Clear an attribute in the members of a group'),
+    short('wait', 'core.wait', 'Wait for the transition to complete after each change'),
+    short('add-quotes', 'core.add_quotes', 'Quote command-line arguments that contain spaces'),
+    short('manage-children', 'core.manage_children', "Set whether group members' attributes are cleared"),
   ],
   async leave(session, passing) {
     // Nobody is there to save them later.

@@ -30,7 +30,7 @@ const CLASSES = command({
   summary: 'List the classes of resource agents on this host',
   grammar: nothing,
   run: (_, session) => ({ value: { classes: standards(session.env).sort(), providers: providers(session.env) } }),
-  output: object({ classes: list('class', text()), providers: list('provider', text(), 'Of class ocf') }),
+  output: object({ classes: list('class', text()), providers: list('provider', text(), 'OCF providers') }),
   render: {
     text: ({ classes, providers: known }) =>
       names(classes.map((name) => (name === 'ocf' ? `ocf / ${known.join(' ')}` : name))),
@@ -68,7 +68,7 @@ function columns(list: readonly string[]): string {
 const LIST = command({
   name: 'list',
   summary: 'List the agents of a class',
-  help: 'For class ocf, of all providers or of one.',
+  help: 'For class ocf, optionally specify a provider.',
   examples: ['list ocf', 'list ocf pacemaker', 'list systemd'],
   grammar: sequence({
     standard: word(CLASS),
@@ -136,7 +136,7 @@ const LEVELS: Readonly<Record<string, Message['level']>> = { ERROR: 'error', WAR
 const VALIDATE = command({
   name: 'validate',
   summary: 'Validate parameters with an agent',
-  help: 'Runs the operation validate-all of an OCF agent on this host.',
+  help: 'Runs the validate-all action of an OCF agent on this host.',
   examples: ['validate ocf:heartbeat:IPaddr2 ip=10.0.0.1'],
   grammar: sequence({ agent: word(AGENT), parameters: many(word(PARAMETER)) }),
   skill: 'administrator',

@@ -29,7 +29,7 @@ export const PARAM: Command = attributeCommand({
 export const META: Command = attributeCommand({
   name: 'meta',
   summary: 'Set, delete or show a meta-attribute of a resource',
-  help: 'An attribute of a resource in a clone is that of the clone, unless the resource has it already.',
+  help: 'For a cloned resource, applies to the clone unless the resource itself already has the attribute.',
   examples: ['meta vip set priority 10', 'meta vip show target-role'],
   skill: 'administrator',
   waits: true,

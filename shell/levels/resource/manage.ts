@@ -22,7 +22,7 @@ export const UNMANAGE = command({
 export const MAINTENANCE = command({
   name: 'maintenance',
   summary: 'Enable or disable maintenance mode for a resource',
-  help: 'While it is in maintenance, the cluster neither acts on it nor monitors it. Without a second word, maintenance begins.',
+  help: 'In maintenance mode, the cluster neither manages nor monitors the resource. The default is `on`.',
   examples: ['maintenance vip', 'maintenance vip off'],
   grammar: sequence({ id: resource, state: optional(choice('on', 'off', 'true', 'false')) }),
   waits: true,

@@ -70,7 +70,7 @@ async function constrain(
     if (action === 'ban' && !session.answer) session.narrate(`${banLines(ban).join('\n')}\n`);
   } catch (error) {
     if (!(error instanceof CibError) || error.code !== 'already') throw error;
-    return failure(`${id} already runs on ${node}: nothing was changed (\`force\` makes the constraint all the same)`);
+    return failure(`${id} already runs on ${node}: nothing was changed (\`force\` creates the constraint anyway)`);
   }
   const place = node === undefined ? '' : ` to ${node}`;
   return remarks(
@@ -100,7 +100,9 @@ export const MOVE = command({
 export const BAN = command({
   name: 'ban',
   summary: 'Ban a resource from a node',
-  help: 'Makes a location constraint against the node, or against where the resource runs. It lasts until `clear`, or for a lifetime given as an ISO 8601 period.',
+  help:
+    'Creates a location constraint that bans the resource from the node (default: its current node). It lasts ' +
+    'until `clear`, or for a lifetime given as an ISO 8601 period.',
   examples: ['ban vip alpha', 'ban vip alpha P1D'],
   grammar: GRAMMAR,
   skill: 'administrator',

@@ -16,7 +16,7 @@ const RESOURCES = many(resource, 1);
 export const START = command({
   name: 'start',
   summary: 'Start resources',
-  help: 'Sets target-role to Started for each, and for members of a group only if they are to differ from it.',
+  help: 'Sets target-role to Started. A group member gets its own setting only if it must differ from the group.',
   examples: ['start vip', 'start vip web'],
   grammar: RESOURCES,
   waits: true,
@@ -25,8 +25,8 @@ export const START = command({
 
 export const STOP = command({
   name: 'stop',
-  summary: 'Stop resources, and keep them stopped',
-  help: 'Sets target-role to Stopped for each.',
+  summary: 'Stop resources',
+  help: 'Sets target-role to Stopped.',
   examples: ['stop web'],
   grammar: RESOURCES,
   waits: true,
@@ -41,7 +41,7 @@ export const RESTART = command({
   waits: true,
   async run(ids, session) {
     if ((await session.cib()).backend !== 'live') {
-      throw new CibError('ENOTCONN', 'waiting for resources to stop needs a running cluster, and none runs here');
+      throw new CibError('ENOTCONN', 'waiting for resources to stop needs a running cluster on this node');
     }
     const workspace = await session.workspace();
     const unknown = ids.find((id) => resourcesOf(workspace, id).length === 0);

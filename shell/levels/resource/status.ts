@@ -24,8 +24,8 @@ async function locate(ids: readonly string[], session: Session) {
 export const STATUS = command({
   name: 'status',
   aliases: ['show', 'list'],
-  summary: 'Show which resources run, and where',
-  help: 'Without a resource, all of them; otherwise where those named run.',
+  summary: 'Show the status of resources',
+  help: 'Defaults to all resources. For specified resources, shows the nodes on which they run.',
   examples: ['status', 'status vip'],
   grammar: many(resource),
   output: RESOURCES_OUTPUT,
@@ -43,7 +43,7 @@ export const LOCATE = command({
 export const OPERATIONS = command({
   name: 'operations',
   summary: 'Show the operation history',
-  help: 'All of them, or those of a resource, or those of a resource on a node.',
+  help: 'Optionally filtered by resource and node.',
   grammar: sequence({ id: optional(resource), node: optional(node) }),
   output: OPERATIONS_OUTPUT,
   run: ({ id, node: name }, session) =>
@@ -52,7 +52,7 @@ export const OPERATIONS = command({
 
 export const CONSTRAINTS = command({
   name: 'constraints',
-  summary: 'Show the constraints that a resource takes part in',
+  summary: 'Show the constraints that affect a resource',
   grammar: resource,
   output: CONSTRAINTS_OUTPUT,
   run: (id, session) => tool(session, ['-a', '-r', id]),

@@ -57,7 +57,9 @@ function primitive(session: Session, workspace: Workspace, id: string): Element 
 export const TRACE = command({
   name: 'trace',
   summary: 'Trace the operations of a resource agent',
-  help: 'The agent traces its operations into files, one for each run, in the directory given or in trace_ra below path.heartbeat_dir. Without an operation, all of them. Operations other than monitors are traced when they are run next.',
+  help:
+    'Writes one trace file per run to the given directory (default: trace_ra under path.heartbeat_dir). Defaults ' +
+    'to all operations. Operations other than monitors are traced the next time they run.',
   examples: ['trace vip', 'trace vip start', 'trace vip monitor 10', 'trace vip stop /tmp/traces'],
   grammar: {
     ...sequence({ id: word(PRIMITIVE), words: many(word(OPERATION)) }),
@@ -73,7 +75,7 @@ export const TRACE = command({
     const interval = only(words.filter((text) => isInterval(text)));
     const which = whichOf(only(words.filter((text) => !text.startsWith('/') && !isInterval(text))), interval);
     if (which.name !== undefined && !OPERATIONS.includes(which.name)) {
-      throw new CibError('EINVAL', `${which.name} is no operation; ${usage}`);
+      throw new CibError('EINVAL', `invalid operation ${which.name}; ${usage}`);
     }
     const directory = place ?? `${(await session.preferences()).get('path.heartbeat_dir')}/trace_ra`;
     let type = '';
@@ -152,7 +154,7 @@ export const UNTRACE = command({
   }),
   async run({ id, operation, interval }, session) {
     if (operation !== undefined && !OPERATIONS.includes(operation)) {
-      throw new CibError('EINVAL', `${operation} is no operation`);
+      throw new CibError('EINVAL', `invalid operation ${operation}`);
     }
     const which = whichOf(operation, interval);
     const ok = await editNow(session, (workspace) => {

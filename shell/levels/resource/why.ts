@@ -9,9 +9,9 @@ import { scheduleNow } from '../schedule.js';
 const PARTS = list(
   'part',
   object({
-    source: text('Kind of what it stems from'),
+    source: text('Source of the score'),
     score: number(),
-    id: maybe(text('Of the constraint, ticket or attribute')),
+    id: maybe(text('ID of the constraint, ticket or attribute')),
     other: maybe(text('The other resource of a colocation')),
     text: text(),
   }),
@@ -23,33 +23,29 @@ const STANDING = object({
   activeOn: list('node', text()),
   role: text(),
   next: maybe(object({ node: text(), role: text() })),
-  failures: list('failure', text(), 'What went wrong with it where it is'),
-  actions: list(
-    'action',
-    object({ task: text(), node: maybe(text()), reason: maybe(text()) }),
-    'What is going to be done',
-  ),
+  failures: list('failure', text(), 'Failures on the current node'),
+  actions: list('action', object({ task: text(), node: maybe(text()), reason: maybe(text()) }), 'Scheduled actions'),
 });
 
 const ACCOUNT = object({
   node: text(),
-  resource: text('The primitive that decides'),
+  resource: text('The primitive that determines the placement'),
   active: flag(),
   chosen: flag(),
   score: maybe(number('Absent if the node was never allowed')),
   contributions: PARTS,
-  unavailable: list('reason', text(), 'What keeps the node from running anything'),
+  unavailable: list('reason', text(), 'Node states that prevent running resources'),
   promotion: maybe(object({ score: number(), contributions: PARTS })),
 });
 
 const EXPLANATION = object({
   resource: text(),
   kind: oneOf(['primitive', 'group', 'clone', 'bundle']),
-  node: maybe(text('The node that was asked about')),
-  runs: flag('It will be there, or somewhere if no node was asked about'),
-  standings: list('standing', STANDING, 'Each primitive of it'),
-  nodes: list('node', ACCOUNT, 'What each node is worth to it'),
-  tie: maybe(text('Why it is the chosen node, where others are worth as much')),
+  node: maybe(text('The requested node')),
+  runs: flag('Whether it will run on the requested node, or on any node if none was given'),
+  standings: list('standing', STANDING, 'State of each primitive'),
+  nodes: list('node', ACCOUNT, 'Allocation score of each node'),
+  tie: maybe(text('How a tie between equal scores was broken')),
   obstacles: list('obstacle', object({ kind: text(), resource: maybe(text()), text: text() })),
   chain: list(
     'link',
@@ -64,9 +60,9 @@ const EXPLANATION = object({
   ),
   remedy: maybe(
     object({
-      change: text('The smallest single change known to make it otherwise'),
-      command: text('The command that makes it'),
-      result: text('What would come of it'),
+      change: text('The smallest single change found that alters the placement'),
+      command: text('The command that applies the change'),
+      result: text('The expected result'),
     }),
   ),
 });

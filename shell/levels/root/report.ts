@@ -12,14 +12,14 @@ function asked(word: string | undefined, decode: (word: string) => GatherOptions
   try {
     return decode(word ?? '');
   } catch {
-    throw new CibError('EINVAL', 'that is not what a node is asked by another');
+    throw new CibError('EINVAL', 'invalid report request from a peer node');
   }
 }
 
 export const REPORT = command({
   name: 'report',
   summary: 'Collect logs and state of all nodes into an archive',
-  help: `For whoever has to find out what went wrong: logs of a span of time, the CIB and what it says, saved transitions, the system. \`history\` reads it. Secrets are in it unless they are hidden.
+  help: `Collects logs for a time range, the CIB, cluster status, scheduler inputs and system information. \`history\` reads the report. It contains secrets unless you choose to hide them.
 
 ${optionsHelp(REPORT_OPTIONS)}`,
   examples: [
@@ -33,7 +33,7 @@ ${optionsHelp(REPORT_OPTIONS)}`,
     path: text(),
     nodes: list('node', text()),
     from: number('Milliseconds since 1970'),
-    to: number('The same'),
+    to: number('Milliseconds since 1970'),
   }),
   async run(given, session): Promise<CommandResult<Collected> | undefined> {
     const { options, words } = given;
@@ -42,14 +42,14 @@ ${optionsHelp(REPORT_OPTIONS)}`,
       import('../history/context.js'),
     ]);
     const context = await reportContext(session);
-    if (options.version) return remarks('crm report of metronome, as that of crmsh 4.4');
+    if (options.version) return remarks('crm report (metronome), compatible with crmsh 4.4');
     if (words[0] === '__collector') {
       session.narrate(
         await gatherForOther(context, asked(words[1], decodeOptions), (text) => session.console.err(`${text}\n`)),
       );
       return undefined;
     }
-    if (words.length > 1) throw new CibError('EINVAL', `one name for a report, not ${words.length}`);
+    if (words.length > 1) throw new CibError('EINVAL', `expected one report name, got ${words.length}`);
     const value = await collectReport(context, await reportOptions(session, given));
     const { momentText } = await import('../../../tools/report/moment.js');
     return {

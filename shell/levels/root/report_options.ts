@@ -9,8 +9,8 @@ import type { Session } from '../../session.js';
 
 /** What `report` takes, and what it means. */
 export const REPORT_OPTIONS = {
-  from: { flags: ['-f'], value: 'TIME', summary: 'from this time on: `12H` ago, `18:00`, a date, both' },
-  to: { flags: ['-t'], value: 'TIME', summary: 'up to this time (now)' },
+  from: { flags: ['-f'], value: 'TIME', summary: 'start time: `12H` (ago), `18:00`, a date, or a date and time' },
+  to: { flags: ['-t'], value: 'TIME', summary: 'end time (now)' },
   nodes: { flags: ['-n'], value: 'NODES', many: true, summary: 'these nodes only' },
   single: { flags: ['-S'], summary: 'this node only' },
   directory: { flags: ['-d'], summary: 'create a directory instead of an archive' },
@@ -18,7 +18,7 @@ export const REPORT_OPTIONS = {
   extra: { flags: ['-E'], value: 'FILE', many: true, summary: 'an extra log or other file to collect' },
   noExtra: { flags: ['-M'], summary: 'collect no extra logs except those of -E' },
   without: { flags: ['-e'], value: 'NAME', many: true, summary: 'exclude files of this name; * is a wildcard' },
-  log: { flags: ['-l'], value: 'FILE', summary: 'the log of the cluster, if it is not found' },
+  log: { flags: ['-l'], value: 'FILE', summary: 'cluster log file, if it is not detected' },
   sanitize: { flags: ['-s'], summary: 'hide secrets' },
   hide: {
     flags: ['-p'],
@@ -26,11 +26,11 @@ export const REPORT_OPTIONS = {
     many: true,
     summary: 'pattern of parameter names to treat as secret (passw.*)',
   },
-  lines: { flags: ['-L'], value: 'PATTERN', many: true, summary: 'lines of logs for the analysis (errors, warnings)' },
+  lines: { flags: ['-L'], value: 'PATTERN', many: true, summary: 'pattern of log lines to analyze (errors, warnings)' },
   quick: { flags: ['-Q'], summary: 'skip the slow steps' },
   user: { flags: ['-u'], value: 'USER', summary: 'log in to other nodes as this user' },
   ssh: { flags: ['-X'], value: 'OPTION', many: true, summary: 'option for ssh' },
-  noEditor: { flags: ['-D'], summary: 'no editor is opened anyway', old: true },
+  noEditor: { flags: ['-D'], summary: 'ignored: no editor is opened', old: true },
   verbose: { flags: ['-v'], summary: 'verbose output' },
   version: { flags: ['-V'], summary: 'show the version' },
 } as const satisfies OptionTable;

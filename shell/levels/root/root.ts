@@ -23,12 +23,12 @@ const LEVELS: readonly Sublevel[] = [
   },
   {
     name: 'configure',
-    summary: 'The configuration of the cluster',
+    summary: 'Cluster configuration',
     load: async () => (await import('../configure/configure.js')).CONFIGURE,
   },
   {
     name: 'corosync',
-    summary: 'The configuration of Corosync',
+    summary: 'Corosync configuration',
     load: async () => (await import('../corosync/corosync.js')).COROSYNC,
   },
   {
@@ -86,6 +86,8 @@ const LEVELS: readonly Sublevel[] = [
 export const ROOT = level({
   name: 'root',
   summary: 'Cluster management',
-  help: 'Manage a cluster: its configuration, and copies of it to try things on. Enter a level by its name, or put a whole command on one line, as in `configure show`.',
+  help:
+    'Configure and manage a cluster. Enter a level by its name, or put a whole command on one line, as in ' +
+    '`configure show`.',
   entries: [...LEVELS, STATUS, VERIFY, AUDIT, REPORT, SCHEMA],
 });

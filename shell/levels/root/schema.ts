@@ -35,7 +35,7 @@ async function commandsBelow(top: Level, path: string): Promise<Placed[]> {
 async function schemaFor(words: readonly string[], session: Session): Promise<unknown> {
   const { resolve } = await import('../../help.js');
   const found = await resolve([session.stack[0] as Level], words);
-  if (!found) throw new CibError('EINVAL', `there is no command '${words.join(' ')}'`);
+  if (!found) throw new CibError('EINVAL', `unknown command '${words.join(' ')}'`);
   const path = found.path.join(' ');
   const people = session.options.format === 'text';
   if ('level' in found) {
@@ -67,13 +67,16 @@ async function commandsText(commands: readonly Placed[]): Promise<string> {
 
 async function commandText({ summary, output }: Command, path: string): Promise<string> {
   const { outline } = await import('../../answer/outline.js');
-  return `${path}: ${summary}\n\n${output ? outline(output) : 'It has no result.\n'}`;
+  return `${path}: ${summary}\n\n${output ? outline(output) : 'The command has no result.\n'}`;
 }
 
 export const SCHEMA = command({
   name: 'schema',
   summary: 'Show the schema of the JSON output of commands',
-  help: 'Under `-o json` every command prints one document, and this describes it: of a command, its JSON Schema (draft 2020-12); of a level, or of all there is, a list of the commands with the ids of their schemas. As text, an outline of the result.',
+  help:
+    'With `-o json`, every command prints one document. For a command, shows its JSON Schema (draft 2020-12); for ' +
+    'a level or without arguments, lists the commands and their schema IDs. Text output is an outline of the ' +
+    'result.',
   examples: ['schema', 'schema resource', 'schema configure show'],
   grammar: { ...many(word(free('<name>'))), usage: '[<level> ...] [<command>]' },
   explains: 'commands',
@@ -81,7 +84,7 @@ export const SCHEMA = command({
     object({
       commands: list(
         'command',
-        object({ command: text(), summary: text('One line'), schema: object({ $ref: text('Id of its schema') }) }),
+        object({ command: text(), summary: text('One line'), schema: object({ $ref: text('Schema ID') }) }),
       ),
     }),
     anything('A JSON Schema'),

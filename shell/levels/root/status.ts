@@ -46,8 +46,10 @@ async function showDropped(session: Session, isText: boolean): Promise<void> {
 
 export const STATUS = command({
   name: 'status',
-  summary: 'Show the state of the cluster',
-  help: `What crm_mon shows, once. Without a word, inactive resources too. The words ask for more, or for another form: ${Object.keys(WORDS).join(', ')}.`,
+  summary: 'Show the cluster status',
+  help:
+    'Prints crm_mon output once, by default including inactive resources. ' +
+    `Options: ${Object.keys(WORDS).join(', ')}.`,
   examples: ['status', 'status bynode failcounts', 'status full'],
   grammar: { ...many(word(oneOf('<option>', Object.keys(WORDS)))), usage: '[<option> ...]' },
   output: STATUS_OUTPUT,

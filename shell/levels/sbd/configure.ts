@@ -133,7 +133,7 @@ async function change(
   const refused = diskless
     ? ['allocate-timeout', 'loop-timeout', 'msgwait-timeout'].find((name) => changes.has(name))
     : undefined;
-  if (refused !== undefined) throw new CibError('EINVAL', `${refused} is for SBD on disks`);
+  if (refused !== undefined) throw new CibError('EINVAL', `${refused} applies only to disk-based SBD`);
   const dumping = changes.get('crashdump-watchdog-timeout');
   const device = changes.get('watchdog-device');
   const updates: Record<string, string | undefined> = {
@@ -177,13 +177,16 @@ async function change(
   await writeSettings(state, updates);
   if (Object.keys(options).length > 0) await configure(await session.cib(), [clusterOptions(options)]);
   await restartFor(state, force);
-  return remarks('SBD is configured anew');
+  return remarks('SBD configuration updated');
 }
 
 export const CONFIGURE = command({
   name: 'configure',
-  summary: 'Show or change the settings of SBD',
-  help: 'Shows what is on the disks, in the file of settings and among the properties of the cluster; or changes timeouts (in seconds), which are written to the disks, and the watchdog. Where two timeouts belong together, the one that is not given follows the other.',
+  summary: 'Show or change the SBD configuration',
+  help:
+    'Shows the disk metadata, the sysconfig file and the related cluster properties, or sets the watchdog device ' +
+    'and timeouts (in seconds). Timeouts are written to the disk metadata. If only one of two related timeouts is ' +
+    'given, the other is derived from it.',
   examples: [
     'configure show',
     'configure show sysconfig',
@@ -191,7 +194,7 @@ export const CONFIGURE = command({
     'configure watchdog-device=/dev/watchdog1',
   ],
   grammar: withForce(GRAMMAR),
-  output: text('What is configured, where'),
+  output: text('SBD settings, by source'),
   async run({ input: { show, changes }, force }, session): Promise<CommandResult<string>> {
     const state = await sbdState(session);
     if (show) return { value: await shown(state, show) };

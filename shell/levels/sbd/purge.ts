@@ -31,9 +31,7 @@ export const PURGE = command({
       });
     } else await purge(state);
     await restartFor(state, force);
-    return remarks(
-      what === 'crashdump' ? 'Crash dumps are not waited for any more' : 'SBD is removed from the cluster',
-    );
+    return remarks(what === 'crashdump' ? 'Crash dump timeout removed' : 'SBD is removed from the cluster');
   },
 });
 

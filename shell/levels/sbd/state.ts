@@ -74,7 +74,7 @@ export const withForce = <Input>(grammar: Grammar<Input>): Grammar<Forced<Input>
 /** SBD reads its settings when it starts: the cluster has to, too. With --force that is done. */
 export async function restartFor({ session, services, nodes }: SbdState, force: boolean): Promise<void> {
   if (!force) {
-    session.say('warning', 'It takes effect when the cluster is restarted: `cluster restart --all`, or --force here');
+    session.say('warning', 'Restart the cluster to apply the change: run `cluster restart --all`, or use --force');
     return;
   }
   session.say('info', 'Restarting cluster service');

@@ -53,7 +53,9 @@ export const STATUS = command({
         active: text(),
         enabled: text(),
         since: maybe(text()),
-        watchdog: maybe(object({ device: text(), driver: text(), threshold: text('Seconds, of the kernel') })),
+        watchdog: maybe(
+          object({ device: text(), driver: text(), threshold: text('Kernel watchdog timeout in seconds') }),
+        ),
       }),
     ),
   }),

@@ -82,7 +82,9 @@ const REQUEST: Grammar<string> = {
 export const JSON_COMMAND = command({
   name: 'json',
   summary: 'Run a JSON API request',
-  help: 'For programs: a request is a list, and the answer a JSON object on each line. Requests: ["list"], ["show", <name>], ["verify", <name>, {<values>}], ["run", <name>, {<values>}].',
+  help:
+    'A request is a JSON array; the response is one JSON object per line. Requests: ["list"], ["show", <name>], ' +
+    '["verify", <name>, {<values>}], ["run", <name>, {<values>}].',
   examples: [`json '["list"]'`, `json '["verify", "virtual-ip", {"id": "vip", "ip": "10.0.0.1"}]'`],
   raw: true,
   grammar: REQUEST,
@@ -104,7 +106,7 @@ export const JSON_COMMAND = command({
       return { value: shown(lines, session), failed: true };
     }
   },
-  output: list('answer', anything('As the request has it')),
+  output: list('answer', anything('Format depends on the request')),
   render: { text: (lines: readonly unknown[]) => lines.map((line) => `${line}\n`).join('') },
 });
 

@@ -17,7 +17,7 @@ interface Entry {
 export const LIST = command({
   name: 'list',
   summary: 'List the scripts',
-  help: 'By category, without those that are parts of others. `all` lists these too, `names` only their names.',
+  help: 'Lists scripts by category. `all` includes subscripts, and `names` prints only the names.',
   examples: ['list', 'list all names'],
   grammar: many(choice('all', 'names')),
   async run(words, session) {
@@ -40,7 +40,7 @@ export const LIST = command({
   },
   output: either(
     list('name', text()),
-    list('script', object({ name: text(), category: text(), shortdesc: text('What it is for') })),
+    list('script', object({ name: text(), category: text(), shortdesc: text('Short description') })),
   ),
   render: { text: (found: readonly string[] | readonly Entry[]) => written(found) },
 });

@@ -12,7 +12,9 @@ import { catalogOf } from './catalog.js';
 export const RUN = command({
   name: 'run',
   summary: 'Run a script',
-  help: 'On all nodes of the cluster, or those of nodes=<a>,<b>. With dry_run=yes it is only shown what would be done. With action=<number> and statefile=<file>, a single action is carried out, as `verify` numbers them.',
+  help:
+    'Runs on all nodes, or on those in nodes=<a>,<b>. dry_run=yes only shows the actions. action=<number> with ' +
+    'statefile=<file> runs a single action, numbered as in `verify`.',
   examples: ['run virtual-ip id=vip ip=10.0.0.1', 'run check-uptime nodes=alpha,beta dry_run=yes'],
   grammar: SCRIPT_ARGUMENTS,
   async run({ name, parameters }, session): Promise<CommandResult<ScriptRun> | undefined> {
@@ -24,10 +26,10 @@ export const RUN = command({
     return { value: record.run, failed: !ok };
   },
   output: object({
-    script: maybe(text('Its name; absent if it was not begun')),
+    script: maybe(text('Script name; absent if it did not start')),
     nodes: maybe(list('node', text())),
     actions: list('action', object({ action: text(), ok: flag(), output: text() })),
-    commands: list('command', object({ nodes: text(), command: text() }), 'What would be done, of a rehearsal'),
+    commands: list('command', object({ nodes: text(), command: text() }), 'Planned actions of a dry run'),
   }),
 });
 

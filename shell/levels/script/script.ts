@@ -8,6 +8,9 @@ import { VERIFY } from './verify.js';
 export const SCRIPT = level({
   name: 'script',
   summary: 'Scripts that set up services on a cluster',
-  help: 'A cluster script asks for parameters, then configures resources and prepares nodes for them. Scripts are looked for in the directories of --scriptdir, in ~/.config/crm/scripts, in those of crmsh (/usr/share/crmsh/scripts) and hawk; some come with the shell. A script is a file main.yml in a directory of its name.',
+  help:
+    'A cluster script takes parameters, then configures resources and prepares nodes for them. Scripts are loaded ' +
+    'from --scriptdir, ~/.config/crm/scripts, and the directories of crmsh (/usr/share/crmsh/scripts) and hawk; ' +
+    'some are built in. A script is a main.yml file in a directory named after it.',
   entries: [LIST, SHOW, VERIFY, RUN, JSON_COMMAND],
 });

@@ -16,7 +16,7 @@ export const SHOW = command({
   name: 'show',
   aliases: ['info', 'describe'],
   summary: 'Describe a script and its parameters',
-  help: 'With `all`, also parameters that few need, and those that every script has.',
+  help: '`all` includes advanced and common parameters.',
   examples: ['show virtual-ip', 'show virtual-ip all'],
   grammar: sequence({ name: word(SCRIPT_NAME), all: optional(choice('all')) }),
   async run({ name, all }, session) {

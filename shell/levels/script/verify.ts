@@ -20,7 +20,7 @@ interface Planned {
 export const VERIFY = command({
   name: 'verify',
   summary: 'Check parameters, and show what a script would do',
-  help: 'If all it does is to configure, that is checked as `configure verify` checks it.',
+  help: 'A script that only changes the configuration is also checked as by `configure verify`.',
   examples: ['verify virtual-ip id=vip ip=10.0.0.1'],
   grammar: SCRIPT_ARGUMENTS,
   async run({ name, parameters }, session) {
@@ -38,11 +38,11 @@ export const VERIFY = command({
   output: list(
     'action',
     object({
-      name: text('The kind of action'),
+      name: text('Action type'),
       shortdesc: text(),
       longdesc: text(),
-      text: text('What it makes or uses'),
-      nodes: text('Where; empty for where it is usual'),
+      text: text('Content that the action creates or uses'),
+      nodes: text('Target nodes; empty for the default'),
     }),
   ),
   render: {

@@ -43,7 +43,9 @@ async function time(session: Session, ticket: string): Promise<CommandResult> {
 const TICKET = command({
   name: 'ticket',
   summary: 'Grant, revoke or show a ticket of this site',
-  help: '`grant` and `revoke` change it, `standby` and `activate` let go of it and take it up again, `delete` forgets that it was granted; `show` and `time` say whether and when it was granted.',
+  help:
+    '`grant` and `revoke` set the granted state, and `delete` removes it. `standby` and `activate` suspend and ' +
+    'resume use of the ticket. `show` and `time` report whether and when it was granted.',
   examples: ['ticket show ticketA', 'ticket standby ticketA'],
   grammar: sequence({
     action: choice('grant', 'revoke', 'delete', 'standby', 'activate', 'show', 'time'),
@@ -52,8 +54,8 @@ const TICKET = command({
   skill: 'administrator',
   output: object({
     ticket: text(),
-    granted: maybe(flag('What show is asked for')),
-    lastGranted: maybe(text('What time is asked for: ISO 8601, UTC')),
+    granted: maybe(flag('Result of `show`')),
+    lastGranted: maybe(text('Result of `time`: ISO 8601, UTC')),
   }),
   async run({ action, ticket }, session) {
     if (action === 'show') return show(session, ticket);

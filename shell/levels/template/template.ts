@@ -47,7 +47,9 @@ function current(session: Session, name: string | undefined): string {
 const NEW = command({
   name: 'new',
   summary: 'Create a configuration from templates',
-  help: 'It is a text in which parameters are to be filled in, some of them here. A template it depends on comes along. Without a name of its own it is called as the template.',
+  help:
+    'Creates a text file with parameters to fill in; `params` presets them. Required templates are included ' +
+    'automatically. The name defaults to that of the template.',
   examples: ['new vip virtual-ip params ip=10.0.0.1', 'new web apache filesystem'],
   grammar: {
     ...sequence({ name: word(TEMPLATE), words: many(word(TEMPLATE)) }),
@@ -94,7 +96,7 @@ function freeName(session: Session, template: string): string {
 const LOAD = command({
   name: 'load',
   summary: 'Load a configuration as the current one',
-  help: 'Without a name, none.',
+  help: 'Without a name, unloads the current configuration.',
   grammar: optional(word(CONFIGURATION)),
   skill: 'administrator',
   run(name, session) {
@@ -177,7 +179,7 @@ const SHOW = command({
 const APPLY = command({
   name: 'apply',
   summary: 'Apply a configuration as staged edits',
-  help: 'By default in place of everything that is configured; with `update`, in addition to it. It takes effect with the next commit.',
+  help: 'Replaces the whole configuration, or adds to it with `update`. Takes effect at the next commit.',
   examples: ['apply update vip'],
   grammar: sequence({
     method: {
@@ -209,6 +211,8 @@ const APPLY = command({
 export const TEMPLATE_LEVEL = level({
   name: 'template',
   summary: 'Configuration templates',
-  help: 'A template is a piece of configuration with parameters. Make a configuration of one or more, fill it in, look at it, apply it, then commit.',
+  help:
+    'A template is a configuration fragment with parameters. Create a configuration from templates, fill in the ' +
+    'parameters, review and apply it, then commit.',
   entries: [NEW, LOAD, EDIT, DELETE, LIST, SHOW, APPLY],
 });

@@ -120,7 +120,8 @@ const SCORES: Expectation = {
 const NODE_ATTRIBUTE: Expectation = {
   title: 'node-attribute=<name>',
   complete(world, partial) {
-    if (!partial.includes('=')) return [{ text: 'node-attribute=', open: true, about: 'what nodes have in common' }];
+    if (!partial.includes('='))
+      return [{ text: 'node-attribute=', open: true, about: 'node attribute to colocate by' }];
     return world.nodeAttributes('instance_attributes').map((name) => ({ text: `node-attribute=${name}` }));
   },
 };

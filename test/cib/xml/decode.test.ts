@@ -34,7 +34,7 @@ const REFUSED: [what: string, input: Uint8Array, message: RegExp, line: number][
   ['Latin-1 undeclared', bytes('<a>\n<b c="caf', [0xe9], '"/>\n</a>'), /^the text is not valid UTF-8$/, 2],
   ['cut off', bytes('<a>\n', [0xc3]), /UTF-8/, 2],
   ['not what it declares', bytes(declared('EUC-JP'), '\n\n', [0xff]), /not valid EUC-JP/, 3],
-  ['declared and unknown', bytes(declared('EBCDIC-XY'), '<a/>'), /unknown encoding, EBCDIC-XY/, 1],
+  ['declared and unknown', bytes(declared('EBCDIC-XY'), '<a/>'), /unknown encoding EBCDIC-XY/, 1],
 ];
 
 for (const [what, input, message, line] of REFUSED) {

@@ -93,7 +93,10 @@ t.test('what is wrong when a script leaves a level is told, too', async (t) => {
   const before = saved();
   t.equal(await runScript(session, join(directory, 'script')), 1);
   const last = documentsIn(stdout()).at(-1);
-  t.match(last, { request: 'crm quit', status: { code: 1, errors: [/^x: on-fail of monitor cannot be 'nonsense'/] } });
+  t.match(last, {
+    request: 'crm quit',
+    status: { code: 1, errors: [/^x: invalid value 'nonsense' for on-fail of monitor/] },
+  });
   t.equal(saved(), before);
 });
 

@@ -101,8 +101,7 @@ const CASES: readonly Case[] = [
       type: 'object',
       additionalProperties: { anyOf: [{ type: 'string' }, { type: 'array', items: { $ref: '#/$defs/element' } }] },
     },
-    outline:
-      'result: text or list of element by name  Elements by name: of each its attributes, its text, and elements in it\n',
+    outline: 'result: text or list of element by name  Elements by name, each with its attributes, text and children\n',
     xml: '<a x="1">\n  <b/>\n</a>\n',
   },
 ];

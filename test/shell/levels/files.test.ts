@@ -57,7 +57,7 @@ const READ: [line: string, told: RegExp][] = [
   ['configure save .', /\.: Is a directory/],
   ['configure graph dot .', /\.: Is a directory/],
   ["configure filter 'cat unknown.crm' vip", /3:1: .*near <primitve>/],
-  ["configure filter 'cat binary.crm' vip", /1:1: character U\+0000 cannot be used/],
+  ["configure filter 'cat binary.crm' vip", /1:1: invalid character U\+0000/],
 ];
 
 t.test('files that cannot be used', async (t) => {
@@ -121,7 +121,7 @@ t.test('scripts that are none', async (t) => {
   const directory = t.testdir({ 'binary.crm': BINARY, 'torn.crm': 'configure\nprimitive x Dummy \\\n  params a="b' });
   const binary = started(directory, [], { input: BINARY.toString('latin1') });
   t.equal(binary.status, 1);
-  t.match(binary.told, /^ERROR: 1: character U\+0000 cannot be used at column 1$/m);
+  t.match(binary.told, /^ERROR: 1: invalid character U\+0000 at column 1$/m);
   t.equal(binary.cib, CLUSTER);
   t.equal(started(directory, ['-f', 'binary.crm']).status, 2);
   const torn = started(directory, ['-f', 'torn.crm']);

@@ -18,20 +18,24 @@ const ROWS: readonly (readonly [lines: readonly string[], fails: boolean, text: 
     /<rsc_location id="both"[^>]*>\s*<resource_set[^>]*>\s*<resource_ref id="d"\/>\s*<resource_ref id="e"\/>/,
   ],
   [['resource move vip alpha 2h'], true, /invalid lifetime '2h'/],
-  [['status bogus'], true, /'bogus' means nothing here/],
+  [['status bogus'], true, /invalid argument 'bogus'/],
   [[D, 'configure set d.monitor.10.timeout 33s'], false, /timeout="33s"/],
   [[D, 'resource trace d monitor 10s'], false, /trace_ra/],
-  [[D, 'resource trace d xxx'], true, /xxx is no operation/],
+  [[D, 'resource trace d xxx'], true, /invalid operation xxx/],
   [['configure primitive r ocf:pacemaker:remote', 'node standby r'], false, /<node id="r" type="remote" uname="r">/],
   [['configure primitive r ocf:pacemaker:remote', 'node maintenance r'], false, /name="maintenance" value="true"/],
-  [['resource secret vip set passwd geheim'], true, /set changes files of the nodes, not this CIB/],
+  [['resource secret vip set passwd geheim'], true, /set requires a running cluster/],
   [['node delete nosuch'], true, /^ERROR: node nosuch not found in the CIB\n$/],
-  [[`${D} on-fail=explode`], true, /^ERROR: d: on-fail of monitor cannot be 'explode': it is one of ignore, block/],
+  [
+    [`${D} on-fail=explode`],
+    true,
+    /^ERROR: d: invalid value 'explode' for on-fail of monitor: expected one of ignore, block/,
+  ],
   // The node and the resource share their id, as they should.
   [
     ['configure primitive r ocf:pacemaker:remote', 'node standby r', `${E} op monitor interval=9 on-fail=explode`],
     true,
-    /^ERROR: e: on-fail of monitor cannot be 'explode'[^\n]*\n$/,
+    /^ERROR: e: invalid value 'explode' for on-fail of monitor[^\n]*\n$/,
   ],
   [['configure order o Mandatory: vip web symmetrical=true', 'primitive x Dummy'], true, /`crm configure primitive`/],
   [['configure', 'resource stop vip'], true, /`crm resource`/],
@@ -60,7 +64,7 @@ t.test('every wrong line of a file is told, and monitors may stand alone', async
   t.match(saved(), /<op name="monitor" interval="60s" timeout="30s" id="a-monitor-60s"\/>/);
   t.match(saved(), /interval="40s"/);
   await run(`configure load update ${join(directory, 'quotes')}`);
-  t.match(output(), /quotes:1: quotes of printed text/);
+  t.match(output(), /quotes:1: typographic quotes/);
 });
 
 t.test('only what differs is changed', async (t) => {

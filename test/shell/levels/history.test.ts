@@ -74,11 +74,11 @@ t.test('what a report tells', async (t) => {
   t.equal(await said('history node alp.*'), `${ALPHA[0]}\n`);
   t.equal(
     await said('history node alp['),
-    'INFO: nothing is told of alp[\n',
+    'INFO: no events found for alp[\n',
     'no regular expression, and no such node',
   );
   t.equal(await said('history resource vip'), `${[ALPHA[2], BETA[0], BETA[1]].join('\n')}\n`);
-  t.equal(await said('history resource g'), 'INFO: nothing is told of g\n', 'nor of what is in it');
+  t.equal(await said('history resource g'), 'INFO: no events found for g\n', 'nor of what is in it');
   t.equal(
     await said('history log'),
     `${[...ALPHA.slice(0, 3), ...BETA, ...ALPHA.slice(3)].join('\n')}\n`,
@@ -119,9 +119,9 @@ t.test('transitions', async (t) => {
     ['transition pe-nope', 'pe-nope: path not found'],
     [
       'transition pe-input',
-      'pe-input: path ambiguous: say which of alpha:pe-input-7 (10:00:05), alpha:pe-input-8 (10:05:00)',
+      'pe-input: path ambiguous: specify one of alpha:pe-input-7 (10:00:05), alpha:pe-input-8 (10:05:00)',
     ],
-    ['transition nosuch', 'there is no transition nosuch'],
+    ['transition nosuch', 'transition nosuch not found'],
     ['peinputs 9:3', '9:3: invalid peinputs range'],
     ['limit nonsense', 'unknown string format'],
     ['exclude [', 'bad regex ['],

@@ -37,7 +37,7 @@ t.test('a cluster has a history', async (t) => {
     await run('cib log 1');
     t.match(output(), /^0\.3\.0 +\d{4}-\d\d-\d\d \d\d:\d\d:\d\d +\S+ +\S+ +crm/);
     t.equal(await run('cib log none'), false);
-    t.match(output(), /not a number of changes/);
+    t.match(output(), /invalid number of changes/);
   });
 
   t.test('one change is undone, later ones stay', async (t) => {
@@ -52,10 +52,10 @@ t.test('a cluster has a history', async (t) => {
   t.test('a change that is gone is made again', async (t) => {
     const at = (await revisions()).at(-1);
     t.same(await step('cib undo 0.3.0'), [true, 'INFO: change 0.3.0 undone\n']);
-    t.same(await step('cib redo 0.3.0'), [true, 'INFO: change 0.3.0 made again\n']);
+    t.same(await step('cib redo 0.3.0'), [true, 'INFO: change 0.3.0 redone\n']);
     await run('configure show type:primitive');
     t.equal(output(), 'primitive a Dummy\nprimitive b Dummy\n');
-    t.match(await step('cib redo 9.9.9'), [false, /there is no revision 9\.9\.9/]);
+    t.match(await step('cib redo 9.9.9'), [false, /revision 9\.9\.9 not found/]);
     t.not((await revisions()).at(-1), at);
   });
 
@@ -81,8 +81,8 @@ t.test('a cluster has a history', async (t) => {
     await run('configure primitive c Dummy', 'configure delete c');
     output();
     const at = (await revisions()).at(-2);
-    t.match(await step(`cib undo ${at}`), [false, /changed in the same place/]);
-    t.match(await step('cib undo 9.9.9'), [false, /there is no revision 9\.9\.9/]);
+    t.match(await step(`cib undo ${at}`), [false, /conflict with a concurrent CIB change/]);
+    t.match(await step('cib undo 9.9.9'), [false, /revision 9\.9\.9 not found/]);
   });
 
   t.test('a shadow copy goes to the cluster', async (t) => {
@@ -101,7 +101,7 @@ t.test('a cluster has a history', async (t) => {
     t.match(output(), /\+\+ .*primitive id="a"/);
     t.ok(await run('cib diff 0.2.0', 'cib show xml'));
     t.match(output(), /\+\+ .*primitive id="b"/);
-    t.match(await step('cib show 7.7.7'), [false, /there is no revision 7\.7\.7/]);
+    t.match(await step('cib show 7.7.7'), [false, /revision 7\.7\.7 not found/]);
   });
 
   t.test('blame tells who changed what', async (t) => {

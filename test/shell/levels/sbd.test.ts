@@ -77,7 +77,7 @@ t.test('timeouts are written to the disks, and the cluster waits for longer', as
   );
   t.match(saved(), 'name="stonith-timeout" value="108s"');
   for (const name of ['host', 'gamma']) t.match(of(name), 'SBD_WATCHDOG_DEV=/dev/watchdog1\n', name);
-  t.match(said, 'WARNING: It takes effect when the cluster is restarted');
+  t.match(said, 'WARNING: Restart the cluster to apply the change');
   t.match(await step('sbd configure watchdog-timeout=5'), { ok: true, said: 'INFO: No change in SBD configuration\n' });
   t.match(
     (await step('sbd configure msgwait-timeout=8 watchdog-timeout=5')).said,
@@ -95,7 +95,10 @@ t.test('the watchdog alone', async (t) => {
   t.equal(of('beta'), 'SBD_WATCHDOG_TIMEOUT=20\nSBD_OPTS="-W -C 60 -Z"\n');
   t.match(saved(), 'name="stonith-watchdog-timeout" value="100s"');
   t.match(saved(), 'name="stonith-timeout" value="120s"');
-  t.match(await step('sbd configure msgwait-timeout=20'), { ok: false, said: /msgwait-timeout is for SBD on disks/ });
+  t.match(await step('sbd configure msgwait-timeout=20'), {
+    ok: false,
+    said: /msgwait-timeout applies only to disk-based SBD/,
+  });
   t.match(await step('sbd device add /dev/a'), { ok: false, said: /Only works for disk-based SBD/ });
 });
 

@@ -152,7 +152,7 @@ t.test('a CIB in a file becomes a shadow copy', async (t) => {
 t.test('history needs a cluster', async (t) => {
   const { run, output } = bench(t.testdir());
   t.equal(await run('cib log'), false);
-  t.match(output(), /only the CIB of a running cluster has a history/);
+  t.match(output(), /the change history requires a running cluster/);
   t.equal(await run('cib undo 1.2.3'), false);
 });
 

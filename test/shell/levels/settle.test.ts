@@ -110,7 +110,7 @@ t.test('a node is fenced by whoever decides on the state of the cluster', async 
     careful.output(),
   );
   t.notOk(await careful.run('node fence alpha'));
-  t.match(careful.output(), 'this has to be confirmed');
+  t.match(careful.output(), 'confirmation required');
   const forced = at('alpha', { options: { force: true } });
   t.ok(await forced.run('node fence alpha'), forced.output());
   const { output } = await client.call({ operation: 'query', section: 'status' });

@@ -79,8 +79,8 @@ t.test('what goes wrong is told, and nothing is left running', async (t) => {
   for (const [line, text] of [
     ['rsctest nosuch', /element nosuch does not exist/],
     ['rsctest beta', /specify at least one resource/],
-    ['rsctest beta vip', /vip is no resource/],
-    ['rsctest odd', /operations of class upstart cannot be run by hand/],
+    ['rsctest beta vip', /vip is not a resource/],
+    ['rsctest odd', /agents of class upstart cannot be executed directly/],
   ] as const)
     t.match(await step(`configure ${line}`), { ok: false, said: text }, line);
 });

@@ -147,7 +147,7 @@ t.test('programs', async (t) => {
   t.ok(await on.run(`configure graph dot ${directory}/x.svg svg`), on.output());
   t.equal(called(), 'drawer -Tsvg\n');
   t.equal(readFileSync(join(directory, 'x.svg'), 'utf8'), 'drawn\n');
-  t.match(await said(on, 'configure graph'), 'there is no display', 'the viewer was found');
+  t.match(await said(on, 'configure graph'), 'no display available', 'the viewer was found');
   const preferences = await on.session.preferences();
   t.equal(preferences.get('core.pager'), join(bin, 'pg'));
 });

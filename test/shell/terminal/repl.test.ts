@@ -67,7 +67,7 @@ t.test('Ctrl-C drops the line, not the edits', async (t) => {
     ['pending', `n${ENTER}`],
   ]);
   t.same(typed, ['configure', 'primitive d Dummy', 'show changed', 'quit']);
-  t.equal(on.output(), 'primitive d Dummy\nINFO: the edits are kept: they will be offered when you come back\n');
+  t.equal(on.output(), 'primitive d Dummy\nINFO: uncommitted edits saved: `configure resume` restores them\n');
   t.equal(on.saved(), SMALL);
 });
 
@@ -103,7 +103,7 @@ t.test('the prompt names the shadow copy', async (t) => {
 t.test('a question mark tells what could stand there', async (t) => {
   const { screen, typed } = await person(bench(t.testdir()), [
     ['(live/host)# ', '?'],
-    [/configure +The configuration[\s\S]*host\)# /, 'configure show ?'],
+    [/configure +Cluster configuration[\s\S]*host\)# /, 'configure show ?'],
     [/vip-on-alpha[\s\S]*host\)# /, `vi?${ENTER}`],
     ['(live/host)# ', `quit${ENTER}`],
   ]);

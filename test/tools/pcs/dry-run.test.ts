@@ -128,7 +128,7 @@ t.test('a dry run shows the change and does not make it', async (t) => {
     const before = readFileSync(file, 'utf8');
     for (const variant of new Set([line, line.replace(' delete', ' remove'), `-f ${file} ${line}`])) {
       const { stdout, stderr } = await run(`${variant} --dry-run`);
-      t.ok(stdout.includes('This would be changed') && readFileSync(file, 'utf8') === before, `${variant}: ${stderr}`);
+      t.ok(stdout.includes('Planned changes') && readFileSync(file, 'utf8') === before, `${variant}: ${stderr}`);
       tested.add((await routeOf(NOUNS, variant.split(' '))).command);
     }
     await run(`-f ${file} ${line}`);

@@ -17,7 +17,7 @@ const CASES: Readonly<Record<string, readonly [code: number, stderr: RegExp | st
   'acl enable --full=1': [1, /^Error: option --full must not have an argument\n/],
   'acl enable --name': [1, /^Error: option --name requires argument\n/],
   'acl enable --all --all': [1, 'Error: --all can only be used once\n'],
-  'tag list': [0, "Deprecation Warning: This command is 'pcs tag config' today.\n"],
+  'tag list': [0, "Deprecation Warning: This command has been replaced by 'pcs tag config'.\n"],
   'acl nonsense': [1, /^\nUsage: pcs acl \.\.\.\n/],
   'acl role': [1, /^\nUsage: pcs acl role\.\.\.\n/],
   'acl role nonsense': [1, /^\nUsage: pcs acl role \.\.\.\n/],
@@ -44,7 +44,7 @@ t.test('a dry run tells of the change and makes none', async (t) => {
     { code, stdout },
     {
       code: 0,
-      stdout: /^This would be changed:\n {2}\+\+ \/cib\/configuration\/crm_config: {2}<cluster_property_set /,
+      stdout: /^Planned changes:\n {2}\+\+ \/cib\/configuration\/crm_config: {2}<cluster_property_set /,
     },
   );
   t.equal(cib.text, before);

@@ -31,7 +31,7 @@ const CASES: Readonly<Record<string, Case>> = {
   'a property is set': { lines: ['property set maintenance-mode=true'], has: /name="maintenance-mode" value="true"/ },
   'what older guides say for a resource works': {
     lines: ['resource show A'],
-    says: "Deprecation Warning: This command is 'pcs resource config' today.\n",
+    says: "Deprecation Warning: This command has been replaced by 'pcs resource config'.\n",
   },
   'a value has to fit its property': {
     lines: ['property set batch-limit=many'],

@@ -26,7 +26,7 @@ export async function checkAgent(
   if (!metadata) {
     // In an asymmetric cluster, the agent may well be on other hosts only.
     const missing = ignoreMissing || !isSymmetric(workspace);
-    const problem = agentFile(agent, env) === undefined ? 'no such resource agent' : 'gives no usable meta-data';
+    const problem = agentFile(agent, env) === undefined ? 'no such resource agent' : 'returned no valid meta-data';
     return missing ? [] : [error(`${agentText(agent)}: ${problem}`)];
   }
   const common = agent.standard === 'stonith' ? FENCING_PARAMETERS.options : [];

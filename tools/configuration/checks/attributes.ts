@@ -45,7 +45,7 @@ export function checkDurations({ id, element }: ConfiguredObject): CheckFinding[
     DURATIONS.flatMap((name) => {
       const value = op.get(name);
       if (value === undefined || isInterval(value)) return [];
-      return [error(`${id}: ${name} of ${op.get('name')} is no duration: ${value}`)];
+      return [error(`${id}: ${name} of ${op.get('name')} is not a valid duration: ${value}`)];
     }),
   );
 }

@@ -39,7 +39,7 @@ export function impossibleValues(cib: Element): string[] {
       const value = element.get(name);
       if (value === undefined || values.includes(value)) continue;
       const what = element.name === 'op' ? `${name} of ${element.get('name')}` : name;
-      faults.push(`${id}: ${what} cannot be '${value}': it is one of ${values.join(', ')}`);
+      faults.push(`${id}: invalid value '${value}' for ${what}: expected one of ${values.join(', ')}`);
     }
     for (const child of element.elements()) visit(child, id);
   };

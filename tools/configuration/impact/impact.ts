@@ -35,9 +35,9 @@ export type Predict = (before: Element, after: Element, now: number) => Promise<
  */
 export function impactText({ effects, unknown }: Impact, isShadow = false): string {
   const lines = effects.map((effect) => `  * ${effectText(effect)}\n`);
-  if (unknown !== undefined) lines.push(`  * what else will happen is not known: ${unknown}\n`);
+  if (unknown !== undefined) lines.push(`  * further impact is unknown: ${unknown}\n`);
   if (lines.length === 0) return 'Nothing will be started, stopped or moved.\n';
-  const when = isShadow ? 'This will happen once `cib commit` is run' : 'This will happen';
+  const when = isShadow ? 'Planned actions after `cib commit`' : 'Planned actions';
   return `${when}:\n${lines.join('')}`;
 }
 

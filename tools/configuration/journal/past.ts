@@ -34,7 +34,7 @@ export async function configurationAt(client: LiveClient, revision: string): Pro
   const before = first !== undefined && revisionOf(first.from) === revision;
   const now = revisionIn(current);
   if (at < 0 && !before && now !== revision) {
-    throw new CibError('ENXIO', `there is no revision ${revision} in the history`);
+    throw new CibError('ENXIO', `revision ${revision} not found in the history`);
   }
   const cib = withoutStatus(current);
   const later = now === revision ? [] : entries.slice(at + 1);
@@ -45,7 +45,7 @@ export async function configurationAt(client: LiveClient, revision: string): Pro
       applyPatch(cib, { changes: changes.filter(({ path }) => !/^\/cib\/status(\/|$|\[)/.test(path)) });
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
-      throw new CibError('ENOTSUP', `the history does not say how to take back ${revisionOf(to)}: ${error.message}`);
+      throw new CibError('ENOTSUP', `cannot revert ${revisionOf(to)} from the history: ${error.message}`);
     }
   }
   const [adminEpoch, epoch, updates] = revision.split('.') as [string, string, string];

@@ -16,7 +16,7 @@ export async function redoChange(client: LiveClient, revision: string): Promise<
   const notices = (await droppedChanges(client)).filter((change) => change.revision === revision);
   if (notices.length === 0) {
     const entry = (await client.history({})).find(({ to }) => revisionOf(to) === revision);
-    if (!entry) throw new CibError('ENXIO', `there is no revision ${revision} in the history`);
+    if (!entry) throw new CibError('ENXIO', `revision ${revision} not found in the history`);
     return apply(entry.patch);
   }
   for (const { to, time, patch } of await client.history({ dropped: true })) {

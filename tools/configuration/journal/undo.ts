@@ -14,8 +14,8 @@ export async function undoChange(journal: LiveClient, revision: string, client: 
   const entries = await journal.history({});
   const at = entries.findIndex(({ to }) => revisionOf(to) === revision);
   const entry = entries[at];
-  if (!entry) throw new CibError('ENXIO', `there is no revision ${revision} in the history`);
-  if (entry.undo === undefined) throw new CibError('ENOTSUP', `the history does not say how to undo ${revision}`);
+  if (!entry) throw new CibError('ENXIO', `revision ${revision} not found in the history`);
+  if (entry.undo === undefined) throw new CibError('ENOTSUP', `the history has no undo data for ${revision}`);
   const later = entries.slice(at + 1).map(({ patch }) => readPatchset(parseXml(patch)));
   await writeChange(client, readPatchset(parseXml(entry.undo)), () => later);
 }

@@ -143,7 +143,7 @@ const isBookkeeping = (change: PatchChange): boolean =>
 
 class Overlap extends CibError {
   constructor(path: string) {
-    super('old_data', `the CIB was changed in the same place by someone else: ${path}`);
+    super('old_data', `conflict with a concurrent CIB change: ${path}`);
   }
 }
 

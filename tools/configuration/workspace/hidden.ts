@@ -19,7 +19,7 @@ export function keepHidden(configuration: Configuration, draft: Element): void {
     const stored = configuration.find(id)?.element;
     const value = stored && storedValue(stored, pair);
     if (value === undefined) {
-      const problem = `the value of ${pair.get('name')} is hidden (${HIDDEN}), and none is stored: write the real one`;
+      const problem = `the value of ${pair.get('name')} is hidden (${HIDDEN}), and none is stored: specify its value`;
       throw new CibError('EINVAL', `${id === '' ? pathOf(owner) : id}: ${problem}`);
     }
     pair.set('value', value);

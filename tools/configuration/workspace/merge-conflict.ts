@@ -15,7 +15,7 @@ export class MergeConflict extends CibError {
   constructor(readonly conflicts: readonly Conflict[]) {
     super(
       'old_data',
-      'the CIB was changed in the same place by someone else',
+      'conflict with a concurrent CIB change',
       {},
       conflicts.map((at) => conflictText(at)),
     );

@@ -85,7 +85,7 @@ async function idsTakenTwice(cib: Element): Promise<string[]> {
   const { ReferenceIndex } = await import('../../../cib/references/index.js');
   return ReferenceIndex.of(cib, version)
     .repeated()
-    .map(({ id, element, first }) => `${pathOf(element)}: the id ${id} is that of ${pathOf(first)}`);
+    .map(({ id, element, first }) => `${pathOf(element)}: the id ${id} is already used by ${pathOf(first)}`);
 }
 
 /** References that the schema would report as unknown IDREFs. */
@@ -120,7 +120,7 @@ export async function verify(workspace: Workspace, options: VerifyOptions): Prom
   const errors = unknown ? [] : await validate(workspace);
   const remark: CheckFinding = {
     level: 'warning',
-    text: 'the CIB names no known schema, so that it cannot be checked',
+    text: 'cannot validate the CIB: validate-with is not a known schema',
   };
   const objects = workspace.objects.filter(({ id }) => !changedOnly || workspace.changed.has(id));
   const checks =

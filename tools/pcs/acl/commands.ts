@@ -23,7 +23,7 @@ async function change(context: PcsContext, edit: (acls: Acls) => void): Promise<
 
 /** `pcs acl enable` and `disable`. */
 const switched = (on: boolean): PcsCommand => ({
-  help: on ? 'Apply access control lists.' : 'Do not apply access control lists.',
+  help: on ? 'Enable ACL enforcement.' : 'Disable ACL enforcement.',
   options: ['f'],
   async run(words, context) {
     if (words.length > 0) throw new CommandLineError();
@@ -34,7 +34,7 @@ const switched = (on: boolean): PcsCommand => ({
 });
 
 const config: PcsCommand = {
-  help: 'Show whether access control lists are applied, and what they say.',
+  help: 'Show the ACLs and whether they are enabled.',
   options: ['f'],
   async run(words, context): Promise<Answer> {
     if (words.length > 0) throw new CommandLineError();
@@ -84,7 +84,7 @@ const PERMISSION = '((read | write | deny) (xpath <query> | id <id>))';
 
 const createRole: PcsCommand = {
   syntax: `<role id> [description=<text>] [${PERMISSION}...]`,
-  help: 'Make a role: a set of permissions that users and groups can be given.',
+  help: 'Create a role: a set of permissions to assign to users and groups.',
   options: ['f'],
   async run(words, context) {
     const [id, ...rest] = words;
@@ -116,7 +116,7 @@ function warnOfAutodelete({ given, reports }: PcsContext): boolean {
 
 const deleteRole: PcsCommand = {
   syntax: '<role id>',
-  help: 'Remove a role, also from users and groups that have it.',
+  help: 'Remove a role and its assignments.',
   options: ['f', 'autodelete'],
   async run(words, context) {
     const [id, ...more] = words;
@@ -146,7 +146,7 @@ function roleAndHolder({ reports }: PcsContext, words: readonly string[], prepos
 
 const assign: PcsCommand = {
   syntax: '<role id> [to] [user|group] <username/group>',
-  help: 'Give a role to a user or to a group.',
+  help: 'Assign an ACL role to the given user or group.',
   options: ['f'],
   async run(words, context) {
     const { role, kinds, name } = roleAndHolder(context, words, 'to');
@@ -156,7 +156,7 @@ const assign: PcsCommand = {
 
 const unassign: PcsCommand = {
   syntax: '<role id> [from] [user|group] <username/group>',
-  help: 'Take a role from a user or from a group.',
+  help: 'Unassign a role from a user or group.',
   options: ['f', 'autodelete'],
   async run(words, context) {
     const emptyToo = warnOfAutodelete(context);
@@ -167,7 +167,7 @@ const unassign: PcsCommand = {
 
 /** Commands of users or of groups. */
 function holders(kind: string, placeholder: string, help: string): Noun {
-  const remove = withOne(placeholder, `Remove a ${kind} from the lists.`, (acls, id) =>
+  const remove = withOne(placeholder, `Remove an ACL ${kind}.`, (acls, id) =>
     acls.removeHolder(id, HOLDERS[kind] ?? []),
   );
   const create: PcsCommand = {
@@ -184,13 +184,13 @@ function holders(kind: string, placeholder: string, help: string): Noun {
 
 const removePermission = withOne(
   '<permission id>',
-  'Remove a permission; its id is in the configuration.',
+  "Remove a permission by its ID (see 'pcs acl config').",
   (acls, id) => acls.removePermission(id),
 );
 
 const addPermission: PcsCommand = {
   syntax: `<role id> ${PERMISSION}...`,
-  help: 'Add permissions to a role, which is made if there is none.',
+  help: 'Add permissions to a role, creating the role if needed.',
   options: ['f'],
   async run(words, context) {
     const [id = '', ...rest] = words;
@@ -208,8 +208,8 @@ export const ACL: Noun = {
     enable: switched(true),
     disable: switched(false),
     role: { commands: { create: createRole, delete: deleteRole, remove: deleteRole, assign, unassign } },
-    user: holders('user', '<username>', 'Add a user, who has the roles that are named.'),
-    group: holders('group', '<group>', 'Add a group, whose members have the roles that are named.'),
+    user: holders('user', '<username>', 'Create an ACL user with the given roles.'),
+    group: holders('group', '<group>', 'Create an ACL group with the given roles.'),
     permission: { commands: { add: addPermission, delete: removePermission, remove: removePermission } },
   },
 };

@@ -18,7 +18,7 @@ const alertsIn = (cib: Element): Element | undefined => cib.child('configuration
 
 const config: PcsCommand = {
   syntax: '[--output-format text|cmd|json]',
-  help: 'Show alerts: programs that are told what happens in the cluster.',
+  help: 'Show the configured alerts and their recipients.',
   options: ['f'],
   formats: FORMATS,
   async run(words, context): Promise<Answer> {
@@ -74,7 +74,7 @@ function found({ reports }: PcsContext, cib: Element, id: string, name: 'alert' 
 
 const create: PcsCommand = {
   syntax: `path=<path> [id=<alert-id>] [description=<description>] ${OPTIONS}`,
-  help: 'Make an alert: the program at that path is run when something happens.',
+  help: 'Create an alert that runs the agent at the given path on cluster events.',
   options: ['f'],
   async run(words, context) {
     if (words.length === 0) throw new CommandLineError();
@@ -141,7 +141,7 @@ function checkValue({ reports }: PcsContext, alert: Element, value: string, id: 
 
 const addRecipient: PcsCommand = {
   syntax: `<alert-id> value=<recipient-value> [id=<recipient-id>] [description=<description>] ${OPTIONS}`,
-  help: 'Add somebody, or something, that an alert is sent to.',
+  help: 'Add a recipient to an alert.',
   options: ['f', 'force'],
   async run([alertId, ...words], context) {
     if (alertId === undefined || words.length === 0) throw new CommandLineError();
@@ -203,7 +203,7 @@ export const ALERT: Noun = {
       commands: { add: addRecipient, update: updateRecipient, delete: removeRecipient, remove: removeRecipient },
     },
     get_all_alerts: {
-      help: 'Show alerts as JSON, in the form of older versions.',
+      help: 'Show alerts as JSON, in the legacy format.',
       hidden: true,
       options: ['f'],
       async run(words, context): Promise<Answer> {

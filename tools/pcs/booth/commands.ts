@@ -21,7 +21,7 @@ const run = (verb: 'start' | 'stop' | 'enable' | 'disable', help: string): PcsCo
 });
 
 const removeBooth: PcsCommand = {
-  help: 'Remove the resource that runs booth, and its address.',
+  help: 'Remove the booth resource and its IP address resource.',
   options: ['f', 'force', 'future', 'name', 'no-stop'],
   run: removeResource,
 };
@@ -30,13 +30,13 @@ export const BOOTH: Noun = {
   commands: {
     setup: {
       syntax: 'sites <address> <address> [<address>...] [arbitrators <address>...] [--force]',
-      help: 'Write a configuration with these sites and arbitrators, an odd number together, and a new key.',
+      help: 'Create a booth configuration and key. The total number of sites and arbitrators must be odd.',
       options: ['force', ...FILES],
       run: setup,
     },
     create: {
       syntax: 'ip <address>',
-      help: 'Have this cluster run booth, as the site that others reach by the address.',
+      help: 'Create the resources that run this booth site on the given IP address.',
       options: ['f', 'force', 'name'],
       run: createResource,
     },
@@ -63,7 +63,7 @@ export const BOOTH: Noun = {
         },
         cleanup: {
           syntax: '[ticket]',
-          help: 'Forget the state of a ticket here; without one, of those that were removed from the configuration.',
+          help: "Clear a ticket's state from the local CIB. Defaults to all tickets that are no longer configured.",
           options: ['name'],
           run: cleanup,
         },
@@ -77,34 +77,38 @@ export const BOOTH: Noun = {
         },
         revoke: {
           syntax: '<ticket> [<site address>]',
-          help: 'Take a ticket from this site, or from another.',
+          help: 'Revoke a ticket from this site, or from another.',
           options: ['name'],
           run: hand('revoke'),
         },
-        standby: { syntax: '<ticket>', help: 'Have this site do without a ticket for a time.', run: stand('standby') },
-        unstandby: { syntax: '<ticket>', help: 'Have this site use a ticket again.', run: stand('unstandby') },
+        standby: { syntax: '<ticket>', help: 'Put a ticket in standby at this site.', run: stand('standby') },
+        unstandby: { syntax: '<ticket>', help: 'Take a ticket out of standby at this site.', run: stand('unstandby') },
       },
     },
     start: run('start', 'Start booth on this host.'),
     stop: run('stop', 'Stop booth on this host.'),
-    enable: run('enable', 'Start booth when the host starts.'),
-    disable: run('disable', 'Do not start booth when the host starts.'),
+    enable: run('enable', 'Enable booth at boot.'),
+    disable: run('disable', 'Disable booth at boot.'),
     restart: { help: 'Restart the resource that runs booth.', options: ['force', 'name'], run: restart },
     sync: {
-      help: 'Give the configuration and the key of this host to all nodes.',
+      help: 'Copy the local booth configuration and key to all nodes.',
       options: ['skip-offline', 'request-timeout', ...FILES],
       run: sync,
     },
     pull: {
       syntax: '<node>',
-      help: 'Take over the configuration and the key of another host.',
+      help: 'Fetch the booth configuration and key from another host.',
       options: ['name', 'request-timeout'],
       run: pull,
     },
-    status: { help: 'Show the daemon, its peers and the tickets.', options: ['name'], run: status },
-    'enable-authfile': { help: 'Have booth use its key.', options: FILES, run: switchAuthfile('yes') },
+    status: { help: 'Show the status of booth, its peers and tickets.', options: ['name'], run: status },
+    'enable-authfile': {
+      help: 'Enable authentication with the booth key.',
+      options: FILES,
+      run: switchAuthfile('yes'),
+    },
     'clean-enable-authfile': {
-      help: 'Remove the option enable-authfile, which some versions of booth do not know.',
+      help: 'Remove the option enable-authfile, which some versions of booth do not support.',
       options: FILES,
       run: switchAuthfile(''),
     },

@@ -16,6 +16,6 @@ export async function dryRun(command: PcsCommand, words: readonly string[], cont
   });
   if (changes.length === 0) return answer ?? { text: () => ['Nothing would be changed.'] };
   return {
-    text: () => ['This would be changed:', ...changes.map((line) => `  ${line}`), impactText(impact).trimEnd()],
+    text: () => ['Planned changes:', ...changes.map((line) => `  ${line}`), impactText(impact).trimEnd()],
   };
 }

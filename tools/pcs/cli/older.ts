@@ -5,7 +5,7 @@ export const formerly = (today: string, command: PcsCommand): PcsCommand => ({
   ...command,
   hidden: true,
   run(words, context) {
-    context.reports.deprecation(`This command is 'pcs ${today}' today.`);
+    context.reports.deprecation(`This command has been replaced by 'pcs ${today}'.`);
     return command.run(words, context);
   },
 });

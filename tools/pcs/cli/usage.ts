@@ -5,11 +5,11 @@ const STEP = 4;
 
 /** The options that the overview and the man page list, with their help. */
 export const GLOBAL_OPTIONS: Readonly<Record<string, string>> = {
-  '-f FILE': 'Work on the CIB in this file, not on the cluster',
+  '-f FILE': 'Use this CIB file instead of the live CIB',
   '--force': 'Override errors that can be forced',
-  '--dry-run': 'Show what would be changed, and what the cluster would do',
-  '--output-format=FORMAT': 'text, json, or cmd: the commands that make the same',
-  '--request-timeout=N': 'Seconds to wait for the answer of a host (60)',
+  '--dry-run': 'Show the changes and their impact without applying them',
+  '--output-format=FORMAT': 'text, json, or cmd (pcs commands that recreate the configuration)',
+  '--request-timeout=N': 'Timeout in seconds for requests to other hosts (60)',
   '--debug': 'Show the commands run and the requests sent',
   '--version [--full]': 'Show the version',
   '-h, --help': 'Show help; after a command, the help of that command',
@@ -54,7 +54,15 @@ function overview(nouns: NounIndex): string {
   const widest = Math.max(...Object.keys(nouns).map((name) => name.length));
   const lines = Object.entries(nouns).map(([name, { summary }]) => `    ${name.padEnd(widest)}  ${summary}\n`);
   const options = Object.entries(GLOBAL_OPTIONS).map(([name, help]) => `    ${name.padEnd(24)} ${help}\n`);
-  return `\nUsage: pcs [-f FILE] [OPTION]... NOUN [COMMAND]...\nConfigure a cluster: Pacemaker, Corosync, and what belongs to them.\n\nOptions:\n${options.join('')}\nNouns:\n${lines.join('')}`;
+  return (
+    '\n' +
+    'Usage: pcs [-f FILE] [OPTION]... COMMAND [SUBCOMMAND]...\n' +
+    'Configure and manage a Pacemaker and Corosync cluster.\n\n' +
+    'Options:\n' +
+    `${options.join('')}\n` +
+    'Commands:\n' +
+    `${lines.join('')}`
+  );
 }
 
 /** Paragraphs in lines of at most 80 characters; later lines of a paragraph stand further in. */

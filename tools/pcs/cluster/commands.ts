@@ -29,7 +29,7 @@ const LINK_OPTIONS = ['corosync_conf', 'force', 'skip-offline', 'request-timeout
 
 const removeLink: PcsCommand = {
   syntax: '<linknumber>...',
-  help: 'Remove links; one has to stay.',
+  help: 'Remove links; at least one must remain.',
   options: ['corosync_conf', 'skip-offline', 'request-timeout'],
   run: removeLinks,
 };
@@ -38,7 +38,7 @@ const LINK: Noun = {
   commands: {
     add: {
       syntax: '<node>=<address>... [options <link options>]',
-      help: 'Add a link, with an address of every node. Only the transport knet can have several.',
+      help: 'Add a link, with an address for every node. Multiple links require the knet transport.',
       options: LINK_OPTIONS,
       run: addLink,
     },
@@ -46,7 +46,9 @@ const LINK: Noun = {
     remove: removeLink,
     update: {
       syntax: '<linknumber> [<node>=<address>...] [options <link options>]',
-      help: 'Change addresses and options of a link; an empty value removes an option. The cluster has to be stopped: where there are other links, rather add a new one and remove this.',
+      help:
+        'Change addresses and options of a link; an empty value removes an option. The cluster must be stopped; to ' +
+        'avoid that, add a new link and remove the old one.',
       options: LINK_OPTIONS,
       run: updateLink,
     },
@@ -58,7 +60,7 @@ export const CLUSTER: Noun = {
     setup: {
       syntax:
         '<cluster name> (<node name> [addr=<address>]...)... [transport knet|udp|udpu [<options>] [link <options>]... [compression <options>] [crypto <options>]] [totem <options>] [quorum <options>] [--no-cluster-uuid] [--corosync_conf <path> [--overwrite]]',
-      help: 'Write the configuration of a new cluster. corosync.conf(5) tells of its options; knet encrypts if nothing else is said.',
+      help: 'Create a cluster. See corosync.conf(5) for the options; knet traffic is encrypted by default.',
       options: [
         ...(['force', 'no-cluster-uuid', 'wait', 'start', 'enable', 'no-keys-sync'] as const),
         ...(['corosync_conf', 'overwrite'] as const),
@@ -70,7 +72,7 @@ export const CLUSTER: Noun = {
       commands: {
         show: {
           syntax: '[--output-format text|cmd|json]',
-          help: 'Show how Corosync is configured, or the command that makes the same cluster.',
+          help: 'Show the Corosync configuration, or the command that recreates the cluster.',
           options: ['corosync_conf'],
           formats: ['json', 'cmd'],
           run: showConfiguration,
@@ -85,7 +87,7 @@ export const CLUSTER: Noun = {
           commands: {
             generate: {
               syntax: '[--force]',
-              help: 'Give the cluster an UUID.',
+              help: 'Generate a cluster UUID.',
               options: ['force', 'corosync_conf'],
               run: generateUuid,
             },
@@ -96,23 +98,23 @@ export const CLUSTER: Noun = {
     status: { help: 'Show the summary of the cluster.', options: ['f', 'request-timeout'], run: summary },
     cib: {
       syntax: '[<file>] [scope=<scope> | --config]',
-      help: 'Show the configuration and status as XML, or write it to a file; all of it or a part.',
+      help: 'Print the CIB or one section as XML, or save it to a file.',
       options: ['config', 'f'],
       run: showCib,
     },
     'cib-push': {
       syntax: '<file> [--wait[=<n>]] [diff-against=<file> | scope=<scope> | --config]',
-      help: 'Take over the configuration of a file: all of it, a part, or what differs from another file.',
+      help: 'Push a CIB file to the cluster: all of it, one section, or its differences from another file.',
       options: ['wait', 'config', 'f'],
       run: pushCib,
     },
     edit: {
       syntax: '[scope=<scope> | --config] [--wait[=<n>]]',
-      help: 'Open the configuration and status in $EDITOR, all of it or a part, and take over what was changed.',
+      help: 'Edit the CIB or one section in $EDITOR, and push the changes.',
       options: ['config', 'wait', 'f'],
       run: editCib,
     },
-    'cib-upgrade': { help: 'Bring the configuration to the latest schema.', options: ['f'], run: upgradeCib },
+    'cib-upgrade': { help: 'Upgrade the CIB to the latest schema.', options: ['f'], run: upgradeCib },
     verify: {
       syntax: '[--full]',
       help: 'Check the configuration, as crm_verify does.',
@@ -121,17 +123,17 @@ export const CLUSTER: Noun = {
     },
     uidgid: {
       syntax: '[add | delete | remove [uid=<uid>] [gid=<gid>]]',
-      help: 'Show which users and groups may speak to Corosync, beside root; add or remove one.',
+      help: 'List, add or remove the non-root users and groups that may connect to Corosync.',
       run: uidgid,
     },
     node: NODE,
     link: LINK,
     reload: {
-      commands: { corosync: { help: 'Have Corosync read its configuration again.', run: reloadCorosync } },
+      commands: { corosync: { help: 'Reload the Corosync configuration.', run: reloadCorosync } },
     },
     auth: {
       syntax: '[<host name> [addr=<address>[:<port>]]]... [-u <username>] [-p <password>]',
-      help: 'Log in to pcsd on hosts, those of this cluster if none is named. "pcs host auth" does it for any hosts.',
+      help: 'Authenticate to pcsd on hosts (default: the nodes of this cluster). See also "pcs host auth".',
       options: ['u', 'p', 'request-timeout'],
       run: authMembers,
     },
@@ -139,7 +141,7 @@ export const CLUSTER: Noun = {
       commands: {
         corosync: {
           syntax: '[<path>]',
-          help: 'Give all nodes a new key for Corosync, random if no file is named.',
+          help: 'Distribute a new Corosync authkey to all nodes, read from a file or generated.',
           options: ['force', 'request-timeout', 'skip-offline'],
           run: changeKey,
         },
@@ -147,7 +149,7 @@ export const CLUSTER: Noun = {
     },
     remove_nodes_from_cib: {
       syntax: '<node>...',
-      help: 'Have the cluster forget nodes that were removed.',
+      help: 'Purge removed nodes from the cluster.',
       hidden: true,
       async run(words, context) {
         if (words.length === 0) throw new CommandLineError('No nodes specified');
@@ -158,13 +160,13 @@ export const CLUSTER: Noun = {
     },
     report: {
       syntax: '[--from "<time>" [--to "<time>"]] <destination>',
-      help: 'Collect logs and state of all nodes into an archive, those of the last day if no time is given. Other nodes are reached by ssh.',
+      help: 'Collect logs and state of all nodes into an archive (default: the last day). Other nodes are reached by ssh.',
       options: ['force', 'from', 'overwrite', 'to'],
       run: async (words, context) => (await import('./report.js')).report(words, context),
     },
     rename: {
       syntax: '<new name>',
-      help: 'Give the cluster another name. It has to be stopped.',
+      help: 'Rename the cluster. It must be stopped.',
       options: ['force', 'skip-offline'],
       run: renameCluster,
     },
@@ -176,41 +178,43 @@ export const CLUSTER: Noun = {
     },
     stop: {
       syntax: '[--all | <node>...]',
-      help: 'Stop the cluster on this host, on others, or on all. Nodes that go on have to keep quorum, unless --force is given.',
+      help:
+        'Stop the cluster on this host, on others, or on all. The remaining nodes must keep quorum, unless --force ' +
+        'is given.',
       options: ['all', 'force', 'request-timeout', 'pacemaker', 'corosync'],
       run: stop,
     },
     enable: {
       syntax: '[--all | <node>...]',
-      help: 'Start the cluster when hosts start.',
+      help: 'Enable the cluster services at boot.',
       options: ['all', 'request-timeout'],
       run: enable('enable'),
     },
     disable: {
       syntax: '[--all | <node>...]',
-      help: 'Do not start the cluster when hosts start.',
+      help: 'Disable the cluster services at boot.',
       options: ['all', 'request-timeout'],
       run: enable('disable'),
     },
     destroy: {
       syntax: '[--all] [--yes]',
-      help: 'Stop the cluster and remove its configuration, here or with --all on all nodes. Nothing brings it back.',
+      help: 'Stop the cluster and permanently delete its configuration on this node, or on all nodes with --all.',
       options: ['all', 'force', 'request-timeout', 'yes'],
       run: destroy,
     },
     kill: {
-      help: 'End all daemons of the cluster on this host at once, if they do not stop. Other nodes will fence it.',
+      help: 'Kill all cluster daemons on this host. The other nodes will fence it.',
       run: killCluster,
     },
     certkey: {
       syntax: '<certificate file> <key file> [--force]',
-      help: 'Have pcsd show this certificate, as "pcs pcsd certkey" does.',
+      help: 'Set the pcsd certificate; same as "pcs pcsd certkey".',
       options: ['force'],
       run: useCertificate,
     },
     'pcsd-status': {
       syntax: '[<node>]...',
-      help: 'Show which hosts can be reached, as "pcs pcsd status" does.',
+      help: 'Show the pcsd status of hosts; same as "pcs pcsd status".',
       options: ['request-timeout'],
       run: reachability,
     },
@@ -224,7 +228,7 @@ export const CLUSTER: Noun = {
       otherwise: 'corosync',
       commands: {
         corosync: {
-          help: 'Give corosync.conf of this host to all nodes.',
+          help: 'Copy the local corosync.conf to all nodes.',
           options: ['request-timeout'],
           run: sync,
         },

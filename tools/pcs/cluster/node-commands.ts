@@ -14,14 +14,14 @@ const noRemote: PcsCommand = {
 };
 const noGuest: PcsCommand = {
   syntax: '<node identifier>',
-  help: 'Let a resource be no guest node any more. It stays a resource.',
+  help: 'Remove a guest node, keeping its resource.',
   options: [...COMMON, 'wait'],
   run: removeGuest,
 };
 
 const remove: PcsCommand = {
   syntax: '<node name>...',
-  help: 'Remove nodes from the cluster. They lose their configuration of it.',
+  help: 'Remove nodes from the cluster and delete their cluster configuration.',
   options: ['force', 'skip-offline', 'request-timeout'],
   run: removeNodes,
 };
@@ -30,13 +30,13 @@ export const NODE: Noun = {
   commands: {
     add: {
       syntax: '<node name> [addr=<node address>]... [--start [--wait[=<n>]]] [--enable]',
-      help: 'Add a host that was authenticated to the cluster, with an address for each link.',
+      help: 'Add an authenticated host to the cluster, with an address for each link.',
       options: ['wait', 'start', 'enable', 'force', 'skip-offline', 'request-timeout'],
       run: addNode,
     },
     'add-outside': {
       syntax: '<cluster node> <node name> [addr=<node address>]... [--start [--wait[=<n>]]] [--enable]',
-      help: 'Add a host to a cluster that this one is no part of: one of its nodes does it.',
+      help: 'Add a host to a cluster from outside it, through one of its nodes.',
       hidden: true,
       options: ['wait', 'start', 'enable', 'force', 'skip-offline', 'no-watchdog-validation', 'request-timeout'],
       run: addOutside,
@@ -45,32 +45,34 @@ export const NODE: Noun = {
     remove,
     'rename-cib': {
       syntax: '<old name> <new name>',
-      help: 'Put the new name of a node into constraints, rules and fencing, after it was renamed in Corosync.',
+      help: 'Update the node name in constraints, rules and fencing after a rename in Corosync.',
       options: ['f', 'force'],
       run: renameInCib,
     },
     'rename-corosync': {
       syntax: '<old name> <new name>',
-      help: 'Rename a node in Corosync. The cluster has to be stopped.',
+      help: 'Rename a node in Corosync. The cluster must be stopped.',
       options: ['skip-offline'],
       run: renameInCorosync,
     },
     'add-guest': {
       syntax: '<node name> <resource id> [options]',
-      help: 'Make a resource, such as a virtual machine, a node of its own. Its options are remote-addr, remote-port and remote-connect-timeout.',
+      help:
+        'Make a resource, such as a virtual machine, a guest node. Its options are remote-addr, remote-port and ' +
+        'remote-connect-timeout.',
       options: [...COMMON, 'wait'],
       run: addGuest,
     },
     'add-remote': {
       syntax:
         '<node name> [<node address>] [options] [op <operation> <option>=<value>...]... [meta <option>=<value>...]',
-      help: 'Make a host a node that runs resources, but not Corosync.',
+      help: 'Add a Pacemaker Remote node, which runs resources but not Corosync.',
       options: [...COMMON, 'wait', 'no-default-ops'],
       run: addRemote,
     },
     clear: {
       syntax: '<node name>',
-      help: 'Have the cluster forget a node that was removed.',
+      help: 'Purge a removed node from the cluster.',
       options: ['force'],
       run: clearNode,
     },

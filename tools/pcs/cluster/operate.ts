@@ -49,13 +49,13 @@ function targetsIn(words: readonly string[], context: PcsContext): Targets {
 function ownName(context: PcsContext): string {
   const { METRONOME_NODE: node } = context.env;
   if (node !== undefined) return node;
-  if (labOf(context)) throw new Refused('This is no node, but a client of the lab: name nodes, or give --all');
+  if (labOf(context)) throw new Refused('Running as a lab client, not on a node: specify nodes or --all');
   const members = membersOf(readCorosync(context));
   const own = new Set(Object.values(networkInterfaces()).flatMap((each) => (each ?? []).map(({ address }) => address)));
   const found =
     members.find(({ name }) => name === hostname() || name === hostname().split('.')[0]) ??
     members.find(({ addresses }) => [...addresses.values()].some((address) => own.has(address)));
-  if (found?.name === undefined) throw new Refused('This host is no node of the cluster that is configured here');
+  if (found?.name === undefined) throw new Refused('This host is not a node of the locally configured cluster');
   return found.name;
 }
 

@@ -24,9 +24,7 @@ export async function setup(words: readonly string[], context: PcsContext): Prom
     throw new CommandLineError("Cannot specify '--overwrite' when '--corosync_conf' is not specified");
   }
   if (!isFile && labOf(context)) {
-    throw new Refused(
-      "The nodes of a lab are a cluster from the start: 'crm lab up' starts it, 'crm lab add' adds a node",
-    );
+    throw new Refused("Lab nodes already form a cluster: 'crm lab up' starts it, 'crm lab add' adds a node");
   }
   const cluster = withAddresses(context, newClusterIn(words));
   await checkNewCluster(context, cluster);

@@ -8,36 +8,38 @@ export const CONFIG: Noun = {
   otherwise: 'show',
   commands: {
     show: {
-      help: 'Show all that is configured.',
+      help: 'Show the full cluster configuration.',
       options: ['f', 'corosync_conf', 'show-secrets'],
       run: show,
     },
     backup: {
       syntax: '[<file>]',
-      help: 'Save what makes this host a node in an archive: the configurations of the cluster and of Corosync, and keys.',
+      help: 'Back up the CIB, corosync.conf and keys to an archive.',
       options: ['force'],
       run: backup,
     },
     restore: {
       syntax: '[--local] [<file>]',
-      help: 'Make hosts the nodes that they were when "pcs config backup" saved them: all that it tells of, or this one alone. The cluster has to be stopped.',
+      help:
+        'Restore an archive from "pcs config backup" on all its nodes, or only on this one. The cluster must be ' +
+        'stopped.',
       options: ['local', 'request-timeout'],
       run: restore,
     },
     checkpoint: {
       otherwise: 'list',
       commands: {
-        list: { help: 'Show which former configurations are kept.', hidden: true, run: listCheckpoints },
-        view: { syntax: '<checkpoint number>', help: 'Show a former configuration.', run: viewCheckpoint },
+        list: { help: 'List the configuration checkpoints.', hidden: true, run: listCheckpoints },
+        view: { syntax: '<checkpoint number>', help: 'Show the configuration at a checkpoint.', run: viewCheckpoint },
         diff: {
           syntax: '<checkpoint number> <checkpoint number>',
-          help: 'Show what differs between two configurations; "live" stands for that of now.',
+          help: 'Compare two checkpoints; "live" is the current configuration.',
           options: ['f'],
           run: diffCheckpoints,
         },
         restore: {
           syntax: '<checkpoint number>',
-          help: 'Configure the cluster as it was.',
+          help: 'Restore the configuration from a checkpoint.',
           options: ['f'],
           run: restoreCheckpoint,
         },

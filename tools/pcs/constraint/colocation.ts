@@ -50,7 +50,7 @@ const UPGRADED = 'Cluster CIB has been upgraded to latest version';
 export const addColocation: PcsCommand = {
   syntax:
     '[<role>] <source resource id> with [<role>] <target resource id> [score=<score>] [<option>=<value>...] [id=<id>]',
-  help: 'Make a resource run where another one does, or with a negative score, where it does not.',
+  help: 'Colocate a resource with another; a negative score keeps them apart.',
   options: ['f', 'force'],
   async run(words, context) {
     if (words.length < 3) throw new CommandLineError();
@@ -114,7 +114,7 @@ function checkDuplicates(section: Element, made: Element): void {
 
 export const removeColocation: PcsCommand = {
   syntax: '<source resource id> <target resource id>',
-  help: 'Remove colocations of two resources.',
+  help: 'Remove the colocation constraints between two resources.',
   options: ['f'],
   async run(words, context) {
     const [source = '', target = '', ...more] = words;

@@ -48,21 +48,21 @@ const LOCATIONS = { names: ['rsc_location'], title: 'location constraints' };
 
 const remove: PcsCommand = {
   syntax: '<constraint id>...',
-  help: 'Remove constraints, or rules of locations, by their ids (shown by: pcs constraint config --full).',
+  help: 'Remove constraints or location rules by their ids (shown by: pcs constraint config --full).',
   options: ['f'],
   run: (words, context) => removeByIds(context, words, ALL),
 };
 
 const removeRule: PcsCommand = {
   syntax: '<rule id>...',
-  help: 'Remove rules of locations; a location without any goes, too.',
+  help: 'Remove location rules. A constraint is removed with its last rule.',
   options: ['f'],
   run: (words, context) => removeByIds(context, words, RULES),
 };
 
 const removeLocation: PcsCommand = {
   syntax: '<id>',
-  help: "Remove a location by its id. Use 'pcs constraint delete' instead.",
+  help: "Remove a location constraint by its id. Use 'pcs constraint delete' instead.",
   options: ['f'],
   run(words, context) {
     context.reports.deprecation(
@@ -74,7 +74,7 @@ const removeLocation: PcsCommand = {
 
 const ref: PcsCommand = {
   syntax: '<resource>...',
-  help: 'List constraints that are about a resource, or about the clone that it is in.',
+  help: 'List the constraints that refer to a resource or its parent clone.',
   options: ['f'],
   async run(words, context): Promise<Answer> {
     if (words.length === 0) throw new CommandLineError();
@@ -93,10 +93,10 @@ const ref: PcsCommand = {
 };
 
 const shown = {
-  all: showing('Show constraints. Those whose rules have expired are shown with --all, ids with --full.'),
-  orders: showing('Show in which order resources start and stop.', ['order', 'order_set']),
-  colocations: showing('Show which resources run together, or apart.', ['colocation', 'colocation_set']),
-  tickets: showing('Show which resources depend on tickets.', ['ticket', 'ticket_set']),
+  all: showing('Show constraints. --all includes expired ones; --full shows IDs.'),
+  orders: showing('Show order constraints.', ['order', 'order_set']),
+  colocations: showing('Show colocation constraints.', ['colocation', 'colocation_set']),
+  tickets: showing('Show ticket constraints.', ['ticket', 'ticket_set']),
 };
 
 export const CONSTRAINT: Noun = {

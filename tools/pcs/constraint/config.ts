@@ -54,7 +54,7 @@ const KEYWORDS = ['resources', 'nodes'];
 export const showLocations: PcsCommand = {
   syntax:
     '[resources [<resource reference>...]] | [nodes [<node>...]] [--output-format text|cmd|json] [--full] [--all]',
-  help: 'Show where resources prefer to run. They can be listed by resource or by node, all or only those named. Constraints whose rules have expired are shown with --all.',
+  help: 'Show location constraints, optionally grouped and filtered by resource or node. --all includes expired ones.',
   options: ['f', 'full', 'all'],
   formats: ['cmd', 'json'],
   async run([keyword, ...names], context): Promise<Answer> {

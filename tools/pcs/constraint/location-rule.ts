@@ -65,7 +65,9 @@ function putRule(editor: ConfigurationEditor, constraint: Element, rule: Combine
 export const locationByRule: PcsCommand = {
   syntax:
     '[id=<rule id>] [resource-discovery=<option>] [role=Promoted|Unpromoted] [constraint-id=<id>] [score=<score> | score-attribute=<attribute>] <expression>',
-  help: "Make a resource prefer, or with a negative score avoid, the nodes and times for which a rule holds: '#uname eq node1 and date gt 2030-01-01'.",
+  help:
+    "Create a rule-based location constraint; a negative score avoids the matching nodes. Example: '#uname eq " +
+    "node1 and date gt 2030-01-01'.",
   options: ['f', 'force'],
   async run([resource = '', ...words], context) {
     if (words.length === 0) throw new CommandLineError();
@@ -97,7 +99,7 @@ export const locationByRule: PcsCommand = {
 export const addRule: PcsCommand = {
   syntax:
     '<constraint id> [id=<rule id>] [role=Promoted|Unpromoted] [score=<score> | score-attribute=<attribute>] <expression>',
-  help: 'Let a location depend on one more rule; if it had none, the rule stands in the place of its node and score.',
+  help: 'Add a rule to a location constraint. The first rule replaces its node and score.',
   options: ['f'],
   async run([id, ...words], context) {
     if (id === undefined || words.length === 0) throw new CommandLineError();

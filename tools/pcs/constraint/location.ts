@@ -57,7 +57,9 @@ async function place(context: PcsContext, target: Target, placings: readonly Pla
 /** `pcs constraint location <resource> prefers` and `avoids`. */
 export const preferring = (prefers: boolean): PcsCommand => ({
   syntax: '<node>[=<score>] [<node>[=<score>]]...',
-  help: `Make a resource ${prefers ? 'prefer' : 'avoid'} nodes: with a score, or (INFINITY) as long as any of them will do.`,
+  help:
+    `Create location constraints that make a resource ${prefers ? 'prefer' : 'avoid'} nodes. The default score is ` +
+    'INFINITY.',
   options: ['f', 'force'],
   async run([resource = '', ...nodes], context) {
     if (nodes.length === 0) throw new CommandLineError();
@@ -75,7 +77,7 @@ export const preferring = (prefers: boolean): PcsCommand => ({
 
 export const addLocation: PcsCommand = {
   syntax: '<id> <resource> <node> score=<score> [resource-discovery=<option>]',
-  help: 'Say how much a resource prefers a node, in a constraint of that id. The resource can be a pattern: regexp%<pattern>.',
+  help: 'Create a location constraint with the given ID, node and score. The resource can be a pattern: regexp%<pattern>.',
   options: ['f', 'force'],
   async run(words, context) {
     const [id = '', resource = '', node = '', ...options] = words;

@@ -39,7 +39,7 @@ function optionsIn(words: readonly string[], cib: Element): [string, string][] {
 export const addOrder: PcsCommand = {
   syntax:
     '<resource id> then [action] <resource id> [kind=Optional|Mandatory|Serialize] [symmetrical=true|false] [id=<id>]',
-  help: 'Let an action of one resource (start, stop, promote or demote; start if none is named) come before one of another.',
+  help: 'Order an action of one resource before an action of another: start (the default), stop, promote or demote.',
   options: ['f', 'force'],
   async run(words, context) {
     const rest = [...words];
@@ -118,7 +118,7 @@ function described(constraint: Element): string {
 
 export const removeOrder: PcsCommand = {
   syntax: '<resource1> [<resourceN>]...',
-  help: 'Remove resources from all orders that they are in.',
+  help: 'Remove resources from all order constraints.',
   options: ['f'],
   async run(words, context: PcsContext) {
     if (words.length === 0) throw new CommandLineError();

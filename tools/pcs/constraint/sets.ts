@@ -47,7 +47,7 @@ const COLOCATION: Kind = {
   element: 'rsc_colocation',
   label: 'colocation',
   syntax: '[score=<score>] [influence=<boolean>] [id=<id>]',
-  help: 'Make resources run together: those of a set where the one before them runs, later sets where earlier ones do.',
+  help: 'Colocate resource sets: each member with the previous one, and later sets with earlier ones.',
   options: ['score', 'influence'],
   complete({ reports }, options) {
     const score = options.get('score') ?? 'INFINITY';
@@ -60,7 +60,7 @@ const ORDER: Kind = {
   element: 'rsc_order',
   label: 'order',
   syntax: '[kind=Optional|Mandatory|Serialize] [symmetrical=<boolean>] [id=<id>]',
-  help: 'Let resources start one after the other: those of a set in their order, then those of the next.',
+  help: 'Order resource sets: the members of a set start in sequence, then those of the next set.',
   options: ['symmetrical', 'kind'],
   complete({ reports }, options) {
     const found = uniform(options, { kind: capital, symmetrical: lower });
@@ -75,7 +75,7 @@ const TICKET: Kind = {
   element: 'rsc_ticket',
   label: 'ticket',
   syntax: 'ticket=<ticket> [loss-policy=<policy>] [id=<id>]',
-  help: 'Let resources run only where the cluster has a ticket.',
+  help: 'Make resource sets depend on a ticket.',
   options: ['loss-policy', 'ticket'],
   complete({ reports }, options) {
     const found = uniform(options, { 'loss-policy': lower });

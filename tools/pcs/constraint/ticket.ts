@@ -26,7 +26,7 @@ const capital = (text: string): string => text.charAt(0).toUpperCase() + text.sl
 
 export const addTicket: PcsCommand = {
   syntax: '<ticket> [<role>] <resource id> [<option>=<value>]... [id=<constraint-id>]',
-  help: 'Let a resource run, or have a role, only where the cluster has a ticket.',
+  help: 'Make a resource, or one of its roles, depend on a ticket.',
   options: ['f', 'force'],
   async run(words, context) {
     const end = words.findIndex((word) => word.includes('='));
@@ -86,7 +86,7 @@ const meaningOf = (constraint: Element): string =>
 
 export const removeTicket: PcsCommand = {
   syntax: '<ticket> <resource id>',
-  help: 'Let a resource no longer depend on a ticket.',
+  help: 'Remove a resource from the constraints of a ticket.',
   options: ['f'],
   async run([ticket, resource, ...more], context) {
     if (resource === undefined || more.length > 0) throw new CommandLineError();

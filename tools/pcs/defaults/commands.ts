@@ -11,7 +11,7 @@ import { createSet, type Defaults, removeSets, updateOnly, updateSet } from './e
 
 const config = (defaults: Defaults): PcsCommand => ({
   syntax: '[--all] [--full] [--no-expire-check] [--output-format text|cmd|json]',
-  help: `Show defaults of ${defaults.things}. Sets whose rules have expired are shown with --all, ids with --full.`,
+  help: `Show defaults for ${defaults.things}. --all includes expired sets; --full shows IDs.`,
   options: ['f', 'all', 'full', 'no-expire-check'],
   formats: ['cmd', 'json'],
   async run(words, context): Promise<Answer> {
@@ -61,7 +61,9 @@ function once(words: readonly string[], keywords: readonly string[], first: bool
 
 const create = (defaults: Defaults): PcsCommand => ({
   syntax: '[<set options>] [meta [<name>=<value>]...] [rule [<expression>]]',
-  help: `Make a set of defaults for ${defaults.things}. With a rule it counts only for those, or for the time, that the rule is about. Options of a set: id, score.`,
+  help:
+    `Create a set of defaults for ${defaults.things}. A rule limits where and when it applies. Set options: id, ` +
+    'score.',
   options: ['f', 'force'],
   async run(words, context) {
     const of = once(words, ['meta', 'rule'], true);
@@ -81,7 +83,7 @@ const updateOne = (defaults: Defaults): PcsCommand => ({
 
 const update = (defaults: Defaults): PcsCommand => ({
   syntax: '<name>=<value>...',
-  help: `Change defaults of ${defaults.things}, where there is one set of them or none. An empty value removes one.`,
+  help: `Update defaults for ${defaults.things}, if at most one set exists. An empty value removes a default.`,
   options: ['f'],
   run: (words, context) => updateOnly(context, defaults, pairs(words)),
 });

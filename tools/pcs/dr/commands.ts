@@ -3,10 +3,10 @@ import { destroy, setRecoverySite, showSites, siteStatus } from './sites.js';
 
 export const DR: Noun = {
   commands: {
-    config: { help: 'Show which cluster is which site.', run: showSites },
+    config: { help: 'Show the disaster recovery configuration.', run: showSites },
     'set-recovery-site': {
       syntax: '<recovery site node>',
-      help: 'Make this cluster the primary site, and that of the node the one that takes over.',
+      help: "Make this cluster the primary site, and the given node's cluster the recovery site.",
       options: ['request-timeout'],
       run: setRecoverySite,
     },
@@ -17,7 +17,7 @@ export const DR: Noun = {
       run: siteStatus,
     },
     destroy: {
-      help: 'Have both clusters forget each other.',
+      help: 'Remove the disaster recovery configuration from both sites.',
       options: ['skip-offline', 'request-timeout'],
       run: destroy,
     },

@@ -61,7 +61,7 @@ export async function auth(words: readonly string[], context: PcsContext): Promi
 /** Guides begin with a log-in. */
 async function sayKnown(context: PcsContext, names: readonly string[]): Promise<void> {
   await askHosts(context, names, 'check_auth');
-  context.reports.info('Nodes of a lab know each other: no log-in is needed, go on with the next step');
+  context.reports.info('Lab nodes are already authenticated; continue with the next step');
 }
 
 function withToken(hosts: ReadonlyMap<string, Destination>, file: string): Record<string, KnownHost> {
@@ -136,7 +136,7 @@ async function question(text: string, output: NodeJS.WritableStream): Promise<st
 /** `pcs cluster auth`: hosts that are named, as in older guides, or all nodes of this cluster. */
 export async function authMembers(words: readonly string[], context: PcsContext): Promise<void> {
   if (words.length > 0) {
-    context.reports.deprecation("Hosts are authenticated by 'pcs host auth' today.");
+    context.reports.deprecation("Use 'pcs host auth' to authenticate hosts.");
     return auth(words, context);
   }
   const members = membersOf(readCorosync(context));

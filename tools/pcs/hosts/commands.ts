@@ -7,13 +7,15 @@ export const HOST: Noun = {
   commands: {
     auth: {
       syntax: '(<host name> [addr=<address>[:<port>]])... [-u <username>] [-p <password>]',
-      help: 'Log in to pcsd on hosts, so that this one may manage them. The user has to be in the group haclient; most clusters use hacluster. With --token the hosts are known by a token that they have already.',
+      help:
+        'Authenticate to pcsd on hosts, so that this host can manage them. The user must be in the haclient group ' +
+        '(usually hacluster). --token uses a token that the hosts already accept.',
       options: ['u', 'p', 'request-timeout', 'token'],
       run: auth,
     },
     deauth: {
       syntax: '[<host name>]...',
-      help: 'Forget hosts, all of them if none is named.',
+      help: 'Delete the stored tokens for hosts (default: all).',
       options: ['request-timeout'],
       run: deauth,
     },
@@ -24,12 +26,12 @@ export const CLIENT: Noun = {
   commands: {
     'local-auth': {
       syntax: '[<pcsd port>] [-u <username>] [-p <password>]',
-      help: 'Log in to pcsd on this host, for users other than root.',
+      help: 'Authenticate a non-root user to the local pcsd.',
       options: ['u', 'p', 'request-timeout'],
       run: authLocally,
     },
     'cert-key-gen': {
-      help: 'Give pcsd on this host a new certificate, which it signs itself.',
+      help: 'Generate a new self-signed certificate for the local pcsd.',
       options: ['force'],
       hidden: true,
       run: makeCertificate,
@@ -41,28 +43,28 @@ export const PCSD: Noun = {
   commands: {
     certkey: {
       syntax: '<certificate file> <key file> [--force]',
-      help: 'Have pcsd show this certificate, from its next start on.',
+      help: 'Set the pcsd certificate and key. Takes effect when pcsd restarts.',
       options: ['force'],
       run: useCertificate,
     },
     'sync-certificates': {
-      help: 'Give the certificate and key of this host to all nodes.',
+      help: 'Copy the local pcsd certificate and key to all nodes.',
       options: ['skip-offline'],
       run: syncCertificates,
     },
     deauth: {
       syntax: '[<token>]...',
-      help: 'Let who has these tokens log in again; everybody if none is named.',
+      help: 'Revoke these tokens (default: all). Their holders must authenticate again.',
       run: revokeTokens,
     },
     accept_token: {
       syntax: '<file>',
-      help: 'Let in who has the same file, without a password.',
+      help: 'Accept the token in this file for authentication without a password.',
       run: acceptToken,
     },
     status: {
       syntax: '[<node>]...',
-      help: 'Show which hosts can be reached, those of this cluster if none is named.',
+      help: 'Show the pcsd status of hosts (default: the nodes of this cluster).',
       options: ['request-timeout'],
       run: reachability,
     },

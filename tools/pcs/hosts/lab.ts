@@ -23,7 +23,7 @@ export function labOf({ env }: Pick<PcsContext, 'env'>): LabLayout | undefined {
 export function checkNodes({ settings }: LabLayout, names: readonly string[]): void {
   const unknown = names.filter((name) => !settings.nodes.includes(name));
   if (unknown.length === 0) return;
-  throw new Refused(`${listed(unknown)} ${plural(unknown, 'is')} no node of this lab: 'crm lab add' adds one`);
+  throw new Refused(`${listed(unknown)} ${plural(unknown, 'is')} not in this lab: 'crm lab add' adds a node`);
 }
 
 const textOf = (value: string | Uint8Array): string =>

@@ -26,7 +26,7 @@ export async function askThisHost(context: PcsContext, name: string, form: Reado
     () => {},
   );
   const route = ROUTES[name];
-  if (!route) throw new Error(`there is no route ${name}`);
+  if (!route) throw new Error(`unknown route ${name}`);
   const { status, body } = await carryOut(route, new Map(Object.entries(form)), host, {
     name: 'hacluster',
     groups: [],

@@ -56,7 +56,7 @@ export function useCertificate(words: readonly string[], context: PcsContext): v
 
 /** `pcs client cert-key-gen`, as older guides have it: a new one that the host signs itself. */
 export async function makeCertificate(words: readonly string[], context: PcsContext): Promise<void> {
-  context.reports.deprecation("This command is 'pcs pcsd certkey <certificate file> <key file>' today.");
+  context.reports.deprecation("This command has been replaced by 'pcs pcsd certkey <certificate file> <key file>'.");
   if (words.length > 0) throw new CommandLineError();
   const { certificate, key } = await selfSigned(hostname(), context.world.now().getTime());
   replaceCertificate(context, certificate, key);

@@ -91,7 +91,7 @@ const ABSENT = 2;
 
 export const attribute: PcsCommand = {
   syntax: '[[<node>] [--name <name>] | <node> <name>=<value> ...] [--output-format text|cmd|json]',
-  help: 'Show or set attributes of nodes, which rules of constraints can speak of. An empty value removes one.',
+  help: 'Show or set node attributes, for use in rules. An empty value removes one.',
   options: ['f', 'force', 'name'],
   formats: ['cmd', 'json'],
   async run(words, context) {
@@ -121,7 +121,7 @@ export const attribute: PcsCommand = {
 
 export const utilization: PcsCommand = {
   syntax: '[[<node>] [--name <name>] | <node> <name>=<value> ...] [--output-format text|cmd|json]',
-  help: 'Show or set how much nodes have of what resources use, in whole numbers. An empty value removes one.',
+  help: 'Show or set the utilization capacity of nodes, as integers. An empty value removes an attribute.',
   options: ['f', 'name'],
   formats: ['cmd', 'json'],
   async run(words, context) {

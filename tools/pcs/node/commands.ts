@@ -25,7 +25,7 @@ async function chosen(context: PcsContext, names: readonly string[], all: readon
 /** A command that sets or removes an attribute which the cluster heeds. */
 const switching = (name: 'standby' | 'maintenance', on: boolean, help: string): PcsCommand => ({
   syntax: '[--all | <node>...] [--wait[=n]]',
-  help: `${help} This node is meant if none is named.`,
+  help: `${help} Defaults to the local node.`,
   options: ['f', 'wait', 'all'],
   async run(words, context) {
     if (words.length > 0 && context.has('all')) {
@@ -50,7 +50,7 @@ const switching = (name: 'standby' | 'maintenance', on: boolean, help: string): 
 
 /** As pcsd gives it to other hosts. */
 const pacemakerStatus: PcsCommand = {
-  help: 'Show whether Pacemaker on this host takes part in the cluster, as JSON.',
+  help: 'Show the Pacemaker status of the local node as JSON.',
   hidden: true,
   async run(words, context) {
     if (words.length > 0) throw new CommandLineError();
@@ -64,13 +64,13 @@ export const NODE: Noun = {
     'pacemaker-status': pacemakerStatus,
     attribute,
     utilization,
-    standby: switching('standby', true, 'Let nothing run on nodes any more; what they run moves away.'),
-    unstandby: switching('standby', false, 'Let resources run on nodes again.'),
+    standby: switching('standby', true, 'Put nodes in standby; their resources move to other nodes.'),
+    unstandby: switching('standby', false, 'Take nodes out of standby.'),
     maintenance: switching(
       'maintenance',
       true,
-      'Leave what runs on nodes as it is: nothing is started, stopped or moved.',
+      'Put nodes in maintenance mode; their resources are not started, stopped or moved.',
     ),
-    unmaintenance: switching('maintenance', false, 'Let the cluster look after nodes again.'),
+    unmaintenance: switching('maintenance', false, 'Take nodes out of maintenance mode.'),
   },
 };

@@ -26,7 +26,7 @@ async function change(context: PcsContext, changes: ReadonlyMap<string, string>)
 
 const set: PcsCommand = {
   syntax: '[--force] <property>=[<value>] ...',
-  help: 'Set properties of the cluster. An empty value removes a property, so that its default counts.',
+  help: 'Set cluster properties. An empty value resets a property to its default.',
   options: ['f', 'force'],
   async run(words, context) {
     if (words.length === 0) throw new CommandLineError();
@@ -36,7 +36,7 @@ const set: PcsCommand = {
 
 const unset: PcsCommand = {
   syntax: '<property> ...',
-  help: 'Remove properties of the cluster, so that their defaults count.',
+  help: 'Reset cluster properties to their defaults.',
   options: ['f', 'force'],
   async run(words, context) {
     if (words.length === 0) throw new CommandLineError();
@@ -54,7 +54,7 @@ const chosen = (names: readonly string[], advanced: boolean): readonly Parameter
 
 const config: PcsCommand = {
   syntax: '[<property>... | --all | --defaults | --output-format text|cmd|json]',
-  help: 'Show the properties that are set. With names or --all, defaults of those that are not set are shown, too.',
+  help: 'Show the configured properties. With names or --all, also show the defaults of unset ones.',
   options: ['f', 'all', 'defaults'],
   formats: ['cmd', 'json'],
   async run(words, context): Promise<Answer> {
@@ -101,7 +101,7 @@ function checkFound(names: readonly string[], found: readonly string[], what: st
 
 const defaults: PcsCommand = {
   syntax: '[<property>... | --full]',
-  help: 'Show what holds for properties that are not set. With --full, advanced ones are shown, too.',
+  help: 'Show the default values of properties. --full includes advanced ones.',
   options: ['full'],
   run(words, context): Answer {
     if (words.length > 0 && context.has('full')) {
@@ -119,7 +119,7 @@ const defaults: PcsCommand = {
 
 const describe: PcsCommand = {
   syntax: '[<property>... | --full] [--output-format text|json]',
-  help: 'Say what properties are for. With --full, advanced ones are described, too.',
+  help: 'Describe cluster properties. --full includes advanced ones.',
   options: ['full'],
   formats: ['json'],
   run(words, context): Answer {
@@ -152,7 +152,7 @@ export const PROPERTY: Noun = {
     set,
     unset,
     get_cluster_properties_definition: {
-      help: 'Describe properties as JSON, in the form of older versions.',
+      help: 'Describe properties as JSON, in the legacy format.',
       hidden: true,
       run(words): Answer {
         if (words.length > 0) throw new CommandLineError();

@@ -20,30 +20,36 @@ export const QDEVICE: Noun = {
   commands: {
     'sign-net-cert-request': certificate(
       'qdevice_net_sign_node_certificate',
-      'Sign the certificate of a cluster that is to use the device.',
+      'Sign the certificate request of a client cluster.',
       'certificate_request',
     ),
     'net-client': {
       hidden: true,
       commands: {
-        setup: certificate('qdevice_net_client_init_certificate_storage', 'Trust a quorum device.', 'ca_certificate'),
+        setup: certificate(
+          'qdevice_net_client_init_certificate_storage',
+          'Install the CA certificate of a quorum device.',
+          'ca_certificate',
+        ),
         'import-certificate': certificate(
           'qdevice_net_client_import_certificate',
-          'Take over the certificate that a quorum device has signed.',
+          'Import a certificate signed by a quorum device.',
           'certificate',
         ),
-        destroy: certificate('qdevice_net_client_destroy', 'Forget the certificates for a quorum device.'),
+        destroy: certificate('qdevice_net_client_destroy', 'Delete the client certificates for a quorum device.'),
       },
     },
     setup: {
       syntax: 'model <device model> [--enable] [--start]',
-      help: 'Make this host a quorum device for clusters that it is no part of. The only model is "net", which is corosync-qnetd.',
+      help:
+        'Set up a quorum device server on this host, which must be outside the clusters it serves. The only model ' +
+        'is "net" (corosync-qnetd).',
       options: ['enable', 'start'],
       run: setup,
     },
     status: {
       syntax: '<device model> [<cluster name>] [--full]',
-      help: 'Show the device and the clusters that use it, or one of them.',
+      help: 'Show the status of the quorum device and its client clusters, or of one cluster.',
       options: ['full'],
       run: status,
     },
@@ -60,11 +66,11 @@ export const QDEVICE: Noun = {
       options: ['force'],
       run: service('stop'),
     },
-    kill: { syntax: '<device model>', help: 'End the device at once, if it does not stop.', run: kill },
-    enable: { syntax: '<device model>', help: 'Start the device when the host starts.', run: service('enable') },
+    kill: { syntax: '<device model>', help: 'Kill the quorum device service.', run: kill },
+    enable: { syntax: '<device model>', help: 'Enable the quorum device service at boot.', run: service('enable') },
     disable: {
       syntax: '<device model>',
-      help: 'Do not start the device when the host starts.',
+      help: 'Disable the quorum device service at boot.',
       run: service('disable'),
     },
   },

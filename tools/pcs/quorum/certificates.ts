@@ -69,7 +69,7 @@ function argumentsIn(words: readonly string[]): readonly [string, string] {
 
 export const setUpHere: PcsCommand = {
   syntax: '<qnetd host> <cluster name>',
-  help: 'Get certificates for a quorum device, for this node alone.',
+  help: 'Set up quorum device certificates on the local node only.',
   hidden: true,
   async run(words, context) {
     const [device, cluster] = argumentsIn(words);
@@ -81,7 +81,7 @@ export const setUpHere: PcsCommand = {
 
 export const checkHere: PcsCommand = {
   syntax: '<qnetd host> <cluster name>',
-  help: 'Tell whether this node has the certificates for a quorum device.',
+  help: 'Check whether this node has the certificates for a quorum device.',
   hidden: true,
   async run(words, context): Promise<Answer> {
     const [device, cluster] = argumentsIn(words);

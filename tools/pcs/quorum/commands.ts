@@ -11,12 +11,12 @@ import { expectVotes, showConfiguration, status, updateOptions } from './quorum.
 import { unblock } from './unblock.js';
 
 const remove: PcsCommand = {
-  help: 'Go on without a quorum device.',
+  help: 'Remove the quorum device.',
   options: ['corosync_conf', 'skip-offline', 'request-timeout'],
   run: removeDeviceCommand,
 };
 const removeHeuristics: PcsCommand = {
-  help: 'Let the quorum device go by the network alone.',
+  help: 'Remove the heuristics of the quorum device.',
   options: ['corosync_conf', 'skip-offline', 'request-timeout'],
   run: removeHeuristicsCommand,
 };
@@ -24,8 +24,8 @@ const removeHeuristics: PcsCommand = {
 export const QUORUM: Noun = {
   otherwise: 'config',
   commands: {
-    config: { help: 'Show how quorum is configured.', options: ['corosync_conf'], run: showConfiguration },
-    status: { help: 'Show votes, members and whether they have quorum.', run: status },
+    config: { help: 'Show the quorum configuration.', options: ['corosync_conf'], run: showConfiguration },
+    status: { help: 'Show the quorum status, votes and members.', run: status },
     device: {
       commands: {
         check_local_qnetd_certs: checkHere,
@@ -33,10 +33,11 @@ export const QUORUM: Noun = {
         add: {
           syntax: '[<generic options>] model <device model> [<model options>] [heuristics <heuristics options>]',
           help:
-            'Let a device outside the cluster vote. Its only model is "net": a qnetd on another host, with the options ' +
+            'Add a quorum device (qdevice). Its only model is "net": a qnetd on another host, with the options ' +
             'host and algorithm (ffsplit or lms), connect_timeout, force_ip_version, port, tie_breaker, tls and ' +
-            'keep_active_partition_tie_breaker.\nGeneric options are timeout and sync_timeout (milliseconds). Heuristics ' +
-            'are commands, exec_NAME="COMMAND", which succeed where a partition is healthy; mode is on, sync or off.',
+            'keep_active_partition_tie_breaker.\n' +
+            'Generic options are timeout and sync_timeout (milliseconds). Heuristics are commands, ' +
+            'exec_NAME="COMMAND", which succeed where a partition is healthy; mode is on, sync or off.',
           options: ['corosync_conf', 'force', 'skip-offline', 'request-timeout'],
           run: addDeviceCommand,
         },
@@ -44,13 +45,13 @@ export const QUORUM: Noun = {
         delete: remove,
         remove,
         status: {
-          help: 'Show what the quorum device says of itself, with --full in detail.',
+          help: 'Show the quorum device status; --full adds details.',
           options: ['full'],
           run: deviceStatus,
         },
         update: {
           syntax: '[<generic options>] [model <model options>] [heuristics <heuristics options>]',
-          help: 'Change options of the quorum device; an empty value removes one. The model stays as it is.',
+          help: 'Change options of the quorum device; an empty value removes one. The model cannot be changed.',
           options: ['corosync_conf', 'force', 'skip-offline', 'request-timeout'],
           run: updateDeviceCommand,
         },
@@ -58,19 +59,19 @@ export const QUORUM: Noun = {
     },
     'expected-votes': {
       syntax: '<votes>',
-      help: 'Tell the running cluster how many votes there are. corosync.conf stays as it is.',
+      help: 'Set the expected votes at runtime, without changing corosync.conf.',
       run: expectVotes,
     },
     unblock: {
       syntax: '[--yes]',
-      help: 'Go on without the nodes that the cluster waits for when it starts. If they are not off, data can be lost: make sure that they are.',
+      help: 'Stop waiting for missing nodes at startup. Make sure that they are powered off, or data can be lost.',
       options: ['force', 'yes'],
       run: unblock,
     },
     update: {
       syntax:
         '[auto_tie_breaker=[0|1]] [last_man_standing=[0|1]] [last_man_standing_window=[<ms>]] [wait_for_all=[0|1]]',
-      help: 'Set options of quorum; an empty value removes one. The cluster has to be stopped.',
+      help: 'Set quorum options; an empty value removes one. The cluster must be stopped.',
       options: ['corosync_conf', 'force', 'skip-offline', 'request-timeout'],
       run: updateOptions,
     },

@@ -22,16 +22,12 @@ const listing = (help: string, missing: string, find: (context: PcsContext) => P
   },
 });
 
-export const standardsCommand = listing('Show classes of agents on this host.', 'No standards found', standards);
-export const providersCommand = listing(
-  'Show who provides OCF agents on this host.',
-  'No OCF providers found',
-  providers,
-);
+export const standardsCommand = listing('List the agent standards on this host.', 'No standards found', standards);
+export const providersCommand = listing('List the OCF providers on this host.', 'No OCF providers found', providers);
 
 export const agentsCommand: PcsCommand = {
   syntax: '[standard[:provider]]',
-  help: 'Show agents on this host by their types.',
+  help: 'List the agent names on this host.',
   async run([origin, ...more], context) {
     if (more.length > 0) throw new CommandLineError();
     const [standard = '', provider] = origin?.split(':') ?? [];
@@ -50,7 +46,7 @@ export const agentsCommand: PcsCommand = {
 
 export const listCommand: PcsCommand = {
   syntax: '[filter] [--nodesc]',
-  help: 'Show agents on this host, with what each is for; a filter is a part of their names.',
+  help: 'List the installed agents with descriptions, optionally filtered by part of the name.',
   options: ['nodesc'],
   async run([filter = '', ...more], context) {
     if (more.length > 0) throw new CommandLineError();
@@ -96,7 +92,7 @@ function operationLines(operation: Operation): string[] {
 
 export const describeCommand: PcsCommand = {
   syntax: '[<standard>:[<provider>:]]<type> [--full]',
-  help: 'Show what an agent is for, its parameters and operations; with --full also those that are rarely right to use.',
+  help: 'Describe an agent, its parameters and operations. --full includes advanced parameters.',
   options: ['full'],
   async run([text, ...more], context) {
     if (text === undefined || more.length > 0) throw new CommandLineError();

@@ -191,13 +191,13 @@ export const BUNDLE: Noun = {
   commands: {
     create: {
       syntax: `<bundle id> container <container type> [<container options>] ${OPTIONS}`,
-      help: 'Make a bundle: containers that the cluster runs, with what is in them. Container types are docker and podman.',
+      help: 'Create a container bundle. The container type is docker or podman.',
       options: ['f', 'force', 'disabled', 'wait'],
       run: create,
     },
     reset: {
       syntax: `<bundle id> [container <container options>] ${OPTIONS}`,
-      help: 'Configure a bundle anew. What was set before is gone, but for its container type and the resource in it.',
+      help: 'Replace the configuration of a bundle, keeping only its container type and its resource.',
       options: ['f', 'force', 'disabled', 'wait'],
       run: reset,
     },

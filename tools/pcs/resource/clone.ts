@@ -44,8 +44,8 @@ export function cloneWords(words: readonly string[], { reports }: PcsContext, pr
 export const cloneCommand = (promotable: boolean): PcsCommand => ({
   syntax: '<resource id | group id> [<clone id>] [meta <clone meta attributes>]',
   help: promotable
-    ? 'Let a resource or group run on many nodes at once, some of its instances in the promoted role.'
-    : 'Let a resource or group run on many nodes at once.',
+    ? 'Create a promotable clone of a resource or group.'
+    : 'Clone a resource or group to run it on multiple nodes.',
   options: ['f', 'force', 'wait'],
   async run([id, ...words], context) {
     if (id === undefined) throw new CommandLineError();
@@ -143,7 +143,7 @@ function cloneIt(editor: ConfigurationEditor, resource: string, { id, meta }: Cl
 
 export const unclone: PcsCommand = {
   syntax: '<clone id | resource id | group id>',
-  help: 'Let a cloned resource run on one node only.',
+  help: 'Remove a clone, keeping its resource or group.',
   options: ['f', 'wait'],
   async run([id, ...more], context) {
     if (id === undefined || more.length > 0) throw new CommandLineError();

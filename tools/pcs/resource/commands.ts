@@ -26,12 +26,12 @@ import { why } from './why.js';
 
 const removal: PcsCommand = {
   syntax: '<resource id | group id | bundle id | clone id>... [--no-stop]',
-  help: 'Stop resources and remove them, with all that only makes sense with them.',
+  help: 'Stop and remove resources, along with dependent elements such as constraints.',
   options: ['f', 'force', 'future', 'no-stop'],
   run: remove,
 };
 
-const config = configCommand('resource', 'Show how resources are configured: all of them, or those that are named.');
+const config = configCommand('resource', 'Show the configuration of resources (default: all).');
 
 export const RESOURCE: Noun = {
   otherwise: 'status',
@@ -56,7 +56,9 @@ export const RESOURCE: Noun = {
     restart,
     'safe-disable': {
       syntax: '<resource id | tag id>... [--brief] [--no-strict] [--simulate [--brief] [--no-strict]] [--force]',
-      help: 'Stop resources, and keep them stopped, if no other resource is affected. With --no-strict others may be moved, but not stopped.',
+      help:
+        'Disable (stop) resources only if no other resource is affected. With --no-strict others may be moved, but ' +
+        'not stopped.',
       options: ['brief', 'force', 'no-strict', 'simulate', 'wait'],
       run: safeDisable,
     },
@@ -67,20 +69,22 @@ export const RESOURCE: Noun = {
     delete: removal,
     disable: {
       syntax: '<resource id | tag id>... [--safe [--brief] [--no-strict]] [--simulate [--brief] [--no-strict]]',
-      help: 'Stop resources, and keep them stopped; with --safe only if no other resource is affected. --simulate shows what would happen.',
+      help:
+        'Disable (stop) resources; with --safe only if no other resource is affected. --simulate only shows the ' +
+        'impact.',
       options: ['f', 'force', 'brief', 'safe', 'simulate', 'no-strict', 'wait'],
       run: disableCommand,
     },
     enable: {
       syntax: '<resource id | tag id>...',
-      help: 'Let the cluster start resources that were disabled.',
+      help: 'Enable resources, so that the cluster can start them.',
       options: ['f', 'wait'],
       run: enable,
     },
     group: GROUP,
     manage: {
       syntax: '<resource id | tag id>... [--monitor]',
-      help: 'Let the cluster start and stop resources again; with --monitor it looks after them, too.',
+      help: 'Put resources in managed mode. --monitor also enables their monitors.',
       options: ['f', 'monitor'],
       run: manage,
     },
@@ -98,7 +102,9 @@ export const RESOURCE: Noun = {
     ungroup,
     unmanage: {
       syntax: '<resource id | tag id>... [--monitor]',
-      help: 'Leave resources as they are: the cluster neither starts nor stops them. With --monitor it does not look after them either.',
+      help:
+        'Put resources in unmanaged mode: the cluster neither starts nor stops them. --monitor also disables their ' +
+        'monitors.',
       options: ['f', 'monitor'],
       run: unmanage,
     },
@@ -113,7 +119,9 @@ export const RESOURCE: Noun = {
     create: {
       syntax:
         '<resource id> [<standard>:[<provider>:]]<type> [<option>=<value>]... [op <operation> <option>=<value>...]... [meta <option>=<value>...] [clone|promotable [<clone id>] [<option>=<value>]... | bundle <bundle id> | --group <group id> [--before|--after <resource id>]]',
-      help: 'Create a resource, alone or in a group, a clone or a bundle. It gets the operations that its agent advises; --no-default-ops leaves them out, but for a monitor.',
+      help:
+        'Create a resource, alone or in a group, a clone or a bundle. It gets the operations that its agent ' +
+        'advises; --no-default-ops omits all but monitor.',
       options: [
         'f',
         'force',
@@ -134,13 +142,15 @@ export const RESOURCE: Noun = {
       options: ['f', 'full', 'hide-inactive'],
       run(words, context) {
         const isConfig = words.length > 0 || context.has('full');
-        context.reports.deprecation(`This command is 'pcs resource ${isConfig ? 'config' : 'status'}' today.`);
+        context.reports.deprecation(
+          `This command has been replaced by 'pcs resource ${isConfig ? 'config' : 'status'}'.`,
+        );
         return isConfig ? config.run(words, context) : resourceStatus(words, context);
       },
     },
     status: {
       syntax: '[<resource id | tag id>] [node=<node>] [--hide-inactive]',
-      help: 'Show how resources are: all of them, or one, or those of a tag; everywhere or on one node.',
+      help: 'Show the status of resources, optionally filtered by resource, tag or node.',
       options: ['f', 'hide-inactive'],
       run: (words, context) => resourceStatus(words, context),
     },

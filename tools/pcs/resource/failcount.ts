@@ -49,7 +49,7 @@ const total = (failures: readonly Failure[]): string => {
 
 export const failcount: PcsCommand = {
   syntax: '[<resource id>] [node=<node>] [operation=<operation> [interval=<interval>]] [--full]',
-  help: 'Show how often resources have failed, on which nodes; with --full, in which operations.',
+  help: 'Show fail counts by resource and node; --full lists each operation.',
   options: ['f', 'full'],
   async run(words, context) {
     const [first] = words;

@@ -11,7 +11,7 @@ import { checkGroupPlace, checkMembers, groupFor, moveIntoGroup } from './group.
 
 const add: PcsCommand = {
   syntax: '<group id> <resource id>... [--before <resource id> | --after <resource id>]',
-  help: 'Put resources into a group, which is made if there is none, or to another place in it. They start in the order in which they stand there.',
+  help: 'Add resources to a group, creating it if needed, or reorder them. Members start in the listed order.',
   options: ['f', 'after', 'before', 'wait'],
   async run([id, ...ids], context) {
     if (id === undefined || ids.length === 0) throw new CommandLineError();
@@ -66,7 +66,7 @@ const isNamed = (cib: Element, ids: readonly (string | undefined)[]): boolean =>
 
 export const ungroup: PcsCommand = {
   syntax: '<group id> [<resource id>]...',
-  help: 'Take resources out of a group, or all of them, which removes the group. The resources themselves stay.',
+  help: 'Remove resources from a group (default: all) without deleting them. An empty group is removed.',
   options: ['f', 'wait'],
   async run([id, ...ids], context) {
     if (id === undefined) throw new CommandLineError();

@@ -141,23 +141,24 @@ const PLACE = '<resource id> [destination node] [--promoted] [lifetime=<lifetime
 export const moveWithConstraint = byConstraint(
   'move',
   PLACE,
-  'Move a resource to a node, or away from where it runs, by a constraint that stays until it is cleared or its lifetime is over.',
+  'Move a resource to a node, or off its current node, with a location constraint that lasts until it is cleared ' +
+    'or expires.',
 );
 export const ban = byConstraint(
   'ban',
   '<resource id> [node] [--promoted] [lifetime=<lifetime>]',
-  'Keep a resource from running on a node, or on the one where it runs.',
+  'Ban a resource from a node (default: its current node).',
 );
 export const clear = byConstraint(
   'clear',
   '<resource id> [node] [--promoted] [--expired]',
-  'Remove the constraints that moving and banning a resource has made.',
+  'Clear the move and ban constraints of a resource.',
 );
 
 /** `pcs resource move`: the constraint goes when the resource is where it should be. */
 export const move: PcsCommand = {
   syntax: '<resource id> [destination node] [--promoted] [--strict]',
-  help: 'Move a resource to a node, or away from where it runs. It stays there, and no constraint is left.',
+  help: 'Move a resource to a node, or off its current node, without leaving a constraint.',
   options: ['promoted', 'strict', 'wait'],
   changed: '0.12',
   async run([id, node, ...more], context) {

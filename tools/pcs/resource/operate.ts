@@ -23,7 +23,7 @@ async function carryOut(context: PcsContext, args: readonly string[], problem: s
 
 export const restart: PcsCommand = {
   syntax: '<resource id> [node] [--wait=n]',
-  help: 'Restart a resource, or on one node an instance of a clone or bundle.',
+  help: 'Restart a resource, or the clone or bundle instance on one node.',
   options: ['wait'],
   async run([id, node, ...more], context) {
     if (id === undefined) throw new CommandLineError('You must specify a resource to restart', { usage: true });
@@ -72,7 +72,9 @@ function filterIn(words: readonly string[], names: readonly string[]) {
 
 export const cleanup: PcsCommand = {
   syntax: '[<resource id | stonith id>] [node=<node>] [operation=<operation> [interval=<interval>]] [--strict]',
-  help: 'Forget failed operations, so that the cluster tries again: of all resources, or of one, with those that it belongs to unless --strict is given.',
+  help:
+    'Clean up the failures of a resource (default: all). Includes its parent group, clone or bundle unless ' +
+    '--strict is given.',
   options: ['strict'],
   async run(words, context) {
     const { id, args } = filterIn(words, ['node', 'operation', 'interval']);
@@ -89,7 +91,7 @@ const MANY = 100;
 
 export const refresh: PcsCommand = {
   syntax: '[<resource id | stonith id>] [node=<node>] [--strict]',
-  help: 'Forget all operations and find out anew how resources are, of all or of one.',
+  help: 'Clear the operation history of a resource (default: all) and probe it again.',
   options: ['force', 'strict'],
   async run(words, context) {
     const { id, args } = filterIn(words, ['node']);
@@ -121,7 +123,9 @@ const FORCED: Readonly<Record<string, string>> = {
 
 const forced = (action: string, operation: string): PcsCommand => ({
   syntax: '<resource id> [--full]',
-  help: `Let the agent of a resource ${operation} on this node, whatever the cluster says, and show what it tells; with --full each step.`,
+  help:
+    `Run the ${operation} action of a resource on this node, bypassing the cluster, and show the output. --full ` +
+    'adds a trace.',
   options: ['force', 'full'],
   async run([id, ...more], context) {
     if (id === undefined) throw new Refused(`You must specify a resource to ${action}`);

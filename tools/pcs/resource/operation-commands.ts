@@ -167,7 +167,7 @@ export async function deleteOperation([id, ...words]: readonly string[], context
 
 const remove: PcsCommand = {
   syntax: '<resource id> <operation action> [<option>=<value>]... | <operation id>',
-  help: 'Remove an operation, known by its options or by its id.',
+  help: 'Remove an operation, identified by its options or by its id.',
   options: ['f'],
   async run(words, context) {
     if (words.length === 0) throw new CommandLineError();

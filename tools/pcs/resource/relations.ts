@@ -30,7 +30,7 @@ interface Branch {
 
 export const relations: PcsCommand = {
   syntax: '<resource id> [--full]',
-  help: 'Show how a resource hangs together with others, by orders and by what they are part of; with --full the ids of constraints and the kinds of resources.',
+  help: 'Show the ordering and parent relations of a resource. --full adds constraint IDs and resource types.',
   options: ['f', 'full'],
   async run([id, ...more], context) {
     if (id === undefined || more.length > 0) throw new CommandLineError();

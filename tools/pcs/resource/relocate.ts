@@ -80,7 +80,7 @@ async function clear(context: PcsContext): Promise<void> {
 export const RELOCATE: Noun = {
   commands: {
     clear: {
-      help: 'Remove the constraints that relocating has made, if it was interrupted.',
+      help: 'Remove the constraints left by an interrupted relocation.',
       options: ['f'],
       async run(words, context) {
         if (words.length > 0) throw new CommandLineError();
@@ -89,7 +89,7 @@ export const RELOCATE: Noun = {
     },
     'dry-run': {
       syntax: '[<resource id>...]',
-      help: 'Show which resources would go where, and leave them.',
+      help: 'Show the planned relocations without performing them.',
       options: ['f'],
       async run(ids, context) {
         refuseFencing((await context.workspace()).cib, ids);
@@ -98,14 +98,14 @@ export const RELOCATE: Noun = {
     },
     run: {
       syntax: '[<resource id>...]',
-      help: 'Let resources go to the nodes that they prefer, though they run well where they are.',
+      help: 'Move resources to their preferred nodes, ignoring stickiness.',
       async run(ids, context) {
         refuseFencing((await context.workspace()).cib, ids);
         await relocate(ids, context, false);
       },
     },
     show: {
-      help: 'Show what would move if resources did not stick to where they are.',
+      help: 'Show the placement that would result without stickiness.',
       async run(words, context) {
         if (words.length > 0) throw new CommandLineError();
         const found = await moves(context, []);

@@ -46,7 +46,7 @@ export const utilizationLine = (id: string, owner: Element): string =>
 
 export const utilization: PcsCommand = {
   syntax: '[<resource id> [<name>=<value>...]]',
-  help: 'Show or set what resources need of a node: memory, processors, whatever nodes are said to have. An empty value removes one.',
+  help: 'Show or set the utilization of resources, such as memory or CPUs. An empty value removes an attribute.',
   options: ['f'],
   async run([id, ...words], context) {
     const workspace = await context.workspace();

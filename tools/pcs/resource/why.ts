@@ -29,7 +29,9 @@ export const translated = (commands: string): string =>
 /** `pcs resource why`: what the scheduler thinks of a resource. */
 export const why: PcsCommand = {
   syntax: '<resource id> [<node>]',
-  help: 'Explain why a resource runs where it does, or does not run: what stands in its way, what each node is worth to it, and the smallest change that would alter this.',
+  help:
+    'Explain why a resource runs where it does, or does not run: what blocks it, the score of each node, and the ' +
+    'smallest change that would alter the placement.',
   options: ['f'],
   formats: ['json'],
   async run([id, node, ...more], context) {

@@ -14,13 +14,13 @@ export const STATUS: Noun = {
   commands: {
     status: {
       syntax: '[--full] [--hide-inactive]',
-      help: 'Show the cluster: its nodes, resources and daemons, and what is wrong. With --full in detail.',
+      help: 'Show the status of nodes, resources and daemons, and any failures. --full adds details.',
       options: ['hide-inactive', 'full', 'f', 'corosync_conf', 'request-timeout'],
       run: fullStatus,
     },
     resources: {
       syntax: '[<resource id | tag id>] [node=<node>] [--hide-inactive]',
-      help: 'Show resources: all of them, or one, or those of a tag; everywhere or on one node.',
+      help: 'Show the status of resources, optionally filtered by resource, tag or node.',
       options: ['f', 'hide-inactive'],
       run: (words, context) => resourceStatus(words, context),
     },
@@ -29,15 +29,15 @@ export const STATUS: Noun = {
       options: ['f', 'request-timeout'],
       run: summary,
     },
-    corosync: { help: 'Show the members that Corosync knows.', run: corosyncStatus },
-    quorum: { help: 'Show votes, members and whether they have quorum.', run: quorumStatus },
+    corosync: { help: 'Show the Corosync membership.', run: corosyncStatus },
+    quorum: { help: 'Show the quorum status, votes and members.', run: quorumStatus },
     nodes: {
       syntax: '[corosync | both | config]',
       help: 'Show nodes by their state in the cluster, in Corosync, or in both; or those that are configured.',
       options: ['f', 'corosync_conf'],
       run: nodeStatus,
     },
-    booth: { help: 'Show the daemon of booth, its peers and the tickets.', options: ['name'], run: boothStatus },
+    booth: { help: 'Show the status of booth, its peers and tickets.', options: ['name'], run: boothStatus },
     qdevice: {
       syntax: '<device model> [<cluster name>] [--full]',
       help: 'Show the quorum device on this host, and the clusters that use it.',
@@ -46,14 +46,14 @@ export const STATUS: Noun = {
     },
     pcsd: {
       syntax: '[<node>]...',
-      help: 'Show which hosts can be reached, those of this cluster if none is named.',
+      help: 'Show the pcsd status of hosts (default: the nodes of this cluster).',
       options: ['request-timeout'],
       run: reachability,
     },
     query: QUERY,
     wait: {
       syntax: '[<timeout>]',
-      help: 'Wait until the cluster has nothing more to do, or until the time is over: 90, or 2min.',
+      help: 'Wait until the cluster is idle, or until the timeout (such as 90 or 2min) expires.',
       run: waitNow,
     },
     xml: { help: 'Show the status as XML, as crm_mon does.', options: ['f'], run: statusXml },

@@ -30,7 +30,7 @@ import { levelCommands, levelLines, levelsData } from './topology.js';
 
 const config: PcsCommand = {
   syntax: '[<stonith id>]... [--output-format text|cmd|json]',
-  help: 'Show how fence devices are configured, and by which of them nodes are fenced.',
+  help: 'Show the configuration of fence devices and fencing levels.',
   options: ['f', 'show-secrets'],
   formats: ['cmd', 'json'],
   async run(words, context): Promise<Answer> {
@@ -54,7 +54,7 @@ const levelsBelow = (lines: readonly string[]): string[] =>
 
 const status: PcsCommand = {
   syntax: '[<resource id | tag id>] [node=<node>] [--hide-inactive]',
-  help: 'Show how fence devices are, and by which of them nodes are fenced.',
+  help: 'Show the status of fence devices, and the fencing levels.',
   options: ['f', 'hide-inactive'],
   async run(words, context): Promise<Answer> {
     const devices = await resourceStatus(words, context, 'stonith');
@@ -105,7 +105,7 @@ const forDevices =
 
 const switched = (on: boolean): PcsCommand => ({
   syntax: '<stonith id>...',
-  help: on ? 'Let the cluster use fence devices that were disabled.' : 'Do not use fence devices.',
+  help: on ? 'Enable fence devices.' : 'Disable fence devices.',
   options: on ? ['f', 'wait'] : ['f', 'force', 'wait'],
   ...(on ? {} : { changed: '0.12' }),
   async run(ids, context) {
@@ -140,7 +140,7 @@ export const STONITH: Noun = {
     create: {
       syntax:
         '<stonith id> <stonith device type> [<option>=<value>]... [op <operation> <option>=<value>...]... [meta <option>=<value>...]',
-      help: 'Make a fence device: a way to switch nodes off that may be out of control.',
+      help: 'Create a fence device.',
       options: ['f', 'force', 'disabled', 'no-default-ops', 'agent-validation', 'wait'],
       changed: '0.12',
       run: create,
@@ -188,7 +188,7 @@ export const STONITH: Noun = {
     get_fence_agent_info: agentAsJson,
     'update-scsi-devices': {
       syntax: '<stonith id> (set <device-path>...) | (add <device-path>...) (delete|remove <device-path>...)',
-      help: 'Change the disks of a fence_scsi or fence_mpath device without starting it, and all that needs it, anew.',
+      help: 'Change the disks of a fence_scsi or fence_mpath device without restarting it or dependent resources.',
       options: ['request-timeout', 'skip-offline'],
       run: updateDisks,
     },

@@ -71,7 +71,9 @@ function checkDevices({ reports }: PcsContext, cib: Element, devices: readonly s
 
 const add: PcsCommand = {
   syntax: '<level> <target> <stonith id> [<stonith id>]... [id=<id>]',
-  help: 'Fence a node by these devices, all of which have to succeed, if lower levels failed. The target is a node, regexp%<pattern> or attrib%<name>=<value>.',
+  help:
+    'Add a fencing level. It is tried if lower levels fail, and all its devices must succeed. The target is a ' +
+    'node, regexp%<pattern> or attrib%<name>=<value>.',
   options: ['f', 'force'],
   async run([index, word, ...rest], context) {
     if (index === undefined || word === undefined || rest.length === 0) throw new CommandLineError();
@@ -148,7 +150,7 @@ async function removeLevels(context: PcsContext, wanted: Wanted): Promise<void> 
 
 const clear: PcsCommand = {
   syntax: '[target <target> | stonith <stonith id>...]',
-  help: 'Remove the levels of a target, or those of these devices; all levels, if nothing is named.',
+  help: 'Remove the fencing levels of a target or of devices (default: all levels).',
   options: ['f'],
   async run(words, context) {
     const limits = limitsIn(words);
@@ -159,7 +161,7 @@ const clear: PcsCommand = {
 
 const remove: PcsCommand = {
   syntax: '<level> [target <target>] [stonith <stonith id>...]',
-  help: 'Remove a level, everywhere or for one target, whatever its devices or only with these.',
+  help: 'Remove a fencing level, optionally only for the given target or devices.',
   options: ['f'],
   async run([index, ...words], context) {
     if (index === undefined) throw new CommandLineError();
@@ -168,7 +170,7 @@ const remove: PcsCommand = {
 };
 
 const verify: PcsCommand = {
-  help: 'Check whether all nodes and devices in levels are there.',
+  help: 'Check that all nodes and devices in fencing levels exist.',
   options: ['f'],
   async run(words, context) {
     if (words.length > 0) throw new CommandLineError();
@@ -187,7 +189,7 @@ const verify: PcsCommand = {
 
 const config: PcsCommand = {
   syntax: '[--output-format text|cmd|json]',
-  help: 'Show by which devices nodes are fenced, level by level.',
+  help: 'Show the fencing levels.',
   options: ['f'],
   formats: ['cmd', 'json'],
   async run(words, context): Promise<Answer> {

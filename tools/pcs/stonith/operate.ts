@@ -10,7 +10,7 @@ import { runTool } from '../system/tool.js';
 
 export const list: PcsCommand = {
   syntax: '[filter] [--nodesc]',
-  help: 'Show fence agents on this host, with what each is for; a filter is a part of their names.',
+  help: 'List the installed fence agents with descriptions, optionally filtered by part of the name.',
   options: ['nodesc'],
   async run([filter = '', ...more], context): Promise<Answer> {
     if (more.length > 0) throw new CommandLineError();
@@ -31,7 +31,7 @@ export const list: PcsCommand = {
 
 export const describe: PcsCommand = {
   syntax: '<stonith agent> [--full]',
-  help: 'Show what a fence agent is for, and its parameters; with --full also those that are rarely right to use.',
+  help: 'Describe a fence agent and its parameters. --full includes advanced parameters.',
   options: ['full'],
   async run([type, ...more], context): Promise<Answer> {
     if (type === undefined || more.length > 0) throw new CommandLineError();
@@ -55,7 +55,7 @@ async function ask(context: PcsContext, args: readonly string[], problem: string
 
 export const fence: PcsCommand = {
   syntax: '<node> [--off]',
-  help: 'Switch a node off and on by its fence devices; with --off it stays off.',
+  help: 'Fence a node: reboot it, or power it off with --off.',
   options: ['off'],
   async run([node, ...more], context) {
     if (node === undefined || more.length > 0) throw new Refused('must specify one (and only one) node to fence');
@@ -66,7 +66,7 @@ export const fence: PcsCommand = {
 
 export const confirm: PcsCommand = {
   syntax: '<node> --yes',
-  help: 'Tell the cluster that a node is off. If it is not, data can be lost: make sure that it is.',
+  help: 'Manually confirm that a node is fenced. Make sure that it is powered off, or data can be lost.',
   options: ['yes', 'force'],
   async run([node, ...more], context): Promise<Answer> {
     if (node === undefined || more.length > 0) {
@@ -105,8 +105,8 @@ const remembered = (verb: string, option: string, help: string, isAnswer: boolea
 export const HISTORY: Noun = {
   otherwise: 'show',
   commands: {
-    show: remembered('show', '--verbose', 'Show which nodes were fenced, when and by whom.', true),
-    cleanup: remembered('cleanup', '--cleanup', 'Forget what was fenced.', false),
-    update: remembered('update', '--broadcast', 'Gather from all nodes what was fenced.', false),
+    show: remembered('show', '--verbose', 'Show the fencing history.', true),
+    cleanup: remembered('cleanup', '--cleanup', 'Clear the fencing history.', false),
+    update: remembered('update', '--broadcast', 'Synchronize the fencing history from all nodes.', false),
   },
 };

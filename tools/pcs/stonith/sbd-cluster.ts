@@ -96,7 +96,7 @@ function checkWanted({ reports }: PcsContext, names: readonly string[], { watchd
     }
   }
   const own = OWN.filter((name) => options.has(name));
-  if (own.length > 0) reports.error(`Cannot set ${listed(own)}: they follow from the other options`);
+  if (own.length > 0) reports.error(`Cannot set ${listed(own)}: derived from the other options`);
   checkNames(reports, new Map([...options].filter(([name]) => !OWN.includes(name))), OPTIONS, { forceable: true });
   checkValue(reports, options, 'SBD_WATCHDOG_TIMEOUT', COUNT);
   checkValue(reports, options, 'SBD_TIMEOUT_ACTION', oneOf(ACTIONS), { forceable: true });
@@ -263,12 +263,14 @@ export const SBD_CLUSTER: Noun['commands'] = {
   enable: {
     syntax:
       '[watchdog=<path>[@<node>]]... [device=<path>[@<node>]]... [<SBD option>=<value>]... [--no-watchdog-validation]',
-    help: `Have SBD fence nodes: by a watchdog, and by disks that all share if any are named. Options are ${OPTIONS.join(', ')}. The cluster has to be started anew.`,
+    help:
+      `Enable SBD: disk-based if devices are given, otherwise diskless. Options are ${OPTIONS.join(', ')}. ` +
+      'Requires a cluster restart.',
     options: ['force', 'no-watchdog-validation', 'request-timeout', 'skip-offline'],
     run: enable,
   },
   disable: {
-    help: 'Go on without SBD. The cluster has to be started anew.',
+    help: 'Disable SBD. Requires a cluster restart.',
     options: ['force', 'request-timeout', 'skip-offline'],
     run: disable,
   },
@@ -278,5 +280,5 @@ export const SBD_CLUSTER: Noun['commands'] = {
     options: ['full', 'request-timeout'],
     run: status,
   },
-  config: { help: 'Show how SBD is configured on all nodes.', options: ['request-timeout'], run: config },
+  config: { help: 'Show the SBD configuration of all nodes.', options: ['request-timeout'], run: config },
 };

@@ -24,7 +24,9 @@ const TIMEOUTS: Readonly<Record<`${keyof Timeouts}-timeout`, string>> = {
 const setup: PcsCommand = {
   syntax:
     'device=<path> [device=<path>]... [watchdog-timeout=<integer>] [allocate-timeout=<integer>] [loop-timeout=<integer>] [msgwait-timeout=<integer>] --yes',
-  help: `Prepare disks by which SBD tells nodes to switch themselves off. What is on them is lost. Times are in seconds; without them the watchdog has ${DEFAULTS.watchdog}.`,
+  help:
+    'Initialize SBD devices, destroying their contents. Timeouts are in seconds; watchdog-timeout defaults to ' +
+    `${DEFAULTS.watchdog}.`,
   options: ['yes', 'force'],
   async run(words, context) {
     const { reports } = context;
@@ -57,7 +59,7 @@ const MESSAGES = ['test', 'reset', 'off', 'crashdump', 'exit', 'clear'];
 
 const message: PcsCommand = {
   syntax: '<device-path> <node> <message-type>',
-  help: `Write a message to a node on a disk: ${MESSAGES.join(', ')}.`,
+  help: `Write a message to a node's slot on an SBD device: ${MESSAGES.join(', ')}.`,
   async run([device = '', node = '', type, ...more], context) {
     if (type === undefined || more.length > 0) throw new CommandLineError();
     const { reports } = context;
@@ -116,7 +118,7 @@ const watchdogsAsJson: PcsCommand = {
 
 const testWatchdog: PcsCommand = {
   syntax: '[<watchdog-path>] --yes',
-  help: 'Let a watchdog reset this host at once, to see that it does.',
+  help: 'Test a watchdog. This resets the host immediately.',
   options: ['yes', 'force'],
   async run([path, ...more], context) {
     if (more.length > 0) throw new CommandLineError();

@@ -46,7 +46,7 @@ function tagsNamed({ reports }: PcsContext, cib: Element, ids: readonly string[]
 
 const config: PcsCommand = {
   syntax: '[<tag id>...] [--output-format text|cmd|json]',
-  help: 'Show tags, and what they are tags of.',
+  help: 'Show tags and their members.',
   options: ['f'],
   formats: ['cmd', 'json'],
   async run(words, context): Promise<Answer> {
@@ -65,7 +65,7 @@ const config: PcsCommand = {
 
 const create: PcsCommand = {
   syntax: '<tag id> <id>...',
-  help: 'Make a tag of resources, by which constraints and some commands can name them all.',
+  help: 'Create a tag, so that constraints and some commands can refer to several resources at once.',
   options: ['f'],
   async run(words, context) {
     const [id = '', ...members] = words;
@@ -80,7 +80,7 @@ const create: PcsCommand = {
 
 const remove: PcsCommand = {
   syntax: '<tag id>...',
-  help: 'Remove tags. What they were tags of stays.',
+  help: 'Remove tags, keeping the tagged resources.',
   options: ['f'],
   async run(words, context) {
     if (words.length === 0) throw new CommandLineError();
@@ -98,7 +98,7 @@ const remove: PcsCommand = {
 
 const update: PcsCommand = {
   syntax: '<tag id> [add <id>... [--after <id> | --before <id>]] [remove <id>...]',
-  help: 'Add resources to a tag, move them within it, or take them out.',
+  help: 'Add, reorder or remove the members of a tag.',
   options: ['f', 'after', 'before'],
   async run(words, context) {
     const [id, ...rest] = words;

@@ -37,13 +37,13 @@ export async function untar(bytes: Buffer): Promise<Files> {
   const files: Files = new Map();
   let isComplete = false;
   return new Promise((resolve, reject) => {
-    const damaged = (): void => reject(new CibError('EINVAL', 'the archive is cut off or damaged'));
+    const damaged = (): void => reject(new CibError('EINVAL', 'the archive is truncated or corrupt'));
     const parser = new Parser({
       strict: true,
       onReadEntry(entry) {
         const { path, type } = entry;
         const chunks: Buffer[] = [];
-        if (path.split('/').includes('..')) reject(new CibError('EINVAL', `${path} leads out of the archive`));
+        if (path.split('/').includes('..')) reject(new CibError('EINVAL', `${path} points outside the archive`));
         entry.on('data', (chunk) => chunks.push(chunk));
         entry.on('end', () => type === 'File' && files.set(path, Buffer.concat(chunks)));
       },

@@ -43,7 +43,7 @@ export async function collectReport(context: ReportContext, options: ReportOptio
     else for (const [name, content] of result.value) files.set(`${result.node}/${name}`, content);
   }
   const told = results.filter(({ ok }) => ok).map(({ node }) => node);
-  if (told.length === 0) throw new CibError('ENXIO', 'no node could be told of');
+  if (told.length === 0) throw new CibError('ENXIO', 'could not collect data from any node');
   await hideSecrets(context, files, options);
   describe(context, files, told, options);
   await write(files, path, options, context.now().getTime(), await compressor(runner, options));
@@ -89,10 +89,7 @@ async function filesOf(context: ReportContext, runner: Runner, node: string, opt
   const { status, stdout, stderr } = await runner.run(node, ['crm', 'report', '__collector', encodeOptions(part)]);
   const line = stdout.split('\n').find((each) => each.startsWith(MARK));
   if (status !== 0 || line === undefined) {
-    throw new CibError(
-      'EIO',
-      `${node}: cannot collect there: ${stderr.trim().split('\n').at(-1) || `status ${status}`}`,
-    );
+    throw new CibError('EIO', `${node}: collection failed: ${stderr.trim().split('\n').at(-1) || `status ${status}`}`);
   }
   return untar(gunzipSync(Buffer.from(line.slice(MARK.length), 'base64')));
 }
@@ -166,7 +163,11 @@ type Compress = (bytes: Buffer, path: string) => Buffer;
 
 async function compressor(runner: Runner, { directory, compressor: program }: ReportOptions): Promise<Compress> {
   if (directory || program === 'gzip') return (bytes) => gzipSync(bytes);
-  if (!(program in ENDINGS)) throw new CibError('EINVAL', `${program} is none of ${Object.keys(ENDINGS).join(', ')}`);
+  if (!(program in ENDINGS))
+    throw new CibError(
+      'EINVAL',
+      `invalid compression program ${program}: expected one of ${Object.keys(ENDINGS).join(', ')}`,
+    );
   if ((await runner.run(undefined, [program, '--version'])).status === 127) {
     throw new CibError('ENOENT', `${program} is not installed`);
   }

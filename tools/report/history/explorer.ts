@@ -174,7 +174,7 @@ export class Explorer {
       return theOne(exact.length > 0 ? exact : all.filter(({ path }) => path.includes(word)), `${word}: path`);
     }
     const number = Number(word);
-    if (!Number.isInteger(number)) throw new CibError('ENXIO', `there is no transition ${word}`);
+    if (!Number.isInteger(number)) throw new CibError('ENXIO', `transition ${word} not found`);
     if (number > 0) {
       return theOne(
         all.filter(({ file }) => numberOf(file) === number),
@@ -207,7 +207,7 @@ function theOne(found: readonly Transition[], what: string): Transition {
   if (others.length === 0) return first;
   const named = found.slice(-MOST_NAMED).map((each) => `${fullName(each)} (${clockText(each.start)})`);
   const omitted = found.length > named.length ? '… ' : '';
-  throw new CibError('ENXIO', `${what} ambiguous: say which of ${omitted}${named.join(', ')}`);
+  throw new CibError('ENXIO', `${what} ambiguous: specify one of ${omitted}${named.join(', ')}`);
 }
 
 /** Each coordinator numbers its inputs by itself. */

@@ -83,7 +83,7 @@ async function make(
   try {
     mkdirSync(dirname(directory), { recursive: true, mode: 0o700 });
   } catch (error) {
-    throw fromSystemError(error, `${(error as Error).message} (the option path.cache names another place)`);
+    throw fromSystemError(error, `${(error as Error).message} (set path.cache to use another directory)`);
   }
   const asked = await usual();
   const made = context.now().getTime();

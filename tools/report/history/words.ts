@@ -10,13 +10,13 @@ const duration = (time: number): string => (time < 1000 ? `${time} ms` : `${(tim
 export function eventText(event: ClusterEvent): string {
   switch (event.kind) {
     case 'member':
-      return `${event.target} is there`;
+      return `${event.target} has joined`;
     case 'lost':
       return `${event.target} is lost`;
     case 'left':
       return `${event.target} has left`;
     case 'quorum':
-      return event.quorate ? 'there is quorum' : 'quorum is lost';
+      return event.quorate ? 'quorum is acquired' : 'quorum is lost';
     case 'coordinator':
       return `${event.target} is elected DC`;
     case 'transition': {
@@ -27,13 +27,13 @@ export function eventText(event: ClusterEvent): string {
     case 'transition-end': {
       const { transition, outcome, reason } = event;
       const complete = reason === undefined ? 'is complete' : 'has ended';
-      const how = { complete, stopped: 'was cut short', terminated: 'got stuck' }[outcome];
+      const how = { complete, stopped: 'was aborted', terminated: 'was terminated' }[outcome];
       return `transition ${transition} ${how}${because(reason)}`;
     }
     case 'action':
       return actionText(event);
     case 'fencing':
-      return `${event.client} wants ${event.target} to be fenced (${event.action})`;
+      return `${event.client} requested fencing of ${event.target} (${event.action})`;
     case 'fenced': {
       const { target, action, succeeded, delegate, client, origin, reason } = event;
       const how = succeeded ? 'was fenced' : 'COULD NOT BE FENCED';
@@ -42,16 +42,16 @@ export function eventText(event: ClusterEvent): string {
     }
     case 'attribute':
       return event.value === undefined
-        ? `${event.name} of ${event.target} is gone`
+        ? `${event.name} of ${event.target} was deleted`
         : `${event.name} of ${event.target} is ${event.value}`;
     case 'configuration':
       return `configuration ${event.version} by ${event.user}${because(event.command ?? event.client)}`;
     case 'started':
-      return 'the cluster starts here';
+      return 'cluster services are starting';
     case 'stopping':
-      return 'the cluster is being stopped here';
+      return 'cluster services are stopping';
     case 'stopped':
-      return 'the cluster has stopped here';
+      return 'cluster services have stopped';
     case 'daemon':
       return `${event.daemon} ${event.end}`;
     case 'problem':

@@ -56,7 +56,7 @@ async function awaitStart({ services, context }: Setup, service: keyof typeof DA
     if (await isActive(services, undefined, service)) return;
     await context.sleep(STEP / 4);
   }
-  throw new CibError('EIO', `${service} does not stay up: '${DAEMONS[service]}' says why`);
+  throw new CibError('EIO', `${service} exited after starting: see '${DAEMONS[service]}'`);
 }
 
 /** Wait until there is a coordinator. @throws CibError `ETIME` */

@@ -107,7 +107,7 @@ async function checkOptions(
     throw new CibError('EINVAL', 'Duplicated input for -i/--interface option');
   }
   if (adminAddress !== undefined) await checkFreeAddress(setup, adminAddress);
-  else if (stage === 'admin') throw new CibError('EINVAL', 'the address is missing: give --admin-ip');
+  else if (stage === 'admin') throw new CibError('EINVAL', 'the address is missing: specify --admin-ip');
   if (device) checkDevice(device, context.host);
   if (sbd) await checkSbd(setup, sbd);
   else if (stage === 'sbd') {

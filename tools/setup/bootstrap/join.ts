@@ -85,7 +85,7 @@ async function awaitSeed({ services, context, note }: Setup, seed: string): Prom
 }
 
 async function fetchShared({ runner, note }: Setup, seed: string): Promise<void> {
-  note(`Fetching the files of the cluster from ${seed}`);
+  note(`Fetching the cluster configuration from ${seed}`);
   for (const [path, mode, needed] of SHARED_FILES) {
     const content = await runner.read(seed, path);
     if (content) await runner.write(undefined, path, content, mode);
@@ -155,7 +155,7 @@ async function ownAddresses(setup: Setup, root: Section, interfaces: readonly st
   const ipv6 = valuesAt(root, 'totem.ip_version')[0] === 'ipv6';
   const addresses = await linkAddresses(setup, interfaces, { ipv6, second: links > 1 });
   if (addresses.length < links) {
-    throw new CibError('EINVAL', `the cluster has ${links} links: name as many interfaces with -i`);
+    throw new CibError('EINVAL', `the cluster has ${links} links: specify one interface per link with -i`);
   }
   return addresses.slice(0, links);
 }

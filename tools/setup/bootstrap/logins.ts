@@ -79,7 +79,7 @@ async function publicKey(setup: Setup, host: Host): Promise<string> {
   const existing = await findKey(setup, host);
   if (existing !== undefined) return existing;
   if (!setup.makesKeys)
-    throw new CibError('ENOENT', 'there is no ssh key, and the option core.no_generating_ssh_key says to make none');
+    throw new CibError('ENOENT', 'no SSH key found, and core.no_generating_ssh_key prevents generating one');
   setup.note(`SSH key for root${host === undefined ? '' : `@${host}`} does not exist, hence generate it now`);
   const directory = directoryOn(setup, host);
   const file = `${directory}/id_ed25519`;

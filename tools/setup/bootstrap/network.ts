@@ -41,7 +41,7 @@ export async function linkAddresses(
       const found = all.find((each) => each.interface === name || each.address === name);
       if (found) return found.address;
       const known = all.map((each) => each.interface).join(', ');
-      throw new CibError('ENXIO', `${name} is no interface or address of this node (there are: ${known})`);
+      throw new CibError('ENXIO', `${name} is not an interface or address of this node (available: ${known})`);
     });
   }
   const main = await defaultInterface(setup, ipv6);
@@ -62,7 +62,7 @@ export function multicastGroups(digest: Uint8Array, links: number, ipv6: boolean
 
 /** @throws CibError `EINVAL` if it is no address, `EBUSY` if somebody has it */
 export async function checkFreeAddress({ runner }: Setup, address: string): Promise<void> {
-  if (isIP(address) === 0) throw new CibError('EINVAL', `${address} is no address`);
+  if (isIP(address) === 0) throw new CibError('EINVAL', `invalid address ${address}`);
   const ping = isIPv6(address) ? ['ping', '-6'] : ['ping'];
   const { status } = await runner.run(undefined, [...ping, '-c', '1', '-W', '2', address]);
   if (status === 0) throw new CibError('EBUSY', `Address already in use: ${address}`);

@@ -26,12 +26,12 @@ const WATCHDOG = '/dev/watchdog';
 export async function checkSbd(setup: Setup, { devices, diskless, watchdog }: SbdOptions): Promise<void> {
   if (!(await has(setup, undefined, 'sbd'))) throw new CibError('ENOENT', 'sbd is not installed');
   if (diskless && (await setup.runner.run(undefined, ['test', '-d', '/run/systemd/system'])).status !== 0)
-    throw new CibError('ENOTSUP', 'sbd without disks needs systemd: its script in /etc/init.d does not start it');
+    throw new CibError('ENOTSUP', 'diskless SBD requires systemd: the init script does not start it');
   await checkDevices(setup.runner, devices, [undefined]);
   const device = watchdogDevice(watchdog);
   const { status } = await setup.runner.run(undefined, ['test', '-c', device]);
   if (status !== 0)
-    throw new CibError('ENXIO', `${device} is no watchdog device: load a driver first (softdog if all else fails)`);
+    throw new CibError('ENXIO', `${device} is not a watchdog device: load a driver first (softdog as a last resort)`);
 }
 
 /** By its device, or by the name of its driver, which is loaded then. */
@@ -52,21 +52,22 @@ export async function checkSbdForQdevice({ runner, services }: Setup): Promise<v
     return;
   throw new CibError(
     'EINVAL',
-    `sbd without disks has to outlast the vote of a qdevice: first 'crm sbd configure watchdog-timeout=${WITH_DEVICE}'`,
+    "diskless SBD needs a watchdog timeout above the qdevice sync timeout: first run 'crm sbd configure " +
+      `watchdog-timeout=${WITH_DEVICE}'`,
   );
 }
 
 /** Prepare the devices and the settings; SBD starts with the cluster. */
 export async function setUpSbd(setup: Setup, options: SbdOptions, hasQdevice: boolean): Promise<void> {
   const { runner, services, confirm, note } = setup;
-  if (options.diskless) note('Without disks, a node that loses quorum resets itself: have three nodes or more');
+  if (options.diskless) note('With diskless SBD, a node that loses quorum self-fences: use at least three nodes');
   for (const device of options.devices) {
     const used = (await runner.run(undefined, ['sbd', '-d', device, 'dump'])).status === 0;
     const question = used
       ? `${device} has already been initialized by SBD - overwrite?`
       : `All data on ${device} will be destroyed - continue?`;
     if (await confirm(question)) await initialise(runner, [device], DEFAULTS);
-    else if (!used) throw new CibError('EPERM', `${device} is not to be used`);
+    else if (!used) throw new CibError('EPERM', `initialization of ${device} was declined`);
   }
   const settings = await readSettings(runner, undefined);
   const text = withSettings(settings.text, {

@@ -14,7 +14,7 @@ export const nodeNamed = (root: Section, which: string): Section | undefined =>
 /** Add a node with the lowest id that is free. @throws CibError `EEXIST` if it is there already */
 export function addNode(root: Section, addresses: readonly string[], name: string | undefined): void {
   const taken = [name, ...addresses].find((label) => label !== undefined && nodeNamed(root, label));
-  if (taken !== undefined) throw new CibError('EEXIST', `${name ?? taken} is a node already`);
+  if (taken !== undefined) throw new CibError('EEXIST', `node ${name ?? taken} is already configured`);
   insertNode(root, name, addresses);
   settleVotes(root);
 }
@@ -22,7 +22,7 @@ export function addNode(root: Section, addresses: readonly string[], name: strin
 /** @throws CibError `ENXIO` if there is no such node */
 export function removeNode(root: Section, which: string): void {
   const found = nodeNamed(root, which);
-  if (!found) throw new CibError('ENXIO', `${which} is no node of the configuration`);
+  if (!found) throw new CibError('ENXIO', `node ${which} not found in corosync.conf`);
   deleteNodes(root, [found]);
   settleVotes(root);
 }

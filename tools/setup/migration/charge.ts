@@ -25,7 +25,7 @@ export async function putInCharge(
   gone: readonly string[] = [],
 ): Promise<{ readonly lost: readonly string[]; readonly services: number }> {
   const lost = [...gone, ...(await waitForNodes(setup, tools, without(nodes, gone)))];
-  if (lost.length > 0) setup.note(`Lost meanwhile: ${lost.join(', ')}`);
+  if (lost.length > 0) setup.note(`Nodes lost during the restart: ${lost.join(', ')}`);
   const kept = await withoutRestarted(setup, record, lost);
   await restoreAttributes(tools, kept);
   await tools.settled();
@@ -81,7 +81,7 @@ async function compare(next: StackTools, { services }: MigrationRecord): Promise
   const missing = services.filter(({ text }) => !texts.has(text));
   if (missing.length === 0) return;
   const names = missing.map(({ text }) => text).join(', ');
-  throw new CibError('EIO', `${next.stack.name} does not find what ran before: ${names}`);
+  throw new CibError('EIO', `${next.stack.name} did not find these previously active resources: ${names}`);
 }
 
 /** @throws CibError if the cluster would interrupt anything once it is allowed to */
@@ -92,5 +92,5 @@ async function foresee({ context }: Setup, next: StackTools, { maintenance }: Mi
     if (pair.get('name') === MAINTENANCE) pair.set('value', maintenance ?? 'false');
   const impact = await predict(now, later, context.now().getTime());
   if (!impact.interrupts) return;
-  throw new CibError('EBUSY', `services would be interrupted. ${impactText(impact).trim()}`);
+  throw new CibError('EBUSY', `resources would be interrupted. ${impactText(impact).trim()}`);
 }

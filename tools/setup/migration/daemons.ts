@@ -93,7 +93,7 @@ async function takeBack(
   to: StackTools,
   faults: readonly Fault[],
 ): Promise<never> {
-  setup.note(`${from.stack.name} goes on`);
+  setup.note(`Reverting to ${from.stack.name}`);
   await onEach(nodes, async (node) => {
     await choose(setup, node, from.stack);
     if (await to.runsOn(node)) {

@@ -37,8 +37,8 @@ async function replace(setup: Setup, old: StackTools, next: StackTools): Promise
   const cib = await cibAtHand(setup, [next, old]);
   const begun = cib && recordIn(cib);
   if (begun?.isUpgrade) throw new CibError('EBUSY', "An upgrade is unfinished; see 'crm cluster upgrade --status'");
-  if (begun) setup.note('This goes on with a migration that was interrupted');
-  else if (await next.state()) throw new CibError('EALREADY', `${to.name} runs here already`);
+  if (begun) setup.note('Resuming an interrupted migration');
+  else if (await next.state()) throw new CibError('EALREADY', `${to.name} is already running`);
   // What still runs everywhere is looked at anew: it may have changed since
   const state = await checked(setup, old, next).catch((error) => {
     expected(error);
@@ -59,7 +59,7 @@ async function replace(setup: Setup, old: StackTools, next: StackTools): Promise
       name: 'maintenance',
       async run() {
         if (!state) return;
-        setup.note(`The cluster leaves its services alone (${MAINTENANCE}). If this is interrupted, do it again`);
+        setup.note(`Entering maintenance mode (${MAINTENANCE}). If interrupted, run the command again`);
         const written = writeDown(setup, old, state, record);
         // Nothing has been replaced yet: if a node was lost, the cluster has to act at once
         record = await (begun ? written : written.catch((error) => goBack(error, () => end(old, record))));
@@ -76,7 +76,7 @@ async function replace(setup: Setup, old: StackTools, next: StackTools): Promise
       name: 'services',
       async run() {
         const { lost, services } = await putInCharge(setup, next, nodes, record, gone);
-        setup.note(`${to.name} runs the cluster; ${services} services went on meanwhile`);
+        setup.note(`${to.name} runs the cluster; ${services} resources kept running`);
         if (lost.length > 0) throw new CibError('EHOSTDOWN', `${to.name} runs the cluster without ${lost.join(', ')}`);
       },
     },
@@ -91,9 +91,9 @@ function expected(error: unknown): asserts error is CibError {
 /** See that it can be done before anything is changed. */
 async function checked(setup: Setup, old: StackTools, next: StackTools): Promise<ClusterState> {
   const state = await old.state();
-  if (!state) throw new CibError('ENOTCONN', `${old.stack.name} (${old.stack.folder}) does not run here`);
+  if (!state) throw new CibError('ENOTCONN', `${old.stack.name} (${old.stack.folder}) is not running on this node`);
   const far = state.nodes.filter(({ remote }) => remote).map(({ name }) => name);
-  if (far.length > 0) throw new CibError('ENOTSUP', `remote nodes cannot change stacks meanwhile: ${far.join(', ')}`);
+  if (far.length > 0) throw new CibError('ENOTSUP', `remote nodes cannot be migrated online: ${far.join(', ')}`);
   const away = state.nodes.filter(({ online }) => !online).map(({ name }) => name);
   if (away.length > 0)
     throw new CibError('EHOSTDOWN', `all nodes must be online, and these are not: ${away.join(', ')}`);
@@ -102,14 +102,14 @@ async function checked(setup: Setup, old: StackTools, next: StackTools): Promise
     state.nodes.map(({ name }) => name),
     async (node) => {
       if ((await setup.runner.run(node, ['test', '-x', launcher as string])).status !== 0)
-        throw new CibError('ENOENT', `there is no ${launcher}: install ${next.stack.name} there first`);
+        throw new CibError('ENOENT', `${launcher} not found: install ${next.stack.name} on that node first`);
     },
   );
   const cib = await old.must('cibadmin', '--query');
   const tried = await setup.runner.run(undefined, next.command('crm_simulate', '--xml-pipe', '--run'), cib);
   if (tried.status !== 0) {
     const schema = /validate-with="([^"]*)"/.exec(cib)?.[1];
-    throw new CibError('ENOTSUP', `${next.stack.name} does not take this configuration, of schema ${schema}`);
+    throw new CibError('ENOTSUP', `${next.stack.name} rejects this configuration (schema ${schema})`);
   }
   return state;
 }
@@ -160,6 +160,6 @@ async function waitForDisk(setup: Setup, node: string): Promise<void> {
   for (const deadline = context.now().getTime() + PATIENCE; ; await context.sleep(PAUSE)) {
     const cib = await cibOnDisk(setup, node);
     if (cib && recordIn(cib)) return;
-    if (context.now().getTime() >= deadline) throw new CibError('ETIME', 'the CIB is not written to disk');
+    if (context.now().getTime() >= deadline) throw new CibError('ETIME', 'the CIB has not been written to disk');
   }
 }

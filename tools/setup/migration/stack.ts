@@ -98,7 +98,7 @@ export class StackTools {
 /** What `crm_mon --output-as=xml` says. @throws CibError if it is something else */
 export function readState(root: Element): ClusterState {
   const nodes = root.child('nodes')?.elements('node') ?? [];
-  if (nodes.length === 0) throw new CibError('EPROTO', 'crm_mon names no nodes');
+  if (nodes.length === 0) throw new CibError('EPROTO', 'crm_mon reported no nodes');
   const resources = [...(root.child('resources')?.walk() ?? [])].filter(({ name }) => name === 'resource');
   const active = resources.filter(
     (resource) => resource.get('active') === 'true' && !resource.get('resource_agent')?.startsWith('stonith:'),

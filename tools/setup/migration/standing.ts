@@ -7,7 +7,7 @@ import { memberNames, type Stack, StackTools } from './stack.js';
 export async function standing(setup: Setup, stacks: readonly Stack[]): Promise<string[]> {
   const tools = stacks.map((stack) => new StackTools(setup, stack));
   const cib = await cibAtHand(setup, tools);
-  if (!cib) return ['There is no cluster here'];
+  if (!cib) return ['No cluster found on this host'];
   const nodes = await onEach(memberNames(cib), async (node) => {
     const runs = await Promise.all(tools.map((each) => each.runsOn(node)));
     return tools.find((_, at) => runs[at])?.stack.name;
@@ -15,10 +15,10 @@ export async function standing(setup: Setup, stacks: readonly Stack[]): Promise<
   const lines = nodes.map((result) =>
     result.ok ? `${result.node}: ${result.value ?? 'no cluster daemons'}` : nodeError(result.node, result.error),
   );
-  if (!recordIn(cib)) return [...lines, 'No migration is under way'];
+  if (!recordIn(cib)) return [...lines, 'No migration is in progress'];
   return [
     ...lines,
-    `The cluster leaves its services alone until the migration is over, or ${MAINTENANCE} is off`,
-    'crm cluster migrate goes on from here, and crm cluster migrate --back leads back to Pacemaker',
+    `Resources are unmanaged until the migration completes or ${MAINTENANCE} is disabled`,
+    "Resume with 'crm cluster migrate', or revert to Pacemaker with 'crm cluster migrate --back'",
   ];
 }

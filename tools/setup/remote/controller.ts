@@ -19,7 +19,7 @@ export async function askFencer(context: SetupContext, args: readonly string[], 
     return await context.runTool('stonith_admin', args);
   } catch (error) {
     if (!(error instanceof CibError) || error.code !== 'ENOTSUP') throw error;
-    throw new CibError('ENOTCONN', `${what} is done by the fencer of a running cluster, and none runs here`);
+    throw new CibError('ENOTCONN', `${what} needs a running cluster on this node`);
   }
 }
 
@@ -32,7 +32,7 @@ export async function askFencer(context: SetupContext, args: readonly string[], 
 export async function forgetMember(context: SetupContext, node: string, force: boolean): Promise<readonly string[]> {
   const { status, complaints } = await context.runTool('crm_node', ['--force', '-R', node]);
   if (status === 0) return [];
-  const problem = `removing a node from a running cluster is done by its controller: ${complaints.trim()}`;
+  const problem = `the controller could not remove the node: ${complaints.trim()}`;
   if (!force) throw new CibError('ENOTCONN', problem);
   return [problem, `proceeding with node ${node} removal`];
 }

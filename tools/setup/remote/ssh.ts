@@ -52,7 +52,7 @@ export function sshRunner(settings: SshSettings): Runner {
     const inside = settings.inside?.(host, line);
     if (inside) return execute(inside, settings.env, input);
     if (settings.disabled) throw new CibError('ENOTCONN', `${host}: ssh is disabled by the option core.no_ssh`);
-    if (host.startsWith('-')) throw new CibError('EINVAL', `'${host}' is not the name of a node`);
+    if (host.startsWith('-')) throw new CibError('EINVAL', `invalid node name '${host}'`);
     settings.trace?.(`on ${host}: ${line}`);
     const done = await execute(['ssh', ...options, addressOf(host), line], settings.env, input);
     if (done.status === UNREACHED) throw unreached(host, done.stderr);

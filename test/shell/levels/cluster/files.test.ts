@@ -57,7 +57,7 @@ t.test('corosync.conf of all nodes', async (t) => {
   node('beta').files.set(conf, Buffer.from(other));
   t.match((await step('corosync diff --checksum')).said, /^host .*\nbeta .*\ngamma/m);
   t.match((await step('corosync diff beta')).said, /-\tcluster_name: db\n\+\tcluster_name: web/);
-  t.match(await step('corosync pull beta'), { ok: true, said: `INFO: ${conf} is now that of beta\n` });
+  t.match(await step('corosync pull beta'), { ok: true, said: `INFO: ${conf} copied from beta\n` });
   t.equal(readFileSync(conf, 'utf8'), other);
   t.match(await step('corosync pull beta'), { ok: true, said: 'INFO: No change.\n' });
   node('gamma').files.set(conf, Buffer.from('totem {\n'));

@@ -97,7 +97,7 @@ for (const [more, watchdog, fencing] of [
     t.match(saved(), `name="stonith-watchdog-timeout" value="${fencing}s"`);
     node('host').services.set('sbd', { active: true, enabled: true });
     const { said } = await step('cluster init -y qdevice --qnetd-hostname gamma');
-    t.equal(said.includes('has to outlast'), more === '', 'a device is refused where they have not');
+    t.equal(said.includes('above the qdevice sync timeout'), more === '', 'a device is refused where they have not');
   });
 
 t.test('a device that votes', async (t) => {
@@ -131,20 +131,20 @@ t.test('what is asked for is checked before anything is done', async (t) => {
     ['cluster init', /No pseudo-tty detected!/],
     ['cluster join -c beta', /No pseudo-tty detected!/],
     ['cluster init -y --bogus', /Unknown option --bogus/],
-    ['cluster init -y -t tcp', /-t is one of knet, udpu, udp/],
+    ['cluster init -y -t tcp', /-t must be one of knet, udpu, udp/],
     ['cluster init -y -i eth0 -i eth0', /Duplicated input for -i/],
     ['cluster init -y -N beta -N beta', /Duplicated input for -N/],
     ['cluster init -y -N beta ssh', /Can't use -N\/--nodes option and stage\(ssh\) together/],
     ['cluster init -y -s /dev/a -S', /Can't use -s and -S options together/],
     ['cluster init -y -s /a -s /b -s /c -s /d', /Maximum number of SBD device is 3/],
-    ['cluster init -y -A nowhere', /nowhere is no address/],
+    ['cluster init -y -A nowhere', /invalid address nowhere/],
     ['cluster init -y --qdevice-port 1', /--qnetd-hostname is required/],
-    ['cluster init -y --qdevice-port many --qnetd-hostname x', /--qdevice-port is a number/],
+    ['cluster init -y --qdevice-port many --qnetd-hostname x', /--qdevice-port must be a number/],
     ['cluster init -y --qnetd-hostname x --qdevice-port 80', /invalid qdevice port range/],
     ['cluster init -y --qnetd-hostname x --qdevice-heuristics-mode on', /--qdevice-heuristics is required/],
     ['cluster init -y --qnetd-hostname x --qdevice-heuristics ls', /should be absolute path/],
     ['cluster init -y --qnetd-hostname host', /must be a remote one/],
-    ['cluster init -y -o /dev/a', /cluster file systems are not set up here/],
+    ['cluster init -y -o /dev/a', /cluster file system setup is not supported/],
     ['cluster init -y -C', /valid only together with -o/],
     ['cluster init -y admin', /Cluster is inactive - can't run admin stage/],
     ['cluster init -y sbd', /Stage sbd should specify sbd device/],
@@ -190,7 +190,7 @@ t.test('a step that fails says which, and where', async (t) => {
   nowhere.node('gamma').down = true;
   t.match((await nowhere.step('cluster init -y -N gamma')).said, /step 'ssh': gamma: cannot be reached by ssh/);
   const lost = nodes(t.testdir(), { conf: '', program: willing });
-  t.match((await lost.step('cluster init -y -i eth7')).said, /init: eth7 is no interface .*eth0, eth1/);
+  t.match((await lost.step('cluster init -y -i eth7')).said, /init: eth7 is not an interface .*eth0, eth1/);
 });
 
 /** A node that runs a cluster of its own. */
@@ -255,7 +255,7 @@ t.test('join gives up where it has to', async (t) => {
     program: willing,
     options: { settings: [['core.no_generating_ssh_key', 'yes']] },
   });
-  t.match((await unkeyed.step('cluster join -y -c beta')).said, /core\.no_generating_ssh_key says to make none/);
+  t.match((await unkeyed.step('cluster join -y -c beta')).said, /core\.no_generating_ssh_key prevents generating one/);
 });
 
 t.test('remove', async (t) => {
@@ -282,7 +282,7 @@ t.test('rename', async (t) => {
   const { step, conf, node, saved } = nodes(t.testdir());
   node('host').services.set('corosync', { active: true, enabled: true });
   t.match(await step('cluster rename web'), { ok: false, said: /Expected a different name/ });
-  t.match(await step('cluster rename "a b"'), { ok: false, said: /no name for a cluster/ });
+  t.match(await step('cluster rename "a b"'), { ok: false, said: /invalid cluster name/ });
   const { ok, said } = await step('cluster rename db');
   t.ok(ok, said);
   t.match(said, /Copy cluster config file to "beta gamma"\n.*restart the cluster service/);

@@ -69,9 +69,9 @@ t.test('crash_test breaks nothing without being asked to, nor without a cluster'
     },
   });
   for (const [line, said] of [
-    ['cluster crash_test', /no test is named/],
-    ['cluster crash_test --kill-sbd --kill-corosync', /one test at a time/],
-    ['cluster crash_test --kill-loop --fence-node beta', /--kill-loop is for tests that kill/],
+    ['cluster crash_test', /no test specified/],
+    ['cluster crash_test --kill-sbd --kill-corosync', /specify only one test/],
+    ['cluster crash_test --kill-loop --fence-node beta', /--kill-loop applies only to tests that kill/],
     ['cluster crash_test --fence-node', /--fence-node needs a value/],
     ['cluster crash_test --kill-corosync --force', /Cluster not running! corosync\.service is not active/],
   ] as const)

@@ -36,8 +36,10 @@ export const CIB_ROWS: LevelRows = {
       { run: ['cib new test', 'cib rebase'], prints: "INFO: cib.rebase: rebased 'test' on revision 0.5.0\n" },
       { run: ['cib new test empty', 'cib rebase'], fails: true, prints: /has no base/ },
     ],
-    confirm: [{ run: 'cib confirm', fails: true, prints: 'ERROR: cib.confirm: this needs a running cluster\n' }],
-    dismiss: [{ run: 'cib dismiss all', fails: true, prints: /only the CIB of a running cluster has a history/ }],
+    confirm: [
+      { run: 'cib confirm', fails: true, prints: 'ERROR: cib.confirm: this command needs a running cluster\n' },
+    ],
+    dismiss: [{ run: 'cib dismiss all', fails: true, prints: /the change history requires a running cluster/ }],
     diff: [
       {
         run: ['cib new test', 'configure property batch-limit=7', 'cib diff'],
@@ -62,7 +64,7 @@ export const CIB_ROWS: LevelRows = {
         prints: 'ERROR: cib.import: DIR/nope: No such file or directory\n',
       },
     ],
-    log: [{ run: 'cib log', fails: true, prints: 'ERROR: cib.log: only the CIB of a running cluster has a history\n' }],
+    log: [{ run: 'cib log', fails: true, prints: 'ERROR: cib.log: the change history requires a running cluster\n' }],
     show: [
       {
         run: 'cib show',
@@ -72,21 +74,21 @@ export const CIB_ROWS: LevelRows = {
       {
         run: 'cib show 0.1.0',
         fails: true,
-        prints: 'ERROR: cib.show: only the CIB of a running cluster has a history\n',
+        prints: 'ERROR: cib.show: the change history requires a running cluster\n',
       },
     ],
     redo: [
       {
         run: 'cib redo 0.1.0',
         fails: true,
-        prints: 'ERROR: cib.redo: only the CIB of a running cluster has a history\n',
+        prints: 'ERROR: cib.redo: the change history requires a running cluster\n',
       },
     ],
     undo: [
       {
         run: 'cib undo 0.1.0',
         fails: true,
-        prints: 'ERROR: cib.undo: only the CIB of a running cluster has a history\n',
+        prints: 'ERROR: cib.undo: the change history requires a running cluster\n',
       },
     ],
   },

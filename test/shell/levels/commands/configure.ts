@@ -52,7 +52,7 @@ export const CONFIGURE_ROWS: LevelRows = {
       {
         run: 'configure blame nope',
         fails: true,
-        prints: 'ERROR: configure.blame: only the CIB of a running cluster has a history\n',
+        prints: 'ERROR: configure.blame: the change history requires a running cluster\n',
       },
     ],
     xml: [
@@ -202,13 +202,17 @@ export const CONFIGURE_ROWS: LevelRows = {
       },
     ],
     confirm: [
-      { run: 'configure confirm', fails: true, prints: 'ERROR: configure.confirm: this needs a running cluster\n' },
+      {
+        run: 'configure confirm',
+        fails: true,
+        prints: 'ERROR: configure.confirm: this command needs a running cluster\n',
+      },
     ],
     resume: [
       {
         run: 'configure resume',
         fails: true,
-        prints: 'ERROR: configure.resume: there are no edits that were left uncommitted\n',
+        prints: 'ERROR: configure.resume: no saved edits to resume\n',
       },
     ],
     refresh: [{ run: 'configure refresh', prints: '', bench: { options: { force: true } } }],
@@ -271,7 +275,7 @@ export const CONFIGURE_ROWS: LevelRows = {
       {
         run: 'configure upgrade',
         fails: true,
-        prints: 'ERROR: configure.upgrade: pacemaker-3.9 can be worked with: give force to upgrade all the same\n',
+        prints: 'ERROR: configure.upgrade: pacemaker-3.9 is still supported: use force to upgrade anyway\n',
       },
       { run: 'configure upgrade force', prints: 'INFO: the schema is now pacemaker-4.0\n' },
     ],

@@ -27,7 +27,7 @@ export const COROSYNC_ROWS: LevelRows = {
       {
         run: 'corosync add-node 10.0.0.1 delta',
         fails: true,
-        prints: 'ERROR: corosync.add-node: delta is a node already\n',
+        prints: 'ERROR: corosync.add-node: node delta is already configured\n',
       },
     ],
     'del-node': [
@@ -35,7 +35,7 @@ export const COROSYNC_ROWS: LevelRows = {
       {
         run: 'corosync del-node nope',
         fails: true,
-        prints: 'ERROR: corosync.del-node: nope is no node of the configuration\n',
+        prints: 'ERROR: corosync.del-node: node nope not found in corosync.conf\n',
       },
     ],
     reload: [{ run: 'corosync reload', fails: true, prints: /./ }],

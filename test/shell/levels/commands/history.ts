@@ -46,7 +46,7 @@ export const HISTORY_ROWS: LevelRows = {
           '2019-03-22T10:00:06.0+00:00 alpha pacemaker-controld[4]:  notice: Initiating start operation vip_start_0 on beta\n',
       },
     ],
-    node: [{ run: ['history source DIR/report', 'history node alpha'], prints: 'INFO: nothing is told of alpha\n' }],
+    node: [{ run: ['history source DIR/report', 'history node alpha'], prints: 'INFO: no events found for alpha\n' }],
     log: [
       { run: ['history source DIR/report', 'history log alpha'], prints: /Calculated transition 2, saving inputs/ },
     ],

@@ -8,7 +8,7 @@ const refused = (line: string): Row => ({
   run: `lab ${line}`,
   fails: true,
   bench: { env: ABSENT },
-  prints: `ERROR: lab.${line.split(' ')[0]}: there is no lab in /nonexistent/lab: 'crm lab up' makes one\n`,
+  prints: `ERROR: lab.${line.split(' ')[0]}: there is no lab in /nonexistent/lab: 'crm lab up' creates one\n`,
 });
 
 /** A lab of two nodes, neither of which runs. */
@@ -29,9 +29,9 @@ export const LAB_ROWS: LevelRows = {
       { run: ['lab down --delete', 'lab status'], fails: true, prints: /there is no lab in/ },
       refused('down'),
     ],
-    'fence-demo': [{ run: 'lab fence-demo', fails: true, prints: /two nodes must run/ }, refused('fence-demo')],
+    'fence-demo': [{ run: 'lab fence-demo', fails: true, prints: /at least two running nodes/ }, refused('fence-demo')],
     freeze: [refused('freeze node1')],
-    heal: [{ run: 'lab heal', prints: 'INFO: All nodes hear each other\n' }, refused('heal')],
+    heal: [{ run: 'lab heal', prints: 'INFO: All network partitions healed\n' }, refused('heal')],
     kill: [{ run: 'lab kill node3', fails: true, prints: /^ERROR: lab\.kill: .*node3/ }, refused('kill node1')],
     logs: [refused('logs')],
     sh: [refused('sh node1'), { run: 'lab sh client', fails: true, prints: /the lab has no node client/ }],
@@ -41,7 +41,7 @@ export const LAB_ROWS: LevelRows = {
     thaw: [refused('thaw node1')],
     up: [
       { run: 'lab up 33', fails: true, prints: /a lab has 1 to 32 nodes, not 33/ },
-      { run: 'lab up --engine totem', fails: true, prints: /--engine is one of embedded, corosync/ },
+      { run: 'lab up --engine totem', fails: true, prints: /--engine must be one of embedded, corosync/ },
     ],
   },
 };

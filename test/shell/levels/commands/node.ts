@@ -63,14 +63,14 @@ export const NODE_ROWS: LevelRows = {
       {
         run: 'node fence beta',
         fails: true,
-        prints: 'ERROR: node.fence: fencing needs a running cluster, and none runs here\n',
+        prints: 'ERROR: node.fence: fencing needs a running cluster on this node\n',
       },
     ],
     clearstate: [
       {
         run: 'node clearstate beta',
         fails: true,
-        prints: 'ERROR: node.clearstate: this has to be confirmed: --force does it\n',
+        prints: 'ERROR: node.clearstate: confirmation required: use --force\n',
       },
       {
         run: 'node clearstate alpha',

@@ -52,7 +52,7 @@ export const RESOURCE_ROWS: LevelRows = {
       {
         run: 'resource restart vip',
         fails: true,
-        prints: 'ERROR: resource.restart: waiting for resources to stop needs a running cluster, and none runs here\n',
+        prints: 'ERROR: resource.restart: waiting for resources to stop needs a running cluster on this node\n',
       },
     ],
     promote: [
@@ -216,7 +216,8 @@ export const RESOURCE_ROWS: LevelRows = {
       {
         run: 'resource secret vip set ip x',
         fails: true,
-        prints: /^ERROR: resource.secret: set changes files of the nodes, not this CIB: it needs a running cluster\n$/,
+        prints:
+          /^ERROR: resource.secret: set requires a running cluster: it changes files on the nodes, not this CIB\n$/,
       },
     ],
     failcount: [

@@ -10,17 +10,17 @@ export const ROOT_ROWS: LevelRows = {
       {
         run: 'report DIR/x',
         fails: true,
-        prints: /no node could be told of\n$/,
+        prints: /could not collect data from any node\n$/,
       },
     ],
     schema: [
       { run: 'schema', prints: /^configure show {2}.* object$/m },
       { run: 'schema node show', prints: /^node show: .*\n\nresult: list of object\n {2}name: text/ },
-      { run: 'schema node nonsense', fails: true, prints: "ERROR: schema: there is no command 'node nonsense'\n" },
+      { run: 'schema node nonsense', fails: true, prints: "ERROR: schema: unknown command 'node nonsense'\n" },
     ],
     help: [
       { run: 'help configure primitive', prints: /Usage:/ },
-      { run: 'help nonsense', fails: true, prints: "ERROR: help: there is no help about 'nonsense'\n" },
+      { run: 'help nonsense', fails: true, prints: "ERROR: help: no help for 'nonsense'\n" },
     ],
     cd: [
       { run: 'cd configure', prints: '' },

@@ -5,12 +5,12 @@ t.test('edits that are left are offered again', async (t) => {
   const directory = t.testdir();
   const first = bench(directory, { answers: [false] });
   await first.run('configure', 'property batch-limit=5', 'up');
-  t.match(first.output(), /There are changes pending[\s\S]*the edits are kept/);
+  t.match(first.output(), /There are changes pending[\s\S]*edits saved/);
   t.notMatch(first.saved(), 'batch-limit');
 
   const second = bench(directory, { cib: first.saved(), answers: [true] });
   await second.run('configure', 'resume', 'diff');
-  t.match(second.output(), /there are edits of [\s\S]*`resume` takes them up[\s\S]*batch-limit/);
+  t.match(second.output(), /found uncommitted edits from [\s\S]*`resume` restores them[\s\S]*batch-limit/);
   t.ok(await second.run('commit force'), second.output());
   t.match(second.saved(), 'batch-limit');
 
@@ -40,7 +40,7 @@ t.test('they may be kept for another time, or dropped', async (t) => {
   await later.run('configure', 'up');
   const never = bench(directory, { cib, answers: [] });
   t.ok(await never.run('configure', 'resume drop', 'up'));
-  t.match(never.output(), 'the edits are dropped');
+  t.match(never.output(), 'saved edits discarded');
   const after = bench(directory, { cib, answers: [] });
   await after.run('configure');
   t.equal(after.output(), '');
@@ -54,7 +54,7 @@ t.test('they outlast other edits that are committed, and are replaced aloud', as
   t.ok(await other.run('configure', 'property maintenance-mode=true', 'commit force', 'refresh', 'resume'));
   t.ok(await other.run('commit force'), other.output());
   t.match(other.saved(), /maintenance-mode[\s\S]*batch-limit/);
-  for (const expected of [/are kept/, /that were kept are replaced[\s\S]*are kept/]) {
+  for (const expected of [/edits saved/, /replacing the saved edits[\s\S]*edits saved/]) {
     const again = bench(directory, { cib: other.saved(), answers: [false] });
     await again.run('configure', 'property batch-limit=7', 'up');
     t.match(again.output(), expected);

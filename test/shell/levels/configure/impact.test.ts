@@ -13,13 +13,13 @@ t.test('impact says what will happen because of the edits', async (t) => {
   t.ok(await run('property stonith-enabled=false', 'impact'));
   output();
   t.ok(await run('location l vip -inf: alpha', 'impact'));
-  t.match(output(), /This will happen:\n[\s\S]*\* Stop +vip on alpha/);
+  t.match(output(), /Planned actions:\n[\s\S]*\* Stop +vip on alpha/);
 });
 
 t.test('what is new is told without what would happen anyway', async (t) => {
   const { run, output } = configure(t.testdir());
   t.ok(await run('property stonith-enabled=false', 'commit force', 'primitive fresh ocf:pacemaker:Dummy', 'impact'));
-  t.match(output(), /This will happen:\n {2}\* Start +fresh on \w+\n$/);
+  t.match(output(), /Planned actions:\n {2}\* Start +fresh on \w+\n$/);
 });
 
 t.test('nothing may come of an edit', async (t) => {
@@ -34,7 +34,7 @@ t.test('commit asks only if something is interrupted', async (t) => {
   t.match(saved(), 'both2');
   output();
   t.notOk(await run('delete vip', 'commit'));
-  t.match(output(), /Stop +vip on alpha[\s\S]*Something that runs is interrupted\. Do you want to commit/);
+  t.match(output(), /Stop +vip on alpha[\s\S]*Running resources will be interrupted\. Do you want to commit/);
   t.match(saved(), 'primitive id="vip"');
   t.ok(await run('commit'), output());
   t.notMatch(saved(), 'primitive id="vip"');
@@ -45,9 +45,9 @@ t.test('a shadow copy interrupts nothing until it goes to the cluster', async (t
   t.ok(await run('property stonith-enabled=false', 'commit force', 'cib new trial withstatus'));
   output();
   t.ok(await run('delete vip', 'impact', 'commit'), 'nobody is asked');
-  t.match(output(), /^(This will happen once `cib commit` is run:\n {2}\* Stop +vip on alpha.*\n){2}$/);
+  t.match(output(), /^(Planned actions after `cib commit`:\n {2}\* Stop +vip on alpha.*\n){2}$/);
   t.notOk(await run('cib commit trial'));
-  t.match(output(), /^This will happen:\n {2}\* Stop +vip on alpha.*\n.*Do you want to commit/);
+  t.match(output(), /^Planned actions:\n {2}\* Stop +vip on alpha.*\n.*Do you want to commit/);
   t.match(saved(), 'primitive id="vip"');
   t.ok(await run('cib commit trial'));
   t.notMatch(saved(), 'primitive id="vip"');
@@ -58,7 +58,7 @@ t.test('who forces a deletion is not asked', async (t) => {
   t.ok(await run('configure property stonith-enabled=false'));
   output();
   t.notOk(await run('configure delete vip'));
-  t.match(output(), /Something that runs is interrupted/);
+  t.match(output(), /Running resources will be interrupted/);
   t.ok(await run('configure delete --force vip'), output());
   t.equal(output(), '');
   t.notMatch(saved(), 'primitive id="vip"');

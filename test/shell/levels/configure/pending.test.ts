@@ -84,7 +84,11 @@ t.test('what the cluster would object to is found, and errors are not committed'
     [[], 'configure property maintenance-mode=ture', unknownMode],
     [[member, 'configure clone c d'], 'configure location l d -inf: alpha', "Ignoring constraint 'l'"],
     [[], 'configure property stonith-enabled=true', 'Resource start-up disabled'],
-    [[], 'configure primitive d ocf:pacemaker:Dummy op monitor interval=often', 'interval of monitor is no duration'],
+    [
+      [],
+      'configure primitive d ocf:pacemaker:Dummy op monitor interval=often',
+      'interval of monitor is not a valid duration',
+    ],
   ];
   for (const [before, line, error] of lines) {
     const { run, output, saved } = bench(t.testdir());

@@ -88,13 +88,13 @@ scene('quitting asks about changes; what is not committed is offered again', asy
     [`configure${ENTER}`, CONFIGURE],
     [`primitive new Thing params ip=1${ENTER}`, CONFIGURE],
     [ctrl('d'), PENDING],
-    [`n${ENTER}`, /the edits are kept.*bye$/s],
+    [`n${ENTER}`, /edits saved.*bye$/s],
   );
   t.equal(await first.ended, 0);
   t.equal(person.saved, before);
   const second = await person.begin();
   const again = await second.dialogue(
-    [`configure${ENTER}`, /there are edits of .* UTC that were not committed.*configure# $/s],
+    [`configure${ENTER}`, /found uncommitted edits from .* UTC.*configure# $/s],
     [`resume${ENTER}`, CONFIGURE],
     [`commit${ENTER}`, CONFIGURE],
     [`quit${ENTER}`, /bye$/],
@@ -115,7 +115,7 @@ scene('edits that were kept do not take what is pasted, nor go with what is comm
   const second = await person.begin();
   await second.dialogue([
     paste('configure\nprimitive new Thing params ip=2\ncommit\nresume\n'),
-    /not committed.*new Thing.*commit\n.*resume\n.*# $/s,
+    /found uncommitted edits.*new Thing.*commit\n.*resume\n.*# $/s,
   ]);
   t.match(person.saved, '<primitive id="new"');
   await second.dialogue([`commit${ENTER}`, CONFIGURE]);
@@ -131,9 +131,9 @@ scene('when the window is closed, the edits are kept', async (t, person) => {
   const second = await person.begin();
   let shown = '';
   // The other is told that its terminal has gone, and takes a moment to keep what it has.
-  while (!shown.includes('not committed')) {
+  while (!shown.includes('found uncommitted edits')) {
     shown = await second.dialogue([`configure${ENTER}`, CONFIGURE]);
-    if (!shown.includes('not committed')) await second.dialogue([`up${ENTER}`, PROMPT]);
+    if (!shown.includes('found uncommitted edits')) await second.dialogue([`up${ENTER}`, PROMPT]);
   }
   await second.dialogue([`resume${ENTER}`, CONFIGURE]);
   t.match(await second.dialogue([`show changed${ENTER}`, /primitive.*# $/s]), /primitive new Thing/);

@@ -68,18 +68,18 @@ scene('Tab completes', async (t, person) => {
 
 /** What is typed, and what two Tabs list below it. */
 const LISTED: [typed: string, list: RegExp][] = [
-  ['', /^ {2}configure +The configuration of the cluster$/m],
+  ['', /^ {2}configure +Cluster configuration$/m],
   ['configure delete ', /^a +alpha +b +beta +both +c +d +e +g +p +vip$/m],
   ['configure primitive x Thing params ', /^ {2}ip= +Address \(required\)\n(.*\n)* {2}speed= +Speed$/m],
   ['configure primitive x Thing op ', /^demote .*monitor .*\nstart +stop$/ms],
-  ['configure primitive x Thing op monitor ', /^ {2}interval= +how often the operation is repeated/m],
+  ['configure primitive x Thing op monitor ', /^ {2}interval= +interval of a recurring operation/m],
   ['configure location l vip ', /^-inf: +advisory: +inf: +resource-discovery=\nrole= +rule$/m],
   ['configure location l vip rule ', /^ {2}#uname +name of the node$/m],
   ['configure property ', /^ {2}batch-limit= +\S/m],
   ['configure commit ', /^confirm +force +mine +replace +theirs$/m],
   ['resource ', /^ {2}ban +\S.*$/m],
   ['help ', /^ {2}RuleExpressions +\S/m],
-  ['cd ', /^ {2}configure +The configuration of the cluster$/m],
+  ['cd ', /^ {2}configure +Cluster configuration$/m],
 ];
 
 scene('Tab twice lists, with what is known of each; so does a question mark', async (t, person) => {

@@ -26,7 +26,7 @@ t.test('tar can read what is written, and so can we', async (t) => {
   t.same([...(await untar(archive))], [...FILES]);
   for (const length of [0, 1024, 2300, 3000]) await t.rejects(untar(archive.subarray(0, length)), { code: 'EINVAL' });
   await t.rejects(untar(Buffer.from(archive).fill('y', 1024, 1025)), { code: 'EINVAL' }, 'a wrong checksum');
-  await t.rejects(untar(await tar(new Map([['r/../../x', Buffer.alloc(0)]]), 0)), { message: /leads out/ });
+  await t.rejects(untar(await tar(new Map([['r/../../x', Buffer.alloc(0)]]), 0)), { message: /points outside/ });
 });
 
 t.test('secrets are hidden, nothing else is', (t) => {

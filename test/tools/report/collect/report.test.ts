@@ -146,11 +146,11 @@ t.test('options', NEEDS_BZIP2, async (t) => {
     ['-S /no/such/x', /Directory \/no\/such does not exist/],
     [`-S ${directory}/a*b`, /a\*b is invalid file name/],
     ['-y x', /Unknown option -y/],
-    ['x y', /one name for a report, not 2/],
-    ['__collector nonsense', /not what a node is asked/],
+    ['x y', /expected one report name, got 2/],
+    ['__collector nonsense', /invalid report request/],
   ] as const)
     t.match(await step(`report ${line}`), { ok: false, said }, line);
-  t.match(await step('report -V'), { ok: true, said: /crm report of metronome/ });
+  t.match(await step('report -V'), { ok: true, said: /crm report \(metronome\)/ });
 });
 
 t.test('options of the user', NEEDS_BZIP2, async (t) => {
@@ -179,7 +179,10 @@ t.test('options of the user', NEEDS_BZIP2, async (t) => {
   ]);
   t.match(await packed.step(`report -S ${directory}/packed`), { ok: false, said: /xz is not installed/ });
   const odd = await site(t.testdir(), undefined, [['report.compress_prog', 'rar']]);
-  t.match(await odd.step(`report -S ${directory}/odd`), { ok: false, said: /rar is none of gzip, bzip2, xz/ });
+  t.match(await odd.step(`report -S ${directory}/odd`), {
+    ok: false,
+    said: /invalid compression program rar: expected one of gzip, bzip2, xz/,
+  });
 });
 
 t.test('other nodes collect for themselves', NEEDS_BZIP2, async (t) => {
@@ -209,13 +212,16 @@ t.test('other nodes collect for themselves', NEEDS_BZIP2, async (t) => {
   const root = join(directory, 'r');
   const made = await step(`report -d -n "host beta" -n gamma ${root}`);
   t.ok(made.ok, made.said);
-  t.match(made.said, /WARNING: gamma: cannot collect there/);
+  t.match(made.said, /WARNING: gamma: collection failed/);
   t.match(made.said, 'Including nodes: host beta\n');
   t.match(readFileSync(join(root, 'beta/cib.xml'), 'utf8'), '<cib ');
   t.match(readFileSync(join(root, 'analysis.txt'), 'utf8'), 'Checking cib.xml: the same on all nodes');
   t.match(decodeOptions(asked[0] as string), { from: NOON - 12 * HOUR, to: NOON, quick: false });
   node('beta').down = true;
-  t.match(await step(`report -d -n beta ${join(directory, 's')}`), { ok: false, said: /no node could be told of/ });
+  t.match(await step(`report -d -n beta ${join(directory, 's')}`), {
+    ok: false,
+    said: /could not collect data from any node/,
+  });
   const local = await site(t.testdir(), undefined, [['core.no_ssh', 'yes']]);
   const alone = await local.step(`report -d ${join(directory, 'u')}`);
   t.match(alone.said, /this node only[\s\S]*Including nodes: host\n/);
@@ -251,7 +257,7 @@ t.test('history looks at the cluster itself', NEEDS_BZIP2, async (t) => {
   const lost = await site(join(directory, '../three'), undefined, [['path.cache', '/proc/none']]);
   t.match(await lost.step('history events'), {
     ok: false,
-    said: /path\.cache names another place|Directory not found/,
+    said: /path\.cache to use another directory|Directory not found/,
   });
 });
 

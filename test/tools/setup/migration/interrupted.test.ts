@@ -42,10 +42,10 @@ t.test('whoever changes maintenance-mode by hand has ended the migration', async
   twin.changesLeft = 4;
   await t.rejects(migrate(twin.setup, PACEMAKER, METRONOME));
   twin.changesLeft = Number.POSITIVE_INFINITY;
-  t.match((await standing(twin.setup, BOTH)).at(-1), /goes on from here/);
+  t.match((await standing(twin.setup, BOTH)).at(-1), /Resume with/);
   for (const value of ['false', 'true']) {
     await twin.cib.run(crmAttribute, `--name maintenance-mode --update ${value}`);
-    t.equal((await standing(twin.setup, BOTH)).at(-1), 'No migration is under way');
+    t.equal((await standing(twin.setup, BOTH)).at(-1), 'No migration is in progress');
   }
   twin.cib.remove();
 });
@@ -57,7 +57,7 @@ t.test('a node is lost with whoever drove the migration', async (t) => {
   twin.changesLeft = Number.POSITIVE_INFINITY;
   twin.lose('beta');
   await t.rejects(migrate(twin.setup, PACEMAKER, METRONOME), /without beta/);
-  t.ok(twin.said.includes('Lost meanwhile: beta'));
+  t.ok(twin.said.includes('Nodes lost during the restart: beta'));
   twin.cib.remove();
 });
 
@@ -93,7 +93,7 @@ for (const [maintenance, direction, restarts] of [
         runs: [to.folder],
         maintenance: maintenance ?? 'false',
         scores: ['score of host', restarts ? undefined : 'score of beta'],
-        last: 'No migration is under way',
+        last: 'No migration is in progress',
       };
       t.same(after, expected, `after ${changes} changes`);
       if (!restarts) t.notOk(twin.hasMixed, 'stacks never meet');

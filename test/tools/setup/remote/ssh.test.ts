@@ -57,7 +57,7 @@ t.test('a node that cannot be reached is named', async (t) => {
   await t.rejects(at.read('down', '/etc/motd'), expected);
   await t.rejects(at.write('down', '/tmp/x', ''), expected);
   t.match(log(), /BatchMode=yes/, 'nobody is asked for a password');
-  await t.rejects(at.run('-oProxyCommand=evil', ['true']), { message: /is not the name of a node/ });
+  await t.rejects(at.run('-oProxyCommand=evil', ['true']), { message: /invalid node name/ });
 });
 
 t.test('options of the user', async (t) => {

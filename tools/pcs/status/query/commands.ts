@@ -95,7 +95,7 @@ function containerOf({ parent }: Running, type: ResourceType): Running | undefin
 
 const within = (type: ResourceType, types: readonly ResourceType[]): PcsCommand =>
   question(
-    `Is the resource in a ${type}, or in this one? The ${type} is told, too.`,
+    `Check whether the resource is in any ${type}, or in the given one, and print the ${type} ID.`,
     (asked, [expected, ...more], context) => {
       if (more.length > 0) throw new CommandLineError();
       const id = containerOf(one(asked, ...types), type)?.id;
@@ -210,23 +210,23 @@ function nodesOf(resource: Running): readonly string[] {
 
 const QUESTIONS: Readonly<Record<string, PcsCommand>> = {
   exists: question(
-    'Is there such a resource?',
+    'Check whether the resource exists.',
     plain(({ found }, context) => answer(context, found.length > 0)),
     '[--quiet]',
   ),
   'is-stonith': question(
-    'Is it a fence device?',
+    'Check whether the resource is a fence device.',
     plain((asked, context) =>
       answer(context, one(asked).element.get('resource_agent')?.startsWith('stonith:') === true),
     ),
     '[--quiet]',
   ),
   'is-type': question(
-    'Is it of that type, and if asked for, unique or promotable?',
+    'Check the resource type and, optionally, whether it is unique or promotable.',
     isType,
     '(bundle [unique] | clone [promotable] [unique] | group | primitive) [--quiet]',
   ),
-  'get-type': getter('Show its type.', (asked) => {
+  'get-type': getter('Show the resource type.', (asked) => {
     const resource = one(asked);
     const marks = (Object.keys(canBe) as (keyof typeof canBe)[]).filter(
       (mark) => (canBe[mark] as readonly string[]).includes(resource.type) && isMarked(resource, mark),
@@ -234,22 +234,22 @@ const QUESTIONS: Readonly<Record<string, PcsCommand>> = {
     return [[resource.type, ...marks].join(' ')];
   }),
   'is-state': question(
-    `Is it in that state? States are ${Object.keys(STATES).join(', ')}.`,
+    `Check whether the resource is in a state: ${Object.keys(STATES).join(', ')}.`,
     isState,
     '<state> [<expected-value>] [on-node <node-id>] [members all|any|none] [instances all|any|none] [--quiet]',
   ),
   'is-in-group': within('group', ['primitive']),
   'is-in-clone': within('clone', ['primitive', 'group']),
   'is-in-bundle': within('bundle', ['primitive']),
-  'get-nodes': getter('Show the nodes on which it runs.', ({ name, found }) => {
+  'get-nodes': getter('Show the nodes on which the resource runs.', ({ name, found }) => {
     if (found.length === 0) throw new CommandLineError(`Resource '${name}' does not exist`);
     return found.flatMap(nodesOf).sort(byCharacters);
   }),
-  'get-members': getter('Show what a group, clone or bundle is made of.', (asked) => {
+  'get-members': getter('List the members of a group, clone or bundle.', (asked) => {
     const resource = one(asked, 'group', 'clone', 'bundle');
     return [...new Set(instancesOf(resource).map(({ id }) => id))];
   }),
-  'get-index-in-group': getter('Show its place in its group, the first being 0.', (asked) => {
+  'get-index-in-group': getter('Show the position of the resource in its group, starting at 0.', (asked) => {
     const resource = one(asked, 'primitive');
     if (resource.parent?.type !== 'group') throw new CommandLineError(`Resource '${asked.name}' is not in a group`);
     return [String(resource.parent.members.findIndex(({ id }) => id === resource.id))];
