@@ -70,7 +70,7 @@ if (inNamespace(PROGRAMS))
       const own = '/usr/local/lib/systemd/system';
       site.on('node3', `systemctl stop pacemaker; rm -r /etc/systemd/system/pacemaker.service.d; mkdir -p ${own}`);
       site.on('node3', 'rm /lib/systemd/system/pacemaker.service /lib/systemd/system/pcsd*');
-      const units = readdirSync(UNITS);
+      const units = readdirSync(UNITS).filter((name) => name.endsWith('.service'));
       for (const unit of units) {
         const text = readFileSync(join(UNITS, unit), 'utf8').replaceAll('@SBIN@', BIN);
         site.hosts.run('node3', ['sh', '-c', `cat > ${own}/${unit}`], process.env, text);
