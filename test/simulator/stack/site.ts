@@ -52,7 +52,13 @@ export class Site {
       const by = [...this.machines.values()].find(({ processes }) => processes.get('fencer') === fencer);
       this.onFenced(name, by?.node.name === name || this.cutOff.length > 0 || !by?.controller?.controller.isQuorate());
     });
-    this.reality.reaches = (from, to) => this.isCutOff(from) === this.isCutOff(to);
+    this.reality.reaches = (from, to) => this.isCutOff(from) === this.isCutOff(to) && !this.isBooting(to);
+  }
+
+  /** Hosts boot at once here. A real one takes too long to accept a migration that was ordered before it went down. */
+  private isBooting(name: string): boolean {
+    const machine = [...this.machines.values()].find(({ node }) => node.name === name);
+    return machine !== undefined && !machine.controller?.controller.operations.hasHistory;
   }
 
   private isCutOff(name: string): boolean {
