@@ -208,6 +208,8 @@ export class NodeOperations {
       this.erase(request.resource, `${request.resource}_last_failure_0`);
     // A probe may come before the migration has ended.
     if (changesState(request) || request.interval > 0) history.migrationSource &&= '';
+    // It means that the CIB has lost these entries, and a resync must not bring them back.
+    else if (request.action === 'monitor' && history.migrationSource) history.entries.clear();
     if (changesState(request)) this.endRecurring(request.resource, history);
     if (!UNRECORDED.has(request.action)) {
       const pending = {

@@ -27,6 +27,9 @@ export class Oracle {
   constructor(private readonly site: Site) {
     site.onLogged = (line) => {
       if (line.includes('State transition')) this.stateChanges++;
+      // The device may still switch, but nobody is left to learn the result.
+      const orphaned = /Fencing action \d+ for (\S+) failed \(Fencer of \S+ was lost/.exec(line)?.[1];
+      if (orphaned !== undefined && this.faults.has(orphaned)) this.blame(orphaned);
       if (site.log.length === MAX_LOG_LINES) this.fail('the cluster is in a busy loop');
       if (/Invariant violated|internal error|did not send .* result/.test(line)) this.fail(line);
     };
