@@ -44,6 +44,14 @@ export const BREAKS: readonly Break[] = [
     to: 'this.dc && this.ledger.markFenced(action.target)',
   },
   {
+    name: 'a partition that only one side has seen is not replayed',
+    story: 'stack',
+    isQuick: true,
+    file: 'daemon/clients/membership/absences.js',
+    from: 'return !isExpected',
+    to: 'return false',
+  },
+  {
     name: 'a node joins while it is being fenced',
     story: 'stack',
     file: `${CONTROLLER}/dc/integration.js`,

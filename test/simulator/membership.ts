@@ -205,6 +205,18 @@ export class MembershipTwin {
     this.rearrange();
   }
 
+  /** As Corosync can: a node installs a configuration of its own and returns, and the others see no change. */
+  stray(id: number): void {
+    const node = this.running.get(id);
+    if (!node || node.configuration.isOver || this.changed().length > 0) return;
+    const { view, self } = node;
+    node.reach(node.configuration.log.length);
+    const groups = new Map(node.groups);
+    const own = new Map([...groups].map(([name, members]) => [name, members.filter((member) => member.node === id)]));
+    node.install({ sequence: ++this.sequence, members: [self], quorate: this.isQuorate([self]) }, new Set([id]), own);
+    node.install({ ...view, sequence: ++this.sequence }, new Set([id]), groups, this.lag);
+  }
+
   /** Whether all that a node has sent has reached the others of its configuration. */
   isDrained(id: number): boolean {
     const { outbox, configuration } = this.running.get(id) as Node;

@@ -81,7 +81,11 @@ async function soak(stack) {
     samples.push(stack.daemons());
     if (round % 10 !== 0) continue;
     await failOver(stack, node);
-    console.error(`Round ${round}: ${stack.total('memory').toFixed(0)} MB`);
+    const sizes = stack
+      .daemons()
+      .filter((daemon) => daemon.node === 'node1')
+      .map(({ name, memory }) => `${name.replace('pacemaker-', '')} ${memory.toFixed(1)}`);
+    console.error(`Round ${round}, MB on node1: ${sizes.join(', ')}`);
   }
   const restarted = samples[0].filter(({ pid }) => !samples.at(-1).some((daemon) => daemon.pid === pid));
   const problems = [

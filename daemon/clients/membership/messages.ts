@@ -1,6 +1,7 @@
 import type { Log } from '../../host/logging/log.js';
 import { commonVersion, PROTOCOL_VERSIONS, UNVERSIONED } from '../../host/versions.js';
-import { findMismatch, type Schema } from '../../ipc/schema.js';
+import { findMismatch, maybe, type Schema } from '../../ipc/schema.js';
+import { type AbsenceCounts, Absences } from './absences.js';
 import { agreeOnVersion, type Offer, speaks } from './agreement.js';
 import type { Group, GroupListener, GroupMember, Membership } from './membership.js';
 
@@ -25,14 +26,31 @@ export interface MessageListener<Message> extends Pick<GroupListener, 'changed'>
   agreed?(agreement: Agreement): void;
 }
 
+/** What a header without a message can say. */
+interface Notice {
+  /** In a greeting: the members that the sender has just seen return. */
+  readonly returned?: AbsenceCounts | undefined;
+  /** The nodes on one side of a partition that the sender has missed. All members go through its merge now. */
+  readonly split?: readonly number[] | undefined;
+}
+
 /** The first line of every message, in every version. Release 0.1.0 ignores it as a message of an unknown kind. */
-interface Header extends Offer {
+interface Header extends Offer, Notice {
   readonly kind: 'protocol';
   readonly version: number;
 }
 
 const HEADER: Schema<Header> = {
-  $kinds: { protocol: { min: 'number', max: 'number', since: 'number', version: 'number' } },
+  $kinds: {
+    protocol: {
+      min: 'number',
+      max: 'number',
+      since: 'number',
+      version: 'number',
+      returned: maybe({ $values: 'number' }),
+      split: maybe(['number']),
+    },
+  },
 };
 const NEWLINE = 0x0a;
 /** Per membership, so that a broken peer cannot fill the log. */
@@ -60,6 +78,8 @@ export class MessageGroup<Message> {
   private readonly offers = new Map<string, Offer>();
   /** The last header of each member, which hardly ever changes. */
   private readonly headers = new Map<string, { readonly line: string; readonly header: Header | undefined }>();
+  private readonly absences = new Absences();
+  private node = 0;
   private drops = 0;
   private log: Log = () => {};
 
@@ -72,6 +92,7 @@ export class MessageGroup<Message> {
 
   async join(membership: Membership, log: Log, listener: MessageListener<Message>): Promise<void> {
     this.log = log;
+    this.node = membership.self.id;
     this.group = await membership.join(this.protocol.group, {
       changed: (members, joined, left) => {
         this.members = members;
@@ -79,8 +100,9 @@ export class MessageGroup<Message> {
         this.headers.clear();
         for (const member of left) this.offers.delete(keyOf(member));
         this.negotiate(listener);
+        const returned = this.absences.change(joined, left);
         // A header alone announces this member's versions
-        if (joined.length > 0) this.transmit(Buffer.alloc(0));
+        if (joined.length > 0) this.transmit(Buffer.alloc(0), { returned });
         listener.changed(members, joined, left);
       },
       received: (data, from) => this.receive(data, from, listener),
@@ -101,8 +123,8 @@ export class MessageGroup<Message> {
     this.group?.leave();
   }
 
-  private transmit(body: Buffer): void {
-    const header: Header = { kind: 'protocol', ...this.offer, version: this.version };
+  private transmit(body: Buffer, notice?: Notice): void {
+    const header: Header = { kind: 'protocol', ...this.offer, version: this.version, ...notice };
     const data = Buffer.concat([Buffer.from(`${JSON.stringify(header)}\n`), body]);
     if (this.group) this.group.send(data);
     else this.early.push(data);
@@ -130,7 +152,10 @@ export class MessageGroup<Message> {
       this.offers.set(sender, header ?? { ...UNVERSIONED, since: 0 });
       this.negotiate(listener);
     }
-    if (header && bodyStart === data.length) return;
+    if (header && bodyStart === data.length) {
+      this.takeNotice(header, from, listener);
+      return;
+    }
     let message: Message;
     try {
       if (!header || commonVersion([header, this.offer]) === undefined) throw new Error('incompatible protocol');
@@ -141,6 +166,16 @@ export class MessageGroup<Message> {
       return;
     }
     listener.received(message, from, header.version);
+  }
+
+  private takeNotice({ returned = {}, split }: Notice, from: GroupMember, listener: MessageListener<Message>): void {
+    if (split) {
+      const others = this.members.filter(({ node }) => split.includes(node) !== split.includes(this.node));
+      if (others.length > 0) listener.changed(this.members, others, others);
+    } else if (this.absences.greeted(from, returned?.[this.node])) {
+      this.log('warning', `Node ${from.node} was in another partition, unnoticed here; resynchronising`);
+      this.transmit(Buffer.alloc(0), { split: Object.keys(returned).map(Number) });
+    }
   }
 
   private decode(body: Buffer): Message {

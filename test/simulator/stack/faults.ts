@@ -99,6 +99,10 @@ export class Faults {
       'fenced, but Corosync runs on for a while': () => this.lingerAsPending(node),
       freeze: () => this.freeze(node),
       cut: () => this.cut(node),
+      'a partition that only this node sees': () => {
+        this.blameSplit(node.name);
+        site.membership.stray(node.id);
+      },
       heal: () => this.heal(),
       [`kill ${daemon}`]: () => this.kill(node, daemon, 0),
       [`hang, then kill ${daemon}`]: () => this.kill(node, daemon, random.between(0, 8000)),
@@ -161,13 +165,17 @@ export class Faults {
     });
   }
 
+  /** Each of two nodes takes the other for lost. */
+  private blameSplit(name: string): void {
+    const { nodelist } = this.site;
+    for (const node of nodelist) if (node.name === name || nodelist.length === 2) this.oracle.blame(node.name);
+    this.oracle.knowledgeLost();
+  }
+
   private freeze({ id, name }: Member): void {
     const { site } = this;
     const machine = site.machines.get(id);
-    // Each of two nodes takes the other for lost.
-    for (const node of site.nodelist)
-      if (node.name === name || site.nodelist.length === 2) this.oracle.blame(node.name);
-    this.oracle.knowledgeLost();
+    this.blameSplit(name);
     for (const process of machine?.all ?? []) process.freeze();
     site.rewire();
     site.timeline.after(site.random.between(100, 12_000), () => {
