@@ -249,7 +249,7 @@ const SCENARIOS: Readonly<Record<string, Scenario>> = {
     constraints: ban('watchdog', 'n1'),
     events: '0 failed',
   },
-  'a remote node is not assumed to self-fence': {
+  'a remote node is not assumed to self-fence without its promise': {
     watchdog: '10',
     resources: '<primitive id="far" class="ocf" provider="pacemaker" type="remote"/>',
     request: { target: 'far' },
