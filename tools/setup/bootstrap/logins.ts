@@ -44,6 +44,17 @@ export async function arrangeLogins(setup: Setup, nodes: readonly string[], via?
   }
 }
 
+/** Lets this node log in to a host outside the cluster, but not the reverse. Otherwise like `arrangeLogins`. */
+export async function arrangeLoginTo(setup: Setup, host: string, via?: string): Promise<void> {
+  if (await keyLoginFailure(setup, host)) await gainAccess(setup, host, await publicKey(setup, undefined), via);
+}
+
+/** For programs that reach this node by SSH, too: authorizes root's own key, and records the host key. */
+export async function arrangeLoginToSelf(setup: Setup): Promise<void> {
+  const { status } = await setup.runner.run(undefined, [...SSH, setup.context.host, 'true']);
+  if (status !== 0) await arrangeLogins(setup, []);
+}
+
 async function gainAccess(setup: Setup, node: string, key: string, via: string | undefined): Promise<void> {
   let failure = await keyLoginFailure(setup, node);
   if (failure && via !== undefined) {

@@ -8,6 +8,7 @@ import { configurationFile, readConfiguration, writeConfiguration } from '../cor
 import { reload } from '../corosync/reload.js';
 import { onEach } from '../remote/fanout.js';
 import { clusterNodes } from '../remote/members.js';
+import { arrangeLoginTo, arrangeLoginToSelf } from './logins.js';
 import { checkSbdForQdevice } from './sbd.js';
 import { has, must, type Setup } from './setup.js';
 import { pushToOthers } from './spread.js';
@@ -41,6 +42,7 @@ export async function addDevice(setup: Setup, device: Device): Promise<void> {
   if (!(await has(setup, undefined, 'corosync-qdevice'))) {
     throw new CibError('ENOENT', 'corosync-qdevice is not installed');
   }
+  await arrangeLoginTo(setup, device.host);
   const { status } = await runner.run(device.host, ['sh', '-c', 'command -v corosync-qnetd']);
   if (status !== 0) throw new CibError('ENOENT', `${device.host}: corosync-qnetd is not installed`);
   await checkSbdForQdevice(setup);
@@ -51,6 +53,7 @@ export async function addDevice(setup: Setup, device: Device): Promise<void> {
   const [name = 'hacluster'] = valuesAt(root, 'totem.cluster_name');
   if (device.tls !== 'off') {
     note(`Exchanging certificates with ${device.host}`);
+    await arrangeLoginToSelf(setup);
     // Those of an earlier device would be in the way
     for (const node of nodes) await must(setup, node, ['rm', '-rf', NODE_CERTIFICATES]);
     await must(setup, undefined, ['corosync-qdevice-net-certutil', '-Q', '-n', name, device.host, ...nodes]);
@@ -76,6 +79,7 @@ export async function joinDevice(setup: Setup, seed: string): Promise<void> {
   const [host = ''] = valuesAt(root, 'quorum.device.net.host');
   if (valuesAt(root, 'quorum.device.net.tls')[0] !== 'off') {
     note(`Fetching certificates for ${host}`);
+    await arrangeLoginTo(setup, host, seed);
     const [authority, own] = ['/run/qnetd-cacert.crt', '/run/qdevice-net-node.p12'];
     for (const [from, path, to] of [
       [host, AUTHORITY, authority],

@@ -60,7 +60,8 @@ export async function checkSbdForQdevice({ runner, services }: Setup): Promise<v
 /** Prepare the devices and the settings; SBD starts with the cluster. */
 export async function setUpSbd(setup: Setup, options: SbdOptions, hasQdevice: boolean): Promise<void> {
   const { runner, services, confirm, note } = setup;
-  if (options.diskless) note('With diskless SBD, a node that loses quorum self-fences: use at least three nodes');
+  if (options.diskless && !hasQdevice)
+    note('With diskless SBD, a node that loses quorum self-fences: use at least three nodes');
   for (const device of options.devices) {
     const used = (await runner.run(undefined, ['sbd', '-d', device, 'dump'])).status === 0;
     const question = used

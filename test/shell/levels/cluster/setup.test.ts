@@ -113,6 +113,7 @@ t.test('a device that votes', async (t) => {
   t.same(written(conf, 'quorum.expected_votes'), ['5']);
   t.same(written(conf, 'quorum.device.heuristics.exec_script2'), ['/bin/x y']);
   t.ok(log.includes('host: corosync-qdevice-net-certutil -Q -n web gamma host beta gamma'));
+  t.match(log.join('\n'), /accept-new[^\n]* host true.*certutil -Q/s, 'the script logs in to this node, too');
   t.ok(node('beta').services.get('corosync-qdevice')?.active);
   t.ok(node('gamma').services.get('corosync-qnetd')?.enabled);
   t.match(String(node('beta').files.get(conf)), 'algorithm: lms');
