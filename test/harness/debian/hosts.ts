@@ -43,6 +43,8 @@ export class DebianHosts {
   readonly fenced: string[] = [];
   /** Whether a host that is fenced with `reboot` boots again by itself. */
   bootsAfterFencing = true;
+  /** The fence device waits for this before it acts. */
+  fencingAllowed = Promise.resolve();
   private readonly machines: ReadonlyMap<string, Machine>;
   /** The last power operation of each host: they run one at a time. */
   private readonly operations = new Map<string, Promise<void>>();
@@ -159,6 +161,7 @@ export class DebianHosts {
   }
 
   async fence(host: string, action: 'off' | 'reboot'): Promise<void> {
+    await this.fencingAllowed;
     this.fenced.push(`${action} ${host}`);
     await this.crash(host);
     if (action === 'reboot' && this.bootsAfterFencing) void this.boot(host);

@@ -51,7 +51,7 @@ export async function assertRecovered(
   );
 }
 
-async function assertHealthy(t: Test, hosts: DebianHosts): Promise<void> {
+export async function assertHealthy(t: Test, hosts: DebianHosts): Promise<void> {
   const { status, output } = await hosts.attempt('node1', 'crm cluster health');
   t.comment(output);
   t.equal(status, 0);

@@ -9,7 +9,7 @@ export interface Outlets {
   boot(host: string): Promise<void>;
 }
 
-const PORT = 623;
+export const PORT = 623;
 
 /** `fence_power`, the agent for the switch. It needs no parameters. */
 export const fenceAgent = (address: string): string => `#!/bin/sh

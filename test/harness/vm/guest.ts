@@ -6,16 +6,19 @@ import { addressOf, dropScript, GATEWAY, ip, macOf } from '../debian/network.js'
 
 const BOOT_TIMEOUT_MS = 600_000;
 const POLL_INTERVAL_MS = 500;
-/** With fixed addresses, qemu reuses the code that it has translated for an earlier process. */
+/**
+ * With fixed addresses, qemu reuses the code that it has translated for an earlier process. A guest on a busy machine
+ * miscalibrates its TSC.
+ */
 const KERNEL_OPTIONS = `root=/dev/vda rootfstype=ext4 rw console=ttyS0 quiet panic=-1 net.ifnames=0 norandmaps
-  mitigations=off apparmor=0 audit=0 init_on_alloc=0 cryptomgr.notests no_timer_check tsc=reliable`.split(/\s+/);
+  mitigations=off apparmor=0 audit=0 init_on_alloc=0 cryptomgr.notests no_timer_check tsc=unstable`.split(/\s+/);
 
 const quote = (word: string): string => `'${word.replaceAll("'", "'\\''")}'`;
 const isRunning = (child: ChildProcess | undefined): boolean => child?.exitCode === null && child.signalCode === null;
 
-/** Starts a process that cannot outlive the test. */
+/** Starts a process that cannot outlive the test. In its own session it gets the CPU share of a container's service. */
 const spawnTied = (words: readonly string[], stderr: 'inherit' | 'ignore'): ChildProcess =>
-  spawn('setpriv', ['--pdeathsig', 'KILL', ...words], { stdio: ['ignore', 'ignore', stderr] });
+  spawn('setpriv', ['--pdeathsig', 'KILL', ...words], { detached: true, stdio: ['ignore', 'ignore', stderr] });
 
 /**
  * A host with its own kernel, in qemu's software emulation. A power cut loses its unsynced data. A reset, as by its

@@ -20,12 +20,14 @@ export interface GuestOptions {
   readonly containers?: readonly string[];
 }
 
-/** Boots virtual machines that have metronome installed, and no cluster service enabled. */
-export function startGuests({ count, sharedDisk, containers = [] }: GuestOptions): Promise<DebianHosts> {
+/** Boots virtual machines that have metronome installed, and no cluster service enabled. A fenced one stays off. */
+export async function startGuests({ count, sharedDisk, containers = [] }: GuestOptions): Promise<DebianHosts> {
   const image = guestImage();
   const machineFor = (host: string) =>
     containers.includes(host)
       ? new Container(host, debianImage(GUEST_PACKAGES))
       : new Guest(host, image, `${image}/data-${sharedDisk ? 'shared' : host}`);
-  return DebianHosts.startOn(count, machineFor, POLLING);
+  const hosts = await DebianHosts.startOn(count, machineFor, POLLING);
+  hosts.bootsAfterFencing = false;
+  return hosts;
 }

@@ -11,10 +11,18 @@ export const GUEST_PACKAGES = `linux-image-amd64 tiny-initramfs kmod udev e2fspr
 const CONFIGURE = `dpkg -i /metronome.deb
 rm /metronome.deb /etc/hostname
 mktirfs -o /initrd -m no -M no --include-modules=virtio_pci,virtio_blk,virtio_net,crc32c_generic,ext4 $(ls /lib/modules)
-systemctl disable corosync corosync-qnetd corosync-qdevice dlm sbd sbd_remote nfs-server nfs-blkmap e2scrub_reap
+rm /etc/init.d/* /lib/systemd/system-generators/systemd-*
+systemctl disable logd corosync corosync-qnetd corosync-qdevice dlm sbd sbd_remote nfs-server nfs-blkmap e2scrub_reap
 systemctl mask getty.target timers.target systemd-logind systemd-udev-trigger systemd-random-seed
 systemctl set-default multi-user.target
-printf 'UsePAM no\\nMaxSessions 100\\n' > /etc/ssh/sshd_config.d/guest.conf
+printf 'UsePAM no\\nKexAlgorithms curve25519-sha256\\n' > /etc/ssh/sshd_config.d/guest.conf
+printf 'ControlMaster auto\\nControlPath /run/ssh-%%h\\nControlPersist 30\\n' > /etc/ssh/ssh_config.d/guest.conf
+cat > /etc/crm/profiles.yml <<END
+default:
+  corosync.totem.token: 10000
+  corosync.totem.consensus: 12000
+  corosync.totem.seqno_unchanged_const: 2
+END
 cat > /etc/systemd/system/guest-network.service <<'END'
 [Unit]
 Before=network.target network-online.target
