@@ -21,6 +21,8 @@ export type OperationEvent =
   | { readonly kind: 'forget'; readonly resource: string; readonly key: string }
   /** A client cleans up a resource whose state must stay known. */
   | { readonly kind: 'clear-failure'; readonly resource: string; readonly key: string }
+  /** The remote daemon in a guest's container or virtual machine has exited without being asked to. */
+  | { readonly kind: 'guest-exited'; readonly launcher: string }
   /** A client takes a resource for failed. */
   | { readonly kind: 'fail'; readonly resource: string; readonly agent: AgentReference }
   /** An operation that does not recur any more; false if there was none. */

@@ -30,6 +30,7 @@ const DIGESTED = new Set([
 ]);
 /** Standards whose agents take parameters. */
 const WITH_PARAMETERS = new Set(['ocf', 'stonith']);
+const CONTAINER_AGENTS = new Set(['ocf:heartbeat:docker', 'ocf:heartbeat:podman']);
 const UNRECORDED = new Set(['notify', 'cancel', 'delete', 'meta-data']);
 const RELEASING = new Set(['stop', 'demote', 'migrate_to']);
 /** After a change of agent, these still concern the service that the old agent started. */
@@ -119,7 +120,10 @@ export class NodeOperations {
         this.erase(event.resource, `${event.resource}_last_failure_0`, { key: event.key, exitStatus: Exit.ok });
         break;
       case 'fail':
-        this.fail(event);
+        this.fail(event.resource, event.agent, 'Simulated failure');
+        break;
+      case 'guest-exited':
+        this.failContainer(event.launcher);
         break;
       case 'cancelled':
         if (!event.found) this.forgetOperation(event.request);
@@ -411,10 +415,20 @@ export class NodeOperations {
   }
 
   /** Nobody has seen the failure: it is told as if a monitor had. */
-  private fail({ resource, agent }: Extract<OperationEvent, { kind: 'fail' }>): void {
+  private fail(resource: string, agent: AgentReference, reason: string): void {
     const times = { interval: 0, timeout: 0, startDelay: 0 };
     const request = { resource, agent, action: 'asyncmon', ...times, parameters: {}, userData: '' };
-    this.end(this.madeUp(request, 'done', 'Simulated failure'));
+    this.end(this.madeUp(request, 'done', reason));
+  }
+
+  /**
+   * Unlike a virtual machine, a container ends with its remote daemon. Until its next monitor the scheduler would
+   * only restart the connection, which then blocks all recovery for its whole start timeout.
+   */
+  private failContainer(resource: string): void {
+    const agent = this.resources.get(resource)?.agent;
+    if (agent && CONTAINER_AGENTS.has(nameOf(agent)))
+      this.fail(resource, agent, 'Container was stopped outside the cluster');
   }
 
   /** Forget a resource altogether, so that it is probed again. */

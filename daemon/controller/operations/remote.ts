@@ -108,6 +108,8 @@ export class RemoteNodes {
     if (action === 'migrate_to' && connection) connection.isHandedOver = true;
     else if (action === 'start') this.arrive(node, result.output === 'resumed');
     else if (action === 'stop') {
+      const launcher = connection?.isLeaving && connection.start.parameters['CRM_meta_container'];
+      if (launcher) this.host.operate({ kind: 'guest-exited', launcher });
       if (!connection?.isHandedOver) this.depart(node);
       this.connections.delete(node);
     }

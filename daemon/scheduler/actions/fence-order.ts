@@ -100,12 +100,18 @@ export function fenceGuest(node: Node, connection: Resource, cluster: Cluster): 
   } else if (stop) {
     orderActions(stop, fencing, IMPLIED);
     log(` after launcher ${launcher?.id} is stopped (action ${stop.id})`);
-  } else afterConnection(fencing, latestAction(connection, 'stop'), log);
+  } else afterConnection(fencing, connection, log);
   orderAroundFencing(fencing, cluster);
 }
 
-/** Its container is stopped already, or its history was forgotten: a probe that the connection waits for will tell. */
-function afterConnection(fencing: Action, stop: Action | undefined, log: (when: string) => void): void {
-  if (stop) orderActions(stop, fencing, OrderingFlag.ordered);
+/**
+ * The launcher is stopped already, or its history is gone and only its probes can tell. A stop of the connection waits
+ * for those. After a controller has respawned, the connection's history is gone too, while the guest still runs.
+ */
+function afterConnection(fencing: Action, connection: Resource, log: (when: string) => void): void {
+  const { launcher } = connection;
+  const stop = latestAction(connection, 'stop');
+  const probes = launcher ? findActions(launcher, 'monitor') : [];
+  for (const first of stop ? [stop] : probes) orderActions(first, fencing, OrderingFlag.ordered);
   log(stop ? ` after connection is stopped (action ${stop.id})` : '');
 }

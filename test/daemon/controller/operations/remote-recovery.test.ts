@@ -57,3 +57,42 @@ for (const layout of ['bundle', 'guest', 'remote'] as const) {
     t.notMatch(scene.text, 'far-0_last_failure_0');
   });
 }
+
+/** Erases the history of the launcher's host, as a respawned controller does. @returns the log */
+async function loseHistory(scene: Scene, launcher: string): Promise<string> {
+  const [host] = scene.reality.places(launcher);
+  await scene.cib.perform({ operation: 'delete', xpath: `/cib/status/node_state[@uname='${host}']/lrm` });
+  return scene.pass();
+}
+
+t.test('a container without history does not count as fenced until it has been stopped', async (t) => {
+  const log = await loseHistory(await sceneOf('bundle'), 'far-podman-0');
+  t.match(log, /Result of stop operation for far-podman-0.*start operation for a on/s);
+});
+
+t.test('a virtual machine without history is probed, and keeps its resources', async (t) => {
+  const scene = await sceneOf('guest');
+  t.notMatch(await loseHistory(scene, 'vm'), RESTART);
+  t.same(scene.reality.places('a'), ['far-0']);
+});
+
+t.test('a container that is stopped from outside is drained and restarted', async (t) => {
+  const scene = await sceneOf('bundle');
+  scene.reality.shutdowns.get('far-0')?.();
+  const steps = [...(await scene.pass()).matchAll(/Result of (start|stop) operation for (\S+)/g)];
+  t.same(steps.map(([, action, resource]) => `${action} ${resource}`).slice(0, 5), [
+    'stop a',
+    'stop far-0',
+    'stop far-podman-0',
+    'start far-podman-0',
+    'start far-0',
+  ]);
+});
+
+t.test('a virtual machine keeps running when its remote daemon restarts', async (t) => {
+  const scene = await sceneOf('guest');
+  scene.reality.shutdowns.get('far-0')?.();
+  const log = await scene.pass();
+  t.match(log, 'start operation for far-0');
+  t.notMatch(log, 'stop operation for vm');
+});
