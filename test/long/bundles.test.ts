@@ -10,6 +10,7 @@ import {
   activeHost,
   assertRecovered,
   type Database,
+  disableThrottling,
   failoverStages,
   waitForDatabase,
 } from '../harness/debian/outages.js';
@@ -77,6 +78,21 @@ function bundleStages(heading: string, bundle: string, database: Database): Reco
       t.same(await containers(hosts), before);
     },
 
+    async 'the container is stopped outside the cluster'(t, hosts) {
+      await injectFailure(hosts, 'podman stop --time 120 $(podman ps -q)');
+      await assertRecovered(t, hosts, database);
+    },
+
+    async 'the controller of the active host crashes'(t, hosts) {
+      const host = await activeHost(hosts);
+      const container = (await hosts.run(host, 'podman ps -q')).trim();
+      hosts.bootsAfterFencing = true;
+      await hosts.run(host, 'kill -KILL $(pidof pacemaker-controld)');
+      await hosts.until(host, `! podman container exists ${container}`);
+      // The host is fenced if it was the DC, or if the controller is slow to respawn.
+      await assertRecovered(t, hosts, database, hosts.fenced.length > 0 ? [host] : []);
+    },
+
     async 'the container is killed'(t, hosts) {
       await injectFailure(hosts, 'podman kill $(podman ps -q)');
       await assertRecovered(t, hosts, database);
@@ -121,6 +137,7 @@ const STAGES: Record<string, Stage> = {
     await hosts.each((host) => hosts.upload(host, file, '/root/metronome.deb'));
     t.match(await followManual(hosts, PAGE, 'Build the image'), 'Setting up metronome');
     await formCluster(hosts);
+    await disableThrottling(hosts);
   },
   ...bundleStages('One server on shared storage', 'db', single),
   ...bundleStages('A promotable bundle', 'galera-bundle', galera),

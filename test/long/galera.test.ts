@@ -4,7 +4,13 @@ import { formCluster, installPackage } from '../harness/debian/cluster.js';
 import { withDebianHosts } from '../harness/debian/hosts.js';
 import { blocksOf, followManual } from '../harness/debian/manual.js';
 import { DatabaseWriter, MARIADB_PACKAGES } from '../harness/debian/mariadb.js';
-import { assertRecovered, type Database, failoverStages, waitForDatabase } from '../harness/debian/outages.js';
+import {
+  assertRecovered,
+  type Database,
+  disableThrottling,
+  failoverStages,
+  waitForDatabase,
+} from '../harness/debian/outages.js';
 import { runStages, type Stage } from '../harness/debian/scenario.js';
 
 const PAGE = 'recipes/galera';
@@ -14,6 +20,7 @@ const STAGES: Record<string, Stage> = {
   async 'the recipe starts three servers'(t, hosts) {
     await installPackage(hosts);
     await formCluster(hosts);
+    await disableThrottling(hosts);
     await followManual(hosts, PAGE, 'Prepare the nodes');
     await followManual(hosts, PAGE, 'Create the resources');
     await waitForDatabase(hosts, galera);

@@ -13,6 +13,10 @@ export interface Database {
   readonly isReplicated: boolean;
 }
 
+/** Every host sees the load of this machine as its own, so the DC would run one action at a time. */
+export const disableThrottling = (hosts: DebianHosts): Promise<string> =>
+  hosts.run('node1', 'crm_attribute -n load-threshold -v 10000%');
+
 /** The host that has the database's address. @throws unless there is exactly one */
 export async function activeHost(hosts: DebianHosts): Promise<string> {
   const addresses = await hosts.each((host) => hosts.attempt(host, 'ip -o address'));
