@@ -111,7 +111,9 @@ export function fenceGuest(node: Node, connection: Resource, cluster: Cluster): 
 function afterConnection(fencing: Action, connection: Resource, log: (when: string) => void): void {
   const { launcher } = connection;
   const stop = latestAction(connection, 'stop');
-  const probes = launcher ? findActions(launcher, 'monitor') : [];
+  // A virtual machine that is unknown on every node is presumed stopped, as in Pacemaker.
+  const mayBeRunning = launcher && (launcher.probed.size > 0 || bundleOf(launcher));
+  const probes = mayBeRunning ? findActions(launcher, 'monitor') : [];
   for (const first of stop ? [stop] : probes) orderActions(first, fencing, OrderingFlag.ordered);
   log(stop ? ` after connection is stopped (action ${stop.id})` : '');
 }

@@ -67,7 +67,7 @@ async function loseHistory(scene: Scene, launcher: string): Promise<string> {
 
 t.test('a container without history does not count as fenced until it has been stopped', async (t) => {
   const log = await loseHistory(await sceneOf('bundle'), 'far-podman-0');
-  t.match(log, /Result of stop operation for far-podman-0.*start operation for a on/s);
+  t.match(log, /Result of stop operation for far-podman-0.*start operation for far-podman-0/s);
 });
 
 t.test('a virtual machine without history is probed, and keeps its resources', async (t) => {
