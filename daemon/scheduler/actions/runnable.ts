@@ -6,6 +6,7 @@ import type { NoQuorumPolicy } from '../../../cib/cluster/model/cluster.js';
 import { isGuest } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { Role } from '../../../cib/cluster/model/role.js';
+import type { Element } from '../../../cib/xml/element.js';
 import { scheduleFencing } from './fence.js';
 
 const SOURCE = 'update_resource_action_runnable';
@@ -45,13 +46,23 @@ function askQuorum(action: Action): void {
       action.reason = 'no quorum';
       break;
     case 'freeze':
-      if (isActive(resource, true) && resource.nextRole <= resource.role) break;
+      if (isActive(resource, true) && resource.nextRole <= resource.role && !hasFailedProbe(resource)) break;
       action.clear(ActionFlag.runnable);
       action.reason = 'quorum freeze';
       break;
     default:
       action.add(ActionFlag.runnable);
   }
+}
+
+/** It only counts as active, and may really run in the quorate partition. Pacemaker would start a second copy. */
+function hasFailedProbe({ id, failed, activeNodes, cluster }: Resource): boolean {
+  const isOwnProbe = (entry: Element): boolean =>
+    entry.get('rsc-id') === id &&
+    entry.get('operation') === 'monitor' &&
+    entry.get('interval') === '0' &&
+    activeNodes.some(({ name }) => name === entry.get('uname'));
+  return failed && cluster.failedOperations.some(isOwnProbe);
 }
 
 function effectivePolicy(resource: Resource): NoQuorumPolicy {

@@ -112,3 +112,21 @@ t.test('a node that shuts down during a refresh leaves nothing running', async (
     t.notOk(scene.reality.of(`node${node}`).has('a'));
   }
 });
+
+t.test('without quorum, a failed probe starts nothing under the freeze policy', async (t) => {
+  let isBroken = false;
+  const scene = await Scene.of({
+    options: { 'no-quorum-policy': 'freeze' },
+    fails: (node, { action }) => isBroken && node === 'node3' && action === 'monitor',
+  });
+  scene.shutDown(3);
+  await scene.pass();
+  scene.crash(1);
+  scene.crash(2);
+  await scene.cib.perform({ operation: 'delete', xpath: '//node_state', options: { multiple: true } }, 'cibadmin');
+  isBroken = true;
+  scene.start(3);
+  const log = await scene.pass(40);
+  t.match(log, 'Result of stop operation for a');
+  t.notMatch(log, 'start operation for a');
+});
