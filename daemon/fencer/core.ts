@@ -182,7 +182,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
 
   private regroup({ nodes, joined, left }: FencerEvent & { kind: 'group' }, now: number): void {
     this.nodes = nodes;
-    for (const operation of [...this.inCharge.values()]) for (const node of left) operation.lost(node, now);
+    for (const operation of [...this.inCharge.values()]) operation.lost(left, now);
     const speaker = nodes.find((node) => !joined.includes(node)) ?? nodes[0];
     const { node } = this.settings;
     if (joined.length > 0 && (speaker === node || joined.includes(node))) {

@@ -140,9 +140,13 @@ export class OperationInCharge {
     return this.around.peers().some((peer) => this.queried.includes(peer) && !this.replied.has(peer));
   }
 
-  /** A node is gone: what it was asked for somebody else has to do. */
-  lost(node: string, now: number): void {
-    this.answers = this.answers.filter((answer) => answer.node !== node);
+  /** Nodes have left: one that is still here takes over what they were asked to do. */
+  lost(nodes: readonly string[], now: number): void {
+    this.answers = this.answers.filter(({ node }) => !nodes.includes(node));
+    for (const node of nodes) this.loseNode(node, now);
+  }
+
+  private loseNode(node: string, now: number): void {
     const watchdog = isSameName(node, this.operation.target) ? this.around.watchdog() : undefined;
     if (watchdog !== undefined && (this.selfFencing === 'requested' || this.selfFencedAt !== undefined)) {
       // Up to now the target may have been waiting out a delay or trying devices, and feeding its watchdog.

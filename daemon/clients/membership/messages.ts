@@ -30,8 +30,8 @@ export interface MessageListener<Message> extends Pick<GroupListener, 'changed'>
 interface Notice {
   /** In a greeting: the members that the sender has just seen return. */
   readonly returned?: AbsenceCounts | undefined;
-  /** The nodes on one side of a partition that the sender has missed. All members go through its merge now. */
-  readonly split?: readonly number[] | undefined;
+  /** The greeting that showed the sender a partition it had missed. All members go through that merge now. */
+  readonly split?: { readonly seenBy: number; readonly returned: AbsenceCounts } | undefined;
 }
 
 /** The first line of every message, in every version. Release 0.1.0 ignores it as a message of an unknown kind. */
@@ -48,7 +48,7 @@ const HEADER: Schema<Header> = {
       since: 'number',
       version: 'number',
       returned: maybe({ $values: 'number' }),
-      split: maybe(['number']),
+      split: maybe({ seenBy: 'number', returned: { $values: 'number' } }),
     },
   },
 };
@@ -79,6 +79,8 @@ export class MessageGroup<Message> {
   /** The last header of each member, which hardly ever changes. */
   private readonly headers = new Map<string, { readonly line: string; readonly header: Header | undefined }>();
   private readonly absences = new Absences();
+  /** Since the last change of the members. Several of them report each split. */
+  private readonly replayed = new Set<string>();
   private node = 0;
   private drops = 0;
   private log: Log = () => {};
@@ -98,6 +100,7 @@ export class MessageGroup<Message> {
         this.members = members;
         this.drops = 0;
         this.headers.clear();
+        this.replayed.clear();
         for (const member of left) this.offers.delete(keyOf(member));
         this.negotiate(listener);
         const returned = this.absences.change(joined, left);
@@ -170,11 +173,15 @@ export class MessageGroup<Message> {
 
   private takeNotice({ returned = {}, split }: Notice, from: GroupMember, listener: MessageListener<Message>): void {
     if (split) {
-      const others = this.members.filter(({ node }) => split.includes(node) !== split.includes(this.node));
+      const id = JSON.stringify(split);
+      if (this.replayed.has(id)) return;
+      this.replayed.add(id);
+      const hasReturned = (node: number): boolean => node in split.returned;
+      const others = this.members.filter(({ node }) => hasReturned(node) !== hasReturned(this.node));
       if (others.length > 0) listener.changed(this.members, others, others);
     } else if (this.absences.greeted(from, returned?.[this.node])) {
       this.log('warning', `Node ${from.node} was in another partition, unnoticed here; resynchronising`);
-      this.transmit(Buffer.alloc(0), { split: Object.keys(returned).map(Number) });
+      this.transmit(Buffer.alloc(0), { split: { seenBy: from.node, returned } });
     }
   }
 
