@@ -11,16 +11,12 @@ export type AbsenceCounts = Readonly<Record<string, number>>;
 export class Absences {
   /** By node: only its latest process can return. */
   private readonly counts = new Map<number, { readonly pid: number; readonly count: number }>();
-  /** Nodes that have joined here, and not greeted since. */
-  private readonly arrivals = new Set<number>();
 
   /** @returns the counts of the members that have returned; undefined if none has */
   change(joined: readonly GroupMember[], left: readonly GroupMember[]): AbsenceCounts | undefined {
     for (const member of left) {
       this.counts.set(member.node, { pid: member.pid, count: this.countOf(member) + 1 });
-      this.arrivals.delete(member.node);
     }
-    for (const member of joined) this.arrivals.add(member.node);
     const returned = joined.filter((member) => this.countOf(member) > 0);
     if (returned.length === 0) return undefined;
     return Object.fromEntries(returned.map((member) => [member.node, this.countOf(member)]));
@@ -31,10 +27,9 @@ export class Absences {
    * @returns whether this member has missed that partition
    */
   greeted(from: GroupMember, count: number | undefined): boolean {
-    const isExpected = this.arrivals.delete(from.node);
     if (count === undefined || count <= this.countOf(from)) return false;
     this.counts.set(from.node, { pid: from.pid, count });
-    return !isExpected;
+    return true;
   }
 
   private countOf({ node, pid }: GroupMember): number {
