@@ -131,6 +131,9 @@ export class Oracle {
       // In maintenance mode, it also cancels a monitor again of which only a failure is left.
       .filter(({ task, key }) => task !== 'cancel' || cib?.includes(`id="${key}"`));
     if (work.length === 0) return;
+    // An instance whose promotion failed is preferred again once it has restarted. Acting on that at once would loop.
+    if (cib.includes('fail-count-db#promote_0') && work.every(({ key }) => /^db_(?:monitor|demote|promote)/.test(key)))
+      return;
     this.site.log.push(cib);
     this.fail(`the DC is idle, but the scheduler wants ${work.map(({ key }) => key).join(', ')}`);
   }
