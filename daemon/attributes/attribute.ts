@@ -48,6 +48,12 @@ export function namesOf(table: AttributeTable, { name, pattern }: SentUpdate): s
   return [...table.keys()].filter((known) => expression?.test(known));
 }
 
+/** Attributes without a value on any node. They are kept so that a new writer takes them out of the CIB. */
+export const unsetNames = (table: AttributeTable): string[] =>
+  [...table.values()]
+    .filter(({ values }) => [...values.values()].every(({ value }) => value === undefined))
+    .map(({ name }) => name);
+
 /** The spelling under which an attribute has, or would have, a node's value. */
 export const keyOf = ({ values }: Attribute, node: string): string =>
   values.has(node) ? node : ([...values.keys()].find((known) => isSameName(known, node)) ?? node);

@@ -5,7 +5,15 @@ import { invariant } from '../host/invariant.js';
 import type { ClusterEvent } from '../host/logging/events.js';
 import type { LogEffect, LogLevel } from '../host/logging/log.js';
 import { earliest, type Machine, type Tick } from '../host/machine.js';
-import { type AttributeChange, type AttributeTable, applyUpdate, clearedFailures, keyOf, toSent } from './attribute.js';
+import {
+  type AttributeChange,
+  type AttributeTable,
+  applyUpdate,
+  clearedFailures,
+  keyOf,
+  toSent,
+  unsetNames,
+} from './attribute.js';
 import { Gathering } from './gathering.js';
 import { merge } from './merge.js';
 import { type ChangeMessage, type Contribution, type MemberKey, type Message, memberKey } from './messages.js';
@@ -57,6 +65,9 @@ export interface AttributesSettings {
   /** Nodes that are configured. */
   readonly nodes: readonly Member[];
 }
+
+/** Beyond this many, unset attributes are forgotten, with their dampening and set. */
+const MAX_UNSET = 100;
 
 interface Waiting {
   readonly until: SyncPoint;
@@ -283,7 +294,8 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
     const { table, changes, writer, departed } = merge(told);
     this.table = table;
     this.quota.reset();
-    this.changes = changes;
+    // A merge counts as a change: the CIB may be another one now.
+    this.changes = changes + 1;
     this.departed = new Set([...departed].filter((id) => !this.members.some(({ node }) => node === id)));
     this.appoint(this.members.find((member) => memberKey(member) === writer) ?? this.members[0], now);
     const kept = new Set([...departed].map((id) => this.nodes.nameOf(id)));
@@ -314,6 +326,17 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
     if (erased.length > 0) this.send({ kind: 'erased', nodes: erased });
     // Somebody else has become the writer meanwhile: what it has written may have been overwritten.
     if (this.writer !== this.self) this.send({ kind: 'refresh' });
+    else if (
+      this.writes.deadline === undefined &&
+      this.table.size > MAX_UNSET &&
+      unsetNames(this.table).length > MAX_UNSET
+    )
+      this.send({ kind: 'erased', nodes: [], writtenUpTo: this.changes });
+  }
+
+  private forgetUnset(): void {
+    for (const name of unsetNames(this.table)) this.table.delete(name);
+    this.quota.reset();
   }
 
   private nameOf(key: MemberKey | undefined): string | undefined {
@@ -357,6 +380,7 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
         break;
       case 'erased':
         for (const node of message.nodes) this.stale.delete(node);
+        if (message.writtenUpTo === this.changes - 1) this.forgetUnset();
     }
     if ('ticket' in message && message.ticket !== undefined) this.done(message.ticket, from, message.confirm);
   }

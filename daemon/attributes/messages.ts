@@ -28,7 +28,12 @@ export type ChangeMessage =
   /** The writer writes everything again. */
   | { readonly kind: 'refresh' }
   /** The writer has taken all transient attributes of these nodes out of the CIB. */
-  | { readonly kind: 'erased'; readonly nodes: readonly string[] };
+  | {
+      readonly kind: 'erased';
+      readonly nodes: readonly string[];
+      /** The CIB holds this many changes. If none has followed, unset attributes can be forgotten. */
+      readonly writtenUpTo?: number | undefined;
+    };
 
 /**
  * What is said when others come. Those who have been together hold the same, so one of them speaks

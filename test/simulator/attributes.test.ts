@@ -142,3 +142,21 @@ t.test(
     t.same(story.status.lines, []);
   },
 );
+
+t.test('deleted attributes are forgotten, but only once they are out of the CIB', async (t) => {
+  const story = new Story(1);
+  for (const { id } of NODES) await story.boot(id);
+  await story.timeline.play(5000);
+  const twin = story.managers.get(2)?.twin;
+  const names = Array.from({ length: 500 }, (_, index) => `a${index}`);
+  twin?.set('state', 'kept');
+  for (const name of names)
+    for (const value of ['1', undefined]) {
+      twin?.set(name, value);
+      await story.timeline.play(story.random.pick([0, 1, 5, 200]));
+    }
+  await story.timeline.play(5000);
+  t.same(story.status.lines, ['state[node2]=kept']);
+  for (const { twin } of story.managers.values())
+    t.ok(names.filter((name) => twin['driver']['manager'].query(name)).length <= 100);
+});
