@@ -48,7 +48,7 @@ export const BREAKS: readonly Break[] = [
     story: 'stack',
     isQuick: true,
     file: 'daemon/clients/membership/absences.js',
-    from: 'return true',
+    from: 'return isAcquainted',
     to: 'return false',
   },
   {

@@ -11,6 +11,8 @@ export type AbsenceCounts = Readonly<Record<string, number>>;
 export class Absences {
   /** By node: only its latest process can return. */
   private readonly counts = new Map<number, { readonly pid: number; readonly count: number }>();
+  /** Nodes that have greeted this process. Their first count may include an earlier process with the same id. */
+  private readonly acquainted = new Set<number>();
 
   /** @returns the counts of the members that have returned; undefined if none has */
   change(joined: readonly GroupMember[], left: readonly GroupMember[]): AbsenceCounts | undefined {
@@ -27,9 +29,11 @@ export class Absences {
    * @returns whether this member has missed that partition
    */
   greeted(from: GroupMember, count: number | undefined): boolean {
+    const isAcquainted = this.acquainted.has(from.node);
+    this.acquainted.add(from.node);
     if (count === undefined || count <= this.countOf(from)) return false;
     this.counts.set(from.node, { pid: from.pid, count });
-    return true;
+    return isAcquainted;
   }
 
   private countOf({ node, pid }: GroupMember): number {

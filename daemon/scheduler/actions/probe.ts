@@ -1,7 +1,7 @@
 import { type Action, OrderingFlag } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { isRemote, type Node } from '../../../cib/cluster/model/node.js';
-import { cloneOf, isGuest, topResource } from '../../../cib/cluster/model/relations.js';
+import { cloneOf, isGuest, isPrimitive, isRemoteNode, topResource } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { Role } from '../../../cib/cluster/model/role.js';
 import { kindOf } from '../kinds/kind.js';
@@ -17,11 +17,27 @@ import { orderAfterUnfencing } from './unfence.js';
 export function scheduleProbes(cluster: Cluster): void {
   for (const node of cluster.nodes) {
     if (!node.online) {
-      if (!isLostRemoteNode(node)) continue;
+      if (!isLostRemoteNode(node) && !wasLostBeforeProbes(cluster, node)) continue;
       scheduleFencing(node, cluster, 'the connection is unrecoverable');
     } else if (!node.unclean && node.probesAllowed) probeAll(cluster.resources, node);
   }
 }
+
+/**
+ * A new connection erases a remote node's history. If its host is lost before the probes, and no other node can
+ * connect, anything may be running there. Pacemaker takes such a node for cleanly stopped.
+ */
+function wasLostBeforeProbes({ cib, options, resources }: Cluster, node: Node): boolean {
+  if (!options.fencingEnabled || !isRemoteNode(node) || node.remoteFenced) return false;
+  if (!node.remote?.managed || node.remote.activeNodes.length > 0) return false;
+  const state = cib.child('status')?.child('node_state', node.id);
+  return state?.get('in_ccm') === 'true' && resources.some((resource) => isUnprobed(resource, node));
+}
+
+const isUnprobed = (resource: Resource, node: Node): boolean =>
+  isPrimitive(resource)
+    ? canProbeOn(resource, node) && isOpen(resource, node)
+    : resource.children.some((child) => isUnprobed(child, node));
 
 /** Probe resources on a node; whether any probe was made. */
 export function probeAll(resources: readonly Resource[], node: Node): boolean {

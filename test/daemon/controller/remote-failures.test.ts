@@ -34,3 +34,17 @@ t.test('an action fails at once when its connection is lost, also without a moni
   scene.reality.disconnections.get('far')?.();
   t.match(await scene.pass(1), /Result of start operation for a on far: .*Lost connection/);
 });
+
+t.test('a remote node that is left without connection and history is fenced', async (t) => {
+  const bans = ['node2', 'node3'].map((node) => prefers('far', node).replace('100', '-INFINITY'));
+  const scene = await Scene.of({
+    resources: device() + service('a') + remote(),
+    constraints: prefers('a', 'far') + bans.join(''),
+  });
+  scene.crash(1);
+  scene.announce({ target: 'node1', action: 'off', origin: 'node2', client: 'stonith_admin' });
+  await scene.cib.perform({ operation: 'delete', xpath: "//node_state[@id='far']/lrm" });
+  await scene.pass();
+  t.match(scene.fenced, [{ node: 'far' }]);
+  t.equal(scene.reality.places('a').length, 1);
+});
