@@ -126,6 +126,8 @@ export function absentBefore(primitive: Primitive): Resource[] {
   for (const { thenResource, thenTask, firstResource, firstTask, flags } of primitive.cluster.orderings) {
     if (!thenResource || !firstResource || (flags & BLOCKS) === 0 || !whole.has(thenResource)) continue;
     if (!UPWARD.test(thenTask) || !UPWARD.test(firstTask) || whole.has(firstResource)) continue;
+    // A group or clone counts as running after all its members, which does not order one member after another.
+    if (firstResource.parent === thenResource) continue;
     if ([...within(firstResource)].every((each) => each.children.length > 0 || !destinationOf(each))) {
       firsts.add(firstResource);
     }

@@ -5,6 +5,7 @@ import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { isDisabled } from '../../../cib/cluster/target-role.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { schedule } from '../schedule.js';
+import { chainOf } from './chain.js';
 import {
   both,
   clearFailures,
@@ -191,10 +192,10 @@ function* unstick({ subject, accounts }: Findings): IterableIterator<Edit> {
   }
 }
 
-/** What it must be with, or comes after. */
-function othersOf(cluster: Cluster, { primitives }: Subject): Set<Resource> {
+/** The resources that it is colocated with or ordered after, the direct dependencies first. */
+function othersOf(cluster: Cluster, subject: Subject): Set<Resource> {
   const related = new Set<Resource>();
-  for (const primitive of primitives) {
+  for (const primitive of subject.primitives) {
     for (const each of around(primitive)) {
       for (const { primary } of each.thisWithColocations) related.add(primary);
       for (const { firstResource, thenResource } of cluster.orderings) {
@@ -202,15 +203,20 @@ function othersOf(cluster: Cluster, { primitives }: Subject): Set<Resource> {
       }
     }
   }
+  for (const { other } of chainOf(subject)) {
+    const dependency = subjectNamed(cluster, other);
+    if (dependency) related.add(dependency.resource);
+  }
   return related;
 }
 
 /** Others are stopped on purpose, or because they failed. */
 function* othersDown(cluster: Cluster, subject: Subject): IterableIterator<Edit> {
   const others = othersOf(cluster, subject);
-  for (const each of others) {
-    if (!isDisabled(each)) continue;
-    const id = outermost(each).xml.id ?? each.id;
+  const disabled = [...others].flatMap((each) => [...within(each)]).filter(isDisabled);
+  // The target-role may be inherited, or set on a single member.
+  for (const each of [...disabled.map((part) => outermost(part)), ...disabled]) {
+    const id = each.xml.id ?? each.id;
     yield setMeta(id, 'target-role', 'Started', `crm resource start ${id}`);
   }
   const failed = new Set(cluster.failedOperations.map((each) => withoutInstance(each.get('rsc-id') ?? '')));

@@ -444,3 +444,24 @@ t.test('the chain follows an ordering that blocks', async (t) => {
   const { chain } = why({ resources: primitive('x') + primitive('y'), constraints: order('o', 'x', 'y') + bans }, 'y');
   t.match(chain, [{ other: 'x', reasons: ['x is placed on no node', /not-n1/] }]);
 });
+
+t.test('a stopped dependency is the one to start', async (t) => {
+  const vip = primitive('vip', meta('vip', { 'target-role': 'Stopped' }));
+  const [x, y] = [primitive('x'), primitive('y')];
+  const cases: Record<string, Situation> = {
+    'an earlier member of the group': { resources: `<group id="g">${vip}${y}${x}</group>` },
+    'a member of another group': {
+      resources: `<group id="g">${vip}${y}</group>${x}`,
+      constraints: together('c', 'x', 'g', 'INFINITY'),
+    },
+    'an indirect dependency': {
+      resources: vip + y + x,
+      constraints: together('c', 'x', 'y', 'INFINITY') + together('d', 'y', 'vip', 'INFINITY'),
+    },
+  };
+  for (const [name, situation] of Object.entries(cases)) {
+    const explanation = why(situation, 'x');
+    t.equal(explanation.remedy?.command, 'crm resource start vip', name);
+    t.notMatch(explanationText(explanation), 'vip is ordered after', name);
+  }
+});
