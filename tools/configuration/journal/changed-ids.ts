@@ -4,7 +4,10 @@ import type { JournalEntry } from '../../../daemon/clients/cib/client.js';
 
 const known = new WeakMap<JournalEntry, ReadonlySet<string>>();
 
-/** Ids of the elements that a change made, changed, moved or removed: not of those they are in. */
+/**
+ * Ids of the configuration elements that a change created, modified, moved or deleted, without their ancestors.
+ * The status section is skipped: it repeats the ids of nodes and resources.
+ */
 export function changedIds(entry: JournalEntry): ReadonlySet<string> {
   let ids = known.get(entry);
   if (!ids) known.set(entry, (ids = new Set(idsIn(entry))));
@@ -13,10 +16,11 @@ export function changedIds(entry: JournalEntry): ReadonlySet<string> {
 
 function* idsIn({ patch }: JournalEntry): Iterable<string> {
   for (const change of readPatchset(parseXml(patch)).changes) {
+    if (change.path.startsWith('/cib/status')) continue;
     if (change.operation !== 'create') {
       const id = /\[@id='([^']*)'\][^/]*$/.exec(change.path)?.[1];
       if (id !== undefined) yield id;
-    } else if (change.node.kind === 'element') {
+    } else if (change.node.kind === 'element' && change.node.name !== 'status') {
       for (const { id } of change.node.walk()) if (id !== undefined) yield id;
     }
   }
