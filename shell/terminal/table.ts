@@ -3,7 +3,7 @@ import type { Session } from '../session.js';
 type Maker = typeof import('cli-table3');
 let maker: Maker | undefined;
 
-/** Have tables drawn if a person is looking; to be awaited before `table` is called. */
+/** Loads the table library if output goes to a terminal. Await it before calling `table`. */
 export async function loadTables(session: Session): Promise<void> {
   if (session.console.ask) maker ??= (await import('cli-table3')).default as unknown as Maker;
 }

@@ -4,6 +4,7 @@ import { list, maybe, object, text } from '../../answer/shape.js';
 import { word } from '../../grammar/argument.js';
 import { fromWorld } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
+import { loadTables, table } from '../../terminal/table.js';
 import { journalOf } from '../cib/log.js';
 
 export const BLAME = command({
@@ -16,7 +17,8 @@ export const BLAME = command({
     const client = await journalOf(session);
     const found = (await session.workspace()).find(id);
     if (!found) throw new CibError('ENXIO', `object ${id} does not exist`);
-    return { value: blame(found.element, await client.history({})) };
+    await loadTables(session);
+    return { value: blame(found.element, await client.history({ configuration: true })) };
   },
   output: list(
     'part',
@@ -37,13 +39,21 @@ export const BLAME = command({
       },
     }),
   ),
-  render: { text: (parts) => parts.map(line).join('') },
+  render: {
+    text: (parts, session) => (session.isOnTerminal ? table(HEADINGS, parts.map(row)) : parts.map(line).join('')),
+  },
 });
 
-function line({ element, id, name, value, by }: Blamed): string {
-  const what = element === 'nvpair' ? `${name}=${value}` : `${element} ${id}`;
-  const who = by
-    ? [by.revision.padEnd(12), by.time.slice(0, 19).replace('T', ' '), by.user.padEnd(10), by.command].join('  ')
-    : '(before the journal)';
-  return `${what.padEnd(40)}  ${who}\n`;
+const HEADINGS = ['PART', 'REVISION', 'TIME (UTC)', 'USER', 'COMMAND'];
+
+function row({ element, id, name, value, by }: Blamed): [string, string, string, string, string] {
+  const part = element === 'nvpair' ? `${name}=${value}` : `${element} ${id}`;
+  if (!by) return [part, '-', '-', '-', '(before the journal)'];
+  return [part, by.revision, by.time.slice(0, 19).replace('T', ' '), by.user, by.command];
+}
+
+function line(blamed: Blamed): string {
+  const [part, revision, time, user, origin] = row(blamed);
+  const change = blamed.by ? [revision.padEnd(12), time, user.padEnd(10)] : [];
+  return `${[part.padEnd(40), ...change, origin].join('  ')}\n`;
 }

@@ -7,6 +7,7 @@ import { free } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
 import { failure } from '../../result.js';
 import type { Session } from '../../session.js';
+import { loadTables, table } from '../../terminal/table.js';
 import { labMachine, labNode, openLab } from './open.js';
 
 interface Nodes {
@@ -15,6 +16,12 @@ interface Nodes {
 
 const line = ({ node, state, controller }: LabNodeStatus): string =>
   `${node}: ${state}${controller ? ` (${controller.state})` : ''}\n`;
+
+const nodeTable = (nodes: readonly LabNodeStatus[]): string =>
+  table(
+    ['NODE', 'STATE', 'CONTROLLER', 'DC'],
+    nodes.map(({ node, state, controller }) => [node, state, controller?.state ?? '-', controller?.dc ?? '-']),
+  );
 
 export const STATUS = command({
   name: 'status',
@@ -31,9 +38,10 @@ export const STATUS = command({
     ),
   }),
   async run(_, session): Promise<CommandResult<Nodes>> {
+    await loadTables(session);
     return { value: { nodes: await openLab(session).status() } };
   },
-  render: { text: ({ nodes }) => nodes.map(line).join('') },
+  render: { text: ({ nodes }, session) => (session.isOnTerminal ? nodeTable(nodes) : nodes.map(line).join('')) },
 });
 
 /** What only a shell makes sense of. */

@@ -4,6 +4,7 @@ import { many, word } from '../../grammar/argument.js';
 import { free } from '../../grammar/expectation.js';
 import { type Command, command, isLevel, type Level } from '../../level.js';
 import type { Session } from '../../session.js';
+import { loadTables, table } from '../../terminal/table.js';
 
 /** A command with its levels, as it is typed at the uppermost one. */
 interface Placed {
@@ -40,7 +41,7 @@ async function schemaFor(words: readonly string[], session: Session): Promise<un
   const people = session.options.format === 'text';
   if ('level' in found) {
     const commands = await commandsBelow(found.level, path);
-    return people ? commandsText(commands) : catalogue(commands);
+    return people ? commandsText(commands, session) : catalogue(commands);
   }
   const { command } = found;
   if (people) return commandText(command, path);
@@ -59,10 +60,12 @@ async function catalogue(commands: readonly Placed[]) {
   };
 }
 
-async function commandsText(commands: readonly Placed[]): Promise<string> {
+async function commandsText(commands: readonly Placed[], session: Session): Promise<string> {
   const { kindOf } = await import('../../answer/outline.js');
-  const line = ({ name, command: { output } }: Placed) => `${name.padEnd(32)} ${output ? kindOf(output) : '-'}\n`;
-  return commands.map(line).join('');
+  const rows = commands.map(({ name, command: { output } }) => [name, output ? kindOf(output) : '-'] as const);
+  if (!session.isOnTerminal) return rows.map(([name, kind]) => `${name.padEnd(32)} ${kind}\n`).join('');
+  await loadTables(session);
+  return table(['COMMAND', 'RESULT'], rows);
 }
 
 async function commandText({ summary, output }: Command, path: string): Promise<string> {
