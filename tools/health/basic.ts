@@ -42,8 +42,8 @@ export async function basicFacts(context: SetupContext, host: Host, node: string
     // Corosync is started by pacemaker where that is enabled.
     if (service === 'corosync' || enabled === 'enabled' || active === 'unknown') continue;
     if (fix) await services.enable(host, service);
-    const text = `${service} does not start with the system`;
-    checks.push({ node, check: 'enabled', state: fix ? 'ok' : 'warning', text: fix ? `${text}: it does now` : text });
+    const text = `${service} is ${fix ? 'now' : 'not'} enabled at boot`;
+    checks.push({ node, check: 'enabled', state: fix ? 'ok' : 'warning', text });
   }
   const { stdout } = await runner.run(host, ['df', '-P', '/', '/var']);
   const full = stdout.split('\n').flatMap((line) => {
@@ -54,7 +54,7 @@ export async function basicFacts(context: SetupContext, host: Host, node: string
     node,
     check: 'disk',
     state: full.length > 0 ? 'warning' : 'ok',
-    text: full.length > 0 ? [...new Set(full)].join(', ') : 'disks have room',
+    text: full.length > 0 ? [...new Set(full)].join(', ') : 'enough free disk space',
   });
   const content = await runner.read(host, configurationFile(context.env));
   return { checks, digest: content && createHash('sha1').update(content).digest('hex') };
@@ -70,6 +70,6 @@ function sameEverywhere(sums: ReadonlyMap<string, string | undefined>, path: str
 export async function verifyConfiguration(context: SetupContext): Promise<HealthFinding> {
   const { status, output, complaints } = await context.runTool('crm_verify', ['-L']);
   const said = (complaints || output).trim().split('\n')[0];
-  if (status === 0) return { check: 'configuration', state: 'ok', text: 'the configuration is sound' };
+  if (status === 0) return { check: 'configuration', state: 'ok', text: 'the configuration is valid' };
   return { check: 'configuration', state: 'error', text: said || `crm_verify exited with status ${status}` };
 }

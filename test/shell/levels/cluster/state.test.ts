@@ -51,7 +51,7 @@ t.test('health', async (t) => {
   t.notOk(ok);
   t.match(said, /^OK {6}host: corosync is active$/m);
   t.match(said, /^WARNING beta: \/ is 95 % full$/m);
-  t.match(said, /^WARNING gamma: pacemaker does not start with the system$/m);
+  t.match(said, /^WARNING gamma: pacemaker is not enabled at boot$/m);
   t.match(said, /^ERROR {3}cluster: .*corosync\.conf differs between nodes/m);
   t.ok((await step('cluster health --fix')).log.includes('gamma: systemctl enable pacemaker.service'));
   node('beta').down = true;
