@@ -44,5 +44,5 @@ export async function startLab(t: Test, nodes: number) {
   if (up.status !== 0) throw new Error(up.output);
   const sh = (script: string, node = 'node1'): Promise<ShellRun> =>
     lab('sh', node, 'sh', '-ec', `exec 2>&1; ${script}`);
-  return { directory, env, sh };
+  return { directory, env, lab, sh };
 }

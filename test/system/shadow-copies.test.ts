@@ -1,26 +1,16 @@
-import { readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 import t from 'tap';
+import { CHECKOUT, examplesOf, stable } from '../harness/examples.js';
 import { startLab } from '../harness/lab-shell.js';
-import { repository } from '../harness/repository.js';
 
 t.setTimeout(600_000);
-const root = repository(dirname(fileURLToPath(import.meta.url)));
 const { sh } = await startLab(t, 3);
 
 t.test('the examples of the manual print what it shows', async (t) => {
-  t.match(await sh(`crm -w configure load update '${join(root, 'build/examples/lab.crm')}'`), { status: 0 });
-  const page = readFileSync(join(root, 'docs/shadow-copies.md'), 'utf8');
-  const examples = [...page.matchAll(/^\$ (.*)\n((?:(?!\$ |```).*\n)*)/gm)];
+  t.match(await sh(`crm -w configure load update '${join(CHECKOUT, 'build/examples/lab.crm')}'`), { status: 0 });
+  const examples = examplesOf('docs/shadow-copies.md');
   t.ok(examples.length > 15);
-  const stable = (text: string): string =>
-    text
-      .replace(/\d+\.\d+\.\d+/g, 'REVISION')
-      .replace(/\(\S+ by (.*) on [\d :-]+\)/g, '(USER by $1 on TIME)')
-      .replace(/^ERROR: lab: .*\n/m, '')
-      .replace(/ on node\d/g, ' on NODE');
-  for (const [, line = '', expected = ''] of examples) {
+  for (const { command: line, output: expected } of examples) {
     await sh('crm_resource --wait --timeout 120s');
     const { status, output } = await sh(line);
     t.same([stable(output), status === 0], [stable(expected), !expected.includes('ERROR')], line);

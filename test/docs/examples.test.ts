@@ -1,0 +1,108 @@
+/** The examples of the README and the manual run in a lab. Those that need real hosts are only parsed. */
+import { symlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
+import t, { type Test } from 'tap';
+import { CRM } from '../harness/crm.js';
+import { CHECKOUT, type Example, examplesOf, outputPattern, readPage, stable } from '../harness/examples.js';
+import { type ShellRun, startLab } from '../harness/lab-shell.js';
+import { haveTerminals, NO_TERMINALS, Terminal } from '../harness/pty.js';
+import { bench } from '../shell/harness.js';
+import { checkUsage, hasCommandTable } from './command-tables.js';
+
+const PAGES = [
+  'README.md',
+  'docs/agents.md',
+  'docs/differences.md',
+  'docs/fencing-and-quorum.md',
+  'docs/health.md',
+  'docs/labs.md',
+  'docs/node.md',
+  'docs/scripting.md',
+  'docs/shell.md',
+  'docs/troubleshooting.md',
+];
+const WAIT_TIMEOUT_MS = 60_000;
+const POLL_INTERVAL_MS = 200;
+/** These change nothing, so they can be repeated until a failover has finished. */
+const QUERY = /^status$|--dry-run$/;
+
+const { directory, env, lab, sh } = await startLab(t, 3);
+symlinkSync(join(CHECKOUT, 'build'), join(directory, 'build'));
+/** The README kills node1. */
+const run = (script: string): Promise<ShellRun> => sh(script, 'node3');
+
+async function runUntil(script: string, pattern: RegExp): Promise<ShellRun> {
+  const deadline = Date.now() + WAIT_TIMEOUT_MS;
+  for (;;) {
+    const result = await run(script);
+    if (pattern.test(stable(result.output)) || Date.now() > deadline) return result;
+    await pause(POLL_INTERVAL_MS);
+  }
+}
+
+/** An example as a line for a POSIX shell. */
+const lineOf = ({ prompt, command }: Example): string =>
+  prompt.startsWith('crm') ? `crm ${/\)(\w+)#/.exec(prompt)?.[1]?.concat(' ') ?? ''}${command}` : command;
+
+async function follow(t: Test, examples: readonly Example[]): Promise<void> {
+  t.ok(examples.length > 0, 'the page has examples');
+  let environment = '';
+  for (const example of examples) {
+    const line = lineOf(example);
+    const pattern = outputPattern(example);
+    if (/^(export|unset) /.test(line)) environment += `${line}; `;
+    let result: ShellRun;
+    if (line.startsWith('crm lab ')) result = await lab(...line.split(' ').slice(2));
+    else if (QUERY.test(example.command)) result = await runUntil(line, pattern);
+    else result = await run(environment + line);
+    t.match(stable(result.output), pattern, line);
+    t.equal(result.status !== 0, /ERROR|"errors"/.test(example.output), 'exit status');
+    if (line.startsWith('crm lab kill'))
+      t.match((await runUntil("stonith_admin --history '*'", /successful/)).output, /successful/);
+  }
+}
+
+t.test('docs/labs.md', async (t) => {
+  const onLoopback = examplesOf('docs/labs.md').filter(({ prompt }) => prompt === '$');
+  await follow(t, onLoopback);
+  t.match((await runUntil('crm status', /website.*Started/)).output, /website.*Started/);
+  t.match(await run('crm_resource --wait'), { status: 0 });
+});
+
+t.test('docs/scripting.md', (t) => follow(t, examplesOf('docs/scripting.md')));
+
+t.test('docs/shell.md', async (t) => {
+  const script = examplesOf('docs/shell.md').map(({ command }) => command);
+  t.match(await run(`crm -w <<'END'\n${script.join('\n')}\nEND`), { status: 0, output: /Start +queue on node2/ });
+  t.match(await run('crm -w resource stop queue; crm configure delete queue; crm_resource --wait'), { status: 0 });
+});
+
+t.test('listings are tables on a terminal', { skip: !haveTerminals() && NO_TERMINALS }, async (t) => {
+  for (const [command, table] of [
+    ['lab status', /^NODE +STATE +CONTROLLER +DC\nnode1 +running +S_\w+ +node\d$/m],
+    ['schema node', /^COMMAND +RESULT\nnode \w+/m],
+    ['lab sh node1 crm configure blame website', /^PART +REVISION .*\nprimitive website .* crm configure load/m],
+  ] as const) {
+    const terminal = new Terminal([...CRM, ...command.split(' ')], { env, cwd: directory, columns: 200 });
+    await terminal.ended;
+    t.match(terminal.everything, table, command);
+    await terminal.close();
+  }
+});
+
+t.test('README.md', (t) => follow(t, examplesOf('README.md')));
+
+t.test('commands for real hosts, and those in the text, match the command tables', async (t) => {
+  const { session } = bench(t.testdir());
+  for (const page of PAGES) {
+    const shown = examplesOf(page).filter(({ prompt }) => prompt !== '$');
+    const mentioned = [...readPage(page).matchAll(/`([^`\n]+)`|^ +fix: (.*)/gm)]
+      .map(([, inline, fix]) => (inline ?? fix ?? '').replace(/[[\]…]/g, ''))
+      .filter(hasCommandTable);
+    for (const line of new Set([...shown.map(lineOf), ...mentioned]))
+      await t.resolves(checkUsage(line, session), `${page}: ${line}`);
+  }
+  for (const line of ['crm node nosuch', 'crm lab up --nosuch', 'pcs quorum nosuch', 'crm_mon --nosuch'])
+    await t.rejects(checkUsage(line, session), line);
+});

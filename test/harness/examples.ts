@@ -1,0 +1,43 @@
+/** Reads the terminal sessions that the README and the manual show. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { repository } from './repository.js';
+
+export const CHECKOUT = repository(import.meta.dirname);
+
+export interface Example {
+  /** `$` in a lab, `#` for root on a real host, or the prompt of the crm shell. */
+  readonly prompt: string;
+  readonly command: string;
+  /** A line `...` stands for any lines. */
+  readonly output: string;
+}
+
+/** A root prompt, unlike the heading of an XPath match, is not followed by a path. */
+const PROMPT = /^(\$|#(?! \/)|crm\(\S+#) ((?:.*\\\n)*.*)\n/gm;
+
+export const readPage = (path: string): string => readFileSync(join(CHECKOUT, path), 'utf8');
+
+export function examplesOf(path: string): Example[] {
+  return [...readPage(path).matchAll(/^```.*?\n(.*?)^```/gms)].flatMap(([, block = '']) =>
+    [...block.matchAll(PROMPT)].map(({ 0: line, 1: prompt = '', 2: command = '', index }, at, all) => ({
+      prompt,
+      command: command.replaceAll('\\\n', ''),
+      output: block.slice(index + line.length, all[at + 1]?.index),
+    })),
+  );
+}
+
+/** Masks what differs between runs, and drops the exit status that `lab sh` reports. */
+export const stable = (text: string): string =>
+  text
+    .replace(/\d+\.\d+\.\d+/g, 'REVISION')
+    .replace(/\(\S+ by (.*) on [\d :-]+\)/g, '(USER by $1 on TIME)')
+    .replace(/^ERROR: lab: .*\n/m, '')
+    .replace(/ (on|Started) node\d/g, ' $1 NODE');
+
+/** Matches the `stable` form of the output that an example shows. */
+export function outputPattern({ output }: Example): RegExp {
+  const parts = stable(output).split(/^\.\.\.\n/m);
+  return new RegExp(`^${parts.map((part) => part.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')).join('(?:.*\n)*')}$`);
+}
