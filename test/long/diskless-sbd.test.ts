@@ -37,7 +37,7 @@ async function failOver(t: Test, hosts: DebianHosts, victim: string, fault: Faul
   await hosts.poweredOff(victim);
   t.notMatch(await hosts.run(survivor, history), 'status="success"', 'the node is down before it counts as fenced');
   await hosts.until(survivor, history, /status="success"/);
-  const location = await hosts.until(survivor, 'crm_resource --wait; crm_resource -W -Q -r fs', /^node[12]\n$/);
+  const location = await hosts.until(survivor, 'crm_resource --locate --quiet -r fs', /^node[12]\n$/);
   await assertServes(t, hosts, location.trim());
   hosts.heal();
 }
