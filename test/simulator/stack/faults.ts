@@ -27,9 +27,13 @@ const move = (resource: string, { name }: Member): Request =>
 /** The loss of these takes the controller with it, for which a node may be fenced. */
 const VITAL: readonly Daemon[] = ['cib', 'executor', 'controller'];
 
+/** Until the fencers have replayed a one-sided partition, and the devices that it interrupted have switched. */
+const SPLIT_REPLAY_MS = 6000;
+
 /** Injects faults and operator actions, and tells the oracle which fencing each one justifies. */
 export class Faults {
   private agentFault: ReturnType<Fault> = false;
+  private splitUntil = 0;
   private readonly lingering = new Set<string>();
   private readonly failingStops = new Set<string>();
   /** Never with shutdowns: a node that shuts down in maintenance mode leaves its resources running by design. */
@@ -45,7 +49,7 @@ export class Faults {
       site.note(`*** ${name} is fenced`);
       oracle.switchedOff(name);
       // The node fenced itself, or another partition did it: the DC cannot learn the result.
-      if (isUnwitnessed) oracle.blame(name);
+      if (isUnwitnessed || site.timeline.now < this.splitUntil) oracle.blame(name);
       site.powerOff(name);
       const lingering = site.hosts.find((node) => node.name === name && this.lingering.has(name));
       if (lingering) site.boot(lingering, false);
@@ -101,6 +105,7 @@ export class Faults {
       cut: () => this.cut(node),
       'a partition that only this node sees': () => {
         this.blameSplit(node.name);
+        this.splitUntil = site.timeline.now + SPLIT_REPLAY_MS;
         site.membership.stray(node.id);
       },
       heal: () => this.heal(),
