@@ -122,7 +122,7 @@ export class Faults {
       'switches misbehave': () => Object.assign(site.switchFaults, { failing: 0.3, late: 0.05, slow: 0.5 }),
       ...(this.usesMaintenance
         ? { 'maintenance mode on or off': () => site.change(machine, maintenance(random.chance(0.5))) }
-        : { shutdown: () => machine?.shutDown() }),
+        : { shutdown: () => this.shutDown(node) }),
       ...(resource === 'vm' && {
         'migrate vm here, and lose its source': () => {
           site.reality.onMigrated = (source) => this.loseSource(source);
@@ -151,6 +151,16 @@ export class Faults {
       if (site.random.chance(0.5)) this.fence(node);
       else this.bootSoon(name);
     });
+  }
+
+  /** If no joined node stays to witness it, start-up fencing applies to the node. */
+  private shutDown({ id, name }: Member): void {
+    const { machines } = this.site;
+    machines.get(id)?.shutDown();
+    const isWitnessed = [...machines.values()].some(
+      (other) => !other.isShuttingDown && other.controller?.controller.operations.hasHistory,
+    );
+    if (!isWitnessed) this.oracle.blame(name);
   }
 
   private crash(name: string): void {
