@@ -131,6 +131,10 @@ export class Oracle {
       // In maintenance mode, it also cancels a monitor again of which only a failure is left.
       .filter(({ task, key }) => task !== 'cancel' || cib?.includes(`id="${key}"`));
     if (work.length === 0) return;
+    // In maintenance mode, probes behind a failed remote connection wait for a restart that is not in the graph.
+    const isBehindConnection = work.every(({ task, node }) => task === 'monitor' && node?.name === REMOTE);
+    if (isBehindConnection && /"maintenance-mode" value="true"/.test(cib) && cib.includes(`${REMOTE}_last_failure_0`))
+      return;
     // An instance whose promotion failed is preferred again once it has restarted. Acting on that at once would loop.
     if (cib.includes('fail-count-db#promote_0') && work.every(({ key }) => /^db_(?:monitor|demote|promote)/.test(key)))
       return;
