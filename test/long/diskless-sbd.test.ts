@@ -3,9 +3,9 @@ import t, { type Test } from 'tap';
 import { shareSshKey, waitForNodes } from '../harness/debian/cluster.js';
 import type { DebianHosts } from '../harness/debian/hosts.js';
 import { followManual } from '../harness/debian/manual.js';
-import { assertHealthy } from '../harness/debian/outages.js';
+import { assertHealthy, disableThrottling } from '../harness/debian/outages.js';
 import { runStagesOn, type Stage } from '../harness/debian/scenario.js';
-import { disableThrottling, locate, NODES, peerOf, rejoin } from '../harness/vm/cluster.js';
+import { locate, NODES, peerOf, rejoin } from '../harness/vm/cluster.js';
 import { startGuests, withGuests } from '../harness/vm/hosts.js';
 import { fileWriter, RECORDS_FILE, type Writer } from '../harness/vm/writer.js';
 

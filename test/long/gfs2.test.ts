@@ -2,9 +2,9 @@
 import t from 'tap';
 import { formCluster } from '../harness/debian/cluster.js';
 import { followManual } from '../harness/debian/manual.js';
-import { assertHealthy } from '../harness/debian/outages.js';
+import { assertHealthy, disableThrottling } from '../harness/debian/outages.js';
 import { runStagesOn, type Stage } from '../harness/debian/scenario.js';
-import { disableThrottling, NODES, peerOf, rejoin } from '../harness/vm/cluster.js';
+import { NODES, peerOf, rejoin } from '../harness/vm/cluster.js';
 import { holdFencing, isolate } from '../harness/vm/faults.js';
 import { startGuests, withGuests } from '../harness/vm/hosts.js';
 import { fileWriter, RECORDS_FILE, type Writer } from '../harness/vm/writer.js';

@@ -15,7 +15,3 @@ export async function rejoin(hosts: DebianHosts, host: string): Promise<void> {
   await waitForNodes(hosts, NODES);
   await hosts.run(peerOf(host), 'crm_resource --wait');
 }
-
-/** An emulated CPU is always busy, so the DC would run one action at a time. */
-export const disableThrottling = (hosts: DebianHosts): Promise<string> =>
-  hosts.run('node1', 'crm_attribute -n load-threshold -v 10000%');
