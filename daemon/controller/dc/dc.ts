@@ -255,6 +255,9 @@ export class Dc {
   private endTransition(execution: TransitionExecution): void {
     const { host } = this;
     host.emit(this.story.end(execution));
+    // The scheduler's orderings can form a loop, which the state reached by now may no longer have.
+    if (execution.sequel === 'done' && execution.isStuck && execution.hasProgressed)
+      this.abort('Transition terminated');
     execution.release();
     if (execution.sequel === 'restart') this.calculation.markDue();
     const { recheckBy } = execution.graph;

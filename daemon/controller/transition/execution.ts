@@ -317,6 +317,14 @@ export class TransitionExecution {
     return this.isComplete && incomplete > 0 && this.abortPriority <= 0;
   }
 
+  /** Whether it has changed the resource history, so that the scheduler would not repeat it. */
+  get hasProgressed(): boolean {
+    return this.jobs.some(
+      ({ state, synapse: { action } }) =>
+        state === 'confirmed' && action.kind === 'resource' && action.task !== 'notify' && action.task !== 'cancel',
+    );
+  }
+
   /** Free a complete transition's actions, but for those that late changes of the CIB are matched with. */
   release(): void {
     invariant(this.isComplete, 'only a complete transition is released');

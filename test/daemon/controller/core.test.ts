@@ -246,3 +246,21 @@ t.test('a node that is being fenced does not get in by a late join of its own te
   t.same(sent(effects), []);
   t.equal(node.controller.nodes.get(4)?.controller, 'joining');
 });
+
+t.test('a transition that is stuck in a loop is calculated again, if it got anywhere', async (t) => {
+  for (const [task, isRepeated] of Object.entries({ start: true, notify: false })) {
+    const node = new Bench();
+    node.group([1, 2, 3]);
+    const graph = readGraph(
+      parseXml(`<transition_graph transition_id="1">
+        <synapse><action_set><rsc_op id="1" operation="${task}" on_node="node2" on_node_uuid="2"/></action_set></synapse>
+        <synapse><action_set><pseudo_event id="2"/></action_set>
+          <inputs><trigger><pseudo_event id="2"/></trigger></inputs></synapse></transition_graph>`),
+    );
+    const ticket = node.ticket('schedule');
+    node.step({ kind: 'scheduled', ...ticket, graph, inputFile: undefined });
+    const answer = { key: `1:1:0:${ticket.term}`, exitStatus: 0 };
+    node.step({ kind: 'message', from: 2, message: { kind: 'answer', answer } });
+    t.equal(node.controller.state, isRepeated ? 'S_POLICY_ENGINE' : 'S_IDLE', task);
+  }
+});
