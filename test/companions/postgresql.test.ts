@@ -21,7 +21,7 @@ t.test('a standby takes over', { skip: missing !== undefined && `needs ${missing
     rmSync(directory, { recursive: true, force: true });
   });
   const { stdout } = await promisify(execFile)(SCRIPT, { env });
-  const [before = '', after = ''] = stdout.split('Cutting the power');
+  const [before = '', after = ''] = stdout.split('Powering off');
   for (const status of [/pgsql-status\s+: PRI/, /pgsql-status\s+: HS:sync/, /pgsql-data-status\s+: LATEST/])
     t.match(before, status);
   t.match(after, /pgsql-status\s+: PRI/);
