@@ -187,6 +187,9 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     const { node } = this.settings;
     if (joined.length > 0 && (speaker === node || joined.includes(node))) {
       this.send({ kind: 'history', entries: this.history.export() });
+    } else if (joined.length > 0 && this.history.pending.length > 0) {
+      // The speaker may die first. An operation that only some know of would never end, and keep its target out.
+      this.send({ kind: 'history', entries: this.history.pending });
     }
     this.concludeAbandoned();
   }

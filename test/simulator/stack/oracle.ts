@@ -22,14 +22,17 @@ export class Oracle {
   private readonly faults = new Map<string, number>();
   /** Fenced, and not known to have rejoined. */
   private readonly fenced = new Set<string>();
+  /** Reports of fencing whose fencer was lost; every node logs each. */
+  private readonly orphaned = new Set<string>();
   private stateChanges = 0;
 
   constructor(private readonly site: Site) {
     site.onLogged = (line) => {
       if (line.includes('State transition')) this.stateChanges++;
       // The device may still switch, but nobody is left to learn the result.
-      const orphaned = /Fencing action \d+ for (\S+) failed \(Fencer of \S+ was lost/.exec(line)?.[1];
-      if (orphaned !== undefined && this.faults.has(orphaned)) this.blame(orphaned);
+      const [report = '', target = ''] = /Peer (\S+) was not terminated .*Fencer of \S+ was lost/.exec(line) ?? [];
+      if (this.faults.has(target) && !this.orphaned.has(report)) this.blame(target);
+      this.orphaned.add(report);
       if (site.log.length === MAX_LOG_LINES) this.fail('the cluster is in a busy loop');
       if (/Invariant violated|internal error|did not send .* result/.test(line)) this.fail(line);
     };
@@ -74,6 +77,7 @@ export class Oracle {
   recovered(): void {
     this.faults.clear();
     this.fenced.clear();
+    this.orphaned.clear();
   }
 
   private promoted(resource: string): string[] {
