@@ -135,7 +135,9 @@ export class Integration {
     if (this.owesWelcome) outbox.order({ kind: 'welcome', nodes: this.admissible().map(({ id }) => id) });
     this.owesWelcome = false;
     this.failures = 0;
-    return true;
+    // A node that is kept out until its fencing ends may still run resources. To the scheduler it would be merely
+    // pending, which does not keep it from promoting another instance.
+    return !host.nodes.all().some(({ controller, expected }) => controller === 'joining' && expected === 'member');
   }
 
   private writePresence(): void {

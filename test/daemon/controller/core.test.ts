@@ -264,3 +264,13 @@ t.test('a transition that is stuck in a loop is calculated again, if it got anyw
     t.equal(node.controller.state, isRepeated ? 'S_POLICY_ENGINE' : 'S_IDLE', task);
   }
 });
+
+t.test('nothing is scheduled while a returning member waits for the end of its fencing', async (t) => {
+  const node = new Bench();
+  node.step({ kind: 'fencing-pending', actions: [{ ...reboot('node4'), state: 'pending' }] });
+  node.group([1, 2, 3, 4]);
+  const hasScheduled = () => node.effects.some(({ kind }) => kind === 'schedule');
+  t.notOk(hasScheduled());
+  node.step({ kind: 'fencing', action: { ...reboot('node4'), state: 'failed' } });
+  t.ok(hasScheduled());
+});
