@@ -54,7 +54,8 @@ class Bench {
     const { message } = effect;
     return this.present.flatMap((from): ControllerEvent[] => {
       if (from === 1) return [{ kind: 'message', from, message }];
-      if (message.kind === 'sync') return [{ kind: 'message', from, message: { ...message, kind: 'synced' } }];
+      if (message.kind === 'sync' && message.nodes.includes(from))
+        return [{ kind: 'message', from, message: { ...message, kind: 'synced' } }];
       if (message.kind !== 'hello') return [];
       const isDc = from === this.rival;
       const rank = { isDc, hasServed: true, isUnfit: false, uptime: isDc ? 1e9 : 0 };
