@@ -58,9 +58,21 @@ function nodesOf(action: GraphAction): string[] {
   return name === undefined ? [] : [name];
 }
 
+const nodeScope = ({ node }: GraphAction): string => `node ${node?.id}`;
+const resourceScope = ({ resource }: GraphAction): string => `resource ${resource?.id.replace(/:\d+$/, '')}`;
+
+/**
+ * The scope of the probes that must end before an action, although the scheduler does not order them so. A node that
+ * shuts down would leave running what they find; a promotion could be the second.
+ */
+function awaitedProbes(action: GraphAction): string | undefined {
+  if (action.task === 'do_shutdown') return nodeScope(action);
+  return action.kind === 'resource' && action.task === 'promote' ? resourceScope(action) : undefined;
+}
+
 /** All that decides whether a job may begin. */
 const laneOf = ({ synapse: { action, priority }, nodes }: Job): string =>
-  `${action.kind} ${priority} ${isMigration(action)} ${(action.kind === 'cluster' || disconnects(action)) && action.id} ${nodes.join(' ')}`;
+  `${action.kind} ${priority} ${isMigration(action)} ${awaitedProbes(action)} ${disconnects(action) && action.id} ${nodes.join(' ')}`;
 
 /**
  * A transition being carried out: it says which actions may begin, and is told of their ends. What
@@ -80,7 +92,7 @@ export class TransitionExecution {
   private readonly downing: readonly Job[];
   /** By node id and operation key. */
   private readonly cancellations = new Map<string, GraphAction>();
-  /** Unfinished probes, by node id. */
+  /** Unfinished probes, by scope. */
   private readonly probes = new Map<string | undefined, number>();
   private running = 0;
   /** Those whose time runs. */
@@ -126,7 +138,7 @@ export class TransitionExecution {
     if (this.isComplete) return begun;
     const batch = this.limits.total(this.graph.batchLimit);
     while (batch <= 0 || this.running < batch) {
-      // With nothing else to do, the remaining probes can only be waiting for the shutdown themselves.
+      // With nothing else to do, the remaining probes can only be waiting for the job that awaits them.
       const job =
         this.ready.take((next) => this.mayBegin(next) && !this.awaitsProbes(next)) ??
         (this.running === 0 ? this.ready.take(this.mayBegin) : undefined);
@@ -146,13 +158,14 @@ export class TransitionExecution {
     return nodes.every((node) => this.hasRoom(node, action));
   };
 
-  /** The scheduler lets a node shut down beside its probes, but what they would find would be left running. */
   private awaitsProbes({ synapse: { action } }: Job): boolean {
-    return action.task === 'do_shutdown' && (this.probes.get(action.node?.id) ?? 0) > 0;
+    return (this.probes.get(awaitedProbes(action)) ?? 0) > 0;
   }
 
-  private countProbe({ task, interval, node }: GraphAction, by: number): void {
-    if (task === 'monitor' && interval === 0) this.probes.set(node?.id, (this.probes.get(node?.id) ?? 0) + by);
+  private countProbe(action: GraphAction, by: number): void {
+    if (action.task !== 'monitor' || action.interval > 0) return;
+    for (const scope of [nodeScope(action), resourceScope(action)])
+      this.probes.set(scope, (this.probes.get(scope) ?? 0) + by);
   }
 
   /** The scheduler does not order notifications before the stop of the remote connection that carries their results. */

@@ -130,3 +130,20 @@ t.test('without quorum, a failed probe starts nothing under the freeze policy', 
   t.match(log, 'Result of stop operation for a');
   t.notMatch(log, 'start operation for a');
 });
+
+t.test('no instance is promoted while another is still being probed', async (t) => {
+  const promoted = (node: string, score: number) =>
+    `<rsc_location id="${node}" rsc="c" node="${node}" role="Promoted" score="${score}"/>`;
+  const scene = await Scene.of({
+    nodes: 2,
+    options: { 'transition-delay': '1s' },
+    resources: `${device()}<clone id="c">${meta('c', { promotable: 'true' })}${service('a')}</clone>`,
+    constraints: promoted('node1', 20) + promoted('node2', 10),
+  });
+  void scene.running.get(1)?.driver?.request({ kind: 'forget', resource: 'a' });
+  await scene.modify(`<node id="1">${pairs('instance_attributes', 'n', { standby: 'on' })}</node>`);
+  t.same((await scene.pass()).match(/Result of demote|execution of promote/g), [
+    'Result of demote',
+    'execution of promote',
+  ]);
+});
