@@ -1,6 +1,8 @@
 import type { GroupMember } from './membership.js';
 
-/** By node id, how often a member has left the group. */
+export const keyOf = ({ node, pid }: GroupMember): string => `${node}:${pid}`;
+
+/** By member key, how often a member has left the group. */
 export type AbsenceCounts = Readonly<Record<string, number>>;
 
 /**
@@ -21,7 +23,7 @@ export class Absences {
     }
     const returned = joined.filter((member) => this.countOf(member) > 0);
     if (returned.length === 0) return undefined;
-    return Object.fromEntries(returned.map((member) => [member.node, this.countOf(member)]));
+    return Object.fromEntries(returned.map((member) => [keyOf(member), this.countOf(member)]));
   }
 
   /**

@@ -1,7 +1,7 @@
 import type { Log } from '../../host/logging/log.js';
 import { commonVersion, PROTOCOL_VERSIONS, UNVERSIONED } from '../../host/versions.js';
 import { findMismatch, maybe, type Schema } from '../../ipc/schema.js';
-import { type AbsenceCounts, Absences } from './absences.js';
+import { type AbsenceCounts, Absences, keyOf } from './absences.js';
 import { agreeOnVersion, type Offer, speaks } from './agreement.js';
 import type { Group, GroupListener, GroupMember, Membership } from './membership.js';
 
@@ -55,8 +55,6 @@ const HEADER: Schema<Header> = {
 const NEWLINE = 0x0a;
 /** Per membership, so that a broken peer cannot fill the log. */
 const MAX_LOGGED_DROPS = 10;
-
-const keyOf = ({ node, pid }: GroupMember): string => `${node}:${pid}`;
 
 function readHeader(line: string): Header | undefined {
   try {
@@ -172,14 +170,16 @@ export class MessageGroup<Message> {
   }
 
   private takeNotice({ returned = {}, split }: Notice, from: GroupMember, listener: MessageListener<Message>): void {
+    const self = this.members.find(({ node }) => node === this.node);
+    if (!self) return;
     if (split) {
       const id = JSON.stringify(split);
       if (this.replayed.has(id)) return;
       this.replayed.add(id);
-      const hasReturned = (node: number): boolean => node in split.returned;
-      const others = this.members.filter(({ node }) => hasReturned(node) !== hasReturned(this.node));
+      const hasReturned = (member: GroupMember): boolean => keyOf(member) in split.returned;
+      const others = this.members.filter((member) => hasReturned(member) !== hasReturned(self));
       if (others.length > 0) listener.changed(this.members, others, others);
-    } else if (this.absences.greeted(from, returned?.[this.node])) {
+    } else if (this.absences.greeted(from, returned?.[keyOf(self)])) {
       this.log('warning', `Node ${from.node} was in another partition, unnoticed here; resynchronising`);
       this.transmit(Buffer.alloc(0), { split: { seenBy: from.node, returned } });
     }
