@@ -24,11 +24,10 @@ const parsed = new Map<string, Promise<AgentMetadata>>();
 export function readAgent(agent: AgentName, env: Environment): Promise<AgentMetadata> {
   const key = `${ocfDirectory(env)} ${agentText(agent)}`;
   let known = parsed.get(key);
-  if (!known)
-    parsed.set(
-      key,
-      (known = readMetadata(agent, env).then(async (text) => (await import('./metadata.js')).parseMetadata(text))),
-    );
+  if (!known) {
+    known = readMetadata(agent, env).then(async (text) => (await import('./parse-metadata.js')).parseMetadata(text));
+    parsed.set(key, known);
+  }
   return known;
 }
 

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import t from 'tap';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { checkOperations, checkParameters } from '../../../daemon/agents/check.js';
-import { parseMetadata } from '../../../daemon/agents/metadata.js';
+import { parseMetadata } from '../../../daemon/agents/parse-metadata.js';
 import { complete } from '../../../shell/complete/complete.js';
 import { clusterBench, installAgent } from './cluster.js';
 

@@ -1,6 +1,6 @@
 import t from 'tap';
 import { CLUSTER_OPTIONS } from '../../../cib/options/cluster.js';
-import { parseMetadata } from '../../../daemon/agents/metadata.js';
+import { parseMetadata } from '../../../daemon/agents/parse-metadata.js';
 import { daemonMetadata } from '../../../tools/options/daemon.js';
 
 const parameters = (name: string) => parseMetadata(daemonMetadata(name) ?? '').parameters;
