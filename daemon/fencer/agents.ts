@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { WATCHDOG_AGENT } from '../../cib/options/watchdog.js';
 import { parseXml } from '../../cib/xml/parse.js';
+import { withoutDoctype } from '../agents/doctype.js';
 import { agentLimits, daemonEnvironment } from '../agents/environment.js';
 import { fenceInput } from '../agents/fence.js';
 import { agentFile } from '../agents/list.js';
@@ -57,7 +58,7 @@ export function hostFenceAgents(env: Environment, log: Log) {
       if (!agent.startsWith('fence_')) return LEGACY_TRAITS;
       try {
         const metadata = await readMetadata({ standard: 'stonith', type: agent }, surroundings);
-        return traitsOf(parseXml(metadata.replace(/<!DOCTYPE[^>]*>/, '')));
+        return traitsOf(parseXml(withoutDoctype(metadata)));
       } catch (error) {
         log('error', `Could not retrieve metadata for fencing agent ${agent}: ${(error as Error).message}`);
         return undefined;

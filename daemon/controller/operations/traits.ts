@@ -1,6 +1,7 @@
 import { isTrue } from '../../../cib/options/boolean.js';
 import { CibError } from '../../../cib/result/error.js';
 import { parseXml } from '../../../cib/xml/parse.js';
+import { withoutDoctype } from '../../agents/doctype.js';
 
 /** What the history of a resource needs to know of its agent. */
 export interface AgentTraits {
@@ -21,7 +22,7 @@ const USUAL_SECRETS = new Set(['password', 'passwd', 'user']);
 export function readTraits(metadata: string): AgentTraits {
   let root: ReturnType<typeof parseXml>;
   try {
-    root = parseXml(metadata.replace(/<!DOCTYPE[^>[]*(\[[^\]]*\])?[^>]*>/, ''));
+    root = parseXml(withoutDoctype(metadata));
   } catch (error) {
     if (error instanceof CibError) return NO_TRAITS;
     throw error;
