@@ -7,11 +7,12 @@ import { InvariantViolation, invariant } from '../host/invariant.js';
 import type { Log } from '../host/logging/log.js';
 import { earliest, type Machine, type Tick } from '../host/machine.js';
 import { PANIC } from '../host/processes/panic.js';
+import { Candidacy } from './candidacy.js';
 import { Dc } from './dc/dc.js';
 import type { DcHost } from './dc/host.js';
 import { Departure } from './departure.js';
 import { type ControllerEffect, type ControllerEvent, followsHistory } from './effects.js';
-import { type Candidate, Electorate, elect } from './election.js';
+import { type Candidate, elect } from './election.js';
 import { FencingLedger, fencingText, isPowerOff } from './fencing-ledger.js';
 import { Join } from './join.js';
 import type { ControllerMessage, DcOrder } from './messages.js';
@@ -25,11 +26,6 @@ import { Standing } from './standing.js';
 import { type ControllerState, DC_STATES, TRANSITIONS } from './states.js';
 import { type Authority, isStale } from './term.js';
 import type { GraphAction } from './transition/graph.js';
-
-/** Between a resignation and the election, so that a fault on all nodes causes no election storm. */
-const REELECTION_DELAY_MS = 1000;
-/** How long other nodes are preferred as DC after a resignation. */
-const UNFIT_PERIOD_MS = 60_000;
 
 /**
  * The controller of a node. It tracks the other nodes, elects a DC with them, joins that DC and executes its orders.
@@ -51,17 +47,13 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
   private dc: Dc | undefined;
   private readonly resources: HostedResources;
   private readonly standing: Standing;
-  private readonly electorate = new Electorate();
+  private readonly candidacy = new Candidacy(this);
   private readonly requests = new ClientRequests(this);
   private readonly join = new Join(this);
   private readonly departure = new Departure(this);
   /** This node may be running resources, or has executed an action for a quorate partition. */
   private hasServed: boolean;
-  /** No controller has arrived since this node last joined a DC. */
-  private isGroupUnmixed = false;
   private quorumChangedAt = 0;
-  private electAt: number | undefined;
-  private unfitUntil = 0;
 
   constructor(private readonly setup: ControllerSetup) {
     const { self, time, loads, configured } = setup;
@@ -99,7 +91,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
       this.departure.deadline,
       this.join.deadline,
       this.dc?.deadline,
-      this.electAt,
+      this.candidacy.deadline,
       this.resources.local.batch.deadline,
     );
   }
@@ -156,9 +148,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
 
   private tick(): void {
     this.dc?.tick();
-    if (this.now < (this.electAt ?? Infinity)) return;
-    this.electAt = undefined;
-    this.send({ kind: 'elect' });
+    this.candidacy.tick();
   }
 
   private take(event: ControllerEvent): void {
@@ -247,8 +237,8 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     const left = this.nodes.vanish(leavers);
     const joined = this.nodes.appear(members);
     // A node that was frozen sees the others leave and return in one change, and never a loss of quorum.
-    if (left.length * 2 > this.electorate.size) this.standing.enteredMinority();
-    if (joined.length > 0) this.isGroupUnmixed = false;
+    if (left.length * 2 > this.candidacy.groupSize) this.standing.enteredMinority();
+    if (joined.length > 0) this.candidacy.controllersArrived();
     for (const node of left) {
       this.log('info', `Node ${node.name} is no longer a peer`);
       this.requests.lose(node);
@@ -262,11 +252,11 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
       this.log('notice', `Our peer on the DC (${this.dcName}) is dead`);
       this.endTerm('S_ELECTION', 'I_ELECTION');
     }
-    this.beginElection(members);
+    this.candidacy.begin(members);
   }
 
-  private beginElection(members?: readonly GroupMember[]): void {
-    const candidate: Candidate = {
+  get candidate(): Candidate {
+    return {
       node: this.self.id,
       name: this.self.name,
       featureSet: this.featureSet,
@@ -276,9 +266,8 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
       isEstablished: this.standing.isEstablished,
       hasServed: this.hasServed,
       isLeaving: this.departure.isLeaving,
-      isUnfit: this.state === 'S_STOPPING' || this.now < this.unfitUntil,
+      isUnfit: this.state === 'S_STOPPING',
     };
-    this.send({ kind: 'hello', group: this.electorate.begin(members), candidate });
   }
 
   private get featureSet(): string {
@@ -303,14 +292,10 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
 
   private takeOver(candidates: readonly Candidate[]): void {
     this.endTerm('S_ELECTION', 'I_ELECTION');
-    const continuing = candidates.filter(({ term }) => this.isGroupUnmixed && term === this.join.lastTerm);
+    const continuing = this.candidacy.continuing(candidates, this.join.lastTerm);
     this.dcNode = this.self.id;
     this.emit({ kind: 'watch-status', isOn: true });
-    this.dc = new Dc(
-      this.setup.uuid(),
-      this,
-      continuing.map(({ node }) => node),
-    );
+    this.dc = new Dc(this.setup.uuid(), this, continuing);
     this.enter('S_INTEGRATION', 'I_ELECTION_DC');
     this.log('info', 'Taking over DC status for this partition');
     if (!this.standing.isEstablished && this.isQuorate()) this.dc.quorumChanged(this.quorumChangedAt);
@@ -329,9 +314,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
   resign(reason: string): void {
     this.log('error', `Resigning as DC: ${reason}`);
     this.endTerm('S_ELECTION', 'I_ELECTION');
-    this.isGroupUnmixed = false;
-    this.unfitUntil = this.now + UNFIT_PERIOD_MS;
-    this.electAt = this.now + REELECTION_DELAY_MS;
+    this.candidacy.resigned();
   }
 
   private receive(message: ControllerMessage, from: number): void {
@@ -339,10 +322,10 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     if (!sender?.online) return;
     switch (message.kind) {
       case 'hello':
-        this.finishElection(this.electorate.hear(message.group, from, message.candidate) ?? []);
+        this.finishElection(this.candidacy.receive(message.group, from, message.candidate) ?? []);
         return;
       case 'elect':
-        this.beginElection();
+        this.candidacy.begin();
         return;
       case 'synced':
         this.admit(sender, message.term);
@@ -431,7 +414,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
 
   private finishJoin(): void {
     this.standing.joined(this.isQuorate());
-    this.isGroupUnmixed = true;
+    this.candidacy.joinedDc();
     this.emit({
       kind: 'attributes',
       updates: [{ node: this.self.name, name: '#feature-set', value: this.featureSet }],
