@@ -25,7 +25,7 @@ import { readConfiguredNodes } from './configured-nodes.js';
 import { Controller } from './core.js';
 import type { AttributeEffect, ControllerEffect, ControllerEvent, Ticket } from './effects.js';
 import { FencerLink } from './fencer-link.js';
-import { hasLegacyAgent } from './legacy-agents.js';
+import { mentionsLegacyAgent, usesLegacyAgent } from './legacy-agents.js';
 import { loadOf, type NodeLoad, NodeLoads } from './load.js';
 import { HEEDED } from './options.js';
 import { isOverwriting } from './overwritten.js';
@@ -125,13 +125,18 @@ export class ControllerDriver implements Service {
         machine.post(isOverwriting(change) ? { kind: 'cib-replaced', isMerge } : { kind: 'cib', patch });
         if (isMerge || touches(patch, ['configuration/nodes'])) driver.do(driver.readNodes());
         const mayNeedWatchdog = driver.lacksWatchdog && touches(patch, ['configuration/resources']);
-        if (driver.concernsLegacyAgents(patch)) driver.do(driver.readOptions('configuration'));
-        else if (mayNeedWatchdog || touchesOptions(patch, HEEDED)) driver.do(driver.readOptions());
+        if (driver.concernsLegacyAgents(patch)) driver.do(driver.readLegacyAgents());
+        if (mayNeedWatchdog || touchesOptions(patch, HEEDED)) driver.do(driver.readOptions());
         if (touches(patch, ['configuration/alerts'])) driver.do(driver.alerts.readConfiguration());
       },
       { skipsRoutine: true },
     );
-    await Promise.all([driver.readOptions('configuration'), driver.readNodes(), driver.alerts.readConfiguration()]);
+    await Promise.all([
+      driver.readOptions(),
+      driver.readLegacyAgents(),
+      driver.readNodes(),
+      driver.alerts.readConfiguration(),
+    ]);
     executor.onResult((result) => {
       // Others have things run, too.
       if (readKey(result.request.userData))
@@ -229,18 +234,20 @@ export class ControllerDriver implements Service {
   };
 
   private concernsLegacyAgents(patch: Element): boolean {
-    return (
-      touches(patch, ['configuration/resources']) && (this.controller.options.hasLegacyAgents || hasLegacyAgent(patch))
-    );
+    if (!touches(patch, ['configuration/resources'])) return false;
+    return this.controller.options.hasLegacyAgents || mentionsLegacyAgent(patch);
   }
 
-  /** @param section `configuration` also looks for legacy agents */
-  private async readOptions(section: 'crm_config' | 'configuration' = 'crm_config'): Promise<void> {
+  private readLegacyAgents(): Promise<void> {
+    return this.attempt('read the configured agents', async () => {
+      this.machine.post({ kind: 'legacy-agents', areConfigured: await usesLegacyAgent(this.world.cib) });
+    });
+  }
+
+  private async readOptions(): Promise<void> {
     try {
-      const { output } = await this.world.cib.call({ operation: 'query', section });
-      const isWhole = output?.name === 'configuration';
-      const configuration = isWhole ? output : new Element('configuration', {}, output ? [output] : []);
-      if (isWhole) this.machine.post({ kind: 'legacy-agents', areConfigured: hasLegacyAgent(output) });
+      const { output } = await this.world.cib.call({ operation: 'query', section: 'crm_config' });
+      const configuration = new Element('configuration', {}, output ? [output] : []);
       const options = configuredOptions(new Element('cib', {}, [configuration]), this.world.clock.now());
       this.machine.post({ kind: 'options', options });
       // A new load-threshold applies at once.

@@ -3,9 +3,16 @@
  * before 2.1.7. Given timestamps, DRBD's crm-fence-peer.sh keeps I/O frozen for its whole timeout of 90 s.
  */
 import type { Element } from '../../cib/xml/element.js';
+import type { LiveClient } from '../clients/cib/client.js';
+import { findElements } from './query.js';
 
 const LEGACY_AGENTS: readonly string[] = ['drbd', 'rabbitmq-cluster'];
 
-/** @param tree the CIB's `configuration`, or a patchset */
-export const hasLegacyAgent = (tree: Element): boolean =>
-  tree.some((element) => element.name === 'primitive' && LEGACY_AGENTS.includes(element.get('type') ?? ''));
+export const mentionsLegacyAgent = (patch: Element): boolean =>
+  patch.some((element) => element.name === 'primitive' && LEGACY_AGENTS.includes(element.get('type') ?? ''));
+
+/** @throws CibError */
+export async function usesLegacyAgent(cib: LiveClient): Promise<boolean> {
+  const isLegacy = LEGACY_AGENTS.map((type) => `@type='${type}'`).join(' or ');
+  return (await findElements(cib, `/cib/configuration/resources//primitive[${isLegacy}]`)).length > 0;
+}
