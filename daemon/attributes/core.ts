@@ -1,6 +1,6 @@
 import type { AttributeValue, SyncPoint } from '../clients/attributes/attributes.js';
 import type { AttributesRequest } from '../clients/attributes/live.js';
-import type { GroupMember, Member } from '../clients/membership/membership.js';
+import { type GroupMember, type Member, type MemberKey, memberKey } from '../clients/membership/membership.js';
 import { invariant } from '../host/invariant.js';
 import type { ClusterEvent } from '../host/logging/events.js';
 import type { LogEffect, LogLevel } from '../host/logging/log.js';
@@ -16,7 +16,7 @@ import {
 } from './attribute.js';
 import { Gathering } from './gathering.js';
 import { merge } from './merge.js';
-import { type ChangeMessage, type Contribution, type MemberKey, type Message, memberKey } from './messages.js';
+import type { ChangeMessage, Contribution, Message } from './messages.js';
 import { KnownNodes } from './nodes.js';
 import { Quota } from './quota.js';
 import { changeEvent, changeText, refusal, refusedUpdate } from './texts.js';

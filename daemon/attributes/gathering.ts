@@ -1,5 +1,5 @@
-import type { GroupMember } from '../clients/membership/membership.js';
-import { type Contribution, type MemberKey, memberKey } from './messages.js';
+import { type GroupMember, type MemberKey, memberKey } from '../clients/membership/membership.js';
+import type { Contribution } from './messages.js';
 
 /** Milliseconds that members may take to say what they hold. */
 const PATIENCE = 5000;

@@ -1,5 +1,6 @@
+import type { MemberKey } from '../clients/membership/membership.js';
 import { type Attribute, type AttributeTable, fromSent } from './attribute.js';
-import type { Contribution, MemberKey } from './messages.js';
+import type { Contribution } from './messages.js';
 
 export interface Merged {
   readonly table: AttributeTable;

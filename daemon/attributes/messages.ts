@@ -1,10 +1,6 @@
 import type { FailureFilter } from '../clients/attributes/attributes.js';
-import type { GroupMember } from '../clients/membership/membership.js';
+import type { MemberKey } from '../clients/membership/membership.js';
 import type { SentAttribute, SentUpdate } from './attribute.js';
-
-/** Names a process of the group: `NODE:PID`. */
-export type MemberKey = string;
-export const memberKey = ({ node, pid }: GroupMember): MemberKey => `${node}:${pid}`;
 
 /** What a client waits for: the ticket is its request's number with the manager it asked. */
 interface Awaited {

@@ -1,4 +1,4 @@
-import type { GroupMember } from '../../clients/membership/membership.js';
+import { type GroupMember, memberKey } from '../../clients/membership/membership.js';
 import { invariant } from '../../host/invariant.js';
 import { Attendance } from './attendance.js';
 import { Audit } from './audit.js';
@@ -13,8 +13,6 @@ interface Delivered<Update> {
   readonly quorate: boolean;
   readonly established: boolean;
 }
-
-const keyOf = ({ node, pid }: GroupMember): string => `${node}:${pid}`;
 
 /**
  * Keeps the documents of all members of a group the same. The group delivers messages to all in one
@@ -155,7 +153,7 @@ export class Replication<Update> {
   }
 
   private isSelf(member: GroupMember): boolean {
-    return keyOf(member) === keyOf(this.self);
+    return memberKey(member) === memberKey(this.self);
   }
 
   private send(message: ReplicaMessage<Update>): void {
@@ -165,7 +163,7 @@ export class Replication<Update> {
   private changed(members: readonly GroupMember[], joined: readonly GroupMember[]): void {
     // In an order that is the same for all, whoever joined when.
     this.members = [...members].sort((a, b) => a.node - b.node || a.pid - b.pid);
-    const present = new Set(members.map(keyOf));
+    const present = new Set(members.map(memberKey));
     this.attendance.meet(members.map(({ node }) => node));
     for (const key of this.synchronised) {
       if (present.has(key)) continue;
@@ -218,7 +216,7 @@ export class Replication<Update> {
         return;
       case 'state':
         if (this.isSelf(from)) this.describing = false;
-        this.round?.set(keyOf(from), message.state);
+        this.round?.set(memberKey(from), message.state);
         this.settleIfComplete();
         return;
       case 'presence':
@@ -233,7 +231,7 @@ export class Replication<Update> {
         return;
       case 'installed':
         if (this.round || message.sequence !== this.base) return;
-        this.synchronised.add(keyOf(from));
+        this.synchronised.add(memberKey(from));
         if (this.holds) this.companions = this.synchronised.size;
         return;
       case 'audit':
@@ -246,12 +244,12 @@ export class Replication<Update> {
         this.beginRound();
         return;
       case 'leaving':
-        this.leaving.add(keyOf(from));
+        this.leaving.add(memberKey(from));
         return;
       case 'stored':
         // Numbers from before the round are of a document that this one may never have held.
         if (this.round || message.sequence < this.base) return;
-        this.stored.set(keyOf(from), message.sequence);
+        this.stored.set(memberKey(from), message.sequence);
         this.commit();
     }
   }
@@ -265,12 +263,12 @@ export class Replication<Update> {
 
   private settleIfComplete(): void {
     const { round } = this;
-    if (!round || !this.members.every((member) => round.has(keyOf(member)))) return;
+    if (!round || !this.members.every((member) => round.has(memberKey(member)))) return;
     this.round = undefined;
-    const states = new Map(this.members.map((member) => [keyOf(member), round.get(keyOf(member))!]));
+    const states = new Map(this.members.map((member) => [memberKey(member), round.get(memberKey(member))!]));
     const chosen = states.get(chooseDocument(states))!;
     for (const [key, state] of states) if (isSame(state, chosen)) this.synchronised.add(key);
-    this.holds = this.synchronised.has(keyOf(this.self));
+    this.holds = this.synchronised.has(memberKey(this.self));
     if (this.holds) this.companions = this.synchronised.size;
     this.stored.clear();
     // The number before it is that of the new term, in the journal of who takes over the document.
@@ -284,7 +282,7 @@ export class Replication<Update> {
     }
     this.number(this.base);
     const [donor] = this.synchronised;
-    if (donor === keyOf(this.self) && this.synchronised.size < this.members.length)
+    if (donor === memberKey(this.self) && this.synchronised.size < this.members.length)
       this.effects.push({ kind: 'capture', sequence: this.base });
     this.proceed();
   }
@@ -359,7 +357,7 @@ export class Replication<Update> {
   private commit(): void {
     if (!this.holds || this.quorate === undefined) return;
     const needed = Math.min(this.attendance.size, Math.floor(this.configured / 2) + 1);
-    const sequences = this.members.map((member) => this.stored.get(keyOf(member)) ?? 0).sort((a, b) => b - a);
+    const sequences = this.members.map((member) => this.stored.get(memberKey(member)) ?? 0).sort((a, b) => b - a);
     const committed = sequences[needed - 1] ?? 0;
     if (committed > this.committed) {
       this.committed = committed;

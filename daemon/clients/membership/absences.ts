@@ -1,9 +1,13 @@
-import type { GroupMember } from './membership.js';
-
-export const keyOf = ({ node, pid }: GroupMember): string => `${node}:${pid}`;
+import { type GroupMember, memberKey } from './membership.js';
 
 /** By member key, how often a member has left the group. */
 export type AbsenceCounts = Readonly<Record<string, number>>;
+
+/** The greeting that showed a member a partition that it had missed. */
+export interface Split {
+  readonly seenBy: number;
+  readonly returned: AbsenceCounts;
+}
 
 /**
  * Finds partitions that only one side has seen. While Corosync forms a membership, a node can install one of its own
@@ -15,15 +19,18 @@ export class Absences {
   private readonly counts = new Map<number, { readonly pid: number; readonly count: number }>();
   /** Nodes that have greeted this process. Their first count may include an earlier process with the same id. */
   private readonly acquainted = new Set<number>();
+  /** Since the last change of the members. Several of them report each split. */
+  private readonly replayed = new Set<string>();
 
   /** @returns the counts of the members that have returned; undefined if none has */
   change(joined: readonly GroupMember[], left: readonly GroupMember[]): AbsenceCounts | undefined {
+    this.replayed.clear();
     for (const member of left) {
       this.counts.set(member.node, { pid: member.pid, count: this.countOf(member) + 1 });
     }
     const returned = joined.filter((member) => this.countOf(member) > 0);
     if (returned.length === 0) return undefined;
-    return Object.fromEntries(returned.map((member) => [keyOf(member), this.countOf(member)]));
+    return Object.fromEntries(returned.map((member) => [memberKey(member), this.countOf(member)]));
   }
 
   /**
@@ -36,6 +43,15 @@ export class Absences {
     if (count === undefined || count <= this.countOf(from)) return false;
     this.counts.set(from.node, { pid: from.pid, count });
     return isAcquainted;
+  }
+
+  /** @returns the members that were on the other side of a split; none if it has been replayed already */
+  replay(split: Split, members: readonly GroupMember[], self: GroupMember): GroupMember[] {
+    const id = JSON.stringify(split);
+    if (this.replayed.has(id)) return [];
+    this.replayed.add(id);
+    const hasReturned = (member: GroupMember): boolean => memberKey(member) in split.returned;
+    return members.filter((member) => hasReturned(member) !== hasReturned(self));
   }
 
   private countOf({ node, pid }: GroupMember): number {

@@ -1,9 +1,7 @@
-import type { GroupListener, GroupMember } from './membership.js';
+import { type GroupListener, type GroupMember, memberKey } from './membership.js';
 
 const FIRST = 1;
 const LAST = 2;
-
-const keyOf = ({ node, pid }: GroupMember): string => `${node}:${pid}`;
 
 /**
  * Messages of any size over a group that takes parts of a limited size. A message has its place in
@@ -40,9 +38,9 @@ export class LargeMessages implements GroupListener {
 
   changed(members: readonly GroupMember[], joined: readonly GroupMember[], left: readonly GroupMember[]): void {
     // If its first part is yet to come, the message will be whole.
-    const interrupted = joined.length > 0 && this.incomplete.has(keyOf(this.self));
+    const interrupted = joined.length > 0 && this.incomplete.has(memberKey(this.self));
     if (joined.length > 0) this.incomplete.clear();
-    for (const member of left) this.incomplete.delete(keyOf(member));
+    for (const member of left) this.incomplete.delete(memberKey(member));
     this.listener.changed(members, joined, left);
     if (interrupted && this.underWay) this.transmitParts(this.underWay);
   }
@@ -54,7 +52,7 @@ export class LargeMessages implements GroupListener {
       this.listener.received(content, from);
       return;
     }
-    const key = keyOf(from);
+    const key = memberKey(from);
     if (place & FIRST) this.incomplete.set(key, []);
     const parts = this.incomplete.get(key);
     if (!parts) return;
@@ -62,7 +60,7 @@ export class LargeMessages implements GroupListener {
     if (!(place & LAST)) return;
     this.incomplete.delete(key);
     this.listener.received(Buffer.concat(parts), from);
-    if (key !== keyOf(this.self)) return;
+    if (key !== memberKey(this.self)) return;
     this.underWay = undefined;
     this.proceed();
   }

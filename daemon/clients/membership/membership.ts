@@ -20,6 +20,10 @@ export interface GroupMember {
   readonly pid: number;
 }
 
+/** Identifies a process of a group: `NODE:PID`. */
+export type MemberKey = string;
+export const memberKey = ({ node, pid }: GroupMember): MemberKey => `${node}:${pid}`;
+
 /**
  * What a group tells its members. All of them get the same calls in the same order; who survives a
  * change of the configuration has been given the same messages before it (virtual synchrony).

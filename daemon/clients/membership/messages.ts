@@ -1,9 +1,9 @@
 import type { Log } from '../../host/logging/log.js';
 import { commonVersion, PROTOCOL_VERSIONS, UNVERSIONED } from '../../host/versions.js';
 import { findMismatch, maybe, type Schema } from '../../ipc/schema.js';
-import { type AbsenceCounts, Absences, keyOf } from './absences.js';
+import { type AbsenceCounts, Absences, type Split } from './absences.js';
 import { agreeOnVersion, type Offer, speaks } from './agreement.js';
-import type { Group, GroupListener, GroupMember, Membership } from './membership.js';
+import { type Group, type GroupListener, type GroupMember, type Membership, memberKey } from './membership.js';
 
 /** The messages that daemons of one kind exchange. */
 export interface GroupProtocol<Message> {
@@ -30,8 +30,8 @@ export interface MessageListener<Message> extends Pick<GroupListener, 'changed'>
 interface Notice {
   /** In a greeting: the members that the sender has just seen return. */
   readonly returned?: AbsenceCounts | undefined;
-  /** The greeting that showed the sender a partition it had missed. All members go through that merge now. */
-  readonly split?: { readonly seenBy: number; readonly returned: AbsenceCounts } | undefined;
+  /** All members go through this merge now. */
+  readonly split?: Split | undefined;
 }
 
 /** The first line of every message, in every version. Release 0.1.0 ignores it as a message of an unknown kind. */
@@ -77,8 +77,6 @@ export class MessageGroup<Message> {
   /** The last header of each member, which hardly ever changes. */
   private readonly headers = new Map<string, { readonly line: string; readonly header: Header | undefined }>();
   private readonly absences = new Absences();
-  /** Since the last change of the members. Several of them report each split. */
-  private readonly replayed = new Set<string>();
   private node = 0;
   private drops = 0;
   private log: Log = () => {};
@@ -98,8 +96,7 @@ export class MessageGroup<Message> {
         this.members = members;
         this.drops = 0;
         this.headers.clear();
-        this.replayed.clear();
-        for (const member of left) this.offers.delete(keyOf(member));
+        for (const member of left) this.offers.delete(memberKey(member));
         this.negotiate(listener);
         const returned = this.absences.change(joined, left);
         // A header alone announces this member's versions
@@ -133,7 +130,7 @@ export class MessageGroup<Message> {
 
   private negotiate(listener: MessageListener<Message>): void {
     const members = this.members.flatMap((member) => {
-      const offer = this.offers.get(keyOf(member));
+      const offer = this.offers.get(memberKey(member));
       return offer ? [{ ...offer, ...member }] : [];
     });
     this.version = this.offer.min;
@@ -145,7 +142,7 @@ export class MessageGroup<Message> {
 
   private receive(data: Buffer, from: GroupMember, listener: MessageListener<Message>): void {
     const bodyStart = data.indexOf(NEWLINE) + 1;
-    const sender = keyOf(from);
+    const sender = memberKey(from);
     const line = data.toString('utf8', 0, bodyStart);
     if (this.headers.get(sender)?.line !== line) this.headers.set(sender, { line, header: readHeader(line) });
     const header = this.headers.get(sender)?.header;
@@ -173,13 +170,9 @@ export class MessageGroup<Message> {
     const self = this.members.find(({ node }) => node === this.node);
     if (!self) return;
     if (split) {
-      const id = JSON.stringify(split);
-      if (this.replayed.has(id)) return;
-      this.replayed.add(id);
-      const hasReturned = (member: GroupMember): boolean => keyOf(member) in split.returned;
-      const others = this.members.filter((member) => hasReturned(member) !== hasReturned(self));
+      const others = this.absences.replay(split, this.members, self);
       if (others.length > 0) listener.changed(this.members, others, others);
-    } else if (this.absences.greeted(from, returned?.[keyOf(self)])) {
+    } else if (this.absences.greeted(from, returned?.[memberKey(self)])) {
       this.log('warning', `Node ${from.node} was in another partition, unnoticed here; resynchronising`);
       this.transmit(Buffer.alloc(0), { split: { seenBy: from.node, returned } });
     }
