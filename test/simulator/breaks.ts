@@ -122,6 +122,13 @@ export const BREAKS: readonly Break[] = [
     ...{ from: 'await this.file.sync();', to: '' },
   },
   {
+    name: 'a change is sent again after a partition that only its node has seen',
+    story: 'cib',
+    file: `${REPLICATION}/replication.js`,
+    from: 'this.returned.splice(0)',
+    to: '[]',
+  },
+  {
     ...{ name: 'more changes win over later ones', story: 'cib', file: `${REPLICATION}/choose.js` },
     ...{ from: 'a.configurationTerm - b.configurationTerm ||', to: '' },
   },

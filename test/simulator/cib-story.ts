@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import type { Request } from '../../cib/operations/request.js';
+import { CibError } from '../../cib/result/error.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import type { Membership } from '../../daemon/clients/membership/membership.js';
 import { Disk } from '../daemon/cib/disk.js';
@@ -31,6 +32,8 @@ interface Engines {
   /** From now on this node reaches no other. */
   isolate(id: number): void;
   heal(): void;
+  /** A partition that only this node sees, if the engine has those. */
+  stray?(id: number): void;
 }
 
 /** In the place of a real Corosync: quick, and as free as the contract allows. */
@@ -46,6 +49,7 @@ function twin(timeline: Timeline, random: Random): Engines {
         NODES.map((node) => node.id).filter((other) => other !== id),
       ),
     heal: () => membership.heal(),
+    stray: (id) => membership.stray(id),
   };
 }
 
@@ -79,6 +83,7 @@ export class CibStory {
   private readonly full = new Map<number, number>();
   private readonly running = new Map<number, Running>();
   private readonly acknowledged: number[] = [];
+  private readonly repeated: number[] = [];
   private readonly log: string[] = [];
   private pid = 100;
   private changes = 0;
@@ -132,13 +137,15 @@ export class CibStory {
       ?.cib?.ask(setting(number))
       .then((answer) => {
         if (!(answer instanceof Error)) this.acknowledged.push(number);
+        else if (answer instanceof CibError && answer.code === 'EEXIST') this.repeated.push(number);
       });
   }
 
   private disturb(id: number): void {
     const host = this.running.get(id)?.host;
     const what = this.random.next();
-    if (what < 0.6) this.change(id);
+    if (what < 0.56) this.change(id);
+    else if (what < 0.6) this.engines.stray?.(id);
     else if (what < 0.68) host ? this.crash(id) : this.start(id);
     else if (what < 0.73) this.full.set(id, this.random.pick([0.1, 0.5, 1]));
     else if (what < 0.78) this.full.clear();
@@ -182,6 +189,7 @@ export class CibStory {
     for (const text of texts) assert.equal(text, texts[0], 'all hold the same CIB');
     const lost = this.acknowledged.filter((number) => !texts[0]?.includes(`"set-${number}"`));
     assert.deepEqual(lost, [], 'no acknowledged change is lost');
+    assert.deepEqual(this.repeated, [], 'no change is applied twice');
   }
 
   get told(): string {

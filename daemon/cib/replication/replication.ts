@@ -161,6 +161,10 @@ export class Replication<Update> {
   }
 
   private changed(members: readonly GroupMember[], joined: readonly GroupMember[]): void {
+    // A replayed split: this node may have been in its round alone, while the others performed what came back to it.
+    const before = new Set(this.members.map(memberKey));
+    if (this.round && joined.some((member) => before.has(memberKey(member))))
+      for (const update of this.returned.splice(0)) this.effects.push({ kind: 'uncertain', update });
     // In an order that is the same for all, whoever joined when.
     this.members = [...members].sort((a, b) => a.node - b.node || a.pid - b.pid);
     const present = new Set(members.map(memberKey));
