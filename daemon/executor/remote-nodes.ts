@@ -9,6 +9,8 @@ const RETRY = 1000;
 const OK: Execution = { status: 'done', exit: 0 };
 /** The output tells the controller that the node has not restarted, so that its attributes still hold. */
 const RESUMED: Execution = { ...OK, stdout: 'resumed' };
+/** After a migration of the connection: the node's resource history holds, too. */
+const HANDED_OVER: Execution = { ...OK, stdout: 'handed over' };
 
 /** An action on a connection, while it is tried. */
 interface Attempt {
@@ -107,7 +109,7 @@ export class RemoteNodes {
   }
 
   /** Try until the time is over, also after a failed handshake: the port of a container is open before its daemon runs. */
-  private async open({ resource: node, parameters }: ResourceAction, attempt: Attempt): Promise<Execution> {
+  private async open({ resource: node, action, parameters }: ResourceAction, attempt: Attempt): Promise<Execution> {
     const { server, addr, port, CRM_meta_container: launcher } = parameters;
     while (!attempt.isOver && !this.connected.has(node)) {
       try {
@@ -120,7 +122,9 @@ export class RemoteNodes {
         await new Promise<void>((resolve) => this.options.clock.after(RETRY, resolve));
       }
     }
-    return this.connected.get(node)?.isResumed ? RESUMED : OK;
+    const { isResumed, isHandover = isResumed } = this.connected.get(node) ?? {};
+    if (action === 'migrate_from' && isHandover) return HANDED_OVER;
+    return isResumed ? RESUMED : OK;
   }
 
   /** Nothing more is sent to a node that does not answer. */

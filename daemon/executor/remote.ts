@@ -49,6 +49,7 @@ export class RemoteService implements Service {
       this.greeted.add(caller);
       return {
         isResumed: this.hasServed,
+        isHandover: this.hasServed && this.hosts.length > 1,
         startState: this.hasServed ? undefined : this.startState,
       } satisfies RemoteGreeting;
     }

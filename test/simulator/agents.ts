@@ -192,6 +192,7 @@ export function simulatedExecutor(
     return {
       ...executor,
       ping,
+      isHandover: true,
       onShutdown: (listener) => void reality.shutdowns.set(name, listener),
       onClosed: (listener) => void reality.disconnections.set(name, listener),
     };

@@ -41,6 +41,8 @@ export type ExecutorEvent =
 export interface RemoteGreeting {
   /** This process has served a cluster node before: the node has not restarted. */
   readonly isResumed?: boolean;
+  /** Another cluster node is still connected, so its monitors keep running. An older daemon does not report it. */
+  readonly isHandover?: boolean;
   /** Its `PCMK_node_start_state`, on the first connection. */
   readonly startState?: string | undefined;
 }

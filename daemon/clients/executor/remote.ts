@@ -49,8 +49,8 @@ export async function connectRemoteExecutor(
     await connection.request({ kind: 'agent', resource: '' });
   };
   const greeting = await connection.request<RemoteGreeting>({ kind: 'greet' }).catch((error: unknown) => {
-    // Release 0.1.0 does not know the request.
-    if (error instanceof CibError && error.code === 'EINVAL') return { isResumed: false };
+    // Release 0.1.0 does not know the request, so a migration has to be trusted.
+    if (error instanceof CibError && error.code === 'EINVAL') return { isResumed: false, isHandover: true };
     connection.close();
     throw error;
   });

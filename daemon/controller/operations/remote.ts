@@ -25,6 +25,8 @@ interface RemoteConnection {
   /** Another node takes it over: its end here is not that of the remote node. */
   isHandedOver?: boolean;
   isUp?: boolean;
+  /** It was migrated here without a break, so the earlier history is only in the CIB. */
+  isInherited?: boolean;
   /** The remote node has asked to shut down. */
   isLeaving?: boolean;
 }
@@ -70,14 +72,12 @@ export class RemoteNodes {
 
   /** The writes that restore the state and history of the connected nodes. */
   history(): Request[] {
-    return [...this.connections].flatMap(([node, { start, isUp, isHandedOver }]) => {
+    return [...this.connections].flatMap(([node, { isUp, isHandedOver, isInherited }]) => {
       if (!isUp || isHandedOver) return [];
       const state = this.operationsOn(node).operations.history();
-      // After a migration of the connection, the earlier history is only in the CIB.
-      const isWhole = start.task === 'start';
       return [
         presence(node, true),
-        ...(isWhole ? replaceHistory(state, this.host.options.keepsLocks) : [addHistory(state)]),
+        ...(isInherited ? [addHistory(state)] : replaceHistory(state, this.host.options.keepsLocks)),
       ];
     });
   }
@@ -104,9 +104,11 @@ export class RemoteNodes {
       }
     }
     if (!isWell) return;
-    if (connection && isOpening(action)) connection.isUp = true;
+    // Any other migration has found the node restarted, or without its former host and so without monitors.
+    const isInherited = action === 'migrate_from' && result.output === 'handed over';
+    if (connection && isOpening(action)) Object.assign(connection, { isUp: true, isInherited });
     if (action === 'migrate_to' && connection) connection.isHandedOver = true;
-    else if (action === 'start') this.arrive(node, result.output === 'resumed');
+    else if (isOpening(action) && !isInherited) this.arrive(node, result.output === 'resumed');
     else if (action === 'stop') {
       const launcher = connection?.isLeaving && connection.start.parameters['CRM_meta_container'];
       if (launcher) this.host.operate({ kind: 'guest-exited', launcher });

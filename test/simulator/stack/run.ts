@@ -27,7 +27,6 @@ export class Run {
 
   /** @throws at the first violation, with the seed and the end of the log */
   async play(): Promise<void> {
-    await loadEngine();
     try {
       await (this.hasFencing ? this.injectFaults() : this.splitAndMerge());
     } catch (error) {
@@ -47,8 +46,9 @@ export class Run {
       if (timeline.now > end) this.oracle.fail(`timed out waiting until ${what}`);
   }
 
-  private async start(): Promise<void> {
+  async start(): Promise<void> {
     const { site } = this;
+    await loadEngine();
     site.remote.boot();
     for (const node of site.nodelist) {
       site.boot(node);

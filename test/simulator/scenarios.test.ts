@@ -1,0 +1,44 @@
+/** Faults at moments that random seeds rarely hit, on the whole simulated stack. */
+import t from 'tap';
+import { REMOTE } from './stack/configuration.js';
+import { standby } from './stack/faults.js';
+import { Run } from './stack/run.js';
+import type { Site } from './stack/site.js';
+
+/** A started cluster with the first configuration that fits. */
+async function startWith(fits: (configuration: Site['configuration']) => boolean): Promise<Run> {
+  let run = new Run(1);
+  for (let seed = 2; !fits(run.site.configuration); seed++) run = new Run(seed);
+  await run.start();
+  return run;
+}
+
+/** Act once, right after a line is logged. */
+function after(site: Site, line: RegExp, act: () => void): void {
+  const { onLogged } = site;
+  site.onLogged = (text) => {
+    onLogged(text);
+    if (!line.test(text)) return;
+    site.onLogged = onLogged;
+    site.timeline.after(0, act);
+  };
+}
+
+t.test('a remote node that reboots while its connection migrates is probed again', async (t) => {
+  const run = await startWith(({ hasRemote }) => hasRemote);
+  const { site } = run;
+  const host = site.nodelist.find(({ name }) =>
+    site.log.some((line) => line.includes(`start operation for far on ${name}`)),
+  );
+  after(site, /Result of migrate_to operation for far/, () => {
+    site.powerOff(REMOTE);
+    site.remote.boot();
+  });
+  void site.change(site.dc, standby(host!, true));
+  await site.timeline.play(15_000);
+  t.match(
+    site.log.join('\n'),
+    /Result of migrate_from operation for far on \w+: OK[\s\S]*probe operation for r on far/,
+  );
+  t.same(site.reality.places('r'), [REMOTE]);
+});
