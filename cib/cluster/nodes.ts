@@ -43,6 +43,7 @@ export function createNode(cluster: Cluster, id: string, name: string, kind: Nod
     remoteFenced: false,
     remoteMaintenance: false,
     historyUnpacked: false,
+    migrated: [],
     attributes: new Map([['#kind', kind === 'cluster' ? 'cluster' : 'remote']]),
     utilization: new Map(),
     failures: undefined,

@@ -3,6 +3,7 @@ import { isTrue } from '../options/boolean.js';
 import type { Element } from '../xml/element.js';
 import { addNodeAttributes } from './attributes.js';
 import { requireFencing } from './fence.js';
+import { addMigrated } from './history/migration.js';
 import { unpackNodeHistory } from './history/node.js';
 import { whereActive } from './kinds/status.js';
 import { configError, configWarning, note } from './log.js';
@@ -37,6 +38,7 @@ export function unpackStatus(cluster: Cluster, status: Element | undefined): voi
     if (node.kind === 'cluster') continue;
     if (node.shutdown && node.remote) node.remote.nextRole = Role.stopped;
     if (!node.historyUnpacked) judgeRemoteNode(node);
+    addMigrated(node);
   }
 }
 

@@ -102,6 +102,24 @@ function failAndStay(resource: Resource): void {
   resource.migratable = false;
 }
 
+/**
+ * A remote node counts as offline until its own history is unpacked, which is after that of the cluster nodes.
+ * Pacemaker therefore overlooks the copy there, and can start a second one.
+ */
+function deferIfRemote(resource: Resource, node: Node | undefined): void {
+  if (node && node.kind !== 'cluster' && !node.historyUnpacked && !unknownOn(resource, node.name))
+    node.migrated.push(resource);
+}
+
+/** Called once the state of a remote node is known. */
+export function addMigrated(node: Node): void {
+  if (!node.online && !node.unclean) return;
+  for (const resource of node.migrated) {
+    if (resource.role < Role.started) resource.role = Role.started;
+    addRunning(resource, node, true);
+  }
+}
+
 /** The first half of a migration succeeded: where the resource is now depends on the second. */
 export function afterMigrateTo(operation: HistoryOperation): void {
   const { resource, node, xml } = operation;
@@ -123,6 +141,7 @@ export function afterMigrateTo(operation: HistoryOperation): void {
   }
   resource.role = Role.started;
   const target = findNode(cluster, route.target);
+  if (!targetChanged) deferIfRemote(resource, target);
   const activeOnTarget = !targetChanged && target?.online === true ? target : undefined;
   if (execution !== Execution.pending) {
     if (activeOnTarget) addRunning(resource, activeOnTarget, true);
@@ -152,6 +171,7 @@ export function afterFailedMigrateTo(operation: HistoryOperation): void {
   if (!unknownOn(resource, route.target) && !outdatedOn(resource, route.target, xml, from)) {
     const target = findNode(resource.cluster, route.target);
     if (target?.online) addRunning(resource, target, false);
+    else deferIfRemote(resource, target);
   } else if (!changedAfter(resource, route.source, xml)) resource.danglingMigrationSources.unshift(node);
 }
 
@@ -165,4 +185,5 @@ export function afterFailedMigrateFrom(operation: HistoryOperation): void {
   if (unknownOn(resource, route.source) || outdatedOn(resource, route.source, to, xml)) return;
   const source = findNode(resource.cluster, route.source);
   if (source?.online) addRunning(resource, source, true);
+  else deferIfRemote(resource, source);
 }

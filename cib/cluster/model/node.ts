@@ -37,6 +37,8 @@ export interface Node {
   remoteFenced: boolean;
   remoteMaintenance: boolean;
   historyUnpacked: boolean;
+  /** Resources that an unfinished migration may have left on this remote node, noted before its state was known. */
+  readonly migrated: Resource[];
 
   /** Node attributes, transient ones over permanent ones, `#uname` and its like included. */
   readonly attributes: Map<string, string>;

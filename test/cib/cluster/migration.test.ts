@@ -80,6 +80,29 @@ t.test('migrations in the history', (t) => {
   t.end();
 });
 
+t.test('an unfinished migration may have left the resource on a remote node', (t) => {
+  const probe: Entry = { task: 'monitor', exit: 7, age: 700 };
+  const to: Entry = { task: 'migrate_to', more: 'migrate_source="n1" migrate_target="far"' };
+  const from: Entry = { task: 'migrate_from', more: 'migrate_source="far" migrate_target="n1"', exit: 1 };
+  const cases: readonly [string, Entry[], Entry[], string[]][] = [
+    ['the first half is done', [START, to], [probe], ['far', 'n1']],
+    ['and the source has stopped', [START, to, { task: 'stop' }], [probe], ['far']],
+    ['and both have stopped', [START, to, { task: 'stop' }], [{ task: 'stop', age: 10 }], []],
+    ['the first half failed', [START, { ...to, exit: 1 }], [probe], ['far', 'n1']],
+    ['the second half of a migration from there failed', [from], [probe], ['far', 'n1']],
+  ];
+  for (const [name, near, far, active] of cases) {
+    const found = cluster({
+      resources: dummy('A') + dummy('far', '', 'class="ocf" provider="pacemaker" type="remote"'),
+      history: { n1: { A: near, far: [START] }, far: { A: far } },
+      remote: ['far'],
+    });
+    const places = resourceIn(found, 'A').activeNodes.map((node) => node.name);
+    t.same(places.sort(), active, name);
+  }
+  t.end();
+});
+
 t.test('an entry that does not fit its node is left out', (t) => {
   const found = cluster({
     resources: dummy('A'),

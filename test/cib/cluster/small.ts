@@ -28,6 +28,8 @@ export interface Entry {
 export interface Small {
   readonly options?: Readonly<Record<string, string>>;
   readonly nodes?: readonly string[];
+  /** Remote nodes that have a `node_state`. */
+  readonly remote?: readonly string[];
   /** Attributes of a `node_state` in place of those of a node that is up. */
   readonly states?: Readonly<Record<string, string>>;
   readonly transient?: Readonly<Record<string, Readonly<Record<string, string>>>>;
@@ -58,9 +60,8 @@ function entryXml(resource: string, node: string, entry: Entry): string {
   return `<lrm_rsc_op id="${id}" operation="${task}" interval="${interval}" operation_key="${resource}_${task}_${interval}" call-id="${call}" rc-code="${done === -1 ? 193 : exit}" op-status="${done}" on_node="${node}" transition-key="${key}" transition-magic="${done}:${exit};${key}" last-rc-change="${SECONDS - age}" ${more}/>`;
 }
 
-function stateXml(small: Small, name: string, at: number): string {
+function stateXml(small: Small, name: string, id: string): string {
   const { states = {}, transient = {}, history = {} } = small;
-  const id = String(at + 1);
   const attributes = transient[name];
   const resources = Object.entries(history[name] ?? {}).map(
     ([resource, entries]) =>
@@ -77,11 +78,15 @@ function stateXml(small: Small, name: string, at: number): string {
 export function cluster(small: Small, run: Partial<RunOptions> = {}): Cluster {
   const { nodes = ['n1', 'n2'], resources = '', defaults = '', quorum = true, more = '' } = small;
   const options = nvpairs('o', { 'fencing-enabled': 'false', ...small.options });
+  const states = [
+    ...nodes.map((name, at) => stateXml(small, name, String(at + 1))),
+    ...(small.remote ?? []).map((name) => stateXml(small, name, name)),
+  ];
   const text = `<cib validate-with="pacemaker-4.0" have-quorum="${quorum ? 1 : 0}" dc-uuid="1"><configuration>
     <crm_config><cluster_property_set id="o">${options}</cluster_property_set></crm_config>
     <nodes>${nodes.map((name, at) => `<node id="${at + 1}" uname="${name}"/>`).join('')}</nodes>
     <resources>${resources}</resources><constraints/><rsc_defaults>${defaults}</rsc_defaults>${more}</configuration>
-    <status>${nodes.map((name, at) => stateXml(small, name, at)).join('')}</status></cib>`;
+    <status>${states.join('')}</status></cib>`;
   return unpack(parseXml(text), { now: NOW, ...run });
 }
 
