@@ -291,11 +291,11 @@ export class NodeOperations {
       (state) => state === exitStatus,
     );
     const result: ActionResult = told.status === 'error' && isState ? { ...told, status: 'done' } : told;
-    this.pending.delete(userData);
+    const isAwaited = this.pending.delete(userData);
     this.effects.push(...tellResult(result, this.node.name));
     if (result.status === 'cancelled') {
       if (interval > 0) this.forgetOperation({ resource, action, interval, key: userData });
-      else
+      if (interval === 0 || isAwaited)
         this.effects.push({ kind: 'answer', answer: { key: userData, exitStatus: Exit.error, refused: 'cancelled' } });
     } else if (UNRECORDED.has(action)) {
       this.effects.push({ kind: 'answer', answer: { key: userData, exitStatus: Exit.ok } });
