@@ -1,7 +1,7 @@
 /** Faults at moments that random seeds rarely hit, on the whole simulated stack. */
 import t from 'tap';
 import { REMOTE } from './stack/configuration.js';
-import { standby } from './stack/faults.js';
+import { parameter, refresh, standby } from './stack/operator.js';
 import { Run } from './stack/run.js';
 import type { Site } from './stack/site.js';
 
@@ -27,9 +27,7 @@ function after(site: Site, line: RegExp, act: () => void): void {
 t.test('a remote node that reboots while its connection migrates is probed again', async (t) => {
   const run = await startWith(({ hasRemote }) => hasRemote);
   const { site } = run;
-  const host = site.nodelist.find(({ name }) =>
-    site.log.some((line) => line.includes(`start operation for far on ${name}`)),
-  );
+  const host = site.nodelist.find(({ name }) => name === site.remote.host);
   after(site, /Result of migrate_to operation for far/, () => {
     site.powerOff(REMOTE);
     site.remote.boot();
@@ -41,4 +39,16 @@ t.test('a remote node that reboots while its connection migrates is probed again
     /Result of migrate_from operation for far on \w+: OK[\s\S]*probe operation for r on far/,
   );
   t.same(site.reality.places('r'), [REMOTE]);
+});
+
+t.test('a refresh that cancels the first run of a monitor holds up no transition', async (t) => {
+  const { site } = await startWith(() => true);
+  after(site, /execution of monitor operation for b/, () => refresh(site, 'b'));
+  void site.change(site.dc, parameter('b', 1));
+  await site.timeline.play(10_000);
+  t.match(
+    site.log.join('\n'),
+    /monitor operation for b on \w+: Cancelled[\s\S]*Result of probe operation for b on \w+: OK/,
+  );
+  t.ok(site.isIdle);
 });

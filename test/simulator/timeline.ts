@@ -43,11 +43,17 @@ export class Timeline {
     this.now = end;
   }
 
-  /** The same for code with promises: what they lead to happens before the next event. */
-  async play(duration: number): Promise<void> {
+  /**
+   * The same for code with promises: what they lead to happens before the next event.
+   * @param isOver ends the time early, after the event that makes it true
+   */
+  async play(duration: number, isOver?: () => boolean): Promise<void> {
     const end = this.now + duration;
     await settle();
-    while (this.next(end)) await settle();
+    while (this.next(end)) {
+      await settle();
+      if (isOver?.()) return;
+    }
     this.now = end;
   }
 

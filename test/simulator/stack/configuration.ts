@@ -68,7 +68,9 @@ export function drawConfiguration(random: Random, hasFencing: boolean): Configur
     'stonith-enabled': String(hasFencing),
     'stonith-max-attempts': 1000,
     'dc-deadtime': '15s',
-    'no-quorum-policy': random.pick(['stop', 'stop', 'freeze']),
+    'no-quorum-policy': random.pick(['stop', 'stop', 'freeze', 'demote']),
+    // A low limit lets a fault fall between any two actions.
+    'batch-limit': random.pick([0, 0, 0, 1, 2]),
   };
   const defaults = meta('defaults', { 'failure-timeout': '45s', 'resource-stickiness': random.pick([0, 100]) });
   const cib = cibWith({

@@ -1,28 +1,12 @@
-import type { Request } from '../../../cib/operations/request.js';
-import { parseXml } from '../../../cib/xml/parse.js';
 import type { ResourceAction } from '../../../daemon/clients/executor/executor.js';
 import { fencerOver } from '../../../daemon/clients/fencer/live.js';
 import type { Member } from '../../../daemon/clients/membership/membership.js';
-import { pairs } from '../../harness/cib.js';
 import type { Fault } from '../agents.js';
 import { REMOTE } from './configuration.js';
 import { DAEMONS, type Daemon } from './machine.js';
+import { eraseHistory, maintenance, move, parameter, refresh, standby, targetRole } from './operator.js';
 import type { Oracle } from './oracle.js';
 import type { Site } from './site.js';
-
-function merge(section: string, xml: string): Request {
-  return { operation: 'modify', section, input: parseXml(xml), options: { canCreate: true } };
-}
-
-export const standby = ({ id, name }: Member, isOn: boolean): Request =>
-  merge(
-    'nodes',
-    `<node id="${id}" uname="${name}">${pairs('instance_attributes', `n${id}`, { standby: `${isOn}` })}</node>`,
-  );
-export const maintenance = (isOn: boolean): Request =>
-  merge('crm_config', pairs('cluster_property_set', 'o', { 'maintenance-mode': `${isOn}` }));
-const move = (resource: string, { name }: Member): Request =>
-  merge('constraints', `<rsc_location id="move-${resource}" rsc="${resource}" node="${name}" score="5000"/>`);
 
 /** The loss of these takes the controller with it, for which a node may be fenced. */
 const VITAL: readonly Daemon[] = ['cib', 'executor', 'controller'];
@@ -111,8 +95,13 @@ export class Faults {
       heal: () => this.heal(),
       [`kill ${daemon}`]: () => this.kill(node, daemon, 0),
       [`hang, then kill ${daemon}`]: () => this.kill(node, daemon, random.between(0, 8000)),
-      'standby or online': () => site.change(machine, standby(node, random.chance(0.5))),
-      [`move ${resource} here`]: () => site.change(machine, move(resource, node)),
+      'all nodes lose power': () => {
+        for (const { name } of site.nodelist) {
+          this.crash(name);
+          this.bootSoon(name);
+        }
+      },
+      ...this.operatorChoices(node, resource),
       'fail the next stop': () => {
         this.failingStops.add(node.name);
         return site.change(machine, standby(node, true));
@@ -136,6 +125,28 @@ export class Faults {
           this.bootSoon(REMOTE);
         },
       }),
+    };
+  }
+
+  private operatorChoices(node: Member, movable: string): Record<string, () => unknown> {
+    const { site } = this;
+    const { random, configuration } = site;
+    const machine = site.machines.get(node.id);
+    const single = random.pick(configuration.exclusive);
+    const any = random.pick([...configuration.exclusive, ...configuration.cloned]);
+    return {
+      'standby or online': () => site.change(machine, standby(node, random.chance(0.5))),
+      [`move ${movable} here`]: () => site.change(machine, move(movable, node)),
+      [`stop or start ${single}`]: () => site.change(machine, targetRole(single, random.pick(['Started', 'Stopped']))),
+      [`change a parameter of ${any}`]: () => site.change(machine, parameter(any, random.below(100))),
+      [`refresh ${any} here`]: () => refresh(site, any, node),
+      [`refresh ${any} everywhere`]: () => refresh(site, any),
+      'erase its history': () => site.change(site.dc, eraseHistory(node)),
+      [`kill the processes of ${any}`]: () => {
+        this.oracle.checksDependencies = false;
+        const [place] = site.reality.places(any);
+        if (place) site.reality.set(place, any, undefined);
+      },
     };
   }
 

@@ -11,10 +11,18 @@ import type { Site } from './site.js';
 export class RemoteHost {
   private running: { readonly process: Process; readonly service: RemoteService } | undefined;
 
+  private client: Process | undefined;
+
   constructor(private readonly site: Site) {}
 
   get isUp(): boolean {
     return this.running !== undefined;
+  }
+
+  /** The cluster node that has connected last, while its executor runs. */
+  get host(): string | undefined {
+    return [...this.site.machines.values()].find(({ processes }) => processes.get('executor') === this.client)?.node
+      .name;
   }
 
   boot(): void {
@@ -32,6 +40,7 @@ export class RemoteHost {
 
   async connect(client: Process): Promise<RemoteExecutor> {
     if (!this.running) throw new CibError('ENOTCONN');
+    this.client = client;
     const connection = connect(client, this.running.process, this.running.service, this.site.random);
     const ping = () => connection.request<void>({ kind: 'agent', resource: '' });
     const greeting = await connection.request<RemoteGreeting>({ kind: 'greet' });

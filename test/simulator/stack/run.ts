@@ -2,8 +2,9 @@ import { Element } from '../../../cib/xml/element.js';
 import { loadEngine } from '../../../cib/xpath/select.js';
 import { fencerOver } from '../../../daemon/clients/fencer/live.js';
 import type { Member } from '../../../daemon/clients/membership/membership.js';
-import { Faults, maintenance, standby } from './faults.js';
+import { Faults } from './faults.js';
 import type { Machine } from './machine.js';
+import { maintenance, standby, targetRole } from './operator.js';
 import { Oracle } from './oracle.js';
 import { Site } from './site.js';
 
@@ -11,6 +12,9 @@ const RECOVERY_TIMEOUT_MS = 400_000;
 /** Longer than any injected fault lasts by itself, and than a monitor interval. */
 const QUIET_PERIOD_MS = 15_000;
 const POLL_INTERVAL_MS = 500;
+const STEP_TIMEOUT_MS = 8000;
+/** Log lines that begin or end a step of the cluster's reaction to a fault. */
+const STEP = /Request|Result of|Asking|State transition|terminated|is fenced|state is now/;
 
 /** One simulation run of the whole stack. */
 export class Run {
@@ -35,8 +39,8 @@ export class Run {
     }
   }
 
-  private async pass(duration: number): Promise<void> {
-    await this.site.timeline.play(duration);
+  private async pass(duration: number, isOver?: () => boolean): Promise<void> {
+    await this.site.timeline.play(duration, isOver);
     if (this.oracle.violation) throw new Error(this.oracle.violation);
   }
 
@@ -66,10 +70,12 @@ export class Run {
     await this.start();
     for (let burst = 0; burst < 2; burst++) {
       if (site.nodelist.length > 2 && random.chance(0.15)) await this.changeNodelist();
-      const pause = random.pick([1000, 5000, 25_000]);
+      // Without a pause, each fault follows some step of the reaction to the last one.
+      const pause = random.pick([0, 0, 0, 1000, 5000, 25_000]);
       for (let count = 1 + random.below(7); count > 0; count--) {
         faults.inject();
-        await this.pass(random.between(0, pause));
+        if (pause === 0) await this.passSteps(1 + random.below(random.pick([4, 12, 40])));
+        else await this.pass(random.between(0, pause));
         if (pause > 5000) await oracle.checkIdle();
       }
       await this.pass(random.between(0, QUIET_PERIOD_MS));
@@ -79,9 +85,24 @@ export class Run {
     }
   }
 
+  private async passSteps(count: number): Promise<void> {
+    const { log, random } = this.site;
+    let read = log.length;
+    let steps = 0;
+    await this.pass(STEP_TIMEOUT_MS, () => {
+      for (; read < log.length; read++) if (STEP.test(log[read] as string)) steps++;
+      return steps >= count;
+    });
+    await this.pass(random.between(0, random.pick([0, 10])));
+  }
+
   private async recover(): Promise<void> {
     const { site, oracle } = this;
-    const requests = [maintenance(false), ...site.nodelist.map((node) => standby(node, false))];
+    const requests = [
+      maintenance(false),
+      ...site.nodelist.map((node) => standby(node, false)),
+      ...site.configuration.exclusive.map((resource) => targetRole(resource, 'Started')),
+    ];
     let isReleased = false;
     let unsettledAt = site.timeline.now;
     // An operator's change may still be in flight, and must not overtake the release.

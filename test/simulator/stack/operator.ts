@@ -1,0 +1,51 @@
+/** What operators do to a running cluster. */
+import type { Request } from '../../../cib/operations/request.js';
+import { parseXml } from '../../../cib/xml/parse.js';
+import type { Member } from '../../../daemon/clients/membership/membership.js';
+import { meta, pairs } from '../../harness/cib.js';
+import { REMOTE } from './configuration.js';
+import type { Site } from './site.js';
+
+function merge(section: string, xml: string): Request {
+  return { operation: 'modify', section, input: parseXml(xml), options: { canCreate: true } };
+}
+
+export const standby = ({ id, name }: Member, isOn: boolean): Request =>
+  merge(
+    'nodes',
+    `<node id="${id}" uname="${name}">${pairs('instance_attributes', `n${id}`, { standby: `${isOn}` })}</node>`,
+  );
+
+export const maintenance = (isOn: boolean): Request =>
+  merge('crm_config', pairs('cluster_property_set', 'o', { 'maintenance-mode': `${isOn}` }));
+
+export const move = (resource: string, { name }: Member): Request =>
+  merge('constraints', `<rsc_location id="move-${resource}" rsc="${resource}" node="${name}" score="5000"/>`);
+
+const changeResource = (id: string, inside: string): Request =>
+  merge('resources', `<primitive id="${id}">${inside}</primitive>`);
+
+export const targetRole = (id: string, role: string): Request =>
+  changeResource(id, meta(`${id}-role`, { 'target-role': role }));
+
+/** The simulated agent needs a restart for a new `state`, and reloads nothing else. */
+export const parameter = (id: string, value: number): Request =>
+  changeResource(id, pairs('instance_attributes', `${id}-parameters`, { state: value }));
+
+/** As `cibadmin --delete`; the node's controller has to write it again. */
+export const eraseHistory = ({ id }: Member): Request => ({
+  operation: 'delete',
+  xpath: `/cib/status/node_state[@id='${id}']/lrm`,
+});
+
+/** As `crm_resource --refresh`, on one node or on all. */
+export function refresh(site: Site, resource: string, only?: Member): void {
+  for (const { node, controller, processes } of site.machines.values()) {
+    if (only && node !== only) continue;
+    const isHost = site.remote.host === node.name;
+    for (const remote of isHost ? [undefined, REMOTE] : [undefined])
+      processes
+        .get('controller')
+        ?.after(0, () => void controller?.request({ kind: 'forget', resource, remote }).catch(() => {}));
+  }
+}
