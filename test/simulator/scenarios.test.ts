@@ -52,3 +52,16 @@ t.test('a refresh that cancels the first run of a monitor holds up no transition
   );
   t.ok(site.isIdle);
 });
+
+t.test('a monitor that fails within a second of its first success is not overlooked', async (t) => {
+  const { site } = await startWith(({ hasRemote }) => hasRemote);
+  const host = site.nodelist.find(({ name }) => name === site.remote.host);
+  after(site, /Result of monitor operation for far on \w+: OK/, () => {
+    site.powerOff(REMOTE);
+    site.timeline.after(100, () => site.remote.boot());
+  });
+  void site.change(site.dc, standby(host!, true));
+  const before = site.log.length;
+  await site.timeline.play(8000);
+  t.match(site.log.slice(before).join('\n'), /monitor operation for far on \w+: Error[\s\S]*start operation for far/);
+});

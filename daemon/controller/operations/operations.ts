@@ -15,7 +15,14 @@ import { readKey } from '../transition/key.js';
 import type { Answer, Cancellation, OperationEffect, OperationEvent } from './effects.js';
 import { hasFailed, historyEntries, type OperationResult } from './entry.js';
 import { historyPath, migrationTargetsPath } from './history.js';
-import { callOf, isRecoveredByPromotion, type ResourceHistory, resourceElement, settle } from './resource-history.js';
+import {
+  callOf,
+  dateAfterEarlierResults,
+  isRecoveredByPromotion,
+  type ResourceHistory,
+  resourceElement,
+  settle,
+} from './resource-history.js';
 import { readable, tellResult } from './told.js';
 import { type AgentTraits, NO_TRAITS, readTraits } from './traits.js';
 
@@ -314,6 +321,7 @@ export class NodeOperations {
       history.lastCall = Math.max(history.lastCall, call);
       const expected = readKey(request.userData)?.expected ?? Exit.ok;
       if (!hasFailed(result, expected) && interval === 0) settle(history, action, parameters);
+      if (interval > 0) for (const entry of entries) dateAfterEarlierResults(entry, history);
       if (!keepsLock(result)) history.lockedAt &&= 0;
     }
     for (const entry of entries) history.entries.set(entry.id as string, entry);

@@ -45,6 +45,21 @@ export function settle(history: ResourceHistory, action: string, parameters: Rea
     if (entry.get('interval') !== '0' && !id.endsWith('_last_failure_0')) history.entries.delete(id);
 }
 
+/**
+ * All results of a recurring operation have one call id, so the scheduler orders its success and its failure by whole
+ * seconds. Within a second, or after the clock was set back, it would take a new failure for an old one.
+ */
+export function dateAfterEarlierResults(entry: Element, { entries }: ResourceHistory): void {
+  const timeOf = (each: Element): number => int(each.get('last-rc-change'), 0);
+  for (const [id, other] of entries)
+    if (
+      id !== entry.id &&
+      other.get('transition-key') === entry.get('transition-key') &&
+      callOf(other) === callOf(entry)
+    )
+      entry.set('last-rc-change', String(Math.max(timeOf(entry), timeOf(other) + 1)));
+}
+
 /** A demotion overwrites the entry that shows such a recovery, and the scheduler would recover the resource again. */
 export function isRecoveredByPromotion(resource: string, { entries }: ResourceHistory): boolean {
   const failure = entries.get(`${resource}_last_failure_0`);
