@@ -22,7 +22,7 @@ export class Oracle {
   private readonly faults = new Map<string, number>();
   /** Fenced, and not known to have rejoined. */
   private readonly fenced = new Set<string>();
-  /** Reports of fencing whose fencer was lost; every node logs each. */
+  /** Reports of fencing whose fencer was lost or has restarted; every node logs each. */
   private readonly orphaned = new Set<string>();
   private stateChanges = 0;
 
@@ -30,7 +30,8 @@ export class Oracle {
     site.onLogged = (line) => {
       if (line.includes('State transition')) this.stateChanges++;
       // The device may still switch, but nobody is left to learn the result.
-      const [report = '', target = ''] = /Peer (\S+) was not terminated .*Fencer of \S+ was lost/.exec(line) ?? [];
+      const [report = '', target = ''] =
+        /Peer (\S+) was not terminated .*(?:Fencer of \S+ was lost|earlier fencer process)/.exec(line) ?? [];
       if (this.faults.has(target) && !this.orphaned.has(report)) this.blame(target);
       this.orphaned.add(report);
       if (site.log.length === MAX_LOG_LINES) this.fail('the cluster is in a busy loop');
