@@ -11,6 +11,7 @@ import { isRemote, type Node } from '../../../cib/cluster/model/node.js';
 import { pseudoAction } from '../actions/cluster-action.js';
 import { kindOf } from '../kinds/kind.js';
 import { belongsInGraph, inputBelongs, mergeInputs } from './inclusion.js';
+import { breakProbeLoops } from './probe-loops.js';
 
 /**
  * Collect the actions to be done, each with those it waits for: the transition. Relations between
@@ -28,6 +29,7 @@ export function makeGraph(cluster: Cluster): Graph {
   if (nodesToMaintain(cluster).length > 0) pseudoAction(cluster, 'maintenance_nodes').alwaysInGraph = true;
   for (let i = cluster.actions.length - 1; i >= 0; i--) complain(cluster, cluster.actions[i] as Action);
   addAll(cluster.actions);
+  if (cluster.haveRemoteNodes) breakProbeLoops(graph);
   return graph;
 }
 

@@ -6,6 +6,7 @@ import { isRemoteNode } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { Role } from '../../../cib/cluster/model/role.js';
 import { scheduleFencing } from '../actions/fence.js';
+import { findActions } from '../actions/find.js';
 import { addOrdering } from './order.js';
 
 type ConnectionState = 'unknown' | 'alive' | 'resting' | 'failed' | 'stopped';
@@ -99,14 +100,20 @@ function orderOnRemote(action: Action, node: Node, connection: Resource): void {
   }
 }
 
+const isStartBlocked = (connection: Resource): boolean =>
+  !connection.cluster.quorate && findActions(connection, 'start').some(({ runnable }) => !runnable);
+
 function orderOnce(action: Action, node: Node, connection: Resource, state: ConnectionState): void {
   const current = whereActive(connection).node;
   if (action.task === 'monitor' && state === 'failed') {
     const reason = 'resources are in unknown state and connection is unrecoverable';
     scheduleFencing(node, connection.cluster, reason);
   }
+  // Without quorum its start is blocked. Pacemaker then skips the probe, and disconnects from whatever runs there.
+  const losesQuorum = action.task === 'monitor' && state === 'alive' && isStartBlocked(connection);
   // The connection is about to go for good: look while it is there
-  if (current && state === 'stopped') beforeStop(action, connection, OrderingFlag.unrunnableFirstBlocks);
+  if (current && (state === 'stopped' || losesQuorum))
+    beforeStop(action, connection, OrderingFlag.unrunnableFirstBlocks);
   else afterStart(connection, action, OrderingFlag.none);
 }
 

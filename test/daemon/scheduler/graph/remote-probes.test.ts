@@ -1,0 +1,40 @@
+import t from 'tap';
+import { decide } from '../../../../daemon/scheduler/schedule.js';
+import { cluster, dummy, type Entry, type Small } from '../../../cib/cluster/small.js';
+
+const STARTED: Entry[] = [{ task: 'start', age: 600 }];
+const STOPPED: Entry[] = [{ task: 'monitor', exit: 7, age: 700 }];
+const RESOURCES = `<group id="g">${dummy('a')}${dummy('b')}</group>${dummy('far', '', 'class="ocf" provider="pacemaker" type="remote"')}`;
+
+/** The actions that can run, in an order that their inputs allow, and those that never can. */
+function run(small: Small) {
+  const { graph } = decide(cluster({ nodes: ['n1'], remote: ['far'], resources: RESOURCES, ...small }));
+  const waiting = new Set(graph?.synapses);
+  const done: string[] = [];
+  const isReady = ({ inputs }: { inputs: readonly unknown[] }) =>
+    ![...waiting].some(({ action }) => inputs.includes(action));
+  for (let next = [...waiting].find(isReady); next; next = [...waiting].find(isReady)) {
+    waiting.delete(next);
+    done.push(`${next.action.key}@${next.action.node?.name}`);
+  }
+  return { order: done.join(' '), stuck: [...waiting].map(({ action }) => action.key) };
+}
+
+t.test('a connection that failed between two probes is recovered', async (t) => {
+  const { order, stuck } = run({
+    history: {
+      n1: { far: STARTED, a: STOPPED, b: STOPPED },
+      far: { a: [{ task: 'monitor', exit: 1, status: 8 }] },
+    },
+  });
+  t.same(stuck, []);
+  t.match(order, /a_stop_0@far .*far_stop_0@n1 .*far_start_0@n1 .*b_monitor_0@far .*b_start_0/);
+});
+
+t.test('without quorum, a remote node is probed before it is disconnected', async (t) => {
+  const { order } = run({
+    quorum: false,
+    history: { n1: { far: STARTED, a: STOPPED, b: STOPPED }, far: { a: STARTED } },
+  });
+  t.match(order, /b_monitor_0@far .*a_stop_0@far .*far_stop_0@n1/);
+});
