@@ -58,7 +58,7 @@ t.test('what ran on a lost node runs elsewhere, be it the coordinator or another
       const dc = coordinatorOf(cluster);
       const lost = which === 'coordinator' ? dc : (cluster.members.find(({ id }) => id !== dc)?.id ?? 0);
       cluster.crash(lost);
-      await cluster.until('the others know', () => cluster.events.some(({ kind }) => kind === 'lost'));
+      await cluster.until('the others know', () => cluster.events.filter(({ kind }) => kind === 'lost').length === 2);
       await cluster.until('all resources run again', () => allRun(cluster));
       t.notOk(
         NAMES.some((name) => nodeOf(cluster, name) === lost),
@@ -104,7 +104,8 @@ t.test('also while there is no coordinator, a node does not stop and leave resou
   const leaving = cluster.members.find(({ id, name }) => id !== dc && cluster.reality.of(name).size > 0)?.id ?? 0;
   const running = cluster.running.get(leaving);
   cluster.crash(dc);
-  await cluster.until('its coordinator is lost', () => cluster.states()[`node${leaving}`] === 'S_ELECTION');
+  // An election can be over within the default step.
+  await cluster.until('its coordinator is lost', () => cluster.states()[`node${leaving}`] === 'S_ELECTION', 5000, 0.5);
   cluster.shutDown(leaving);
   await cluster.until('it stops', () => cluster.running.get(leaving) !== running);
   t.same([...cluster.reality.of(`node${leaving}`).keys()], []);
