@@ -50,7 +50,14 @@ export class Cib {
     return this.sorted(found.filter((element) => element.id === id));
   }
 
-  /** The same for ids that equal the given one if letter case is ignored. */
+  /** The first of them that fits. */
+  firstById(id: string, fits: (element: Element) => boolean): Element | undefined {
+    const found = this.withId(id).filter((element) => element.id === id);
+    this.countSorting(found);
+    return inOrder(found.filter(fits), this.root)[0];
+  }
+
+  /** Like `byId`, for ids that equal the given one if letter case is ignored. */
   byFoldedId(id: string): readonly Element[] {
     return this.sorted(this.withId(id));
   }
@@ -118,8 +125,12 @@ export class Cib {
   }
 
   private sorted(elements: readonly Element[]): readonly Element[] {
-    if (this.budget && elements.length > 1) for (const _ of this.root.walk()) this.look(2);
+    this.countSorting(elements);
     return inOrder(elements, this.root);
+  }
+
+  private countSorting(elements: readonly Element[]): void {
+    if (this.budget && elements.length > 1) for (const _ of this.root.walk()) this.look(2);
   }
 
   private findAddress(element: Element): string | undefined {

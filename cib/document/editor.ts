@@ -60,7 +60,7 @@ export class Editor extends UndoLog {
     if (this.configuration || this.other) return false;
     const { root } = this.cib;
     const before = this.attributes.get(root);
-    return before === undefined || lasting(before) === lasting(root.flat);
+    return before === undefined || hasSameLasting(before, root.flat);
   }
 
   /** Elements that were given attributes, or comments, which they had. */
@@ -102,7 +102,7 @@ export class Editor extends UndoLog {
       this.setValue(element, difference, flat[difference] as string);
       return;
     }
-    const before = [...element.flat];
+    const before = element.flat.slice();
     const concerned = ({ attribute }: TreeIndex) =>
       attribute === undefined || valueIn(before, attribute) !== valueIn(flat, attribute);
     const assign = (items: readonly string[]) => {
@@ -299,7 +299,12 @@ function differenceOf(a: readonly string[], b: readonly string[]): number | unde
   return found;
 }
 
-/** Attributes of the root but for those that every change writes, as one text. */
+/** Whether two lists of the root's attributes are the same but for those that every change writes. */
+function hasSameLasting(a: readonly string[], b: readonly string[]): boolean {
+  const difference = differenceOf(a, b) ?? -1;
+  return difference >= 0 ? isWrittenAlways(a[difference - 1] as string) : lasting(a) === lasting(b);
+}
+
 const lasting = (flat: readonly string[]): string =>
   flat.filter((_, i) => !isWrittenAlways(flat[i - (i % 2)] as string)).join('\0');
 

@@ -7,7 +7,7 @@ import { equalIgnoringCase } from './operation.js';
  */
 export function findSame(cib: Cib, top: Element, name: string, id: string | undefined): Element | undefined {
   if (top.name === name && top.id === id) return top;
-  if (id !== undefined) return cib.byId(id).find((element) => element.name === name && isWithin(element, top));
+  if (id !== undefined) return cib.firstById(id, (element) => element.name === name && isWithin(element, top));
   return first(cib, top, (element) => element !== top && element.name === name && element.id === undefined);
 }
 

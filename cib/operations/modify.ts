@@ -163,6 +163,7 @@ function gathered(cib: Cib, model: Element): Element {
 
 /** The attributes of an element with others set: in place, or behind them. */
 function merged(element: Element, flat: readonly string[], scores: boolean): string[] {
+  if (element.flat.length === 0) return flat.slice();
   const result = element.flat.slice();
   // Of many attributes, looking for each in turn would take long.
   const places =
@@ -170,7 +171,8 @@ function merged(element: Element, flat: readonly string[], scores: boolean): str
   for (let i = 0; i < flat.length; i += 2) {
     const name = flat[i] as string;
     const value = scores ? summed(element, name, flat[i + 1] as string) : (flat[i + 1] as string);
-    const at = places ? (places.get(name) ?? -1) : placeOf(result, name);
+    // An update mostly has its attributes in the order of the last one.
+    const at = result[i] === name ? i : places ? (places.get(name) ?? -1) : placeOf(result, name);
     if (at >= 0) result[at + 1] = value;
     else {
       places?.set(name, result.length);

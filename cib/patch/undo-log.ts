@@ -88,6 +88,6 @@ export class UndoLog implements Edits {
 
 /** Like splice, for lists too long to be spread into arguments. */
 function assign<T>(list: T[], items: readonly T[]): void {
-  list.length = 0;
-  for (const item of items) list.push(item);
+  for (let i = 0; i < items.length; i++) list[i] = items[i] as T;
+  if (list.length > items.length) list.length = items.length;
 }

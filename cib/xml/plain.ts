@@ -1,4 +1,5 @@
 import { Element } from './element.js';
+import { ownName } from './own-strings.js';
 
 /** A carriage return means something by itself: that is left to who knows what. */
 const SPACE = '(?:[ \\t\\n]|\\r\\n)';
@@ -36,6 +37,7 @@ export function parsePlain(text: string, maxDepth: number, maxChildren = Infinit
 
 /** A tag that has been met: names and places of its attributes, and a pattern for all of them, and the end, at once. */
 interface Shape {
+  readonly name: string;
   /** The flat attributes, with empty values. */
   readonly flat: readonly string[];
   readonly pattern: RegExp;
@@ -57,13 +59,11 @@ const MAX_TAG_LENGTH = 4096;
 /** By tag name. They outlive a document, since a daemon parses the same few tags in thousands of small ones. */
 const knownShapes = new Map<string, Shape[]>();
 
-/** A copy that does not keep the parsed text in memory, as a substring would. */
-const interned = (name: string): string => Object.keys({ [name]: 0 })[0] as string;
-
-function shapeOf({ flat }: Element): Shape {
-  const names = flat.filter((_, i) => i % 2 === 0).map(interned);
+function shapeOf({ name, flat }: Element): Shape {
+  const names = flat.filter((_, i) => i % 2 === 0).map(ownName);
   const attributes = names.map((name) => `${SPACE}+${name.replaceAll('.', '\\.')}=${VALUE('"')}`);
   return {
+    name: ownName(name),
     flat: names.flatMap((name) => [name, '']),
     pattern: new RegExp(`${attributes.join('')}${SPACE}*/?>`, 'y'),
   };
@@ -133,7 +133,7 @@ class Scanner {
         }
         flat[at] = meant;
       }
-      return new Element(name, flat);
+      return new Element(shape.name, flat);
     }
     return undefined;
   }
@@ -150,7 +150,7 @@ class Scanner {
     if (!this.match(END)) return undefined;
     if (element.flat.length <= LONGEST && this.at - begin <= MAX_TAG_LENGTH && this.learned++ < MOST) {
       if (knownShapes.size >= MOST) knownShapes.clear();
-      knownShapes.set(interned(name), [shapeOf(element), ...(knownShapes.get(name) ?? []).slice(0, SHAPES - 1)]);
+      knownShapes.set(ownName(name), [shapeOf(element), ...(knownShapes.get(name) ?? []).slice(0, SHAPES - 1)]);
     }
     return element;
   }
