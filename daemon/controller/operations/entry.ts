@@ -50,32 +50,45 @@ export function historyEntries(
   const failed = hasFailed(result, expected);
   const task = recordedTask(result);
   const migration = isMigration(request.action);
-  const values: [string, string | undefined][] = [
-    ['operation_key', `${resource}_${task}_${interval}`],
-    ['operation', task],
-    ['crm-debug-origin', origin],
-    ['crm_feature_set', attributes.get('crm_feature_set') ?? FEATURE_SET],
-    ['transition-key', key],
-    ['transition-magic', `${Execution[status]}:${exitStatus};${key}`],
-    ['exit-reason', failed && !migration && !notification ? toXmlText(result.exitReason) : ''],
-    ['on_node', node],
-    ['call-id', String(call)],
-    ['rc-code', String(exitStatus)],
-    ['op-status', String(Execution[status])],
-    ['interval', String(interval)],
-    ['last-rc-change', String(interval > 0 && result.changedAt > 0 ? result.changedAt : result.ranAt)],
-    ['exec-time', String(Math.round(result.executionTime))],
-    ['queue-time', String(Math.round(result.queueTime))],
-  ];
-  if (migration) {
-    for (const name of ['migrate_source', 'migrate_target']) values.push([name, attributes.get(`CRM_meta_${name}`)]);
+  const flat = ['operation_key', `${resource}_${task}_${interval}`];
+  flat.push('operation', task);
+  flat.push('crm-debug-origin', origin);
+  flat.push('crm_feature_set', attributes.get('crm_feature_set') ?? FEATURE_SET);
+  flat.push('transition-key', key);
+  flat.push('transition-magic', `${Execution[status]}:${exitStatus};${key}`);
+  flat.push('exit-reason', failed && !migration && !notification ? toXmlText(result.exitReason) : '');
+  flat.push('on_node', node);
+  flat.push('call-id', `${call}`);
+  flat.push('rc-code', `${exitStatus}`);
+  flat.push('op-status', `${Execution[status]}`);
+  flat.push('interval', `${interval}`);
+  flat.push('last-rc-change', `${interval > 0 && result.changedAt > 0 ? result.changedAt : result.ranAt}`);
+  flat.push('exec-time', `${Math.round(result.executionTime)}`);
+  flat.push('queue-time', `${Math.round(result.queueTime)}`);
+  for (const name of migration ? ['migrate_source', 'migrate_target'] : []) {
+    const value = attributes.get(`CRM_meta_${name}`);
+    if (value !== undefined) flat.push(name, value);
   }
   const parameters = digestedParameters(attributes);
-  values.push(['op-digest', digestOf(parameters)], ...traitDigests(parameters, interval, traits));
-  return entryIds({ resource, task, interval, failed, attributes }).map((id) => {
-    const known = values.filter((pair): pair is [string, string] => pair[1] !== undefined);
-    return new Element('lrm_rsc_op', ['id', id, ...known.flat()]);
-  });
+  flat.push('op-digest', recentDigestOf(parameters));
+  for (const [name, value] of traitDigests(parameters, interval, traits)) flat.push(name, value);
+  const ids = entryIds({ resource, task, interval, failed, attributes });
+  return ids.map((id) => new Element('lrm_rsc_op', ['id', id].concat(flat)));
+}
+
+/** More than a node has operations under way. */
+const MAX_RECENT_DIGESTS = 64;
+const recentDigests = new Map<string, string>();
+
+/** The pending entry of an operation and its result have the same digests, and mostly so has the next operation. */
+function recentDigestOf(parameters: ReadonlyMap<string, string>): string {
+  const key = JSON.stringify(Array.from(parameters));
+  let digest = recentDigests.get(key);
+  if (digest !== undefined) return digest;
+  if (recentDigests.size >= MAX_RECENT_DIGESTS) recentDigests.clear();
+  digest = digestOf(parameters);
+  recentDigests.set(key, digest);
+  return digest;
 }
 
 /** What tells a changed parameter that takes a restart, or that is a secret, from others. */
@@ -93,12 +106,12 @@ function traitDigests(
     const counting = new Map([...parameters].filter(([name]) => restart.includes(name)));
     digests.push(
       ['op-force-restart', restart.length > 0 ? list(restart) : ''],
-      ['op-restart-digest', digestOf(counting)],
+      ['op-restart-digest', recentDigestOf(counting)],
     );
   }
   if (secret.length > 0) {
     const open = new Map([...parameters].filter(([name]) => !secret.includes(name) && name !== 'CRM_meta_timeout'));
-    digests.push(['op-secure-params', list(secret)], ['op-secure-digest', digestOf(open)]);
+    digests.push(['op-secure-params', list(secret)], ['op-secure-digest', recentDigestOf(open)]);
   }
   return digests;
 }
