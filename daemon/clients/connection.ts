@@ -1,5 +1,6 @@
 import { CibError } from '../../cib/result/error.js';
 import { encodeData, encodeFrame, FRAME, FrameError, FrameReader } from '../ipc/frame.js';
+import { FrameGatherer } from '../ipc/gather.js';
 import { helloId } from '../ipc/handshake.js';
 import { type DaemonName, type LocationEnvironment, socketPaths } from '../ipc/location.js';
 import { readError } from '../ipc/message.js';
@@ -47,6 +48,7 @@ class StreamConnection implements Connection {
   private readonly events: ((event: unknown) => void)[] = [];
   private readonly ends: (() => void)[] = [];
   private received: (channel: number, data: Buffer) => void = () => {};
+  private readonly output = new FrameGatherer((bytes) => this.stream.write(bytes));
   private nextId = 1;
   /** Why nothing can be asked any more. */
   private closed: CibError | undefined;
@@ -82,7 +84,7 @@ class StreamConnection implements Connection {
       const id = this.nextId++;
       this.waiting.set(id, { done: (reply) => resolve(reply as Reply), failed: reject });
       this.stream.ref();
-      this.stream.write(encodeFrame(FRAME.request, id, JSON.stringify(body)));
+      this.output.add(encodeFrame(FRAME.request, id, JSON.stringify(body)));
     });
   }
 
@@ -92,7 +94,9 @@ class StreamConnection implements Connection {
   }
 
   send(channel: number, data: Buffer): void {
-    if (!this.closed) this.stream.write(encodeData(channel, data));
+    if (this.closed) return;
+    this.output.flush();
+    this.stream.write(encodeData(channel, data));
   }
 
   onData(listener: (channel: number, data: Buffer) => void): void {
@@ -105,6 +109,7 @@ class StreamConnection implements Connection {
 
   close(): void {
     this.closed ??= new CibError('ENOTCONN');
+    this.output.flush();
     this.stream.end();
     // A daemon that hangs never closes its end.
     if (this.waiting.size > 0) this.stream.unref();

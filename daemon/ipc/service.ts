@@ -9,6 +9,7 @@ import { afterReading, descriptorLimit } from '../host/processes/process.js';
 import { systemClock } from '../host/time/clock.js';
 import { Admission, admissionLimits, Visitor } from './admission.js';
 import { encodeData, encodeFrame, FRAME, FrameReader } from './frame.js';
+import { FrameGatherer } from './gather.js';
 import { acceptHello } from './handshake.js';
 import type { Identity } from './identity.js';
 import { writeError } from './message.js';
@@ -64,21 +65,21 @@ export async function serve(service: Service, { path, mode, accounts, log }: Ser
     log,
   });
   const turns = new Turns({ now: systemClock.monotonic, pause: afterReading });
-  const connections = new Set<SocketConnection>();
+  const attendants = new Set<Attendant>();
   const accept = (connection: SocketConnection) => {
     const visitor = admission.enter(connection);
     if (!visitor) return;
     const attendant = new Attendant(visitor, service, turns);
-    connections.add(connection);
+    attendants.add(attendant);
     connection.onClose(() => {
-      connections.delete(connection);
+      attendants.delete(attendant);
       service.gone?.(attendant.caller);
     });
   };
   const server = await listen(path, mode, accept, await loadCredentials());
   return () => {
     server.close();
-    for (const connection of connections) connection.end();
+    for (const attendant of attendants) attendant.end();
   };
 }
 
@@ -95,6 +96,7 @@ export function serveTrusted(service: Service, connection: SocketConnection, log
 class Attendant {
   readonly caller: Caller & { program: string; remoteNode?: string };
   private readonly reader: FrameReader;
+  private readonly output = new FrameGatherer((bytes) => this.write(bytes));
   private isRefused = false;
   private outstanding = 0;
   /** Bytes of requests that have not been answered. */
@@ -169,7 +171,7 @@ class Attendant {
       this.isRefused = true;
       this.visitor.complain('warning', `Refused a client: ${error.message}`);
       this.send(encodeFrame(FRAME.failed, 0, writeError(error)));
-      this.visitor.connection.end();
+      this.end();
     }
     return !this.isRefused;
   }
@@ -188,9 +190,20 @@ class Attendant {
     if (this.outstanding-- === MAX_OUTSTANDING) this.visitor.connection.resume();
   }
 
+  end(): void {
+    this.output.flush();
+    this.visitor.connection.end();
+  }
+
   private send(frame: Buffer): void {
+    this.output.add(frame);
+    // Only a client with several requests under way may get more in this turn.
+    if (this.outstanding <= 1) this.output.flush();
+  }
+
+  private write(bytes: Buffer): void {
     const { connection } = this.visitor;
-    connection.send(frame);
+    connection.send(bytes);
     if (connection.backlog > MAX_BACKLOG || !this.isWithinShare()) connection.destroy();
   }
 }

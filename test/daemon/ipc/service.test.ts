@@ -42,6 +42,12 @@ t.test('requests have replies or errors, events come unasked, the end is told', 
   t.match(logged, [/a bug/]);
   t.match(callers[0], { pid: process.pid, uid: process.getuid?.(), privileged: true, program: 'te st' });
 
+  const words = ['c', 'd'.repeat(100_000), 'e', 'f'];
+  const heard: unknown[] = [];
+  connection.onEvent((told) => heard.push(told));
+  const replies = await Promise.all(words.map((say) => connection.request<{ said: string }>({ say })));
+  t.same([replies, heard], [words.map((said) => ({ said })), words.map((word) => ({ heard: word }))], 'in order');
+
   const closed = new Promise<void>((resolve) => connection.onClosed(resolve));
   close();
   await closed;
