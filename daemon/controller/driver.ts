@@ -33,7 +33,7 @@ import { CibProgress } from './progress.js';
 import { type RequestResult, resultOf } from './requests.js';
 import { readGraph } from './transition/graph.js';
 import { readKey } from './transition/key.js';
-import { CONTROLLER_PROTOCOL } from './wire.js';
+import { CONTROLLER_PROTOCOL, isAskForOther } from './wire.js';
 
 /** All that a controller has to do with. */
 export interface ControllerHost {
@@ -161,6 +161,7 @@ export class ControllerDriver implements Service {
         machine.post({ kind: 'group', members, left });
       },
       received: (message, { node: from }) => machine.post({ kind: 'message', from, message }),
+      skips: (body) => isAskForOther(body, membership.self.id),
     });
     driver.watchLoad();
     return driver;

@@ -79,3 +79,11 @@ export const CONTROLLER_PROTOCOL: GroupProtocol<ControllerMessage> = {
     },
   },
 };
+
+const ASK_PREFIX = /^\{"kind":"ask","to":(\d+),/;
+
+/** Whether an encoded message is an action for another node, as most messages are. */
+export function isAskForOther(body: Buffer, node: number): boolean {
+  const to = ASK_PREFIX.exec(body.toString('latin1', 0, 32))?.[1];
+  return to !== undefined && Number(to) !== node;
+}

@@ -22,6 +22,8 @@ export interface Agreement {
 export interface MessageListener<Message> extends Pick<GroupListener, 'changed'> {
   /** @param version the sender's `version` at the time; it decides what the message does, on every member */
   received(message: Message, from: GroupMember, version: number): void;
+  /** Whether a message can be dropped undecoded, because it is addressed to another member. */
+  skips?(body: Buffer): boolean;
   /** The versions of all current members are known. Members that do not speak the agreed one have to leave. */
   agreed?(agreement: Agreement): void;
 }
@@ -38,6 +40,12 @@ interface Notice {
 interface Header extends Offer, Notice {
   readonly kind: 'protocol';
   readonly version: number;
+}
+
+interface KnownHeader {
+  readonly line: string;
+  readonly header: Header | undefined;
+  readonly isCompatible: boolean;
 }
 
 const HEADER: Schema<Header> = {
@@ -75,7 +83,7 @@ export class MessageGroup<Message> {
   private members: readonly GroupMember[] = [];
   private readonly offers = new Map<string, Offer>();
   /** The last header of each member, which hardly ever changes. */
-  private readonly headers = new Map<string, { readonly line: string; readonly header: Header | undefined }>();
+  private readonly headers = new Map<string, KnownHeader>();
   private readonly absences = new Absences();
   private node = 0;
   private drops = 0;
@@ -144,8 +152,7 @@ export class MessageGroup<Message> {
     const bodyStart = data.indexOf(NEWLINE) + 1;
     const sender = memberKey(from);
     const line = data.toString('utf8', 0, bodyStart);
-    if (this.headers.get(sender)?.line !== line) this.headers.set(sender, { line, header: readHeader(line) });
-    const header = this.headers.get(sender)?.header;
+    const { header, isCompatible } = this.headerOf(sender, line);
     if (!this.offers.has(sender)) {
       this.offers.set(sender, header ?? { ...UNVERSIONED, since: 0 });
       this.negotiate(listener);
@@ -156,14 +163,25 @@ export class MessageGroup<Message> {
     }
     let message: Message;
     try {
-      if (!header || commonVersion([header, this.offer]) === undefined) throw new Error('incompatible protocol');
-      message = this.decode(data.subarray(bodyStart));
+      if (!header || !isCompatible) throw new Error('incompatible protocol');
+      const body = data.subarray(bodyStart);
+      if (listener.skips?.(body)) return;
+      message = this.decode(body);
     } catch (error) {
       if (this.drops++ < MAX_LOGGED_DROPS)
         this.log('error', `Ignoring a message from node ${from.node}: ${(error as Error).message}`);
       return;
     }
     listener.received(message, from, header.version);
+  }
+
+  private headerOf(sender: string, line: string): KnownHeader {
+    let known = this.headers.get(sender);
+    if (known?.line === line) return known;
+    const header = readHeader(line);
+    known = { line, header, isCompatible: header !== undefined && commonVersion([header, this.offer]) !== undefined };
+    this.headers.set(sender, known);
+    return known;
   }
 
   private takeNotice({ returned = {}, split }: Notice, from: GroupMember, listener: MessageListener<Message>): void {
