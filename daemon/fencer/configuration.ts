@@ -47,7 +47,7 @@ export const FENCING: Interest = {
   ],
 };
 
-/** Read a whole CIB. The local node is added to it if it has not joined yet. */
+/** Read a CIB, whose status may be absent. The local node is added to it if it has not joined yet. */
 export function readConfiguration(cib: Element, { node, now, watchdogSeconds }: Reader): Configuration {
   const configuration = cib.child('configuration');
   const localNode = ensureNode(configuration?.child('nodes'), node);

@@ -1,4 +1,5 @@
 import { judgeWatchdogTimeout, selfFencingTime, watchdogSeconds } from '../../cib/options/watchdog.js';
+import type { Element } from '../../cib/xml/element.js';
 import type { LiveClient } from '../clients/cib/client.js';
 import { guarded } from '../clients/cib/guard.js';
 import { openLive } from '../clients/cib/live.js';
@@ -74,7 +75,7 @@ async function followCib(driver: FencerDriver, node: string, log: Log): Promise<
     await pause(delay);
     isPlanned = false;
     try {
-      const { output } = await client.call({ operation: 'query' });
+      const output = await queryWithoutStatus(client);
       if (!output) return;
       const configuration = readConfiguration(output, { node, now: clock.now(), watchdogSeconds: sbd });
       const timeout = configuration.watchdog?.timeout;
@@ -101,6 +102,16 @@ async function followCib(driver: FencerDriver, node: string, log: Log): Promise<
   }
   driver.awaitConfiguration(read(0));
   await closed;
+}
+
+/** The status is most of a CIB, and decides nothing about fencing devices. */
+async function queryWithoutStatus(client: LiveClient): Promise<Element | undefined> {
+  const [{ output: root }, { output: configuration }] = await Promise.all([
+    client.call({ operation: 'query', options: { noChildren: true } }),
+    client.call({ operation: 'query', section: 'configuration' }),
+  ]);
+  if (configuration) root?.append(configuration);
+  return root;
 }
 
 /** Fencing works without the CIB: it may take its time. */
