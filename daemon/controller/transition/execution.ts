@@ -70,9 +70,12 @@ function awaitedProbes(action: GraphAction): string | undefined {
   return action.kind === 'resource' && action.task === 'promote' ? resourceScope(action) : undefined;
 }
 
+/** Milliseconds; 0 unless the action starts a recurring monitor. */
+const recurrenceOf = ({ task, interval }: GraphAction): number => (task === 'monitor' ? interval : 0);
+
 /** All that decides whether a job may begin. */
 const laneOf = ({ synapse: { action, priority }, nodes }: Job): string =>
-  `${action.kind} ${priority} ${isMigration(action)} ${awaitedProbes(action)} ${disconnects(action) && action.id} ${nodes.join(' ')}`;
+  `${action.kind} ${priority} ${isMigration(action)} ${recurrenceOf(action)} ${awaitedProbes(action)} ${disconnects(action) && action.id} ${nodes.join(' ')}`;
 
 /**
  * A transition being carried out: it says which actions may begin, and is told of their ends. What
@@ -95,6 +98,8 @@ export class TransitionExecution {
   /** Unfinished probes, by scope. */
   private readonly probes = new Map<string | undefined, number>();
   private running = 0;
+  /** On the monotonic clock. */
+  private yieldingSince: number | undefined;
   /** Those whose time runs. */
   private readonly timed = new Set<Job>();
   private readonly load = new Map<string, { jobs: number; migrations: number }>();
@@ -137,10 +142,12 @@ export class TransitionExecution {
     const begun: GraphAction[] = [];
     if (this.isComplete) return begun;
     const batch = this.limits.total(this.graph.batchLimit);
+    const isDue = (job: Job): boolean => this.mayBegin(job) && !this.awaitsProbes(job);
     while (batch <= 0 || this.running < batch) {
       // With nothing else to do, the remaining probes can only be waiting for the job that awaits them.
       const job =
-        this.ready.take((next) => this.mayBegin(next) && !this.awaitsProbes(next)) ??
+        this.ready.take((next) => isDue(next) && !this.yields(next, now)) ??
+        this.ready.take(isDue) ??
         (this.running === 0 ? this.ready.take(this.mayBegin) : undefined);
       if (!job) break;
       if (job.state !== 'waiting') continue;
@@ -157,6 +164,17 @@ export class TransitionExecution {
     if (disconnects(action) && this.carriesActions(action)) return false;
     return nodes.every((node) => this.hasRoom(node, action));
   };
+
+  /**
+   * A recurring monitor restores no service, so it lets other actions take the free slots first. That ends one of its
+   * intervals after the first monitor yielded, which bounds the extra time that a resource goes unmonitored.
+   */
+  private yields({ synapse: { action } }: Job, now: number): boolean {
+    const interval = recurrenceOf(action);
+    if (interval === 0) return false;
+    this.yieldingSince ??= now;
+    return now < this.yieldingSince + interval;
+  }
 
   private awaitsProbes({ synapse: { action } }: Job): boolean {
     return (this.probes.get(awaitedProbes(action)) ?? 0) > 0;

@@ -108,6 +108,28 @@ t.test('nobody waits for a shutdown', async (t) => {
   t.ok(run.takesDown('b'), 'but it is known why the node goes');
 });
 
+t.test('at the action limit, a recurring monitor yields to starts for one interval', async (t) => {
+  const monitor = (start: number): Step => ({ task: 'monitor', after: [start], meta: 'CRM_meta_interval="10000"' });
+  const steps = [{}, monitor(1), {}, monitor(3), {}, monitor(5)];
+  const cases: [actionMs: number, order: string][] = [
+    [100, '1 3 5 2 4 6'],
+    [10_000, '1 3 2 4 5 6'],
+  ];
+  for (const [actionMs, expected] of cases) {
+    const run = transition(steps, { ...NO_LIMITS, perNode: () => 1 });
+    const order = steps.flatMap((_, round) => {
+      const begun = run.advance(round * actionMs);
+      for (const { id } of begun) run.confirm(id, true);
+      return begun;
+    });
+    t.equal(ids(order), expected, `actions of ${actionMs} ms`);
+  }
+  const run = transition([{}, monitor(1), { after: [1] }]);
+  run.advance(0);
+  run.confirm(1, true);
+  t.equal(ids(run.advance(0)), '3 2', 'with a free slot it does not wait');
+});
+
 t.test('migrations count for both ends', async (t) => {
   const ends = 'CRM_meta_migrate_source="a" CRM_meta_migrate_target="b"';
   const migration = { task: 'migrate_to', meta: ends };
