@@ -237,7 +237,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
         this.finished(message.action, message.orphaned === true, now);
         break;
       case 'history':
-        this.learn(message.entries);
+        this.learn(message.entries, now);
         break;
       case 'forget-history':
         this.history.forget(message.target);
@@ -265,7 +265,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
 
   /** Somebody is in charge, and all say what they can do about it. */
   private launch({ operation, owner }: Entry, now: number): void {
-    const { id, target, action, timeout } = operation;
+    const { id, target } = operation;
     if (owner === this.settings.node) {
       const charge = new OperationInCharge(operation, {
         log: this.log,
@@ -279,6 +279,10 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
       this.inCharge.set(id, charge);
       if (!charge.begin(now)) return;
     }
+    this.answerQuery(operation, now);
+  }
+
+  private answerQuery({ id, target, action, timeout }: Operation, now: number): void {
     this.find(target, action, timeout, now, (ids) => {
       const devices = ids.map((device) => this.local.describe(device, action, target));
       this.send({
@@ -332,6 +336,9 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     this.end(action);
     this.local.cancel(id);
     if (orphaned) {
+      // Others may have merged these with the orphan, unlike this node, and begin their query only now.
+      for (const { operation, mergedInto } of this.history.pending)
+        if (mergedInto === undefined && isSameName(operation.target, target)) this.answerQuery(operation, now);
       const [first, ...others] = waiting.filter(({ owner }) => this.nodes.includes(owner));
       if (!first) return;
       for (const entry of others) entry.mergedInto = first.operation.id;
@@ -366,10 +373,15 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     if (ticket !== undefined) this.reply(ticket, action);
   }
 
-  private learn(entries: readonly Entry[]): void {
+  private learn(entries: readonly Entry[], now: number): void {
     const learnt = this.history.learn(entries);
     if (learnt.length > 0) this.notify({ kind: 'history' });
-    for (const action of learnt) if (action.state !== 'pending') this.answer(action);
+    for (const action of learnt) {
+      const entry = this.history.get(action.id);
+      if (action.state !== 'pending') this.answer(action);
+      // Its owner may have queried this node while the fencer restarted, and would wait for the whole timeout.
+      else if (entry) this.answerQuery(entry.operation, now);
+    }
     this.concludeAbandoned();
   }
 

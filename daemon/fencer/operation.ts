@@ -113,7 +113,8 @@ export class OperationInCharge {
 
   /** A node says what it can do. */
   answer(node: string, devices: readonly CapableDevice[], now: number): void {
-    if (this.state === 'over') return;
+    if (this.state === 'over' || !this.queried.includes(node)) return;
+    if (this.answers.some((answer) => answer.node === node)) return;
     this.replied.add(node);
     const { target } = this.operation;
     const count = `${devices.length} device${devices.length === 1 ? '' : 's'}`;
