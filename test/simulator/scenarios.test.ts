@@ -65,3 +65,17 @@ t.test('a monitor that fails within a second of its first success is not overloo
   await site.timeline.play(8000);
   t.match(site.log.slice(before).join('\n'), /monitor operation for far on \w+: Error[\s\S]*start operation for far/);
 });
+
+t.test('a failure that expires before its recovery is reported again, also after a connection has moved', async (t) => {
+  const { site } = await startWith(({ hasRemote }) => hasRemote);
+  const host = site.nodelist.find(({ name }) => name === site.remote.host);
+  void site.change(site.dc, standby(host!, true));
+  await site.timeline.play(15_000);
+  const scheduler = site.dc?.processes.get('scheduler');
+  scheduler?.freeze();
+  site.reality.set(REMOTE, 'r', undefined);
+  await site.timeline.play(70_000);
+  scheduler?.crash();
+  await site.timeline.play(15_000);
+  t.same(site.reality.places('r'), [REMOTE]);
+});

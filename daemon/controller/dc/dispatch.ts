@@ -1,7 +1,7 @@
 import { xpathLiteral } from '../../../cib/xpath/literal.js';
 import { invariant } from '../../host/invariant.js';
 import type { NodeRecord } from '../nodes.js';
-import { historyPath, remoteState } from '../operations/history.js';
+import { failurePath, historyPath, remoteState } from '../operations/history.js';
 import type { GraphAction } from '../transition/graph.js';
 import type { DcHost } from './host.js';
 import type { Outbox } from './outbox.js';
@@ -66,7 +66,9 @@ export class Dispatcher {
     const interval = operation === undefined ? undefined : Number(parameters['CRM_meta_interval'] ?? 0);
     const which = operation === undefined ? '' : `[@operation=${xpathLiteral(operation)}][@interval='${interval}']`;
     this.host.emit({ kind: 'clear-failures', filter: { resource: id, node, operation, interval } });
-    this.erase(historyPath(node, id, `${id}_last_failure_0`) + which);
+    // The host of a remote connection does not know the entries that an earlier host wrote.
+    const isRemote = !this.host.nodes.byName(node);
+    this.erase(isRemote ? failurePath(node, id, which) : historyPath(node, id, `${id}_last_failure_0`) + which);
   }
 
   /** If this migration is interrupted, the scheduler would take an old `migrate_from` for its second half. */
@@ -77,6 +79,6 @@ export class Dispatcher {
   }
 
   private erase(xpath: string): void {
-    this.outbox.write([{ operation: 'delete', xpath }]);
+    this.outbox.write([{ operation: 'delete', xpath, options: { multiple: true } }]);
   }
 }

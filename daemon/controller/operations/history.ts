@@ -12,6 +12,16 @@ export function historyPath(node: string, resource: string, entry?: string): str
   return entry === undefined ? history : `${history}/lrm_rsc_op[@id=${xpathLiteral(entry)}]`;
 }
 
+/**
+ * XPath of a resource's last failure, with the entry of the recurring operation that reported it.
+ * @param which predicates that the failure has to meet
+ */
+export function failurePath(node: string, resource: string, which = ''): string {
+  const failure = `lrm_rsc_op[@id=${xpathLiteral(`${resource}_last_failure_0`)}]${which}`;
+  const isReporter = `@interval!='0' and @transition-key=../${failure}/@transition-key`;
+  return `${historyPath(node, resource)}/${failure}|${historyPath(node, resource)}/lrm_rsc_op[${isReporter}]`;
+}
+
 /** Set attributes of a remote node's `node_state`. */
 export const remoteState = (name: string, values: Readonly<Record<string, string>>): Request =>
   addHistory(new Element('node_state', { remote_node: 'true', id: name, uname: name, ...values }));
