@@ -130,13 +130,11 @@ function closeBackDoors(file) {
   writeFileSync(file, content, { mode: 0o755 });
 }
 
-/** Where the executable finds koffi's native part: beside itself (daemon/host/ffi/native.ts). */
+/** Where the executable finds koffi's native part: beside itself (build/bun/native.js). */
 function placeNative() {
-  for (const libc of ['linux', 'musl']) {
-    const part = join(`${libc}_${process.arch}`, 'koffi.node');
-    const from = at('node_modules', '@koromix', `koffi-linux-${process.arch}`, part);
-    if (existsSync(from)) cpSync(from, at('dist', 'koffi', part));
-  }
+  const part = join(`linux_${process.arch}`, 'koffi.node');
+  const from = at('node_modules', '@koromix', `koffi-linux-${process.arch}`, part);
+  if (existsSync(from)) cpSync(from, at('dist', 'koffi', part));
 }
 
 const SOURCES = [

@@ -16,15 +16,10 @@ if (!outfile) throw new Error('usage: bun compile.js JSON, with at least outfile
 const substitutes = {
   name: 'substitutes',
   setup(build) {
-    build.onResolve({ filter: /\/(?:checksum|daemon-stream|libc|md5|socket-listener|spawn)\.js$/ }, ({ path }) => ({
-      path: join(import.meta.dir, basename(path)),
-    }));
-    // koffi asks for its native part by a package's name, which Bun looks for from the working directory upwards:
-    // in /tmp/node_modules anybody could put one. Without that it takes the one beside the executable.
-    build.onLoad({ filter: /\/koffi\/src\/static\.js$/ }, () => ({
-      contents: 'export const loadStatic = () => null;',
-      loader: 'js',
-    }));
+    const filter = /\/(?:checksum|daemon-stream|libc|md5|native|socket-listener|spawn)\.js$/;
+    build.onResolve({ filter }, ({ path, importer }) =>
+      importer.includes('/node_modules/') ? undefined : { path: join(import.meta.dir, basename(path)) },
+    );
     build.onLoad({ filter: /\/web\/assets\.ts$/ }, () => ({ contents: assetsModule(), loader: 'js' }));
   },
 };

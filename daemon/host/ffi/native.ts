@@ -1,4 +1,3 @@
-import { dirname } from 'node:path';
 import type koffi from 'koffi';
 
 export type Native = typeof koffi;
@@ -12,12 +11,9 @@ let isReady = false;
 
 /**
  * The way to the system's own libraries. Only daemons load it: it would double the time that a
- * command takes to start.
+ * command takes to start. The executable is built with `build/bun/native.js` instead of this file.
  */
 export async function loadNative(): Promise<Native> {
-  const place = process as { resourcesPath?: string };
-  // A compiled executable has no node_modules: its native part lies beside it, and is looked for here.
-  place.resourcesPath ??= dirname(process.execPath);
   const { default: native } = await import('koffi');
   if (!isReady) native.config({ sync_stack_size: STACK });
   isReady = true;

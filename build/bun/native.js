@@ -1,0 +1,21 @@
+/**
+ * `daemon/host/ffi/native.ts` without koffi's JavaScript part. That part only finds the addon and wraps deprecated
+ * calls, but it loads `node:util`, and searches `node_modules` from the working directory upwards, where any user
+ * could put an addon.
+ */
+import { dirname } from 'node:path';
+
+/** See there. */
+const STACK_BYTES = 8 * 1024 * 1024;
+
+let native;
+
+/** @type {typeof import('../../daemon/host/ffi/native.js').loadNative} */
+export async function loadNative() {
+  if (native) return native;
+  const addon = { exports: {} };
+  process.dlopen(addon, `${dirname(process.execPath)}/koffi/linux_${process.arch}/koffi.node`);
+  native = addon.exports;
+  native.config({ sync_stack_size: STACK_BYTES });
+  return native;
+}
