@@ -2,6 +2,7 @@
  * Compiles the executable: `bun compile.js JSON`, with the options below. Run by Bun, as only its API puts other modules in
  * the place of some.
  */
+import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { assetsModule } from '../page.mjs';
 
@@ -24,16 +25,21 @@ const substitutes = {
   },
 };
 
+const LAZY_IMPORT = /^((?:import .*|\}) from ')node:(child_process|crypto|net|util|zlib)';$/gm;
+
 /**
- * These built-in modules take up to 1.5 MB each, in every daemon that imports one for a rare case. In the executable
- * an import loads them when it is first used.
+ * These built-in modules take up to 0.9 MB each, in every daemon that imports one for a rare case. In the executable
+ * an import loads them when it is first used. Bun does not let plugins resolve built-in modules, so the imports are
+ * rewritten.
  */
 const lazyBuiltins = {
   name: 'lazy built-ins',
   setup(build) {
-    build.onResolve({ filter: /^node:(?:child_process|crypto|net|zlib)$/ }, ({ path, importer }) =>
-      importer.includes('/node_modules/') ? undefined : { path: path.slice('node:'.length), namespace: 'lazy' },
-    );
+    build.onLoad({ filter: /\.ts$/ }, ({ path }) => ({
+      contents: readFileSync(path, 'utf8').replace(LAZY_IMPORT, "$1lazy-builtin/$2';"),
+      loader: 'ts',
+    }));
+    build.onResolve({ filter: /^lazy-builtin\// }, ({ path }) => ({ path: basename(path), namespace: 'lazy' }));
     build.onLoad({ filter: /./, namespace: 'lazy' }, ({ path }) => ({
       contents: `for (const name of ${JSON.stringify(Object.keys(process.getBuiltinModule(path) ?? {}))})
         Object.defineProperty(exports, name, { enumerable: true, get: () => process.getBuiltinModule('${path}')[name] });`,

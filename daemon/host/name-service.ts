@@ -1,4 +1,4 @@
-import { createRequire } from 'node:module';
+import { spawnSync } from 'node:child_process';
 
 /** Looks a key up through NSS. @returns the line that getent(1) prints; empty if there is no such entry */
 export type NameService = (database: 'passwd' | 'group' | 'initgroups', key: string) => string;
@@ -11,8 +11,6 @@ const BACKOFF_MS = 30_000;
 
 /** @returns undefined on timeout */
 function getent(database: string, key: string): string | undefined {
-  // Loaded late: every command looks at accounts, and few get this far
-  const { spawnSync }: typeof import('node:child_process') = createRequire(process.execPath)('node:child_process');
   const { status, signal, stdout } = spawnSync('/usr/bin/getent', ['--', database, key], {
     encoding: 'utf8',
     timeout: LOOKUP_TIMEOUT_MS,
