@@ -84,7 +84,7 @@ export function compileExecutable(bun, options) {
 }
 
 /** Compiles twice: the first executable only records the order of the bytecode for the second. */
-function compile(bun, outfile, identity) {
+function compileBytecode(bun, outfile, identity) {
   rmSync(at('dist', 'order'), { recursive: true, force: true });
   mkdirSync(at('dist', 'order'));
   const first = at('dist', 'order', 'metronome');
@@ -168,9 +168,14 @@ export async function unlessDone(name, build) {
   utimesSync(marker, begun, begun);
 }
 
-export const buildExecutables = () => unlessDone('.compiled', compileExecutables);
+/** Bytecode for Bun's JIT, as cross builds have it, instead of machine code. */
+const WANTS_BYTECODE = process.env.METRONOME_BYTECODE === '1';
+const [COMPILED, OTHER_KIND] = WANTS_BYTECODE ? ['.bytecode', '.compiled'] : ['.compiled', '.bytecode'];
+
+export const buildExecutables = () => unlessDone(COMPILED, compileExecutables);
 
 async function compileExecutables() {
+  rmSync(at('dist', OTHER_KIND), { force: true });
   buildPage();
   rmSync(at('dist', 'agents'), { recursive: true, force: true });
   cpSync(at('agents'), at('dist', 'agents'), { recursive: true });
@@ -184,7 +189,9 @@ async function compileExecutables() {
   const bun = findBun();
   if (bun) {
     console.error('Compiling the executable …');
-    compile(bun, at('dist', 'metronome'), identity);
+    const outfile = at('dist', 'metronome');
+    if (WANTS_BYTECODE) compileBytecode(bun, outfile, identity);
+    else compileExecutable(bun, { outfile, identity, aot: true });
     placeNative();
     for (const name of names) symlinkSync('../metronome', at('dist', 'bin', name));
   } else {
@@ -206,7 +213,7 @@ export async function generate() {
 export async function buildRelease() {
   const file = at('dist', 'build.json');
   const isCurrent = existsSync(file) && JSON.parse(readFileSync(file, 'utf8')).commit === identifyBuild().commit;
-  if (!isCurrent) rmSync(at('dist', '.compiled'), { force: true });
+  if (!isCurrent) rmSync(at('dist', COMPILED), { force: true });
   bootstrap();
   buildJs();
   await buildExecutables();

@@ -7,10 +7,11 @@ import { basename, join } from 'node:path';
 import { assetsModule } from '../page.mjs';
 
 /**
- * `identity` names the build, `order` lists files that order the bytecode, `cross` is the target and the Bun
- * executable of another architecture, `protocol` the version range of a future release, for tests.
+ * `identity` names the build, `aot` selects machine code instead of bytecode, `order` lists files that order the
+ * bytecode, `cross` is the target and the Bun executable of another architecture, `protocol` the version range of a
+ * future release, for tests.
  */
-const { outfile, identity, order = [], cross, protocol } = JSON.parse(process.argv[2] ?? '{}');
+const { outfile, identity, aot = false, order = [], cross, protocol } = JSON.parse(process.argv[2] ?? '{}');
 if (!outfile) throw new Error('usage: bun compile.js JSON, with at least outfile and identity');
 
 /** What stands in the executable for a source that is `node:` only, or reads files of the build. */
@@ -30,7 +31,7 @@ const LAZY_IMPORT = /^((?:import .*|\}) from ')node:(child_process|crypto|net|ut
 /**
  * These built-in modules take up to 0.9 MB each, in every daemon that imports one for a rare case. In the executable
  * an import loads them when it is first used. Bun does not let plugins resolve built-in modules, so the imports are
- * rewritten.
+ * rewritten. Machine code does not need this.
  */
 const lazyBuiltins = {
   name: 'lazy built-ins',
@@ -50,7 +51,7 @@ const lazyBuiltins = {
 
 await Bun.build({
   entrypoints: [join(import.meta.dir, 'main.js')],
-  plugins: [substitutes, lazyBuiltins],
+  plugins: aot ? [substitutes] : [substitutes, lazyBuiltins],
   define: {
     COMPILED_BUILD: JSON.stringify(identity),
     ...(protocol && { COMPILED_PROTOCOL: JSON.stringify(protocol) }),
@@ -62,9 +63,10 @@ await Bun.build({
   splitting: true,
   minChunkSize: 16384,
   minify: { syntax: true, whitespace: true },
-  bytecode: true,
+  bytecode: !aot,
   compile: {
     outfile,
+    ...(aot && { aot }),
     ...cross,
     // Compile to machine code late: most commands end before the optimising compiler's work has paid.
     jitPolicy: 20,
