@@ -20,7 +20,8 @@ const DEFAULT_INTERVAL_MS = 5000;
  * What the options and the world come to.
  * @throws UsageError for options that do not go together
  */
-export function modeOf(args: Args<Name>, { env, terminal, format: named }: Context): Mode {
+export function modeOf(args: Args<Name>, context: Context): Mode {
+  const { env, format: named } = context;
   const intervalMs = intervalOf(args);
   const output = args.value('as-html') ?? args.value('output-to' as Name);
   const to = output === '-' ? undefined : output;
@@ -35,7 +36,8 @@ export function modeOf(args: Args<Name>, { env, terminal, format: named }: Conte
   const explicitText = args.has('disable-ncurses') || args.value('output-as' as Name) === 'text';
   const file = env['CIB_file'] ?? env['CIB_shadow'] ?? args.value('xml-file');
   const once = asked === 'once' || asked === 'background' || file !== undefined || to !== undefined;
-  if (!explicitText && terminal && !once) return { ...common, format: 'console', run: 'update' };
+  // Last, because it is slow to find out.
+  if (!explicitText && !once && context.terminal) return { ...common, format: 'console', run: 'update' };
   const mode = asked ?? 'once';
   return checked({ ...common, format: 'text', run: mode === 'update' && to === undefined ? 'once' : mode }, args);
 }
