@@ -70,8 +70,10 @@ export function startOperation(agent: AgentReference, operation: Operation, env:
   const action = kind === 'lsb' && operation.action === 'monitor' ? 'status' : operation.action;
   const known = agentFile({ standard: kind, type: agent.type, provider: agent.provider ?? '' }, env);
   const file = known ?? (kind === 'lsb' ? join('/etc/init.d', agent.type) : agent.type);
-  const problem = kind === 'ocf' && known === undefined ? 'ENOENT' : problemOf(file);
-  if (problem !== undefined) return alreadyEnded(refused(file, problem));
+  if (known === undefined) {
+    const problem = kind === 'ocf' ? 'ENOENT' : problemOf(file);
+    if (problem !== undefined) return alreadyEnded(refused(file, problem));
+  }
   const program = startProgram(file, [action], {
     env: kind === 'ocf' ? { ...env, ...ocfVariables(agent, operation, env) } : env,
     timeout: operation.timeoutMs,

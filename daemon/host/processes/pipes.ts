@@ -8,7 +8,9 @@ const MAX_OUTPUT_BYTES = 1024 * 1024;
 /** Reads in one go, so that a program that floods its output does not starve the event loop. */
 const MAX_READS = 17;
 
+// Shared, because the first native call with a typed array costs more than the system call.
 const scratch = Buffer.allocUnsafeSlow(64 * 1024);
+const fds = new Int32Array(2);
 
 /**
  * A pipe to or from a child process. The runtimes would give it a socket, which cannot be opened as /dev/stdout.
@@ -25,9 +27,8 @@ export class Pipe {
     private readonly libc: Libc,
     private input?: Uint8Array,
   ) {
-    const fds = new Int32Array(2);
     if (libc.pipe2(fds, O_CLOEXEC) !== 0) throw Object.assign(new Error('pipe2 failed'), { code: 'EMFILE' });
-    const [reading = -1, writing = -1] = fds;
+    const [reading, writing] = [fds[0] as number, fds[1] as number];
     this.childEnd = input ? reading : writing;
     this.ownEnd = input ? writing : reading;
     libc.fcntl(this.ownEnd, F_SETFL, constants.O_NONBLOCK);

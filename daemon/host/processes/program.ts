@@ -56,6 +56,7 @@ const RETRY_INTERVAL_MS = 100;
 /** Shortages that pass, and an executable that is being written. */
 const TRANSIENT_ERRORS: ReadonlySet<string> = new Set(['EAGAIN', 'EMFILE', 'ENFILE', 'ENOMEM', 'ETXTBSY']);
 const RLIMIT_NOFILE = 7;
+const F_DUPFD_CLOEXEC = 1030;
 /** Descriptors that the runtime may open in order to spawn. */
 const SPARE_DESCRIPTORS = 16;
 
@@ -135,9 +136,9 @@ class RunningProgram implements Program {
       const stderr = this.options.mergesOutput ? stdout : own;
       const stdio = [input === undefined ? 'ignore' : open(Buffer.from(input)), stdout, stderr] as const;
       // Bun takes a descriptor after the fork. If none were left, a program that has run would be tried again.
-      const spare = new Pipe(libc);
-      spare.close();
-      closeSync(spare.childEnd);
+      const spare = libc.fcntl(stdout, F_DUPFD_CLOEXEC, 0);
+      if (spare < 0) throw Object.assign(new Error('no free descriptor'), { code: 'EMFILE' });
+      closeSync(spare);
       const start = () => spawnProcess(file, args, { env, stdio, user, exited: this.exited, failed });
       this.pid = limits ? withLimits(libc, limits, stderr, start) : start();
     } finally {
@@ -205,6 +206,9 @@ class RunningProgram implements Program {
   }
 }
 
+/** Soft and hard limit, of this process and for a child. Shared for the same reason as the buffers of `Pipe`. */
+const [ownLimit, childLimit] = [new BigUint64Array(2), new BigUint64Array(2)];
+
 /**
  * A child inherits its limits, so this process takes them on while it spawns. If it has too many files open for that,
  * the child's limit is lowered right after its start.
@@ -216,19 +220,19 @@ function withLimits(
   lastOpened: number,
   start: () => number | undefined,
 ): number | undefined {
-  const own = new BigUint64Array(2);
-  libc.prlimit(0, RLIMIT_NOFILE, null, own);
-  const hard = own[1] as bigint;
-  const wanted = BigUint64Array.of(openFiles < hard ? BigInt(openFiles) : hard, hard);
+  libc.prlimit(0, RLIMIT_NOFILE, null, ownLimit);
+  const hard = ownLimit[1] as bigint;
+  childLimit[0] = openFiles < hard ? BigInt(openFiles) : hard;
+  childLimit[1] = hard;
   const hasRoom = 2 * (lastOpened + SPARE_DESCRIPTORS) < openFiles;
   const ownUmask = process.umask(umask);
-  if (hasRoom) libc.prlimit(0, RLIMIT_NOFILE, wanted, null);
+  if (hasRoom) libc.prlimit(0, RLIMIT_NOFILE, childLimit, null);
   try {
     const pid = start();
-    if (!hasRoom && pid !== undefined) libc.prlimit(pid, RLIMIT_NOFILE, wanted, null);
+    if (!hasRoom && pid !== undefined) libc.prlimit(pid, RLIMIT_NOFILE, childLimit, null);
     return pid;
   } finally {
-    if (hasRoom) libc.prlimit(0, RLIMIT_NOFILE, own, null);
+    if (hasRoom) libc.prlimit(0, RLIMIT_NOFILE, ownLimit, null);
     process.umask(ownUmask);
   }
 }
