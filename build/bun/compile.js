@@ -73,8 +73,8 @@ await Bun.build({
     // Bun would run what a bunfig.toml in the working directory names, and take its .env: anyone's, as root
     autoloadBunfig: false,
     autoloadDotenv: false,
-    // Less memory at the same speed; and only with an argument does it start in a directory that was deleted
-    execArgv: ['--smol'],
+    // Only with an argument does it start in a directory that was deleted
+    execArgv: ['--no-install'],
     ...(order.length > 0 && { bytecodeOrder: order }),
   },
 });

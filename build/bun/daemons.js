@@ -19,6 +19,8 @@ const SETTINGS = {
   MIMALLOC_PURGE_HOLES_LARGE_FLOOR: '0',
   BUN_JSC_useWarmUpMarkedBlocks: '0',
   BUN_JSC_numberOfGCMarkers: '1',
+  // The heap size at which garbage is first collected; commands keep the default of 8 MiB
+  BUN_JSC_largeHeapSize: String(1024 * 1024),
 };
 
 /** By the link that it was called by, as a process goes by the name of what it executes: if that is this program. */
