@@ -1,4 +1,4 @@
-/** Daemons work in bursts, after which the runtime would keep garbage and compiled code for minutes. */
+/** Daemons work in bursts, after which the runtime would keep garbage for minutes. */
 
 const FIRST_TRIM_MS = 3000;
 const CHECK_INTERVAL_MS = 10_000;
@@ -15,7 +15,7 @@ export function trimMemoryWhenIdle() {
     const { user } = process.cpuUsage();
     const size = residentBytes();
     if (user - lastCpu < IDLE_CPU_MICROSECONDS && size > smallest + MIN_GROWTH_BYTES) {
-      Bun.shrink();
+      Bun.gc(true);
       smallest = size;
     }
     smallest = Math.min(smallest, size);
