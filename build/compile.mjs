@@ -111,7 +111,7 @@ const BACK_DOORS = [
   // Options of the engine (`BUN_JSC_…`) that name code to load, or a place to write to
   ...['functionOverrides', 'diskCachePath', 'aotImagePath', 'aotCountsPath', 'aotMapFilePath'],
   ...['samplingProfilerPath', 'dumpJITMemoryPath', 'dumpWasmSourceFileName', 'jitDumpDirectory', 'irDumpDirectory'],
-  ...['sourceCodeDumpDirectory', 'textMarkersDirectory', 'ionGraphDirectory'],
+  ...['sourceCodeDumpDirectory', 'textMarkersDirectory', 'ionGraphDirectory', 'useAOTPerfMap'],
 ];
 
 function closeBackDoors(file) {
