@@ -1,4 +1,4 @@
-/** Daemons work in bursts, after which the runtime would keep garbage for minutes. */
+/** Daemons work in bursts, after which the runtime would keep garbage and compiled code for minutes. */
 
 const FIRST_TRIM_MS = 3000;
 const CHECK_INTERVAL_MS = 10_000;
@@ -15,7 +15,8 @@ export function trimMemoryWhenIdle() {
     const { user } = process.cpuUsage();
     const size = residentBytes();
     if (user - lastCpu < IDLE_CPU_MICROSECONDS && size > smallest + MIN_GROWTH_BYTES) {
-      Bun.gc(true);
+      // Deprecated, but `Bun.gc` keeps decoded bytecode: 6 MB more per node in a bytecode build.
+      Bun.shrink();
       smallest = size;
     }
     smallest = Math.min(smallest, size);
