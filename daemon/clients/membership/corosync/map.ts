@@ -1,7 +1,10 @@
 import { check, isMissing, type Libraries, request } from './libraries.js';
 
-/** Values of a configuration are short. */
+/** Corosync's reply is as long as the buffer offered, and each page of the shared ring that it touches stays resident. */
+const USUAL_VALUE_BYTES = 256;
 const LONGEST_VALUE = 64 * 1024;
+/** `CS_ERR_INVALID_PARAM`, also for a value that does not fit. */
+const TOO_LONG = 7;
 const CMAP_STRING = 11;
 const CMAP_BINARY = 12;
 
@@ -21,8 +24,6 @@ const NUMBERS: readonly ((bytes: Buffer) => number | bigint)[] = [
 
 /** Corosync's configuration map, one call at a time: `nodelist.node.0.name` … */
 export class ConfigurationMap {
-  private readonly value = Buffer.alloc(LONGEST_VALUE);
-
   private constructor(
     private readonly libraries: Libraries,
     private readonly handle: bigint,
@@ -36,11 +37,12 @@ export class ConfigurationMap {
   }
 
   /** Numbers as digits. */
-  async get(key: string): Promise<string | undefined> {
-    const { value } = this;
-    const [length, type] = [[LONGEST_VALUE], [0]];
+  async get(key: string, size = USUAL_VALUE_BYTES): Promise<string | undefined> {
+    const value = Buffer.alloc(size);
+    const [length, type] = [[size], [0]];
     const status = await request(this.libraries.cmapGet, this.handle, key, value, length, type);
     if (isMissing(status)) return undefined;
+    if (status === TOO_LONG && size < LONGEST_VALUE) return this.get(key, LONGEST_VALUE);
     check(status, `cmap_get ${key}`);
     const bytes = value.subarray(0, length[0]);
     const kind = type[0] as number;
