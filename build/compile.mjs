@@ -132,9 +132,11 @@ function closeBackDoors(file) {
 
 /** Where the executable finds koffi's native part: beside itself (build/bun/native.js). */
 function placeNative() {
-  const part = join(`linux_${process.arch}`, 'koffi.node');
-  const from = at('node_modules', '@koromix', `koffi-linux-${process.arch}`, part);
-  if (existsSync(from)) cpSync(from, at('dist', 'koffi', part));
+  for (const libc of ['linux', 'musl']) {
+    const part = join(`${libc}_${process.arch}`, 'koffi.node');
+    const from = at('node_modules', '@koromix', `koffi-linux-${process.arch}`, part);
+    if (existsSync(from)) cpSync(from, at('dist', 'koffi', part));
+  }
 }
 
 const SOURCES = [

@@ -14,7 +14,17 @@ let native;
 export async function loadNative() {
   if (native) return native;
   const addon = { exports: {} };
-  process.dlopen(addon, `${dirname(process.execPath)}/koffi/linux_${process.arch}/koffi.node`);
+  /** @param {string} libc */
+  const open = (libc) => process.dlopen(addon, `${dirname(process.execPath)}/koffi/${libc}_${process.arch}/koffi.node`);
+  try {
+    open('linux');
+  } catch (error) {
+    try {
+      open('musl');
+    } catch {
+      throw error;
+    }
+  }
   native = addon.exports;
   native.config({ sync_stack_size: STACK_BYTES });
   return native;
