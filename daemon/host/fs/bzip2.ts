@@ -1,6 +1,18 @@
 import { spawn } from 'node:child_process';
 import { closeSync, openSync, rmSync } from 'node:fs';
+import { setPriority } from 'node:os';
 import { CibError } from '../../../cib/result/error.js';
+
+/** The scheduler's input is compressed just as its transition begins, which is more urgent. */
+const NICENESS = 10;
+
+function deprioritise(pid: number): void {
+  try {
+    setPriority(pid, NICENESS);
+  } catch {
+    // It has exited, or is nicer already.
+  }
+}
 
 /** Write a text to a file, compressed, while others go on. @throws CibError `compression` */
 export function bzip2To(path: string, text: string): Promise<void> {
@@ -17,6 +29,7 @@ export function bzip2To(path: string, text: string): Promise<void> {
     }
     const child = spawn('bzip2', ['-c'], { stdio: ['pipe', file, 'ignore'] });
     closeSync(file);
+    if (child.pid !== undefined) deprioritise(child.pid);
     child.on('error', ({ message }) => fail(`cannot run bzip2: ${message}`));
     child.on('close', (status) => (status === 0 ? resolve() : fail(`bzip2 exited with status ${status}`)));
     child.stdin?.on('error', () => {});

@@ -1,4 +1,4 @@
-import { closeSync, constants, fstatSync, renameSync, statSync, unlinkSync, writeSync } from 'node:fs';
+import { closeSync, constants, fstatSync, renameSync, type Stats, statSync, unlinkSync, writeSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { daemonAccount } from '../accounts.js';
 import { isForeign, openUnlessPlanted } from '../fs/link.js';
@@ -19,6 +19,8 @@ export function rotate(file: string, large: number): void {
 /** Open from the first line on, so that a process without free descriptors can still say so. */
 export class LogFile {
   private fd: number | undefined;
+  /** Of the open file, once it is known. */
+  private status: Stats | undefined;
 
   constructor(
     private readonly path: string,
@@ -45,6 +47,7 @@ export class LogFile {
     this.shareWithDaemons();
     if (this.fd !== undefined) closeSync(this.fd);
     this.fd = fresh;
+    this.status = undefined;
     return fresh;
   }
 
@@ -61,8 +64,9 @@ export class LogFile {
 
   private isInPlace(fd: number): boolean {
     try {
-      const [named, open] = [statSync(this.path), fstatSync(fd)];
-      return named.ino === open.ino && named.dev === open.dev;
+      this.status ??= fstatSync(fd);
+      const { ino, dev } = statSync(this.path);
+      return ino === this.status.ino && dev === this.status.dev;
     } catch {
       return false;
     }
