@@ -244,6 +244,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
       this.requests.lose(node);
     }
     this.dc?.controllersChanged(joined, left);
+    if (left.length > 0) this.resources.withdrawHeld();
     if (this.state === 'S_STARTING') {
       this.log('notice', 'Pacemaker controller successfully started and accepting connections');
       this.enter('S_PENDING', 'I_PENDING');

@@ -1,7 +1,7 @@
 /** Faults at moments that random seeds rarely hit, on the whole simulated stack. */
 import t from 'tap';
 import { REMOTE } from './stack/configuration.js';
-import { parameter, refresh, standby } from './stack/operator.js';
+import { parameter, refresh, standby, targetRole } from './stack/operator.js';
 import { Run } from './stack/run.js';
 import type { Site } from './stack/site.js';
 
@@ -77,5 +77,25 @@ t.test('a failure that expires before its recovery is reported again, also after
   await site.timeline.play(70_000);
   scheduler?.crash();
   await site.timeline.play(15_000);
+  t.same(site.reality.places('r'), [REMOTE]);
+});
+
+t.test('a start on a remote node waits until the cluster has recorded it', async (t) => {
+  const { site } = await startWith(({ hasRemote, nodes }) => hasRemote && nodes > 2);
+  void site.change(site.dc, targetRole('r', 'Stopped'));
+  await site.timeline.play(5000);
+  const host = [...site.machines.values()].find(({ node }) => node.name === site.remote.host);
+  const { onLogged } = site;
+  site.onLogged = (line) => {
+    onLogged(line);
+    if (line.includes('execution of start operation for r on far')) host?.processes.get('cib')?.freeze();
+  };
+  void site.change(site.dc, targetRole('r', 'Started'));
+  await site.timeline.play(5000);
+  t.match(site.log.slice(-10).join('\n'), 'execution of start operation for r on far');
+  t.same(site.reality.places('r'), []);
+  site.onLogged = onLogged;
+  host?.processes.get('cib')?.thaw();
+  await site.timeline.play(5000);
   t.same(site.reality.places('r'), [REMOTE]);
 });

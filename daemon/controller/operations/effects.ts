@@ -11,6 +11,8 @@ export type OperationEvent =
   | { readonly kind: 'described'; readonly agent: AgentReference; readonly metadata: string | undefined }
   /** The executor did not take an action. */
   | { readonly kind: 'refused'; readonly action: ResourceAction; readonly reason: string }
+  /** The action was recorded as pending, but never reached the executor. */
+  | { readonly kind: 'withdrawn'; readonly action: ResourceAction }
   | { readonly kind: 'ended'; readonly result: ActionResult }
   /** The DC that asked for the waiting actions is gone. */
   | { readonly kind: 'term-ended' }
@@ -55,8 +57,11 @@ export type OperationEffect =
   | { readonly kind: 'execute'; readonly action: ResourceAction }
   | ({ readonly kind: 'cancel'; readonly request: Cancellation } & OnNode)
   | ({ readonly kind: 'forget'; readonly resource: string } & OnNode)
-  /** Add the entries of an `lrm_resource` to the CIB. `isUrgent`: without waiting for other operations. */
-  | { readonly kind: 'record'; readonly resource: Element; readonly isUrgent: boolean }
+  /**
+   * Add the entries of an `lrm_resource` to the CIB. `isUrgent`: without waiting for other operations. `isAwaited`:
+   * before the executor gets anything else.
+   */
+  | { readonly kind: 'record'; readonly resource: Element; readonly isUrgent: boolean; readonly isAwaited?: boolean }
   /**
    * Delete from the CIB, then tell the DC: what is asked for may depend on its being gone.
    */

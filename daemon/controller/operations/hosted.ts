@@ -67,6 +67,11 @@ export class HostedResources {
     for (const node of this.nodes) node.step({ kind: 'term-ended' });
   }
 
+  /** Controllers have left, and the CIB may no longer reach them. */
+  withdrawHeld(): void {
+    for (const node of this.remotes.nodes) node.withdrawHeld();
+  }
+
   dropMigration(event: MigrationObsolete): void {
     for (const node of this.nodes) node.step(event);
   }

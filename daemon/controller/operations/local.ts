@@ -4,11 +4,13 @@ import { HistoryBatch } from './batch.js';
 import type { Answer, OperationEvent } from './effects.js';
 import { addHistory } from './history.js';
 import type { NodeOperations } from './operations.js';
+import { activates, WriteAhead } from './write-ahead.js';
 
 /** What a node's operations want done, in the terms of its controller. */
 export class OperationEffects {
   /** What waits until it is in the CIB, by the number of the write. */
   private readonly answers = new Map<number, Answer>();
+  private readonly writeAhead = new WriteAhead();
   readonly batch = new HistoryBatch((resources) =>
     this.emit({ kind: 'write', request: addHistory(this.operations.stateOf(resources)) }),
   );
@@ -23,9 +25,17 @@ export class OperationEffects {
   ) {}
 
   step(event: OperationEvent): void {
+    // A lost connection fails all actions, also those that were held.
+    if (event.kind === 'disconnected') this.perform(this.writeAhead.clear().filter(({ kind }) => kind !== 'execute'));
     for (const effect of this.operations.step(event)) {
       if (effect.kind === 'answer') this.answer(effect.answer);
-      else if (effect.kind === 'record') {
+      else if (effect.kind === 'execute' || effect.kind === 'cancel' || effect.kind === 'forget')
+        this.perform(this.writeAhead.add(effect));
+      else if (effect.kind === 'record' && effect.isAwaited) {
+        const id = this.nextWrite();
+        this.writeAhead.awaitWrite(id);
+        this.emit({ kind: 'write', request: addHistory(this.operations.stateOf([effect.resource])), id });
+      } else if (effect.kind === 'record') {
         this.batch.add(effect.resource);
         if (effect.isUrgent) this.batch.flush();
       } else if (effect.kind === 'migration-obsolete') this.emit({ kind: 'send', message: effect });
@@ -37,7 +47,21 @@ export class OperationEffects {
     }
   }
 
+  private perform(effects: readonly ControllerEffect[]): void {
+    for (const effect of effects) this.emit(effect);
+  }
+
+  /** Cancel the held actions whose pending entries may reach only this node's partition. */
+  withdrawHeld(): void {
+    for (const effect of this.writeAhead.clear())
+      if (effect.kind === 'execute' && activates(effect.action))
+        this.step({ kind: 'withdrawn', action: effect.action });
+      else this.emit(effect);
+  }
+
   written(id: number, error: CibError | undefined): void {
+    if (error) this.withdrawHeld();
+    else this.perform(this.writeAhead.written(id));
     const answer = this.answers.get(id);
     if (!answer) return;
     this.answers.delete(id);

@@ -25,6 +25,7 @@ import {
 } from './resource-history.js';
 import { readable, tellResult } from './told.js';
 import { type AgentTraits, NO_TRAITS, readTraits } from './traits.js';
+import { activates } from './write-ahead.js';
 
 interface Asked {
   readonly action: GraphAction;
@@ -104,6 +105,9 @@ export class NodeOperations {
       }
       case 'refused':
         this.end(this.madeUp(event.action, 'notConnected', event.reason));
+        break;
+      case 'withdrawn':
+        this.withdraw(event.action);
         break;
       case 'ended':
         this.end(event.result);
@@ -327,8 +331,9 @@ export class NodeOperations {
     for (const entry of entries) history.entries.set(entry.id as string, entry);
     // Fencing this node makes up for a lost record, unless the operation concerns another node.
     const isUrgent = this.isRemote || action.startsWith('migrate_') || isRemoteNode(request.agent);
+    const isAwaited = this.isRemote && status === 'pending' && activates(request);
     if (writesCib)
-      this.effects.push({ kind: 'record', resource: resourceElement(resource, history, entries), isUrgent });
+      this.effects.push({ kind: 'record', resource: resourceElement(resource, history, entries), isUrgent, isAwaited });
     if (action === 'stop' && status === 'done' && result.exitStatus === Exit.ok) this.endMigrations(resource, history);
   }
 
@@ -437,6 +442,13 @@ export class NodeOperations {
     const agent = this.resources.get(resource)?.agent;
     if (agent && CONTAINER_AGENTS.has(nameOf(agent)))
       this.fail(resource, agent, 'Container was stopped outside the cluster');
+  }
+
+  /** The pending entry has replaced the resource's last result, so it has to be probed again. */
+  private withdraw({ resource, action, userData: key }: ResourceAction): void {
+    this.log('notice', `Cancelling ${action} of ${resource} on ${this.node.name}: it could not be recorded in the CIB`);
+    this.pending.delete(key);
+    this.forget(resource, { key, exitStatus: Exit.error, refused: 'cancelled' });
   }
 
   /** Forget a resource altogether, so that it is probed again. */
