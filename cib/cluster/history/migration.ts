@@ -95,6 +95,17 @@ function unknownOn({ cluster, id }: Resource, node: string): boolean {
   return true;
 }
 
+/** The last operation where the resource counts as active is a migration to a node that is not online. */
+export function mayHaveMigratedAway(resource: Resource): boolean {
+  const { cluster, id, activeNodes } = resource;
+  return activeNodes.some(({ name }) => {
+    const to = only(operationsOn(cluster, id, name), (entry) => entry.get('operation') === 'migrate_to');
+    if (!to || changedAfter(resource, name, to)) return false;
+    const target = findNode(cluster, to.get('migrate_target') ?? '');
+    return !target?.online || target.unclean;
+  });
+}
+
 /** Failed in the middle of a migration: it must be recovered, and not by going on. */
 function failAndStay(resource: Resource): void {
   resource.failed = true;

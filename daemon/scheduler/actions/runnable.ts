@@ -1,4 +1,5 @@
 import { canFence } from '../../../cib/cluster/fence.js';
+import { mayHaveMigratedAway } from '../../../cib/cluster/history/migration.js';
 import { isActive } from '../../../cib/cluster/kinds/status.js';
 import { note } from '../../../cib/cluster/log.js';
 import { type Action, ActionFlag } from '../../../cib/cluster/model/action.js';
@@ -46,7 +47,7 @@ function askQuorum(action: Action): void {
       action.reason = 'no quorum';
       break;
     case 'freeze':
-      if (isActive(resource, true) && resource.nextRole <= resource.role && !hasFailedProbe(resource)) break;
+      if (isActive(resource, true) && resource.nextRole <= resource.role && !mayRunElsewhere(resource)) break;
       action.clear(ActionFlag.runnable);
       action.reason = 'quorum freeze';
       break;
@@ -56,6 +57,8 @@ function askQuorum(action: Action): void {
 }
 
 /** It only counts as active, and may really run in the quorate partition. Pacemaker would start a second copy. */
+const mayRunElsewhere = (resource: Resource): boolean => hasFailedProbe(resource) || mayHaveMigratedAway(resource);
+
 function hasFailedProbe({ id, failed, activeNodes, cluster }: Resource): boolean {
   const isOwnProbe = (entry: Element): boolean =>
     entry.get('rsc-id') === id &&
