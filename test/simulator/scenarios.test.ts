@@ -99,3 +99,16 @@ t.test('a start on a remote node waits until the cluster has recorded it', async
   await site.timeline.play(5000);
   t.same(site.reality.places('r'), [REMOTE]);
 });
+
+t.test('actions fail at once if a remote node is lost after its connection was handed over', async (t) => {
+  const { site } = await startWith(
+    ({ hasRemote, cib }) =>
+      hasRemote && cib.includes('name="notify" value="true"') && cib.includes('name="batch-limit" value="0"'),
+  );
+  const host = site.nodelist.find(({ name }) => name === site.remote.host);
+  site.fault = (node, { action }) => node === REMOTE && action === 'notify' && 'hangs';
+  after(site, /Result of migrate_from operation for far/, () => site.powerOff(REMOTE));
+  void site.change(site.dc, standby(host!, true));
+  await site.timeline.play(10_000);
+  t.match(site.log.join('\n'), /Result of notify operation for db on far: .*Lost connection/);
+});

@@ -22,6 +22,10 @@ export function failurePath(node: string, resource: string, which = ''): string 
   return `${historyPath(node, resource)}/${failure}|${historyPath(node, resource)}/lrm_rsc_op[${isReporter}]`;
 }
 
+/** XPath of the halves of a migration that have no result. */
+export const pendingMigrationsPath = (node: string, resource: string): string =>
+  `${historyPath(node, resource)}/lrm_rsc_op[@call-id='-1'][@operation='migrate_to' or @operation='migrate_from']`;
+
 /** Set attributes of a remote node's `node_state`. */
 export const remoteState = (name: string, values: Readonly<Record<string, string>>): Request =>
   addHistory(new Element('node_state', { remote_node: 'true', id: name, uname: name, ...values }));

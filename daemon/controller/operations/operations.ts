@@ -14,7 +14,7 @@ import type { GraphAction, GraphNode } from '../transition/graph.js';
 import { readKey } from '../transition/key.js';
 import type { Answer, Cancellation, OperationEffect, OperationEvent } from './effects.js';
 import { hasFailed, historyEntries, type OperationResult } from './entry.js';
-import { historyPath, migrationTargetsPath } from './history.js';
+import { historyPath, migrationTargetsPath, pendingMigrationsPath } from './history.js';
 import {
   callOf,
   dateAfterEarlierResults,
@@ -73,6 +73,8 @@ export class NodeOperations {
   private readonly describedIn = new Map<string, string>();
   /** Nothing is started any more. */
   isStopping = false;
+  /** The CIB also has entries that an earlier host of this remote node wrote. */
+  isHistoryPartial = false;
 
   /**
    * @param isRemote behind this node, not itself: its history has another form
@@ -334,6 +336,9 @@ export class NodeOperations {
     const isAwaited = this.isRemote && status === 'pending' && activates(request);
     if (writesCib)
       this.effects.push({ kind: 'record', resource: resourceElement(resource, history, entries), isUrgent, isAwaited });
+    // Its result may have been lost with that host, and a pending entry would count as the newest for ever.
+    if (this.isHistoryPartial && (action === 'start' || action === 'stop') && status !== 'pending')
+      this.effects.push({ kind: 'erase', xpath: pendingMigrationsPath(this.node.name, resource) });
     if (action === 'stop' && status === 'done' && result.exitStatus === Exit.ok) this.endMigrations(resource, history);
   }
 

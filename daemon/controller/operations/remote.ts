@@ -61,6 +61,7 @@ export class RemoteNodes {
     let effects = this.byName.get(node);
     if (!effects) {
       const operations = new NodeOperations({ id: node, name: node }, true, this.time);
+      operations.isHistoryPartial = this.connections.get(node)?.isInherited === true;
       this.byName.set(node, (effects = new OperationEffects(operations, this.host.emit, this.answer, this.nextWrite)));
     }
     return effects;
@@ -140,10 +141,10 @@ export class RemoteNodes {
     this.host.emit({ kind: 'send', message: { kind: 'remote-state', node, state: isUp ? 'member' : 'lost' } });
   }
 
-  /** Fail the actions that a lost connection carried, unless a recurring monitor is about to, or another node has it. */
+  /** Fail the actions that a lost connection carried, unless a recurring monitor is about to. */
   lose(node: string): void {
     const connection = this.connections.get(node);
-    if (!connection?.health && !connection?.isHandedOver) this.step(node, { kind: 'disconnected' });
+    if (!connection?.health) this.step(node, { kind: 'disconnected' });
   }
 
   /** A node without power does not close its connection, and the next monitor may be a long way off. */
