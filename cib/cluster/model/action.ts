@@ -54,6 +54,8 @@ export class Action {
   /** On the path that is searched for a loop. */
   visited = false;
   inputsMerged = false;
+  /** A probe on a remote node that uses the connection before it moves. */
+  precedesConnectionMove = false;
 
   /** Its `op` element. */
   config: Element | undefined;

@@ -142,7 +142,7 @@ function maintenanceXml(cluster: Cluster): Element {
 const BEFORE_MOVE = new Set(['cancel', 'stop', 'demote', 'migrate_from', 'migrate_to']);
 
 /** Node through which an action on a remote node is routed: the one that has the connection at that time. */
-export function routerOf({ task, node, meta }: Action): Node | undefined {
+export function routerOf({ task, node, meta, precedesConnectionMove }: Action): Node | undefined {
   if (task === 'stonith' || !node || !isRemote(node) || !node.remote) return undefined;
   const connection = node.remote;
   const from = whereActive(connection).node;
@@ -152,5 +152,5 @@ export function routerOf({ task, node, meta }: Action): Node | undefined {
   const operation = task === 'notify' ? (meta.get('notify_operation') ?? '') : task;
   // Half a migration: the connection is at its target before all else
   const halfMigrated = !connection.launcher && connection.migrationTarget !== undefined;
-  return BEFORE_MOVE.has(operation) && !halfMigrated ? from : to;
+  return (BEFORE_MOVE.has(operation) || precedesConnectionMove) && !halfMigrated ? from : to;
 }

@@ -1,8 +1,10 @@
 /**
  * Stops wait for the probes of related resources, so that nothing is stopped needlessly or out of order. A probe on a
  * remote node waits for the connection, which in turn may have to restart or move after those stops. Pacemaker leaves
- * this loop in the graph, and the cluster never recovers. Here the stops go first. Starts still wait for the probes.
+ * this loop in the graph, and the cluster never recovers. Here the probe uses a working connection before it moves.
+ * Failing that, the stops go first. Starts always wait for the probes.
  */
+import { whereActive } from '../../../cib/cluster/kinds/status.js';
 import type { Action } from '../../../cib/cluster/model/action.js';
 import type { Graph, Synapse } from '../../../cib/cluster/model/graph.js';
 import { isRemote } from '../../../cib/cluster/model/node.js';
@@ -14,15 +16,39 @@ const STOPPING = new Set(['stop', 'stopped', 'demote', 'demoted']);
 
 export function breakProbeLoops({ synapses }: Graph): void {
   if (!synapses.some(({ action }) => isRemoteProbe(action))) return;
-  const blocked = blockedByLoops(synapses);
-  for (const [stop, synapse] of blocked) {
-    if (!STOPPING.has(stop.task)) continue;
-    const probes = synapse.inputs.filter((input) => blocked.has(input) && isRemoteProbe(input));
-    if (probes.length === 0) continue;
-    const looping = new Set(probes.filter((probe) => waitsFor(probe, stop, blocked)));
-    for (const relation of stop.before) if (looping.has(relation.action)) relation.inGraph = false;
-    synapses[synapse.id] = { ...synapse, inputs: synapse.inputs.filter((input) => !looping.has(input)) };
+  const loops = findLoops(synapses);
+  if (loops.length === 0) return;
+  for (const { probe } of loops) {
+    if (!canRunBeforeMove(probe.action)) continue;
+    probe.action.precedesConnectionMove = true;
+    dropInputs(synapses, probe, ({ resource }) => resource === probe.action.node?.remote);
   }
+  for (const { probe, stop } of findLoops(synapses)) dropInputs(synapses, stop, (input) => input === probe.action);
+}
+
+function canRunBeforeMove({ node }: Action): boolean {
+  const connection = node?.remote;
+  if (!connection || connection.launcher || connection.failed || connection.activeNodes.length !== 1) return false;
+  const host = whereActive(connection).node;
+  return host?.online === true && !host.unclean && host !== connection.assigned;
+}
+
+function dropInputs(synapses: Synapse[], { id }: Synapse, isDropped: (input: Action) => boolean): void {
+  const synapse = synapses[id] as Synapse;
+  for (const relation of synapse.action.before) if (isDropped(relation.action)) relation.inGraph = false;
+  synapses[id] = { ...synapse, inputs: synapse.inputs.filter((input) => !isDropped(input)) };
+}
+
+/** The stops and probes on remote nodes that wait for each other. */
+function findLoops(synapses: readonly Synapse[]): { readonly probe: Synapse; readonly stop: Synapse }[] {
+  const blocked = blockedByLoops(synapses);
+  return [...blocked.values()]
+    .filter(({ action }) => STOPPING.has(action.task))
+    .flatMap((stop) =>
+      stop.inputs
+        .filter((input) => isRemoteProbe(input) && waitsFor(input, stop.action, blocked))
+        .map((input) => ({ probe: blocked.get(input) as Synapse, stop })),
+    );
 }
 
 /** The actions that are in a loop, or wait for one. */

@@ -1,4 +1,5 @@
 import t from 'tap';
+import { routerOf } from '../../../../daemon/scheduler/graph/graph-xml.js';
 import { decide } from '../../../../daemon/scheduler/schedule.js';
 import { cluster, dummy, type Entry, type Small } from '../../../cib/cluster/small.js';
 
@@ -17,7 +18,8 @@ function run(small: Small) {
     waiting.delete(next);
     done.push(`${next.action.key}@${next.action.node?.name}`);
   }
-  return { order: done.join(' '), stuck: [...waiting].map(({ action }) => action.key) };
+  const routers = new Map(graph?.synapses.map(({ action }) => [action.key, routerOf(action)?.name]));
+  return { routers, order: done.join(' '), stuck: [...waiting].map(({ action }) => action.key) };
 }
 
 t.test('a connection that failed between two probes is recovered', async (t) => {
@@ -37,4 +39,19 @@ t.test('without quorum, a remote node is probed before it is disconnected', asyn
     history: { n1: { far: STARTED, a: STOPPED, b: STOPPED }, far: { a: STARTED } },
   });
   t.match(order, /b_monitor_0@far .*a_stop_0@far .*far_stop_0@n1/);
+});
+
+t.test('a probe that a stop waits for runs before the connection moves', async (t) => {
+  const { order, stuck, routers } = run({
+    nodes: ['n1', 'n2'],
+    transient: { n1: { standby: 'on' }, far: { standby: 'on' } },
+    history: {
+      n1: { far: STARTED, a: STOPPED, b: STOPPED },
+      n2: { far: STOPPED, a: STOPPED, b: STOPPED },
+      far: { a: STARTED },
+    },
+  });
+  t.same(stuck, []);
+  t.match(order, /b_monitor_0@far .*a_stop_0@far .*far_stop_0@n1/);
+  t.equal(routers.get('b_monitor_0'), 'n1');
 });
