@@ -56,6 +56,7 @@ class EmptyResource implements ResourceBase {
   lockNode: ResourceBase['lockNode'] = undefined;
   lockTime: ResourceBase['lockTime'] = 0;
   migrationSource: ResourceBase['migrationSource'] = undefined;
+  abandonedSource: ResourceBase['abandonedSource'] = undefined;
   migrationTarget: ResourceBase['migrationTarget'] = undefined;
   readonly danglingMigrationSources: ResourceBase['danglingMigrationSources'] = [];
   launcher: ResourceBase['launcher'] = undefined;

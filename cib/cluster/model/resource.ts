@@ -78,6 +78,8 @@ export interface ResourceBase {
   /** Seconds since 1970 at which the shutdown lock began. */
   lockTime: number;
   migrationSource: Node | undefined;
+  /** The source of a migration that was under way and cannot continue. */
+  abandonedSource: Node | undefined;
   migrationTarget: Node | undefined;
   readonly danglingMigrationSources: Node[];
   /** What starts this one: the container of a guest, or what `container` names. */

@@ -145,7 +145,8 @@ const BEFORE_MOVE = new Set(['cancel', 'stop', 'demote', 'migrate_from', 'migrat
 export function routerOf({ task, node, meta, precedesConnectionMove }: Action): Node | undefined {
   if (task === 'stonith' || !node || !isRemote(node) || !node.remote) return undefined;
   const connection = node.remote;
-  const from = whereActive(connection).node;
+  // After half a migration it counts as active on both nodes. Pacemaker may ask the target, which is not connected.
+  const from = connection.abandonedSource ?? whereActive(connection).node;
   const to = connection.assigned;
   if (!from || !to || from === to) return from ?? to;
 

@@ -70,6 +70,7 @@ function giveUpMigration(primitive: Primitive, activeNodes: number): void {
       ? `is migrating from ${from} to ${to} and possibly active elsewhere`
       : `can no longer migrate from ${from} to ${to}`;
   note(cluster, 'notice', SOURCE, `Forcing recovery of ${id} because it ${why}`);
+  primitive.abandonedSource = migrationSource;
   primitive.migrationSource = undefined;
   primitive.migrationTarget = undefined;
 }

@@ -55,3 +55,20 @@ t.test('a probe that a stop waits for runs before the connection moves', async (
   t.match(order, /b_monitor_0@far .*a_stop_0@far .*far_stop_0@n1/);
   t.equal(routers.get('b_monitor_0'), 'n1');
 });
+
+t.test("stops use the source of a connection's abandoned migration", async (t) => {
+  const { routers } = run({
+    nodes: ['n1', 'n2'],
+    transient: { n1: { standby: 'on' }, n2: { standby: 'on' } },
+    history: {
+      n1: {
+        far: [...STARTED, { task: 'migrate_to', more: 'migrate_source="n1" migrate_target="n2"' }],
+        a: STOPPED,
+        b: STOPPED,
+      },
+      n2: { far: STOPPED, a: STOPPED, b: STOPPED },
+      far: { a: STARTED, b: STARTED },
+    },
+  });
+  t.equal(routers.get('b_stop_0'), 'n1');
+});
