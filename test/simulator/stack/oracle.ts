@@ -130,11 +130,14 @@ export class Oracle {
     await timeline.play(NOTICE_TIMEOUT_MS);
     if (cib === undefined || this.stateChanges !== before || !isIdle()) return;
     const { synapses } = readGraph(parseXml(calculate({ cib, now, transition: 0 })));
+    const hasJoined = (name: string) => dc.controller?.controller.nodes.byName(name)?.controller === 'joined';
     const work = synapses
       .map(({ action }) => action)
       .filter(({ kind, task }) => kind !== 'pseudo' && !NO_WORK.has(task))
       // In maintenance mode, it also cancels a monitor again of which only a failure is left.
-      .filter(({ task, key }) => task !== 'cancel' || cib?.includes(`id="${key}"`));
+      .filter(({ task, key }) => task !== 'cancel' || cib?.includes(`id="${key}"`))
+      // And there a lost connection is not recovered, so the remote node's monitors cannot be cancelled.
+      .filter(({ task, router }) => task !== 'cancel' || router === undefined || hasJoined(router));
     if (work.length === 0) return;
     // In maintenance mode, probes behind a failed remote connection wait for a restart that is not in the graph.
     const isBehindConnection = work.every(({ task, node }) => task === 'monitor' && node?.name === REMOTE);
