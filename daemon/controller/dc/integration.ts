@@ -135,6 +135,8 @@ export class Integration {
     if (this.owesWelcome) outbox.order({ kind: 'welcome', nodes: this.admissible().map(({ id }) => id) });
     this.owesWelcome = false;
     this.failures = 0;
+    // This node joined itself when it booted, perhaps before its own reboot was confirmed.
+    if (host.ledger.pendingFor(host.self.name).length > 0) return false;
     // A node that is kept out until its fencing ends may still run resources. To the scheduler it would be merely
     // pending, which does not keep it from promoting another instance.
     return !host.nodes.all().some(({ controller, expected }) => controller === 'joining' && expected === 'member');

@@ -275,3 +275,13 @@ t.test('nothing is scheduled while a returning member waits for the end of its f
   node.step({ kind: 'fencing', action: { ...reboot('node4'), state: 'failed' } });
   t.ok(hasScheduled());
 });
+
+t.test('a DC schedules nothing while its own reboot is unconfirmed', async (t) => {
+  const node = new Bench();
+  node.step({ kind: 'fencing-pending', actions: [{ ...reboot('node1'), state: 'pending' }] });
+  node.group([1, 2, 3]);
+  const hasScheduled = () => node.effects.some(({ kind }) => kind === 'schedule');
+  t.notOk(hasScheduled());
+  node.step({ kind: 'fencing', action: reboot('node1') });
+  t.ok(hasScheduled());
+});
