@@ -38,7 +38,7 @@ async function tellers({ story }: Break, query: string): Promise<(seed: number) 
 async function find(broken: Break): Promise<number | undefined> {
   const tell = await tellers(broken, `?break=${BREAKS.indexOf(broken)}`);
   const control = await tellers(broken, '');
-  for (let seed = 0; seed < PATIENCE; seed++) {
+  for (let seed = broken.skipsSeeds ?? 0; seed < PATIENCE; seed++) {
     // The seed must pass without the mutation, or its failure shows nothing.
     if ((await tell(FIRST + seed).catch(() => true)) && !(await control(FIRST + seed))) return seed + 1;
   }

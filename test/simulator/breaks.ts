@@ -14,6 +14,8 @@ export interface Break extends Edit {
   readonly also?: readonly Edit[];
   /** Found within a few seeds, so that `npm test` tries it. */
   readonly isQuick?: boolean;
+  /** The search starts after so many seeds, which are known to miss it. A stale count only costs time. */
+  readonly skipsSeeds?: number;
 }
 
 const CONTROLLER = 'daemon/controller';
@@ -37,6 +39,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'only the DC remembers a fencing result',
+    skipsSeeds: 23,
     story: 'stack',
     isQuick: true,
     file: `${CONTROLLER}/core.js`,
@@ -45,6 +48,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'a partition that only one side has seen is not replayed',
+    skipsSeeds: 28,
     story: 'stack',
     isQuick: true,
     file: 'daemon/clients/membership/absences.js',
@@ -60,6 +64,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'the loss of a pending node starts no transition',
+    skipsSeeds: 8,
     isQuick: true,
     story: 'stack',
     file: `${CONTROLLER}/dc/dc.js`,
@@ -68,6 +73,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'an unknown name is taken for a remote node',
+    skipsSeeds: 5,
     story: 'stack',
     isQuick: true,
     file: `${CONTROLLER}/fencing-ledger.js`,
