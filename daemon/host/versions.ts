@@ -14,7 +14,7 @@ declare const COMPILED_PROTOCOL: VersionRange | undefined;
  * request does. "Versions" in ARCHITECTURE.md says when to raise it.
  */
 export const PROTOCOL_VERSIONS: VersionRange =
-  typeof COMPILED_PROTOCOL === 'undefined' ? { min: 1, max: 1 } : COMPILED_PROTOCOL;
+  typeof COMPILED_PROTOCOL === 'undefined' ? { min: 1, max: 2 } : COMPILED_PROTOCOL;
 
 /** What release 0.1.0 speaks between nodes. */
 export const UNVERSIONED: VersionRange = { min: 0, max: 0 };
