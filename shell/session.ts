@@ -245,7 +245,7 @@ export class Session implements SetupContext {
     if (!edits) return;
     try {
       const { takenOver } = await import('../tools/configuration/workspace/commit.js');
-      this.space = takenOver(edits, (await this.workspace()).base);
+      this.space = await takenOver(edits, (await this.workspace()).base);
     } catch (error) {
       await this.switchTo(before);
       this.space = edits;

@@ -4,8 +4,23 @@ export type Party = 'mine' | 'theirs';
 
 export type Versions<T> = Readonly<Record<Party | 'base', T>>;
 
+export type ConflictKind =
+  /** Both sides gave an attribute, a name, a place or a whole unit different values. */
+  | 'value'
+  /** One side deleted what the other changed or refers to. */
+  | 'deletion'
+  /** Both sides created different things under one name or identity. */
+  | 'creation'
+  /** One side replaced, redefined or perhaps renamed what the other changed or refers to. */
+  | 'replacement'
+  /** The sides' members contradict each other in order or number. */
+  | 'members'
+  /** Together, the sides' ACL changes may give a user access that neither side gave. */
+  | 'access';
+
 /** A place that both sides changed, each in its own way. */
 export interface Conflict extends Versions<Side> {
+  readonly kind: ConflictKind;
   /** My version of the element, or theirs if I deleted it. */
   readonly element: Element;
   /** The element, by the names and ids on the way to it. */
@@ -14,11 +29,11 @@ export interface Conflict extends Versions<Side> {
   readonly id: string | undefined;
   /** The attribute; the element as a whole, or its place, if absent. */
   readonly attribute?: string;
-  /** A new reference, by one side, to the element that the other side deleted. */
+  /** A new reference, by one side, to the element that the other side deleted or replaced. */
   readonly referrer?: Element;
 }
 
-/** What one side has there: a value, an element, the order of ids; undefined if nothing. */
+/** What one side has there: a value, an element, a list of members or permissions; undefined if nothing. */
 export type Side = string | Element | readonly string[] | undefined;
 
 export function nearestId(element: Element): string | undefined {

@@ -1,4 +1,3 @@
-import { interleaved, sameOrder } from './children.js';
 import type { Party, Versions } from './conflict.js';
 
 /** Elements in which the order of the members has a meaning. */
@@ -11,36 +10,50 @@ export const ORDERED: ReadonlySet<string> = new Set([
   'recipient',
 ]);
 
-type Orders = Versions<readonly string[]>;
+type Orders<T> = Versions<readonly T[]>;
 
 /**
  * Arrange the surviving children. Where both sides inserted at one position, theirs come first: a group member
  * that already runs is not restarted for mine.
  * @param leader the side whose order wins, if a conflict was resolved
  */
-export function mergeOrder({ base, mine, theirs }: Orders, wanted: ReadonlySet<string>, leader?: Party): string[] {
-  const followsTheirs = leader ? leader === 'theirs' : isReordered(base, theirs) && !isReordered(base, mine);
-  return followsTheirs ? interleaved(theirs, mine, wanted) : interleaved(mine, theirs, wanted);
+export function mergeOrder<T>({ base, mine, theirs }: Orders<T>, wanted: ReadonlySet<T>, leader?: Party): T[] {
+  const followsTheirs = leader ? leader === 'theirs' : isPermuted(base, theirs) && !isPermuted(base, mine);
+  const [leading, following] = followsTheirs ? [theirs, mine] : [mine, theirs];
+  const kept = leading.filter((item) => wanted.has(item));
+  const positions = new Map(kept.map((item, at) => [item, at + 1]));
+  // Each of the other side's additions goes behind everything that precedes it there.
+  const slots = [[], ...kept.map((item) => [item])];
+  let slot = 0;
+  for (const item of following) {
+    slot = Math.max(slot, positions.get(item) ?? 0);
+    if (wanted.has(item) && !positions.has(item)) slots[slot]?.push(item);
+  }
+  return [...new Set([...slots.flat(), ...wanted])];
 }
 
-function isReordered(before: readonly string[], after: readonly string[]): boolean {
+function isPermuted<T>(before: readonly T[], after: readonly T[]): boolean {
   const [old, kept] = [new Set(before), new Set(after)];
-  return !sameOrder(
-    before.filter((key) => kept.has(key)),
-    after.filter((key) => old.has(key)),
-  );
+  const common = after.filter((item) => old.has(item));
+  return before.filter((item) => kept.has(item)).some((item, at) => item !== common[at]);
 }
 
-/** Does a merged order reverse two members that one side has put in order, by moving or inserting one? */
-export function contradicts(merged: readonly string[], { base, mine, theirs }: Orders): boolean {
-  if (sameOrder(base, mine) || sameOrder(base, theirs)) return false;
-  const [inBase, inMerged] = [precedence(base), precedence(merged)];
-  return [mine, theirs].some((side) =>
-    side.some((first, at) => side.slice(at + 1).some((then) => inMerged(then, first) && !inBase(first, then))),
-  );
-}
-
-function precedence(order: readonly string[]): (first: string, then: string) => boolean {
-  const positions = new Map(order.map((key, at) => [key, at]));
-  return (first, then) => (positions.get(first) ?? order.length) < (positions.get(then) ?? -1);
+/** Does a merged order reverse two items that one side has put in order, by moving or inserting one? */
+export function contradicts<T>(merged: readonly T[], { base, mine, theirs }: Orders<T>): boolean {
+  if (isPermuted(base, mine) && isPermuted(base, theirs) && isPermuted(mine, theirs)) return true;
+  const positions = new Map(merged.map((item, at) => [item, at]));
+  const old = new Set(base);
+  return [mine, theirs].some((side) => {
+    if (isPermuted(base, side)) return isPermuted(side, merged);
+    const kept = side.filter((item) => positions.has(item));
+    const isMisplaced = (items: readonly T[], sign: number): boolean => {
+      let furthest = -Infinity;
+      return items.some((item) => {
+        const position = sign * (positions.get(item) as number);
+        furthest = Math.max(furthest, position);
+        return !old.has(item) && position < furthest;
+      });
+    };
+    return isMisplaced(kept, 1) || isMisplaced(kept.toReversed(), -1);
+  });
 }

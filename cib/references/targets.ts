@@ -15,7 +15,8 @@ const ATTRIBUTES = new Map<string, readonly string[]>([
 ]);
 const ID_REF = ['id-ref'];
 
-const referenceAttributes = ({ name }: Element): readonly string[] => ATTRIBUTES.get(name) ?? ID_REF;
+/** The attributes by which an element can refer to others. */
+export const referenceAttributes = ({ name }: Element): readonly string[] => ATTRIBUTES.get(name) ?? ID_REF;
 
 /** The ids that an element refers to. Unlike the schema's IDREFs, this includes the devices of a fencing level. */
 export function targetsOf(element: Element): string[] {

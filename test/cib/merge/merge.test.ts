@@ -1,180 +1,214 @@
 import t from 'tap';
+import type { Party } from '../../../cib/merge/conflict.js';
 import { mergeThreeWay } from '../../../cib/merge/merge.js';
-import { equal } from '../../../cib/xml/element.js';
+import { Element, equal } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
-import { serialize } from '../../../cib/xml/serialize.js';
 import { fc } from '../../harness/property.js';
+import { edited, shown } from './versions.js';
 
-/** A merge of three texts: the result, and where it is in conflict. */
-function merged(base: string, mine: string, theirs: string, prefer?: 'mine' | 'theirs') {
-  const { element, conflicts } = mergeThreeWay(
-    parseXml(base),
-    parseXml(mine),
-    parseXml(theirs),
-    prefer ? { prefer } : {},
-  );
-  return {
-    text: serialize(element),
-    conflicts: conflicts.map(({ path, attribute }) => (attribute ? `${path}/@${attribute}` : path)),
-  };
+const directory = t.testdir();
+
+async function versionsOf(start: string, mine: string, theirs: string) {
+  const base = await edited(directory, start);
+  return { base, mine: await edited(directory, mine, base), theirs: await edited(directory, theirs, base) };
 }
 
-const r = (inner: string) => `<r>${inner}</r>`;
-const p = (id: string, attributes = '', inner = '') => `<p id="${id}"${attributes}>${inner}</p>`.replace('></p>', '/>');
+const A = 'primitive a lsb:a params x=1 op monitor interval=10s';
+const DEVICES = 'primitive p stonith:p; primitive q stonith:q';
 
-const CLEAN: readonly (readonly [name: string, base: string, mine: string, theirs: string, result: string])[] = [
-  ['nothing changed', r(p('a')), r(p('a')), r(p('a')), r(p('a'))],
-  ['mine', r(p('a')), r(p('a', ' x="1"')), r(p('a')), r(p('a', ' x="1"'))],
-  ['theirs', r(p('a')), r(p('a')), r(p('a', ' x="1"')), r(p('a', ' x="1"'))],
-  ['both the same', r(p('a')), r(p('a', ' x="1"')), r(p('a', ' x="1"')), r(p('a', ' x="1"'))],
+const CLEAN: readonly (readonly [base: string, mine: string, theirs: string, result: string])[] = [
+  [A, 'set a.x 2', 'resource param a set y 3', 'primitive a lsb:a params x=2 y=3 op monitor interval=10s'],
+  [A, 'set a.x 2', 'set a.x 2', 'primitive a lsb:a params x=2 op monitor interval=10s'],
+  [A, 'resource param a delete x', 'resource param a set y 3', 'primitive a lsb:a params y=3 op monitor interval=10s'],
+  ['', 'property one: x=1', 'property two: x=1', 'property two: x=1'],
+  ['', 'group g a b', 'resource param a set x 1', 'primitive a lsb:a params x=1; group g a b'],
+  ['group g a b', 'delete g', 'resource param a set x 1', 'primitive a lsb:a params x=1'],
+  ['group g a', 'modgroup g add b', 'modgroup g add c', 'group g a c b'],
+  ['group g a b', 'group g b a', 'modgroup g add c', 'group g b a c'],
+  ['tag t a', 'tag t a b', 'tag t a c', 'tag t a c b'],
+  // An insertion shifts the generated ids of its neighbours.
+  ['role r read ref:a', 'role r read ref:b read ref:a', 'role r write ref:a', 'role r read ref:b write ref:a'],
   [
-    'different attributes',
-    r(p('a', ' x="0" y="0"')),
-    r(p('a', ' x="1" y="0"')),
-    r(p('a', ' x="0" y="1"')),
-    r(p('a', ' x="1" y="1"')),
-  ],
-  ['an attribute goes', r(p('a', ' x="0"')), r(p('a')), r(p('a', ' x="0" y="1"')), r(p('a', ' y="1"'))],
-  ['additions of both', r(p('a')), r(p('a') + p('m')), r(p('a') + p('t')), r(p('a') + p('t') + p('m'))],
-  ['a deletion', r(p('a') + p('b')), r(p('b')), r(p('a') + p('b', ' x="1"')), r(p('b', ' x="1"'))],
-  ['a deletion of both', r(p('a') + p('b')), r(p('b')), r(p('b')), r(p('b'))],
-  [
-    'a new order',
-    r(p('a') + p('b') + p('c')),
-    r(p('c') + p('a') + p('b')),
-    r(p('a') + p('b') + p('c') + p('d')),
-    r(p('c') + p('d') + p('a') + p('b')),
+    'role r read ref:a',
+    'role r read ref:a read ref:b',
+    'role r read ref:a read ref:c',
+    'role r read ref:a read ref:c read ref:b',
   ],
   [
-    'what I put into a new container and they changed',
-    r(p('a')),
-    `<r><g id="g">${p('a')}</g></r>`,
-    r(p('a', ' x="1"')),
-    `<r><g id="g">${p('a', ' x="1"')}</g></r>`,
+    'alert al /bin/true to /one',
+    'alert al /bin/true to /zero to /one',
+    'alert al /bin/true to { /one meta timeout=5s }',
+    'alert al "/bin/true" to "/zero" to "/one" meta timeout=5s',
   ],
   [
-    'a container goes whose member I changed',
-    `<r><g id="g">${p('a')}</g></r>`,
-    `<r><g id="g">${p('a', ' x="1"')}</g></r>`,
-    r(p('a')),
-    r(p('a', ' x="1"')),
+    'primitive a lsb:a params rule 1: k eq 1 x=1',
+    'primitive a lsb:a params rule 1: k eq 0 x=0 params rule 1: k eq 1 x=1',
+    'primitive a lsb:a params rule 1: k eq 1 x=2',
+    'primitive a lsb:a params rule 1: k eq 0 x=0 params rule 1: k eq 1 x=2',
   ],
   [
-    'what I moved and they changed',
-    `<r>${p('a')}<g id="g"/></r>`,
-    `<r><g id="g">${p('a')}</g></r>`,
-    `<r>${p('a', ' x="1"')}<g id="g"/></r>`,
-    `<r><g id="g">${p('a', ' x="1"')}</g></r>`,
+    `${DEVICES}; fencing_topology n2: p`,
+    'fencing_topology n1: p n2: p',
+    'fencing_topology n2: q',
+    'primitive p stonith:p; primitive q stonith:q; fencing_topology n1: p n2: q',
   ],
+  // Renames, recognised by inner ids, by position and by references
   [
-    'what they moved and I changed',
-    `<r>${p('a')}<g id="g"/></r>`,
-    `<r>${p('a', ' x="1"')}<g id="g"/></r>`,
-    `<r><g id="g">${p('a')}</g></r>`,
-    `<r><g id="g">${p('a', ' x="1"')}</g></r>`,
+    A,
+    'rename a z',
+    'resource stop a',
+    'no a; primitive z lsb:a params x=1 op monitor interval=10s meta target-role=Stopped',
   ],
+  ['', 'rename a z', 'location l a -inf: n1', 'no a; primitive z lsb:a; location l z -inf: n1'],
+  ['location l c 1: n1', 'rename c z', 'location l c 2: n2', 'no c; primitive z lsb:c; location l z 2: n2'],
+  ['order o a b', 'rename a y', 'rename b z', 'no a; no b; primitive y lsb:a; primitive z lsb:b; order o y z'],
+  ['group g a b', 'rename a z', 'modgroup g add c after a', 'no a; primitive z lsb:a; group g z c b'],
+  // Schema upgrades
+  ['ms m a', 'location l m 10: n1', 'upgrade force', 'clone m a meta INFINITY: promotable=true; location l m 10: n1'],
 ];
 
-for (const [name, base, mine, theirs, result] of CLEAN) {
-  t.test(name, async (t) => {
-    const { text, conflicts } = merged(base, mine, theirs);
-    t.same(conflicts, []);
-    t.equal(text, result);
+for (const [base, mine, theirs, result] of CLEAN) {
+  t.test(`'${mine}' merges with '${theirs}'`, async (t) => {
+    const merged = mergeThreeWay(await versionsOf(base, mine, theirs), { resolve: () => 'mine' });
+    t.same(
+      merged.conflicts.map(({ path }) => path),
+      [],
+    );
+    t.same(merged.discarded, { mine: [], theirs: [] });
+    t.equal(await shown(directory, merged.cib), result);
   });
 }
 
-const CONFLICTS: readonly (readonly [
-  name: string,
-  base: string,
-  mine: string,
-  theirs: string,
-  where: string,
-  result: readonly [mine: string, theirs: string],
-])[] = [
+/** Each resolution gives that side's configuration. The last column is what `mine` discards. */
+const CONFLICTS: readonly (readonly [base: string, mine: string, theirs: string, kind: string, discarded: string])[] = [
+  [A, 'set a.x 2', 'set a.x 3', 'value', 'primitive a: attribute x (changed)'],
+  ['location l a 100: n1', 'location l a 100: n2', 'location l a -inf: n1', 'value', 'location l (changed)'],
+  ['order o a b', 'order o c b', 'order o a c', 'value', 'order o (changed)'],
   [
-    'an attribute',
-    r(p('a', ' x="0"')),
-    r(p('a', ' x="1"')),
-    r(p('a', ' x="2"')),
-    "/r/p[@id='a']/@x",
-    [r(p('a', ' x="1"')), r(p('a', ' x="2"'))],
+    'location l a rule -inf: x eq 1 or y eq 1',
+    'location l a rule -inf: y eq 1',
+    'location l a rule -inf: x eq 1 or y eq 1 or z eq 1',
+    'value',
+    'location l (changed)',
   ],
-  ['I delete what they change', r(p('a')), '<r/>', r(p('a', ' x="1"')), "/r/p[@id='a']", ['<r/>', r(p('a', ' x="1"'))]],
-  ['they delete what I change', r(p('a')), r(p('a', ' x="1"')), '<r/>', "/r/p[@id='a']", [r(p('a', ' x="1"')), '<r/>']],
+  ['order o [ a b ] c', 'order o c [ a b ]', 'order o ( a b ) c', 'value', 'order o (changed)'],
   [
-    'both add it',
-    '<r/>',
-    r(p('a', ' x="1"')),
-    r(p('a', ' x="2"')),
-    "/r/p[@id='a']/@x",
-    [r(p('a', ' x="1"')), r(p('a', ' x="2"'))],
+    'location location-a-n1-1 a 1: n1',
+    'delete location-a-n1-1; location location-a-n1-2 a 2: n1',
+    'delete location-a-n1-1; location location-a-n1-3 a 3: n1',
+    'creation',
+    'location location-a-n1-3 (created)',
   ],
   [
-    'both move it',
-    `<r>${p('a')}<g id="g"/><g id="h"/></r>`,
-    `<r><g id="g">${p('a')}</g><g id="h"/></r>`,
-    `<r><g id="g"/><g id="h">${p('a')}</g></r>`,
-    "/r/g[@id='g']/p[@id='a']",
-    [`<r><g id="g">${p('a')}</g><g id="h"/></r>`, `<r><g id="g"/><g id="h">${p('a')}</g></r>`],
+    A,
+    'primitive a lsb:a params x=1 op monitor interval=20s',
+    'primitive a lsb:a params x=1 op monitor interval=30s',
+    'replacement',
+    'primitive a: op monitor 30s (interval changed)',
+  ],
+  [A, 'primitive a lsb:other', 'set a.x 2', 'replacement', 'primitive a: attribute x (changed)'],
+  [
+    'alert al /bin/true to /one',
+    'alert al /bin/true to /two',
+    'alert al /bin/true to { /one meta timeout=5s }',
+    'replacement',
+    'alert al: recipient al-recipient-1: meta attribute timeout (created)',
   ],
   [
-    'both add it, elsewhere',
-    '<r><g id="g"/></r>',
-    `<r>${p('a')}<g id="g"/></r>`,
-    `<r><g id="g">${p('a')}</g></r>`,
-    "/r/p[@id='a']",
-    [`<r>${p('a')}<g id="g"/></r>`, `<r><g id="g">${p('a')}</g></r>`],
+    'location ban a -inf: n1',
+    'resource param a set x 1',
+    'delete a',
+    'deletion',
+    'primitive a (deleted); location ban (deleted)',
+  ],
+  ['', 'delete a', 'location l a 1: n1', 'deletion', 'location l (created)'],
+  ['', 'delete a', 'group g a', 'deletion', 'primitive a (moved into group g); group g (created)'],
+  ['', 'rename a z', 'rename a y', 'value', 'primitive y (renamed from a)'],
+  ['', 'rename c z', 'rename c y', 'replacement', 'primitive y (renamed from c)'],
+  ['', 'rename a z', 'primitive z lsb:z', 'creation', 'primitive z (created)'],
+  // A similar new resource does not inherit what the cluster did to a deleted one.
+  [
+    '',
+    'delete a; primitive x lsb:a',
+    'resource stop a',
+    'replacement',
+    'primitive a: meta attribute target-role (created)',
+  ],
+  ['', 'primitive x lsb:x', 'group x a', 'creation', 'primitive a (moved into group x); group x (created)'],
+  ['', 'group g a', 'clone k a', 'value', 'primitive a (moved into clone k); clone k (created)'],
+  ['group g a b c', 'group g b a c', 'group g a c b', 'members', 'group g (reordered)'],
+  ['group g a b', 'delete a', 'delete b', 'members', 'primitive b (deleted)'],
+  ['clone k a', 'clone k b', 'clone k c', 'members', 'primitive c (moved into clone k)'],
+  // Neither side lets u write to b.
+  [
+    'role r read ref:a; role s read ref:c; acl_target u s',
+    'acl_target u s r',
+    'role r read ref:a write ref:b',
+    'access',
+    'role r: permission b (created)',
   ],
   [
-    'both reorder a group',
-    `<group id="g">${p('a')}${p('b')}${p('c')}</group>`,
-    `<group id="g">${p('b')}${p('a')}${p('c')}</group>`,
-    `<group id="g">${p('a')}${p('c')}${p('b')}</group>`,
-    "/group[@id='g']",
-    [`<group id="g">${p('b')}${p('a')}${p('c')}</group>`, `<group id="g">${p('a')}${p('c')}${p('b')}</group>`],
+    'role r read cib deny ref:b; acl_target u r',
+    'role r read cib',
+    'role r write cib deny ref:b',
+    'access',
+    'role r: permission /cib (changed)',
   ],
 ];
 
-for (const [name, base, mine, theirs, where, [preferMine, preferTheirs]] of CONFLICTS) {
-  t.test(`conflict: ${name}`, async (t) => {
-    t.same(merged(base, mine, theirs).conflicts, [where]);
-    t.equal(merged(base, mine, theirs, 'mine').text, preferMine);
-    t.equal(merged(base, mine, theirs, 'theirs').text, preferTheirs);
+for (const [base, mine, theirs, kind, discarded] of CONFLICTS) {
+  t.test(`'${mine}' conflicts with '${theirs}'`, async (t) => {
+    const versions = await versionsOf(base, mine, theirs);
+    for (const winner of ['mine', 'theirs'] as const) {
+      const merged = mergeThreeWay(versions, { resolve: () => winner });
+      t.equal(merged.conflicts[0]?.kind, kind);
+      t.same(merged.discarded[winner], []);
+      if (winner === 'mine') t.equal(merged.discarded.theirs.join('; '), discarded);
+      t.equal(await shown(directory, merged.cib), await shown(directory, versions[winner]), winner);
+    }
   });
 }
 
-/** Small trees in which ids are unique. */
-const tree = fc
+/** Small configurations in which ids are unique. */
+const configuration = fc
   .array(
-    fc.tuple(fc.constantFrom('a', 'b', 'c', 'd'), fc.constantFrom('', ' x="1"', ' x="2"', ' y="1"'), fc.boolean()),
+    fc.tuple(fc.constantFrom(...'abcd'), fc.constantFrom('', ' description="1"', ' description="2"'), fc.boolean()),
     {
       maxLength: 4,
     },
   )
   .map((items) => {
-    const unique = new Map(items.map(([id, attributes, grouped]) => [id, { text: p(id, attributes), grouped }]));
-    const [inner, outer] = [true, false].map((side) =>
-      [...unique.values()].filter(({ grouped }) => grouped === side).map(({ text }) => text),
-    ) as [string[], string[]];
-    return parseXml(`<r>${outer.join('')}<g id="g">${inner.join('')}</g></r>`.replace('<g id="g"></g>', '<g id="g"/>'));
+    const unique = [...new Map(items.map((item) => [item[0], item])).values()];
+    const primitives = (isGrouped: boolean): string =>
+      unique.flatMap(([id, more, grouped]) => (grouped === isGrouped ? `<primitive id="${id}"${more}/>` : [])).join('');
+    const group = primitives(true) && `<group id="g">${primitives(true)}</group>`;
+    const cib = parseXml(
+      `<cib><configuration><resources>${primitives(false)}${group}</resources></configuration></cib>`,
+    );
+    cib.append(new Element('status'));
+    return cib;
   });
 
 t.test('laws', async () => {
+  const merge = (base: Element, mine: Element, theirs: Element, winner: Party = 'mine') =>
+    mergeThreeWay({ base, mine, theirs }, { resolve: () => winner });
   fc.assert(
-    fc.property(tree, tree, tree, (base, mine, theirs) => {
-      const same = (a: ReturnType<typeof parseXml>, b: ReturnType<typeof parseXml>) => equal(a, b);
-      // Only one side changed: that side is the result.
-      const onlyMine = mergeThreeWay(base, mine, base);
-      const onlyTheirs = mergeThreeWay(base, base, theirs);
-      const agreed = mergeThreeWay(base, mine, mine);
-      if (onlyMine.conflicts.length + onlyTheirs.conflicts.length + agreed.conflicts.length > 0) return false;
-      if (!same(onlyMine.element, mine) || !same(onlyTheirs.element, theirs) || !same(agreed.element, mine))
-        return false;
-      // Who is who makes no difference to whether it is in conflict, and no id is there twice.
-      const there = mergeThreeWay(base, mine, theirs);
-      const back = mergeThreeWay(base, theirs, mine);
-      const ids = [...there.element.walk()].map(({ id }) => id).filter((id) => id !== undefined);
-      return there.conflicts.length > 0 === back.conflicts.length > 0 && new Set(ids).size === ids.length;
+    fc.property(configuration, configuration, configuration, (base, mine, theirs) => {
+      // If only one side changed, or both alike, that side is the result.
+      for (const [merged, expected] of [
+        [merge(base, mine, base), mine],
+        [merge(base, base, theirs), theirs],
+        [merge(base, mine, mine), mine],
+      ] as const) {
+        if (merged.conflicts.length > 0 || !equal(merged.cib, expected)) return false;
+      }
+      // Swapping the sides makes no difference to whether they conflict. No id occurs twice, and no group is empty.
+      const [there, back] = [merge(base, mine, theirs), merge(base, theirs, mine)];
+      const ids = [...there.cib.walk()].flatMap(({ id }) => id ?? []);
+      const hasEmptyGroup = there.cib.some(({ name, children }) => name === 'group' && children.length === 0);
+      return (
+        there.conflicts.length > 0 === back.conflicts.length > 0 && new Set(ids).size === ids.length && !hasEmptyGroup
+      );
     }),
     { numRuns: 3000 },
   );

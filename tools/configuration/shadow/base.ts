@@ -1,8 +1,8 @@
+import { configurationOf } from '../../../cib/merge/configuration.js';
 import { CibError, inFile } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { serialize } from '../../../cib/xml/serialize.js';
-import { configurationOf } from '../workspace/merge.js';
 
 const FORMAT = 1;
 

@@ -1,3 +1,4 @@
+import { isSameConfiguration } from '../../../cib/merge/configuration.js';
 import type { Conflict, Party } from '../../../cib/merge/conflict.js';
 import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
@@ -5,7 +6,7 @@ import { serializePretty } from '../../../cib/xml/serialize.js';
 import type { CibClient } from '../../../daemon/clients/cib/client.js';
 import { changedObjects } from '../changes.js';
 import { changesSince, revisionIn, revisionOf } from '../journal/past.js';
-import { isSameConfiguration, mergeConfigurations } from '../workspace/merge.js';
+import { mergeConfigurations } from '../workspace/merge.js';
 import { conflictText, describeConflicts, MergeConflict } from '../workspace/merge-conflict.js';
 import { Workspace } from '../workspace/workspace.js';
 import type { Base } from './base.js';
@@ -81,14 +82,14 @@ export class Branch {
 
   /** Descriptions of the conflicts with the cluster's CIB. */
   async conflicts(current: Element, secret?: RegExp): Promise<string[]> {
-    const result = this.tryMerge(current);
+    const result = await this.tryMerge(current);
     return result instanceof Element ? [] : describeConflicts(this.client, this.base.cib, result, secret);
   }
 
   /** The cluster's configuration with the copy's edits. @throws CibError `old_data` if conflicts stay unresolved */
   async merge(current: Element, { prefer, choose, secret, advice }: ConflictPolicy): Promise<Element> {
     for (;;) {
-      const result = this.tryMerge(current, prefer);
+      const result = await this.tryMerge(current, prefer);
       if (result instanceof Element) return result;
       const lines = await describeConflicts(this.client, this.base.cib, result, secret);
       // One at a time, because a choice can settle or reveal other conflicts.
@@ -101,10 +102,10 @@ export class Branch {
     }
   }
 
-  private tryMerge(current: Element, prefer?: Party): Element | readonly Conflict[] {
+  private async tryMerge(current: Element, prefer?: Party): Promise<Element | readonly Conflict[]> {
     try {
       const resolution = prefer ?? ((conflict: Conflict) => this.choices.get(conflictText(conflict)));
-      return mergeConfigurations(this.base.cib, this.mine, current, resolution);
+      return (await mergeConfigurations(this.base.cib, this.mine, current, resolution)).cib;
     } catch (error) {
       if (error instanceof MergeConflict) return error.conflicts;
       throw error;
@@ -141,5 +142,6 @@ async function wasRolledBack(
   }
   // Without the journal: it was rolled back if reverting it would change nothing.
   const current = (await Workspace.open(client)).base;
-  return changedObjects(current, mergeConfigurations(committed, previous, current, 'mine')).length === 0;
+  const { revertChange } = await import('../../../cib/merge/revert.js');
+  return changedObjects(current, revertChange(previous, committed, current).cib).length === 0;
 }

@@ -1,3 +1,4 @@
+import { configurationOf } from '../../../cib/merge/configuration.js';
 import type { CallOptions, Request, Version } from '../../../cib/operations/request.js';
 import { diff } from '../../../cib/patch/diff.js';
 import { type PatchChange, type Patchset, writePatchset } from '../../../cib/patch/patchset.js';
@@ -5,7 +6,7 @@ import { BOOKKEEPING, rebase } from '../../../cib/patch/rebase.js';
 import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../../daemon/clients/cib/client.js';
-import { configurationOf, mergeConfigurations } from './merge.js';
+import { mergeConfigurations } from './merge.js';
 import { MergeConflict } from './merge-conflict.js';
 import { Workspace } from './workspace.js';
 
@@ -53,7 +54,7 @@ export async function commit(
     const { output: configuration } = await client.call({ operation: 'query', section: 'configuration' });
     const current = (root as Element).cloneShallow();
     if (configuration) current.append(configuration);
-    const wanted = withBookkeepingOf(current, mergeConfigurations(base, cib, current, prefer));
+    const wanted = withBookkeepingOf(current, (await mergeConfigurations(base, cib, current, prefer)).cib);
     const { changes } = diff(current, wanted, { exact: true });
     return changes.length === 0 ? undefined : patchAt(client, version, changes, { confirmWithin, options: call });
   });
@@ -96,8 +97,8 @@ async function patchAt(
  * Edits, as they are when made to another CIB: a copy, a file, the cluster once more.
  * @throws MergeConflict if that has something else in the places that were edited
  */
-export function takenOver({ base, cib, changed }: Workspace, other: Element): Workspace {
-  const result = mergeConfigurations(base, cib, other);
+export async function takenOver({ base, cib, changed }: Workspace, other: Element): Promise<Workspace> {
+  const { cib: result } = await mergeConfigurations(base, cib, other);
   const edited = result.cloneShallow();
   const configuration = result.child('configuration');
   if (configuration) edited.append(configuration.clone());

@@ -1,5 +1,5 @@
 import type { Conflict, Side } from '../../../cib/merge/conflict.js';
-import { isCollection } from '../../../cib/merge/settings.js';
+import { isHolder } from '../../../cib/merge/table.js';
 import { REFERENCE_ELEMENTS } from '../../../cib/references/targets.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
@@ -98,7 +98,7 @@ const settingText = (pair: Element, secret: RegExp | undefined): string =>
 function summary(element: Element, secret: RegExp | undefined): string {
   const words = (part: Element): string[] => {
     if (part.name === 'nvpair') return [settingText(part, secret)];
-    if (isCollection(part)) return part.elements().flatMap(words);
+    if (isHolder(part)) return part.elements().flatMap(words);
     return [REFERENCE_ELEMENTS.has(part.name) ? (part.id ?? '') : label(part) + summary(part, secret)];
   };
   const label = (part: Element): string => (MEMBERS.has(part.name) ? (part.id ?? '') : part.name);

@@ -1,12 +1,12 @@
 import { isClone } from '../../../cib/cluster/model/relations.js';
 import { findNode } from '../../../cib/cluster/nodes.js';
 import { Cib } from '../../../cib/document/cib.js';
+import { configurationOf } from '../../../cib/merge/configuration.js';
 import { perform } from '../../../cib/operations/perform.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { CibClient } from '../../../daemon/clients/cib/client.js';
 import { currentState } from '../../configuration/state.js';
 import { commit } from '../../configuration/workspace/commit.js';
-import { configurationOf } from '../../configuration/workspace/merge.js';
 import { lookup } from '../lookup.js';
 import { removedConstraints } from './constrain.js';
 import { planBan, planClear, planMove, type RelocationOptions, type RelocationPlan } from './plan.js';

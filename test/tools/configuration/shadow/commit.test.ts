@@ -67,6 +67,7 @@ const CONFLICTS: readonly (readonly [mine: string, theirs: string, message: RegE
   ['delete a', 'order o a d', /order o now refers to it/],
   ['rename a z', 'delete a', /primitive z: .*theirs is deleted/],
   ['primitive x Dummy params fake=1', 'primitive x Dummy params state=2', /primitive x: was not set/],
+  ['primitive x Dummy', 'group x a', /primitive x: was not set/],
   ['modgroup g add a', 'delete g', /group g: /],
   ['group h a', 'clone k a', /mine is in group h, theirs is in clone k/],
   ['delete b', 'delete c', /group g: was b c, mine is c, theirs is b/],
@@ -112,12 +113,6 @@ scenario('an insertion between members that were swapped is a conflict', async (
   await crm('configure modgroup g remove b');
   await crm('configure modgroup g add b');
   t.match(await refused('cib commit s'), 'group g: was b c, mine is b a c, theirs is c b');
-});
-
-scenario('two valid edits with an invalid result change nothing', async (t) => {
-  await copy('configure primitive x Dummy');
-  await crm('configure group x a');
-  for (const verb of ['commit s force', 'rebase s']) t.match(await refused(`cib ${verb}`), /is invalid.*the id x/s);
 });
 
 scenario('the merged configuration is verified', async (t) => {

@@ -1,0 +1,235 @@
+import { ownId, targetsOf } from '../references/targets.js';
+import { type Element, equal, type Node } from '../xml/element.js';
+import type { Party, Versions } from './conflict.js';
+import { matchEntries } from './entries.js';
+import { readerOf } from './meaning.js';
+import { isContainer, isObject, matchObjects, objectKeyOf, objectsIn } from './objects.js';
+import { type Doubt, type Match, Pairing } from './pairing.js';
+import { nameOf, type Reader, ruleOf } from './table.js';
+import { type Appearance, otherParty, PARTIES, Unit, VERSIONS, type Version } from './unit.js';
+
+type Matches = Record<Party, Map<Node, Match<Node>>>;
+
+export const eachVersion = <T>(read: (version: Version) => T): Versions<T> => ({
+  base: read('base'),
+  mine: read('mine'),
+  theirs: read('theirs'),
+});
+
+/** The units of three versions of a configuration: which element of one version is which of the others. */
+export class Alignment {
+  readonly root: Unit;
+  /** Objects, each container before its members in the base, and then all other units. */
+  readonly units: Unit[] = [];
+  readonly readers: Versions<Reader>;
+  /** Some id stands for different objects in different versions, or the reverse. */
+  private hasRenames = false;
+  private readonly unitsByNode = eachVersion(() => new Map<Node, Unit>());
+  private readonly objectsById = eachVersion(() => new Map<string, Unit>());
+  private readonly owners: Partial<Record<Version, Map<string, Unit>>> = {};
+  private readonly referrers: Partial<Record<Version, Map<Unit, Set<Unit>>>> = {};
+
+  /** @param guesses settle doubts by the likelier reading, so that they cause no conflicts */
+  constructor(
+    roots: Versions<Element>,
+    private readonly guesses = false,
+  ) {
+    this.readers = eachVersion((version) => readerOf((id) => this.objectsById[version].get(id)?.key));
+    this.alignObjects(eachVersion((version) => objectsIn(roots[version])));
+    const objects = [...this.units];
+    this.root = this.create(roots.base);
+    for (const version of VERSIONS) this.place(this.root, version, roots[version]);
+    for (const unit of [this.root, ...objects]) this.alignChildren(unit);
+  }
+
+  /** The unit that a node of a version is, unless it is only a part of one. */
+  unitOf(version: Version, node: Node): Unit | undefined {
+    return this.unitsByNode[version].get(node);
+  }
+
+  /** Equal in these two versions even in its ids, which refer to the same objects. */
+  isIdentical(unit: Unit, a: Version, b: Version): boolean {
+    const [left, right] = [unit[a]?.node, unit[b]?.node];
+    return !this.hasRenames && left !== undefined && right !== undefined && (left === right || equal(left, right));
+  }
+
+  /** The unit that has or contains an id which references can point to. */
+  ownerOf(version: Version, id: string): Unit | undefined {
+    return this.objectsById[version].get(id) ?? this.innerOwners(version).get(id);
+  }
+
+  /** The units that refer to a unit or, if it is whole, to a part of it. */
+  referrersOf(version: Version, target: Unit): ReadonlySet<Unit> {
+    this.referrers[version] ??= this.findReferrers(version);
+    return this.referrers[version].get(target) ?? NO_UNITS;
+  }
+
+  /** The units that a version of a unit refers to. */
+  targetsOf(version: Version, unit: Unit): Unit[] {
+    return ownElements(unit, version)
+      .flatMap(targetsOf)
+      .flatMap((id) => this.ownerOf(version, id) ?? []);
+  }
+
+  private innerOwners(version: Version): Map<string, Unit> {
+    if (this.owners[version]) return this.owners[version];
+    const owners = new Map<string, Unit>();
+    for (const unit of this.units) {
+      for (const element of ownElements(unit, version)) {
+        const id = isObject(element) ? undefined : ownId(element);
+        if (id !== undefined) owners.set(id, unit);
+      }
+    }
+    this.owners[version] = owners;
+    return owners;
+  }
+
+  private findReferrers(version: Version): Map<Unit, Set<Unit>> {
+    const referrers = new Map<Unit, Set<Unit>>();
+    for (const unit of this.units) {
+      for (const target of this.targetsOf(version, unit)) {
+        referrers.set(target, (referrers.get(target) ?? new Set<Unit>()).add(unit));
+      }
+    }
+    return referrers;
+  }
+
+  private alignObjects(objects: Versions<Element[]>): void {
+    const matches = {
+      mine: matchObjects(objects.base, objects.mine),
+      theirs: matchObjects(objects.base, objects.theirs),
+    };
+    const units = this.link(objects, matches, (mine, theirs) => {
+      const pairing = new Pairing(mine as Element[], theirs as Element[]);
+      pairing.by(objectKeyOf, objectKeyOf);
+      return pairing.matches;
+    });
+    for (const unit of units.filter(({ rule }) => rule.namespace === 'id')) {
+      for (const version of VERSIONS) {
+        const id = unit.element(version)?.id;
+        if (id !== undefined && !this.objectsById[version].has(id)) this.objectsById[version].set(id, unit);
+        if (id !== undefined && unit.base && id !== unit.element('base')?.id) this.hasRenames = true;
+      }
+    }
+    if (!this.guesses) for (const unit of units) this.doubtIfRedefined(unit);
+  }
+
+  /** A resource with another agent, or a set with another rule, has little in common with its former self. */
+  private doubtIfRedefined(unit: Unit): void {
+    const identity = (version: Version): string | undefined => {
+      const element = unit.element(version);
+      return element && unit.rule.identity?.(element, this.readers[version]);
+    };
+    if (!unit.base || !unit.rule.identity) return;
+    for (const party of PARTIES) {
+      if (unit[party] && identity(party) !== identity('base')) unit.doubts = { [party]: 'likely', ...unit.doubts };
+    }
+  }
+
+  private alignChildren(unit: Unit): void {
+    if (unit.isWhole) return;
+    const base = unit.element('base');
+    const isLeafObject = base !== undefined && unit.isObject && !isContainer(base) && unit.rule.unit === 'parts';
+    unit.isWhole = isLeafObject && !unit.rule.members && !ACCESS.has(base.name) && this.isUntouched(unit);
+    if (unit.isWhole) return;
+    const entries = eachVersion((version) => ({
+      nodes: (unit.element(version)?.children ?? []).filter((child) => !this.unitsByNode[version].get(child)?.isObject),
+      reader: this.readers[version],
+    }));
+    const created = this.link(
+      eachVersion((version) => entries[version].nodes),
+      {
+        mine: matchEntries(entries.base, entries.mine, true),
+        theirs: matchEntries(entries.base, entries.theirs, true),
+      },
+      (mine, theirs) => matchEntries({ ...entries.mine, nodes: mine }, { ...entries.theirs, nodes: theirs }, false),
+    );
+    for (const version of VERSIONS) {
+      const appearance = unit[version];
+      if (appearance?.node.kind !== 'element') continue;
+      appearance.children = appearance.node.children.flatMap((child) => this.unitsByNode[version].get(child) ?? []);
+      for (const child of appearance.children) (child[version] as Appearance).parent = unit;
+    }
+    for (const child of created) this.alignChildren(child);
+  }
+
+  private isUntouched(unit: Unit): boolean {
+    return this.isIdentical(unit, 'base', 'mine') && this.isIdentical(unit, 'base', 'theirs');
+  }
+
+  /** Make the units of some siblings. @param matchAdded pairs what both sides added, theirs with mine */
+  private link(
+    nodes: Versions<readonly Node[]>,
+    matches: Matches,
+    matchAdded: (mine: Node[], theirs: Node[]) => Map<Node, Match<Node>>,
+  ): Unit[] {
+    const first = this.units.length;
+    if (this.guesses) settleDoubts(matches);
+    for (const node of nodes.base) this.place(this.create(node), 'base', node);
+    for (const party of PARTIES) {
+      for (const [node, { earlier, doubt }] of matches[party]) {
+        const unit = this.unitOf('base', earlier) as Unit;
+        this.place(unit, party, node);
+        if (doubt) unit.doubts = { ...unit.doubts, [party]: doubt };
+      }
+    }
+    const [mine, theirs] = PARTIES.map((party) => nodes[party].filter((node) => !matches[party].has(node))) as [
+      Node[],
+      Node[],
+    ];
+    const shared = mine.length > 0 && theirs.length > 0 ? matchAdded(mine, theirs) : undefined;
+    for (const node of mine) this.place(this.create(node), 'mine', node);
+    for (const node of theirs) {
+      const twin = shared?.get(node)?.earlier;
+      this.place(twin ? (this.unitOf('mine', twin) as Unit) : this.create(node), 'theirs', node);
+    }
+    return this.units.slice(first);
+  }
+
+  private create(node: Node): Unit {
+    const unit = new Unit(`#${this.units.length}`, ruleOf(node));
+    this.units.push(unit);
+    return unit;
+  }
+
+  private place(unit: Unit, version: Version, node: Node): void {
+    unit[version] = { node, parent: undefined, children: [] };
+    this.unitsByNode[version].set(node, unit);
+  }
+}
+
+const NO_UNITS: ReadonlySet<Unit> = new Set();
+
+/** Their entries decide a user's access together with those of other objects, changed or not. */
+const ACCESS = new Set(['acl_role', 'acl_target', 'acl_group']);
+
+/** The elements that belong to a unit and to none of its children. */
+export function ownElements(unit: Unit, version: Version): Element[] {
+  const element = unit.element(version);
+  if (!element) return [];
+  return unit.isWhole ? [...element.walk()] : [element];
+}
+
+/**
+ * A likely pair is taken for certain, and a merely possible one for a deletion and a creation. So is a likely one
+ * that the other side deleted: the new element would be lost. What both sides replaced stays one doubtful unit.
+ */
+function settleDoubts(matches: Matches): void {
+  const doubtsIn = (party: Party): Map<Node, Doubt | undefined> =>
+    new Map([...matches[party].values()].map(({ earlier, doubt }) => [earlier, doubt]));
+  if (PARTIES.every((party) => [...matches[party].values()].every(({ doubt }) => !doubt))) return;
+  const doubts = { mine: doubtsIn('mine'), theirs: doubtsIn('theirs') };
+  for (const party of PARTIES) {
+    const others = doubts[otherParty(party)];
+    for (const [node, { earlier, doubt }] of matches[party]) {
+      if (!doubt || others.get(earlier)) continue;
+      if (doubt === 'likely' && others.has(earlier)) matches[party].set(node, { earlier });
+      else matches[party].delete(node);
+    }
+  }
+}
+
+export const isRenamed = (unit: Unit, party: Party): boolean => {
+  const [before, after] = [unit.element('base'), unit.element(party)];
+  return unit.isObject && before !== undefined && after !== undefined && nameOf(before) !== nameOf(after);
+};

@@ -1,0 +1,98 @@
+/** The aspects of a unit are what can change independently: its name, its container, each attribute or group. */
+import { BOOKKEEPING } from '../patch/rebase.js';
+import { ownId } from '../references/targets.js';
+import type { Alignment } from './alignment.js';
+import { attributeMeaning } from './meaning.js';
+import { isContainer } from './objects.js';
+import { NVSETS, nameOf } from './table.js';
+import { type Unit, VERSIONS, type Version } from './unit.js';
+
+export const NAME = '#name';
+export const PLACE = '#place';
+export const ELEMENT = '#element';
+/** All of a whole unit but its name and place. */
+export const VALUE = '#value';
+
+/** A resource that a container can hold. */
+export const isMovable = (unit: Unit): boolean => {
+  const { node } = unit.appearance;
+  return node.kind === 'element' && (node.name === 'primitive' || node.name === 'group');
+};
+
+/** A generated id is no aspect: changing it changes nothing. */
+export function aspectsOf(unit: Unit): string[] {
+  const aspects = unit.isObject ? [NAME] : [];
+  if (isMovable(unit)) aspects.push(PLACE);
+  if (unit.isWhole) return [...aspects, VALUE];
+  const attributes = new Set<string>();
+  for (const version of VERSIONS) {
+    for (const name of unit.element(version)?.attributeNames() ?? []) attributes.add(attributeAspect(unit, name));
+  }
+  if (!unit.appearance.parent) for (const name of BOOKKEEPING) attributes.delete(name);
+  attributes.delete(NAME);
+  attributes.delete(GENERATED_ID);
+  return [...aspects, ELEMENT, ...attributes];
+}
+
+export const GENERATED_ID = '#id';
+
+/** The aspect that an attribute of the unit's own element belongs to. */
+export function attributeAspect(unit: Unit, name: string): string {
+  const { rule } = unit;
+  if (unit.isObject && name === (rule.name ?? 'id')) return NAME;
+  if (unit.isWhole) return VALUE;
+  if (name === 'id' && !unit.isObject) return GENERATED_ID;
+  return rule.together?.find((names) => names.includes(name))?.join(' ') ?? name;
+}
+
+/** Comparable between versions; undefined if the version lacks the unit or the attribute. */
+export function aspectValue({ readers }: Alignment, unit: Unit, version: Version, aspect: string): string | undefined {
+  const { node, parent } = unit[version] ?? {};
+  if (!node) return undefined;
+  if (node.kind !== 'element') return node.text;
+  if (aspect === NAME) return nameOf(node);
+  if (aspect === PLACE) return parent?.key;
+  if (aspect === ELEMENT) return node.name;
+  if (aspect === GENERATED_ID) return ownId(node);
+  if (aspect === VALUE) return readers[version].meaning(node);
+  const values = aspect.split(' ').map((name) => attributeMeaning(node, name, readers[version]));
+  return values.every((value) => value === undefined) ? undefined : values.join('\0');
+}
+
+export function isSameAspect(alignment: Alignment, unit: Unit, aspect: string, a: Version, b: Version): boolean {
+  if (aspect === VALUE && alignment.isIdentical(unit, a, b)) return true;
+  // A holder that a version lacks is an empty one.
+  if ((aspect === NAME || aspect === ELEMENT) && unit.isHolder && !(unit[a] && unit[b])) return true;
+  return aspectValue(alignment, unit, a, aspect) === aspectValue(alignment, unit, b, aspect);
+}
+
+/** The children whose order has a meaning, as lists: the members, and the sets of each element name. */
+export function sequencesOf(unit: Unit, version: Version): Unit[][] {
+  const children = unit[version]?.children ?? [];
+  const sets = [...NVSETS].map((name) => children.filter((child) => child.element(version)?.name === name));
+  return [unit.members(version), ...sets];
+}
+
+/** Does a unit mean something else in one version than in another? Its place and its members' content aside. */
+export function differs(alignment: Alignment, unit: Unit, a: Version, b: Version): boolean {
+  if (!unit[a] && !unit[b]) return false;
+  if (!unit.isHolder && !(unit[a] && unit[b])) return true;
+  const element = unit.element(a);
+  if (element && !isContainer(element) && alignment.isIdentical(unit, a, b)) return false;
+  if (aspectsOf(unit).some((aspect) => aspect !== PLACE && !isSameAspect(alignment, unit, aspect, a, b))) return true;
+  if (unit.members(a).length !== unit.members(b).length || unit.members(a).some((each) => each[b]?.parent !== unit)) {
+    return true;
+  }
+  return isReordered(unit, a, b) || unit.entries.some((entry) => differs(alignment, entry, a, b));
+}
+
+/** Do two versions have the same children in another order, where order has a meaning? */
+export function isReordered(unit: Unit, a: Version, b: Version): boolean {
+  if ((unit[a]?.children.length ?? 0) < 2) return false;
+  const common = (version: Version, other: Version): Unit[] =>
+    sequencesOf(unit, version)
+      .flat()
+      .filter((child) => child[other]?.parent === unit);
+  const right = common(b, a);
+  return common(a, b).some((child, at) => child !== right[at]);
+}

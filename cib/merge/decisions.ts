@@ -1,0 +1,136 @@
+import type { Element } from '../xml/element.js';
+import { pathOf } from '../xml/path.js';
+import { type Alignment, eachVersion } from './alignment.js';
+import { isSameAspect, PLACE } from './aspects.js';
+import { type Conflict, type ConflictKind, nearestId, type Party, type Side, type Versions } from './conflict.js';
+import { otherParty, PARTIES, type Unit, VERSIONS } from './unit.js';
+
+export type Resolver = (conflict: Conflict) => Party;
+
+/** The order of a unit's children, as an aspect that can be decided. */
+export const ORDER = '#order';
+
+interface Details extends Pick<Conflict, 'attribute' | 'referrer'> {
+  /** What each version has; the unit's elements by default. */
+  readonly sides?: Versions<Side>;
+}
+
+/** The state of a merge: a unit takes the change of the side that changed it, unless something else was decided. */
+export class Decisions {
+  readonly conflicts: Conflict[] = [];
+  /** Resources that leave their container, though no side put them at the top level. */
+  readonly released = new Set<Unit>();
+  /** Constraints whose sets lose the resources that no longer exist. */
+  readonly pruned = new Set<Unit>();
+  /** Entries that were dropped because the other side added an equal one. */
+  readonly duplicates = new Set<Unit>();
+  /** Units whose members, references or access were repaired once. If that was not enough, they lose the rest. */
+  readonly contested = new Set<Unit>();
+  /** Counts the decisions, so that a step can tell whether it made one. */
+  revision = 0;
+  private readonly presence = new Map<Unit, boolean>();
+  private readonly taken = new Map<Unit, Party>();
+  private readonly aspects = new Map<Unit, Map<string, Party>>();
+
+  /** @param isRollback apply both sides' changes wherever possible, and drop what cannot exist then */
+  constructor(
+    readonly alignment: Alignment,
+    private readonly resolver: Resolver,
+    readonly isRollback: boolean,
+  ) {}
+
+  /** A conflict has settled whether it exists. */
+  isDecided(unit: Unit): boolean {
+    return this.presence.has(unit);
+  }
+
+  takenFrom(unit: Unit): Party | undefined {
+    return this.taken.get(unit);
+  }
+
+  /** Its parent aside. A holder that is not wanted still stays while anything is in it. */
+  isWanted(unit: Unit): boolean {
+    const { base, mine, theirs } = unit;
+    return this.presence.get(unit) ?? (base ? !!mine && !!theirs : true);
+  }
+
+  chosenSide(unit: Unit, aspect: string): Party | undefined {
+    return this.aspects.get(unit)?.get(aspect) ?? this.taken.get(unit);
+  }
+
+  /** The side that an aspect comes from. */
+  sideOf(unit: Unit, aspect: string): Party {
+    const chosen = this.chosenSide(unit, aspect);
+    if (chosen && (unit[chosen] || unit.isHolder)) return chosen;
+    if (!unit.isHolder && !(unit.mine && unit.theirs)) return unit.mine ? 'mine' : 'theirs';
+    const isUnchanged = (party: Party): boolean => isSameAspect(this.alignment, unit, aspect, 'base', party);
+    if (!isUnchanged('theirs')) return 'theirs';
+    if (!isUnchanged('mine')) return 'mine';
+    // The meaning is the same. Keep a change of ids or spelling all the same.
+    return unit.isWhole && this.alignment.isIdentical(unit, 'base', 'theirs') ? 'mine' : 'theirs';
+  }
+
+  choose(unit: Unit, aspect: string, party: Party): void {
+    if (this.aspects.get(unit)?.get(aspect) === party) return;
+    this.aspects.set(unit, (this.aspects.get(unit) ?? new Map<string, Party>()).set(aspect, party));
+    this.revision++;
+  }
+
+  /** Make a unit, its entries and its list of members what one side has. */
+  take(unit: Unit, party: Party): void {
+    if (this.taken.get(unit) === party) return;
+    this.taken.set(unit, party);
+    this.aspects.delete(unit);
+    this.presence.set(unit, unit[party] !== undefined);
+    this.revision++;
+    for (const entry of unit.entries) this.take(entry, party);
+    if (unit.rule.members && unit[party]) this.takeMembers(unit, party);
+  }
+
+  /** Give a container the members that one side has in it. The other side's additions are released, not deleted. */
+  takeMembers(container: Unit, party: Party): void {
+    this.choose(container, ORDER, party);
+    for (const member of container.members(...VERSIONS)) {
+      const isInside = member[party]?.parent === container;
+      const wasOtherwiseInside = member[otherParty(party)]?.parent === container;
+      if (!member.isObject || (isInside && !member[otherParty(party)])) this.take(member, party);
+      else if (isInside || (wasOtherwiseInside && member[party])) this.choose(member, PLACE, party);
+      else if (wasOtherwiseInside) this.release(member);
+    }
+  }
+
+  release(member: Unit): void {
+    if (this.released.size < this.released.add(member).size) this.revision++;
+  }
+
+  prune(constraint: Unit): void {
+    if (this.pruned.size < this.pruned.add(constraint).size) this.revision++;
+  }
+
+  contest(unit: Unit): void {
+    if (this.contested.size < this.contested.add(unit).size) this.revision++;
+  }
+
+  drop(unit: Unit): void {
+    if (this.presence.get(unit) === false) return;
+    this.presence.set(unit, false);
+    this.revision++;
+    for (const entry of unit.entries) this.drop(entry);
+  }
+
+  /** Record a conflict. @returns the side that wins it */
+  conflict(kind: ConflictKind, unit: Unit, { sides, ...details }: Details = {}): Party {
+    const party = PARTIES.find((each) => unit[each]) ?? 'base';
+    const element = (unit.element(party) ?? unit[party]?.node.parent) as Element;
+    const conflict = {
+      kind,
+      element,
+      path: pathOf(element),
+      id: nearestId(element),
+      ...details,
+      ...(sides ?? eachVersion((version) => unit.element(version))),
+    };
+    this.conflicts.push(conflict);
+    return this.resolver(conflict);
+  }
+}

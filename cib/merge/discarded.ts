@@ -1,0 +1,56 @@
+import { aspectsOf, ELEMENT, isReordered, isSameAspect, NAME, PLACE, VALUE } from './aspects.js';
+import type { Party } from './conflict.js';
+import { type Decisions, ORDER } from './decisions.js';
+import type { Draft } from './draft.js';
+import { nameOf } from './table.js';
+import { otherParty, type Unit } from './unit.js';
+
+/** The changes of one side that the merged tree lacks, a line each: `location l (created)`. No line shows a value. */
+export function discardedChanges(decisions: Decisions, draft: Draft, party: Party): string[] {
+  const lines = decisions.alignment.units.flatMap((unit) => {
+    const changes = decisions.duplicates.has(unit) ? [] : lostChanges(decisions, draft, unit, party);
+    return changes.length > 0 ? [`${unit.describe(party) || 'cib'} (${changes.join(', ')})`] : [];
+  });
+  return [...new Set(lines)];
+}
+
+function lostChanges(decisions: Decisions, draft: Draft, unit: Unit, party: Party): string[] {
+  const isKept = draft.nodes.has(unit);
+  if (!unit.isHolder && !(unit.base && unit[party])) {
+    if (isInsideSameChange(draft, unit, party)) return [];
+    if (!unit[party]) return unit.base && isKept ? ['deleted'] : [];
+    if (!isKept) return ['created'];
+  }
+  if (!isKept && unit.isObject && unit.mine && unit.theirs && party === 'theirs' && !unit.isHolder) {
+    return ['removed with what it depends on'];
+  }
+  const other = otherParty(party);
+  const lost = aspectsOf(unit).filter((aspect) => {
+    if (isSameAspect(decisions.alignment, unit, aspect, 'base', party)) return false;
+    if (!isKept || (aspect === VALUE && decisions.pruned.has(unit))) return true;
+    if (aspect === PLACE) return draft.element(unit)?.parent !== draft.element(unit[party]?.parent as Unit);
+    return decisions.sideOf(unit, aspect) === other && !isSameAspect(decisions.alignment, unit, aspect, party, other);
+  });
+  const isOrderLost = decisions.chosenSide(unit, ORDER) === other && isReordered(unit, party, other);
+  const changes = lost.map((aspect) => changeText(unit, party, aspect));
+  return [...new Set(isOrderLost ? [...changes, 'reordered'] : changes)];
+}
+
+/** An entry is not listed beside the object or entry that it was created or deleted with. */
+function isInsideSameChange(draft: Draft, unit: Unit, party: Party): boolean {
+  let owner = unit.isObject ? undefined : unit.appearance.parent;
+  while (owner?.isHolder) owner = owner.appearance.parent;
+  if (!owner) return false;
+  return unit[party] ? !owner.base && !draft.nodes.has(owner) : !owner[party];
+}
+
+function changeText(unit: Unit, party: Party, aspect: string): string {
+  const before = unit.element('base');
+  if (aspect === PLACE) {
+    const parent = unit[party]?.parent;
+    return parent?.isObject ? `moved into ${parent.describe(party)}` : 'moved out of its container';
+  }
+  if (!before && !unit.isHolder && unit[otherParty(party)]) return 'created';
+  if (aspect === NAME && before) return `renamed from ${nameOf(before)}`;
+  return aspect === VALUE || aspect === ELEMENT || aspect === NAME ? 'changed' : `${aspect} changed`;
+}

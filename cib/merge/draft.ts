@@ -1,0 +1,171 @@
+import { ownId, referenceAttributes } from '../references/targets.js';
+import { Element, type Node } from '../xml/element.js';
+import { eachVersion } from './alignment.js';
+import { attributeAspect, ELEMENT, GENERATED_ID, isMovable, NAME, PLACE, VALUE } from './aspects.js';
+import type { Party } from './conflict.js';
+import { type Decisions, ORDER } from './decisions.js';
+import { isObject } from './objects.js';
+import { mergeOrder } from './order.js';
+import { groupBy } from './pairing.js';
+import { otherParty, type Unit } from './unit.js';
+
+/** An attribute of the merged tree that refers to ids, as `side` wrote it. */
+export interface Reference {
+  readonly unit: Unit;
+  readonly aspect: string;
+  readonly side: Party;
+  readonly element: Element;
+  readonly attribute: string;
+}
+
+/** A reference whose target is not in the merged tree. */
+export interface BrokenReference extends Reference {
+  readonly target: Unit;
+}
+
+/** The tree that the decisions so far yield. It may still be inconsistent. */
+export class Draft {
+  readonly root: Element;
+  /** The units that it has. */
+  readonly nodes = new Map<Unit, Node>();
+  readonly broken: BrokenReference[] = [];
+  private readonly references: Reference[] = [];
+  private readonly contents: Map<Unit, Unit[]>;
+
+  constructor(private readonly decisions: Decisions) {
+    const { units, root } = decisions.alignment;
+    this.contents = groupBy(units, (unit) => this.parentOf(unit));
+    this.root = this.build(root) as Element;
+    this.separateIds();
+    for (const reference of this.references) this.retarget(reference);
+  }
+
+  element(unit: Unit): Element | undefined {
+    const node = this.nodes.get(unit);
+    return node?.kind === 'element' ? node : undefined;
+  }
+
+  childrenOf(unit: Unit): Unit[] {
+    return (this.contents.get(unit) ?? []).filter((child) => this.nodes.has(child));
+  }
+
+  /** A resource does not disappear with a container that one side put it in. */
+  private parentOf(unit: Unit): Unit | undefined {
+    const { decisions } = this;
+    if (!isMovable(unit)) return unit.appearance.parent;
+    const side = decisions.sideOf(unit, PLACE);
+    const sides = decisions.isRollback ? [side] : [side, otherParty(side)];
+    const parents = decisions.released.has(unit) ? [] : sides.flatMap((each) => unit[each]?.parent ?? []);
+    const top = (each: Unit): Unit => (each.isObject && each.appearance.parent ? top(each.appearance.parent) : each);
+    return parents.find((parent) => !parent.isObject || decisions.isWanted(parent)) ?? top(unit);
+  }
+
+  private build(unit: Unit): Node | undefined {
+    const { decisions } = this;
+    const isWanted = decisions.isWanted(unit);
+    if (!isWanted && (!unit.isHolder || decisions.isDecided(unit) || !(unit.mine ?? unit.theirs))) return undefined;
+    const node = unit.isWhole ? this.buildWhole(unit) : this.buildParts(unit);
+    if (unit.isHolder && isEmpty(node as Element) && (!isWanted || wasOnlyForContent(unit))) return undefined;
+    this.nodes.set(unit, node);
+    return node;
+  }
+
+  private buildWhole(unit: Unit): Node {
+    const side = this.decisions.sideOf(unit, VALUE);
+    const node = (unit[side] ?? unit.appearance).node.clone();
+    if (node.kind !== 'element') return node;
+    if (unit.isObject) this.copyAttribute(unit, node, unit.rule.name ?? 'id');
+    for (const element of node.walk()) {
+      for (const attribute of referenceAttributes(element)) {
+        if (element.has(attribute)) this.references.push({ unit, aspect: VALUE, side, element, attribute });
+      }
+    }
+    return node;
+  }
+
+  private buildParts(unit: Unit): Element {
+    const { decisions } = this;
+    const [mine, theirs] = [unit.element('mine'), unit.element('theirs')];
+    const element = new Element((unit.element(decisions.sideOf(unit, ELEMENT)) ?? theirs ?? (mine as Element)).name);
+    for (const attribute of new Set([...(theirs?.attributeNames() ?? []), ...(mine?.attributeNames() ?? [])])) {
+      const side = this.copyAttribute(unit, element, attribute);
+      if (!element.has(attribute) || !referenceAttributes(element).includes(attribute)) continue;
+      this.references.push({ unit, aspect: attributeAspect(unit, attribute), side, element, attribute });
+    }
+    const orders = eachVersion((version) => unit[version]?.children ?? []);
+    const children = mergeOrder(orders, new Set(this.contents.get(unit)), decisions.chosenSide(unit, ORDER));
+    // Schemas before 2.10 want an alert's recipients last.
+    if (element.name === 'alert') children.sort((a, b) => Number(isRecipient(a)) - Number(isRecipient(b)));
+    for (const child of children) {
+      const node = this.build(child);
+      if (node) element.append(node);
+    }
+    return element;
+  }
+
+  /** @returns the side that it comes from */
+  private copyAttribute(unit: Unit, element: Element, attribute: string): Party {
+    const aspect = attributeAspect(unit, attribute);
+    let side = this.decisions.sideOf(unit, aspect);
+    if (!unit[side] && (aspect === NAME || aspect === GENERATED_ID)) side = otherParty(side);
+    const value = unit.element(side)?.get(attribute);
+    if (value === undefined) element.unset(attribute);
+    else element.set(attribute, value);
+    return side;
+  }
+
+  /** Both sides may have generated the same id for different elements. Objects keep theirs, then the cluster's. */
+  private separateIds(): void {
+    const { alignment } = this.decisions;
+    const owned = [...this.nodes].flatMap(([unit, node]) => {
+      if (node.kind !== 'element') return [];
+      return (unit.isWhole ? [...node.walk()] : [node]).map((element) => ({ unit, element }));
+    });
+    const isXmlId = (element: Element): boolean => element.name !== 'node' && element.name !== 'acl_target';
+    const byId = groupBy(owned, ({ element }) => (isXmlId(element) ? ownId(element) : undefined));
+    for (const [id, owners] of [...byId].filter(([, each]) => each.length > 1)) {
+      const keeper =
+        owners.find(({ element }) => isObject(element)) ??
+        owners.find(({ unit }) => alignment.ownerOf('theirs', id) === unit) ??
+        owners[0];
+      for (const owner of owners) {
+        if (owner === keeper || isObject(owner.element)) continue;
+        let count = 0;
+        while (byId.has(`${id}-${count}`)) count++;
+        owner.element.set('id', `${id}-${count}`);
+        byId.set(`${id}-${count}`, [owner]);
+      }
+    }
+  }
+
+  /** Give a reference the ids that its targets have now. What a side itself left dangling stays as it is. */
+  private retarget(reference: Reference): void {
+    const { unit, side, element, attribute } = reference;
+    const ids = (element.get(attribute) as string).split(',').map((id) => {
+      const target = this.decisions.alignment.ownerOf(side, id);
+      if (!target) return id;
+      const merged = this.element(target);
+      const found = target.element(side)?.id === id ? merged?.id : merged?.some((part) => part.id === id) && id;
+      if (found) return found;
+      if (element.name === 'resource_ref' && this.decisions.pruned.has(unit)) prune(element);
+      else this.broken.push({ ...reference, target });
+      return id;
+    });
+    element.set(attribute, ids.join(','));
+  }
+}
+
+const isEmpty = (holder: Element): boolean =>
+  holder.children.length === 0 && holder.attributeNames().every((name) => name === 'id');
+
+/** A holder that was added for children, all of which were discarded. */
+const wasOnlyForContent = ({ base, mine, theirs }: Unit): boolean =>
+  !base && [mine, theirs].every((side) => side?.children.length !== 0);
+
+const isRecipient = ({ appearance: { node } }: Unit): boolean => node.kind === 'element' && node.name === 'recipient';
+
+function prune(member: Element): void {
+  const set = member.parent as Element;
+  member.remove();
+  if (!set.child('resource_ref')) set.remove();
+}

@@ -1,0 +1,147 @@
+/** Finds and decides the conflicts between changes of different units, which show only in the merged tree. */
+import type { Element } from '../xml/element.js';
+import { eachVersion } from './alignment.js';
+import { NAME, PLACE, VALUE } from './aspects.js';
+import type { Party } from './conflict.js';
+import type { Decisions } from './decisions.js';
+import type { BrokenReference, Draft } from './draft.js';
+import { entryIdentity } from './entries.js';
+import { namesOf } from './overlaps.js';
+import { groupBy } from './pairing.js';
+import { isHolder, nameOf } from './table.js';
+import { otherParty, PARTIES, type Unit, VERSIONS, type Version } from './unit.js';
+
+/** Something that only one unit can be, have or set; undefined if a side's version of the unit claims nothing. */
+type Claim = (decisions: Decisions, unit: Unit, side: Version) => string | undefined;
+
+const nameClaim: Claim = (_, unit, side) => {
+  const element = unit.isObject ? unit.element(side) : undefined;
+  return element && `${unit.rule.namespace} ${nameOf(element)}`;
+};
+
+/** A setting has one value in all unconditional sets of its owner together. */
+const identityClaim: Claim = ({ alignment }, unit, side) => {
+  const [element, parent] = [unit.element(side), unit[side]?.parent];
+  if (!element || !parent) return undefined;
+  const reader = alignment.readers[side];
+  const claim = unit.rule.claim?.(element, reader);
+  if (claim !== undefined || unit.isObject) return claim && `${parent.key} ${claim}`;
+  const set = element.parent as Element;
+  const scope = element.name === 'nvpair' && isHolder(set) ? `${parent[side]?.parent?.key} ${set.name}` : parent.key;
+  return isHolder(element) ? undefined : `${scope} ${entryIdentity(element, reader)}`;
+};
+
+/** No two units have one name or one identity, unless a side already had both. */
+export function separateClaims(decisions: Decisions, draft: Draft): void {
+  for (const claimOf of [nameClaim, identityClaim]) {
+    const sideOf = (unit: Unit): Party =>
+      claimOf === nameClaim ? decisions.sideOf(unit, NAME) : identitySide(decisions, unit);
+    const claims = groupBy(draft.nodes.keys(), (unit) => claimOf(decisions, unit, sideOf(unit)));
+    for (const [claim, units] of claims) {
+      if (units.length < 2) continue;
+      const onlyOn = (party: Party): Unit | undefined =>
+        units.find(
+          (unit) => claimOf(decisions, unit, party) === claim && claimOf(decisions, unit, otherParty(party)) !== claim,
+        );
+      const [mine, theirs] = [onlyOn('mine'), onlyOn('theirs')];
+      if (mine && theirs) separate(decisions, { mine, theirs }, claimOf === nameClaim);
+    }
+  }
+}
+
+/** The side whose identity a merged unit has. Only a side that replaced an entry can have changed its identity. */
+function identitySide(decisions: Decisions, unit: Unit): Party {
+  if (unit.isWhole) return decisions.sideOf(unit, VALUE);
+  const identity = (version: Version): string | undefined => identityClaim(decisions, unit, version);
+  const changer = PARTIES.findLast((party) => unit[party] && identity(party) !== identity('base'));
+  return decisions.takenFrom(unit) ?? changer ?? (unit.theirs ? 'theirs' : 'mine');
+}
+
+function separate(decisions: Decisions, units: Record<Party, Unit>, isName: boolean): void {
+  const { readers } = decisions.alignment;
+  const [mine, theirs] = [units.mine.element('mine') as Element, units.theirs.element('theirs') as Element];
+  const isReferredTo = decisions.alignment.referrersOf('mine', units.mine).size > 0;
+  if (!units.mine.isObject && !isReferredTo && readers.mine.meaning(mine) === readers.theirs.meaning(theirs)) {
+    decisions.duplicates.add(units.mine);
+    decisions.drop(units.mine);
+    return;
+  }
+  const winner = decisions.conflict('creation', units.mine, { sides: { base: undefined, mine, theirs } });
+  const loser = units[otherParty(winner)];
+  if (isName && loser[winner] && decisions.sideOf(loser, NAME) !== winner) decisions.choose(loser, NAME, winner);
+  else if (decisions.takenFrom(loser) !== winner) decisions.take(loser, winner);
+  else decisions.drop(loser);
+}
+
+/** Every container holds as many members as it may. */
+export function checkContainers(decisions: Decisions, draft: Draft): void {
+  for (const unit of draft.nodes.keys()) {
+    if (!unit.rule.members) continue;
+    const { min, max } = unit.rule.members;
+    const fits = (count: number): boolean => min <= count && count <= max;
+    const members = draft.childrenOf(unit).filter((child) => unit.isMember(child.appearance.node));
+    if (fits(members.length) || PARTIES.some((party) => unit[party] && !fits(unit.members(party).length))) continue;
+    const isEmpty = members.length < min;
+    const followsFromDecision = (): boolean =>
+      unit.members(...VERSIONS).some((each) => decisions.isDecided(each) || decisions.chosenSide(each, PLACE));
+    if (isEmpty && (decisions.isRollback || followsFromDecision())) decisions.drop(unit);
+    else if (!decisions.contested.has(unit)) contestMembers(decisions, unit);
+    else if (isEmpty) decisions.drop(unit);
+    else for (const member of members.slice(max)) decisions.release(member);
+  }
+}
+
+function contestMembers(decisions: Decisions, container: Unit): void {
+  const sides = namesOf(eachVersion((version) => container.members(version)));
+  const winner = decisions.conflict('members', container, { sides });
+  decisions.contest(container);
+  if (container[winner]) decisions.takeMembers(container, winner);
+  else decisions.drop(container);
+}
+
+/** Every reference has its target. */
+export function checkReferences(decisions: Decisions, draft: Draft): void {
+  const withdrawn = new Map<Unit, BrokenReference>();
+  for (const [target, references] of groupBy(draft.broken, (each) => each.target)) {
+    const { unit, side } = references[0] as BrokenReference;
+    const lost = outermostMissing(draft, target, side);
+    if (!decisions.isDecided(lost) && !decisions.chosenSide(lost, VALUE)) {
+      const referrer = unit.element(side) as Element;
+      const winner = decisions.conflict('deletion', lost, { referrer });
+      if (winner === side || lost[winner]) decisions.take(lost, winner);
+      else decisions.drop(lost);
+      if (winner === side) continue;
+    }
+    for (const reference of references) if (!withdrawn.has(reference.unit)) withdrawn.set(reference.unit, reference);
+  }
+  for (const reference of withdrawn.values()) withdraw(decisions, draft, reference);
+}
+
+/** The target itself, or the entry or object that it went with. */
+function outermostMissing(draft: Draft, target: Unit, side: Party): Unit {
+  const parent = target.isObject ? undefined : target[side]?.parent;
+  return parent && !draft.nodes.has(parent) ? outermostMissing(draft, parent, side) : target;
+}
+
+/** Remove a reference to something that is gone, losing as little else as possible. */
+function withdraw(decisions: Decisions, draft: Draft, { unit, aspect, side, element }: BrokenReference): void {
+  const other = otherParty(side);
+  const targets = decisions.alignment.targetsOf(other, unit);
+  const hasUsableVersion =
+    unit[other] && !decisions.contested.has(unit) && targets.every((each) => draft.nodes.has(each));
+  if (element.name === 'resource_ref' && survivesPruning(draft, unit)) decisions.prune(unit);
+  else if (!hasUsableVersion) decisions.drop(unit);
+  else {
+    decisions.contest(unit);
+    decisions.choose(unit, aspect, other);
+  }
+}
+
+/** As on `delete`, a constraint's sets shrink while it still relates enough resources. */
+function survivesPruning(draft: Draft, constraint: Unit): boolean {
+  const element = draft.element(constraint) as Element;
+  const gone = new Set(draft.broken.map((reference) => reference.element));
+  const remaining = [...element.walk()].filter((part) => part.name === 'resource_ref' && !gone.has(part));
+  const needed = element.name === 'rsc_order' || element.name === 'rsc_colocation' ? 2 : 1;
+  return new Set(remaining.map(({ id }) => id)).size >= needed;
+}

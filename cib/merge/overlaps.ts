@@ -1,0 +1,137 @@
+/** Finds and decides the conflicts in which both sides changed the same unit. */
+import type { Element } from '../xml/element.js';
+import { eachVersion, isRenamed } from './alignment.js';
+import { aspectsOf, differs, ELEMENT, isSameAspect, NAME, PLACE, sequencesOf, VALUE } from './aspects.js';
+import type { Party, Side, Versions } from './conflict.js';
+import { type Decisions, ORDER } from './decisions.js';
+import { contradicts, mergeOrder } from './order.js';
+import { labelOf, nameOf } from './table.js';
+import { otherParty, PARTIES, type Unit } from './unit.js';
+
+/** @param ignored attributes of the root that never conflict: theirs are kept */
+export function decideOverlaps(decisions: Decisions, ignored: ReadonlySet<string>): void {
+  const { units, root } = decisions.alignment;
+  for (const attribute of ignored) decisions.choose(root, attribute, 'theirs');
+  const revived: [Unit, Party][] = [];
+  for (const unit of units) {
+    if (decisions.isDecided(unit)) continue;
+    const deleter = PARTIES.find((party) => unit.base && !unit[party] && unit[otherParty(party)]);
+    if (deleter && !unit.isHolder) revived.push(...decideDeletion(decisions, unit, deleter));
+    else if (unit.mine && unit.theirs) decideWhole(decisions, unit);
+    else if (deleter && unit.doubts) revived.push(...decideDeletion(decisions, unit, deleter));
+  }
+  for (const [unit, keeper] of revived) restoreReferences(decisions, unit, keeper);
+  for (const unit of units) {
+    if (unit.mine && unit.theirs ? !decisions.takenFrom(unit) : unit.isHolder) decideAspects(decisions, unit);
+  }
+  for (const unit of units) decideOrder(decisions, unit);
+}
+
+/** A unit by which a side has started to refer to another. */
+function newReferrer({ alignment }: Decisions, unit: Unit, party: Party): Element | undefined {
+  const before = alignment.referrersOf('base', unit);
+  return [...alignment.referrersOf(party, unit)].find((each) => !before.has(each))?.element(party);
+}
+
+/** A container and the members that were deleted with it are one deletion. @returns the units that stay after all */
+function decideDeletion(decisions: Decisions, unit: Unit, deleter: Party): [Unit, Party][] {
+  const keeper = otherParty(deleter);
+  const withMembers = (each: Unit): Unit[] => [
+    each,
+    ...each.members('base').flatMap((member) => (member.isObject && !member[deleter] ? withMembers(member) : [])),
+  ];
+  const scope = withMembers(unit).filter((each) => each[keeper]);
+  const referrer = scope.map((each) => newReferrer(decisions, each, keeper)).find(Boolean);
+  const isChanged = (each: Unit): boolean =>
+    each[keeper]?.parent !== each.base?.parent || differs(decisions.alignment, each, 'base', keeper);
+  if (!referrer && !scope.some(isChanged)) return [];
+  const winner = decisions.conflict('deletion', unit, { ...valuesOf(unit), ...(referrer && { referrer }) });
+  for (const each of scope) decisions.take(each, winner);
+  return winner === keeper ? scope.map((each) => [each, keeper]) : [];
+}
+
+/** An object that stays keeps its constraints, tags and permissions: without its ban, it would run anywhere. */
+function restoreReferences(decisions: Decisions, unit: Unit, keeper: Party): void {
+  const { alignment } = decisions;
+  const remaining = alignment.referrersOf(otherParty(keeper), unit);
+  for (const referrer of alignment.referrersOf(keeper, unit)) {
+    if (!referrer.base || !referrer.isWhole || remaining.has(referrer) || decisions.isDecided(referrer)) continue;
+    if (!alignment.targetsOf(keeper, referrer).every((target) => decisions.isWanted(target))) continue;
+    const holder = referrer[keeper]?.parent as Unit;
+    const isEmptiedTag = holder.rule.members && !holder[otherParty(keeper)] && holder.members(keeper).length === 1;
+    decisions.take(isEmptiedTag && !decisions.isDecided(holder) ? holder : referrer, keeper);
+  }
+}
+
+/** Two creations, or a replacement and an edit, are not blended into something that neither side wrote. */
+function decideWhole(decisions: Decisions, unit: Unit): void {
+  const { alignment } = decisions;
+  const isCreation = !unit.base && !unit.isWhole && !unit.isHolder && !unit.rule.blends;
+  if ((!isCreation && !unit.doubts) || !differs(alignment, unit, 'mine', 'theirs')) return;
+  if (isCreation) {
+    decisions.take(unit, decisions.conflict('creation', unit));
+    return;
+  }
+  for (const replacer of PARTIES.filter((party) => unit.doubts?.[party])) {
+    const editor = otherParty(replacer);
+    const isNewName = isRenamed(unit, replacer);
+    const referrer = isNewName ? newReferrer(decisions, unit, editor) : undefined;
+    const hasMoved = isNewName && unit[editor]?.parent !== unit.base?.parent;
+    if (!referrer && !hasMoved && !differs(alignment, unit, 'base', editor)) continue;
+    decisions.take(unit, decisions.conflict('replacement', unit, referrer && { referrer }));
+    return;
+  }
+}
+
+function decideAspects(decisions: Decisions, unit: Unit): void {
+  const { alignment } = decisions;
+  for (const aspect of aspectsOf(unit)) {
+    const isSame = (a: Party | 'base', b: Party): boolean => isSameAspect(alignment, unit, aspect, a, b);
+    if (decisions.chosenSide(unit, aspect)) continue;
+    if (isSame('mine', 'theirs') || isSame('base', 'mine') || isSame('base', 'theirs')) continue;
+    decisions.choose(unit, aspect, decisions.conflict('value', unit, shown(unit, aspect)));
+  }
+}
+
+type Shown = { readonly attribute?: string; readonly sides?: Versions<Side> };
+
+/** What a conflict over an aspect shows of each version. */
+function shown(unit: Unit, aspect: string): Shown {
+  const each = (read: (element: Element) => Side): Versions<Side> =>
+    eachVersion((version) => {
+      const element = unit.element(version);
+      return element && read(element);
+    });
+  if (aspect === VALUE) return valuesOf(unit);
+  if (aspect === ELEMENT) return {};
+  if (aspect === NAME) return { attribute: 'name', sides: each(nameOf) };
+  if (aspect === PLACE) return { sides: each(({ parent }) => `in ${parent?.name} ${parent?.id ?? ''}`.trimEnd()) };
+  const valueIn = (element: Element): Side => aspect.split(' ').flatMap((name) => element.get(name) ?? []);
+  return { attribute: aspect, sides: each((element) => (valueIn(element) as string[]).join(':') || undefined) };
+}
+
+/** Name-value pairs are shown by their values, other units as a whole. */
+function valuesOf(unit: Unit): Shown {
+  const { node } = unit.appearance;
+  const isPair = node.kind === 'element' && node.name === 'nvpair' && node.has('value');
+  return isPair ? { attribute: 'value', sides: eachVersion((version) => unit.element(version)?.get('value')) } : {};
+}
+
+function decideOrder(decisions: Decisions, unit: Unit): void {
+  if (unit.isWhole || !unit.mine || !unit.theirs || decisions.chosenSide(unit, ORDER)) return;
+  if (unit.mine.children.length < 2 || unit.theirs.children.length < 2) return;
+  const sequences = eachVersion((version) => sequencesOf(unit, version));
+  for (const at of sequences.base.keys()) {
+    const orders = eachVersion((version) => sequences[version][at] as Unit[]);
+    const stays = (child: Unit): boolean =>
+      decisions.isWanted(child) && (!child.isObject || child[decisions.sideOf(child, PLACE)]?.parent === unit);
+    const wanted = new Set([...orders.mine, ...orders.theirs].filter(stays));
+    if (!contradicts(mergeOrder(orders, wanted), orders)) continue;
+    decisions.choose(unit, ORDER, decisions.conflict('members', unit, { sides: namesOf(orders) }));
+    return;
+  }
+}
+
+/** Lists of units as a conflict shows them. */
+export const namesOf = (lists: Versions<readonly Unit[]>): Versions<Side> =>
+  eachVersion((version) => lists[version].map((each) => each.element(version)?.id ?? labelOf(each.appearance.node)));

@@ -1,0 +1,79 @@
+/**
+ * Why a pair of elements may not be two versions of the same thing, but one deleted and another created.
+ * `likely`: most signs say that they are the same. `possible`: it cannot be ruled out.
+ */
+export type Doubt = 'likely' | 'possible';
+
+export interface Match<T> {
+  readonly earlier: T;
+  readonly doubt?: Doubt | undefined;
+}
+
+type Key<T> = (item: T) => string | undefined;
+
+/** Pairs the items of two versions in steps, from the strongest evidence to the weakest. */
+export class Pairing<T> {
+  /** By the later item. */
+  readonly matches = new Map<T, Match<T>>();
+  private readonly matched = new Set<T>();
+
+  constructor(
+    private readonly earlier: readonly T[],
+    private readonly later: readonly T[],
+  ) {}
+
+  get removed(): T[] {
+    return this.earlier.filter((item) => !this.matched.has(item));
+  }
+
+  get added(): T[] {
+    return this.later.filter((item) => !this.matches.has(item));
+  }
+
+  /** No further pair is possible. */
+  get isDone(): boolean {
+    return this.matches.size === Math.min(this.earlier.length, this.later.length);
+  }
+
+  pair(earlier: T, later: T, doubt?: Doubt): void {
+    this.matches.set(later, { earlier, doubt });
+    this.matched.add(earlier);
+  }
+
+  /** Make `later` unpaired again, and leave its partner unpaired too. */
+  unpair(later: T): void {
+    const match = this.matches.get(later);
+    if (match) this.matched.delete(match.earlier);
+    this.matches.delete(later);
+  }
+
+  /**
+   * Pair the remaining items that have equal keys, in their order. An item without a key stays unpaired.
+   * @param doubt is told whether each of the two was the only item with that key
+   */
+  by(earlierKey: Key<T>, laterKey: Key<T>, doubt?: (isOnly: boolean, earlier: T) => Doubt | undefined): void {
+    if (this.isDone) return;
+    const candidates = groupBy(this.removed, earlierKey);
+    if (candidates.size === 0) return;
+    for (const [key, items] of groupBy(this.added, laterKey)) {
+      const partners = candidates.get(key) ?? [];
+      const isOnly = items.length === 1 && partners.length === 1;
+      for (const [at, item] of items.slice(0, partners.length).entries()) {
+        const partner = partners[at] as T;
+        this.pair(partner, item, doubt?.(isOnly, partner));
+      }
+    }
+  }
+}
+
+export function groupBy<T, K>(items: Iterable<T>, keyOf: (item: T) => K | undefined): Map<K, T[]> {
+  const groups = new Map<K, T[]>();
+  for (const item of items) {
+    const key = keyOf(item);
+    if (key === undefined) continue;
+    const group = groups.get(key);
+    if (group) group.push(item);
+    else groups.set(key, [item]);
+  }
+  return groups;
+}

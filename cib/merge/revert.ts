@@ -1,0 +1,79 @@
+import { booleanValue } from '../options/boolean.js';
+import { Element } from '../xml/element.js';
+import { differs } from './aspects.js';
+import type { Conflict, Party } from './conflict.js';
+import type { Decisions } from './decisions.js';
+import type { Draft } from './draft.js';
+import { mergeThreeWay } from './merge.js';
+import { isObject } from './objects.js';
+import { hasDerivedId, isHolder, ruleOf } from './table.js';
+import type { Unit } from './unit.js';
+
+export interface Reverted {
+  /** The current CIB without the change, and with an empty status. */
+  readonly cib: Element;
+  /** Later changes that went too, because they cannot exist without it. A line each. */
+  readonly removed: readonly string[];
+  /** Parts of the change that were not reverted, because a later change overrode them. A line each. */
+  readonly kept: readonly string[];
+}
+
+/**
+ * Revert a change without asking anybody. Later changes stay, unless they cannot exist without it.
+ * @param before the CIB before the change
+ * @param after the CIB just after it
+ */
+export function revertChange(before: Element, after: Element, current: Element): Reverted {
+  const { cib, discarded } = mergeThreeWay(
+    { base: after, mine: before, theirs: current },
+    { resolve: winnerOf, isRollback: true, finish: passOnHolds },
+  );
+  return { cib, removed: discarded.theirs, kept: discarded.mine.map(asOriginalChange) };
+}
+
+/** Mine is the reversal, theirs are the later changes. */
+function winnerOf({ kind, element, mine, theirs, referrer }: Conflict): Party {
+  if (kind !== 'deletion' || theirs === undefined) return 'theirs';
+  if (mine !== undefined) return referrer ? 'mine' : 'theirs';
+  // A setting, a permission or a move that was written again no longer depends on the change that first made it.
+  const isRewritable = ruleOf(element).unit === 'whole' && (!isObject(element) || hasDerivedId(element));
+  return isRewritable && !referrer ? 'theirs' : 'mine';
+}
+
+/** The discarded lines describe the reversal, which deletes what the change created. */
+const asOriginalChange = (line: string): string => line.replace(/ \([^()]*\)$/, '');
+
+/** Meta attributes of a container that hold back its members, with the values that do so. */
+const HOLDS: Readonly<Record<string, (value: string) => boolean>> = {
+  'target-role': (value) => value.toLowerCase() === 'stopped',
+  'is-managed': (value) => booleanValue(value) === false,
+  maintenance: (value) => booleanValue(value) === true,
+};
+
+/** A resource that was stopped or unmanaged through one of the change's containers stays so without it. */
+function passOnHolds({ alignment }: Decisions, draft: Draft): void {
+  const survivors = (unit: Unit): Element[] =>
+    unit.members('theirs').flatMap((member) => draft.element(member) ?? survivors(member));
+  for (const container of alignment.units) {
+    if (!container.rule.members || draft.nodes.has(container)) continue;
+    const sets = container.childrenIn(['theirs']).filter((set) => isPlainMeta(set.element('theirs')));
+    for (const pair of sets.flatMap((set) => set.childrenIn(['theirs']))) {
+      const [name = '', value = ''] = ['name', 'value'].map((attribute) => pair.element('theirs')?.get(attribute));
+      if (!Object.hasOwn(HOLDS, name) || !HOLDS[name]?.(value) || !differs(alignment, pair, 'base', 'theirs')) continue;
+      for (const resource of survivors(container)) setMeta(draft.root, resource, name, value);
+    }
+  }
+}
+
+const isPlainMeta = (set: Element | undefined): boolean => set?.name === 'meta_attributes' && isHolder(set);
+
+function setMeta(cib: Element, resource: Element, name: string, value: string): void {
+  const freeId = (id: string): string => (cib.some((element) => element.id === id) ? freeId(`${id}-0`) : id);
+  const sets = resource.elements().filter(isPlainMeta);
+  const pairs = sets.flatMap((set) => set.elements('nvpair')).filter((pair) => pair.get('name') === name);
+  for (const pair of pairs) pair.set('value', value);
+  if (pairs.length > 0) return;
+  const set =
+    sets[0] ?? resource.append(new Element('meta_attributes', { id: freeId(`${resource.id}-meta_attributes`) }));
+  set.append(new Element('nvpair', { id: freeId(`${set.id}-${name}`), name, value }));
+}

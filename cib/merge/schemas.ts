@@ -1,0 +1,34 @@
+import { accept } from '../schema/accept.js';
+import { compareSchemas, nextSchema, type SchemaName, type Version, versionOf } from '../schema/versions.js';
+import { pipelineFrom } from '../upgrade/pipelines.js';
+import { TransformError } from '../upgrade/transform.js';
+import type { Element } from '../xml/element.js';
+import { eachVersion } from './alignment.js';
+import type { Versions } from './conflict.js';
+
+const schemaOf = (cib: Element): string | undefined => cib.get('validate-with');
+
+/** If a side upgraded the schema, upgrade the other versions too: what an upgrade rewrites is no edit. */
+export function withCommonSchema(cibs: Versions<Element>): Versions<Element> {
+  const [mine, theirs] = [schemaOf(cibs.mine), schemaOf(cibs.theirs)];
+  const newest = compareSchemas(mine, theirs) > 0 ? mine : theirs;
+  const areNumbered = Object.values(cibs).every((cib) => versionOf(schemaOf(cib)) !== undefined);
+  if (!areNumbered || compareSchemas(newest, schemaOf(cibs.base)) <= 0) return cibs;
+  return eachVersion((version) => upgraded(cibs[version], newest as SchemaName));
+}
+
+/** As in `upgrade`, a tree that the next series accepts is not transformed. Validation is left to the commit. */
+function upgraded(cib: Element, target: SchemaName): Element {
+  if (schemaOf(cib) === target) return cib;
+  let tree = cib.clone();
+  for (let schema = schemaOf(cib) as SchemaName; schema !== target; schema = nextSchema(schema) as SchemaName) {
+    const pipeline = pipelineFrom(schema);
+    if (pipeline.length === 0 || accept(tree, versionOf(nextSchema(schema)) as Version).valid) continue;
+    try {
+      tree = pipeline.reduce((root, { apply }) => apply(root, () => {}), tree);
+    } catch (error) {
+      if (!(error instanceof TransformError)) throw error;
+    }
+  }
+  return tree.set('validate-with', target);
+}

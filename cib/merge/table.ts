@@ -1,0 +1,260 @@
+/** What identifies each element of a configuration, and what its unit of change is. */
+import { CibError } from '../result/error.js';
+import { parseInterval } from '../time/interval.js';
+import type { Element, Node } from '../xml/element.js';
+
+/** Reads one version of a configuration in terms that are the same in all versions. */
+export interface Reader {
+  /** The object that an id refers to, whatever this version calls it. */
+  target(id: string): string;
+  /** A node's content, without generated ids. */
+  meaning(node: Node): string;
+}
+
+type Read = (element: Element, reader: Reader) => string;
+type Claim = (element: Element, reader: Reader) => string | undefined;
+
+export interface ElementRule {
+  /**
+   * The unit of change.
+   * - `whole`: the element with everything in it. Different changes on both sides conflict.
+   * - `parts`: each attribute and each child. Deleting the element conflicts with changing any of them.
+   * - `holder`: as `parts`, but the element only holds others. Tools create it with its first child and may
+   *   delete it with its last, so neither is a change of its own.
+   */
+  readonly unit: 'whole' | 'parts' | 'holder';
+  /** Makes it an object, identified by its name wherever it is: the namespace of that name. */
+  readonly namespace?: 'id' | 'node' | 'user';
+  /** The attribute that holds an object's name; `id` by default. */
+  readonly name?: string;
+  /** What messages call it; the element's name by default. Objects with different labels are never the same. */
+  readonly label?: string;
+  /**
+   * What tells an entry from the siblings of its element name; without it, there is only one. An object whose
+   * identity changes may have been replaced by another of the same name.
+   */
+  readonly identity?: Read;
+  /** Among siblings of one family, an added entry may be the new version of a removed one. */
+  readonly family?: Read;
+  /** Tools do not derive its id from its position, so the same id suggests the same entry. */
+  readonly hasStableId?: true;
+  /** Two entries or objects with the same claim contradict each other, even with different ids. */
+  readonly claim?: Claim;
+  /** Attributes that mean something only together. */
+  readonly together?: readonly (readonly string[])[];
+  /** Children whose order has a meaning, and of which it holds between `min` and `max`. */
+  readonly members?: { readonly names: readonly string[]; readonly min: number; readonly max: number };
+  /** Both sides can create it independently, and their parts then merge. */
+  readonly blends?: true;
+}
+
+const attributes =
+  (...names: string[]): Read =>
+  (element) =>
+    names.map((name) => element.get(name) ?? '').join('\0');
+
+const reference =
+  (name: string): Read =>
+  (element, reader) =>
+    reader.target(element.get(name) ?? '');
+
+const elementName: Read = ({ name }) => name;
+
+const AGENT = ['class', 'provider', 'type', 'template'];
+const agent: Read = (element, reader) =>
+  element.has('template') ? reference('template')(element, reader) : attributes(...AGENT)(element, reader);
+
+/** When a set of name-value pairs applies; empty if always. */
+const condition: Read = (set, reader) => {
+  if (isUnconditional(set)) return '';
+  const rules = set.elements('rule').map((rule) => reader.meaning(rule));
+  return [set.get('id-ref'), set.get('score'), ...rules].join('\0');
+};
+
+export const isUnconditional = (set: Element): boolean => !set.has('id-ref') && !set.has('score') && !set.child('rule');
+
+function milliseconds(interval: string): number | string {
+  try {
+    return parseInterval(interval);
+  } catch (error) {
+    if (error instanceof CibError) return interval;
+    throw error;
+  }
+}
+
+/** pcs and the move and ban commands derive a constraint's id from its content, and replace it by that content. */
+export const hasDerivedId = ({ id = '' }: Element): boolean => /^(?:cli|location|colocation|order|ticket)-/.test(id);
+
+/** What a constraint is about, if its id does not identify it. */
+const subject =
+  (resources: readonly string[], others: (constraint: Element) => (string | undefined)[]): Claim =>
+  (constraint, reader) => {
+    const ids = resources.map((name) => constraint.get(name));
+    const rest = others(constraint);
+    if (!hasDerivedId(constraint) || [...ids, ...rest].includes(undefined)) return undefined;
+    return [constraint.name, ...ids.map((id) => reader.target(id as string)), ...rest].join('\0');
+  };
+
+/** A move or ban with a lifetime names its node in a rule. */
+function nodeOf(location: Element): string | undefined {
+  const expressions = location.id?.startsWith('cli-') ? (location.child('rule')?.elements('expression') ?? []) : [];
+  return location.get('node') ?? expressions.find((each) => each.get('attribute') === '#uname')?.get('value');
+}
+
+const orDefault =
+  (fallback: string, ...names: string[]) =>
+  (constraint: Element): string[] =>
+    names.map((name) => constraint.get(name) ?? fallback);
+
+const SECTION: ElementRule = { unit: 'holder' };
+const RESOURCE: ElementRule = { unit: 'parts', namespace: 'id', identity: agent, together: [AGENT] };
+const CLONE: ElementRule = {
+  unit: 'parts',
+  namespace: 'id',
+  label: 'clone',
+  members: { names: ['primitive', 'group'], min: 1, max: 1 },
+};
+const CONSTRAINT: ElementRule = { unit: 'whole', namespace: 'id' };
+const NVSET: ElementRule = { unit: 'holder', identity: condition, family: elementName };
+const NAMED_NVSET: ElementRule = { unit: 'holder', namespace: 'id', identity: condition };
+const LAUNCHER: ElementRule = { unit: 'parts', family: () => 'launcher', together: [['masters', 'promoted-max']] };
+const REFERENCE: ElementRule = { unit: 'whole', identity: reference('id') };
+const PERMISSION: ElementRule = {
+  unit: 'whole',
+  label: 'permission',
+  identity: (element, reader) =>
+    attributes('xpath', 'object-type', 'tag', 'attribute')(element, reader) +
+    reader.target(element.get('reference') ?? element.get('ref') ?? ''),
+  family: () => 'permission',
+};
+const LEVEL_TARGET = ['target', 'target-pattern', 'target-attribute', 'target-value'];
+
+/** An element that is not listed is part of a `whole` one. `parent/name` goes before `name`. */
+export const ELEMENT_RULES: Readonly<Record<string, ElementRule>> = {
+  cib: SECTION,
+  configuration: SECTION,
+
+  crm_config: SECTION,
+  cluster_property_set: { ...NAMED_NVSET, label: 'property' },
+  rsc_defaults: SECTION,
+  'rsc_defaults/meta_attributes': { ...NAMED_NVSET, label: 'rsc_defaults' },
+  op_defaults: SECTION,
+  'op_defaults/meta_attributes': { ...NAMED_NVSET, label: 'op_defaults' },
+
+  instance_attributes: NVSET,
+  meta_attributes: NVSET,
+  utilization: NVSET,
+  nvpair: { unit: 'whole', identity: attributes('name', 'id-ref') },
+  rule: { unit: 'whole' },
+
+  nodes: SECTION,
+  node: { unit: 'parts', namespace: 'node', name: 'uname', blends: true, claim: attributes('id') },
+
+  resources: SECTION,
+  primitive: RESOURCE,
+  template: { ...RESOURCE, label: 'rsc_template' },
+  operations: { unit: 'holder', identity: condition, family: elementName, claim: elementName },
+  op: {
+    unit: 'parts',
+    identity: (op) => `${op.get('name')} ${milliseconds(op.get('interval') ?? '0')}`,
+    family: attributes('name'),
+    hasStableId: true,
+    together: [['start-delay', 'interval-origin']],
+  },
+  group: { unit: 'parts', namespace: 'id', members: { names: ['primitive'], min: 1, max: Infinity } },
+  clone: CLONE,
+  master: CLONE,
+  bundle: { unit: 'parts', namespace: 'id', members: { names: ['primitive'], min: 0, max: 1 } },
+  docker: LAUNCHER,
+  podman: LAUNCHER,
+  rkt: LAUNCHER,
+  network: { unit: 'holder' },
+  'port-mapping': { unit: 'whole', identity: attributes('port', 'range'), family: elementName },
+  storage: { unit: 'holder' },
+  'storage-mapping': { unit: 'whole', identity: attributes('target-dir'), family: elementName },
+
+  constraints: SECTION,
+  rsc_location: {
+    ...CONSTRAINT,
+    label: 'location',
+    claim: subject(['rsc'], (location) => [nodeOf(location)]),
+  },
+  rsc_colocation: {
+    ...CONSTRAINT,
+    label: 'colocation',
+    claim: subject(['rsc', 'with-rsc'], orDefault('Started', 'rsc-role', 'with-rsc-role')),
+  },
+  rsc_order: {
+    ...CONSTRAINT,
+    label: 'order',
+    claim: subject(['first', 'then'], orDefault('start', 'first-action', 'then-action')),
+  },
+  rsc_ticket: { ...CONSTRAINT, claim: subject(['rsc'], orDefault('', 'ticket', 'rsc-role')) },
+
+  'fencing-topology': SECTION,
+  'fencing-level': {
+    unit: 'whole',
+    identity: attributes(...LEVEL_TARGET, 'index'),
+    family: attributes(...LEVEL_TARGET),
+  },
+
+  acls: SECTION,
+  acl_role: { unit: 'parts', namespace: 'id', label: 'role' },
+  acl_permission: PERMISSION,
+  acl_target: { unit: 'parts', namespace: 'user' },
+  acl_group: { unit: 'parts', namespace: 'id' },
+  role: REFERENCE,
+  acl_user: { unit: 'whole', namespace: 'id', label: 'user' },
+  read: PERMISSION,
+  write: PERMISSION,
+  deny: PERMISSION,
+
+  tags: SECTION,
+  tag: { unit: 'parts', namespace: 'id', members: { names: ['obj_ref'], min: 1, max: Infinity } },
+  obj_ref: { ...REFERENCE, label: 'member' },
+
+  alerts: SECTION,
+  alert: { unit: 'parts', namespace: 'id' },
+  select: { unit: 'whole' },
+  recipient: { unit: 'parts', identity: attributes('value'), family: elementName },
+};
+
+/** Comments, text, and elements of a schema that this release does not know. */
+const OTHER: ElementRule = { unit: 'whole', identity: attributes('id') };
+
+const RULES = new Map(Object.entries(ELEMENT_RULES));
+
+export function ruleOf(node: Node): ElementRule {
+  if (node.kind !== 'element') return OTHER;
+  const special = node.name === 'meta_attributes' ? RULES.get(`${node.parent?.name}/${node.name}`) : undefined;
+  return special ?? RULES.get(node.name) ?? OTHER;
+}
+
+export const labelOf = (node: Node): string =>
+  node.kind === 'element' ? (ruleOf(node).label ?? node.name) : node.kind;
+
+/** An object's name. */
+export const nameOf = (object: Element): string => object.get(ruleOf(object).name ?? 'id') ?? '';
+
+/** An element that only holds others. A set with a rule, a score or a reference says something itself. */
+export const isHolder = (node: Node): boolean =>
+  node.kind === 'element' && ruleOf(node).unit === 'holder' && isUnconditional(node);
+
+/** Sets of name-value pairs. Among those of one element name, the order decides which value counts. */
+export const NVSETS: ReadonlySet<string> = new Set([
+  'cluster_property_set',
+  'instance_attributes',
+  'meta_attributes',
+  'utilization',
+]);
+
+/** Attributes that say no more than their default, and those defaults. */
+export const DEFAULT_ATTRIBUTES: Readonly<Record<string, readonly (readonly [string, string])[]>> = {
+  node: [['type', 'normal']],
+  resource_set: [
+    ['sequential', 'true'],
+    ['require-all', 'true'],
+  ],
+  rule: [['boolean-op', 'and']],
+  expression: [['type', 'string']],
+};

@@ -1,0 +1,111 @@
+import type { Element, Node } from '../xml/element.js';
+import type { Party } from './conflict.js';
+import type { Doubt } from './pairing.js';
+import { type ElementRule, isHolder, labelOf, nameOf } from './table.js';
+
+export type Version = Party | 'base';
+
+export const VERSIONS: readonly Version[] = ['base', 'mine', 'theirs'];
+export const PARTIES: readonly Party[] = ['mine', 'theirs'];
+
+export const otherParty = (party: Party): Party => (party === 'mine' ? 'theirs' : 'mine');
+
+/** A unit as one version has it. */
+export interface Appearance {
+  readonly node: Node;
+  parent: Unit | undefined;
+  /** Empty if the unit is merged whole. */
+  children: readonly Unit[];
+}
+
+/** One object or entry of a configuration, in each version that has it. */
+export class Unit {
+  base: Appearance | undefined = undefined;
+  mine: Appearance | undefined = undefined;
+  theirs: Appearance | undefined = undefined;
+  /** Sides on which this may be something else than in the base. */
+  doubts: Partial<Record<Party, Doubt>> | undefined = undefined;
+  /** It is merged with everything in it: by its rule, or because no side changed it. */
+  isWhole: boolean;
+
+  /** @param key differs from every other unit's, and from every id */
+  constructor(
+    readonly key: string,
+    readonly rule: ElementRule,
+  ) {
+    this.isWhole = rule.unit === 'whole';
+  }
+
+  get isObject(): boolean {
+    return this.rule.namespace !== undefined;
+  }
+
+  get isHolder(): boolean {
+    if (this.isWhole || this.rule.unit !== 'holder') return false;
+    return VERSIONS.every((version) => !this[version] || isHolder(this[version].node));
+  }
+
+  /** My version if there is one, else theirs, else the base's. */
+  get appearance(): Appearance {
+    return (this.mine ?? this.theirs ?? this.base) as Appearance;
+  }
+
+  element(version: Version): Element | undefined {
+    const node = this[version]?.node;
+    return node?.kind === 'element' ? node : undefined;
+  }
+
+  /** Its children in any version, other than objects. */
+  get entries(): Unit[] {
+    return this.childrenIn(VERSIONS).filter((child) => !child.isObject);
+  }
+
+  /** Its members in the given versions, in order. */
+  members(...versions: Version[]): Unit[] {
+    return this.childrenIn(versions).filter((child) => this.isMember(child.appearance.node));
+  }
+
+  isMember(node: Node): boolean {
+    return node.kind === 'element' && this.rule.members?.names.includes(node.name) === true;
+  }
+
+  childrenIn(versions: readonly Version[]): Unit[] {
+    return [...new Set(versions.flatMap((version) => this[version]?.children ?? []))];
+  }
+
+  /** For messages, without values: `location l`, `primitive a: meta_attributes target-role`. */
+  describe(version: Version): string {
+    const { node, parent } = this[version] ?? this.appearance;
+    if (node.kind !== 'element') return [parent?.describe(version), labelOf(node)].filter(Boolean).join(': ');
+    if (this.isObject) return `${labelOf(node)} ${nameOf(node)}`;
+    if (!parent || this.isHolder) return parent?.describe(version) ?? '';
+    return [parent.describe(version), entryName(node)].filter(Boolean).join(': ');
+  }
+}
+
+/** Attributes that tell a person which entry is meant, and hold no secret. */
+const NAMING = [
+  'name',
+  'interval',
+  'target',
+  'index',
+  'reference',
+  'xpath',
+  'object-type',
+  'port',
+  'range',
+  'target-dir',
+];
+
+const SETTINGS: Readonly<Record<string, string>> = {
+  instance_attributes: 'attribute',
+  meta_attributes: 'meta attribute',
+  utilization: 'utilization',
+  cluster_property_set: 'property',
+};
+
+function entryName(entry: Element): string {
+  const label = entry.name === 'nvpair' ? SETTINGS[entry.parent?.name ?? ''] : undefined;
+  const words = NAMING.flatMap((name) => entry.get(name) ?? []);
+  return [label ?? labelOf(entry), ...(words.length > 0 ? words : [entry.id ?? entry.get('id-ref')])].join(' ').trim();
+}
