@@ -1,3 +1,4 @@
+import { repeated } from '../../configuration/lists.js';
 import { listed, plural } from '../output/text.js';
 import { CommandLineError } from './errors.js';
 
@@ -28,7 +29,7 @@ export function pairs(words: readonly string[]): Map<string, string> {
 
 /** @throws CommandLineError if a word comes twice */
 export function distinct(words: readonly string[]): void {
-  const twice = new Set(words.filter((word, at) => words.indexOf(word) !== at));
+  const twice = new Set(repeated(words));
   if (twice.size > 0) throw new CommandLineError(`duplicate ${plural(twice.size, 'argument')}: ${listed(twice)}`);
 }
 

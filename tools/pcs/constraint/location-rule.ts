@@ -3,6 +3,7 @@ import type { ConfigurationEditor } from '../../configuration/workspace/configur
 import type { PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
+import { finderIn } from '../editing/elements.js';
 import { cleaned, freeId } from '../editing/nvset.js';
 import { exclusiveOptions } from '../output/messages.js';
 import { checkRule } from '../rules/check.js';
@@ -76,7 +77,7 @@ export const locationByRule: PcsCommand = {
     const text = ruleIn(rest, context);
     const { reports } = context;
     const workspace = await withSchema(await context.workspace(), '3.9', reports);
-    if (target.attribute === 'rsc') constrained(reports, workspace.cib, target.value);
+    if (target.attribute === 'rsc') constrained(reports, finderIn(workspace.cib), target.value);
     checkNewId(reports, workspace.cib, options.get('constraint-id'));
     checkValue(reports, options, 'resource-discovery', oneOf(DISCOVERIES), { forceable: true });
     const rule = checkedRule(context, workspace.cib, options, text);

@@ -3,7 +3,7 @@ import { Element } from '../../../cib/xml/element.js';
 import type { PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
-import { findElement } from '../editing/elements.js';
+import { finderIn } from '../editing/elements.js';
 import { cleaned, freeId } from '../editing/nvset.js';
 import { deprecatedOption } from '../output/messages.js';
 import { fullPair, requireNewId } from '../validation/ids.js';
@@ -78,8 +78,9 @@ export const addOrder: PcsCommand = {
 };
 
 export function inSameGroup(cib: Element, ...ids: readonly string[]): boolean {
+  const find = finderIn(cib);
   const groups = ids.flatMap((id) => {
-    const parent = findElement(cib, id)?.parent;
+    const parent = find(id)?.parent;
     return parent?.name === 'group' ? [parent] : [];
   });
   return new Set(groups).size < groups.length;

@@ -1,7 +1,7 @@
 import type { Element } from '../../../cib/xml/element.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
-import { findElement, notOfType, notThere, RESOURCES, typeName } from '../editing/elements.js';
+import { type Finder, findElement, notOfType, notThere, RESOURCES, typeName } from '../editing/elements.js';
 import type { Reports } from '../output/reports.js';
 
 /** What constraints are about. */
@@ -17,8 +17,8 @@ function outerOf(element: Element): Element | undefined {
 }
 
 /** What has that id; reported if a constraint cannot be about it. */
-export function constrained(reports: Reports, cib: Element, id: string): Element | undefined {
-  const element = findElement(cib, id);
+export function constrained(reports: Reports, find: Finder, id: string): Element | undefined {
+  const element = find(id);
   if (!element) reports.error(notThere(id));
   else if (!CONSTRAINABLE.includes(element.name)) reports.error(notOfType(id, ...CONSTRAINABLE));
   else if (!MULTIPLE.includes(element.name)) {

@@ -3,7 +3,7 @@ import type { PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
 import { pairs } from '../cli/words.js';
-import { findElement, notThere } from '../editing/elements.js';
+import { finderIn, notThere } from '../editing/elements.js';
 import { cleaned, freeId } from '../editing/nvset.js';
 import { idProblems, taken } from '../output/messages.js';
 import { checkNames, checkValue, type Options, oneOf, SCHEMA_BOOLEAN } from '../validation/checks.js';
@@ -121,10 +121,11 @@ function checkSet({ reports }: PcsContext, options: Options, typed = options): v
 /** Check sets and options of a constraint on a ticket: all that is wrong is told at once. */
 function checkAll(context: PcsContext, cib: Element, sets: readonly ResourceSet[], options: Options) {
   const { reports } = context;
-  for (const id of sets.flatMap(({ ids }) => ids)) if (!findElement(cib, id)) reports.error(notThere(id));
+  const find = finderIn(cib);
+  for (const id of sets.flatMap(({ ids }) => ids)) if (!find(id)) reports.error(notThere(id));
   reports.check();
   const found = sets.map(({ ids, options: typed }) => {
-    for (const id of ids) constrained(reports, cib, id);
+    for (const id of ids) constrained(reports, find, id);
     const options = uniform(typed, { role: capital });
     checkSet(context, options, typed);
     return { ids, options };
@@ -138,11 +139,12 @@ function checkAll(context: PcsContext, cib: Element, sets: readonly ResourceSet[
 /** The same for other kinds, one thing after the other. */
 function checkInTurn(context: PcsContext, cib: Element, kind: Kind, sets: readonly ResourceSet[], options: Options) {
   const { reports } = context;
+  const find = finderIn(cib);
   checkNames(reports, options, [...kind.options, 'id']);
   reports.check('');
   const id = options.get('id');
   if (id !== undefined) {
-    const [problem] = [...idProblems(id, 'constraint id'), ...(findElement(cib, id) ? [taken(id)] : [])];
+    const [problem] = [...idProblems(id, 'constraint id'), ...(find(id) ? [taken(id)] : [])];
     if (problem !== undefined) reports.error(problem);
     reports.check('');
   }
@@ -152,7 +154,7 @@ function checkInTurn(context: PcsContext, cib: Element, kind: Kind, sets: readon
     checkSet(context, set.options);
     reports.check();
     for (const id of set.ids) {
-      constrained(reports, cib, id);
+      constrained(reports, find, id);
       reports.check();
     }
   }

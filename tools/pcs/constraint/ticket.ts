@@ -2,6 +2,7 @@ import { Element } from '../../../cib/xml/element.js';
 import type { PcsCommand } from '../cli/command.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { pairs } from '../cli/words.js';
+import { finderIn } from '../editing/elements.js';
 import { cleaned, freeId } from '../editing/nvset.js';
 import { missingOptions } from '../output/messages.js';
 import type { Reports } from '../output/reports.js';
@@ -42,7 +43,7 @@ export const addTicket: PcsCommand = {
     }
     const { reports } = context;
     const workspace = await context.workspace();
-    constrained(reports, workspace.cib, resource);
+    constrained(reports, finderIn(workspace.cib), resource);
     checkTicket(reports, ticket);
     const policy = typed.get('loss-policy')?.toLowerCase();
     const options = new Map([...typed, ...(policy === undefined ? [] : [['loss-policy', policy] as const])]);

@@ -1,3 +1,4 @@
+import { repeated } from '../../configuration/lists.js';
 import type { Reports } from '../output/reports.js';
 import { listed, plural } from '../output/text.js';
 
@@ -53,5 +54,3 @@ export function checkContent(reports: Reports, change: ContentChange): void {
   if (added.includes(adjacent)) reports.error(`Cannot put ${item} '${adjacent}' next to itself`);
   if (added.length === 0) reports.error(`Cannot specify adjacent ${item} '${adjacent}' without ${items} to add`);
 }
-
-const repeated = (names: readonly string[]): string[] => names.filter((name, at) => names.indexOf(name) !== at);

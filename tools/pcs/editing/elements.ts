@@ -12,18 +12,33 @@ const WITHOUT_ID = new Set(['acl_target', 'role', 'obj_ref', 'resource_ref']);
  */
 export function findElement(cib: Element, id: string): Element | undefined {
   for (const element of cib.child('configuration')?.walk() ?? []) {
-    if (element.id === id ? !WITHOUT_ID.has(element.name) : isGuestOf(element, id)) return element;
+    if (namesOf(element).includes(id)) return element;
   }
   return undefined;
 }
 
-const isGuestOf = (element: Element, name: string): boolean =>
-  element.name === 'primitive' &&
-  element
-    .elements('meta_attributes')
-    .some((set) =>
-      set.elements('nvpair').some((pair) => pair.get('name') === 'remote-node' && pair.get('value') === name),
-    );
+export type Finder = (id: string) => Element | undefined;
+
+/** `findElement` for many ids, in a CIB that does not change meanwhile. */
+export function finderIn(cib: Element): Finder {
+  const elements = new Map<string, Element>();
+  for (const element of cib.child('configuration')?.walk() ?? []) {
+    for (const name of namesOf(element)) if (!elements.has(name)) elements.set(name, element);
+  }
+  return (id) => elements.get(id);
+}
+
+function namesOf(element: Element): string[] {
+  const { id, name } = element;
+  const names = id === undefined || WITHOUT_ID.has(name) ? [] : [id];
+  for (const set of name === 'primitive' ? element.elements('meta_attributes') : []) {
+    for (const pair of set.elements('nvpair')) {
+      const guest = pair.get('name') === 'remote-node' ? pair.get('value') : undefined;
+      if (guest !== undefined) names.push(guest);
+    }
+  }
+  return names;
+}
 
 /** What can be a resource. */
 export const RESOURCES = ['bundle', 'clone', 'group', 'master', 'primitive'];

@@ -1,10 +1,11 @@
 import type { Element } from '../../../cib/xml/element.js';
+import { addTo } from '../../configuration/lists.js';
 import type { ConfigurationEditor } from '../../configuration/workspace/configuration.js';
 import { isConstraint } from '../../configuration/workspace/constraints.js';
 import { type Deletion, deleteWithDependants, referrersIn } from '../../configuration/workspace/dependants.js';
 import type { Reports } from '../output/reports.js';
 import { byCharacters, indented, listed, plural } from '../output/text.js';
-import { findElement, notOfType, notThere, RESOURCES, typeName } from './elements.js';
+import { finderIn, notOfType, notThere, RESOURCES, typeName } from './elements.js';
 
 export interface Removal extends Deletion {
   /** The ids that the user named. */
@@ -21,7 +22,8 @@ const isRemovable = (element: Element): boolean =>
  * not there, or is something else, is reported.
  */
 export function removeElements(editor: ConfigurationEditor, ids: readonly string[], reports: Reports): Removal {
-  const found = [...new Set(ids)].sort(byCharacters).map((id) => ({ id, element: findElement(editor.cib, id) }));
+  const find = finderIn(editor.cib);
+  const found = [...new Set(ids)].sort(byCharacters).map((id) => ({ id, element: find(id) }));
   for (const { id, element } of found) if (!element) reports.error(notThere(id));
   for (const { id, element } of found) {
     if (element && !isRemovable(element)) {
@@ -59,7 +61,8 @@ export function forgetId(editor: ConfigurationEditor, id: string, say: (line: st
 
 /** Tell what else goes. */
 export function reportRemoval(reports: Reports, { removed, asked, holders }: Removal): void {
-  const dependants = [...removed].filter(([id]) => !asked.includes(id)).map(([id, { name }]) => [id, name] as const);
+  const named = new Set(asked);
+  const dependants = [...removed].filter(([id]) => !named.has(id)).map(([id, { name }]) => [id, name] as const);
   if (dependants.length > 0) {
     reports.info([`Removing dependant ${plural(dependants, 'element')}:`, ...indented(byType(dependants))].join('\n'));
   }
@@ -75,7 +78,7 @@ export function reportRemoval(reports: Reports, { removed, asked, holders }: Rem
 /** `Location constraints: 'a', 'b'` */
 function byType(elements: Iterable<readonly [id: string, name: string]>): string[] {
   const ids = new Map<string, string[]>();
-  for (const [id, name] of elements) ids.set(name, [...(ids.get(name) ?? []), id]);
+  for (const [id, name] of elements) addTo(ids, name, id);
   return [...ids].map(([name, those]) => `${capital(plural(those, typeName(name)))}: ${listed(those)}`).sort();
 }
 

@@ -2,31 +2,34 @@ import type { Element } from '../../../cib/xml/element.js';
 import { CONTAINERS, RESOURCES } from '../../configuration/elements.js';
 import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';
-import { findElement, notOfType, notThere } from '../editing/elements.js';
+import { type Finder, finderIn, notOfType, notThere } from '../editing/elements.js';
 
 /** Resources that commands name, by their ids or by those of tags. */
 
 const KINDS = [...RESOURCES];
 
 /** Resources of these ids, and those in tags of these ids; others are left out. */
-export function findResources(cib: Element, ids: readonly string[]): Element[] {
+export const findResources = (cib: Element, ids: readonly string[]): Element[] => resourcesBy(finderIn(cib), ids);
+
+export function resourcesBy(find: Finder, ids: readonly string[]): Element[] {
   const found = new Set<Element>();
-  for (const element of ids.flatMap((id) => findElement(cib, id) ?? [])) {
+  for (const element of ids.flatMap((id) => find(id) ?? [])) {
     if (RESOURCES.has(element.name)) found.add(element);
     if (element.name !== 'tag') continue;
-    for (const { id = '' } of element.elements('obj_ref')) for (const each of findResources(cib, [id])) found.add(each);
+    for (const { id = '' } of element.elements('obj_ref')) for (const each of resourcesBy(find, [id])) found.add(each);
   }
   return [...found];
 }
 
 /** The same; those that are not there are reported. */
 export function namedResources({ reports }: PcsContext, cib: Element, ids: readonly string[]): Element[] {
+  const find = finderIn(cib);
   for (const id of ids) {
-    const element = findElement(cib, id);
+    const element = find(id);
     if (!element) reports.error(notThere(id, ...KINDS, 'tag'));
     else if (!RESOURCES.has(element.name) && element.name !== 'tag') reports.error(notOfType(id, ...KINDS, 'tag'));
   }
-  return findResources(cib, ids);
+  return resourcesBy(find, ids);
 }
 
 /** Primitives that a resource is made of; itself if it is one. */

@@ -3,7 +3,7 @@ import type { Noun, PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { prepareWait } from '../cli/wait.js';
-import { findElement, notThere } from '../editing/elements.js';
+import { findElement, finderIn, notThere } from '../editing/elements.js';
 import { forgetId } from '../editing/removal.js';
 import { listed, plural } from '../output/text.js';
 import { isClone } from './find.js';
@@ -26,14 +26,15 @@ const add: PcsCommand = {
     checkGroupPlace(reports, workspace.cib, place);
     workspace.edit((editor) => {
       const group = groupFor(editor, place);
+      const find = finderIn(editor.cib);
       const resources = ids.flatMap((each) => {
-        const found = findElement(editor.cib, each);
+        const found = find(each);
         if (!found) reports.error(notThere(each));
         return found ?? [];
       });
       checkMembers(reports, group, resources, place);
       reports.check();
-      checkLeft(context, editor.cib, resources);
+      checkLeft(context, editor.cib, new Set(resources));
       moveIntoGroup(group, resources, place);
       return [id];
     });
@@ -43,12 +44,12 @@ const add: PcsCommand = {
 };
 
 /** A group that is left without members goes; what names it would name nothing. */
-function checkLeft({ reports }: PcsContext, cib: Element, moving: readonly Element[]): void {
-  const groups = new Set(moving.flatMap(({ parent }) => (parent?.name === 'group' ? [parent] : [])));
+function checkLeft({ reports }: PcsContext, cib: Element, moving: ReadonlySet<Element>): void {
+  const groups = new Set([...moving].flatMap(({ parent }) => (parent?.name === 'group' ? [parent] : [])));
   for (const group of groups) {
     const members = group.elements('primitive');
     const names = [group, ...(group.parent && isClone(group.parent) ? [group.parent] : [])].map(({ id }) => id);
-    if (members.some((member) => !moving.includes(member)) || !isNamed(cib, names)) continue;
+    if (members.some((member) => !moving.has(member)) || !isNamed(cib, names)) continue;
     const ids = members.map(({ id = '' }) => id);
     reports.error(
       `Unable to move ${plural(ids, 'resource')} ${listed(ids)} as it would leave group '${group.id}' empty. Please, use the 'pcs resource ungroup ${group.id}' command first.`,

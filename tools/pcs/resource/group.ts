@@ -69,14 +69,13 @@ function whyNoMember(resource: Element): string | undefined {
 
 /** Put resources into a group, or to another place in it. A group that has none left is removed, with its clone. */
 export function moveIntoGroup(group: Element, resources: readonly Element[], { after, before }: GroupPlace): void {
-  let last = after;
+  let neighbour = group.elements('primitive').find(({ id }) => id === (before ?? after));
   for (const resource of resources) {
     const former = resource.parent;
     resource.remove();
-    const neighbour = group.elements('primitive').find(({ id }) => id === (before ?? last));
-    const at = neighbour ? positionOf(neighbour) + (before === undefined ? 1 : 0) : group.children.length;
+    const at = neighbour?.parent ? positionOf(neighbour) + (before === undefined ? 1 : 0) : group.children.length;
     group.insert(resource, at);
-    last = resource.id;
+    if (before === undefined) neighbour = resource;
     if (former?.name === 'group' && !former.child('primitive')) (inClone(former) ? former.parent : former)?.remove();
   }
 }

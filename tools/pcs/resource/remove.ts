@@ -2,9 +2,9 @@ import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { runningAmong, settle } from '../cli/wait.js';
 import { distinct } from '../cli/words.js';
-import { findElement } from '../editing/elements.js';
+import { finderIn } from '../editing/elements.js';
 import { listed, plural } from '../output/text.js';
-import { findResources, primitivesIn } from './find.js';
+import { findResources, primitivesIn, resourcesBy } from './find.js';
 import { setDisabled } from './primitive.js';
 import { removeResources } from './removal.js';
 
@@ -15,12 +15,12 @@ export async function remove(ids: readonly string[], context: PcsContext): Promi
   }
   if (ids.length === 0) throw new CommandLineError();
   distinct(ids);
-  const { cib } = await context.workspace();
-  const unknown = ids.filter((id) => findResources(cib, [id]).length === 0);
+  const find = finderIn((await context.workspace()).cib);
+  const unknown = ids.filter((id) => resourcesBy(find, [id]).length === 0);
   if (unknown.length > 0) {
     throw new CommandLineError(`Unable to find ${plural(unknown, 'resource')}: ${listed(unknown)}`);
   }
-  const fencing = ids.filter((id) => findElement(cib, id)?.get('class') === 'stonith');
+  const fencing = ids.filter((id) => find(id)?.get('class') === 'stonith');
   if (fencing.length > 0) {
     throw new CommandLineError(
       `This command cannot remove stonith ${plural(fencing, 'resource')}: ${listed(fencing)}. Use 'pcs stonith remove' instead.`,

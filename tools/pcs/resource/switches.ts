@@ -1,4 +1,6 @@
+import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { Element } from '../../../cib/xml/element.js';
+import { addTo } from '../../configuration/lists.js';
 import type { ConfigurationEditor } from '../../configuration/workspace/configuration.js';
 import type { Workspace } from '../../configuration/workspace/workspace.js';
 import type { PcsContext } from '../cli/context.js';
@@ -54,12 +56,12 @@ export async function stopInConfiguration(context: PcsContext, workspace: Worksp
 async function edit(context: PcsContext, workspace: Workspace, ids: readonly string[], on: boolean): Promise<string[]> {
   const { reports } = context;
   let found: string[] = [];
-  const { elements: status } = await askTool(context, 'crm_mon', ['-1', '-r']);
+  const status = instancesIn((await askTool(context, 'crm_mon', ['-1', '-r'])).elements);
   workspace.edit((editor) => {
     const named = namedResources(context, editor.cib, ids);
     const all = on ? new Set(named.flatMap(whatKeepsStopped)) : named;
     for (const resource of all) {
-      const instances = instancesIn(status, resource.id ?? '');
+      const instances = status.get(resource.id ?? '') ?? [];
       if (instances.length === 0) reports.error(notThere(resource.id ?? '', ...KINDS));
       else {
         if (instances.some((each) => each.get('managed') === 'false')) reports.warning(`'${resource.id}' is unmanaged`);
@@ -73,8 +75,10 @@ async function edit(context: PcsContext, workspace: Workspace, ids: readonly str
   return found;
 }
 
-const namedSilently = (cib: Element, ids: readonly string[]): Element[] =>
-  [...(cib.child('configuration')?.child('resources')?.walk() ?? [])].filter(({ id = '' }) => ids.includes(id));
+function namedSilently(cib: Element, ids: readonly string[]): Element[] {
+  const named = new Set(ids);
+  return [...(cib.child('configuration')?.child('resources')?.walk() ?? [])].filter(({ id = '' }) => named.has(id));
+}
 
 /** What has to be enabled so that a resource can start. */
 function whatKeepsStopped(resource: Element): Element[] {
@@ -84,13 +88,19 @@ function whatKeepsStopped(resource: Element): Element[] {
   return container && container.name !== 'group' ? [resource, container] : [resource];
 }
 
-/** Of the status of a cluster: what stands for a resource. */
-const instancesIn = (status: readonly Element[], id: string): Element[] =>
-  status
-    .flatMap((element) => [...element.walk()])
-    .filter((element) => ['resource', 'group', 'clone', 'bundle'].includes(element.name))
-    .filter((element) => element.id === id || element.id?.startsWith(`${id}:`))
-    .flatMap((element) => [...element.walk()].filter(({ name }) => name === 'resource' || name === element.name));
+/** Of the status of a cluster: what stands for each resource, by its id without an instance number. */
+function instancesIn(status: readonly Element[]): Map<string, Element[]> {
+  const instances = new Map<string, Element[]>();
+  for (const element of status.flatMap((section) => [...section.walk()])) {
+    if (!['resource', 'group', 'clone', 'bundle'].includes(element.name)) continue;
+    const { id = '' } = element;
+    for (const inner of element.walk()) {
+      if (inner.name !== 'resource' && inner.name !== element.name) continue;
+      for (const key of new Set([id, withoutInstance(id)])) addTo(instances, key, inner);
+    }
+  }
+  return instances;
+}
 
 /** `pcs resource manage` */
 export async function manage(ids: readonly string[], context: PcsContext): Promise<void> {

@@ -1,6 +1,7 @@
 import type { Element } from '../../../cib/xml/element.js';
+import { repeated } from '../../configuration/lists.js';
 import { isConstraint, resourcesOf } from '../../configuration/workspace/constraints.js';
-import { findElement, RESOURCES, searchProblem } from '../editing/elements.js';
+import { findElement, finderIn, RESOURCES, searchProblem } from '../editing/elements.js';
 import { idProblems, taken } from '../output/messages.js';
 import type { Reports } from '../output/reports.js';
 import { listed, plural } from '../output/text.js';
@@ -15,18 +16,17 @@ export interface TagUpdate {
   readonly isAfter: boolean;
 }
 
-const repeated = (ids: readonly string[]): Set<string> => new Set(ids.filter((id, at) => ids.indexOf(id) !== at));
-
 function checkDistinct(reports: Reports, ids: readonly string[], what: 'add' | 'remove'): void {
-  const twice = repeated(ids);
+  const twice = new Set(repeated(ids));
   if (twice.size > 0) reports.error(`Ids to ${what} must be unique, duplicate ids: ${listed(twice)}`);
 }
 
 /** Only resources can have tags. */
 function checkResources(reports: Reports, cib: Element, ids: Iterable<string>): void {
   const section = cib.child('configuration')?.child('resources');
+  const find = finderIn(cib);
   for (const id of ids) {
-    const found = findElement(cib, id);
+    const found = find(id);
     if (!found || !RESOURCES.includes(found.name)) reports.error(searchProblem(cib, id, section, ...RESOURCES));
   }
 }
@@ -94,7 +94,7 @@ function checkRemoved(
     reports.error(`Tag '${id}' does not contain ${plural(missing.size, 'id')}: ${listed(missing)}`);
     return;
   }
-  if (repeated(remove).size === 0 && add.length === 0 && members.every((member) => remove.includes(member))) {
+  if (repeated(remove).length === 0 && add.length === 0 && members.every((member) => remove.includes(member))) {
     const instead = `please remove the whole tag using the 'pcs tag remove ${id}' command`;
     reports.error(`There would be no references left in the tag '${id}', ${instead}`);
   }
