@@ -140,7 +140,7 @@ const isLoose = (word: string): boolean =>
 export function lineOf(words: readonly string[]): string {
   const line: string[] = [];
   for (let at = 0; at < words.length; ) {
-    const count = countQuoted(words.slice(at));
+    const count = countQuoted(words, at);
     line.push(...(count > 0 ? words.slice(at, at + count) : [asOne(words[at] as string)]));
     at += count || 1;
   }
@@ -148,9 +148,10 @@ export function lineOf(words: readonly string[]): string {
 }
 
 /** Scripts that put a line together hand over `"a`, `b"`: one value. @returns how many words begin with such a one */
-function countQuoted([first = '', ...others]: readonly string[]): number {
-  const [, quote] = /^(?:[\w-]+=)?(["'])[^"'\s]*$/.exec(first) ?? [];
+function countQuoted(words: readonly string[], at: number): number {
+  const [, quote] = /^(?:[\w-]+=)?(["'])[^"'\s]*$/.exec(words[at] ?? '') ?? [];
   if (quote === undefined) return 0;
+  const others = words.slice(at + 1);
   const last = others.findIndex((word) => /["'\s]/.test(word));
   return others[last]?.indexOf(quote) === (others[last]?.length ?? 0) - 1 ? last + 2 : 0;
 }

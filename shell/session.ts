@@ -227,7 +227,7 @@ export class Session implements SetupContext {
 
   /** Outside `configure`, every command sees the CIB as it is now. */
   dropStaleWorkspace(): void {
-    if (!this.space?.isChanged && !this.stack.some(({ name }) => name === 'configure')) this.dropWorkspace();
+    if (!this.stack.some(({ name }) => name === 'configure') && !this.space?.isChanged) this.dropWorkspace();
   }
 
   dropWorkspace(): void {

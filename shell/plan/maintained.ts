@@ -1,6 +1,7 @@
 /** Attributes in the configuration that the cluster and its agents write, and that `apply` therefore keeps. */
 import { CLUSTER_OPTIONS } from '../../cib/options/cluster.js';
 import type { Element } from '../../cib/xml/element.js';
+import { addTo } from '../../tools/configuration/lists.js';
 
 const CLUSTER_STATE = new Set([
   ...CLUSTER_OPTIONS.options.filter(({ generated }) => generated).map(({ name }) => name),
@@ -35,16 +36,19 @@ export const hasMaintained = (object: Element): boolean => pairsIn(object).some(
 
 /** Carry the maintained attributes of a node or a property set over to its new version. */
 export function keepMaintained(current: Element, wanted: Element): void {
-  const isSame = (a: Element, b: Element): boolean => nameOf(a) === nameOf(b) && a.parent?.name === b.parent?.name;
+  const keyOf = (pair: Element): string => `${pair.parent?.name} ${nameOf(pair)}`;
   const [present, declared] = [pairsIn(current), pairsIn(wanted)];
+  const presentValues = new Map<string, (string | undefined)[]>();
+  for (const pair of present) addTo(presentValues, keyOf(pair), pair.get('value'));
+  const declaredKeys = new Set(declared.map(keyOf));
   for (const pair of declared.filter(isState)) {
-    const values = present.filter((other) => isSame(pair, other)).map((other) => other.get('value'));
+    const values = presentValues.get(keyOf(pair)) ?? [];
     if (values.includes(pair.get('value'))) continue;
     if (values[0] !== undefined) pair.set('value', values[0]);
     else if (AGENT_STATE.test(nameOf(pair))) pair.remove();
   }
   for (const pair of present.filter(isMaintained)) {
-    if (declared.some((other) => isSame(pair, other))) continue;
+    if (declaredKeys.has(keyOf(pair))) continue;
     const set = pair.parent as Element;
     const target = set === current ? wanted : (wanted.child(set.name, set.id) ?? wanted.append(set.cloneShallow()));
     target.append(pair.clone());

@@ -1,3 +1,4 @@
+import { sameOrder } from '../../cib/merge/children.js';
 import { type Element, equal } from '../../cib/xml/element.js';
 import type { ConfiguredObject } from '../../tools/configuration/objects.js';
 import { objectKey } from '../../tools/configuration/objects.js';
@@ -26,9 +27,31 @@ export const PLANNED_CHANGE: Shape = object({
   lines: list('line', text(), 'Removed (-) and added (+) lines'),
 });
 
+/** The shortest diff costs the square of its length, so a longer one is approximated. */
+const MAX_DIFF_LINES = 200;
+
+/** The lines that only one side has; all lines, if the others do not keep their order. */
+function roughDiff(was: readonly string[], is: readonly string[]) {
+  const [old, made] = [new Set(was), new Set(is)];
+  const isOrdered = sameOrder(
+    was.filter((line) => made.has(line)),
+    is.filter((line) => old.has(line)),
+  );
+  return [
+    { added: false, removed: true, value: was.filter((line) => !isOrdered || !made.has(line)) },
+    { added: true, removed: false, value: is.filter((line) => !isOrdered || !old.has(line)) },
+  ];
+}
+
 /** How a configuration differs from another, object by object, in the order of `show`. */
 export async function planOf(before: Element, after: Element, secret?: RegExp): Promise<PlannedChange[]> {
   const { diffArrays } = await import('diff');
+  const changedLines = (was: string[], is: string[]): string[] => {
+    const parts = diffArrays(was, is, { maxEditLength: MAX_DIFF_LINES }) ?? roughDiff(was, is);
+    return parts.flatMap(({ added, removed, value }) =>
+      added || removed ? value.map((line) => `${added ? '+' : '-'} ${line}`) : [],
+    );
+  };
   const [old, made] = [new ConfigurationPrinter(before, secret), new ConfigurationPrinter(after, secret)];
   const known = new Map(old.objects.map((object) => [objectKey(object), object]));
   const kept = new Set(made.objects.map(objectKey));
@@ -39,9 +62,7 @@ export async function planOf(before: Element, after: Element, secret?: RegExp): 
     id,
     ...(was === undefined ? {} : { before: was }),
     ...(is === undefined ? {} : { after: is }),
-    lines: diffArrays(linesOf(was), linesOf(is)).flatMap(({ added, removed, value }) =>
-      added || removed ? value.map((line) => `${added ? '+' : '-'} ${line}`) : [],
-    ),
+    lines: changedLines(linesOf(was), linesOf(is)),
   });
   return [
     ...gone.map((object) => planned(object, old.text(object), undefined)),

@@ -31,14 +31,14 @@ export function readMonitor(reader: Reader, { roles }: Pick<Vocabulary, 'roles'>
   return { resource, ...(role ? { role } : {}), interval, ...(timeout ? { timeout } : {}) };
 }
 
-/** Give the operation to its resource. @returns it, without an id @throws CibError `EEXIST` if there is one */
-export function addMonitor(primitive: Element, { resource, ...attributes }: Monitor): Element {
+/** The operation for a resource, without an id. @throws CibError `EEXIST` if the resource has it already */
+export function newMonitor(primitive: Element, { resource, ...attributes }: Monitor): Element {
   const op = new Element('op', { name: 'monitor', ...attributes });
-  const operations = primitive.child('operations') ?? primitive.append(new Element('operations'));
-  if (operations.elements('op').some((other) => sameOperation(other, op))) {
+  const others = primitive.child('operations')?.elements('op') ?? [];
+  if (others.some((other) => sameOperation(other, op))) {
     throw new CibError('EEXIST', `${resource} already has a monitor op with interval ${attributes.interval}`);
   }
-  return operations.append(op);
+  return op;
 }
 
 const sameOperation = (a: Element, b: Element): boolean =>

@@ -1,5 +1,5 @@
 import { CibError, throwAll } from '../../cib/result/error.js';
-import { Comment, type Element } from '../../cib/xml/element.js';
+import { Comment, Element } from '../../cib/xml/element.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import { kindOf, type ObjectKind, OP_DEFAULTS, PRIMITIVE, RSC_DEFAULTS } from '../../tools/configuration/kinds.js';
 import type { DraftObject, PlacedDraft } from '../../tools/configuration/objects.js';
@@ -8,7 +8,7 @@ import { Reader } from '../grammar/reader.js';
 import { logicalLines, splitWords, type Word } from '../grammar/words.js';
 import type { ParseContext } from './kind.js';
 import { syntaxOfWord } from './kinds.js';
-import { addMonitor, readMonitor } from './monitor.js';
+import { newMonitor, readMonitor } from './monitor.js';
 
 /** Read `primitive d Dummy …`. @throws SyntaxFault */
 export function readObject(words: readonly Word[], reading: ParseContext): DraftObject {
@@ -56,6 +56,7 @@ function kindOfDefaults(set: Element, { isOperationDefaults, vocabulary }: Parse
  */
 export function readText(text: string, reading: ParseContext): PlacedDraft[] {
   const drafts: PlacedDraft[] = [];
+  const primitives = new Map<string | undefined, Element>();
   const errors: CibError[] = [];
   let comments: string[] = [];
   for (const line of logicalLines(text)) {
@@ -66,13 +67,16 @@ export function readText(text: string, reading: ParseContext): PlacedDraft[] {
     try {
       const words = wordsOf(line.text);
       if (words[0]?.text.toLowerCase() === 'monitor') {
-        monitorIn(drafts, words, reading, line.place(0).line);
+        const element = addMonitor(primitives, words, reading);
+        if (!primitives.has(element.id)) drafts.push({ kind: PRIMITIVE, element, line: line.place(0).line });
+        primitives.set(element.id, element);
         continue;
       }
       const draft = readObject(words, reading);
       for (const [at, comment] of comments.entries()) draft.element.insert(new Comment(comment), at);
       comments = [];
       drafts.push({ ...draft, line: line.place(0).line });
+      if (draft.kind === PRIMITIVE) primitives.set(draft.element.id, draft.element);
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
       const offset = error instanceof SyntaxFault ? error.offset : (error.place.column ?? 1) - 1;
@@ -83,18 +87,25 @@ export function readText(text: string, reading: ParseContext): PlacedDraft[] {
   return drafts;
 }
 
-/** A monitor belongs to a resource that the text has, or that is configured already. */
-function monitorIn(drafts: PlacedDraft[], words: readonly Word[], reading: ParseContext, line: number): void {
+/**
+ * A monitor belongs to a resource that the text has, or that is configured already.
+ * @returns that resource; a copy if it is a configured one
+ */
+function addMonitor(
+  primitives: ReadonlyMap<string | undefined, Element>,
+  words: readonly Word[],
+  reading: ParseContext,
+): Element {
   const reader = new Reader(words);
   reader.any({ title: 'monitor' });
   const monitor = readMonitor(reader, reading.vocabulary);
   reader.finish();
   const { resource } = monitor;
-  const known = drafts.find(({ kind, element }) => kind === PRIMITIVE && element.id === resource)?.element;
-  const element = known ?? reading.primitive?.(resource)?.clone();
+  const element = primitives.get(resource) ?? reading.primitive?.(resource)?.clone();
   if (!element) throw new CibError('ENXIO', `monitor: primitive ${resource} not found`);
-  addMonitor(element, monitor);
-  if (!known) drafts.push({ kind: PRIMITIVE, element, line });
+  const op = newMonitor(element, monitor);
+  (element.child('operations') ?? element.append(new Element('operations'))).append(op);
+  return element;
 }
 
 /** XML is split at blanks only: its quotes are its own. */

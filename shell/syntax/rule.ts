@@ -127,6 +127,16 @@ export function numericScore(score: string): [name: 'score', value: string] | un
   return ['score', score.replace(/inf(inity)?|INF(INITY)?/, 'INFINITY')];
 }
 
+const operatorPatterns = new Map<string, RegExp>();
+
+/** An operator with an optional type, compiled once for each list of types. */
+function operatorPattern(types: readonly string[]): RegExp {
+  const source = `((${types.join('|')}):)?(${OPERATORS.join('|')})`;
+  let pattern = operatorPatterns.get(source);
+  if (!pattern) operatorPatterns.set(source, (pattern = new RegExp(source, 'i')));
+  return pattern;
+}
+
 function readExpression(reader: Reader, reading: ParseContext): Element {
   if (reader.keyword('date')) return readDate(reader);
   const unary = reader.take(UNARY, oneOf('defined', ['defined', 'not_defined']));
@@ -135,13 +145,8 @@ function readExpression(reader: Reader, reading: ParseContext): Element {
     return new Element('expression', { operation: unary[1] as string, attribute });
   }
   const attribute = reader.need(NAME, 'Expected identifier', ATTRIBUTE)[0];
-  const types = reading.vocabulary.expressionTypes.join('|');
-  const operators = OPERATORS.join('|');
-  const match = reader.need(
-    new RegExp(`((${types}):)?(${operators})`, 'i'),
-    `Expected ((${types}):)?(${operators})`,
-    oneOf('<operator>', OPERATORS),
-  );
+  const operator = operatorPattern(reading.vocabulary.expressionTypes);
+  const match = reader.need(operator, `Expected ${operator.source}`, oneOf('<operator>', OPERATORS));
   const expression = new Element('expression', { operation: match[3] as string, attribute });
   if (match[2]) expression.set('type', match[2]);
   const value = reader.any({

@@ -1,4 +1,5 @@
 import type { Element } from '../../cib/xml/element.js';
+import { addTo } from './lists.js';
 import { REFERENCE } from './objects.js';
 
 /**
@@ -62,21 +63,28 @@ const PREFIX: Readonly<Record<string, string>> = {
   alerts: 'alert',
 };
 
+/** Ids that are in use. */
+export interface TakenIds {
+  has(id: string): boolean;
+  add(id: string): unknown;
+}
+
 /**
  * Give every element below (and including) `made` that needs one an id.
  * @param old the object it replaces, or the element that holds that object, if there is one
  * @param used ids that are taken; the new ones are added
  */
-export function assignIds(made: Element, old: Element | undefined, used: Set<string>): void {
-  const taken = new Set<Element>();
+export function assignIds(made: Element, old: Element | undefined, used: TakenIds): void {
+  const counterparts = new Counterparts();
+  const suffixes = new Map<string, number>();
   const visit = (element: Element, among: Element | undefined, prefix: string): void => {
-    const match = among && counterpart(element, among, taken);
+    const match = among && counterparts.find(element, among);
     if (needsId(element)) {
       const known = match?.get('id') || undefined;
-      const id = (element.get('id') || known || element.get('uname')) ?? makeId(element, prefix, used);
+      const id = (element.get('id') || known || element.get('uname')) ?? makeId(element, prefix, used, suffixes);
       element.set('id', id);
       used.add(id);
-      if (match && known === id) taken.add(match);
+      if (match && known === id) counterparts.take(match);
     }
     const below = (element.name === 'node' && element.get('uname')) || element.get('id') || prefix;
     for (const child of element.children) if (child.kind === 'element') visit(child, match ?? among, below);
@@ -87,25 +95,69 @@ export function assignIds(made: Element, old: Element | undefined, used: Set<str
 const needsId = (element: Element): boolean =>
   !REFERENCES.has(element.name) && !element.has('id-ref') && !WITHOUT_ID.has(element.name);
 
-function counterpart(element: Element, among: Element, taken: ReadonlySet<Element>): Element | undefined {
-  const names = DISTINCTIVE[element.name] ?? NONE;
-  const id = element.get('id');
-  for (const candidate of among.children) {
-    if (candidate.kind !== 'element' || candidate.name !== element.name || taken.has(candidate)) continue;
-    if (id && candidate.get('id') !== id) continue;
-    if (names.every((name) => candidate.get(name) === element.get(name))) return candidate;
+/** Searches among the children of one element, after which they are indexed. */
+const MAX_SCANS = 8;
+
+/** Finds the old element that a new one replaces: the first that agrees with it and is not taken. */
+class Counterparts {
+  private readonly taken = new Set<Element>();
+  private readonly scans = new Map<Element, number>();
+  /** By parent and key, last first. */
+  private readonly indexes = new Map<Element, Map<string, Element[]>>();
+
+  take(element: Element): void {
+    this.taken.add(element);
   }
-  return undefined;
+
+  find(element: Element, among: Element): Element | undefined {
+    const scans = this.scans.get(among) ?? 0;
+    if (scans < MAX_SCANS) {
+      this.scans.set(among, scans + 1);
+      return among.elements(element.name).find((candidate) => !this.taken.has(candidate) && agrees(element, candidate));
+    }
+    const candidates = this.indexOf(among).get(keyOf(element, element.id || undefined)) ?? [];
+    while (this.taken.has(candidates.at(-1) as Element)) candidates.pop();
+    return candidates.at(-1);
+  }
+
+  private indexOf(parent: Element): Map<string, Element[]> {
+    let index = this.indexes.get(parent);
+    if (index) return index;
+    index = new Map();
+    for (const child of parent.elements().reverse()) {
+      for (const key of new Set([keyOf(child, undefined), keyOf(child, child.id)])) addTo(index, key, child);
+    }
+    this.indexes.set(parent, index);
+    return index;
+  }
 }
 
-const NONE: readonly string[] = [];
+const distinctiveOf = ({ name }: Element): readonly string[] => DISTINCTIVE[name] ?? [];
 
-/** An id for an element, from that of its surroundings; free in `used`. */
-export function makeId(element: Element, prefix: string, used: ReadonlySet<string>): string {
+const agrees = (element: Element, candidate: Element): boolean =>
+  (!element.id || candidate.id === element.id) &&
+  distinctiveOf(element).every((name) => candidate.get(name) === element.get(name));
+
+const keyOf = (element: Element, id: string | undefined): string =>
+  JSON.stringify([element.name, id, ...distinctiveOf(element).map((name) => element.get(name))]);
+
+/**
+ * An id for an element, from that of its surroundings; free in `used`.
+ * @param suffixes the last number that each id was given, for a series of calls in which `used` only grows
+ */
+export function makeId(
+  element: Element,
+  prefix: string,
+  used: Pick<TakenIds, 'has'>,
+  suffixes?: Map<string, number>,
+): string {
   const stem = /^\d+$/.test(prefix) && element.name !== 'node' ? `num-${prefix}` : prefix;
   const base = baseId(element, stem);
   if (!used.has(base)) return base;
-  for (let count = 0; ; count++) if (!used.has(`${base}-${count}`)) return `${base}-${count}`;
+  let count = suffixes?.get(base) ?? 0;
+  while (used.has(`${base}-${count}`)) count++;
+  suffixes?.set(base, count);
+  return `${base}-${count}`;
 }
 
 function baseId(element: Element, stem: string): string {

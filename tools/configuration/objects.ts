@@ -1,6 +1,6 @@
 import { DEFAULT_ATTRIBUTES } from '../../cib/merge/table.js';
 import { Comment, Element, type Node } from '../../cib/xml/element.js';
-import { CONTAINERS } from './elements.js';
+import { CONTAINERS, MEMBERS } from './elements.js';
 import { FENCING_TOPOLOGY, kindOf, OBJECT_KINDS, type ObjectKind } from './kinds.js';
 
 /** An object of the configuration, as commands name it. */
@@ -33,6 +33,10 @@ const DEFAULTS = new Set(
   OBJECT_KINDS.filter(({ element }) => element === 'meta_attributes').map(({ section }) => section),
 );
 
+/** Whether there can be objects among the children of an element. */
+const holdsObjects = (element: Element, kind: ObjectKind | undefined): boolean =>
+  kind ? CONTAINERS.has(element.name) : !LEAVES.has(element.name);
+
 /** Every object of a CIB, those inside others included; in document order within a kind. */
 export function objectsOf(cib: Element): ConfiguredObject[] {
   const found: ConfiguredObject[] = [];
@@ -40,11 +44,21 @@ export function objectsOf(cib: Element): ConfiguredObject[] {
     for (const element of parent.elements()) {
       const kind = element.name === 'meta_attributes' && !DEFAULTS.has(parent.name) ? undefined : kindOf(element);
       if (kind) found.push({ kind, id: idOf(kind, element), element });
-      if (kind ? CONTAINERS.has(element.name) : !LEAVES.has(element.name)) visit(element);
+      if (holdsObjects(element, kind)) visit(element);
     }
   };
   visit(cib);
   return found.sort((a, b) => a.kind.rank - b.kind.rank);
+}
+
+/** The object that an element of a CIB is, if `objectsOf` would list it. */
+export function objectAt(element: Element): ConfiguredObject | undefined {
+  const kind = kindOf(element);
+  if (!kind) return undefined;
+  for (let above = element.parent; above; above = above.parent) {
+    if (!holdsObjects(above, kindOf(above))) return undefined;
+  }
+  return { kind, id: idOf(kind, element), element };
 }
 
 export function idOf(kind: ObjectKind, element: Element): string {
@@ -85,8 +99,7 @@ function childrenInOrder(element: Element): readonly Node[] {
   if (!CONTAINERS.has(element.name) && !children.some(isNoElement)) return children;
   if (children.some(({ kind }) => kind === 'text')) children = children.filter(({ kind }) => kind !== 'text');
   if (CONTAINERS.has(element.name)) {
-    const resources = children.filter((child) => child.kind === 'element' && isMember(child));
-    children = [...children.filter((child) => !resources.includes(child)), ...resources];
+    children = [...children.filter((child) => !isMember(child)), ...children.filter(isMember)];
   }
   return children.some(({ kind }) => kind === 'comment') && kindOf(element) ? withComments(children) : children;
 }
@@ -114,7 +127,7 @@ function marking(text: string): string {
 }
 
 const isNoElement = ({ kind }: Node): boolean => kind !== 'element';
-const isMember = ({ name }: Element): boolean => name === 'primitive' || name === 'group';
+const isMember = (node: Node): boolean => node.kind === 'element' && MEMBERS.has(node.name);
 
 export const commentsOf = (element: Element): string[] =>
   element.children.flatMap((child) => (child instanceof Comment ? [child.text] : []));

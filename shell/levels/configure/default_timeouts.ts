@@ -42,7 +42,7 @@ export const DEFAULT_TIMEOUTS = command({
       }
     }
     if (advice.size > 0) {
-      workspace.edit((editor) =>
+      workspace.editInPlace((editor) =>
         [...advice].flatMap(([id, metadata]) => (takeAdvice(editor, id, metadata) ? [id] : [])),
       );
     }
@@ -62,18 +62,15 @@ function takeAdvice(editor: ConfigurationEditor, id: string, metadata: AgentMeta
     if (!needed.delete(name) && name !== 'monitor') continue;
     const timeout = advised(metadata, name, 'timeout', { role: op.get('role') }) ?? advised(metadata, name, 'timeout');
     if (timeout === undefined || op.get('timeout') === timeout) continue;
-    op.set('timeout', timeout);
+    editor.set(op, 'timeout', timeout);
     changed = true;
   }
   for (const name of needed) {
     const timeout = advised(metadata, name, 'timeout');
     if (timeout === undefined) continue;
-    const operations = primitive.child('operations') ?? primitive.append(new Element('operations'));
     const op = new Element('op', { name, timeout, interval: '0' });
-    const made = makeId(op, id, editor.ids);
-    editor.ids.add(made);
-    op.flat.unshift('id', made);
-    operations.append(op);
+    op.flat.unshift('id', makeId(op, id, editor.ids));
+    editor.insert(editor.childOf(primitive, 'operations'), op);
     changed = true;
   }
   return changed;

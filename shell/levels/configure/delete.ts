@@ -23,7 +23,7 @@ export const DELETE = command({
     if (ids.length === 0) throw new CibError('EINVAL', 'Expected <id>');
     const { remove } = await import('../../../tools/configuration/workspace/remove.js');
     if (known.length > 0) {
-      workspace.edit((editor) => {
+      workspace.editInPlace((editor) => {
         remove(editor, known, (text) => messages.push({ level: 'info', text }));
         return [];
       });

@@ -1,5 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
+import { positionOf } from '../../../cib/xml/element.js';
 import { constraintsOn } from '../../../tools/configuration/workspace/constraints.js';
+import { isOnlyMember } from '../../../tools/configuration/workspace/remove.js';
 import { choice, optional, sequence, word } from '../../grammar/argument.js';
 import { fromWorld } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
@@ -19,7 +21,7 @@ export const MODGROUP = command({
   }),
   async run({ group, action, primitive, place }, session) {
     const workspace = await session.workspace();
-    workspace.edit((editor) => {
+    workspace.editInPlace((editor) => {
       const found = editor.findResource(group);
       if (!found) throw new CibError('ENXIO', `group ${group} does not exist`);
       if (found.element.name !== 'group') throw new CibError('EINVAL', `element ${group} is not a group`);
@@ -28,11 +30,10 @@ export const MODGROUP = command({
         if (!member || member.element.parent !== found.element) {
           throw new CibError('EINVAL', `${primitive} is not member of ${group}`);
         }
-        if ([...found.element.elements('primitive')].length === 1) {
+        if (isOnlyMember(member.element)) {
           throw new CibError('EINVAL', `${primitive} is the only member of ${group}: delete the group instead`);
         }
-        member.element.remove();
-        editor.section('resources').append(member.element);
+        editor.insert(editor.section('resources'), member.element);
         return [group, primitive];
       }
       if (!member) throw new CibError('ENXIO', `${group} refers to missing object ${primitive}`);
@@ -43,13 +44,12 @@ export const MODGROUP = command({
       if (parent === found.element)
         throw new CibError('EINVAL', `child ${primitive} listed more than once in ${group}`);
       if (parent?.name !== 'resources') throw new CibError('EINVAL', `${primitive} already in use at ${parent?.id}`);
-      const children = found.element.children;
-      const beside = place && found.element.child('primitive', place.member);
-      if (place && !beside) throw new CibError('EINVAL', `${place.member} is not member of ${group}`);
-      const at = beside ? children.indexOf(beside) + (place?.where === 'after' ? 1 : 0) : children.length;
-      member.element.remove();
-      found.element.insert(member.element, at);
-      for (const { id } of constraintsOn(editor.objects, primitive)) {
+      const beside = place && editor.findResource(place.member)?.element;
+      if (place && beside?.parent !== found.element) {
+        throw new CibError('EINVAL', `${place.member} is not member of ${group}`);
+      }
+      editor.insert(found.element, member.element, beside && positionOf(beside) + (place?.where === 'after' ? 1 : 0));
+      for (const { id } of constraintsOn(editor, primitive)) {
         session.say('warning', `${id}: resource ${primitive} is grouped, constraints should apply to the group`);
       }
       return [group, primitive];

@@ -2,7 +2,7 @@ import { CibError } from '../../../cib/result/error.js';
 import { makeId } from '../../../tools/configuration/identity.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { command } from '../../level.js';
-import { addMonitor, type Monitor, readMonitor } from '../../syntax/monitor.js';
+import { type Monitor, newMonitor, readMonitor } from '../../syntax/monitor.js';
 import { vocabularyOf } from '../../syntax/vocabulary.js';
 
 const MONITORED: Grammar<Monitor> = {
@@ -18,12 +18,13 @@ export const MONITOR = command({
   async run(monitor, session) {
     const { resource } = monitor;
     const workspace = await session.workspace();
-    workspace.edit((editor) => {
+    workspace.editInPlace((editor) => {
       const found = editor.findResource(resource);
       if (!found) throw new CibError('ENXIO', `object ${resource} does not exist`);
       if (found.kind.name !== 'primitive') throw new CibError('EINVAL', `${resource} is not a primitive`);
-      const op = addMonitor(found.element, monitor);
+      const op = newMonitor(found.element, monitor);
       op.set('id', makeId(op, resource, editor.ids));
+      editor.insert(editor.childOf(found.element, 'operations'), op);
       return [resource];
     });
     return undefined;

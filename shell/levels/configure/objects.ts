@@ -3,6 +3,7 @@ import { type Version, versionOf } from '../../../cib/schema/versions.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { MASTER, PROPERTY } from '../../../tools/configuration/kinds.js';
 import type { DraftObject } from '../../../tools/configuration/objects.js';
+import type { ConfigurationEditor } from '../../../tools/configuration/workspace/configuration.js';
 import type { Workspace } from '../../../tools/configuration/workspace/workspace.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { SyntaxFault } from '../../grammar/fault.js';
@@ -97,10 +98,10 @@ async function putDraft(typed: DraftObject, session: Session): Promise<undefined
   const drafts = modernized(typed, workspace.cib.get('validate-with'));
   for (const draft of drafts) await checkSupport(draft, workspace);
   const cleared = await overridden(typed, session, workspace);
-  workspace.edit((editor) => {
-    const changed = cleared.length > 0 ? clearRedundant(editor, cleared) : [];
-    return [...changed, ...drafts.map((draft) => create(editor, draft, (remark) => session.say('info', remark)))];
-  });
+  const createAll = (editor: ConfigurationEditor) =>
+    drafts.map((draft) => create(editor, draft, (remark) => session.say('info', remark)));
+  if (cleared.length === 0) workspace.editInPlace(createAll);
+  else workspace.edit((editor) => [...clearRedundant(editor, cleared), ...createAll(editor)]);
   return undefined;
 }
 

@@ -14,7 +14,7 @@ export const RENAME = command({
     if (!isValidId(to)) throw new CibError('EINVAL', `${to}: invalid object id`);
     const workspace = await session.workspace();
     const { rename } = await import('../../../tools/configuration/workspace/remove.js');
-    workspace.edit((editor) => rename(editor, from, to, (remark) => session.say('info', remark)));
+    workspace.editInPlace((editor) => rename(editor, from, to, (remark) => session.say('info', remark)));
     return undefined;
   },
 });

@@ -56,20 +56,21 @@ function matches(workspace: Workspace, selector: string): readonly ConfiguredObj
       case 'tag':
         return taggedBy(workspace, name);
       case 'related':
-        return [...byPattern(objects, name), ...relatedTo(objects, name), ...ofAgent(objects, rest)];
+        return [...byPattern(workspace, name), ...relatedTo(objects, name), ...ofAgent(objects, rest)];
     }
   }
-  const found = byPattern(objects, selector);
+  const found = byPattern(workspace, selector);
   if (found.length === 0) throw new CibError('ENXIO', `object ${selector} does not exist`);
   return found;
 }
 
-const byPattern = (objects: readonly ConfiguredObject[], pattern: string): ConfiguredObject[] => {
+function byPattern(workspace: Workspace, pattern: string): ConfiguredObject[] {
+  if (!/[*?[]/.test(pattern)) return workspace.named(pattern);
   const wanted = glob(pattern);
-  return objects.filter(
+  return workspace.objects.filter(
     ({ kind, id, element }) => wanted.test(id) || (kind === NODE && wanted.test(element.get('uname') ?? '')),
   );
-};
+}
 
 /** A shell pattern: `*`, `?` and `[…]`. */
 export function glob(pattern: string): RegExp {

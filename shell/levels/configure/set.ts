@@ -45,12 +45,12 @@ export const SET = command({
     }
     if (value === HIDDEN) throw new CibError('EINVAL', `${HIDDEN} is the placeholder of a hidden value`);
     const workspace = await session.workspace();
-    workspace.edit((editor) => {
+    workspace.editInPlace((editor) => {
       const object = editor.find(id);
       if (!object) throw new CibError('ENXIO', `Object ${id} not found`);
       const name = rest.at(-1) as string;
-      if (rest.length === 1) attributeOf(object.element, name, path).set('value', value);
-      else operationOf(object.element, id, rest.slice(0, -1)).set(name, value);
+      if (rest.length === 1) editor.set(attributeOf(object.element, name, path), 'value', value);
+      else editor.set(operationOf(object.element, id, rest.slice(0, -1)), name, value);
       return [id];
     });
     return undefined;

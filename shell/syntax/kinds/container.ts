@@ -20,7 +20,7 @@ function write(keyword: string, container: Element, writing: PrintOptions): stri
 
 const MEMBER = fromWorld('<resource>', (world) => world.resources(true));
 
-function finish(reader: Reader, reading: ParseContext, container: Element, children: readonly string[]): Element {
+function finish(reader: Reader, reading: ParseContext, container: Element, children: Iterable<string>): Element {
   const about = reader.take(DESCRIPTION, free('description=<text>'));
   if (about) container.set('description', about[1] as string);
   readArguments(reader, reading, container, CONTAINER_SETS, { implicit: 'params' });
@@ -39,14 +39,14 @@ export const GROUP_SYNTAX: ObjectSyntax = {
   write: (element, writing) => write('group', element, writing),
   read(reader, reading) {
     const id = reader.need(NAME, 'Expected identifier', free('<id>'))[0];
-    const children: string[] = [];
+    const children = new Set<string>();
     for (;;) {
       reader.expect(MEMBER);
       const { next } = reader;
       if (!next || next.includes('=') || next.toLowerCase() === 'params' || next.toLowerCase() === 'meta') break;
       reader.any(MEMBER);
-      if (children.includes(next)) reader.fail(`child ${next} listed more than once in group ${id}`);
-      children.push(next);
+      if (children.has(next)) reader.fail(`child ${next} listed more than once in group ${id}`);
+      children.add(next);
     }
     return finish(reader, reading, new Element('group', { id }), children);
   },

@@ -1,4 +1,5 @@
 import t from 'tap';
+import { serialize } from '../../../cib/xml/serialize.js';
 import { complete } from '../../../shell/complete/complete.js';
 import { fc } from '../../harness/property.js';
 import { scaled } from '../../harness/scale.js';
@@ -40,10 +41,10 @@ t.test('no line breaks the shell, and what is refused changes nothing', async (t
   await run('configure');
   await fc.assert(
     fc.asyncProperty(line, async (text) => {
-      const before = (await session.workspace()).cib;
+      const before = serialize((await session.workspace()).cib);
       const ok = await run(text);
       const printed = output();
-      const after = (await session.workspace()).cib;
+      const after = serialize((await session.workspace()).cib);
       if (ok || session.stack.length !== 2) return session.stack.length === 2;
       // Of several ids, those that exist are deleted, as crmsh does.
       return /(ERROR|WARNING): /.test(printed) && (after === before || text.startsWith('delete '));

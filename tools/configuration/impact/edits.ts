@@ -13,24 +13,24 @@ interface Answer {
   readonly at: number;
 }
 
-/** By the edited CIB: another edit makes another one. */
-const answers = new WeakMap<Element, Answer>();
+/** By the revision of a workspace, or by a CIB that does not change. */
+const answers = new WeakMap<object, Answer>();
 
 /**
  * What edits would set going, given the status as it is.
  * @param at milliseconds since 1970-01-01 UTC
  */
 export async function impactOfEdits(
-  { base, cib }: Pick<Workspace, 'base' | 'cib'>,
+  { base, cib, revision = cib }: Pick<Workspace, 'base' | 'cib'> & Partial<Pick<Workspace, 'revision'>>,
   client: CibClient,
   at: number,
 ): Promise<Impact> {
   const { predict } = await import('./predict.js');
   const { output: status, version } = await client.call({ operation: 'query', section: 'status' });
-  const known = answers.get(cib);
+  const known = answers.get(revision);
   if (known && at - known.at < FRESH && isSame(known.version, version)) return known.impact;
   const impact = await predict(withStatus(base, status), withStatus(cib, status), at);
-  answers.set(cib, { impact, version, at });
+  answers.set(revision, { impact, version, at });
   return impact;
 }
 

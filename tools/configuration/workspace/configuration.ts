@@ -1,39 +1,40 @@
 import { CibError } from '../../../cib/result/error.js';
-import { Element } from '../../../cib/xml/element.js';
-import { NODE } from '../kinds.js';
-import { type ConfiguredObject, objectsOf } from '../objects.js';
-import { nodeNamesIn, spelledAsIn } from './nodes.js';
+import { Element, type Node, positionOf } from '../../../cib/xml/element.js';
+import type { ConfiguredObject } from '../objects.js';
+import { type IdIndex, Lookup } from './lookup.js';
+import { spelledAsIn } from './nodes.js';
+import { isIn, perform, type Step } from './steps.js';
 
 /** The configuration in a CIB, with its objects looked up by id, kind and name. */
 export class Configuration {
-  private index: Index | undefined;
-  private everyNode: readonly string[] | undefined;
-  private taken: Set<string> | undefined;
+  protected lookup: Lookup;
 
-  constructor(protected tree: Element) {}
+  constructor(source: Element | Lookup) {
+    this.lookup = source instanceof Lookup ? source : new Lookup(source);
+  }
 
   /** The CIB that it is in; to be changed by a `ConfigurationEditor` only. */
   get cib(): Element {
-    return this.tree;
+    return this.lookup.cib;
   }
 
   get objects(): readonly ConfiguredObject[] {
-    return this.indexed.objects;
+    return this.lookup.objects.all;
   }
 
   /** Names of nodes, sorted. */
   get nodes(): readonly string[] {
-    return this.indexed.names;
+    return this.lookup.objects.nodeNames;
   }
 
   /** Names of all nodes, including remote and guest nodes that have no element. */
   get allNodes(): readonly string[] {
-    this.everyNode ??= nodeNamesIn(this.tree);
-    return this.everyNode;
+    return this.lookup.allNodes;
   }
 
   /** The cluster's spelling of the name of any node. */
   nodeName(name: string): string | undefined {
+    if (this.findNode(name)?.element.get('uname') === name) return name;
     return spelledAsIn(this.nodes, name) ?? spelledAsIn(this.allNodes, name);
   }
 
@@ -44,13 +45,12 @@ export class Configuration {
 
   /** Objects by the name of their kind. */
   ofKind(name: string): readonly ConfiguredObject[] {
-    return this.indexed.byName.get(name) ?? [];
+    return this.lookup.objects.ofKind(name);
   }
 
   /** Ids that are taken. */
-  get ids(): Set<string> {
-    this.taken ??= idsIn(this.tree);
-    return this.taken;
+  get ids(): IdIndex {
+    return this.lookup.ids;
   }
 
   /** The object that has this id; a resource before a node. */
@@ -60,38 +60,45 @@ export class Configuration {
 
   /** The object that has this id, other than a node. */
   findResource(id: string): ConfiguredObject | undefined {
-    return this.indexed.others.get(id);
+    return this.lookup.objects.other(id);
   }
 
   /** The node of this name or id. */
   findNode(id: string): ConfiguredObject | undefined {
-    return this.indexed.nodes.get(id);
+    return this.lookup.objects.node(id);
   }
 
-  /** Look everything up anew: elements came, went or got another id. */
-  forget(): void {
-    this.index = undefined;
-    this.everyNode = undefined;
-    this.taken = undefined;
+  /** All objects of this id, and the node of this name: a node, an ACL user and a resource may share one. */
+  named(id: string): ConfiguredObject[] {
+    return this.lookup.objects.named(id);
   }
 
-  private get indexed(): Index {
-    this.index ??= indexOf(this.tree);
-    return this.index;
+  /** The elements that refer to an id, in document order. */
+  referrersOf(id: string): Element[] {
+    return this.lookup.referrersOf(id);
+  }
+
+  /** The first name-value pair of that name in a set of this configuration. */
+  pairIn(set: Element, name: string): Element | undefined {
+    return this.lookup.pairIn(set, name);
+  }
+
+  contains(element: Element): boolean {
+    return isIn(this.cib, element);
   }
 }
 
-/** What changes a configuration: `Workspace.edit` hands one in, and takes back all that it did if that fails. */
+/**
+ * What changes a configuration. Its methods log each step and keep the indexes current. Inside
+ * `Workspace.edit`, elements may also be changed directly.
+ */
 export class ConfigurationEditor extends Configuration {
-  constructor(
-    tree: Element,
-    /** Ids of objects that were made or changed. */
-    readonly changed: Set<string>,
-    /** Ids of objects that were removed, some of them made anew afterwards. */
-    readonly removed: Set<string>,
-  ) {
-    super(tree);
-  }
+  /** Ids of objects that were made or changed. */
+  readonly changed = new Set<string>();
+  /** Ids of objects that were removed, some of them made anew afterwards. */
+  readonly removed = new Set<string>();
+  /** What reverts the steps so far, oldest first. */
+  readonly log: Step[] = [];
 
   /** An object was removed. */
   gone(id: string): void {
@@ -99,49 +106,51 @@ export class ConfigurationEditor extends Configuration {
     this.removed.add(id);
   }
 
+  /** Look everything up anew: elements were added, removed or given another id directly. */
+  forget(): void {
+    this.lookup = new Lookup(this.cib);
+  }
+
   /** A section of the configuration, made if there is none. */
   section(name: string): Element {
-    const configuration = this.tree.child('configuration');
+    const configuration = this.cib.child('configuration');
     if (!configuration) throw new CibError('ENXIO', 'CIB has no configuration element');
-    if (name === '') return configuration;
-    return configuration.child(name) ?? configuration.append(new Element(name));
+    return name === '' ? configuration : this.childOf(configuration, name);
   }
-}
 
-interface Index {
-  readonly objects: readonly ConfiguredObject[];
-  readonly others: ReadonlyMap<string, ConfiguredObject>;
-  readonly nodes: ReadonlyMap<string, ConfiguredObject>;
-  readonly byName: ReadonlyMap<string, readonly ConfiguredObject[]>;
-  /** Names of nodes, sorted. */
-  readonly names: readonly string[];
-}
-
-function indexOf(cib: Element): Index {
-  const objects = objectsOf(cib);
-  const [others, nodes] = [new Map<string, ConfiguredObject>(), new Map<string, ConfiguredObject>()];
-  const byName = new Map<string, ConfiguredObject[]>();
-  for (const object of objects) {
-    const alike = byName.get(object.kind.name) ?? [];
-    if (alike.push(object) === 1) byName.set(object.kind.name, alike);
-    if (object.kind !== NODE) {
-      if (!others.has(object.id)) others.set(object.id, object);
-      continue;
-    }
-    nodes.set(object.id, object);
-    nodes.set(object.element.get('uname') ?? '', object);
+  /** The first child of that name, made if there is none. */
+  childOf(parent: Element, name: string): Element {
+    return parent.child(name) ?? this.insert(parent, new Element(name));
   }
-  const names = (byName.get(NODE.name) ?? []).map(({ element }) => element.get('uname') ?? '').sort();
-  return { objects, others, nodes, byName, names };
-}
 
-function idsIn(cib: Element): Set<string> {
-  const ids = new Set<string>();
-  const visit = (element: Element): void => {
-    if (element.id !== undefined) ids.add(element.id);
-    for (const child of element.children) if (child.kind === 'element') visit(child);
-  };
-  const configuration = cib.child('configuration');
-  if (configuration) visit(configuration);
-  return ids;
+  /** Put a node into an element, at the end unless a position is given. It leaves its present parent first. */
+  insert<T extends Node>(parent: Element, node: T, position?: number): T {
+    this.detach(node);
+    this.step({ parent, at: position ?? parent.children.length, removes: false, inserts: node });
+    return node;
+  }
+
+  detach(node: Node): void {
+    const { parent } = node;
+    if (parent) this.step({ parent, at: positionOf(node), removes: true, inserts: undefined });
+  }
+
+  /** Put an element in the place of another. */
+  swap(old: Element, element: Element): void {
+    this.detach(element);
+    this.step({ parent: old.parent as Element, at: positionOf(old), removes: true, inserts: element });
+  }
+
+  /** Set an attribute; without a value, remove it. */
+  set(element: Element, name: string, value: string | undefined): void {
+    if (element.get(name) === value) return;
+    const wanted = element.cloneShallow();
+    if (value === undefined) wanted.unset(name);
+    else wanted.set(name, value);
+    this.step({ element, flat: wanted.flat });
+  }
+
+  private step(step: Step): void {
+    this.log.push(perform(this.lookup, step));
+  }
 }

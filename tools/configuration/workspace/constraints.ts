@@ -1,6 +1,8 @@
-import { Element } from '../../../cib/xml/element.js';
+import { Element, positionOf } from '../../../cib/xml/element.js';
 import { isYes } from '../boolean.js';
-import type { ConfiguredObject } from '../objects.js';
+import { makeId } from '../identity.js';
+import { type ConfiguredObject, objectAt } from '../objects.js';
+import type { Configuration, ConfigurationEditor } from './configuration.js';
 
 /** How constraints refer to resources, and what becomes of them when a resource goes or is renamed. */
 
@@ -18,66 +20,90 @@ export function resourcesOf(constraint: Element): string[] {
   return [...plain, ...sets.flatMap((reference) => reference.get('id') ?? [])];
 }
 
-export const constraintsOn = (objects: readonly ConfiguredObject[], id: string): ConfiguredObject[] =>
-  objects.filter(({ element }) => isConstraint(element) && resourcesOf(element).includes(id));
-
-/** Let a constraint speak of another resource. A set names none twice. */
-export function renameIn(constraint: Element, from: string, to: string): void {
-  for (const name of REFERENCES) if (constraint.get(name) === from) constraint.set(name, to);
-  const seen = new Set<string>();
-  let dropped = false;
-  // The last place is what others wait for.
-  for (const reference of references(constraint).reverse()) {
-    if (reference.get('id') === from) reference.set('id', to);
-    const id = reference.get('id') ?? '';
-    if (seen.has(id)) {
-      reference.remove();
-      dropped = true;
-    }
-    seen.add(id);
-  }
-  dropEmptySets(constraint);
-  if (dropped) simplify(constraint);
+/** A constraint that names a resource. */
+export interface Mention extends ConfiguredObject {
+  readonly resource: string;
+  /** The members of its sets that do so. */
+  readonly references: readonly Element[];
 }
 
-/** Let a constraint speak of what was in a resource, in its place. It then has sets, whose ids are left out. */
-export function replaceByMembers(constraint: Element, id: string, members: readonly string[]): void {
-  if (!constraint.child('resource_set')) makeSets(constraint, id);
-  const named = new Set(references(constraint).map((reference) => reference.get('id')));
-  for (const reference of references(constraint)) {
-    const { parent } = reference;
-    if (reference.get('id') !== id || !parent) continue;
-    const at = parent.children.indexOf(reference);
-    const successors = members.filter((member) => !named.has(member));
-    for (const [place, member] of successors.entries()) {
-      parent.insert(new Element('resource_ref', { id: member }), at + place);
-    }
-    reference.remove();
+/** The constraints that name a resource, by kind and then in document order. */
+export function constraintsOn(configuration: Configuration, resource: string): Mention[] {
+  const found = new Map<Element, Element[]>();
+  for (const referrer of configuration.referrersOf(resource)) {
+    const constraint = referrer.name === 'resource_ref' ? referrer.parent?.parent : referrer;
+    if (!constraint || !isConstraint(constraint)) continue;
+    const references = found.get(constraint) ?? [];
+    if (referrer !== constraint) references.push(referrer);
+    found.set(constraint, references);
   }
-  dropEmptySets(constraint);
+  return [...found]
+    .flatMap(([element, references]) => {
+      const constraint = objectAt(element);
+      return constraint ? { ...constraint, resource, references } : [];
+    })
+    .sort((a, b) => a.kind.rank - b.kind.rank);
+}
+
+/** The members of a constraint's sets that name a resource, in their order. */
+const referencesTo = (editor: ConfigurationEditor, constraint: Element, resource: string): Element[] =>
+  editor.referrersOf(resource).filter(({ name, parent }) => name === 'resource_ref' && parent?.parent === constraint);
+
+/** Let a constraint speak of another resource. If its sets name that one already, they then name it once. */
+export function renameIn(editor: ConfigurationEditor, { element, resource, references }: Mention, to: string): void {
+  for (const name of REFERENCES) if (element.get(name) === resource) editor.set(element, name, to);
+  if (references.length === 0) return;
+  for (const reference of references) editor.set(reference, 'id', to);
+  const named = referencesTo(editor, element, to);
+  if (named.length === references.length) return;
+  // The last place is what others wait for.
+  for (const reference of named.slice(0, -1)) dropReference(editor, reference);
+  simplify(editor, element);
+}
+
+/** Let a constraint speak of what was in a resource, in its place. It then has sets. */
+export function replaceByMembers(editor: ConfigurationEditor, mention: Mention, members: readonly string[]): void {
+  const { element, resource } = mention;
+  const references = element.child('resource_set') ? mention.references : makeSets(editor, element, resource);
+  const successors = members.filter((member) => referencesTo(editor, element, member).length === 0);
+  for (const reference of references) {
+    const at = positionOf(reference);
+    for (const [place, member] of successors.entries()) {
+      editor.insert(reference.parent as Element, new Element('resource_ref', { id: member }), at + place);
+    }
+    dropReference(editor, reference);
+  }
 }
 
 /** Let a constraint forget a resource. */
-export function forgetIn(constraint: Element, id: string): void {
-  for (const name of REFERENCES) if (constraint.get(name) === id) constraint.unset(name);
-  for (const reference of references(constraint)) if (reference.get('id') === id) reference.remove();
-  dropEmptySets(constraint);
-  simplify(constraint);
+export function forgetIn(editor: ConfigurationEditor, { element, resource, references }: Mention): void {
+  for (const name of REFERENCES) if (element.get(name) === resource) editor.set(element, name, undefined);
+  for (const reference of references) dropReference(editor, reference);
+  simplify(editor, element);
 }
 
 /** It no longer says anything: too few resources are left, or it ties one to itself. */
 export function isPointless(constraint: Element): boolean {
-  const resources = resourcesOf(constraint);
   if (constraint.name === 'rsc_location' && constraint.has('rsc-pattern')) return false;
-  if (SINGLE.has(constraint.name)) return resources.length === 0;
-  return new Set(resources).size < 2;
+  const needed = SINGLE.has(constraint.name) ? 1 : 2;
+  const resources = new Set<string | undefined>(REFERENCES.flatMap((name) => constraint.get(name) ?? []));
+  for (const { id } of referencesOf(constraint)) if (resources.add(id).size >= needed) break;
+  return resources.size < needed;
 }
 
-const references = (constraint: Element): Element[] =>
-  [...constraint.elements('resource_set')].flatMap((set) => [...set.elements('resource_ref')]);
+/** The members of a constraint's sets, one at a time: there may be thousands, and the first few are enough. */
+function* referencesOf(constraint: Element): Generator<Element> {
+  for (const set of constraint.children) {
+    if (set.kind !== 'element' || set.name !== 'resource_set') continue;
+    for (const child of set.children) if (child.kind === 'element' && child.name === 'resource_ref') yield child;
+  }
+}
 
-function dropEmptySets(constraint: Element): void {
-  for (const set of [...constraint.elements('resource_set')]) if (!set.child('resource_ref')) set.remove();
+/** A set goes with its last member. */
+function dropReference(editor: ConfigurationEditor, reference: Element): void {
+  const set = reference.parent as Element;
+  editor.detach(reference);
+  if (!set.child('resource_ref')) editor.detach(set);
 }
 
 /** The attributes that name the resources of a constraint without sets, and what is said of each. */
@@ -95,37 +121,43 @@ const PARTS: Readonly<Record<string, readonly [name: string, about: string][]>> 
 };
 const SAID_OF_SET = ['action', 'role'];
 
-/** Have a constraint name each of its resources in a set; that of one has room for more, side by side. */
-function makeSets(constraint: Element, roomy: string): void {
+/**
+ * Have a constraint name each of its resources in a set; that of one has room for more, side by side.
+ * @returns the references to that one
+ */
+function makeSets(editor: ConfigurationEditor, constraint: Element, roomy: string): Element[] {
   const parts = PARTS[constraint.name] ?? [];
-  for (const [at, [name, about]] of parts.entries()) {
+  return parts.flatMap(([name, about], at) => {
     const resource = constraint.get(name) ?? '';
     const set = new Element('resource_set');
-    // Before rules
-    constraint.insert(set, at);
     if (resource === roomy && parts.length > 1) set.set('sequential', 'false');
-    set.append(new Element('resource_ref', { id: resource }));
+    const reference = set.append(new Element('resource_ref', { id: resource }));
     const said = constraint.get(about);
     if (said !== undefined) set.set(constraint.name === 'rsc_order' ? 'action' : 'role', said);
-    for (const attribute of [name, about]) constraint.unset(attribute);
-  }
+    set.set('id', makeId(set, constraint.id ?? '', editor.ids));
+    // Before rules
+    editor.insert(constraint, set, at);
+    for (const attribute of [name, about]) editor.set(constraint, attribute, undefined);
+    return resource === roomy ? [reference] : [];
+  });
 }
 
 /** Sets that have two resources left between them, one after the other, become a constraint without sets. */
-function simplify(constraint: Element): void {
-  const sets = [...constraint.elements('resource_set')];
-  const members = references(constraint);
+function simplify(editor: ConfigurationEditor, constraint: Element): void {
   const parts = PARTS[constraint.name];
-  if (parts?.length !== 2 || members.length !== 2 || !sets.every(isSimple)) return;
+  const [first, second, third] = referencesOf(constraint);
+  if (parts?.length !== 2 || !first || !second || third) return;
+  const sets = constraint.elements('resource_set');
+  if (!sets.every(isSimple)) return;
   // In a set, the later one goes where the earlier is.
-  if (constraint.name === 'rsc_colocation' && sets.length === 1) members.reverse();
+  const members = constraint.name === 'rsc_colocation' && sets.length === 1 ? [second, first] : [first, second];
   for (const [at, [name, about]] of parts.entries()) {
     const member = members[at] as Element;
-    constraint.set(name, member.get('id') ?? '');
+    editor.set(constraint, name, member.get('id') ?? '');
     const said = SAID_OF_SET.map((attribute) => member.parent?.get(attribute)).find((value) => value !== undefined);
-    if (said !== undefined) constraint.set(about, said);
+    if (said !== undefined) editor.set(constraint, about, said);
   }
-  for (const set of sets) set.remove();
+  for (const set of sets) editor.detach(set);
 }
 
 function isSimple(set: Element): boolean {

@@ -2,6 +2,7 @@
 import { ownId, REFERENCE_ELEMENTS, targetsOf } from '../../../cib/references/targets.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { RESOURCES } from '../elements.js';
+import { addTo } from '../lists.js';
 import { isConstraint } from './constraints.js';
 
 export interface Deletion {
@@ -20,10 +21,11 @@ export function referrersIn(cib: Element): Map<string, Element[]> {
   return referrers;
 }
 
-function addTo(lists: Map<string, Element[]>, id: string, element: Element): void {
-  const list = lists.get(id);
-  if (list) list.push(element);
-  else lists.set(id, [element]);
+/** How a deletion reads and changes a configuration. */
+interface Access {
+  referrersOf(id: string): readonly Element[];
+  detach(element: Element): void;
+  set(element: Element, name: string, value: string): void;
 }
 
 /**
@@ -36,15 +38,25 @@ export function deleteWithDependants(
   goneIds: readonly string[] = [],
 ): Deletion {
   const referrers = referrersIn(cib);
+  const direct: Access = {
+    referrersOf: (id) => referrers.get(id) ?? [],
+    detach: (element) => element.remove(),
+    set: (element, name, value) => element.set(name, value),
+  };
+  return deleteThrough(direct, elements, goneIds);
+}
+
+/** As `deleteWithDependants`, through an editor. */
+export function deleteThrough(access: Access, elements: readonly Element[], goneIds: readonly string[]): Deletion {
   const removed = new Map<string, Element>();
   const holders = new Map<string, Element[]>();
   const doomed = new Set(elements);
   const dropReferences = (id: string): void => {
-    for (const referrer of referrers.get(id) ?? []) {
+    for (const referrer of access.referrersOf(id)) {
       if (referrer.name === 'fencing-level') {
         addTo(holders, id, referrer);
         const devices = targetsOf(referrer).filter((device) => device !== id);
-        referrer.set('devices', devices.join(','));
+        access.set(referrer, 'devices', devices.join(','));
         if (devices.length === 0) doomed.add(referrer);
       } else if (!isBorrower(referrer)) doomed.add(referrer);
     }
@@ -56,7 +68,7 @@ export function deleteWithDependants(
     referableIds(element).forEach(dropReferences);
     for (const member of element.elements()) if (RESOURCES.has(member.name)) doomed.add(member);
     if (!parent) continue;
-    element.remove();
+    access.detach(element);
     if (isHollow(parent, element.name)) doomed.add(parent);
     addTo(holders, id, parent);
   }
@@ -81,7 +93,9 @@ export const referableIds = (root: Element): string[] =>
 /** Has an element lost the last child of a kind that it needs? */
 export function isHollow(element: Element, lost: string): boolean {
   if (['group', 'clone', 'master'].includes(element.name)) {
-    return RESOURCES.has(lost) && !element.elements().some(({ name }) => RESOURCES.has(name));
+    return (
+      RESOURCES.has(lost) && !element.children.some((child) => child.kind === 'element' && RESOURCES.has(child.name))
+    );
   }
   return (['tag', 'resource_set'].includes(element.name) || isConstraint(element)) && !element.child(lost);
 }

@@ -1,6 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { pathOf } from '../../../cib/xml/path.js';
+import { addTo } from '../lists.js';
 import type { Configuration } from './configuration.js';
 
 /** What is shown in the place of a password: no value that anybody wants. */
@@ -12,12 +13,14 @@ export const HIDDEN = '******';
  * @throws CibError `EINVAL`, naming the attribute, if none is stored there
  */
 export function keepHidden(configuration: Configuration, draft: Element): void {
+  const indexes = new Map<Element, StoredPairs>();
   for (const pair of draft.walk()) {
     if (pair.name !== 'nvpair' || pair.get('value') !== HIDDEN) continue;
     const owner = ownerOf(pair);
     const id = owner.id ?? owner.get('uname') ?? '';
     const stored = configuration.find(id)?.element;
-    const value = stored && storedValue(stored, pair);
+    if (stored && !indexes.has(stored)) indexes.set(stored, pairsOf(stored));
+    const value = stored && storedValue(indexes.get(stored)?.get(keyOf(pair)) ?? [], pair);
     if (value === undefined) {
       const problem = `the value of ${pair.get('name')} is hidden (${HIDDEN}), and none is stored: specify its value`;
       throw new CibError('EINVAL', `${id === '' ? pathOf(owner) : id}: ${problem}`);
@@ -35,16 +38,22 @@ function ownerOf(pair: Element): Element {
   return owner;
 }
 
-/** The attribute of that name in the same kind of set, in the set or operation of the same id if several have one. */
-function storedValue(stored: Element, pair: Element): string | undefined {
-  const same = [...stored.walk()].filter(
-    (other) =>
-      other.name === 'nvpair' &&
-      other.get('name') === pair.get('name') &&
-      other.parent?.name === pair.parent?.name &&
-      other.parent?.parent?.get('name') === pair.parent?.parent?.get('name') &&
-      other.has('value'),
-  );
+type StoredPairs = ReadonlyMap<string, readonly Element[]>;
+
+/** The name of a pair, the kind of its set, and the operation that it belongs to. */
+const keyOf = (pair: Element): string =>
+  JSON.stringify([pair.get('name'), pair.parent?.name, pair.parent?.parent?.get('name')]);
+
+function pairsOf(stored: Element): StoredPairs {
+  const pairs = new Map<string, Element[]>();
+  for (const pair of stored.walk()) {
+    if (pair.name === 'nvpair' && pair.has('value')) addTo(pairs, keyOf(pair), pair);
+  }
+  return pairs;
+}
+
+/** The value that the stored pairs of the same key agree on; otherwise that of the set with the same id. */
+function storedValue(same: readonly Element[], pair: Element): string | undefined {
   const values = new Set(same.map((other) => other.get('value')));
   if (values.size === 1) return same[0]?.get('value');
   const place = pair.parent?.id;

@@ -1,6 +1,6 @@
 import { Element } from '../../../cib/xml/element.js';
 import { ATTRIBUTE_SETS } from '../elements.js';
-import { makeId } from '../identity.js';
+import { makeId, type TakenIds } from '../identity.js';
 import { topmost } from '../objects.js';
 
 /** Meta-attributes that are set for a resource as a whole: its members must not say otherwise. */
@@ -55,7 +55,7 @@ export function setAttribute(
   owner: Element,
   kind: 'meta_attributes' | 'instance_attributes',
   [name, value]: readonly [string, string],
-  used: Set<string>,
+  used: TakenIds,
   setId = `${owner.id}-${kind}`,
 ): void {
   const sets = [...owner.elements(kind)];
@@ -75,7 +75,7 @@ export function setAttribute(
 }
 
 /** An id that nothing has, taken now. */
-function freeId(wanted: string, used: Set<string>): string {
+function freeId(wanted: string, used: TakenIds): string {
   let id = wanted;
   for (let count = 0; used.has(id); count++) id = `${wanted}-${count}`;
   used.add(id);

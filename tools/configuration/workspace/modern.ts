@@ -49,11 +49,12 @@ function promotableClone(master: Element): Element {
 }
 
 function oneRuleEach(location: Element): Element[] {
-  const { length } = [...location.elements('rule')];
-  if (length < 2) return [location];
-  return Array.from({ length }, (_, kept) => {
-    const part = location.clone().set('id', `${location.id}-${kept + 1}`);
-    for (const [at, rule] of [...part.elements('rule')].entries()) if (at !== kept) rule.remove();
+  const rules = location.elements('rule');
+  if (rules.length < 2) return [location];
+  const others = location.children.filter((child) => child.kind !== 'element' || child.name !== 'rule');
+  return rules.map((rule, at) => {
+    const part = location.cloneShallow().set('id', `${location.id}-${at + 1}`);
+    for (const child of [...others, rule]) part.append(child.clone());
     return part;
   });
 }

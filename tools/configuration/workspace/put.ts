@@ -71,16 +71,12 @@ function place(editor: ConfigurationEditor, { kind, element }: DraftObject, { pa
   const id = idOf(kind, element);
   if (isConstraint(element)) checkConstraint(editor, id, element);
   const held = new Set([...(old?.elements() ?? [])].map((child) => child.id));
-  const members = CONTAINERS.has(element.name) ? gatherMembers(editor, id, element, old) : [];
-  // A member may have been what stood before it, so the place is looked up only now.
-  if (old) parent.insert(element, parent.children.indexOf(old));
-  else parent.append(element);
+  const members = CONTAINERS.has(element.name) ? gatherMembers(editor, id, element, old) : new Set<string>();
   if (old) {
+    editor.swap(old, element);
     releaseMembers(editor, old, members);
-    old.remove();
-  }
+  } else editor.insert(parent, element);
   for (const member of members) if (!held.has(member)) redirectConstraints(editor, member, id, remark);
-  editor.forget();
   return id;
 }
 
@@ -97,40 +93,41 @@ function gatherMembers(
   id: string,
   container: Element,
   old: Element | undefined,
-): string[] {
-  const members: string[] = [];
-  for (const reference of [...container.elements(REFERENCE)]) {
-    const name = reference.get('id') ?? '';
-    const member = editor.findResource(name);
-    if (!member) throw new CibError('ENXIO', `${id} refers to missing object ${name}`);
-    const { element } = member;
-    if (!MEMBERS.has(element.name) || (container.name === 'group' && element.name !== 'primitive')) {
-      const problem =
-        container.name === 'group'
-          ? `a group may contain only primitives; ${name} is ${member.kind.name}`
-          : `${container.name} may contain a primitive or a group; ${name} is ${member.kind.name}`;
-      throw new CibError('EINVAL', problem);
-    }
+): Set<string> {
+  const references = container.elements(REFERENCE);
+  const named = references.map((reference) => {
+    const member = memberNamed(editor, id, container, reference.id ?? '');
     checkFree(container, member, old);
-    element.remove();
-    // A bundle's resource stands where it was written, those of others at the end.
-    if (container.name === 'bundle') container.insert(element, container.children.indexOf(reference));
-    else container.append(element);
-    reference.remove();
-    members.push(name);
+    return member;
+  });
+  const members = new Set(named.map((member) => member.id));
+  const brought = container.elements().filter(({ name, id = '' }) => MEMBERS.has(name) && !members.has(id));
+  const replaced = brought.flatMap(({ id = '' }) => editor.findResource(id) ?? []);
+  for (const member of replaced) checkFree(container, member, old);
+  for (const { id = '' } of brought) members.add(id);
+  if (members.size === 0 && container.name !== 'bundle') throw new CibError('EINVAL', `${id} has no resources in it`);
+  for (const { element } of replaced) editor.detach(element);
+  // A bundle's resource stands where it was written, those of others at the end.
+  if (container.name === 'bundle') {
+    for (const [at, { element }] of named.entries()) editor.swap(references[at] as Element, element);
+    return members;
   }
-  for (const brought of [...container.elements()]) {
-    const name = brought.get('id') ?? '';
-    if (!MEMBERS.has(brought.name) || members.includes(name)) continue;
-    const other = editor.findResource(name);
-    if (other) checkFree(container, other, old);
-    other?.element.remove();
-    members.push(name);
-  }
-  if (members.length === 0 && container.name !== 'bundle') {
-    throw new CibError('EINVAL', `${id} has no resources in it`);
-  }
+  for (const reference of references) reference.remove();
+  for (const { element } of named) editor.insert(container, element);
   return members;
+}
+
+/** @throws CibError if there is no such resource, or the container cannot hold one of its kind */
+function memberNamed(editor: ConfigurationEditor, id: string, container: Element, name: string): ConfiguredObject {
+  const member = editor.findResource(name);
+  if (!member) throw new CibError('ENXIO', `${id} refers to missing object ${name}`);
+  const { element } = member;
+  if (container.name === 'group' ? element.name === 'primitive' : MEMBERS.has(element.name)) return member;
+  const problem =
+    container.name === 'group'
+      ? `a group may contain only primitives; ${name} is ${member.kind.name}`
+      : `${container.name} may contain a primitive or a group; ${name} is ${member.kind.name}`;
+  throw new CibError('EINVAL', problem);
 }
 
 /** @throws CibError if a resource is in another container */
@@ -143,20 +140,19 @@ function checkFree(container: Element, { kind, id, element }: ConfiguredObject, 
 }
 
 /** Resources that a container no longer holds stand on their own. */
-function releaseMembers(editor: ConfigurationEditor, old: Element, kept: readonly string[]): void {
-  for (const child of [...old.elements()]) {
-    if (!MEMBERS.has(child.name) || kept.includes(child.get('id') ?? '')) continue;
-    child.remove();
-    editor.section('resources').append(child);
+export function releaseMembers(editor: ConfigurationEditor, old: Element, kept: ReadonlySet<string | undefined>): void {
+  for (const child of old.elements()) {
+    if (MEMBERS.has(child.name) && !kept.has(child.id)) editor.insert(editor.section('resources'), child);
   }
 }
 
 /** What was said of a resource holds for the container that it has gone into. */
 function redirectConstraints(editor: ConfigurationEditor, member: string, container: string, remark: Remark): void {
-  for (const { kind, element, id } of constraintsOn(editor.objects, member)) {
+  for (const constraint of constraintsOn(editor, member)) {
+    const { kind, element, id } = constraint;
     if (id === container) continue;
-    renameIn(element, member, container);
-    if (isPointless(element)) element.remove();
+    renameIn(editor, constraint, container);
+    if (isPointless(element)) editor.detach(element);
     else remark(`modified ${kind.name}:${id} from ${member} to ${container}`);
     editor.changed.add(id);
   }
@@ -170,56 +166,42 @@ function addOptions(editor: ConfigurationEditor, kind: ObjectKind, draft: Elemen
       `Cannot create ${kind.name} with ID '${id}': Found existing ${found.kind.name} with same ID.`,
     );
   }
-  const set = found?.element ?? editor.section(kind.section).append(new Element(kind.element, { id }));
-  for (const [name, value] of draft.attributes()) if (name !== 'id') set.set(name, value);
-  for (const child of [...draft.children]) {
-    if (child.kind === 'element' && child.name === 'nvpair') setPair(editor, set, child, id);
-    else set.append(child);
-    if (child.kind === 'element' && child.name !== 'nvpair') assignIdsIn(editor, child, id);
+  const set = found?.element ?? editor.insert(editor.section(kind.section), new Element(kind.element, { id }));
+  for (const [name, value] of draft.attributes()) if (name !== 'id') editor.set(set, name, value);
+  for (const child of draft.children) {
+    if (child.kind !== 'element') editor.insert(set, child.clone());
+    else if (child.name === 'nvpair') setPair(editor, set, child, id);
+    else editor.insert(set, withIds(editor, child, id));
   }
-  editor.forget();
   return id;
 }
 
-/** Ids for a part of an object, made from the object's. */
-function assignIdsIn(editor: ConfigurationEditor, part: Element, prefix: string): void {
-  const holder = new Element('holder', { id: prefix });
-  const { parent } = part;
-  const at = parent?.children.indexOf(part) ?? 0;
-  holder.append(part);
-  assignIds(holder, undefined, editor.ids);
-  if (parent) {
-    part.parent = parent;
-    parent.children[at] = part;
-  }
+/** A copy of a part of an object, with ids made from the object's. */
+function withIds(editor: ConfigurationEditor, part: Element, prefix: string): Element {
+  const copy = part.clone();
+  assignIds(new Element('holder', { id: prefix }, [copy]), undefined, editor.ids);
+  copy.remove();
+  return copy;
 }
 
 function setPair(editor: ConfigurationEditor, set: Element, nvpair: Element, prefix: string): void {
   const [name, value] = [nvpair.get('name'), nvpair.get('value')];
-  const same = value === undefined ? undefined : [...set.elements('nvpair')].find((pair) => pair.get('name') === name);
+  const same = name === undefined || value === undefined ? undefined : editor.pairIn(set, name);
   if (same) {
-    same.set('value', value as string);
+    editor.set(same, 'value', value);
     return;
   }
-  if (!nvpair.has('id') && !nvpair.has('id-ref')) {
-    const id = makeId(nvpair, prefix, editor.ids);
-    editor.ids.add(id);
-    nvpair.flat.unshift('id', id);
-  }
-  set.append(nvpair);
+  const copy = nvpair.clone();
+  if (!copy.has('id') && !copy.has('id-ref')) copy.flat.unshift('id', makeId(copy, prefix, editor.ids));
+  editor.insert(set, copy);
 }
 
 /** Attributes given for a node that exists are added to those it has. */
 function addToNode(editor: ConfigurationEditor, { element: node, id }: ConfiguredObject, draft: Element): string {
-  for (const set of [...draft.elements()]) {
+  for (const set of draft.elements()) {
     const existing = ATTRIBUTE_SETS.has(set.name) ? node.child(set.name) : undefined;
-    if (!existing) {
-      node.append(set);
-      assignIdsIn(editor, set, node.get('uname') ?? id);
-      continue;
-    }
-    for (const nvpair of [...set.elements('nvpair')]) setPair(editor, existing, nvpair, existing.get('id') ?? id);
+    if (!existing) editor.insert(node, withIds(editor, set, node.get('uname') ?? id));
+    else for (const nvpair of set.elements('nvpair')) setPair(editor, existing, nvpair, existing.get('id') ?? id);
   }
-  editor.forget();
   return id;
 }

@@ -1,13 +1,12 @@
 import { retarget } from '../../../cib/references/targets.js';
 import { CibError } from '../../../cib/result/error.js';
-import type { Element } from '../../../cib/xml/element.js';
+import { type Element, positionOf } from '../../../cib/xml/element.js';
 import { CONTAINERS, RESOURCES_AND_TEMPLATES } from '../elements.js';
-import { assignIds } from '../identity.js';
 import { kindOf, TEMPLATE } from '../kinds.js';
-import { type ConfiguredObject, enclosingObject, inDisplayOrder } from '../objects.js';
+import { type ConfiguredObject, enclosingObject, inDisplayOrder, objectAt } from '../objects.js';
 import type { ConfigurationEditor } from './configuration.js';
 import { constraintsOn, forgetIn, isPointless, renameIn, replaceByMembers } from './constraints.js';
-import { deleteWithDependants, referableIds, referrersIn } from './dependants.js';
+import { deleteThrough, referableIds } from './dependants.js';
 
 /** What else happened, a line each. */
 export type Remark = (text: string) => void;
@@ -19,15 +18,15 @@ export type Remark = (text: string) => void;
  */
 export function remove(editor: ConfigurationEditor, ids: readonly string[], remark: Remark): void {
   const found: ConfiguredObject[] = [];
+  const doomed = new Set(ids);
   for (const id of ids) {
     const object = editor.find(id);
     if (!object) throw new CibError('ENXIO', `object ${id} does not exist`);
-    if (object.kind === TEMPLATE) {
-      for (const user of usersOf(editor, object.id)) {
-        if (ids.includes(user.id) || found.includes(user)) continue;
-        remark(`hanging ${describe(user)} deleted`);
-        found.push(user);
-      }
+    for (const user of object.kind === TEMPLATE ? usersOf(editor, object.id) : []) {
+      if (doomed.has(user.id)) continue;
+      remark(hanging(user));
+      doomed.add(user.id);
+      found.push(user);
     }
     found.push(object);
   }
@@ -36,50 +35,53 @@ export function remove(editor: ConfigurationEditor, ids: readonly string[], rema
   for (const object of ordered) removeWithEmptyParents(editor, object, remark);
 }
 
-const describe = ({ kind, id }: ConfiguredObject): string => `${kind.name}:${id}`;
+export const describe = ({ kind, id }: Pick<ConfiguredObject, 'kind' | 'id'>): string => `${kind.name}:${id}`;
+
+/** The remark on an object that was deleted because of another. */
+export const hanging = (object: Pick<ConfiguredObject, 'kind' | 'id'>): string => `hanging ${describe(object)} deleted`;
 
 const usersOf = (editor: ConfigurationEditor, template: string): ConfiguredObject[] =>
-  editor.objects.filter(({ kind, element }) => kind.name === 'primitive' && element.get('template') === template);
+  editor.referrersOf(template).flatMap((referrer) => (referrer.name === 'primitive' && objectAt(referrer)) || []);
 
 const idsOf = (elements: readonly Element[]): string[] => elements.flatMap(({ id }) => id ?? []);
 
 const membersOf = (element: Element): Element[] =>
   CONTAINERS.has(element.name) ? [...element.elements()].filter(({ name }) => RESOURCES_AND_TEMPLATES.has(name)) : [];
 
+/** Whether a resource is in a container that has no other. */
+export function isOnlyMember(resource: Element): boolean {
+  const { parent } = resource;
+  if (!parent || !CONTAINERS.has(parent.name)) return false;
+  return !parent.children.some(
+    (child) => child !== resource && child.kind === 'element' && RESOURCES_AND_TEMPLATES.has(child.name),
+  );
+}
+
 function removeWithEmptyParents(editor: ConfigurationEditor, object: ConfiguredObject, remark: Remark): void {
-  const parent = object.element.parent;
-  if (parent && CONTAINERS.has(parent.name) && membersOf(parent).length === 1) {
-    const holder = editor.findResource(parent.get('id') ?? '');
-    if (holder) removeWithEmptyParents(editor, holder, remark);
-  }
-  if (object.element.parent) removeOne(editor, object, remark);
+  const holder = isOnlyMember(object.element) ? objectAt(object.element.parent as Element) : undefined;
+  if (holder) removeWithEmptyParents(editor, holder, remark);
+  if (editor.contains(object.element)) removeOne(editor, object, remark);
 }
 
 function removeOne(editor: ConfigurationEditor, object: ConfiguredObject, remark: Remark): void {
   const { element, id } = object;
   const members = membersOf(element);
-  for (const member of members) {
-    member.remove();
-    editor.section('resources').append(member);
-  }
-  const related = RESOURCES_AND_TEMPLATES.has(element.name) ? constraintsOn(editor.objects, id) : [];
+  for (const member of members) editor.insert(editor.section('resources'), member);
+  const related = RESOURCES_AND_TEMPLATES.has(element.name) ? constraintsOn(editor, id) : [];
   const goneIds = referableIds(element);
-  element.remove();
+  editor.detach(element);
   editor.gone(id);
-  editor.forget();
   // As in crmsh, constraints pass to the members of a container and shrink rather than go.
   for (const constraint of related) {
     if (!constraint.element.parent) continue;
     const heirs = idsOf(isPreference(constraint.element) ? members.slice(0, 1) : members);
-    if (heirs.length > 1) {
-      replaceByMembers(constraint.element, id, heirs);
-      assignIds(constraint.element, undefined, editor.ids);
-    } else if (heirs[0] !== undefined) renameIn(constraint.element, id, heirs[0]);
-    else forgetIn(constraint.element, id);
+    if (heirs.length > 1) replaceByMembers(editor, constraint, heirs);
+    else if (heirs[0] !== undefined) renameIn(editor, constraint, heirs[0]);
+    else forgetIn(editor, constraint);
     editor.changed.add(constraint.id);
     if (isPointless(constraint.element)) {
       removeOne(editor, constraint, remark);
-      remark(`hanging ${describe(constraint)} deleted`);
+      remark(hanging(constraint));
     } else if (heirs.length === 0) remark(`constraint ${describe(constraint)} updated`);
     else remark(`modified ${describe(constraint)} from ${id} to ${heirs.join(' ')}`);
   }
@@ -92,7 +94,7 @@ const isPreference = (constraint: Element): boolean =>
 
 /** Take deleted ids out of tags, ACLs and fencing levels. */
 function dropReferences(editor: ConfigurationEditor, ids: readonly string[], remark: Remark): void {
-  const { removed, holders } = deleteWithDependants(editor.cib, [], ids);
+  const { removed, holders } = deleteThrough(editor, [], ids);
   for (const [id, element] of removed) {
     editor.gone(id);
     remark(`hanging ${kindOf(element)?.name ?? element.name}:${id} deleted`);
@@ -101,7 +103,6 @@ function dropReferences(editor: ConfigurationEditor, ids: readonly string[], rem
     const object = enclosingObject(holder);
     if (object) editor.changed.add(object.id);
   }
-  editor.forget();
 }
 
 /** Give an object another id, wherever it is referred to. @returns ids of what changed */
@@ -111,20 +112,22 @@ export function rename(editor: ConfigurationEditor, from: string, to: string, re
   if (!object) throw new CibError('ENXIO', `object ${from} does not exist`);
   if (object.kind.name === 'node') throw new CibError('EINVAL', 'cannot rename nodes');
   const changed = [to];
-  const place = ({ element }: ConfiguredObject) => element.parent?.children.indexOf(element) ?? 0;
   // Told in the order in which they stand in the configuration.
-  for (const constraint of constraintsOn(editor.objects, from).sort((a, b) => place(a) - place(b))) {
-    renameIn(constraint.element, from, to);
+  const constraints = constraintsOn(editor, from)
+    .map((constraint) => ({ constraint, place: positionOf(constraint.element) }))
+    .sort((a, b) => a.place - b.place);
+  for (const { constraint } of constraints) {
+    renameIn(editor, constraint, to);
     remark(`modified ${describe(constraint)} from ${from} to ${to}`);
     changed.push(constraint.id);
   }
-  const referrers = referableIds(object.element).includes(from) ? referrersIn(editor.cib).get(from) : undefined;
-  for (const referrer of referrers ?? []) {
-    retarget(referrer, from, to);
+  for (const referrer of referableIds(object.element).includes(from) ? editor.referrersOf(from) : []) {
+    const wanted = referrer.cloneShallow();
+    retarget(wanted, from, to);
+    for (const [name, value] of wanted.attributes()) editor.set(referrer, name, value);
     changed.push(enclosingObject(referrer)?.id ?? to);
   }
-  object.element.set('id', to);
+  editor.set(object.element, 'id', to);
   editor.gone(from);
-  editor.forget();
   return changed;
 }

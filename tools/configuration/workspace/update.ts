@@ -1,13 +1,13 @@
 import { CibError, throwAll } from '../../../cib/result/error.js';
 import { completeIntervals } from '../../../daemon/agents/advise.js';
-import { CONTAINERS, MEMBERS } from '../elements.js';
+import { CONTAINERS } from '../elements.js';
 import { NODE } from '../kinds.js';
 import { type ConfiguredObject, type DraftObject, idOf, objectsOf, type PlacedDraft } from '../objects.js';
 import type { ConfigurationEditor } from './configuration.js';
 import { isConstraint } from './constraints.js';
 import { keepHidden } from './hidden.js';
 import { modernized } from './modern.js';
-import { create, isOptions, replace } from './put.js';
+import { create, isOptions, releaseMembers, replace } from './put.js';
 import { type Remark, remove } from './remove.js';
 import type { Workspace } from './workspace.js';
 
@@ -37,8 +37,8 @@ export function update(
   const held = new Set(drafts.flatMap(({ element }) => objectsOf(element).map(keyOf)));
   const gone = part.filter((object) => !named.has(keyOf(object)) && !held.has(keyOf(object)));
   // What holds resources goes before they are put elsewhere, and what is only held goes last.
-  const first = gone.filter(({ element }) => isConstraint(element) || CONTAINERS.has(element.name));
-  const last = gone.filter((object) => !first.includes(object));
+  const goesFirst = ({ element }: ConfiguredObject) => isConstraint(element) || CONTAINERS.has(element.name);
+  const [first, last] = [gone.filter(goesFirst), gone.filter((object) => !goesFirst(object))];
   workspace.edit((editor) => {
     const changed: string[] = [];
     remove(editor, idsOf(first), remark);
@@ -62,12 +62,7 @@ export function update(
 function release(editor: ConfigurationEditor, { kind, element }: DraftObject): void {
   const existing = CONTAINERS.has(element.name) ? editor.findResource(idOf(kind, element)) : undefined;
   if (existing?.kind !== kind) return;
-  const kept = new Set([...element.elements()].map((child) => child.get('id')));
-  for (const member of [...existing.element.elements()]) {
-    if (!MEMBERS.has(member.name) || kept.has(member.get('id'))) continue;
-    member.remove();
-    editor.section('resources').append(member);
-  }
+  releaseMembers(editor, existing.element, new Set(element.elements().map(({ id }) => id)));
 }
 
 const idsOf = (objects: readonly ConfiguredObject[]): string[] => objects.map(({ id }) => id);

@@ -3,35 +3,52 @@ import { Element, equal } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../../daemon/clients/cib/client.js';
 import { type CompareObjects, objectsOf } from '../objects.js';
 import { Configuration, ConfigurationEditor } from './configuration.js';
+import { Lookup } from './lookup.js';
+import { revert, type Step } from './steps.js';
 
 const MAX_UNDO_STEPS = 100;
 
-/** A state of the workspace. Edits work on a copy, so that keeping the tree is enough. */
-interface Checkpoint {
-  /** The command that led to it. */
-  readonly label: string;
-  readonly tree: Element;
-  readonly touched: ReadonlySet<string>;
-  readonly removed: ReadonlySet<string>;
+/** What reverts one edit: the tree that it replaced, or the steps that revert it in place. */
+type Reversal = Element | Step[];
+
+/** The objects that an edit reported, linked to those of the edits before it. */
+interface Report {
+  readonly changed: Iterable<string>;
+  readonly removed: Iterable<string>;
+  readonly earlier: Report | undefined;
 }
+
+/** The way from the present state to the one before a command, or after it once it is undone. */
+interface Checkpoint {
+  readonly label: string;
+  readonly reversals: readonly Reversal[];
+  readonly report: Report | undefined;
+}
+
+/** It makes the changes through the editor, and returns the ids of the objects that it made or changed. */
+type Change = (editor: ConfigurationEditor) => Iterable<string>;
 
 /**
  * The configuration being edited: what was read, and what it has become. Nothing reaches the CIB
  * before it is committed.
  */
 export class Workspace extends Configuration {
-  private touched: ReadonlySet<string> = new Set();
-  private removed: ReadonlySet<string> = new Set();
-  private edited = false;
-  private takenUp = false;
+  private report: Report | undefined;
+  /** `isChanged` and `changed`, once they were asked for since the last edit. */
+  private edited: boolean | undefined = false;
+  private touched: ReadonlySet<string> | undefined;
+  /** The tree that it was resumed with; never changed. */
+  private takenUp: Element | undefined;
   private read: Configuration | undefined;
+  /** The edits since the last checkpoint, and the report before them. */
+  private pending: Reversal[] = [];
+  private checkpointed: Report | undefined;
   private readonly checkpoints: Checkpoint[] = [];
   private readonly undone: Checkpoint[] = [];
 
   /** @param base the CIB as it was read, without status; never changed */
   constructor(readonly base: Element) {
     super(base);
-    this.checkpoint('');
   }
 
   /** @throws CibError if there is no CIB to be had */
@@ -49,57 +66,91 @@ export class Workspace extends Configuration {
   /** Edits that were made before. */
   static resumed(base: Element, cib: Element, changed: readonly string[]): Workspace {
     const workspace = new Workspace(base);
-    workspace.tree = cib;
+    workspace.lookup = new Lookup(cib);
+    workspace.takenUp = cib;
+    workspace.record(base, changed, []);
     workspace.edited = true;
-    workspace.takenUp = true;
     workspace.touched = new Set(changed);
     return workspace;
   }
 
   /** Whether it began with edits that were made before. */
   get isResumed(): boolean {
-    return this.takenUp;
+    return this.takenUp !== undefined;
   }
 
   get isChanged(): boolean {
+    this.edited ??= !equal(this.base, this.cib);
     return this.edited;
+  }
+
+  /** Identifies the present state, for caches: `cib` may stay the same element across edits. */
+  get revision(): object {
+    return this.report ?? this.base;
   }
 
   /** Ids of objects that were made or changed. */
   get changed(): ReadonlySet<string> {
+    this.touched ??= new Set([...this.reported().changed].filter((id) => !this.isAsRead(id)));
     return this.touched;
   }
 
   /**
-   * Change the configuration. If `change` throws, everything is as it was: it works on a copy. That takes
-   * a tenth of what an edit does (0.3 of 3 ms with 1000 resources), and there is no change that it could
-   * not take back.
-   * @param change makes the changes by what it is given; returns ids of objects that it made or changed
+   * Change the configuration in any way. If `change` throws, everything is as it was: it works on a
+   * copy, so the cost is that of the whole configuration.
    */
-  edit(change: (editor: ConfigurationEditor) => Iterable<string>): void {
-    const copy = this.tree.cloneShallow();
-    for (const child of this.tree.children) copy.append(child.clone());
-    const editor = new ConfigurationEditor(copy, new Set(this.touched), new Set(this.removed));
+  edit(change: Change): void {
+    const before = this.cib;
+    const editor = new ConfigurationEditor(before.clone());
     for (const id of change(editor)) editor.changed.add(id);
-    this.tree = copy;
-    this.edited = !equal(this.base, copy);
-    this.removed = editor.removed;
-    this.forget();
-    this.touched = new Set([...editor.changed].filter((id) => !this.isAsRead(id)));
+    this.lookup = new Lookup(editor.cib);
+    this.record(before, editor.changed, editor.removed);
+  }
+
+  /**
+   * As `edit`, at the cost of the change alone: for commands of which a script may have thousands.
+   * `change` must not touch an element of the configuration except through the editor's methods.
+   */
+  editInPlace(change: Change): void {
+    if (this.cib === this.base || this.cib === this.takenUp) this.lookup = new Lookup(this.cib.clone());
+    const editor = new ConfigurationEditor(this.lookup);
+    try {
+      for (const id of change(editor)) editor.changed.add(id);
+    } catch (error) {
+      revert(this.lookup, editor.log);
+      throw error;
+    } finally {
+      this.lookup.releaseIds();
+    }
+    if (editor.log.length > 0) this.record(editor.log, editor.changed, editor.removed);
+  }
+
+  private record(reversal: Reversal, changed: Iterable<string>, removed: Iterable<string>): void {
+    this.pending.push(reversal);
+    this.report = { changed, removed, earlier: this.report };
+    this.edited = undefined;
+    this.touched = undefined;
   }
 
   /** Make the edits since the last checkpoint, if there are any, one step for `undo`. */
   checkpoint(label: string): void {
-    const { checkpoints, tree, touched, removed } = this;
-    const last = checkpoints.at(-1)?.tree;
-    if (last && (last === tree || equal(last, tree))) return;
-    if (checkpoints.push({ label, tree, touched, removed }) > MAX_UNDO_STEPS + 1) checkpoints.shift();
-    this.undone.length = 0;
+    const [first] = this.pending;
+    if (!first) return;
+    if (first instanceof Element && equal(first, this.cib)) {
+      // The logged steps of other checkpoints refer to the elements of that tree.
+      this.lookup = new Lookup(first);
+    } else {
+      const checkpoint = { label, reversals: this.pending, report: this.checkpointed };
+      if (this.checkpoints.push(checkpoint) > MAX_UNDO_STEPS) this.checkpoints.shift();
+      this.undone.length = 0;
+    }
+    this.pending = [];
+    this.checkpointed = this.report;
   }
 
   /** @returns the label of the step; undefined if there is none */
   undo(): string | undefined {
-    return this.checkpoints.length > 1 ? this.step(this.checkpoints, this.undone) : undefined;
+    return this.step(this.checkpoints, this.undone);
   }
 
   redo(): string | undefined {
@@ -109,14 +160,38 @@ export class Workspace extends Configuration {
   private step(from: Checkpoint[], to: Checkpoint[]): string | undefined {
     const moved = from.pop();
     if (!moved) return undefined;
-    to.push(moved);
-    const { tree, touched, removed } = this.checkpoints.at(-1) as Checkpoint;
-    this.tree = tree;
-    this.touched = touched;
-    this.removed = removed;
-    this.edited = !equal(this.base, tree);
-    this.forget();
+    this.reverse(this.pending.splice(0));
+    to.push({ label: moved.label, reversals: this.reverse(moved.reversals), report: this.checkpointed });
+    this.report = moved.report;
+    this.checkpointed = moved.report;
+    this.edited = undefined;
+    this.touched = undefined;
     return moved.label;
+  }
+
+  /** Revert edits, last first. @returns what reverts this in turn */
+  private reverse(reversals: readonly Reversal[]): Reversal[] {
+    return reversals.toReversed().map((reversal) => {
+      if (Array.isArray(reversal)) return revert(this.lookup, reversal);
+      const replaced = this.cib;
+      this.lookup = new Lookup(reversal);
+      return replaced;
+    });
+  }
+
+  /** What all edits together have reported. */
+  private reported(): { readonly changed: ReadonlySet<string>; readonly removed: ReadonlySet<string> } {
+    const reports: Report[] = [];
+    for (let report = this.report; report; report = report.earlier) reports.push(report);
+    const [changed, removed] = [new Set<string>(), new Set<string>()];
+    for (const report of reports.reverse()) {
+      for (const id of report.removed) {
+        changed.delete(id);
+        removed.add(id);
+      }
+      for (const id of report.changed) changed.add(id);
+    }
+    return { changed, removed };
   }
 
   /** An object was written as it had been. */
@@ -130,7 +205,8 @@ export class Workspace extends Configuration {
   get bySequence(): CompareObjects {
     const places = new Map<string, number>();
     const note = (id: string) => places.has(id) || places.set(id, places.size);
-    for (const { id } of objectsOf(this.base)) if (!this.removed.has(id)) note(id);
+    const { removed } = this.reported();
+    for (const { id } of objectsOf(this.base)) if (!removed.has(id)) note(id);
     for (const id of this.changed) note(id);
     for (const { id } of this.objects) note(id);
     return (a, b) => (places.get(a.id) as number) - (places.get(b.id) as number);

@@ -1,0 +1,230 @@
+import { targetsOf } from '../../../cib/references/targets.js';
+import { type Element, positionOf } from '../../../cib/xml/element.js';
+import type { TakenIds } from '../identity.js';
+import { NODE } from '../kinds.js';
+import { type ConfiguredObject, objectAt, objectsOf } from '../objects.js';
+import { nodeNamesIn } from './nodes.js';
+
+/** The indexes of a configuration. Each is built on first use, and then follows the elements that come and go. */
+export class Lookup {
+  private objectIndex: ObjectIndex | undefined;
+  private idIndex: IdIndex | undefined;
+  private referrerIndex: Buckets<Element> | undefined;
+  private readonly pairIndexes = new Map<Element | null, Buckets<Element>>();
+  private everyNode: readonly string[] | undefined;
+
+  constructor(readonly cib: Element) {}
+
+  get objects(): ObjectIndex {
+    this.objectIndex ??= new ObjectIndex(this.cib);
+    return this.objectIndex;
+  }
+
+  get ids(): IdIndex {
+    if (!this.idIndex) {
+      this.idIndex = new IdIndex();
+      for (const element of this.configured()) this.idIndex.count(element, 1);
+    }
+    return this.idIndex;
+  }
+
+  get allNodes(): readonly string[] {
+    this.everyNode ??= nodeNamesIn(this.cib);
+    return this.everyNode;
+  }
+
+  /** The elements that refer to an id, in document order. */
+  referrersOf(id: string): Element[] {
+    if (!this.referrerIndex) {
+      this.referrerIndex = new Buckets();
+      for (const element of this.configured()) {
+        for (const target of targetsOf(element)) this.referrerIndex.add(target, element);
+      }
+    }
+    return inDocumentOrder(this.referrerIndex.get(id));
+  }
+
+  /** The first name-value pair of that name in a set. */
+  pairIn(set: Element, name: string): Element | undefined {
+    let pairs = this.pairIndexes.get(set);
+    if (!pairs) {
+      pairs = new Buckets();
+      for (const pair of set.elements('nvpair')) pairs.add(pair.get('name') ?? '', pair);
+      this.pairIndexes.set(set, pairs);
+    }
+    return inDocumentOrder(pairs.get(name))[0];
+  }
+
+  /** An element, without its children, has entered the configuration. */
+  add(element: Element): void {
+    this.everyNode = undefined;
+    this.objectIndex?.add(element);
+    this.idIndex?.count(element, 1);
+    if (this.referrerIndex) for (const target of targetsOf(element)) this.referrerIndex.add(target, element);
+    if (element.name === 'nvpair') this.pairIndexes.get(element.parent)?.add(element.get('name') ?? '', element);
+  }
+
+  /** An element, without its children, is about to leave the configuration or to get other attributes. */
+  delete(element: Element): void {
+    this.everyNode = undefined;
+    this.objectIndex?.delete(element);
+    this.idIndex?.count(element, -1);
+    if (this.referrerIndex) for (const target of targetsOf(element)) this.referrerIndex.delete(target, element);
+    if (element.name === 'nvpair') this.pairIndexes.get(element.parent)?.delete(element.get('name') ?? '', element);
+  }
+
+  /** Free the ids that were reserved for elements that never came. */
+  releaseIds(): void {
+    this.idIndex?.release();
+  }
+
+  private configured(): Iterable<Element> {
+    return this.cib.child('configuration')?.walk() ?? [];
+  }
+}
+
+class Buckets<T> {
+  private readonly buckets = new Map<string, Set<T>>();
+
+  get(key: string): T[] {
+    return [...(this.buckets.get(key) ?? [])];
+  }
+
+  add(key: string, value: T): void {
+    const bucket = this.buckets.get(key);
+    if (bucket) bucket.add(value);
+    else this.buckets.set(key, new Set<T>().add(value));
+  }
+
+  delete(key: string, value: T): void {
+    this.buckets.get(key)?.delete(value);
+  }
+}
+
+export function inDocumentOrder(elements: Element[]): Element[] {
+  if (elements.length < 2) return elements;
+  const pathOf = (element: Element): number[] =>
+    element.parent ? [...pathOf(element.parent), positionOf(element)] : [];
+  const compare = (a: readonly number[], b: readonly number[]): number => {
+    const at = a.findIndex((position, depth) => position !== b[depth]);
+    return at < 0 ? a.length - b.length : (a[at] as number) - (b[at] ?? -1);
+  };
+  return elements
+    .map((element) => ({ element, path: pathOf(element) }))
+    .sort((a, b) => compare(a.path, b.path))
+    .map(({ element }) => element);
+}
+
+/** The ids in the configuration, and those reserved for elements that an edit is about to add. */
+export class IdIndex implements TakenIds {
+  private readonly counts = new Map<string, number>();
+  private readonly reserved = new Set<string>();
+
+  has(id: string): boolean {
+    return (this.counts.get(id) ?? 0) > 0 || this.reserved.has(id);
+  }
+
+  add(id: string): void {
+    this.reserved.add(id);
+  }
+
+  /** Free the id of an element that an edit has removed directly. */
+  delete(id: string): void {
+    this.counts.delete(id);
+    this.reserved.delete(id);
+  }
+
+  count({ id }: Element, by: 1 | -1): void {
+    if (id === undefined) return;
+    this.counts.set(id, (this.counts.get(id) ?? 0) + by);
+    this.reserved.delete(id);
+  }
+
+  release(): void {
+    this.reserved.clear();
+  }
+}
+
+class ObjectIndex {
+  private readonly byElement = new Map<Element, ConfiguredObject>();
+  /** Several have one key only in an invalid CIB, or if their kinds have separate namespaces. */
+  private readonly others = new Map<string, readonly ConfiguredObject[]>();
+  private readonly nodes = new Map<string, readonly ConfiguredObject[]>();
+  private listed: readonly ConfiguredObject[] | undefined;
+  private readonly byKind = new Map<string, readonly ConfiguredObject[]>();
+  private names: readonly string[] | undefined;
+
+  constructor(private readonly cib: Element) {
+    this.listed = objectsOf(cib);
+    for (const object of this.listed) this.enter(object);
+  }
+
+  get all(): readonly ConfiguredObject[] {
+    this.listed ??= objectsOf(this.cib).map((object) => this.byElement.get(object.element) ?? object);
+    return this.listed;
+  }
+
+  get nodeNames(): readonly string[] {
+    this.names ??= this.ofKind(NODE.name)
+      .map(({ element }) => element.get('uname') ?? '')
+      .sort();
+    return this.names;
+  }
+
+  ofKind(name: string): readonly ConfiguredObject[] {
+    let objects = this.byKind.get(name);
+    if (!objects) this.byKind.set(name, (objects = this.all.filter(({ kind }) => kind.name === name)));
+    return objects;
+  }
+
+  other(id: string): ConfiguredObject | undefined {
+    return this.others.get(id)?.[0];
+  }
+
+  node(name: string): ConfiguredObject | undefined {
+    return this.nodes.get(name)?.at(-1);
+  }
+
+  named(id: string): ConfiguredObject[] {
+    return [...new Set(this.nodes.get(id)), ...(this.others.get(id) ?? [])];
+  }
+
+  add(element: Element): void {
+    const object = objectAt(element);
+    if (!object) return;
+    this.enter(object);
+    this.invalidate(object);
+  }
+
+  delete(element: Element): void {
+    const object = this.byElement.get(element);
+    if (!object) return;
+    this.byElement.delete(element);
+    this.file(object, (alike) => alike.filter((each) => each !== object));
+    this.invalidate(object);
+  }
+
+  private enter(object: ConfiguredObject): void {
+    this.byElement.set(object.element, object);
+    this.file(object, (alike) =>
+      alike.length === 0 ? [object] : [...alike, object].sort((a, b) => a.kind.rank - b.kind.rank),
+    );
+  }
+
+  /** Change the lists that an object is found in. */
+  private file(
+    { kind, id, element }: ConfiguredObject,
+    change: (alike: readonly ConfiguredObject[]) => readonly ConfiguredObject[],
+  ): void {
+    const lists = kind === NODE ? this.nodes : this.others;
+    for (const key of kind === NODE ? [id, element.get('uname') ?? ''] : [id]) {
+      lists.set(key, change(lists.get(key) ?? []));
+    }
+  }
+
+  private invalidate({ kind }: ConfiguredObject): void {
+    this.listed = undefined;
+    this.byKind.delete(kind.name);
+    if (kind === NODE) this.names = undefined;
+  }
+}

@@ -1,0 +1,45 @@
+import type { Element, Node } from '../../../cib/xml/element.js';
+import type { Lookup } from './lookup.js';
+
+/** The smallest change of a tree: other attributes, or at one position a child removed, inserted or both. */
+export type Step =
+  | { readonly element: Element; readonly flat: readonly string[] }
+  | { readonly parent: Element; readonly at: number; readonly removes: boolean; readonly inserts: Node | undefined };
+
+/** Whether an element is part of a tree. */
+export function isIn(root: Element, element: Element): boolean {
+  let top = element;
+  while (top.parent) top = top.parent;
+  return top === root;
+}
+
+/** Perform a step, keeping the indexes current if it is inside their CIB. @returns the step that reverts it */
+export function perform(lookup: Lookup, step: Step): Step {
+  if ('element' in step) {
+    const { element } = step;
+    const index = isIn(lookup.cib, element) ? lookup : undefined;
+    index?.delete(element);
+    const flat = element.flat.splice(0, element.flat.length, ...step.flat);
+    index?.add(element);
+    return { element, flat };
+  }
+  const { parent, at, removes, inserts } = step;
+  const isIndexed = isIn(lookup.cib, parent);
+  const removed = removes ? parent.children[at] : undefined;
+  if (removed) {
+    if (isIndexed && removed.kind === 'element') for (const element of removed.walk()) lookup.delete(element);
+    removed.parent = null;
+  }
+  if (!inserts) parent.children.splice(at, 1);
+  else {
+    if (removed || at === parent.children.length) parent.children[at] = inserts;
+    else parent.children.splice(at, 0, inserts);
+    inserts.parent = parent;
+    if (isIndexed && inserts.kind === 'element') for (const element of inserts.walk()) lookup.add(element);
+  }
+  return { parent, at, removes: inserts !== undefined, inserts: removed };
+}
+
+/** Perform the reverting steps of a change, last first. @returns those that revert this in turn */
+export const revert = (lookup: Lookup, steps: readonly Step[]): Step[] =>
+  steps.toReversed().map((step) => perform(lookup, step));
