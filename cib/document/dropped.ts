@@ -1,9 +1,9 @@
 /** Notices in the status section of configuration changes that were dropped when partitions merged. */
 import type { Request } from '../operations/request.js';
 import { Element } from '../xml/element.js';
+import { isResolved, noticesNamed, updateNotices } from './notices.js';
 
-const NOTICE = 'dropped_change';
-export const DROPPED_XPATH = `/cib/status/${NOTICE}`;
+export const DROPPED_CHANGE = 'dropped_change';
 
 /** It carries no part of the change itself, which may hold secrets: that stays on the node. */
 export interface DroppedChange {
@@ -20,10 +20,7 @@ export interface DroppedChange {
 
 export const droppedChangeId = (revision: string, time: number): string => `dropped-${revision}-${time}`;
 
-export const noticesIn = (cib: Element): Element[] => cib.child('status')?.elements(NOTICE) ?? [];
-
-/** The change was redone or dismissed. The notice stays, for nodes that are offline and still have the change. */
-export const isResolved = (notice: Element): boolean => notice.has('resolved');
+export const noticesIn = (cib: Element): Element[] => noticesNamed(cib, DROPPED_CHANGE);
 
 export function unresolvedChanges(notices: readonly Element[]): DroppedChange[] {
   return notices
@@ -41,18 +38,8 @@ export function unresolvedChanges(notices: readonly Element[]): DroppedChange[] 
     });
 }
 
-const update = (notices: Element[]): Request => ({
-  operation: 'modify',
-  section: 'status',
-  input: new Element('status', {}, notices),
-  options: { canCreate: true },
-});
-
-export const publishRequest = (changes: readonly DroppedChange[]): Request =>
-  update(changes.map((change) => new Element(NOTICE, { ...change })));
-
 export const resolveRequest = (ids: readonly string[], resolved: 'redone' | 'dismissed'): Request =>
-  update(ids.map((id) => new Element(NOTICE, { id, resolved })));
+  updateNotices(ids.map((id) => new Element(DROPPED_CHANGE, { id, resolved })));
 
 /** Lines for the status commands. */
 export function droppedWarnings(changes: readonly DroppedChange[]): string[] {

@@ -35,6 +35,8 @@ export type Operation =
   | 'transaction'
   /** Let the change that waits for it stay. */
   | 'confirm'
+  /** Describe the change that waits for `confirm`; with `noChildren`, without its content. Only the daemon answers. */
+  | 'trial'
   | 'noop'
   | 'ping';
 

@@ -70,6 +70,10 @@ class ClusterOrdering implements Ordering {
     return this.replication.leads;
   }
 
+  get protocol(): number {
+    return this.group.version;
+  }
+
   tick(): void {
     if (this.isCountDue) void this.countNodes();
     this.step({ kind: 'tick' });

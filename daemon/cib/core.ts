@@ -4,7 +4,8 @@ import { CibError } from '../../cib/result/error.js';
 import { invariant } from '../host/invariant.js';
 import type { Effect, Event, Performed, Settings } from './effects.js';
 import { type Entry, type Job, NOBODY } from './ordering.js';
-import type { PendingConfirmation } from './pending-confirmation.js';
+import { overlapNotes, type PendingConfirmation } from './pending-confirmation.js';
+import { failureOf, isOutdated } from './rollback.js';
 import { RECORD, termPayload } from './store/record.js';
 
 /** What was performed, and waits until the changes up to `sequence` are committed. */
@@ -97,6 +98,9 @@ export class Core {
           new CibError('ECOMM', 'Membership changed during the request: the change may have been applied'),
           effects,
         );
+        break;
+      case 'rollback-deferred':
+        this.reverting = false;
         break;
       case 'performed':
         this.performed(event.result, event.now, effects);
@@ -241,7 +245,7 @@ export class Core {
       if (this.journal !== 'interrupted') effects.push({ kind, sequence, payload: change.payload });
     }
     // The slot must become free at the same place in the order on all nodes, and commits have no such place.
-    if (job.rollback && replicated) this.reverted(result, effects);
+    if (job.rollback && replicated) this.reverted(job, result, effects);
     this.settle(effects);
     if (this.failing) this.takeBack(effects);
     if (this.isCheckpointDue(now)) this.checkpoint(effects);
@@ -285,7 +289,7 @@ export class Core {
   private release({ job, result, isDoubtful }: Waiting, effects: Effect[]): void {
     const { client, id } = job;
     if (job.rollback) {
-      if (!this.settings.replicated) this.reverted(result, effects);
+      if (!this.settings.replicated) this.reverted(job, result, effects);
     } else if (result.kind === 'error') fail(job, result.error, effects);
     else if (isDoubtful) fail(job, new CibError('no_quorum', DOUBTFUL), effects);
     else effects.push({ kind: 'reply', client, id, version: result.version, output: result.output });
@@ -309,7 +313,7 @@ export class Core {
     const user = request.origin?.user ?? 'root';
     invariant(!this.pending, 'at most one change awaits confirmation');
     if (isPrivileged(user)) this.reservedAt = undefined;
-    this.pending = { sequence, version, deadline, inverse: change.inverse as string, user };
+    this.pending = { sequence, version, deadline, inverse: change.inverse as string, after: change.after, user };
     effects.push({ kind: 'pending', pending: this.pending });
   }
 
@@ -333,18 +337,27 @@ export class Core {
     effects.push({ kind: 'pending', pending: undefined });
   }
 
-  private reverted(result: Performed, effects: Effect[]): void {
+  private reverted({ request, now }: Job, result: Performed, effects: Effect[]): void {
     const error = result.kind === 'error' ? result.error : undefined;
     const { pending } = this;
     if (!pending) return;
-    if (error?.code === 'old_data' || error?.code === 'no_quorum') {
+    if (error && (isOutdated(request, error) || error.code === 'no_quorum')) {
       // Another change came in between, or quorum may return: the next tick tries again.
       this.reverting = false;
       return;
     }
     const version = Object.values(pending.version).join('.');
-    if (error) log(effects, 'error', `Could not roll back the unconfirmed change to ${version}: ${error.message}`);
-    else log(effects, 'notice', `Rolled back the unconfirmed change to ${version}`);
+    if (error) {
+      const reason = [error.message, ...error.details].join('; ');
+      log(effects, 'error', `Could not roll back the unconfirmed change to ${version}: ${reason}`);
+      effects.push({ kind: 'rollback-failed', failure: failureOf(pending, error, now) });
+    } else {
+      log(
+        effects,
+        'notice',
+        `Rolled back the unconfirmed change to ${version}${overlapNotes(pending, request.origin)}`,
+      );
+    }
     this.forgetPending(effects);
   }
 
@@ -395,7 +408,9 @@ export class Core {
     if (this.broken && !this.failing)
       effects.push({ kind: 'probe', after: this.settings.replicated ? this.appended : this.durable });
     this.resumeJournal(effects);
-    if (leads && this.pending && now >= this.pending.deadline && !this.reverting && !this.broken) {
+    // While a request is being performed, the document may hold edits that validation will refuse.
+    const canRevert = leads && !this.performing && (!this.broken || this.settings.replicated);
+    if (canRevert && this.pending && now >= this.pending.deadline && !this.reverting) {
       this.reverting = true;
       effects.push({ kind: 'revert', pending: this.pending });
     }

@@ -1,32 +1,33 @@
+import { accessOf } from '../../cib/acl/access.js';
 import { md5 } from '../../cib/digest/md5.js';
 import type { Cib } from '../../cib/document/cib.js';
-import { noticesIn } from '../../cib/document/dropped.js';
 import { Editor } from '../../cib/document/editor.js';
 import { FEATURE_SET } from '../../cib/document/empty.js';
+import { configurationOf } from '../../cib/merge/configuration.js';
+import type { Access } from '../../cib/operations/environment.js';
 import { type OperationOutput, performNow } from '../../cib/operations/perform.js';
-import { isPrivileged, type Origin } from '../../cib/operations/request.js';
+import { isPrivileged, type Origin, type Request } from '../../cib/operations/request.js';
 import { configuredOptions } from '../../cib/options/read.js';
 import { diff } from '../../cib/patch/diff.js';
-import { readPatchset, writePatchset } from '../../cib/patch/patchset.js';
-import { rebase } from '../../cib/patch/rebase.js';
 import { patchsetText } from '../../cib/patch/text.js';
 import { CibError } from '../../cib/result/error.js';
 import { Element } from '../../cib/xml/element.js';
 import { ownStrings } from '../../cib/xml/own-strings.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import { RepeatedTag } from '../../cib/xml/repeated-tag.js';
-import { openTag, serializePretty, serializeTo } from '../../cib/xml/serialize.js';
+import { openTag, serialize, serializePretty, serializeTo } from '../../cib/xml/serialize.js';
 import type { Log } from '../host/logging/log.js';
 import type { Snapshot } from './checkpoint.js';
 import type { CommittedUpdate, Performed } from './effects.js';
 import { daemonEnvironment, Validation } from './environment.js';
-import type { DocumentState, Entry } from './ordering.js';
-import type { PendingConfirmation } from './pending-confirmation.js';
+import type { DocumentState, Entry, Job } from './ordering.js';
+import { type PendingConfirmation, ROLLBACK } from './pending-confirmation.js';
 import type { ReplicaDocument } from './replication/message.js';
 import { SerializedCache } from './serialized-cache.js';
 import type { Lineage } from './store/entry.js';
 import { changePayload, signature } from './store/record.js';
 import type { Terms } from './store/recovery.js';
+import { describeTrial } from './trial-query.js';
 
 /** The text of a CIB as it is to be saved, in pieces, most of which were printed before. */
 function takeSnapshot(
@@ -105,8 +106,9 @@ export class LiveDocument {
     return this.rank.lineage;
   }
 
-  get droppedNotices(): Element[] {
-    return noticesIn(this.cib.root);
+  /** Not to be changed. */
+  get element(): Element {
+    return this.cib.root;
   }
 
   begin(term: number): void {
@@ -114,10 +116,11 @@ export class LiveDocument {
   }
 
   /** Perform a request. A bug in one operation is an error to who asked for it; the document is as it was. */
-  perform(entry: RequestEntry): Performed | Promise<Performed> {
+  perform(entry: RequestEntry, pending: PendingConfirmation | undefined): Performed | Promise<Performed> {
     const { request, now } = entry.job;
     if (request.operation === 'ping')
       return { kind: 'ok', version: this.cib.version, output: [serializePretty(this.pong())], change: undefined };
+    if (request.operation === 'trial') return this.answerTrial(entry.job, pending);
     const done = (outcome: OperationOutput) => this.conclude(outcome, entry);
     try {
       for (const { input } of request.requests ?? [request]) if (input?.children.length) ownStrings(input);
@@ -135,7 +138,7 @@ export class LiveDocument {
     editor.become(this.cib.root, ownStrings(parseXml(text)));
     this.validation.reset();
     this.term = term;
-    return this.describe({ version: this.cib.version, from, edits: editor }, CLUSTER, now, {
+    return this.describe({ version: this.cib.version, from, edits: editor }, { origin: CLUSTER }, now, {
       configurationTerm,
       lineage,
     });
@@ -172,15 +175,17 @@ export class LiveDocument {
     this.validation.reset();
   }
 
-  /** The patchset that takes a change back, for the document as it has become since. */
-  inverseNow(inverse: string): Element {
-    try {
-      return writePatchset(rebase(this.cib.root, readPatchset(parseXml(inverse))));
-    } catch (error) {
-      if (!(error instanceof CibError)) throw error;
-      // Performed as it is, it fails with the same error, and that is told.
-      return parseXml(inverse);
-    }
+  private answerTrial({ request, now }: Job, pending: PendingConfirmation | undefined): Performed | Promise<Performed> {
+    const answer = (output?: string[]): Performed => ({
+      kind: 'ok',
+      version: this.cib.version,
+      output,
+      change: undefined,
+    });
+    if (!pending) return answer();
+    const describe = (access?: Access): Performed => answer(describeTrial(this.cib.root, pending, request, access));
+    const access = request.origin ? accessOf(this.cib, request.origin, now) : Promise.resolve(undefined);
+    return access.then(describe).catch((error) => this.failed(error));
   }
 
   private failed(error: unknown): Performed {
@@ -207,7 +212,7 @@ export class LiveDocument {
       edits.rollback();
       return { kind: 'early' };
     }
-    const performed = this.describe(outcome, request.origin, now, this.rankAfter(outcome, entry));
+    const performed = this.describe(outcome, request, now, this.rankAfter(outcome, entry));
     const change = performed.kind === 'ok' ? performed.change : undefined;
     if (!change || isPrivileged(request.origin?.user) || !this.isTooLarge()) return performed;
     this.undo(change);
@@ -248,7 +253,7 @@ export class LiveDocument {
 
   private describe(
     outcome: OperationOutput,
-    origin: Origin | undefined,
+    { origin, confirmWithin }: Pick<Request, 'origin' | 'confirmWithin'>,
     now: number,
     rank: Rank | undefined,
   ): Performed {
@@ -259,7 +264,8 @@ export class LiveDocument {
     this.validation.commit();
     const patch = patchsetText(edits.patchset(), (element) => this.root.text(element));
     this.size += patch.length;
-    const undo = edits.changesConfiguration ? this.inverse(edits) : undefined;
+    // The history lists a rollback even if later changes have left it nothing to do.
+    const undo = edits.changesConfiguration || origin?.client === ROLLBACK ? this.inverse(edits) : undefined;
     const before = this.rank;
     this.rank = rank ?? before;
     const change: CommittedUpdate = {
@@ -267,6 +273,7 @@ export class LiveDocument {
       configuration: changesConfiguration(outcome),
       isRoutine: rank === undefined && origin?.client.startsWith('pacemaker-') === true,
       inverse: undo,
+      after: confirmWithin === undefined ? undefined : serialize(configurationOf(this.cib.root)),
     };
     this.rollbacks.set(change, () => {
       this.rank = before;

@@ -1,5 +1,6 @@
 import { needsAcl } from '../../cib/acl/acl.js';
 import { Cib } from '../../cib/document/cib.js';
+import type { FailedRollback } from '../../cib/document/trial.js';
 import type { OperationOutput } from '../../cib/operations/perform.js';
 import type { Request } from '../../cib/operations/request.js';
 import { isChange } from '../../cib/operations/table.js';
@@ -9,11 +10,13 @@ import type { HistoryRange, Interest, JournalEntry } from '../clients/cib/client
 import { encodeFrame, FRAME } from '../ipc/frame.js';
 import { Core } from './core.js';
 import { LiveDocument } from './document.js';
-import { DroppedChanges, hasDiverged, MAX_DROPPED_CHANGES } from './dropped.js';
+import { DROPPED_CHANGES, droppedFrom, droppedMessage, hasDiverged } from './dropped.js';
 import type { CommittedUpdate, Effect, Event, Performed, Settings } from './effects.js';
 import { Interests } from './interests.js';
+import { MAX_NOTICES, NoticeFile } from './notice-file.js';
 import { ALONE, type Job, localOrdering, NOBODY, type OpenOrdering, type Ordering } from './ordering.js';
-import { type PendingConfirmation, readPending, rollbackOrigin } from './pending-confirmation.js';
+import { type PendingConfirmation, readPending } from './pending-confirmation.js';
+import { FAILED_ROLLBACKS, failingRequest, loadMerge, rollbackRequest } from './rollback.js';
 import { type Lineage, verbOf } from './store/entry.js';
 import { recover } from './store/recovery.js';
 import { Writer, type WriterOptions } from './writer.js';
@@ -39,7 +42,8 @@ export class Driver {
   private readonly touched = new Set<Client>();
   private readonly interests = new Interests();
   private readonly core: Core;
-  private readonly dropped: DroppedChanges;
+  private readonly dropped: NoticeFile<JournalEntry>;
+  private readonly failedRollbacks: NoticeFile<FailedRollback>;
   private ordering!: Ordering;
   private writer!: Writer;
   /** Of the last change that has been performed. */
@@ -59,7 +63,8 @@ export class Driver {
     pending: PendingConfirmation | undefined,
   ) {
     this.core = new Core(world.settings, sequence, pending);
-    this.dropped = new DroppedChanges(world);
+    this.dropped = new NoticeFile(DROPPED_CHANGES, world);
+    this.failedRollbacks = new NoticeFile(FAILED_ROLLBACKS, world);
     this.performed = sequence;
   }
 
@@ -76,6 +81,7 @@ export class Driver {
     const document = new LiveDocument(new Cib(root), terms, log);
     const driver = new Driver(world, document, sequence, pending);
     await driver.dropped.load();
+    await driver.failedRollbacks.load();
     /** Of opening the journal: the ordering is not there yet. */
     const early: Event[] = [];
     const step = (event: Event) => (driver.ordering ? driver.step(event) : void early.push(event));
@@ -129,23 +135,24 @@ export class Driver {
     this.ordering.tick();
     for (const job of this.postponed.splice(0)) this.ordering.submit(job);
     this.step({ kind: 'tick', now: this.world.now(), leads: this.ordering.leads });
-    this.announceDropped();
+    this.announce(this.dropped);
+    this.announce(this.failedRollbacks);
   }
 
   /** At every tick, since the status section does not survive a merge or a restart of the cluster. */
-  private announceDropped(): void {
-    const { dropped } = this;
-    const request = dropped.entries.length > 0 && dropped.reconcile(this.document.droppedNotices);
+  private announce<Entry>(notices: NoticeFile<Entry>): void {
+    const request = notices.reconcile(this.document.element);
+    if (!notices.isSaved) this.writer.append({ run: () => notices.save() });
     if (request) this.submit(NOBODY, 0, request);
-    if (!dropped.isSaved) this.writer.append({ run: () => dropped.save() });
   }
 
   /** Save the changes that another CIB is about to replace, before the journal records the replacement. */
   private keepDropped(winner: Lineage | undefined): void {
     if (!winner || !hasDiverged(this.document.lineage, winner)) return;
     const run = async () => {
-      const history = await this.writer.history({ configuration: true, last: MAX_DROPPED_CHANGES });
-      this.dropped.add(history, winner);
+      const history = await this.writer.history({ configuration: true, last: MAX_NOTICES });
+      for (const entry of this.dropped.add(droppedFrom(history, winner)))
+        this.world.log('warning', droppedMessage(entry));
       await this.dropped.save();
     };
     this.writer.append({ run });
@@ -232,6 +239,10 @@ export class Driver {
       case 'revert':
         this.revert(effect.pending);
         return;
+      case 'rollback-failed':
+        this.failedRollbacks.add([effect.failure]);
+        this.announce(this.failedRollbacks);
+        return;
       case 'probe':
         void this.writer.probe(effect.after);
         return;
@@ -245,9 +256,19 @@ export class Driver {
   }
 
   private revert(pending: PendingConfirmation): void {
-    const input = this.document.inverseNow(pending.inverse);
-    const request: Request = { operation: 'patch', input, origin: rollbackOrigin(pending) };
-    this.ordering.submit({ client: NOBODY, id: 0, request, now: this.world.now(), rollback: true });
+    const submit = (request: Request): void =>
+      this.ordering.submit({ client: NOBODY, id: 0, request, now: this.world.now(), rollback: true });
+    const giveUp = (error: unknown): void => {
+      this.world.log('error', `Could not calculate the rollback: ${(error as Error).message}`);
+      submit(failingRequest(pending));
+    };
+    try {
+      const request = rollbackRequest(this.document.element, pending, this.ordering.protocol);
+      if (request) submit(request);
+      else loadMerge().then(() => this.step({ kind: 'rollback-deferred' }), giveUp);
+    } catch (error) {
+      giveUp(error);
+    }
   }
 
   private client(id: number): Client | undefined {
@@ -276,7 +297,7 @@ export class Driver {
         return;
       case 'request': {
         if (entry.sequence !== undefined) this.performed = entry.sequence;
-        const result = this.document.perform(entry);
+        const result = this.document.perform(entry, pending);
         if (!(result instanceof Promise)) {
           report(result);
           return;

@@ -1,3 +1,4 @@
+import type { FailedRollback } from '../../cib/document/trial.js';
 import type { Version } from '../../cib/operations/request.js';
 import type { CibError } from '../../cib/result/error.js';
 import type { LogLevel } from '../host/logging/log.js';
@@ -14,6 +15,8 @@ export interface CommittedUpdate {
   readonly isRoutine?: boolean;
   /** The patchset that takes it back, if it changed the configuration. */
   readonly inverse: string | undefined;
+  /** The CIB afterwards, without status, if the change has to be confirmed. */
+  readonly after?: string | undefined;
 }
 
 export type Performed =
@@ -37,6 +40,8 @@ export type Event =
   /** The journal could not be written; what is behind the last flush is lost. */
   | { readonly kind: 'failed'; readonly error: CibError }
   | { readonly kind: 'writable' }
+  /** The rollback that was asked for has not been submitted: ask again at the next tick. */
+  | { readonly kind: 'rollback-deferred' }
   | { readonly kind: 'checkpointed'; readonly ok: boolean; readonly now: number }
   | { readonly kind: 'subscribe'; readonly client: number }
   | { readonly kind: 'gone'; readonly client: number }
@@ -81,6 +86,8 @@ export type Effect =
   | { readonly kind: 'pending'; readonly pending: PendingConfirmation | undefined }
   /** Submit a request of the daemon itself that takes a change back. */
   | { readonly kind: 'revert'; readonly pending: PendingConfirmation }
+  /** Keep it in mind, and announce it, until an operator dismisses it. */
+  | { readonly kind: 'rollback-failed'; readonly failure: FailedRollback }
   /** Find out whether the journal can be written again, from `after` on. */
   | { readonly kind: 'probe'; readonly after: number }
   | { readonly kind: 'log'; readonly level: LogLevel; readonly text: string };

@@ -1,4 +1,5 @@
 import type { Request, Version } from '../../cib/operations/request.js';
+import { PROTOCOL_VERSIONS } from '../host/versions.js';
 import type { ReplicaDocument } from './replication/message.js';
 
 /** A request on its way to being performed. */
@@ -85,6 +86,8 @@ export interface Ordering {
   leave(): void;
   /** Does this node act where one must act for all? */
   readonly leads: boolean;
+  /** The protocol version that all replicas speak. */
+  readonly protocol: number;
 }
 
 /** Makes the ordering of a daemon whose last change has this number and was made in this term. */
@@ -98,6 +101,7 @@ export const localOrdering: OpenOrdering = (after, _term, tell) => {
   let sequence = after;
   return {
     leads: true,
+    protocol: PROTOCOL_VERSIONS.max,
     submit: (job) => tell({ kind: 'entry', entry: { kind: 'request', job, sequence: ++sequence, ...ALONE } }),
     stored: (upTo) => tell({ kind: 'committed', sequence: upTo }),
     described() {},

@@ -12,6 +12,8 @@ export interface PendingConfirmation {
   readonly deadline: number;
   /** The patchset that takes it back. */
   readonly inverse: string;
+  /** The CIB just after it, without status. Absent if a daemon of protocol version 1 recorded the change. */
+  readonly after?: string | undefined;
   /** Who made it, and may confirm it. */
   readonly user: string;
 }
@@ -19,11 +21,30 @@ export interface PendingConfirmation {
 /** The client that the journal names where a change was taken back. */
 export const ROLLBACK = 'rollback';
 
-export const rollbackOrigin = ({ version, user }: PendingConfirmation): Origin => ({
-  user: 'root',
-  client: ROLLBACK,
-  command: `roll back ${Object.values(version).join('.')} of ${user}: not confirmed`,
-});
+/** Where later changes overlap the one that is rolled back, a line each. */
+export interface Overlap {
+  /** Later objects that cannot exist without it. */
+  readonly removed: readonly string[];
+  /** Parts of it that later changes overrode. */
+  readonly kept: readonly string[];
+}
+
+/** Shadow copies recognise a rollback by this client, and by the revision as a word of the command. */
+export function rollbackOrigin(
+  { version, user }: PendingConfirmation,
+  overlap?: Overlap,
+): Required<Pick<Origin, 'user' | 'client' | 'command'>> {
+  const notes = [
+    ...(overlap?.removed ?? []).map((line) => `; removed a later change: ${line}`),
+    ...(overlap?.kept ?? []).map((line) => `; kept because of a later change: ${line}`),
+  ];
+  const command = `roll back ${Object.values(version).join('.')} of ${user}: not confirmed${notes.join('')}`;
+  return { user: 'root', client: ROLLBACK, command };
+}
+
+/** What the command of a rollback says was removed and kept, from its first semicolon on. */
+export const overlapNotes = (pending: PendingConfirmation, origin: Origin | undefined): string =>
+  origin?.command?.slice(rollbackOrigin(pending).command.length) ?? '';
 
 const FILE = 'unconfirmed';
 
@@ -59,6 +80,6 @@ export async function readPending(
   const later = await readHistory(files, directory, { since }, sequence);
   // Anybody can be called so; only the daemon says as root what it took back.
   const { user, command } = rollbackOrigin(pending);
-  const isTakenBack = later.some((entry) => entry.user === user && entry.command === command);
+  const isTakenBack = later.some((entry) => entry.user === user && entry.command?.startsWith(command));
   return isTakenBack ? undefined : pending;
 }

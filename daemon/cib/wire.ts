@@ -85,6 +85,7 @@ export const CIB_PROTOCOL: GroupProtocol<ReplicaMessage<Update>> = {
             version: VERSION,
             deadline: 'number',
             inverse: 'string',
+            after: maybe('string'),
             user: 'string',
           }),
         },

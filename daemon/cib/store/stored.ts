@@ -11,7 +11,7 @@ const READ_ATTEMPTS = 5;
 
 /** Whether a file of the directory continues `cib.xml`, and so has to go when that is replaced or removed. */
 export const continuesCibFile = (name: string): boolean =>
-  /^(?:base-|journal-|synced-|dropped-changes$|unconfirmed$)/.test(name);
+  /^(?:base-|journal-|synced-|dropped-changes$|failed-rollbacks$|unconfirmed$)/.test(name);
 
 /**
  * The text that `cib.xml` would have with every journalled change. Writes nothing.

@@ -9,7 +9,7 @@ import type { HistoryRange, Interest, JournalEntry } from './client.js';
 export const PROTOCOL = 1;
 
 /** What this daemon can do beyond protocol 1, by name. */
-export const FEATURES: readonly string[] = ['confirm', 'history', 'subscribe', 'transaction'];
+export const FEATURES: readonly string[] = ['confirm', 'history', 'subscribe', 'transaction', 'trial'];
 
 /** First message of a client: what it says of itself, which nobody needs to believe. */
 export interface Hello {
@@ -35,7 +35,7 @@ export interface Welcome {
 
 const OPERATIONS: ReadonlySet<string> = new Set<Operation>([
   ...(['query', 'create', 'modify', 'replace', 'delete', 'erase', 'bump', 'upgrade'] as const),
-  ...(['patch', 'sync', 'transaction', 'confirm', 'noop', 'ping'] as const),
+  ...(['patch', 'sync', 'transaction', 'confirm', 'trial', 'noop', 'ping'] as const),
 ]);
 const OPTIONS: readonly (keyof CallOptions)[] = [
   ...(['multiple', 'canCreate', 'noChildren', 'addressOnly', 'dryRun', 'scoreUpdate', 'noModificationTime'] as const),

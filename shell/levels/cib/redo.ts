@@ -1,6 +1,7 @@
 import { word } from '../../grammar/argument.js';
 import { free } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
+import { remarks } from '../../result.js';
 import { journalOf } from './log.js';
 
 export const REDO = command({
@@ -19,13 +20,16 @@ export const REDO = command({
 
 export const DISMISS = command({
   name: 'dismiss',
-  summary: 'Dismiss a change that was dropped in a merge',
-  help: 'Removes a dropped change from `status` without redoing it. `all` dismisses every one.',
+  summary: 'Dismiss a dropped change or a failed rollback',
+  help: 'Removes a change that was dropped in a merge, or a `commit confirm` whose rollback failed, from `status`. The configuration stays as it is. `all` dismisses every one.',
   examples: ['dismiss 0.12.0', 'dismiss all'],
   grammar: word(free('<revision>')),
   async run(revision, session) {
-    const { dismissChanges } = await import('../../../tools/configuration/journal/dropped.js');
-    const count = await dismissChanges(await journalOf(session), revision);
-    return { messages: [{ level: 'info', text: `${count} dropped ${count === 1 ? 'change' : 'changes'} dismissed` }] };
+    const { dismissNotices } = await import('../../../tools/configuration/journal/dropped.js');
+    const { dropped, failed } = await dismissNotices(await journalOf(session), revision);
+    return remarks(
+      ...(dropped > 0 || failed === 0 ? [`${dropped} dropped ${dropped === 1 ? 'change' : 'changes'} dismissed`] : []),
+      ...(failed > 0 ? [`${failed} failed ${failed === 1 ? 'rollback' : 'rollbacks'} dismissed`] : []),
+    );
   },
 });

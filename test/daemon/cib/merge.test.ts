@@ -1,8 +1,10 @@
 /** What partitions that changed the configuration make of it when they merge. */
 import t from 'tap';
 import { noticesIn, resolveRequest, unresolvedChanges } from '../../../cib/document/dropped.js';
+import { failedRollbacksIn } from '../../../cib/document/trial.js';
 import type { Request } from '../../../cib/operations/request.js';
 import { parseXml } from '../../../cib/xml/parse.js';
+import { loadMerge } from '../../../daemon/cib/rollback.js';
 import { Host } from '../../simulator/host.js';
 import { MembershipTwin } from '../../simulator/membership.js';
 import { Random } from '../../simulator/random.js';
@@ -16,6 +18,7 @@ const IDS = [1, 2, 3];
 const FORCE = { options: { withoutQuorum: true } };
 const SETTLE_MS = 15_000;
 const TRIAL_MS = 600_000;
+const SHORT_TRIAL_MS = 60_000;
 
 class Replicas {
   readonly timeline = new Timeline();
@@ -81,11 +84,22 @@ class Replicas {
   }
 
   /** @returns the output, or the error code */
-  async ask(id: number, request: Request): Promise<string> {
+  async ask(id: number, request: Request, waitMs = 2000): Promise<string> {
     const asking = this.running.get(id)!.cib.ask(request);
-    await this.timeline.play(2000);
+    await this.timeline.play(waitMs);
     const answer = await asking;
     return answer instanceof Error ? answer.code : answer.text;
+  }
+
+  /** Change the status every millisecond. */
+  async keepBusy(id: number, durationMs: number): Promise<void> {
+    for (let count = 0; count < durationMs; count++) {
+      const input = parseXml(`<status><node_state id="9" count="${count}"/></status>`);
+      void this.running
+        .get(id)!
+        .cib.ask({ operation: 'modify', section: 'status', input, options: { canCreate: true } });
+      await this.timeline.play(1);
+    }
   }
 
   add(id: number, name: string, more: Partial<Request> = {}): Promise<string> {
@@ -169,6 +183,43 @@ t.test('a node that joins learns of the unconfirmed change', async (t) => {
   t.equal(await cluster.add(1, 'second', { confirmWithin: TRIAL_MS }), 'EBUSY');
   await cluster.timeline.play(TRIAL_MS);
   for (const id of IDS) t.same((await cluster.state(id)).kept, [], 'as the new leader it rolls the change back');
+});
+
+t.test('a node that joins can roll back around a later change', async (t) => {
+  await loadMerge();
+  const cluster = await new Replicas().start(2, 3);
+  const resource = parseXml('<primitive id="new" class="ocf" provider="metronome" type="Dummy"/>');
+  const reference = parseXml('<rsc_location id="later" rsc="new" node="node1" score="1"/>');
+  await cluster.ask(2, { operation: 'create', section: 'resources', input: resource, confirmWithin: SHORT_TRIAL_MS });
+  await cluster.ask(2, { operation: 'create', section: 'constraints', input: reference });
+  await cluster.add(2, 'unrelated');
+  await cluster.start(1);
+  await cluster.crash(2);
+  await cluster.timeline.play(SHORT_TRIAL_MS);
+  for (const id of [1, 3]) {
+    t.notMatch(await cluster.ask(id, { operation: 'query' }), /"new"|"later"|failed_rollback/);
+    t.same((await cluster.state(id)).kept, ['unrelated']);
+  }
+});
+
+t.test('a busy status section does not hold up a rollback', async (t) => {
+  const cluster = await new Replicas().start(1, 2, 3);
+  await cluster.add(1, 'trial', { confirmWithin: 2050 });
+  await cluster.keepBusy(2, 1200);
+  t.notMatch(await cluster.ask(3, { operation: 'query', section: 'crm_config' }, 100), 'set-trial');
+});
+
+t.test('a failed rollback is announced when the leader that tried it is gone', async (t) => {
+  const cluster = await new Replicas().start(2, 3);
+  await cluster.add(2, 'trial', { confirmWithin: SHORT_TRIAL_MS });
+  // The next leader gets an inverse patch that cannot be applied.
+  cluster.tamper = (_id, data) => Buffer.from(data.toString().replace('operation=\\"delete', 'operation=\\"spoil'));
+  await cluster.start(1);
+  await cluster.timeline.play(SHORT_TRIAL_MS);
+  await cluster.crash(...IDS);
+  await cluster.start(2, 3);
+  t.equal(failedRollbacksIn(parseXml(await cluster.ask(3, { operation: 'query' }))).length, 1);
+  t.same((await cluster.state(3)).kept, ['trial']);
 });
 
 t.test('a rollback waits for quorum', async (t) => {

@@ -1,25 +1,52 @@
-import { DROPPED_XPATH, type DroppedChange, resolveRequest, unresolvedChanges } from '../../../cib/document/dropped.js';
+/** The notices that `crm cib dismiss` resolves: changes that merges dropped, and rollbacks that failed. */
+import {
+  DROPPED_CHANGE,
+  type DroppedChange,
+  resolveRequest,
+  unresolvedChanges,
+} from '../../../cib/document/dropped.js';
+import {
+  dismissFailuresRequest,
+  FAILED_ROLLBACK,
+  type FailedRollback,
+  unresolvedFailures,
+} from '../../../cib/document/trial.js';
 import { CibError } from '../../../cib/result/error.js';
+import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../../daemon/clients/cib/client.js';
 
-/** Changes that merges have dropped and that are neither redone nor dismissed, as far as this user may see them. */
-export async function droppedChanges(client: CibClient): Promise<DroppedChange[]> {
+/** As far as this user may see them. */
+async function notices(client: CibClient, name: string): Promise<Element[]> {
   try {
-    const { output } = await client.call({ operation: 'query', xpath: DROPPED_XPATH });
+    const { output } = await client.call({ operation: 'query', xpath: `/cib/status/${name}` });
     if (!output) return [];
-    return unresolvedChanges(output.name === 'xpath-query' ? output.elements() : [output]);
+    return output.name === 'xpath-query' ? output.elements() : [output];
   } catch (error) {
     if (error instanceof CibError && (error.code === 'ENXIO' || error.code === 'EACCES')) return [];
     throw error;
   }
 }
 
-/** @param revision or `all` @returns how many were dismissed */
-export async function dismissChanges(client: CibClient, revision: string): Promise<number> {
-  const changes = (await droppedChanges(client)).filter((change) => revision === 'all' || change.revision === revision);
-  const ids = changes.map(({ id }) => id);
-  if (ids.length > 0) await client.call(resolveRequest(ids, 'dismissed'));
-  else if (revision !== 'all')
-    throw new CibError('ENXIO', `No dropped change has revision '${revision}'; see 'crm status'`);
-  return ids.length;
+/** Changes that merges have dropped and that are neither redone nor dismissed. */
+export const droppedChanges = async (client: CibClient): Promise<DroppedChange[]> =>
+  unresolvedChanges(await notices(client, DROPPED_CHANGE));
+
+/** Those that are not dismissed. */
+export const failedRollbacks = async (client: CibClient): Promise<FailedRollback[]> =>
+  unresolvedFailures(await notices(client, FAILED_ROLLBACK));
+
+/** @param revision or `all` @returns how many of each kind were dismissed */
+export async function dismissNotices(
+  client: CibClient,
+  revision: string,
+): Promise<{ dropped: number; failed: number }> {
+  const idsOf = (found: readonly { id: string; revision: string }[]): string[] =>
+    found.filter((each) => revision === 'all' || each.revision === revision).map(({ id }) => id);
+  const [dropped, failed] = [idsOf(await droppedChanges(client)), idsOf(await failedRollbacks(client))];
+  if (dropped.length + failed.length === 0 && revision !== 'all') {
+    throw new CibError('ENXIO', `No dropped change or failed rollback has revision '${revision}'; see 'crm status'`);
+  }
+  if (dropped.length > 0) await client.call(resolveRequest(dropped, 'dismissed'));
+  if (failed.length > 0) await client.call(dismissFailuresRequest(failed));
+  return { dropped: dropped.length, failed: failed.length };
 }

@@ -1,0 +1,70 @@
+/** A trial is a `commit confirm` that awaits its confirmation. This is what users are told of it. */
+import type { Request } from '../operations/request.js';
+import { timeLeft } from '../time/left.js';
+import { Element } from '../xml/element.js';
+import { isResolved, noticesNamed, noticeTime, updateNotices } from './notices.js';
+
+export interface Trial {
+  readonly revision: string;
+  readonly user: string;
+  /** Milliseconds since 1970-01-01 UTC. */
+  readonly deadline: number;
+}
+
+/** A trial that is still in effect, because the CIB refused its rollback. */
+export interface FailedRollback {
+  readonly id: string;
+  readonly revision: string;
+  readonly user: string;
+  /** Of the failure: ISO 8601, UTC. */
+  readonly time: string;
+  /** It names no part of the configuration, which ACLs may hide from the reader. The daemon logs the details. */
+  readonly reason: string;
+}
+
+export const FAILED_ROLLBACK = 'failed_rollback';
+
+export const failureNotice = (failure: FailedRollback): Element => new Element(FAILED_ROLLBACK, { ...failure });
+
+export const unresolvedFailures = (notices: readonly Element[]): FailedRollback[] =>
+  notices
+    .filter((notice) => !isResolved(notice))
+    .map((notice) => {
+      const text = (name: keyof FailedRollback): string => notice.get(name) ?? '';
+      return {
+        id: text('id'),
+        revision: text('revision'),
+        user: text('user'),
+        time: text('time'),
+        reason: text('reason'),
+      };
+    });
+
+export const failedRollbacksIn = (cib: Element): FailedRollback[] =>
+  unresolvedFailures(noticesNamed(cib, FAILED_ROLLBACK));
+
+export const dismissFailuresRequest = (ids: readonly string[]): Request =>
+  updateNotices(ids.map((id) => new Element(FAILED_ROLLBACK, { id, resolved: 'dismissed' })));
+
+export const deadlineText = (trial: Trial, now: number): string =>
+  `${noticeTime(trial.deadline)} (${timeLeft(trial.deadline, now)})`;
+
+export const trialText = (trial: Trial, now: number): string =>
+  `commit ${trial.revision} by ${trial.user} will be rolled back at ${deadlineText(trial, now)}`;
+
+export const failureText = ({ revision, user, time, reason }: FailedRollback): string =>
+  `commit ${revision} by ${user} is still in effect: its rollback failed at ${time} (${reason})`;
+
+/** Lines for the status commands. */
+export function trialWarnings(trial: Trial | undefined, failures: readonly FailedRollback[], now: number): string[] {
+  const lines: string[] = [];
+  if (trial) lines.push('Unconfirmed commit:', `  * ${trialText(trial, now)}`, "  Run 'crm cib confirm' to keep it");
+  if (failures.length > 0) {
+    lines.push(
+      'Failed rollbacks:',
+      ...failures.map((failure) => `  * ${failureText(failure)}`),
+      "  See pacemaker.log, correct the configuration, then run 'crm cib dismiss REVISION|all'",
+    );
+  }
+  return lines;
+}

@@ -1,0 +1,102 @@
+/**
+ * The rollback of an unconfirmed change. Only the leader calculates it, and sends the result as a patchset, so the
+ * merge is no part of the protocol and may differ between builds.
+ */
+import { noticeTime } from '../../cib/document/notices.js';
+import { FAILED_ROLLBACK, type FailedRollback, failureNotice } from '../../cib/document/trial.js';
+import { configurationOf } from '../../cib/merge/configuration.js';
+import type { revertChange } from '../../cib/merge/revert.js';
+import type { Request } from '../../cib/operations/request.js';
+import { applyPatch } from '../../cib/patch/apply.js';
+import { diff } from '../../cib/patch/diff.js';
+import { type PatchChange, type Patchset, readPatchset, writePatchset } from '../../cib/patch/patchset.js';
+import { BOOKKEEPING, rebase } from '../../cib/patch/rebase.js';
+import { CibError } from '../../cib/result/error.js';
+import { Element } from '../../cib/xml/element.js';
+import { parseXml } from '../../cib/xml/parse.js';
+import type { NoticeKind } from './notice-file.js';
+import { type PendingConfirmation, rollbackOrigin } from './pending-confirmation.js';
+import { versionText } from './store/record.js';
+
+/** From this protocol version on, a rollback may be a transaction that is tied to the configuration alone. */
+const GUARDED_SINCE = 2;
+
+export const FAILED_ROLLBACKS: NoticeKind<FailedRollback> = {
+  file: 'failed-rollbacks',
+  name: FAILED_ROLLBACK,
+  noticeOf: failureNotice,
+};
+
+/** @param now of the request, which is the same on all nodes */
+export function failureOf(pending: PendingConfirmation, { code }: CibError, now: number): FailedRollback {
+  const revision = versionText(pending.version);
+  const reason = new CibError(code).message;
+  return {
+    id: `rollback-${revision}-${pending.deadline}`,
+    revision,
+    user: pending.user,
+    time: noticeTime(now),
+    reason,
+  };
+}
+
+/** Whether a rollback failed only because the CIB is no longer the one it was calculated for. */
+export const isOutdated = ({ operation }: Request, { code }: CibError): boolean =>
+  code === 'old_data' || (operation === 'transaction' && code === 'ENXIO');
+
+let revert: typeof revertChange | undefined;
+
+/** Most daemons never need the merge. */
+export async function loadMerge(): Promise<void> {
+  revert ??= (await import('../../cib/merge/revert.js')).revertChange;
+}
+
+/**
+ * The request that takes a trial out of a CIB and leaves later changes in it.
+ * @param protocol the version that all nodes speak
+ * @returns undefined if it takes the merge, and `loadMerge` has not finished
+ */
+export function rollbackRequest(cib: Element, pending: PendingConfirmation, protocol: number): Request | undefined {
+  const inverse = inverseOf(pending);
+  const { adminEpoch, epoch } = pending.version;
+  const isLatest = cib.get('admin_epoch') === `${adminEpoch}` && cib.get('epoch') === `${epoch}`;
+  if (isLatest || pending.after === undefined) {
+    return { ...patchRequest(cib, inverse, protocol), origin: rollbackOrigin(pending) };
+  }
+  if (!revert) return undefined;
+  const after = parseXml(pending.after);
+  const { cib: reverted, ...overlap } = revert(applyPatch(after.clone(), inverse), after, cib);
+  const patch = diff(configurationOf(cib), configurationOf(reverted), { exact: true });
+  return { ...patchRequest(cib, patch, protocol), origin: rollbackOrigin(pending, overlap) };
+}
+
+/** A request that every node refuses, so that all record the failure at the same place in the order. */
+export const failingRequest = (pending: PendingConfirmation): Request => ({
+  operation: 'patch',
+  input: writePatchset({ changes: [{ operation: 'move', path: '/cib/configuration/rollback', position: 0 }] }),
+  origin: rollbackOrigin(pending),
+});
+
+/** The status is never rolled back: it describes what runs now. */
+export function inverseOf({ inverse }: PendingConfirmation): Patchset {
+  return { changes: readPatchset(parseXml(inverse)).changes.filter(({ path }) => !path.startsWith('/cib/status')) };
+}
+
+function patchRequest(cib: Element, patch: Patchset, protocol: number): Request {
+  const tied = rebase(cib, patch);
+  const changes = tied.changes.filter((change) => !isBookkeeping(change));
+  const canGuard = changes.length > 0 && changes.every(({ path }) => path.startsWith('/cib/configuration'));
+  if (protocol < GUARDED_SINCE || !canGuard) return { operation: 'patch', input: writePatchset(tied) };
+  // A patchset's version includes the status, which a busy cluster changes faster than the leader could retry.
+  const guard = `/cib[@admin_epoch='${cib.get('admin_epoch')}'][@epoch='${cib.get('epoch')}']`;
+  const requests: Request[] = [
+    { operation: 'modify', xpath: guard, input: new Element('cib') },
+    { operation: 'patch', input: writePatchset({ changes }) },
+  ];
+  return { operation: 'transaction', requests };
+}
+
+const isBookkeeping = (change: PatchChange): boolean =>
+  change.operation === 'modify' &&
+  change.path === '/cib' &&
+  change.attributes.every(({ name }) => BOOKKEEPING.has(name));

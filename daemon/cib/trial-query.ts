@@ -1,0 +1,47 @@
+/** The answer to a `trial` request. `daemon/clients/cib/trial.ts` reads it. */
+import type { Access } from '../../cib/operations/environment.js';
+import type { Request } from '../../cib/operations/request.js';
+import { Element } from '../../cib/xml/element.js';
+import { openTag, serialize } from '../../cib/xml/serialize.js';
+import type { PendingConfirmation } from './pending-confirmation.js';
+import { inverseOf } from './rollback.js';
+import { versionText } from './store/record.js';
+
+/**
+ * A user whom ACLs restrict learns of a trial if it is that user's own, or if the attributes of the root are
+ * readable, which name the last change and its author anyway. Like the journal, past values stay hidden.
+ * @returns pieces of text
+ */
+export function describeTrial(
+  cib: Element,
+  pending: PendingConfirmation,
+  { origin, options }: Request,
+  access: Access | undefined,
+): string[] | undefined {
+  const { version, user, deadline, after, inverse } = pending;
+  if (access && origin?.user !== user && !access.sees(cib)) return undefined;
+  const trial = new Element('trial', { revision: versionText(version), user, deadline: String(deadline) });
+  if (options?.noChildren) return [serialize(trial)];
+  if (!access && after !== undefined) return [`${openTag(trial)}>`, after, inverse, '</trial>'];
+  for (const element of changedElements(cib, pending)) {
+    if (!access || access.sees(element)) trial.append(new Element('changed', { id: element.id ?? '' }));
+  }
+  return [serialize(trial)];
+}
+
+/** The elements with an id that the trial created or changed, and that still exist. */
+function changedElements(cib: Element, pending: PendingConfirmation): Set<Element> {
+  const [changed, created] = [new Set<string>(), new Set<string>()];
+  for (const { operation, path } of inverseOf(pending).changes) {
+    const id = /\[@id='([^']*)'\][^[]*$/.exec(path)?.[1];
+    if (id !== undefined) (operation === 'delete' && path.endsWith(']') ? created : changed).add(id);
+  }
+  const found = new Set<Element>();
+  for (const element of cib.child('configuration')?.walk() ?? []) {
+    if (element.id === undefined) continue;
+    if (changed.has(element.id)) found.add(element);
+    if (!created.has(element.id)) continue;
+    for (const part of element.walk()) if (part.id !== undefined) found.add(part);
+  }
+  return found;
+}
