@@ -126,7 +126,9 @@ export class Session implements SetupContext {
     const first = await open();
     if (first.backend !== 'live') return first;
     const { SteadyClient } = await import('../daemon/clients/cib/steady.js');
-    return new SteadyClient(first as LiveClient, open as () => Promise<LiveClient>);
+    const { watchingTrials } = await import('../tools/configuration/trial/watch.js');
+    const client = new SteadyClient(first as LiveClient, open as () => Promise<LiveClient>);
+    return watchingTrials(client, this.now, (text) => this.say('warning', text));
   }
 
   /**

@@ -77,7 +77,11 @@ const SECTIONS = {
 };
 
 /** The state of the cluster. */
-export const STATUS_OUTPUT: Shape = elements(SECTIONS);
+export const STATUS_OUTPUT: Shape = elements({
+  ...SECTIONS,
+  unconfirmed_commit: element('revision user deadline seconds_left'),
+  failed_rollback: element('id revision user time reason'),
+});
 
 const PLACES = { ...element('resource', { node: element('text state?') }), about: 'Where a resource runs' };
 

@@ -1,4 +1,6 @@
 /** The readiness check as a pure function from the CIB and the nodes' facts to findings. */
+
+import type { Trial } from '../../cib/document/trial.js';
 import type { Element } from '../../cib/xml/element.js';
 import { checkAgents } from './checks/agents.js';
 import { checkFailover } from './checks/failover.js';
@@ -6,6 +8,7 @@ import { checkFencing } from './checks/fencing.js';
 import { checkOperations } from './checks/operations.js';
 import { checkQuorum } from './checks/quorum.js';
 import { checkTimeouts } from './checks/timeouts.js';
+import { checkTrials } from './checks/trial.js';
 import { finding, type HealthFinding } from './codes.js';
 import type { NodeFacts } from './facts.js';
 import { type Survey, survey } from './survey.js';
@@ -19,9 +22,9 @@ function* checkCoverage({ facts }: Survey): Iterable<HealthFinding> {
 
 const CHECKS = [checkCoverage, checkTimeouts, checkOperations, checkFencing, checkQuorum, checkAgents, checkFailover];
 
-export function assess(cib: Element, nodes: readonly NodeFacts[], now: number): HealthFinding[] {
+export function assess(cib: Element, nodes: readonly NodeFacts[], now: number, trial?: Trial): HealthFinding[] {
   const input = survey(cib, nodes, now);
-  const findings = CHECKS.flatMap((check) => [...check(input)]);
+  const findings = [...CHECKS.flatMap((check) => [...check(input)]), ...checkTrials(input.cluster, trial)];
   // Clone instances, and nodes that share a device, lead to the same finding.
   return [...new Map(findings.map((each) => [`${each.node} ${each.text}`, each])).values()];
 }

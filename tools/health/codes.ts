@@ -44,6 +44,9 @@ export const CODES = {
   'recovery-blocked': ['takeover', 'error'],
   'no-failover': ['takeover', 'warning'],
 
+  'commit-unconfirmed': ['configuration', 'warning'],
+  'rollback-failed': ['configuration', 'error'],
+
   downtime: ['downtime', 'ok'],
 } as const satisfies Record<string, readonly [area: string, severity: Severity]>;
 

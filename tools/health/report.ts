@@ -7,6 +7,7 @@ import { upgradeConfigured } from '../../cib/upgrade/configured.js';
 import type { Element } from '../../cib/xml/element.js';
 import { isBound } from '../../daemon/clients/cib/guard.js';
 import { openLive } from '../../daemon/clients/cib/live.js';
+import { pendingTrial } from '../../daemon/clients/cib/trial.js';
 import type { SetupContext } from '../setup/context.js';
 import { clusterNodes } from '../setup/remote/members.js';
 import { assess } from './assess.js';
@@ -45,7 +46,7 @@ export async function healthReport(context: SetupContext, request: HealthRequest
   const facts = obstacle === undefined ? await collect(context, cluster, request) : [];
   const skipped = obstacle === undefined ? [] : [`cannot check fence devices, agents, Corosync and SBD: ${obstacle}`];
   if (request.local) skipped.push('cannot check the other nodes: --local was given');
-  const findings = assess(cluster.cib, facts, cluster.run.now);
+  const findings = assess(cluster.cib, facts, cluster.run.now, await pendingTrial(await context.cib()));
   const members = membersOf(cluster).map(({ name }) => name);
   return [
     ...(await basics(context, request, members, facts)),

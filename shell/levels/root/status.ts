@@ -1,6 +1,11 @@
 import { droppedWarnings } from '../../../cib/document/dropped.js';
+import { noticeTime } from '../../../cib/document/notices.js';
+import { failureNotice, type Trial, trialWarnings } from '../../../cib/document/trial.js';
+import { secondsLeft } from '../../../cib/time/left.js';
+import { Element } from '../../../cib/xml/element.js';
 import { readCompatibility } from '../../../daemon/clients/cib/compatibility.js';
-import { droppedChanges } from '../../../tools/configuration/journal/dropped.js';
+import { pendingTrial } from '../../../daemon/clients/cib/trial.js';
+import { droppedChanges, failedRollbacks } from '../../../tools/configuration/journal/dropped.js';
 import { SIMULATION_OUTPUT, STATUS_OUTPUT } from '../../answer/tools.js';
 import { many, word } from '../../grammar/argument.js';
 import { oneOf } from '../../grammar/expectation.js';
@@ -33,16 +38,41 @@ const wordsOf = (text: string): readonly string[] => (Object.hasOwn(WORDS, text)
 
 const FOR_PROGRAMS = ['html', 'xml', 'simple'];
 
-/** Report the changes that merges have dropped: as a section of the text, or else as a warning. */
-async function showDropped(session: Session, isText: boolean): Promise<void> {
+/**
+ * Report dropped changes, a pending `commit confirm` and failed rollbacks: as a section of the text, or else as a
+ * warning.
+ */
+async function showNotices(session: Session, isText: boolean): Promise<void> {
   // crm_mon has already reported a CIB that cannot be opened.
   const client = await session.cib().catch(() => undefined);
   if (client?.backend !== 'live') return;
-  const text = droppedWarnings(await droppedChanges(client)).join('\n');
+  const [dropped, trial, failures] = await Promise.all([
+    droppedChanges(client),
+    pendingTrial(client),
+    failedRollbacks(client),
+  ]);
+  const now = session.now().getTime();
+  const { answer } = session;
+  if (answer) {
+    answer.elements = [
+      ...answer.elements,
+      ...(trial ? [trialElement(trial, now)] : []),
+      ...failures.map(failureNotice),
+    ];
+  }
+  const text = [...droppedWarnings(dropped), ...trialWarnings(trial, failures, now)].join('\n');
   if (text === '') return;
   if (isText) session.console.out(`\n${text}\n`);
   else session.say('warning', text);
 }
+
+const trialElement = ({ revision, user, deadline }: Trial, now: number): Element =>
+  new Element('unconfirmed_commit', {
+    revision,
+    user,
+    deadline: noticeTime(deadline),
+    seconds_left: String(secondsLeft(deadline, now)),
+  });
 
 export const STATUS = command({
   name: 'status',
@@ -62,12 +92,12 @@ export const STATUS = command({
       for (const problem of readCompatibility(session.env).problems) session.say('warning', problem);
     if (session.answer) {
       const isShown = await showTool(session, 'crm_mon', args);
-      if (isShown) await showDropped(session, false);
+      if (isShown) await showNotices(session, false);
       return succeeded(isShown);
     }
     const { status, output, complaints } = await runTool(session, 'crm_mon', args);
     if (output !== '') session.console.out(output);
-    if (output !== '' && status === 0) await showDropped(session, !words.some((text) => FOR_PROGRAMS.includes(text)));
+    if (output !== '' && status === 0) await showNotices(session, !words.some((text) => FOR_PROGRAMS.includes(text)));
     // Without a CIB, crm_mon says so and is content.
     return status === 0 && (output !== '' || complaints === '')
       ? undefined

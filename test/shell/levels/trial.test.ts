@@ -1,110 +1,86 @@
+/** What users learn of a pending `commit confirm`, and of a failed rollback. */
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import t from 'tap';
-import { install, type Program } from '../../tools/setup/remote/fake.js';
-import { CIB, nodes } from './cluster/nodes.js';
-import { installAgent } from './cluster.js';
+import { updateNotices } from '../../../cib/document/notices.js';
+import { failureNotice } from '../../../cib/document/trial.js';
+import { timeLeft } from '../../../cib/time/left.js';
+import { DaemonProcess } from '../../daemon/cib/process.js';
+import { MAIN } from '../../harness/crm.js';
+import { bench } from '../harness.js';
 
-const CONFIGURED = CIB.replace(
-  '<resources/>',
-  `<resources>
-    <primitive id="vip" class="ocf" provider="heartbeat" type="Thing">
-      <instance_attributes id="vip-i"><nvpair id="vip-i-ip" name="ip" value="10.0.0.1"/></instance_attributes>
-    </primitive>
-    <primitive id="web" class="systemd" type="nginx"/>
-    <primitive id="fence" class="stonith" type="fence_x"><instance_attributes id="f"><nvpair id="f1" name="port" value="7"/></instance_attributes></primitive>
-    <primitive id="odd" class="upstart" type="x"/>
-    <clone id="c"><meta_attributes id="m"><nvpair id="m1" name="promotable" value="true"/></meta_attributes><primitive id="db" class="lsb" type="db"/></clone>
-  </resources>`,
-).replace(
-  '<crm_config/>',
-  '<crm_config><cluster_property_set id="p"><nvpair id="p1" name="maintenance-mode" value="true"/></cluster_property_set></crm_config>',
-);
+const DEADLINE = String.raw`\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ \(\d+m \d+s left\)`;
 
-/** Agents that start and stop; `broken` says which line of which node fails. */
-function agents(broken: RegExp = /^$/) {
-  const running = new Set<string>();
-  const inputs: string[] = [];
-  const program: Program = (argv, { name }, input) => {
-    const [file = '', action = ''] = argv[0] === 'env' ? argv.slice(-2) : argv;
-    if (input !== '') inputs.push(input);
-    if (broken.test(`${name} ${file} ${action}`)) return { status: 5, stderr: 'it is broken\n' };
-    const key = `${name} ${file}`;
-    if (action === 'start') running.add(key);
-    if (action === 'stop') running.delete(key);
-    if (action === 'monitor') return { status: running.has(key) ? 0 : 7 };
-    return action === 'status' ? { status: running.has(key) ? 0 : 3 } : {};
+/** A command, the objects in which it overlaps the trial, and what the rollback would do to it. */
+const OVERLAPS: readonly (readonly [line: string, objects?: string, outcome?: string])[] = [
+  ['resource stop other'],
+  ['configure location elsewhere other 10: alpha'],
+  ['configure location later new 10: alpha', 'primitive new', 'will remove location later'],
+  ['configure tag both other new', 'primitive new', 'will undo this change to tag both: member new'],
+  ['resource stop new', 'primitive new', 'will remove primitive new'],
+  ['resource stop grouped', 'primitive grouped', 'will keep this change'],
+  ['configure set tuned.fake 3', 'primitive tuned', 'will keep this change, and will not revert .*tuned'],
+  ['configure primitive deleted Dummy params fake=1', 'primitive deleted', 'will keep this change'],
+];
+
+t.test('time left', async (t) => {
+  const texts = [-1, 0, 1, 59_000, 252_000, 7_260_000].map((deadline) => timeLeft(deadline, 0));
+  t.same(texts, ['overdue', 'overdue', '1s left', '59s left', '4m 12s left', '2h 1m left']);
+});
+
+t.test('a trial and a failed rollback', async (t) => {
+  const home = mkdtempSync(join(tmpdir(), 'metronome-trial-'));
+  t.teardown(() => rmSync(home, { recursive: true, force: true }));
+  mkdirSync(join(home, 'daemon'));
+  const daemon = await DaemonProcess.start(join(home, 'daemon'));
+  t.teardown(() => daemon.kill('SIGTERM'));
+  const env = { CIB_file: '', METRONOME_DIR: daemon.directory };
+  const text = bench(home, { env, clock: Date.now });
+  t.teardown(() => text.session.disconnect());
+  const said = async (...lines: string[]): Promise<string> => {
+    const ok = await text.run(...lines);
+    const output = text.output();
+    if (!ok) throw new Error(`${lines.join('; ')}: ${output}`);
+    return output;
   };
-  return { program, running, inputs };
-}
+  const tool = (...args: string[]) =>
+    spawnSync(process.execPath, [MAIN, ...args], { env: { ...process.env, ...env, HOME: home }, encoding: 'utf8' });
+  const json = (...args: string[]) => JSON.parse(tool('crm', '-o', 'json', ...args).stdout).result;
 
-t.test('resources are tried on nodes', async (t) => {
-  const { program, running, inputs } = agents();
-  const { step, node } = nodes(t.testdir(), { cib: CONFIGURED, program });
-  for (const name of ['host', 'beta', 'gamma']) install(node(name), 'nginx');
-  const { ok, said, log } = await step('configure rsctest vip db beta');
-  t.ok(ok, said);
-  t.same(said, 'INFO: testing on beta: vip db\nINFO: vip, db: started and stopped on every node\n');
-  const on = log.filter((line) => line.startsWith('beta: ')).map((line) => line.split(' ').slice(-2).join(' '));
-  t.match(on, [
-    /Thing monitor$/,
-    '/etc/init.d/db status',
-    /Thing start$/,
-    '/etc/init.d/db start',
-    '/etc/init.d/db promote',
-    '/etc/init.d/db demote',
-    '/etc/init.d/db stop',
-    /Thing stop$/,
-  ]);
-  t.match(log.join('\n'), 'OCF_RESKEY_ip=10.0.0.1 ');
-  t.equal(running.size, 0);
-  t.ok((await step('configure rsctest web')).ok, 'on all nodes');
-  t.ok((await step('configure rsctest fence beta')).ok);
-  t.same(inputs, ['port=7\naction=monitor\n'], 'fence agents read their parameters');
-});
+  const primitives = ['other', 'grouped', 'deleted', 'tuned'].map((id) => `primitive ${id} Dummy params fake=0`);
+  await said('configure', 'property stonith-enabled=false', 'node alpha', ...primitives, 'commit', 'cd /');
+  t.notMatch(await said('status', 'cib log'), /roll|confirm/i);
+  const edits = ['primitive new Dummy', 'group g grouped', 'delete deleted', 'set tuned.fake 2'];
+  await said('configure', ...edits, 'commit confirm 30', 'cd /');
 
-t.test('what goes wrong is told, and nothing is left running', async (t) => {
-  const { program, running } = agents(/gamma .*Thing start/);
-  const { step, node } = nodes(t.testdir(), { cib: CONFIGURED, program });
-  for (const name of ['host', 'beta', 'gamma']) install(node(name), 'nginx');
-  const { ok, said } = await step('configure rsctest web vip');
-  t.notOk(ok);
-  t.match(said, 'ERROR: vip: start failed with rc=5 on gamma\nit is broken\n');
-  t.equal(running.size, 0);
-  node('beta').services.set('nginx', { active: true, enabled: false });
-  const busy = await step('configure rsctest web');
-  t.match(busy, {
-    ok: false,
-    said: /WARNING: web: resource running at beta\nERROR: Stop all resources before testing!/,
-  });
-  t.ok(node('beta').services.get('nginx')?.active, 'what runs is left alone');
-  for (const [line, text] of [
-    ['rsctest nosuch', /element nosuch does not exist/],
-    ['rsctest beta', /specify at least one resource/],
-    ['rsctest beta vip', /vip is not a resource/],
-    ['rsctest odd', /agents of class upstart cannot be executed directly/],
-  ] as const)
-    t.match(await step(`configure ${line}`), { ok: false, said: text }, line);
-});
+  const announced = new RegExp(`commit 0\\.2\\.0 by \\S+ will be rolled back at ${DEADLINE}`);
+  for (const line of ['status', 'cib log']) t.match(await said(line), announced, line);
+  const [trial] = json('status').unconfirmed_commit;
+  t.match(trial, { revision: '0.2.0', seconds_left: /^1[78]\d\d$/ });
+  t.same(
+    json('cib', 'log').map(({ deadline }: { deadline?: string }) => deadline),
+    [undefined, trial.deadline],
+  );
 
-t.test('an operation on all nodes', async (t) => {
-  const { program } = agents(/gamma .*Thing stop/);
-  const directory = t.testdir();
-  const { step } = nodes(directory, { cib: CONFIGURED, program });
-  installAgent(directory);
-  t.match(await step('maintenance action vip monitor ssh'), {
-    ok: true,
-    said: 'INFO: vip: monitor on beta: not running\nINFO: vip: monitor on gamma: not running\nINFO: vip: monitor on host: not running\n',
-  });
-  const stopped = await step('maintenance action vip stop ssh');
-  t.notOk(stopped.ok);
-  t.match(stopped.said, 'INFO: vip: stop on beta: ok\nERROR: stop failed with rc=5 on gamma\n');
-  t.match(stopped.said, '[gamma] it is broken\n');
-  t.match(await step('maintenance action vip start ssh'), {
-    ok: true,
-    said: /^INFO: vip: start on host: ok\nstarted.*\n$/,
-  });
-  t.match(await step('maintenance action vip recover ssh'), { ok: false, said: /action 'recover' not supported/ });
-  t.match(await step('maintenance action odd start ssh'), {
-    ok: false,
-    said: /Calling 'start' for resource not supported/,
-  });
+  for (const [line, objects, outcome] of OVERLAPS) {
+    const warning = `overlaps the unconfirmed commit 0.2.0 by \\S+ in ${objects}; its rollback at ${DEADLINE} ${outcome}`;
+    if (objects) t.match(await said(line), new RegExp(warning), line);
+    else t.notMatch(await said(line), 'overlaps', line);
+  }
+  t.match(tool('pcs', 'resource', 'enable', 'new').stderr, /^Warning: this change overlaps .* in primitive new;/);
+
+  await said('cib confirm');
+  t.notMatch(await said('resource stop new', 'status'), /overlaps|rolled back/);
+
+  const client = await daemon.connect();
+  const failure = { id: 'f', revision: '0.2.0', user: 'ann', time: '2026-01-01T00:00:00Z', reason: 'invalid' };
+  await client.call(updateNotices([failureNotice(failure)]));
+  await client.close();
+  for (const line of ['status', 'cib log']) t.match(await said(line), 'commit 0.2.0 by ann is still in effect', line);
+  t.same(json('status').failed_rollback, [failure]);
+  t.notOk(await text.run('cib dismiss 0.9.0'));
+  t.match(await said('cib dismiss 0.2.0'), '1 failed rollback dismissed');
+  t.notMatch(await said('status', 'cib log'), 'still in effect');
 });

@@ -24,7 +24,7 @@ import {
 } from './clusters.js';
 
 const findingsOf = (variation: Variation, cib = cibFor(variation)) =>
-  assess(parseXml(cib), factsFor(variation), Date.UTC(2026, 0, 1));
+  assess(parseXml(cib), factsFor(variation), Date.UTC(2026, 0, 1), variation.trial);
 
 t.test('healthy clusters have no warning or error', async (t) => {
   for (const [name, variation] of Object.entries(HEALTHY)) t.same(problemCodes(findingsOf(variation)), [], name);

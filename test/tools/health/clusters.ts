@@ -1,4 +1,5 @@
 /** A healthy cluster, and variations that are each broken in one way. */
+import type { Trial } from '../../../cib/document/trial.js';
 import type { HealthCode } from '../../../tools/health/codes.js';
 import type { DeviceRehearsal, MembershipFacts, NodeFacts, TargetRehearsal } from '../../../tools/health/facts.js';
 import { cibOf, type Situation } from '../../daemon/scheduler/placed.js';
@@ -12,6 +13,9 @@ export interface Variation extends Partial<Situation> {
   readonly facts?: Partial<NodeFacts>;
   /** The status of n2 holds this result of probing web. */
   readonly probe?: number;
+  readonly trial?: Trial;
+  /** Elements of the status section. */
+  readonly notices?: string;
 }
 
 const NODES = ['n1', 'n2', 'n3'];
@@ -48,6 +52,7 @@ export function cibFor({
   resources = primitive('web'),
   topology,
   probe,
+  notices = '',
   ...rest
 }: Variation): string {
   const options = { 'fencing-enabled': 'true', ...rest.options };
@@ -55,6 +60,7 @@ export function cibFor({
   const probed = `<lrm_resource id="web" class="ocf" provider="pacemaker" type="Dummy"><lrm_rsc_op id="web_last_0"
     operation="monitor" call-id="1" rc-code="${probe}" op-status="0" interval="0" transition-key="1:1:7:x"/></lrm_resource>`;
   return xml
+    .replace('</status>', `${notices}$&`)
     .replace('<tags></tags>', topology ? `<fencing-topology>${topology}</fencing-topology>` : '')
     .replace('<lrm id="2"><lrm_resources>', probe ? `$&${probed}` : '$&');
 }
@@ -184,6 +190,8 @@ export const BROKEN_IN_CIB: Broken = {
 
 export const BROKEN: Broken = {
   ...BROKEN_IN_CIB,
+  'an unconfirmed commit': [{ trial: { revision: '0.2.0', user: 'root', deadline: 0 } }, 'commit-unconfirmed'],
+  'a failed rollback': [{ notices: '<failed_rollback id="f" revision="0.2.0"/>' }, 'rollback-failed'],
   'a short token': [{ membership: { token: 300 } }, 'token-short'],
   'consensus below token': [{ membership: { consensus: 2000 } }, 'consensus-short'],
   'a short sync_timeout': [{ membership: { qdevice: { ...QDEVICE, syncTimeout: 5000 } } }, 'qdevice-sync-short'],

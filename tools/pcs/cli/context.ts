@@ -6,6 +6,7 @@ import type { CibClient } from '../../../daemon/clients/cib/client.js';
 import { forced } from '../../../daemon/clients/cib/forced.js';
 import { writeDurably } from '../../../daemon/host/fs/write.js';
 import type { Context } from '../../command/context.js';
+import { watchingTrials } from '../../configuration/trial/watch.js';
 import { commit } from '../../configuration/workspace/commit.js';
 import { Workspace } from '../../configuration/workspace/workspace.js';
 import { type Report, Reports } from '../output/reports.js';
@@ -82,7 +83,7 @@ export class PcsContext {
 
   cib(): Promise<CibClient> {
     this.client ??= this.isLive
-      ? this.world.cib()
+      ? this.world.cib().then((client) => watchingTrials(client, this.world.now, (text) => this.reports.warning(text)))
       : import('../../../daemon/clients/cib/open.js').then(({ openCib }) => openCib(this.env, 'pcs', this.world.log));
     return this.has('force') ? this.client.then(forced) : this.client;
   }

@@ -1,14 +1,16 @@
 import { droppedWarnings, noticesIn, unresolvedChanges } from '../../../cib/document/dropped.js';
+import { failedRollbacksIn, type Trial, trialWarnings } from '../../../cib/document/trial.js';
 import { evaluateRule } from '../../../cib/rules/rule.js';
 import { fromEpoch } from '../../../cib/time/arithmetic.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { listed } from '../output/text.js';
 
-/** What `pcs status` warns of, from the configuration alone. */
-export const warningsOf = (cib: Element, now: Date): string[] => [
+/** What `pcs status` warns of. */
+export const warningsOf = (cib: Element, now: Date, trial?: Trial): string[] => [
   ...fencingWarnings(cib),
   ...movedWarnings(cib, now),
   ...droppedWarnings(unresolvedChanges(noticesIn(cib))),
+  ...trialWarnings(trial, failedRollbacksIn(cib), now.getTime()),
 ];
 
 /** Agents for which nothing else makes sense. */
