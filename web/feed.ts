@@ -4,12 +4,13 @@ import { CibError } from '../cib/result/error.js';
 import { upgradeConfigured } from '../cib/upgrade/configured.js';
 import type { LiveClient } from '../daemon/clients/cib/client.js';
 import { READING_STATES } from '../daemon/clients/cib/guard.js';
+import { pendingTrial } from '../daemon/clients/cib/trial.js';
 import type { Cancel, Clock } from '../daemon/host/time/clock.js';
 import { answered, type ClusterAccess } from './access.js';
 import { viewOf } from './view/cluster.js';
 import { difference } from './view/difference.js';
 import type { State, Update } from './view/update.js';
-import type { ClusterView } from './view/view.js';
+import type { ClusterView, TrialView } from './view/view.js';
 
 /** Milliseconds for which changes wait for others: they come in bursts. */
 const SETTLE = 25;
@@ -39,6 +40,11 @@ export class Feed {
 
   get isWatched(): boolean {
     return this.listeners.size > 0;
+  }
+
+  /** The unconfirmed commit in the last view. */
+  get trial(): TrialView | undefined {
+    return this.state?.kind === 'view' ? this.state.view.trials[0] : undefined;
   }
 
   /** The view as it is now, or why there is none. */
@@ -105,8 +111,9 @@ export class Feed {
     const client = (this.client ??= await this.connect());
     const { output } = await answered(client.call({ operation: 'query' }), this.clock);
     if (!output) throw new CibError('EACCES', 'permission denied: cannot read the CIB');
+    const trial = await answered(pendingTrial(client), this.clock);
     const { root } = await upgradeConfigured(output);
-    return viewOf(unpack(root, { now: this.clock.now() }), await this.fencing(client));
+    return viewOf(unpack(root, { now: this.clock.now() }), await this.fencing(client), trial);
   }
 
   private async connect(): Promise<LiveClient> {

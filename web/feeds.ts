@@ -1,5 +1,6 @@
 import { CibError } from '../cib/result/error.js';
 import type { LiveClient } from '../daemon/clients/cib/client.js';
+import { pendingTrial } from '../daemon/clients/cib/trial.js';
 import type { Fencer } from '../daemon/clients/fencer/fencer.js';
 import type { Clock } from '../daemon/host/time/clock.js';
 import { answered, type ClusterAccess } from './access.js';
@@ -51,7 +52,7 @@ export class ClusterFeeds {
     this.changed();
   }
 
-  private readonly changed = (): void => {
+  readonly changed = (): void => {
     for (const feed of this.feeds.values()) feed.changed();
   };
 
@@ -60,7 +61,9 @@ export class ClusterFeeds {
     this.clock.after(CHECK, async () => {
       if (![...this.feeds.values()].some(({ isWatched }) => isWatched)) return this.rest(client);
       try {
-        await answered(client.call({ operation: 'query', options: { noChildren: true } }), this.clock);
+        const trial = await answered(pendingTrial(client), this.clock);
+        // A confirmation changes no CIB, so no notification tells of it.
+        for (const feed of this.feeds.values()) if (feed.trial && feed.trial.id !== trial?.revision) feed.changed();
         this.check(client, lost);
       } catch (error) {
         if (!(error instanceof CibError)) throw error;

@@ -1,13 +1,15 @@
 import { CibError } from '../cib/result/error.js';
 import type { LiveClient } from '../daemon/clients/cib/client.js';
 import { isBound } from '../daemon/clients/cib/guard.js';
+import { pendingTrial } from '../daemon/clients/cib/trial.js';
 import type { Clock } from '../daemon/host/time/clock.js';
 import type { Answer, Exchange } from '../daemon/pcsd/exchange.js';
 import type { PcsdHost, Ran } from '../daemon/pcsd/host.js';
+import { dismissNotices } from '../tools/configuration/journal/dropped.js';
 import { revisionOf } from '../tools/configuration/journal/past.js';
 import type { ClusterAccess } from './access.js';
 import { carryOut, commandsOf, plan, textOf } from './change/plan.js';
-import { type ChangeRequest, isChangeRequest } from './change/request.js';
+import { type ChangeRequest, isChangeRequest, isRevision } from './change/request.js';
 import { streamEvents } from './events.js';
 import type { ClusterFeeds } from './feeds.js';
 import { agentNames, describeAgent } from './look/agents.js';
@@ -72,6 +74,28 @@ const changing = (
   },
 });
 
+/** Something is done about a revision, which the page names. */
+const resolving = (command: string, use: (client: LiveClient, revision: string) => Promise<unknown>): Route => ({
+  method: 'POST',
+  async run(visit) {
+    const { revision } = (await sentBy(visit.exchange)) as { revision?: unknown };
+    if (!isRevision(revision)) return failure(400, 'Invalid revision.');
+    return withClient(visit, command, async (client) => {
+      await use(client, revision);
+      visit.feeds.changed();
+      return json({});
+    });
+  },
+});
+
+/** A page that is out of date must not confirm a commit that it has never shown. */
+async function confirm(client: LiveClient, revision: string): Promise<void> {
+  if ((await pendingTrial(client))?.revision !== revision) {
+    throw new CibError('ENXIO', `Cannot confirm: commit ${revision} is not awaiting confirmation`);
+  }
+  await client.call({ operation: 'confirm' });
+}
+
 /** Below `/page`. */
 export const ROUTES: Readonly<Record<string, Route>> = {
   events: {
@@ -109,6 +133,8 @@ export const ROUTES: Readonly<Record<string, Route>> = {
       return status === 0 ? json({}) : failure(400, output.trim());
     },
   },
+  confirm: resolving('crm cib confirm', confirm),
+  dismiss: resolving('crm cib dismiss', dismissNotices),
   plan: changing(async (client, request, _, { clock }) => json(await plan(client, request, clock.now))),
   /** Done, with the revision that it led to; or a plan again if the cluster has changed meanwhile. */
   apply: changing(async (client, request, digest, { clock }) => {

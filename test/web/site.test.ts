@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import t from 'tap';
+import type { Request } from '../../cib/operations/request.js';
 import { CibError } from '../../cib/result/error.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import type { LiveClient } from '../../daemon/clients/cib/client.js';
@@ -19,6 +20,7 @@ import { FakeHost, NOW } from '../harness/pcsd-host.js';
 
 /** What the cluster is, and who hears of changes. */
 let resources = primitive('web');
+let trial: string | undefined;
 let changed = (): void => {};
 let groups: readonly string[] = [];
 const asked: (string | undefined)[] = [];
@@ -27,7 +29,12 @@ const access: ClusterAccess = {
   async cib(user) {
     asked.push(user);
     return {
-      call: async () => ({ output: parseXml(cibWith({ resources })) }),
+      backend: 'live',
+      async call({ operation }: Request) {
+        if (operation === 'confirm') trial = undefined;
+        if (operation === 'trial') return { output: trial && parseXml(trial) };
+        return { output: parseXml(cibWith({ resources })) };
+      },
       subscribe: async (listener: () => void) => {
         if (user === 'restricted') throw new CibError('EACCES');
         changed = listener;
@@ -115,6 +122,22 @@ t.test('a log-in brings the first picture, and the cookie brings it with the doc
   t.ok(asked.includes('hacluster'), 'the CIB is asked as the user');
   await post('logout', {}, { cookie });
   t.same(await stateIn(cookie), {});
+});
+
+t.test('a writer confirms the commit that the page shows, and no other', async (t) => {
+  const [{ cookie }, reader] = [await logIn(), await logIn('reader')];
+  const trials = async () => {
+    const state = await (await fetch(`${origin}/page/state`, { headers: { cookie } })).json();
+    return (state as { view: { trials: unknown } }).view.trials;
+  };
+  trial = '<trial revision="0.5.0" user="ann" deadline="7"/>';
+  changed();
+  t.same(await trials(), [{ id: '0.5.0', user: 'ann', deadline: 7 }]);
+  t.equal((await post('confirm', { revision: '0.5.0' }, { cookie: reader.cookie })).status, 403);
+  t.equal((await post('confirm', { revision: '0.4.0' }, { cookie })).status, 400);
+  t.equal((await post('dismiss', { revision: 'all' }, { cookie })).status, 400);
+  t.equal((await post('confirm', { revision: '0.5.0' }, { cookie })).status, 200);
+  t.same(await trials(), []);
 });
 
 t.test('changes are told as they happen', async (t) => {

@@ -31,12 +31,15 @@ export interface Plan {
   readonly digest: string;
 }
 
+export const isRevision = (value: unknown): value is string =>
+  typeof value === 'string' && /^\d+\.\d+\.\d+$/.test(value);
+
 export const isChangeRequest = (value: unknown): value is ChangeRequest => {
   const { kind, lines, revision, name, subject } = (value ?? {}) as Readonly<Record<string, unknown>>;
   if (kind === 'operation') {
     return OPERATIONS.some((each) => each === name) && typeof subject === 'string' && /^[\w.]/.test(subject);
   }
-  if (kind === 'undo') return typeof revision === 'string' && /^\d+\.\d+\.\d+$/.test(revision);
+  if (kind === 'undo') return isRevision(revision);
   const isLine = (line: unknown): boolean => typeof line === 'string' && line.trim() !== '';
   return kind === 'commands' && Array.isArray(lines) && lines.length > 0 && lines.every(isLine);
 };

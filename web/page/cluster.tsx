@@ -17,6 +17,7 @@ import { logOut } from './request.js';
 import { ResourcePanel } from './resource.js';
 import { StartButton } from './start.js';
 import { ThemeButton } from './theme-button.js';
+import { Trials } from './trial.js';
 import { Verdict } from './verdict.js';
 
 interface Props {
@@ -90,6 +91,7 @@ function Body({ view, place: { tab, subject }, isOld }: BodyProps) {
   const node = view.nodes.find(({ id }) => subject?.kind === 'node' && subject.id === id);
   return (
     <main class={isOld ? 'stale' : ''}>
+      <Trials view={view} />
       <Verdict view={view} />
       {tab === 'cluster' && (
         <div class={resource || node || subject?.kind === 'new' ? 'beside' : ''}>

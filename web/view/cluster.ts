@@ -2,6 +2,7 @@ import { historyKey } from '../../cib/cluster/history/operation.js';
 import { exitText } from '../../cib/cluster/history/text.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Node } from '../../cib/cluster/model/node.js';
+import { failedRollbacksIn, type Trial } from '../../cib/document/trial.js';
 import { int } from '../../cib/number/int.js';
 import { isTrue } from '../../cib/options/boolean.js';
 import type { Element } from '../../cib/xml/element.js';
@@ -21,7 +22,7 @@ import type { ClusterView, FailureView, FencingView, NodeState, NodeView, Pair, 
 const MOST_FENCING = 50;
 
 /** What there is to see of a cluster. @param fencing newest first */
-export const viewOf = (cluster: Cluster, fencing: readonly FencingAction[]): ClusterView => ({
+export const viewOf = (cluster: Cluster, fencing: readonly FencingAction[], trial?: Trial): ClusterView => ({
   summary: [summaryOf(cluster)],
   nodes: cluster.nodes.map((node) => nodeView(cluster, node)).sort((a, b) => a.id.localeCompare(b.id, 'en', NUMERIC)),
   resources: rowsOf(cluster.resources),
@@ -32,6 +33,8 @@ export const viewOf = (cluster: Cluster, fencing: readonly FencingAction[]): Clu
     id,
     state: granted ? (standby ? 'standby' : 'granted') : 'revoked',
   })),
+  trials: trial ? [{ id: trial.revision, user: trial.user, deadline: trial.deadline }] : [],
+  failedRollbacks: failedRollbacksIn(cluster.cib),
 });
 
 const NUMERIC = { numeric: true } as const;

@@ -13,6 +13,9 @@ export interface ClusterView {
   /** Newest first. */
   readonly fencing: readonly FencingView[];
   readonly tickets: readonly TicketView[];
+  /** At most one entry. */
+  readonly trials: readonly TrialView[];
+  readonly failedRollbacks: readonly FailedRollbackView[];
 }
 
 export interface Entry {
@@ -125,4 +128,19 @@ export interface FencingView extends Entry {
 
 export interface TicketView extends Entry {
   readonly state: 'granted' | 'standby' | 'revoked';
+}
+
+/** A `commit confirm` that awaits confirmation. Its id is its revision. */
+export interface TrialView extends Entry {
+  readonly user: string;
+  /** Milliseconds since 1970-01-01 UTC. */
+  readonly deadline: number;
+}
+
+export interface FailedRollbackView extends Entry {
+  readonly revision: string;
+  readonly user: string;
+  /** ISO 8601. */
+  readonly time: string;
+  readonly reason: string;
 }
