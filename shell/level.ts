@@ -57,6 +57,11 @@ export interface Command<Input = any, Value = any> {
   readonly misuse?: number;
   /** For users of at least this much skill, where options make a difference; all if absent. */
   readonly skill?: 'administrator' | 'expert';
+  /**
+   * Whether these arguments make it an edit of the configuration, at a level that `edits`. By default it is one if
+   * it has no `output`, or with `set`, `delete` or `edit` among its arguments.
+   */
+  edits?(words: readonly string[]): boolean;
   readonly hidden?: boolean;
   /** What its arguments name: commands with the levels they are in, or topics, too. */
   readonly explains?: 'commands' | 'topics';
@@ -82,6 +87,8 @@ export interface Level {
   /** Paragraphs of help. */
   readonly help: string;
   readonly entries: readonly Entry[];
+  /** Its commands edit the configuration: a shadow copy then counts as edited, even if they fail or change nothing. */
+  readonly edits?: boolean;
   /** @throws CibError if the level cannot be used now */
   enter?(session: Session): Promise<void>;
   /**

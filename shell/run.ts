@@ -1,6 +1,7 @@
 import { CibError, fromFileError } from '../cib/result/error.js';
 import type { Answer } from './answer/answer.js';
 import { HELP_OUTPUT } from './answer/help.js';
+import { noteEditAttempt } from './edit-attempt.js';
 import { Reader } from './grammar/reader.js';
 import { splitWords, typographicQuote, type Word } from './grammar/words.js';
 import { throwIfInterrupted } from './interruption.js';
@@ -122,7 +123,10 @@ async function leaveBehind(session: Session, agreed: boolean | undefined): Promi
 async function findEntryFor(session: Session, word: Word) {
   const path = session.stack.slice(1).map(({ name }) => name);
   session.command = [...path, word.text].join('.');
-  const entry = await entryOrPlace(session, word.text);
+  const entry = await entryOrPlace(session, word.text).catch(async (error) => {
+    await noteEditAttempt(session);
+    throw error;
+  });
   if (entry.name === word.text) return entry;
   if (entry.aliases?.includes(word.text) && !word.text.startsWith('-')) {
     session.say('warning', `This command '${word.text}' is deprecated, please use '${entry.name}'`);
@@ -160,6 +164,7 @@ async function runCommand(session: Session, command: Command, words: readonly Wo
     await help(session, command);
     return {};
   }
+  await noteEditAttempt(session, command, words);
   if (command.needsLive && (await session.cib()).backend !== 'live') {
     throw new CibError('ENOTCONN', 'this command needs a running cluster');
   }

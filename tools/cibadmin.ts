@@ -53,6 +53,7 @@ async function compute(name: CommandName, args: Args<Name>, input: Element | und
 
 export const cibadmin = command<Shown, typeof OPTIONS>({
   name: 'cibadmin',
+  edits: ['upgrade', 'erase', 'create', 'modify', 'patch', 'replace', 'delete', 'delete-all'],
   summary: 'query and edit the Pacemaker configuration',
   usage: '[<command>]',
   formats: ['text', 'xml', 'json', 'none'],

@@ -124,6 +124,7 @@ function requestOf(args: Args<Name>, env: Readonly<Record<string, string | undef
 
 export const crmAttribute = command({
   name: 'crm_attribute',
+  edits: ['update', 'delete'],
   summary: 'query and update cluster options and node attributes',
   formats: ['text', 'xml', 'json', 'none'],
   groups: [

@@ -11,12 +11,13 @@ import { serializePretty } from '../cib/xml/serialize.js';
 import type { CibClient } from '../daemon/clients/cib/client.js';
 import { forced } from '../daemon/clients/cib/forced.js';
 import { openCib } from '../daemon/clients/cib/open.js';
-import { shadowFile } from '../daemon/clients/cib/shadow.js';
+import { markEdited, shadowFile } from '../daemon/clients/cib/shadow.js';
 import { readText } from '../daemon/host/fs/text.js';
 import { flag, value } from '../daemon/host/options/option.js';
 import { type Args, UsageError } from '../daemon/host/options/parse.js';
 import { type CommandResult, command } from './command/command.js';
 import type { Context } from './command/context.js';
+import { impactText } from './configuration/impact/impact.js';
 import { type Shadow, ShadowStore } from './configuration/shadow/store.js';
 
 /** What a query or command on a shadow copy has to show. */
@@ -268,25 +269,30 @@ const SECRET_NAMES = /^passw/;
 
 async function merge(run: Run): Promise<CommandResult<Value>> {
   run.mustExist();
-  const [{ Branch }, { commitByMerge }, { verifyMerge }] = await Promise.all([
+  const [{ Branch }, { commitByMerge }, { defaultChecks }] = await Promise.all([
     import('./configuration/shadow/branch.js'),
     import('./configuration/shadow/commit.js'),
     import('./configuration/workspace/verify.js'),
   ]);
-  let findings: string[] = [];
+  const { context } = run;
+  let lines: string[] = [];
   const { warnings } = await run.real(async (client) =>
     commitByMerge(await Branch.require(await run.readWithBase(), client), {
       secret: SECRET_NAMES,
       advice: `Resolve the conflicts with: crm cib rebase ${run.instance}`,
-      async review(merged) {
-        const found = await verifyMerge(merged, client, run.context.now());
-        findings = found.map(({ text }) => text);
-        if (run.args.has('force') || !found.some(({ level }) => level === 'error')) return;
-        throw new CibError('schema_validation', 'Verification failed; --force commits anyway', {}, findings);
+      reviewer: {
+        checks: defaultChecks(context.env),
+        now: () => context.now(),
+        verified({ errors, findings, accepted }) {
+          lines = [...errors, ...findings.map(({ text }) => text)];
+          if (accepted || run.args.has('force')) return;
+          throw new CibError('schema_validation', 'Verification failed; --force commits anyway', {}, lines);
+        },
+        planned: context.verbosity > 0 ? (impact) => context.warn(impactText(impact)) : undefined,
       },
     }),
   );
-  return committed(run, [...findings, ...warnings]);
+  return committed(run, [...lines, ...warnings]);
 }
 
 function committed({ context }: Run, warnings: readonly string[]): CommandResult<Value> {
@@ -310,6 +316,7 @@ function edit(run: Run): CommandResult<Value> {
   const editor = run.context.env['EDITOR'];
   if (editor === undefined)
     return { exit: 'NOT_CONFIGURED', errors: [`${run.context.program}: No value for EDITOR defined`] };
+  markEdited(run.file);
   // Through a shell, since an editor may be set with options of its own.
   const { error, status } = spawnSync('/bin/sh', ['-c', `${editor} "$1"`, 'sh', run.file], { stdio: 'inherit' });
   if (error || status === 127 || status === 126) {

@@ -5,6 +5,7 @@ import { type CommandResult, command } from './command/command.js';
 
 export const crmStandby = command({
   name: 'crm_standby',
+  edits: ['update', 'delete'],
   summary: 'query, enable or disable standby mode of a node',
   description: 'A node in standby mode runs no resources.',
   script: { misuse: 'ERROR' },

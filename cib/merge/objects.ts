@@ -83,6 +83,7 @@ class Renames {
         (object, reader) => [identityOf(object, reader), successors.get(object)],
         () => 'possible',
       );
+      this.bySimilarity(stage);
     }
   }
 
@@ -106,6 +107,30 @@ class Renames {
       }
       renamed.add(earlier);
       pairing.pair(earlier, object, namesake && 'likely');
+    }
+  }
+
+  /** A renamed object that was edited too still has most of its features, and one that no other object has. */
+  private bySimilarity(stage: string | undefined): void {
+    const { pairing, readers } = this;
+    const featured = (objects: readonly Element[], reader: Reader): Map<Element, Set<string>> =>
+      new Map(
+        objects
+          .filter((each) => canBeRenamed(each) && stageOf(each) === stage)
+          .map((each) => [each, featuresOf(each, reader)]),
+      );
+    if (pairing.isDone) return;
+    const removed = featured(pairing.removed, readers.before);
+    const uses = [...removed].flatMap(([object, features]) => [...features].map((feature) => ({ object, feature })));
+    const owners = groupBy(uses, ({ feature }) => feature);
+    for (const [object, features] of featured(pairing.added, readers.after)) {
+      const candidates = [...features].flatMap((feature) =>
+        owners.get(feature)?.length === 1 ? (owners.get(feature) ?? []) : [],
+      );
+      const earlier = candidates.find((each) => isSimilar(removed.get(each.object), features))?.object;
+      if (!earlier) continue;
+      removed.delete(earlier);
+      pairing.pair(earlier, object, 'possible');
     }
   }
 
@@ -147,6 +172,30 @@ function contentOf(object: Element, reader: Reader): string {
     child.kind === 'element' && isObject(child) ? reader.target(nameOf(child)) : reader.meaning(child),
   );
   return [reader.meaning(object.cloneShallow()), ...parts].join('\u0003');
+}
+
+/** A constraint's resources, or another object's members and innermost entries. */
+function featuresOf(object: Element, reader: Reader): Set<string> {
+  const targets = partsOf(object).flatMap(targetsOf);
+  const leaves = partsOf(object).filter((part) => part !== object && part.children.length === 0);
+  const members = object.elements().filter(isObject).map(nameOf);
+  const features =
+    ruleOf(object).unit === 'whole'
+      ? [
+          targets
+            .map((id) => reader.target(id))
+            .sort()
+            .join(),
+        ]
+      : [...leaves.map((leaf) => reader.meaning(leaf)), ...members.map((id) => reader.target(id))];
+  return new Set(features.map((feature) => [labelOf(object), identityOf(object, reader), feature].join('\u0003')));
+}
+
+/** They share most of their features, or one has all of the other's. */
+function isSimilar(a: ReadonlySet<string> | undefined, b: ReadonlySet<string>): boolean {
+  if (!a) return false;
+  const shared = [...a].filter((feature) => b.has(feature)).length;
+  return shared * 2 > Math.max(a.size, b.size) || shared === Math.min(a.size, b.size);
 }
 
 /** An object and its descendants, without its members. */

@@ -7,6 +7,8 @@ import type { Primitive } from '../../cib/cluster/model/resource.js';
 import { Role } from '../../cib/cluster/model/role.js';
 import type { Element } from '../../cib/xml/element.js';
 import { destinationOf, hostName } from '../scheduler/explain/subject.js';
+import { stallOf } from '../scheduler/graph/stall.js';
+import { orderingCycles } from '../scheduler/orderings/cycles.js';
 import { schedule } from '../scheduler/schedule.js';
 import { criticalPaths, type Downtime, downtimeOf, downtimeText, type Timing } from './downtime.js';
 import { countFailure, historyFor, recordResult } from './result.js';
@@ -28,6 +30,8 @@ export interface Consequence {
   readonly promoted: readonly Shift[];
   /** Nodes that would be fenced. */
   readonly fenced: readonly string[];
+  /** Why the recovery would not complete, if so. */
+  readonly stalled?: string;
   /** Of the resources that are recovered after a node fails. */
   readonly downtime: readonly Downtime[];
 }
@@ -236,7 +240,16 @@ function compare(failure: Consequence['failure'], before: Placements, cluster: C
   const fenced = cluster.actions.flatMap(({ task, optional, node }) =>
     task === 'stonith' && !optional && node ? [node.name] : [],
   );
-  return { failure, ...found, fewer, moved, fenced: [...new Set(fenced)], downtime: [] };
+  const stall = stallOf(cluster);
+  return {
+    failure,
+    ...found,
+    fewer,
+    moved,
+    fenced: [...new Set(fenced)],
+    downtime: [],
+    ...(stall && { stalled: stall.text }),
+  };
 }
 
 function without(list: readonly string[], others: readonly string[]): string[] {
@@ -250,10 +263,11 @@ function without(list: readonly string[], others: readonly string[]): string[] {
 
 /** A line for what fails, and one for each consequence. */
 export function consequenceText(consequence: Consequence): string {
-  const { failure, down, fewer, unpromoted, promoted, moved, fenced, downtime } = consequence;
+  const { failure, down, fewer, unpromoted, promoted, moved, fenced, downtime, stalled } = consequence;
   const what =
     failure.kind === 'node' ? `node ${failure.node} fails` : `resource ${failure.resource} fails on ${failure.node}`;
   const lines = [
+    ...(stalled === undefined ? [] : [`  ${stalled}`]),
     ...down.map((resource) => `  ${resource} is not recovered`),
     ...unpromoted.map((resource) => `  ${resource} has no promoted instance`),
     ...promoted.map(
@@ -268,9 +282,18 @@ export function consequenceText(consequence: Consequence): string {
   return `${[`If ${what}:`, ...(lines.length > 0 ? lines : ['  no resource is affected'])].join('\n')}\n`;
 }
 
-export function auditSummary(consequences: readonly Consequence[]): string {
-  const harmful = consequences.filter(({ down, unpromoted }) => down.length > 0 || unpromoted.length > 0);
+export const isHarmful = ({ down, unpromoted, stalled }: Consequence): boolean =>
+  down.length > 0 || unpromoted.length > 0 || stalled !== undefined;
+
+/** Faults that need no failure to cause an outage, and that make the baseline of the audit unreliable. */
+export function existingFaults(cib: Element, now: number): string[] {
+  const cluster = schedule(cib, { now });
+  return [...orderingCycles(cluster), stallOf(cluster)].flatMap((fault) => fault?.text ?? []);
+}
+
+export function auditSummary(consequences: readonly Consequence[], faults: readonly string[] = []): string {
+  const harmful = consequences.filter(isHarmful);
   const count = `${consequences.length} ${consequences.length === 1 ? 'failure' : 'failures'} simulated`;
-  if (harmful.length === 0) return `${count}: no single point of failure.\n`;
-  return `${count}: ${harmful.length} of them would cause a lasting outage.\n`;
+  if (harmful.length > 0) return `${count}: ${harmful.length} of them would cause a lasting outage.\n`;
+  return `${count}: ${faults.length > 0 ? 'the errors above can cause an outage' : 'no single point of failure'}.\n`;
 }

@@ -29,6 +29,7 @@ const HELP = command({
 
 export const CD = command({
   name: 'cd',
+  edits: () => false,
   summary: 'Go to another level',
   help:
     'Levels are addressed like directories, with slashes: `..` is the parent level, and `/` or no argument is the ' +
@@ -83,6 +84,7 @@ function columns(names: readonly string[]): string {
 
 const QUIT = command({
   name: 'quit',
+  edits: () => false,
   aliases: ['bye', 'exit'],
   summary: 'Exit the shell',
   help: 'On a terminal, asks what to do with uncommitted edits; a script commits them.',
@@ -101,6 +103,7 @@ export const COMMON: readonly Command[] = [HELP, CD, LS, QUIT];
 /** Found at every level but the uppermost. */
 export const UP: Command = command({
   name: 'up',
+  edits: () => false,
   aliases: ['end', 'back'],
   summary: 'Go to the parent level',
   grammar: nothing,

@@ -1,7 +1,5 @@
 import { CibError } from '../../cib/result/error.js';
-import { removalFindings } from '../../tools/configuration/checks/removals.js';
 import type { Impact } from '../../tools/configuration/impact/impact.js';
-import type { Verdict, VerifyOptions } from '../../tools/configuration/workspace/verify.js';
 import type { Workspace } from '../../tools/configuration/workspace/workspace.js';
 import { report } from '../report.js';
 import type { Session } from '../session.js';
@@ -40,37 +38,6 @@ async function write(session: Session, workspace: Workspace): Promise<boolean> {
     report(session, error);
     return false;
   }
-}
-
-/** Check a configuration as the user's options say. @param changedOnly look only at what was changed, besides the schema */
-export async function verifyAsSet(session: Session, workspace: Workspace, changedOnly: boolean): Promise<Verdict> {
-  const [preferences, { verify }] = await Promise.all([
-    session.preferences(),
-    import('../../tools/configuration/workspace/verify.js'),
-  ]);
-  const verdict = await verify(workspace, {
-    env: session.env,
-    now: session.now().getTime(),
-    changedOnly,
-    frequency: preferences.get('core.check_frequency') as VerifyOptions['frequency'],
-    strict: preferences.get('core.check_mode') === 'strict',
-    ignoreMissing: preferences.isOn('core.ignore_missing_metadata'),
-  });
-  if (!session.options.regression) {
-    const removals = await removalFindings(await session.cib(), workspace, session.now());
-    const accepted = verdict.accepted && removals.every(({ level }) => level !== 'error');
-    return { ...verdict, findings: [...verdict.findings, ...removals], accepted };
-  }
-  // What those tests expect was written down before Pacemaker began to say what it will drop one day.
-  return { ...verdict, findings: verdict.findings.filter(({ text }) => !text.includes('is deprecated')) };
-}
-
-/** Say what the cluster will do. Nobody need be asked unless something that runs is interrupted. */
-export async function isWanted(session: Session, impact: Impact): Promise<boolean> {
-  if (impact.effects.length === 0) return true;
-  const { impactText } = await import('../../tools/configuration/impact/impact.js');
-  session.narrate(impactText(impact));
-  return !impact.interrupts || session.ask('Running resources will be interrupted. Do you want to commit?');
 }
 
 /** What the edits at hand would set going now. */

@@ -11,6 +11,8 @@ export interface PlannedChange {
   readonly change: 'create' | 'update' | 'delete';
   readonly kind: string;
   readonly id: string;
+  /** Its former id. */
+  readonly renamedFrom?: string;
   /** As crm syntax, or XML where that has no words for it. */
   readonly before?: string;
   readonly after?: string;
@@ -22,6 +24,7 @@ export const PLANNED_CHANGE: Shape = object({
   change: oneOf(['create', 'update', 'delete']),
   kind: text('Object type'),
   id: text(),
+  renamedFrom: maybe(text('Former ID')),
   before: maybe(text('Definition before the change')),
   after: maybe(text('Definition after the change')),
   lines: list('line', text(), 'Removed (-) and added (+) lines'),
@@ -55,7 +58,13 @@ export async function planOf(before: Element, after: Element, secret?: RegExp): 
   const [old, made] = [new ConfigurationPrinter(before, secret), new ConfigurationPrinter(after, secret)];
   const known = new Map(old.objects.map((object) => [objectKey(object), object]));
   const kept = new Set(made.objects.map(objectKey));
-  const gone = old.sorted(old.objects.filter((object) => !kept.has(objectKey(object))));
+  const isRenamePossible =
+    old.objects.some((each) => !kept.has(objectKey(each))) && made.objects.some((each) => !known.has(objectKey(each)));
+  const renames = isRenamePossible
+    ? await renamesBetween(before, after, known, kept)
+    : new Map<string, ConfiguredObject>();
+  const renamed = new Set(renames.values());
+  const gone = old.sorted(old.objects.filter((object) => !kept.has(objectKey(object)) && !renamed.has(object)));
   const planned = ({ kind, id }: ConfiguredObject, was: string | undefined, is: string | undefined): PlannedChange => ({
     change: was === undefined ? 'create' : is === undefined ? 'delete' : 'update',
     kind: kind.name,
@@ -67,12 +76,30 @@ export async function planOf(before: Element, after: Element, secret?: RegExp): 
   return [
     ...gone.map((object) => planned(object, old.text(object), undefined)),
     ...made.sorted().flatMap((object) => {
+      const former = renames.get(objectKey(object));
+      if (former) return [{ ...planned(object, old.text(former), made.text(object)), renamedFrom: former.id }];
       const was = known.get(objectKey(object));
       if (was && equal(was.element, object.element)) return [];
       const [earlier, text] = [was && old.text(was), made.text(object)];
       return earlier === text ? [] : [planned(object, earlier, text)];
     }),
   ];
+}
+
+/** By the key of a new object: the vanished one that it was. */
+async function renamesBetween(
+  before: Element,
+  after: Element,
+  known: ReadonlyMap<string, ConfiguredObject>,
+  kept: ReadonlySet<string>,
+): Promise<Map<string, ConfiguredObject>> {
+  const { changedObjects } = await import('../../tools/configuration/changes.js');
+  return new Map(
+    changedObjects(before, after).flatMap(({ earlier, change, ...object }) => {
+      const former = change === 'update' && earlier && !kept.has(objectKey(earlier)) && known.get(objectKey(earlier));
+      return former && !known.has(objectKey(object)) ? [[objectKey(object), former]] : [];
+    }),
+  );
 }
 
 /** Without the backslash that joins a line to the next: it goes and comes with lines that stay. */
@@ -84,8 +111,8 @@ const MARKS = { create: '+', update: '~', delete: '-' } as const;
 export function planText(changes: readonly PlannedChange[], { state, id: heading }: Paint = PLAIN): string {
   const colored = (line: string): string => (line.startsWith('+') ? state.ok(line) : state.error(line));
   return changes
-    .flatMap(({ change, kind, id, lines }) => [
-      heading(`${MARKS[change]} ${kind} ${id}`),
+    .flatMap(({ change, kind, id, renamedFrom, lines }) => [
+      heading(`${MARKS[change]} ${kind} ${id}${renamedFrom === undefined ? '' : ` (renamed from ${renamedFrom})`}`),
       ...lines.map((line) => `    ${colored(line)}`),
     ])
     .map((line) => `${line}\n`)

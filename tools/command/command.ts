@@ -49,6 +49,8 @@ export interface Command<Value = unknown, Options extends OptionTable = OptionTa
   readonly logs?: LogLevel;
   /** Pacemaker is a shell script: misuse is reported as getopt(1) does, with the help, and this exit status. */
   readonly script?: { readonly misuse: ExitName };
+  /** The options with which it changes the configuration: a shadow copy then counts as edited, even if it fails. */
+  readonly edits?: readonly string[];
   readonly render: Renderer<Value>;
   run(args: Args<keyof Options & string>, context: Context): Promise<CommandResult<Value>> | CommandResult<Value>;
 }

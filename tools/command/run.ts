@@ -70,6 +70,9 @@ export async function runCommand(
     const open = context.cib.bind(context);
     context.cib = async () => forced(await open());
   }
+  if (context.env['CIB_shadow'] && command.edits?.some((name) => args.has(name))) {
+    (await import('../../daemon/clients/cib/shadow.js')).markEditAttempt(context.env);
+  }
   const to = args.value('output-to');
   try {
     if (to !== undefined && to !== '-') streams.redirect(to, format);

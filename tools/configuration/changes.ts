@@ -1,30 +1,43 @@
-import { type Element, equal, type Node } from '../../cib/xml/element.js';
-import { MEMBERS } from './elements.js';
-import { type ConfiguredObject, objectKey, objectsOf } from './objects.js';
+import { Alignment, isRenamed } from '../../cib/merge/alignment.js';
+import { differs } from '../../cib/merge/aspects.js';
+import { configurationOf } from '../../cib/merge/configuration.js';
+import type { Unit, Version } from '../../cib/merge/unit.js';
+import type { Element } from '../../cib/xml/element.js';
+import { kindOf } from './kinds.js';
+import { type ConfiguredObject, idOf } from './objects.js';
 
 export interface ObjectChange extends ConfiguredObject {
   readonly change: 'create' | 'update' | 'delete';
+  /** What it was, unless it is created. A renamed object has another id there. */
+  readonly earlier?: ConfiguredObject;
 }
 
-/** The objects that differ between two CIBs. A change inside a member is not a change of its group or clone. */
+/** Which elements of two CIBs are the same, by the rules of the merge. The later CIB is `mine`. */
+export const alignmentOf = (before: Element, after: Element): Alignment => {
+  const base = configurationOf(before);
+  return new Alignment({ base, mine: configurationOf(after), theirs: base });
+};
+
+/**
+ * The objects that mean something else in one CIB than in another, ordered by kind, with the deleted ones last.
+ * A change inside a member is not a change of its group or clone, nor a rename one of what refers to it.
+ */
 export function changedObjects(before: Element, after: Element): ObjectChange[] {
-  const remaining = new Map(objectsOf(before).map((object) => [objectKey(object), object]));
-  const changes: ObjectChange[] = [];
-  for (const object of objectsOf(after)) {
-    const key = objectKey(object);
-    const old = remaining.get(key);
-    remaining.delete(key);
-    if (!old) changes.push({ ...object, change: 'create' });
-    else if (!isSameObject(old.element, object.element)) changes.push({ ...object, change: 'update' });
-  }
-  for (const object of remaining.values()) changes.push({ ...object, change: 'delete' });
-  return changes;
+  const alignment = alignmentOf(before, after);
+  const changes = alignment.units.flatMap((unit): ObjectChange[] => {
+    const [earlier, later] = [objectIn(unit, 'base'), objectIn(unit, 'mine')];
+    const deletion = earlier ? [{ ...earlier, change: 'delete', earlier } as const] : [];
+    if (!earlier || !later || (isRenamed(unit, 'mine') && unit.doubts?.mine === 'possible')) {
+      return later ? [{ ...later, change: 'create' }, ...deletion] : deletion;
+    }
+    return differs(alignment, unit, 'base', 'mine') ? [{ ...later, change: 'update', earlier }] : [];
+  });
+  const rank = ({ change, kind }: ObjectChange): number => kind.rank + (change === 'delete' ? 1000 : 0);
+  return changes.sort((a, b) => rank(a) - rank(b));
 }
 
-const isSameObject = (a: Element, b: Element): boolean =>
-  a.children.length === b.children.length &&
-  equal(a.cloneShallow(), b.cloneShallow()) &&
-  a.children.every((child, at) => isSamePart(child, b.children[at] as Node));
-
-const isSamePart = (a: Node, b: Node): boolean =>
-  a.kind === 'element' && b.kind === 'element' && MEMBERS.has(a.name) ? a.id === b.id : equal(a, b);
+function objectIn(unit: Unit, version: Version): ConfiguredObject | undefined {
+  const element = unit.element(version);
+  const kind = element && kindOf(element);
+  return kind && { kind, id: idOf(kind, element), element };
+}

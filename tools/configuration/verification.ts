@@ -13,7 +13,7 @@ export interface Listener {
   /** The schema does not allow it. */
   invalid(findings: readonly Finding[]): void;
   /** Something is wrong, or doubtful, that the schema does not tell. */
-  fault(level: 'error' | 'warning', text: string): void;
+  fault(level: 'error' | 'warning', text: string, resources?: readonly string[]): void;
   remark(text: string): void;
   /** Said however little is asked for. */
   notice(text: string): void;
@@ -50,7 +50,7 @@ export async function clusterFindings(cib: Element, now: number): Promise<CheckF
   const nothing = (): void => {};
   const verifier = new Verifier({
     invalid: nothing,
-    fault: (level, text) => findings.push({ level, text }),
+    fault: (level, text, resources) => findings.push({ level, text, ...(resources && { resources }) }),
     remark: nothing,
     notice: nothing,
     log: nothing,
@@ -77,8 +77,8 @@ class Verifier {
 
   constructor(private readonly listener: Listener) {}
 
-  private fault(level: 'error' | 'warning', text: string): void {
-    this.listener.fault(level, text);
+  private fault(level: 'error' | 'warning', text: string, resources?: readonly string[]): void {
+    this.listener.fault(level, text, resources);
     if (level === 'error') this.worst = 'invalid';
     else if (this.worst === 'valid') this.worst = 'doubtful';
   }
@@ -137,7 +137,10 @@ class Verifier {
 
   /** @param briefly only as far as can be told without a status */
   async schedule(root: Element, now: number, briefly: boolean, check?: (cluster: Cluster) => void): Promise<void> {
-    const { schedule } = await import('../../daemon/scheduler/schedule.js');
+    const [{ schedule }, { orderingCycles }] = await Promise.all([
+      import('../../daemon/scheduler/schedule.js'),
+      import('../../daemon/scheduler/orderings/cycles.js'),
+    ]);
     try {
       const cluster = schedule(root, { now, noCounts: true, validateOnly: briefly });
       check?.(cluster);
@@ -154,6 +157,7 @@ class Verifier {
         this.fault(entry.level as 'error' | 'warning', entry.text);
       }
       for (const { level, text } of left) this.fault(level, text);
+      for (const { text, resources } of orderingCycles(cluster)) this.fault('error', text, resources);
       if (!briefly) await this.tellActions(cluster);
     } catch (error) {
       if (!(error instanceof CibError)) throw error;

@@ -6,6 +6,7 @@ import { checkAgents } from './checks/agents.js';
 import { checkFailover } from './checks/failover.js';
 import { checkFencing } from './checks/fencing.js';
 import { checkOperations } from './checks/operations.js';
+import { checkOrderings } from './checks/orderings.js';
 import { checkQuorum } from './checks/quorum.js';
 import { checkTimeouts } from './checks/timeouts.js';
 import { checkTrials } from './checks/trial.js';
@@ -20,7 +21,16 @@ function* checkCoverage({ facts }: Survey): Iterable<HealthFinding> {
   }
 }
 
-const CHECKS = [checkCoverage, checkTimeouts, checkOperations, checkFencing, checkQuorum, checkAgents, checkFailover];
+const CHECKS = [
+  checkCoverage,
+  checkTimeouts,
+  checkOperations,
+  checkFencing,
+  checkQuorum,
+  checkAgents,
+  checkOrderings,
+  checkFailover,
+];
 
 export function assess(cib: Element, nodes: readonly NodeFacts[], now: number, trial?: Trial): HealthFinding[] {
   const input = survey(cib, nodes, now);

@@ -41,6 +41,8 @@ export const CODES = {
   'leftover-constraint': ['takeover', 'warning'],
   'fail-count': ['takeover', 'warning'],
   maintenance: ['takeover', 'warning'],
+  'ordering-cycle': ['takeover', 'error'],
+  'transition-stalled': ['takeover', 'error'],
   'recovery-blocked': ['takeover', 'error'],
   'no-failover': ['takeover', 'warning'],
 

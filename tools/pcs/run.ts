@@ -67,6 +67,7 @@ export async function runLine(
     if (!route.command) throw new CommandLineError();
     checkOptions(route.command, line.given);
     const context = new PcsContext(line.given, make({ program: 'pcs', argv, format: 'text', verbosity: 0 }), say);
+    await noteEditAttempt(route, context);
     const answer = await perform(route.command, route.words, context);
     return answer ? print(answer, formatOf(line.given), streams) : 0;
   } catch (error) {
@@ -81,6 +82,16 @@ export async function runLine(
     if (error.message === '' || error.more.usage) streams.stderr(await usageOf(nouns, route.path));
     return 1;
   }
+}
+
+/** Words that name the commands which only read the configuration. */
+const READING = /^(?:cib|config|describe|get|list|query|ref|relations|show|status|verify|view)$/;
+
+/** A shadow copy counts as edited even if the command fails or changes nothing. */
+async function noteEditAttempt({ command, path }: Route, context: PcsContext): Promise<void> {
+  if (!context.env['CIB_shadow'] || !command?.options?.includes('f') || context.has('dry-run')) return;
+  if (path.some((word) => READING.test(word))) return;
+  (await import('../../daemon/clients/cib/shadow.js')).markEditAttempt(context.env);
 }
 
 async function perform(

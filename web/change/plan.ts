@@ -11,7 +11,8 @@ import { splitWords } from '../../shell/grammar/words.js';
 import { quoteWords } from '../../tools/command/quote.js';
 import type { Impact } from '../../tools/configuration/impact/impact.js';
 import { preview } from '../../tools/configuration/impact/preview.js';
-import { undoChange } from '../../tools/configuration/journal/undo.js';
+import { readJournal } from '../../tools/configuration/journal/past.js';
+import { undoEdits } from '../../tools/configuration/journal/undo.js';
 import { commit } from '../../tools/configuration/workspace/commit.js';
 import { run, runOn } from './commands.js';
 import { checkOperation, operationOf } from './operations.js';
@@ -71,7 +72,10 @@ async function prepare(client: LiveClient, request: ChangeRequest, now: () => nu
   }
   const remarks: string[] = [];
   const { cib, changes, impact } = await preview(base, now(), async (file) => {
-    if (request.kind === 'undo') return undoChange(client, request.revision, await openFile(file));
+    if (request.kind === 'undo') {
+      await commit(await openFile(file), undoEdits(await readJournal(client), request.revision));
+      return;
+    }
     for (const line of request.lines) {
       const words = splitWords(line).map(({ text }) => text);
       const said = await runOn(file, words, now);

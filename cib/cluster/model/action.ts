@@ -258,4 +258,6 @@ export interface Ordering {
   readonly thenResource: Resource | undefined;
   readonly thenTask: string;
   readonly thenAction: Action | undefined;
+  /** The id of the `rsc_order` that it comes from, if any. */
+  constraint: string | undefined;
 }

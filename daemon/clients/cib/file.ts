@@ -15,6 +15,7 @@ import { compressed, readText, STANDARD_INPUT } from '../../host/fs/text.js';
 import { writeDurably } from '../../host/fs/write.js';
 import type { CibClient, Log, Reply } from './client.js';
 import { fileEnvironment, validateFile } from './file-environment.js';
+import { markEdited } from './shadow.js';
 
 interface Loaded {
   readonly cib: Cib;
@@ -74,6 +75,7 @@ export class FileClient implements CibClient {
   }
 
   private async change(request: Request): Promise<Reply> {
+    if (this.backend === 'shadow' && !request.options?.dryRun) markEdited(this.location);
     try {
       return await withLock(this.location, async () => {
         if (stampOf(this.location) !== this.loaded.stamp) this.loaded = await read(this.location);

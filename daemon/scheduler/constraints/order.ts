@@ -15,6 +15,12 @@ import { expandTags, setsOf } from './sets.js';
 
 /** An `rsc_order`, of two resources or of sets. */
 export function unpackOrder(cluster: Cluster, constraint: Element): void {
+  const known = cluster.orderings.length;
+  addOrderings(cluster, constraint);
+  for (const ordering of cluster.orderings.slice(known)) ordering.constraint = constraint.id;
+}
+
+function addOrderings(cluster: Cluster, constraint: Element): void {
   const kind = orderKind(cluster, constraint);
   const symmetry = symmetryOf(cluster, constraint, { kind });
   const places = [

@@ -7,13 +7,15 @@ import { Role, roleName } from '../../../cib/cluster/model/role.js';
 import { targetRole } from '../../../cib/cluster/target-role.js';
 import { latestAction } from '../actions/find.js';
 import { isAvailable } from '../assignment/nodes.js';
+import { stallOf } from '../graph/stall.js';
+import { orderingCycles } from '../orderings/cycles.js';
 import type { Obstacle } from './explanation.js';
 import type { Subject } from './subject.js';
 import { destinationOf } from './subject.js';
 
 /** What keeps a resource from running, or the cluster from touching it; not what scores of nodes say. */
 export function obstaclesOf({ primitives, resource }: Subject): Obstacle[] {
-  const found = [...clusterObstacles(resource.cluster)];
+  const found = [...clusterObstacles(resource.cluster), ...deadlocks(resource.cluster, primitives)];
   for (const each of primitives) found.push(...ownObstacles(each));
   const seen = new Set<string>();
   return found.filter(({ text }) => !seen.has(text) && seen.add(text));
@@ -31,6 +33,17 @@ function* clusterObstacles({ options, quorate, haveFencing }: Cluster): Iterable
     const text = 'fencing is enabled, but no fencing device is configured: nothing is started, stopped or moved';
     yield { kind: 'no-fencing-device', text };
   }
+}
+
+/** A cycle is reported even while its resources run: they will not come back after their next stop. */
+function* deadlocks(cluster: Cluster, primitives: readonly Primitive[]): IterableIterator<Obstacle> {
+  const stall = stallOf(cluster);
+  const isStalled = stall && primitives.some(({ actions }) => actions.some((action) => stall.actions.has(action)));
+  const ids = new Set(primitives.map(({ xml }) => xml.id));
+  const cycles = orderingCycles(cluster);
+  const own = cycles.filter(({ resources }) => resources.some((id) => ids.has(id)));
+  for (const { text } of isStalled && own.length === 0 ? cycles : own) yield { kind: 'ordering', text };
+  if (isStalled) yield { kind: 'ordering', text: stall.text };
 }
 
 function* ownObstacles(primitive: Primitive): IterableIterator<Obstacle> {

@@ -1,12 +1,13 @@
 import { historyKey } from '../../../cib/cluster/history/operation.js';
 import { resultText } from '../../../cib/cluster/history/text.js';
-import { ActionFlag } from '../../../cib/cluster/model/action.js';
+import { type Action, ActionFlag } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import { bundleOf, isPrimitive, within } from '../../../cib/cluster/model/relations.js';
 import type { Primitive, Resource } from '../../../cib/cluster/model/resource.js';
 import { Role, roleName } from '../../../cib/cluster/model/role.js';
 import { latestAction } from '../actions/find.js';
+import { stallOf } from '../graph/stall.js';
 import type { Standing } from './explanation.js';
 
 /** What is asked about: a resource (all its instances, if it is inside a clone) and the primitives in it. */
@@ -42,17 +43,26 @@ export function destinationOf(primitive: Resource): Destination | undefined {
   if (!assigned || nextRole <= Role.stopped) return undefined;
   const start = latestAction(primitive, 'start', assigned);
   const stays = activeNodes.includes(assigned) && (!start || (start.flags & ActionFlag.optional) !== 0);
-  if (!stays && !start?.runnable) return undefined;
+  if (!stays && !willRun(start)) {
+    const stop = latestAction(primitive, 'stop', activeNodes[0]);
+    return stop && isStalled(stop) ? { node: activeNodes[0] as Node, role } : undefined;
+  }
   const promote = nextRole === Role.promoted ? latestAction(primitive, 'promote', assigned) : undefined;
-  return { node: assigned, role: promote && !promote.runnable ? Role.unpromoted : nextRole };
+  return { node: assigned, role: promote && !willRun(promote) ? Role.unpromoted : nextRole };
 }
+
+const isStalled = (action: Action): boolean =>
+  action.resource !== undefined && stallOf(action.resource.cluster)?.actions.has(action) === true;
+
+const willRun = (action: Action | undefined): boolean => action?.runnable === true && !isStalled(action);
 
 const WORTH_TELLING = new Set(['start', 'stop', 'promote', 'demote', 'migrate_to', 'migrate_from', 'reload-agent']);
 
 export function standingOf(primitive: Primitive): Standing {
   const next = destinationOf(primitive);
-  const actions = primitive.actions.flatMap(({ task, node, reason, optional, runnable, pseudo }) => {
-    if (optional || !runnable || pseudo || !WORTH_TELLING.has(task)) return [];
+  const actions = primitive.actions.flatMap((action) => {
+    const { task, node, reason, optional, pseudo } = action;
+    if (optional || !willRun(action) || pseudo || !WORTH_TELLING.has(task)) return [];
     return [{ task, ...(node && { node: node.name }), ...(reason !== undefined && { reason }) }];
   });
   return {

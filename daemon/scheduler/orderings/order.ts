@@ -23,6 +23,7 @@ export function addOrdering(cluster: Cluster, first: OrderingEndpoint, second: O
     thenResource: second.resource,
     thenTask: second.task,
     thenAction: isAction(second) ? second : undefined,
+    constraint: undefined,
   };
   cluster.orderings.push(ordering);
   orderMigrations(ordering);
@@ -46,6 +47,7 @@ export function orderResourceActions(
     thenResource: second,
     thenTask: secondTask,
     thenAction: undefined,
+    constraint: undefined,
   };
   cluster.orderings.push(ordering);
   if (first !== second) orderMigrations(ordering);
@@ -85,7 +87,7 @@ function orderMigrations({ firstResource, firstTask, thenResource, thenTask }: O
   }
 }
 
-function isInside(resource: Resource, container: Resource): boolean {
+export function isInside(resource: Resource, container: Resource): boolean {
   for (let up = resource.parent; up; up = up.parent) if (up === container) return true;
   return false;
 }

@@ -1,10 +1,8 @@
-import type { Party } from '../../../cib/merge/conflict.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { CibClient } from '../../../daemon/clients/cib/client.js';
 import { forced } from '../../../daemon/clients/cib/forced.js';
-import { impactOfEdits } from '../../../tools/configuration/impact/edits.js';
-import { impactText } from '../../../tools/configuration/impact/impact.js';
-import { Branch, type ConflictPolicy } from '../../../tools/configuration/shadow/branch.js';
+import { Review, replacing } from '../../../tools/configuration/commit/review.js';
+import { Branch } from '../../../tools/configuration/shadow/branch.js';
 import {
   type Committed,
   commitByMerge,
@@ -13,7 +11,6 @@ import {
   rebaseShadow,
 } from '../../../tools/configuration/shadow/commit.js';
 import type { Shadow } from '../../../tools/configuration/shadow/store.js';
-import { verifyMerge } from '../../../tools/configuration/workspace/verify.js';
 import { Workspace } from '../../../tools/configuration/workspace/workspace.js';
 import { shadowNames } from '../../complete/shadows.js';
 import type { Grammar } from '../../grammar/argument.js';
@@ -21,8 +18,7 @@ import { command } from '../../level.js';
 import { remarks } from '../../result.js';
 import type { Session } from '../../session.js';
 import { type CommitWords, checkConfirmable, commitWords, sayDeadline } from '../commit-words.js';
-import { isWanted } from '../edits.js';
-import { secretNames } from '../secrets.js';
+import { cancelled, commitRequest, conflictPolicy, isInteractive, reviewerFor } from '../review.js';
 import { leaveFor, readShadow, SHADOW, withCluster } from './shadow.js';
 
 /** An optional name of a copy, then options. A copy that is named like an option is still a copy. */
@@ -41,7 +37,7 @@ function nameAnd(usage: string, options: readonly string[]): Grammar<CommitWords
 export const COMMIT = command({
   name: 'commit',
   summary: 'Commit a shadow copy to the cluster',
-  help: "Merges the edits of the copy (by default the one in use) with what changed in the cluster since the copy was made, verifies the result, shows its impact and commits it as one change. If both sides changed the same setting, you choose on a terminal; a script fails and nothing changes. `mine` or `theirs` resolves all conflicts, and `force` commits despite verification errors.\n\nA copy that was never edited is a snapshot: committing it restores it. A snapshot, a copy without a base (empty or imported) and `replace` overwrite the cluster's configuration, with a warning that names what was overwritten. `merge` never replaces.\n\nWith `confirm`, the cluster rolls the commit back unless `confirm` follows within that many minutes (default 10).",
+  help: "Merges the edits of the copy (by default the one in use) with what changed in the cluster since the copy was made, verifies the result, shows its impact and commits it as one change. If both sides changed the same setting, you choose on a terminal; a script fails and nothing changes. `mine` or `theirs` resolves all conflicts, and `force` commits despite verification errors.\n\nA copy on which no edit was made or attempted is a snapshot: committing it restores it, on a terminal after a question if that overwrites newer changes. A snapshot, a copy without a base (empty or imported) and `replace` overwrite the cluster's configuration, with a warning that names what was overwritten. `merge` never replaces.\n\nWith `confirm`, the cluster rolls the commit back unless `confirm` follows within that many minutes (default 10).",
   examples: ['commit', 'commit test theirs', 'commit test confirm 5', 'commit backup replace'],
   grammar: nameAnd('[merge|replace] [mine|theirs] [force] [confirm [<minutes>]]', [
     'merge',
@@ -79,11 +75,6 @@ const isInUse = ({ env }: Session, { store }: Shadow): boolean => env['CIB_shado
 const hasStagedEdits = (session: Session, shadow: Shadow): boolean =>
   isInUse(session, shadow) && session.openWorkspace?.isChanged === true;
 
-const isInteractive = ({ canAsk, options }: Session, { force }: CommitWords): boolean =>
-  canAsk && !force && !options.regression;
-
-const cancelled = (): CibError => new CibError('ECANCELED', 'cancelled; nothing was changed');
-
 /** @returns undefined if the copy has nothing to merge */
 async function commitShadow(
   session: Session,
@@ -103,63 +94,20 @@ async function commitShadow(
   // With staged edits, the user means to commit those, not to restore a snapshot.
   if (!branch || (branch.isSnapshot && !mustMerge && !isStaged)) return replace(session, shadow, client, words);
   if (!branch.hasEdits) return undefined;
-  const policy = await conflictPolicy(session, `commit ${shadow.store.name}`, words.prefer);
-  return commitByMerge(branch, {
-    ...policy,
-    confirmWithin: words.confirmWithin,
-    review: reviewer(session, client, words),
-  });
+  return commitByMerge(branch, await commitRequest(session, `cib commit ${shadow.store.name}`, words));
 }
 
 async function replace(session: Session, shadow: Shadow, client: CibClient, words: CommitWords): Promise<Committed> {
-  if (isInteractive(session, words)) {
-    const { base } = await Workspace.open(client);
-    const overwritten = overwrittenBy(shadow.cib, shadow.base?.cib, base);
-    if (overwritten.length > 0)
-      session.narrate(`This replaces the configuration and overwrites ${overwritten.join(', ')}.\n`);
-    const impact = await impactOfEdits({ base, cib: shadow.cib }, client, session.now().getTime());
-    if (!(await isWanted(session, impact))) throw cancelled();
+  const { base: current } = await Workspace.open(client);
+  const overwritten = isInteractive(session, words) ? overwrittenBy(shadow.cib, shadow.base?.cib, current) : [];
+  if (overwritten.length > 0) {
+    session.narrate(`This replaces the configuration and overwrites ${overwritten.join(', ')}.\n`);
+    const isRequested = words.mode === 'replace' || !shadow.base;
+    if (!isRequested && !(await session.ask('Do you want to overwrite these newer changes?'))) throw cancelled();
   }
+  const reviewer = await reviewerFor(session, { force: words.force, logsImpact: true });
+  if (shadow.cib.child('configuration')) await new Review(client, reviewer).run(replacing(current, shadow.cib));
   return commitByReplace(shadow, client, words);
-}
-
-/** Verify a merge and show its impact. A repeated review reports, and asks about, only what is new. */
-function reviewer(session: Session, client: CibClient, words: CommitWords): (merged: Workspace) => Promise<void> {
-  const seen = new Set<string>();
-  const isNew = (text: string): boolean => seen.size < seen.add(text).size;
-  return async (merged) => {
-    const findings = await verifyMerge(merged, client, session.now());
-    const fresh = findings.filter(({ text }) => isNew(text));
-    for (const { level, text } of fresh) session.say(level, text);
-    if (
-      fresh.some(({ level }) => level === 'error') &&
-      !words.force &&
-      !(await session.ask('Do you still want to commit?'))
-    ) {
-      throw new CibError('EINVAL', 'verification failed; nothing was changed (`force` commits anyway)');
-    }
-    if (session.options.regression) return;
-    const impact = await impactOfEdits(merged, client, session.now().getTime());
-    const text = impactText(impact);
-    if (impact.effects.length === 0 || !isNew(text)) return;
-    if (isInteractive(session, words)) {
-      if (!(await isWanted(session, impact))) throw cancelled();
-    } else if (session.answer) session.say('info', text.trimEnd());
-    else session.console.err(text);
-  };
-}
-
-async function conflictPolicy(session: Session, line: string, prefer: Party | undefined): Promise<ConflictPolicy> {
-  const choose = (description: string): Promise<Party | undefined> => {
-    session.narrate(`${session.console.paint.state.warn('Conflict')} in ${description}\n`);
-    return session.choose('Keep (m)ine, keep (t)heirs, or (a)bort? ', ['mine', 'theirs']);
-  };
-  return {
-    prefer,
-    choose: session.canChoose ? choose : undefined,
-    secret: await secretNames(session),
-    advice: `resolve with \`cib ${line} mine\` or \`cib ${line} theirs\`, or on a terminal one by one`,
-  };
 }
 
 export const REBASE = command({
@@ -174,10 +122,11 @@ export const REBASE = command({
     if (hasStagedEdits(session, shadow)) {
       throw new CibError('EBUSY', 'there are staged edits: run `configure commit` or `configure refresh` first');
     }
-    const policy = await conflictPolicy(session, `rebase ${name}`, words.prefer);
-    const revision = await withCluster(session, async (client) =>
+    const policy = await conflictPolicy(session, `cib rebase ${name}`, words.prefer);
+    const { revision, warnings } = await withCluster(session, async (client) =>
       rebaseShadow(await Branch.require(shadow, client), policy),
     );
+    for (const warning of warnings) session.say('warning', warning);
     if (isInUse(session, shadow)) session.dropWorkspace();
     return remarks(`${session.command}: rebased '${name}' on revision ${revision}`);
   },

@@ -2,18 +2,20 @@ import { word } from '../../grammar/argument.js';
 import { free } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
 import { remarks } from '../../result.js';
+import { commitRequest } from '../review.js';
 import { journalOf } from './log.js';
+import { REVISION_AND_OPTIONS } from './undo.js';
 
 export const REDO = command({
   name: 'redo',
   summary: 'Redo a change that was undone, or dropped in a merge',
-  help: '`status` lists the changes that were dropped when partitions merged. Redo them oldest first, on the node where they were made. If two changes in the history have the same revision, the older one is redone.',
+  help: '`status` lists the changes that were dropped when partitions merged. Redo them oldest first, on the node where they were made. If two changes in the history have the same revision, the older one is redone. The change is merged, verified and confirmed as in `commit`.',
   examples: ['redo 0.12.0'],
-  grammar: word(free('<revision>')),
+  grammar: REVISION_AND_OPTIONS,
   waits: true,
-  async run(revision, session) {
+  async run({ revision, ...words }, session) {
     const { redoChange } = await import('../../../tools/configuration/journal/redo.js');
-    await redoChange(await journalOf(session), revision);
+    await redoChange(await journalOf(session), revision, await commitRequest(session, `cib redo ${revision}`, words));
     return { messages: [{ level: 'info', text: `change ${revision} redone` }] };
   },
 });

@@ -41,7 +41,7 @@ async function statusOf(session: Session, name: string | undefined): Promise<Sta
       commit: !branch || branch.isSnapshot ? 'replace' : 'merge',
       mine: await planOf(base, shadow.cib, secret),
       theirs: await planOf(base, current, secret),
-      conflicts: branch?.hasEdits ? await branch.conflicts(current, secret) : [],
+      conflicts: branch?.hasEdits ? await branch.reconciler({ secret }).conflicts(current) : [],
     };
   });
 }
@@ -89,9 +89,9 @@ export async function commitPreview(session: Session): Promise<string> {
     const branch = await Branch.open(shadow, client);
     const { base: current } = await Workspace.open(client);
     const merges = branch && !branch.isSnapshot;
-    for (const line of merges ? await branch.conflicts(current, secret) : [])
+    for (const line of merges ? await branch.reconciler({ secret }).conflicts(current) : [])
       session.say('warning', `conflict in ${line}`);
-    const result = merges ? await branch.merge(current, { prefer: 'mine', advice: '' }) : shadow.cib;
+    const result = merges ? (await branch.reconciler({ prefer: 'mine' }).merge(current)).cib : shadow.cib;
     return planText(await planOf(current, result, secret), session.console.paint);
   });
 }

@@ -1,13 +1,16 @@
 import { diff } from '../../../cib/patch/diff.js';
 import { CibError } from '../../../cib/result/error.js';
 import { type Impact, impactText } from '../../../tools/configuration/impact/impact.js';
+import type { Workspace } from '../../../tools/configuration/workspace/workspace.js';
 import { flag, list, maybe, object } from '../../answer/shape.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { FILE } from '../../grammar/expectation.js';
-import { command, type Message } from '../../level.js';
+import { type CommandResult, command, type Message } from '../../level.js';
 import { PLANNED_CHANGE, type PlannedChange, planOf, planText } from '../../plan/plan.js';
 import type { Session } from '../../session.js';
-import { impactNow, verifyAsSet } from '../edits.js';
+import { impactNow } from '../edits.js';
+import { checkSettings, Declined, reviewerFor } from '../review.js';
+import { secretNames } from '../secrets.js';
 import { refuseEmpty } from './excerpt.js';
 import { IMPACT_OUTPUT } from './impact.js';
 import { contentOf, draftsIn } from './load.js';
@@ -25,6 +28,8 @@ interface Applied {
   /** The CIB was changed. */
   readonly applied: boolean;
 }
+
+type Result = CommandResult<Applied>;
 
 /** Exit status of a plan that would change something. */
 const CHANGES = 2;
@@ -55,11 +60,12 @@ export const APPLY = command({
     'The file contains the desired configuration in crm syntax or XML; - is standard input. Objects missing from ' +
     'the file are deleted, except nodes and the attributes that the cluster and its agents maintain. Selectors ' +
     'limit the command to the matching objects. It is idempotent: nothing is written if nothing differs. A file ' +
-    'without statements is refused, unless crm runs with --force.\n\n' +
+    'without statements is refused, unless crm runs with --force. The change is verified and confirmed as in `commit`.\n\n' +
     '--plan only shows the changes and their impact; the exit status is 0 without changes and 2 with changes.',
   examples: ['apply cluster.crm', 'apply cluster.crm --plan', 'apply web.crm type:location'],
   grammar: APPLIED,
   skill: 'administrator',
+  edits: (words) => !words.includes('--plan'),
   async run({ file, plan, selectors }, session) {
     if ((await session.workspace()).isChanged) throw new CibError('EBUSY', 'commit or discard the staged edits first');
     session.dropWorkspace();
@@ -92,18 +98,30 @@ async function applied(session: Session, file: string, plan: boolean, selectors:
   declare(workspace, drafts, selectors.length === 0 ? workspace.objects : existing(session, selectors));
   const changed = diff(workspace.base, workspace.cib, { ignoreVersion: true, exact: true }).changes.length > 0;
   if (!changed) return { value: { changes: [], applied: false } };
-  const { errors, findings, accepted } = await verifyAsSet(session, workspace, true);
-  // A plan changes nothing, so that what would stop the change is a remark on it.
-  const level = plan ? 'warning' : 'error';
-  const messages: Message[] = [...errors.map((line) => ({ level, text: line }) as const), ...findings];
-  if (!accepted && !plan && !session.options.force) return { messages, failed: true };
   const changes = await planOf(workspace.base, workspace.cib);
-  if (plan) {
-    return { value: { changes, impact: await impactNow(session), applied: false }, messages, status: CHANGES };
+  return plan ? planned(session, workspace, changes) : committed(session, workspace, changes);
+}
+
+/** A plan changes nothing, so that what would stop the change is a remark on it. */
+async function planned(session: Session, workspace: Workspace, changes: PlannedChange[]): Promise<Result> {
+  const { verifyChange } = await import('../../../tools/configuration/workspace/verify.js');
+  const [client, settings] = [await session.cib(), await checkSettings(session)];
+  const { errors, findings } = await verifyChange(workspace, client, settings, session.now());
+  const messages: Message[] = [...errors.map((text) => ({ level: 'warning', text }) as const), ...findings];
+  return { value: { changes, impact: await impactNow(session), applied: false }, messages, status: CHANGES };
+}
+
+async function committed(session: Session, workspace: Workspace, changes: PlannedChange[]): Promise<Result> {
+  const { commitReviewed } = await import('../../../tools/configuration/commit/commit.js');
+  const isShadow = session.env['CIB_shadow'] !== undefined;
+  const reviewer = await reviewerFor(session, { force: session.options.force, isShadow });
+  try {
+    await commitReviewed(await session.cib(), workspace, { secret: await secretNames(session), reviewer });
+  } catch (error) {
+    if (error instanceof Declined) return { failed: true };
+    throw error;
   }
-  const { commit } = await import('../../../tools/configuration/workspace/commit.js');
-  await commit(await session.cib(), workspace);
-  return { value: { changes, applied: true }, messages };
+  return { value: { changes, applied: true } };
 }
 
 /** What selectors name now; they may name what the file is about to make. */

@@ -1,5 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import { type Blamed, blame } from '../../../tools/configuration/journal/blame.js';
+import { readJournal } from '../../../tools/configuration/journal/past.js';
+import { Configuration } from '../../../tools/configuration/workspace/configuration.js';
 import { list, maybe, object, text } from '../../answer/shape.js';
 import { word } from '../../grammar/argument.js';
 import { fromWorld } from '../../grammar/expectation.js';
@@ -10,15 +12,15 @@ import { journalOf } from '../cib/log.js';
 export const BLAME = command({
   name: 'blame',
   summary: 'Show the last change to each part of an object, with user and time',
-  help: 'Limited to the changes that are still in the journal. `cib show` shows the configuration at a revision, and `cib undo` reverts its change.',
+  help: 'Shows the committed object, and follows it across renames. Limited to the changes that are still in the journal. `cib show` shows the configuration at a revision, and `cib undo` reverts its change.',
   examples: ['blame vip'],
   grammar: word(fromWorld('<id>', (world) => world.ids())),
   async run(id, session) {
-    const client = await journalOf(session);
-    const found = (await session.workspace()).find(id);
+    const journal = await readJournal(await journalOf(session));
+    const found = new Configuration(journal.cib).find(id);
     if (!found) throw new CibError('ENXIO', `object ${id} does not exist`);
     await loadTables(session);
-    return { value: blame(found.element, await client.history({ configuration: true })) };
+    return { value: blame(found.element, journal) };
   },
   output: list(
     'part',

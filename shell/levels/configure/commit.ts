@@ -4,7 +4,7 @@ import { command } from '../../level.js';
 import { report } from '../../report.js';
 import type { Session } from '../../session.js';
 import { type CommitWords, checkConfirmable, commitWords, sayDeadline } from '../commit-words.js';
-import { impactNow, isWanted, verifyAsSet } from '../edits.js';
+import { Declined, reviewerFor } from '../review.js';
 import { secretNames } from '../secrets.js';
 
 interface CommitRequest extends CommitWords {
@@ -23,10 +23,15 @@ export async function commitEdits(session: Session, request: CommitRequest): Pro
     session.say('info', 'try changing something first');
     return true;
   }
-  if (!(await isAcceptable(session, request)) || !(await isAgreed(session, request))) return false;
-  const { commit } = await import('../../../tools/configuration/workspace/commit.js');
+  const { commitReviewed } = await import('../../../tools/configuration/commit/commit.js');
   try {
-    await commit(await session.cib(), workspace, { ...request, call: { withoutQuorum: request.force } });
+    await commitReviewed(await session.cib(), workspace, {
+      prefer: request.prefer,
+      secret: await secretNames(session),
+      confirmWithin: request.confirmWithin,
+      call: { withoutQuorum: request.force },
+      reviewer: await reviewerFor(session, { ...request, isShadow: session.env['CIB_shadow'] !== undefined }),
+    });
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
     await tell(session, error);
@@ -43,41 +48,14 @@ async function forgetDraft(session: Session): Promise<void> {
   await forgetEdits(session);
 }
 
-async function isAcceptable(session: Session, { force }: CommitRequest): Promise<boolean> {
-  const { errors, findings, accepted } = await verifyAsSet(session, await session.workspace(), true);
-  for (const text of errors) session.say('error', text);
-  for (const { level, text } of findings) session.say(level, text);
-  if (session.env['METRONOME_LAB'] && findings.length > 0) {
-    const { NEEDS_FENCING } = await import('../../../cib/cluster/resources.js');
-    if (findings.some(({ text }) => text === NEEDS_FENCING))
-      session.say('info', 'to configure fencing in a lab: crm configure primitive power stonith:fence_lab');
-  }
-  if (accepted) return true;
-  if (!force) return session.ask('Do you still want to commit?');
-  session.say('info', 'commit forced');
-  return true;
-}
-
-/** Without a terminal nobody is asked; and a shadow copy interrupts nothing before `cib commit`, which asks. */
-async function isAgreed(session: Session, { force, agreed }: CommitRequest): Promise<boolean> {
-  if (force || agreed || !session.canAsk || session.options.regression) return true;
-  const impact = await impactNow(session);
-  if (session.env['CIB_shadow'] === undefined) return isWanted(session, impact);
-  const { impactText } = await import('../../../tools/configuration/impact/impact.js');
-  if (impact.effects.length > 0) session.narrate(impactText(impact, true));
-  return true;
-}
-
 async function tell(session: Session, error: CibError): Promise<void> {
-  const { MergeConflict, describeConflicts } = await import('../../../tools/configuration/workspace/merge-conflict.js');
-  if (!(error instanceof MergeConflict)) {
+  if (error instanceof Declined) return;
+  const { Conflicting } = await import('../../../tools/configuration/workspace/merge-conflict.js');
+  if (!(error instanceof Conflicting)) {
     report(session, error);
     return;
   }
-  const { base } = await session.workspace();
-  const conflicts = await describeConflicts(await session.cib(), base, error.conflicts, await secretNames(session));
-  session.say('error', error.message);
-  for (const conflict of conflicts) session.say('error', conflict);
+  for (const line of [error.message, ...error.details]) session.say('error', line);
   session.say('info', 'resolve with `commit mine` or `commit theirs`; non-conflicting changes are merged');
 }
 
@@ -91,7 +69,7 @@ const REQUEST: Grammar<CommitRequest> = {
 export const COMMIT = command({
   name: 'commit',
   summary: 'Commit the staged edits to the CIB',
-  help: 'Verifies the configuration first: errors stop the commit unless `force` is given, warnings do not. On a terminal, shows the impact and asks for confirmation if a running resource would be interrupted.\n\nConcurrent changes are merged. On a conflict, nothing is written and both versions are shown, with the other author; `mine` or `theirs` selects the version to keep.\n\nWith `confirm`, the cluster rolls the commit back unless `confirm` follows within that many minutes (default: 10), even if this host fails. All edits become one change.',
+  help: 'Merges the edits with concurrent changes and verifies the result: new errors stop the commit unless `force` is given, warnings do not. On a terminal, shows the impact and asks for confirmation if a running resource would be interrupted.\n\nOn a conflict, nothing is written and both versions are shown, with the other author; `mine` or `theirs` selects the version to keep.\n\nWith `confirm`, the cluster rolls the commit back unless `confirm` follows within that many minutes (default: 10), even if this host fails. All edits become one change.',
   examples: ['commit', 'commit force', 'commit confirm 5', 'commit mine'],
   grammar: REQUEST,
   waits: true,

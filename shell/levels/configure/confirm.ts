@@ -5,6 +5,7 @@ import { withCluster } from '../cib/shadow.js';
 
 export const CONFIRM = command({
   name: 'confirm',
+  edits: () => false,
   summary: 'Confirm a `commit confirm`, so that it is not rolled back',
   grammar: nothing,
   async run(_, session) {

@@ -19,6 +19,7 @@ export const IMPACT_OUTPUT: Shape = object({
     }),
   ),
   interrupts: flag('A running resource is interrupted, or a node is fenced'),
+  stalled: maybe(text('Why the transition cannot complete')),
   unknown: maybe(text('Why the impact is unknown or incomplete')),
 });
 

@@ -3,6 +3,7 @@ import { command } from '../../level.js';
 
 export const REFRESH = command({
   name: 'refresh',
+  edits: () => false,
   summary: 'Reload the configuration from the CIB',
   help: 'Discards uncommitted edits, after confirmation on a terminal.',
   grammar: nothing,

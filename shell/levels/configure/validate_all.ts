@@ -14,6 +14,7 @@ const LEVELS: Readonly<Record<string, Message['level']>> = { ERROR: 'error', WAR
 
 export const VALIDATE_ALL = command({
   name: 'validate-all',
+  edits: () => false,
   aliases: ['validate_all'],
   summary: 'Validate the parameters of a resource with its agent',
   help:

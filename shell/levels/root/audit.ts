@@ -1,5 +1,5 @@
 import type { Consequence } from '../../../daemon/simulation/audit.js';
-import { either, list, number, object, oneOf, text } from '../../answer/shape.js';
+import { either, list, maybe, number, object, oneOf, text } from '../../answer/shape.js';
 import { flags } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import { currentCib } from '../schedule.js';
@@ -24,7 +24,7 @@ export const DOWNTIME = object({
 export const AUDIT = command({
   name: 'audit',
   summary: 'Audit the cluster for single points of failure',
-  help: 'Simulates the failure of each node and the permanent local failure of each active resource, one at a time, and lists the resources that would stop, be promoted elsewhere, lose instances or move. For a failed node it also predicts the downtime of each recovered resource. `nodes` or `resources` limits the audit to those. The command fails if any resource would go down. Each failure costs one scheduler run.',
+  help: 'Simulates the failure of each node and the permanent local failure of each active resource, one at a time, and lists the resources that would stop, be promoted elsewhere, lose instances or move. For a failed node it also predicts the downtime of each recovered resource. `nodes` or `resources` limits the audit to those. The command fails if any resource would go down, or if the ordering constraints have a cycle. Each failure costs one scheduler run.',
   examples: ['audit', 'audit nodes'],
   grammar: flags('nodes', 'resources'),
   output: list(
@@ -41,16 +41,20 @@ export const AUDIT = command({
       promoted: { ...SHIFTS, about: 'Resources whose promoted instances would be on other nodes' },
       moved: SHIFTS,
       fenced: list('node', text()),
+      stalled: maybe(text('Why the recovery would not complete')),
       downtime: list('resource', DOWNTIME, 'Empty unless a node fails'),
     }),
   ),
   async run(given, session) {
-    const [cib, { audit, auditSummary, consequenceText }, { localAuditOptions }] = await Promise.all([
-      currentCib(session),
-      import('../../../daemon/simulation/audit.js'),
-      import('../../../tools/health/report.js'),
-    ]);
+    const [cib, { audit, auditSummary, consequenceText, existingFaults, isHarmful }, { localAuditOptions }] =
+      await Promise.all([
+        currentCib(session),
+        import('../../../daemon/simulation/audit.js'),
+        import('../../../tools/health/report.js'),
+      ]);
     const streams = session.options.format === 'text';
+    const faults = existingFaults(cib, session.now().getTime());
+    for (const fault of faults) session.say('error', fault);
     const consequences: Consequence[] = [];
     const all = given.size === 0;
     const request = { nodes: all || given.has('nodes'), resources: all || given.has('resources') };
@@ -59,8 +63,8 @@ export const AUDIT = command({
       // There may be many: show each as it is known
       if (streams) session.console.out(consequenceText(each));
     }
-    if (streams) session.console.out(auditSummary(consequences));
-    const failed = consequences.some(({ down, unpromoted }) => down.length > 0 || unpromoted.length > 0);
+    if (streams) session.console.out(auditSummary(consequences, faults));
+    const failed = faults.length > 0 || consequences.some(isHarmful);
     return { failed, ...(streams ? {} : { value: consequences }) };
   },
 });

@@ -5,7 +5,7 @@ import { type Action, actionsOf, commandsOf } from '../../scripts/actions.js';
 import type { Given, Script } from '../../scripts/model.js';
 import { givenBy, resolve } from '../../scripts/parameters.js';
 import type { Session } from '../../session.js';
-import { verifyAsSet } from '../edits.js';
+import { checkSettings } from '../review.js';
 import { SCRIPT_ARGUMENTS } from './arguments.js';
 import { catalogOf } from './catalog.js';
 
@@ -65,15 +65,21 @@ export async function verified(session: Session, script: Script, given: Given): 
 
 /** Configure it, and leave it uncommitted. */
 async function tryOut(session: Session, actions: readonly Action[]): Promise<void> {
-  const [{ Workspace }, { readText }, { create }] = await Promise.all([
+  const [{ Workspace }, { readText }, { create }, { verifyChange }] = await Promise.all([
     import('../../../tools/configuration/workspace/workspace.js'),
     import('../../syntax/read.js'),
     import('../../../tools/configuration/workspace/put.js'),
+    import('../../../tools/configuration/workspace/verify.js'),
   ]);
   const workspace = await Workspace.open(await session.cib());
   const drafts = readText(actions.map(commandsOf).join(''), await session.readingOf(workspace));
   workspace.edit((editor) => drafts.map((draft) => create(editor, draft)));
-  const { errors, findings } = await verifyAsSet(session, workspace, true);
+  const { errors, findings } = await verifyChange(
+    workspace,
+    await session.cib(),
+    await checkSettings(session),
+    session.now(),
+  );
   const problems = [...errors, ...findings.filter(({ level }) => level === 'error').map((finding) => finding.text)];
   if (problems.length > 0) throw new CibError('EINVAL', problems[0] as string, {}, problems.slice(1));
 }

@@ -231,6 +231,14 @@ export const BROKEN: Broken = {
     'fail-count',
     'recovery-blocked',
   ],
+  'an ordering cycle': [
+    {
+      resources: primitive('web') + primitive('a') + primitive('b'),
+      constraints: '<rsc_order id="ab" first="a" then="b"/><rsc_order id="ba" first="b" then="a"/>',
+    },
+    'ordering-cycle',
+    'transition-stalled',
+  ],
   'a resource tied to one node': [{ ...PAIR, constraints: ban('n2', 'never') }, 'no-failover'],
   'a device that cannot be queried': [{ facts: { rehearsal: [answers('untested')] } }, 'not-checked'],
   'unreachable nodes': [

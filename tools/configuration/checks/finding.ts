@@ -4,6 +4,8 @@ export interface CheckFinding {
   readonly text: string;
   /** It stops a commit, however it is called. */
   readonly serious?: boolean;
+  /** The resources that it is about, if it stays the same problem as long as no other one joins them. */
+  readonly resources?: readonly string[];
 }
 
 export const error = (text: string): CheckFinding => ({ level: 'error', text });

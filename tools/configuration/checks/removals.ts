@@ -31,6 +31,6 @@ export async function removalFindings(client: CibClient, workspace: Workspace, n
     const nodes = [...presence.nodes].join(', ');
     if (!presence.isBlocked) return [{ level: 'warning', text: `resource ${id} is running on ${nodes} and ${fate}` }];
     const text = `resource ${id} is blocked on ${nodes}, and removing it may get the node fenced; clean it up first, or use force`;
-    return [{ level: 'error', text }];
+    return [{ level: 'error', text, serious: true }];
   });
 }

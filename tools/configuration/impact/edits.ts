@@ -1,7 +1,7 @@
 import type { Version } from '../../../cib/operations/request.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../../daemon/clients/cib/client.js';
-import type { Workspace } from '../workspace/workspace.js';
+import type { Edits } from '../commit/conflicts.js';
 import type { Impact } from './impact.js';
 
 /** Milliseconds for which an answer goes, if neither edits nor CIB change: `impact` is often followed by `commit`. */
@@ -21,7 +21,7 @@ const answers = new WeakMap<object, Answer>();
  * @param at milliseconds since 1970-01-01 UTC
  */
 export async function impactOfEdits(
-  { base, cib, revision = cib }: Pick<Workspace, 'base' | 'cib'> & Partial<Pick<Workspace, 'revision'>>,
+  { base, cib, revision = cib }: Edits,
   client: CibClient,
   at: number,
 ): Promise<Impact> {
@@ -38,7 +38,7 @@ const isSame = (a: Version, b: Version): boolean =>
   a.adminEpoch === b.adminEpoch && a.epoch === b.epoch && a.numUpdates === b.numUpdates;
 
 /** Shares what it is made of, which stays where it is: for looking at only. */
-function withStatus(cib: Element, status: Element | undefined): Element {
+export function withStatus(cib: Element, status: Element | undefined): Element {
   const whole = cib.cloneShallow();
   const configuration = cib.child('configuration');
   if (configuration) whole.children.push(configuration);

@@ -8,6 +8,8 @@ export interface Impact {
   readonly interrupts: boolean;
   /** Why it cannot be said, or not in full. */
   readonly unknown?: string;
+  /** Why the transition cannot complete, if it could before the change. The effects that wait for ever are `blocked`. */
+  readonly stalled?: string;
 }
 
 export interface Effect {
@@ -33,9 +35,10 @@ export type Predict = (before: Element, after: Element, now: number) => Promise<
  * One line each, for people.
  * @param isShadow a shadow copy was changed: nothing happens until that is committed
  */
-export function impactText({ effects, unknown }: Impact, isShadow = false): string {
+export function impactText({ effects, unknown, stalled }: Impact, isShadow = false): string {
   const lines = effects.map((effect) => `  * ${effectText(effect)}\n`);
   if (unknown !== undefined) lines.push(`  * further impact is unknown: ${unknown}\n`);
+  if (stalled !== undefined) lines.push(`  * ${stalled}\n`);
   if (lines.length === 0) return 'Nothing will be started, stopped or moved.\n';
   const when = isShadow ? 'Planned actions after `cib commit`' : 'Planned actions';
   return `${when}:\n${lines.join('')}`;

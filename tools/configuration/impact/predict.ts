@@ -1,8 +1,10 @@
 import { withoutInstance } from '../../../cib/cluster/find.js';
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { TransitionChange, Verb } from '../../../cib/cluster/model/graph.js';
 import { CibError } from '../../../cib/result/error.js';
 import { upgradeConfigured } from '../../../cib/upgrade/configured.js';
 import type { Element } from '../../../cib/xml/element.js';
+import { stallOf } from '../../../daemon/scheduler/graph/stall.js';
 import { schedule } from '../../../daemon/scheduler/schedule.js';
 import type { Effect, Predict } from './impact.js';
 
@@ -12,18 +14,24 @@ const HARMLESS: ReadonlySet<Verb> = new Set(['Start', 'Promote', 'Migrate', 'Rel
 /** Ask the scheduler about both configurations: what only the new one leads to is the impact. */
 export const predict: Predict = async (given, changed, now) => {
   try {
-    // The scheduler knows the latest series of schemas, and clusters may have an older one for years.
-    const [before, after] = [(await upgradeConfigured(given)).root, (await upgradeConfigured(changed)).root];
-    const wanted = effectsOf(after, now);
+    const after = await scheduleConfigured(changed, now);
+    const [wanted, stall] = [effectsOf(after), stallOf(after)];
     // What would happen anyway is nobody's impact.
-    const anyway = new Set(areAllNew(wanted, before, after) ? [] : effectsOf(before, now).map(keyOf));
+    const before = !stall && areAllNew(wanted, given, changed) ? undefined : await scheduleConfigured(given, now);
+    const anyway = new Set((before ? effectsOf(before) : []).map(keyOf));
     const effects = wanted.filter((effect) => !anyway.has(keyOf(effect)));
-    return { effects, interrupts: effects.some(({ interrupts, blocked }) => interrupts && !blocked) };
+    const interrupts = effects.some((effect) => effect.interrupts && !effect.blocked);
+    const isNewStall = stall && before && !stallOf(before);
+    return isNewStall ? { effects, interrupts: true, stalled: stall.text } : { effects, interrupts };
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
     return { effects: [], interrupts: false, unknown: error.message };
   }
 };
+
+/** The scheduler knows the latest series of schemas, and clusters may have an older one for years. */
+export const scheduleConfigured = async (cib: Element, now: number): Promise<Cluster> =>
+  schedule((await upgradeConfigured(cib)).root, { now });
 
 /** Is all of it about resources that are configured now, and were not before? */
 function areAllNew(effects: readonly Effect[], before: Element, after: Element): boolean {
@@ -40,7 +48,12 @@ function areAllNew(effects: readonly Effect[], before: Element, after: Element):
 
 const keyOf = ({ what, subject, from, to }: Effect): string => [what, subject, from, to].join('\u0000');
 
-const effectsOf = (cib: Element, now: number): Effect[] => schedule(cib, { now }).changes.map(effectOf);
+function effectsOf(cluster: Cluster): Effect[] {
+  const stalled = new Set([...(stallOf(cluster)?.actions ?? [])].map(({ resource }) => resource?.id));
+  return cluster.changes
+    .map(effectOf)
+    .map((effect) => (stalled.has(effect.subject) ? { ...effect, blocked: true } : effect));
+}
 
 function effectOf(change: TransitionChange): Effect {
   const reason = change.reason === undefined ? {} : { reason: change.reason };

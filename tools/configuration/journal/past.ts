@@ -1,5 +1,5 @@
 import { applyPatch } from '../../../cib/patch/apply.js';
-import { readPatchset, VERSION_ATTRIBUTES } from '../../../cib/patch/patchset.js';
+import { type PatchChange, readPatchset, VERSION_ATTRIBUTES } from '../../../cib/patch/patchset.js';
 import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
@@ -26,28 +26,62 @@ export async function changesSince(client: CibClient, since: string): Promise<re
  * @throws CibError `ENXIO` if the journal does not reach back to it
  */
 export async function configurationAt(client: LiveClient, revision: string): Promise<Element> {
-  const { output: current } = await client.call({ operation: 'query' });
-  if (!current) throw new CibError('ENXIO', 'No CIB!');
-  const entries = await client.history({});
+  const { cib, entries } = await readJournal(client);
   const at = entries.findIndex(({ to }) => revisionOf(to) === revision);
   const first = entries[0];
   const before = first !== undefined && revisionOf(first.from) === revision;
-  const now = revisionIn(current);
-  if (at < 0 && !before && now !== revision) {
-    throw new CibError('ENXIO', `revision ${revision} not found in the history`);
-  }
-  const cib = withoutStatus(current);
-  const later = now === revision ? [] : entries.slice(at + 1);
-  for (const { undo, to } of later.toReversed()) {
+  const now = revisionIn(cib);
+  if (at < 0 && !before && now !== revision) throw notInHistory(revision);
+  rewind(cib, now === revision ? [] : entries.slice(at + 1));
+  return atRevision(cib, revision);
+}
+
+export const notInHistory = (revision: string): CibError =>
+  new CibError('ENXIO', `revision ${revision} not found in the history`);
+
+export interface Journal {
+  /** The current CIB, without its status; the caller's own copy. */
+  readonly cib: Element;
+  /** The changes that led to it, oldest first. */
+  readonly entries: readonly JournalEntry[];
+}
+
+export async function readJournal(client: LiveClient): Promise<Journal> {
+  const { output: current } = await client.call({ operation: 'query' });
+  if (!current) throw new CibError('ENXIO', 'No CIB!');
+  const entries = await client.history({});
+  // Changes may have been made between the two requests.
+  const last = entries.findLastIndex(({ from }) => revisionOf(from) === revisionIn(current));
+  const isNewest = entries.slice(last + 1).every(({ to }) => revisionOf(to) !== revisionIn(current));
+  return { cib: withoutStatus(current), entries: last >= 0 && isNewest ? entries.slice(0, last) : entries };
+}
+
+/** The configuration just before and just after one of the journal's changes. */
+export function versionsAround({ cib, entries }: Journal, entry: JournalEntry): Record<'before' | 'after', Element> {
+  const after = cib.clone();
+  rewind(after, entries.slice(entries.indexOf(entry) + 1));
+  const before = after.clone();
+  rewind(before, [entry]);
+  return { before: atRevision(before, revisionOf(entry.from)), after: atRevision(after, revisionOf(entry.to)) };
+}
+
+/** Revert, in place, the changes that led to a configuration. */
+export function rewind(cib: Element, entries: readonly JournalEntry[]): void {
+  for (const { undo, to } of entries.toReversed()) {
     if (undo === undefined) continue;
     const { changes } = readPatchset(parseXml(undo));
     try {
-      applyPatch(cib, { changes: changes.filter(({ path }) => !/^\/cib\/status(\/|$|\[)/.test(path)) });
+      applyPatch(cib, { changes: changes.filter((change) => !isOfStatus(change)) });
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
       throw new CibError('ENOTSUP', `cannot revert ${revisionOf(to)} from the history: ${error.message}`);
     }
   }
+}
+
+export const isOfStatus = ({ path }: PatchChange): boolean => /^\/cib\/status(\/|$|\[)/.test(path);
+
+function atRevision(cib: Element, revision: string): Element {
   const [adminEpoch, epoch, updates] = revision.split('.') as [string, string, string];
   return cib.set('admin_epoch', adminEpoch).set('epoch', epoch).set('num_updates', updates);
 }

@@ -1,21 +1,44 @@
 import { readPatchset } from '../../../cib/patch/patchset.js';
 import { CibError } from '../../../cib/result/error.js';
 import { parseXml } from '../../../cib/xml/parse.js';
-import type { CibClient, LiveClient } from '../../../daemon/clients/cib/client.js';
+import type { JournalEntry, LiveClient } from '../../../daemon/clients/cib/client.js';
+import { type CommitRequest, commitReviewed } from '../commit/commit.js';
+import type { Edits } from '../commit/conflicts.js';
 import { writeChange } from '../workspace/commit.js';
-import { revisionOf } from './past.js';
+import { Conflicting } from '../workspace/merge-conflict.js';
+import { type Journal, notInHistory, readJournal, revisionOf, versionsAround } from './past.js';
 
 /**
- * Take back the change that led to a revision; later ones stay.
- * @param client of the CIB that it is taken back in: the cluster's own, or a copy of it
- * @throws CibError `old_data` if a later change touches the same place, `ENXIO` if there is no such revision
+ * The edits that revert the configuration change that led to a revision.
+ * @throws CibError `ENXIO` if there is no such revision
  */
-export async function undoChange(journal: LiveClient, revision: string, client: CibClient = journal): Promise<void> {
-  const entries = await journal.history({});
-  const at = entries.findIndex(({ to }) => revisionOf(to) === revision);
-  const entry = entries[at];
-  if (!entry) throw new CibError('ENXIO', `revision ${revision} not found in the history`);
+export function undoEdits(journal: Journal, revision: string): Edits {
+  const { before, after } = versionsAround(journal, undoable(journal, revision));
+  return { base: after, cib: before };
+}
+
+function undoable({ entries }: Journal, revision: string): JournalEntry {
+  const entry = entries.find(({ to }) => revisionOf(to) === revision);
+  if (!entry) throw notInHistory(revision);
   if (entry.undo === undefined) throw new CibError('ENOTSUP', `the history has no undo data for ${revision}`);
-  const later = entries.slice(at + 1).map(({ patch }) => readPatchset(parseXml(patch)));
-  await writeChange(client, readPatchset(parseXml(entry.undo)), () => later);
+  return entry;
+}
+
+export const isStatusChange = ({ from, to }: JournalEntry): boolean =>
+  from.adminEpoch === to.adminEpoch && from.epoch === to.epoch;
+
+/**
+ * Revert the change that led to a revision; later ones stay.
+ * @throws CibError `old_data` if a later change conflicts with that, `ENXIO` if there is no such revision
+ */
+export async function undoChange(client: LiveClient, revision: string, request: CommitRequest): Promise<void> {
+  const journal = await readJournal(client);
+  const entry = undoable(journal, revision);
+  if (isStatusChange(entry)) {
+    const later = journal.entries.slice(journal.entries.indexOf(entry) + 1);
+    const patches = later.map(({ patch }) => readPatchset(parseXml(patch)));
+    await writeChange(client, readPatchset(parseXml(entry.undo as string)), () => patches);
+  } else if (!(await commitReviewed(client, undoEdits(journal, revision), request)) && !request.prefer) {
+    throw new Conflicting(`conflict with a concurrent CIB change: later changes have already reverted ${revision}`);
+  }
 }

@@ -1,27 +1,14 @@
 import { isSameConfiguration } from '../../../cib/merge/configuration.js';
-import type { Conflict, Party } from '../../../cib/merge/conflict.js';
 import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
 import type { CibClient } from '../../../daemon/clients/cib/client.js';
 import { changedObjects } from '../changes.js';
+import { type ConflictPolicy, type Edits, Reconciler } from '../commit/conflicts.js';
 import { changesSince, revisionIn, revisionOf } from '../journal/past.js';
-import { mergeConfigurations } from '../workspace/merge.js';
-import { conflictText, describeConflicts, MergeConflict } from '../workspace/merge-conflict.js';
 import { Workspace } from '../workspace/workspace.js';
 import type { Base } from './base.js';
 import type { Shadow, ShadowStore } from './store.js';
-
-/** How a front end deals with conflicts. */
-export interface ConflictPolicy {
-  readonly prefer?: Party | undefined;
-  /** Ask the user about one conflict; undefined aborts. */
-  readonly choose?: ((description: string) => Promise<Party | undefined>) | undefined;
-  /** Names of attributes whose values are hidden. */
-  readonly secret?: RegExp | undefined;
-  /** The last line of the error: how to resolve the conflicts. */
-  readonly advice: string;
-}
 
 const sourceOf = ({ backend }: CibClient): Base['source'] => (backend === 'live' ? 'cluster' : 'file');
 
@@ -36,8 +23,6 @@ export class Branch {
   /** The copy's configuration and schema. Other attributes of its root, such as a simulated quorum, are not edits. */
   readonly mine: Element;
   readonly hasEdits: boolean;
-  /** The user's choices, by conflict including its values: a choice does not cover a later change. */
-  private readonly choices = new Map<string, Party>();
 
   private constructor(
     readonly shadow: Shadow,
@@ -75,41 +60,24 @@ export class Branch {
     throw new CibError('EINVAL', `shadow copy '${shadow.store.name}' has no base to merge from: ${reason}`);
   }
 
-  /** It never had edits of its own, so committing it means restoring it. */
+  /** No edit was ever made or attempted, so committing it means restoring it. */
   get isSnapshot(): boolean {
-    return !this.hasEdits && !this.base.wasEdited;
+    const { shadow, base } = this;
+    return !this.hasEdits && !base.wasEdited && !shadow.isMarked && shadow.cib.get('epoch') === base.cib.get('epoch');
   }
 
-  /** Descriptions of the conflicts with the cluster's CIB. */
-  async conflicts(current: Element, secret?: RegExp): Promise<string[]> {
-    const result = await this.tryMerge(current);
-    return result instanceof Element ? [] : describeConflicts(this.client, this.base.cib, result, secret);
+  get edits(): Edits {
+    return { base: this.base.cib, cib: this.mine };
   }
 
-  /** The cluster's configuration with the copy's edits. @throws CibError `old_data` if conflicts stay unresolved */
-  async merge(current: Element, { prefer, choose, secret, advice }: ConflictPolicy): Promise<Element> {
-    for (;;) {
-      const result = await this.tryMerge(current, prefer);
-      if (result instanceof Element) return result;
-      const lines = await describeConflicts(this.client, this.base.cib, result, secret);
-      // One at a time, because a choice can settle or reveal other conflicts.
-      const winner = await choose?.(lines[0] as string);
-      if (!winner) {
-        const message = `shadow copy '${this.shadow.store.name}' conflicts with the cluster; nothing was changed`;
-        throw new CibError('old_data', message, {}, choose ? [] : [...lines, advice]);
-      }
-      this.choices.set(conflictText(result[0] as Conflict), winner);
-    }
+  /** A policy whose error names this copy. */
+  naming<Policy extends ConflictPolicy>(policy: Policy): Policy {
+    const problem = `shadow copy '${this.shadow.store.name}' conflicts with the cluster; nothing was changed`;
+    return { ...policy, problem };
   }
 
-  private async tryMerge(current: Element, prefer?: Party): Promise<Element | readonly Conflict[]> {
-    try {
-      const resolution = prefer ?? ((conflict: Conflict) => this.choices.get(conflictText(conflict)));
-      return (await mergeConfigurations(this.base.cib, this.mine, current, resolution)).cib;
-    } catch (error) {
-      if (error instanceof MergeConflict) return error.conflicts;
-      throw error;
-    }
+  reconciler(policy: ConflictPolicy): Reconciler {
+    return new Reconciler(this.client, this.edits, this.naming(policy));
   }
 
   /**

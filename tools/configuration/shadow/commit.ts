@@ -2,18 +2,15 @@ import type { Element } from '../../../cib/xml/element.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
 import type { CibClient } from '../../../daemon/clients/cib/client.js';
 import { changedObjects } from '../changes.js';
+import { type CommitRequest, commitReviewed } from '../commit/commit.js';
+import { type ConflictPolicy, discardWarnings } from '../commit/conflicts.js';
 import { revisionOf } from '../journal/past.js';
 import { objectKey, objectName } from '../objects.js';
-import { type CommitOptions, commit } from '../workspace/commit.js';
+import type { WriteOptions } from '../workspace/commit.js';
 import { validateMerge } from '../workspace/verify.js';
 import { Workspace } from '../workspace/workspace.js';
-import { Branch, type ConflictPolicy } from './branch.js';
+import { Branch } from './branch.js';
 import type { Shadow } from './store.js';
-
-/** How often a merge is reviewed again because the configuration changed during the review. */
-const MAX_REVIEWS = 3;
-
-type Terms = Pick<CommitOptions, 'confirmWithin'>;
 
 export interface Committed {
   /** The cluster's new revision; undefined if it needed no change. */
@@ -21,33 +18,15 @@ export interface Committed {
   readonly warnings: readonly string[];
 }
 
-export interface MergeRequest extends ConflictPolicy, Terms {
-  /** Verify the merged configuration, given as edits of the cluster's. @throws CibError to cancel the commit */
-  review(merged: Workspace): Promise<void>;
-}
-
 /** Merge a copy's edits into the cluster as one change. @throws CibError, with nothing changed */
-export async function commitByMerge(branch: Branch, request: MergeRequest): Promise<Committed> {
+export async function commitByMerge(branch: Branch, request: CommitRequest): Promise<Committed> {
   if (!branch.hasEdits) return { revision: undefined, warnings: [] };
-  const version = await commit(branch.client, await reviewedMerge(branch, request), request);
+  const version = await commitReviewed(branch.client, branch.edits, branch.naming(request));
   const revision = version && revisionOf(version);
   return { revision, warnings: await branch.markCommitted(request.confirmWithin ? revision : undefined) };
 }
 
-async function reviewedMerge(branch: Branch, request: MergeRequest): Promise<Workspace> {
-  for (let reviews = 1; ; reviews++) {
-    const { base: current } = await Workspace.open(branch.client);
-    const cib = await branch.merge(current, request);
-    const changed = changedObjects(current, cib).map(({ id }) => id);
-    const merged = Workspace.resumed(current, cib, changed);
-    await request.review(merged);
-    const { output: root } = await branch.client.call({ operation: 'query', options: { noChildren: true } });
-    // Changes after the last review are not lost: commit() merges them, and the daemon validates the result.
-    if (reviews === MAX_REVIEWS || root?.get('epoch') === current.get('epoch')) return merged;
-  }
-}
-
-export interface ReplaceRequest extends Terms {
+export interface ReplaceRequest extends Pick<WriteOptions, 'confirmWithin'> {
   /** Replace the status too. */
   readonly whole?: boolean;
 }
@@ -83,12 +62,13 @@ export function overwrittenBy(copy: Element, base: Element | undefined, current:
     .map(objectName);
 }
 
-/** Bring the cluster's changes and status into a copy, keeping its edits. @returns the revision of the new base */
-export async function rebaseShadow(branch: Branch, policy: ConflictPolicy): Promise<string> {
+/** Bring the cluster's changes and status into a copy, keeping its edits. The revision is that of the new base. */
+export async function rebaseShadow(branch: Branch, policy: ConflictPolicy): Promise<Committed> {
   const { shadow, base, client } = branch;
   const { output, version } = await client.call({ operation: 'query' });
   const current = output as Element;
-  const merged = await branch.merge(current, policy);
+  const result = await branch.reconciler(policy).merge(current);
+  const merged = result.cib;
   await validateMerge(current, merged);
   const copy = current.cloneShallow();
   const schema = merged.get('validate-with');
@@ -96,5 +76,5 @@ export async function rebaseShadow(branch: Branch, policy: ConflictPolicy): Prom
   copy.children.push(...merged.elements('configuration'), ...current.elements('status'));
   const rebased = { ...base, cib: current, wasEdited: !branch.isSnapshot, trial: undefined };
   await shadow.store.write(serializePretty(copy), rebased, shadow);
-  return revisionOf(version);
+  return { revision: revisionOf(version), warnings: discardWarnings(result) };
 }

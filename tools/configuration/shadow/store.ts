@@ -6,12 +6,12 @@
  * tool edits the copy after a crash.
  */
 import { chmodSync, chownSync, existsSync, readFileSync, renameSync, rmSync, statSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { dirname } from 'node:path';
 import { CibError, fromFileError, inFile } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { parseDocument } from '../../../cib/xml/parse.js';
 import type { ClientEnvironment } from '../../../daemon/clients/cib/client.js';
-import { shadowFile } from '../../../daemon/clients/cib/shadow.js';
+import { besideShadow, editMarker, shadowFile } from '../../../daemon/clients/cib/shadow.js';
 import { withLock } from '../../../daemon/host/fs/lock.js';
 import { readText } from '../../../daemon/host/fs/text.js';
 import { syncDirectory, writeDurably } from '../../../daemon/host/fs/write.js';
@@ -24,6 +24,8 @@ export interface Shadow {
   readonly base: Base | undefined;
   /** Why the base cannot be read. Such a copy must not be mistaken for one that never had a base. */
   readonly damage?: CibError;
+  /** A command has tried to edit it since it was created or reset, successfully or not. */
+  readonly isMarked: boolean;
   readonly texts: Texts;
 }
 
@@ -43,8 +45,7 @@ export class ShadowStore {
     env: ClientEnvironment,
   ) {
     this.file = shadowFile(name, env);
-    const beside = (prefix: string): string =>
-      join(dirname(this.file), basename(this.file).replace(/^(shadow)?/, prefix));
+    const beside = (prefix: string): string => besideShadow(this.file, prefix);
     this.baseFile = beside('.base');
     this.stagedCopy = beside('.next-copy');
     this.stagedBase = beside('.next-base');
@@ -54,12 +55,13 @@ export class ShadowStore {
   async read(): Promise<Shadow> {
     const texts = await this.locked(async (base) => ({ copy: await readText(this.file), base }));
     const cib = inFile(this.file, () => parseDocument(texts.copy));
+    const isMarked = existsSync(editMarker(this.file));
     try {
       const base = texts.base === undefined ? undefined : parseBase(texts.base, this.baseFile);
-      return { store: this, cib, base, texts };
+      return { store: this, cib, base, isMarked, texts };
     } catch (damage) {
       if (!(damage instanceof CibError)) throw damage;
-      return { store: this, cib, base: undefined, damage, texts };
+      return { store: this, cib, base: undefined, damage, isMarked, texts };
     }
   }
 
@@ -77,6 +79,7 @@ export class ShadowStore {
         this.writeLikeCopy(this.stagedCopy, copy);
         this.writeLikeCopy(this.stagedBase, formatBase(base));
         this.rename(this.stagedCopy, this.file);
+        if (!expected) rmSync(editMarker(this.file), { force: true });
       } finally {
         this.recover();
       }
@@ -94,7 +97,8 @@ export class ShadowStore {
 
   delete(): Promise<void> {
     return this.locked(async () => {
-      for (const file of [this.file, this.stagedBase, this.stagedCopy, this.baseFile]) rmSync(file, { force: true });
+      for (const file of [this.file, this.stagedBase, this.stagedCopy, this.baseFile, editMarker(this.file)])
+        rmSync(file, { force: true });
     });
   }
 

@@ -7,7 +7,7 @@ import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../../daemon/clients/cib/client.js';
 import { mergeConfigurations } from './merge.js';
-import { MergeConflict } from './merge-conflict.js';
+import { Conflicting } from './merge-conflict.js';
 import { Workspace } from './workspace.js';
 
 /** A place that both patchsets touch, or that one touches inside what the other creates or deletes. */
@@ -29,34 +29,56 @@ const pathsOf = ({ changes }: Patchset): string[] =>
 /** How often to start over when the CIB changes between reading and writing it. */
 const TRIES = 50;
 
-export interface CommitOptions {
-  /** Whose version it is to be where others changed the same. */
-  readonly prefer?: 'mine' | 'theirs' | undefined;
-  /** Milliseconds after which the daemon takes the change back unless it is confirmed. */
+export interface WriteOptions {
+  /** Milliseconds after which the daemon rolls the change back unless it is confirmed. */
   readonly confirmWithin?: number | undefined;
   readonly call?: CallOptions;
 }
 
+/** The configuration under its root, with an empty status. */
+export interface Current {
+  readonly cib: Element;
+  readonly version: Version;
+}
+
+/** If the configuration changes between the two queries, a write over the result is refused as outdated. */
+export async function readCurrent(client: CibClient): Promise<Current> {
+  const { output: root, version } = await client.call({ operation: 'query', options: { noChildren: true } });
+  const { output: configuration } = await client.call({ operation: 'query', section: 'configuration' });
+  const cib = (root as Element).cloneShallow();
+  if (configuration) cib.append(configuration);
+  cib.append(new Element('status'));
+  return { cib, version };
+}
+
 /**
- * Write the edits to the CIB as one change. What others changed meanwhile is merged with them, element
- * by element; changes of status never stand in the way.
+ * Write a configuration as one change, if the CIB still has the one that was read. The status may have changed.
  * @returns the new version, or undefined if there was nothing to write
- * @throws MergeConflict if others changed the same, and no side is preferred
  */
-export async function commit(
+export async function writeOver(
+  client: CibClient,
+  { cib, version }: Current,
+  wanted: Element,
+  { confirmWithin, call }: WriteOptions,
+): Promise<Version | undefined> {
+  const { changes } = diff(configurationOf(cib), withBookkeepingOf(cib, wanted), { exact: true });
+  return changes.length === 0 ? undefined : patchAt(client, version, changes, { confirmWithin, options: call });
+}
+
+/**
+ * Write the edits of a single command, merged with what others changed meanwhile. Unlike `commitReviewed`, this
+ * leaves verification to the command and the schema.
+ * @returns the new version, or undefined if there was nothing to write
+ * @throws MergeConflict if others changed the same
+ */
+export function commit(
   client: CibClient,
   { base, cib }: Pick<Workspace, 'base' | 'cib'>,
-  { prefer, confirmWithin, call }: CommitOptions = {},
+  options: WriteOptions = {},
 ): Promise<Version | undefined> {
   return retrying(async () => {
-    // If the configuration changes between these queries, the patch is for an old version and is refused.
-    const { output: root, version } = await client.call({ operation: 'query', options: { noChildren: true } });
-    const { output: configuration } = await client.call({ operation: 'query', section: 'configuration' });
-    const current = (root as Element).cloneShallow();
-    if (configuration) current.append(configuration);
-    const wanted = withBookkeepingOf(current, (await mergeConfigurations(base, cib, current, prefer)).cib);
-    const { changes } = diff(current, wanted, { exact: true });
-    return changes.length === 0 ? undefined : patchAt(client, version, changes, { confirmWithin, options: call });
+    const current = await readCurrent(client);
+    return writeOver(client, current, (await mergeConfigurations(base, cib, current.cib)).cib, options);
   });
 }
 
@@ -130,7 +152,7 @@ export async function writeChange(
     const current = output as Element;
     for (const theirs of since(current)) {
       const path = conflict(change, theirs);
-      if (path !== undefined) throw new Overlap(path);
+      if (path !== undefined) throw new Conflicting(`conflict with a concurrent CIB change: ${path}`);
     }
     const changes = rebase(current, change).changes.filter((each) => !isBookkeeping(each));
     await patchAt(client, version, changes, {});
@@ -142,23 +164,18 @@ const isBookkeeping = (change: PatchChange): boolean =>
   change.path === '/cib' &&
   change.attributes.every(({ name }) => BOOKKEEPING.has(name));
 
-class Overlap extends CibError {
-  constructor(path: string) {
-    super('old_data', `conflict with a concurrent CIB change: ${path}`);
-  }
-}
-
 const isOutdated = (error: unknown): boolean =>
-  error instanceof CibError && (error.code === 'old_data' || error.code === 'diff_failed');
+  error instanceof CibError &&
+  !(error instanceof Conflicting) &&
+  (error.code === 'old_data' || error.code === 'diff_failed');
 
 /** Repeat a read and a write while the CIB changes between the two. */
-async function retrying<T>(attempt: () => Promise<T>): Promise<T> {
+export async function retrying<T>(attempt: () => Promise<T>): Promise<T> {
   for (let tries = 1; ; tries++) {
     try {
       return await attempt();
     } catch (error) {
-      const isConflict = error instanceof MergeConflict || error instanceof Overlap;
-      if (isConflict || !isOutdated(error) || tries === TRIES) throw error;
+      if (!isOutdated(error) || tries === TRIES) throw error;
     }
   }
 }

@@ -1,4 +1,4 @@
-import type { Conflict, Side } from '../../../cib/merge/conflict.js';
+import type { Conflict, ConflictKind, Side } from '../../../cib/merge/conflict.js';
 import { isHolder } from '../../../cib/merge/table.js';
 import { REFERENCE_ELEMENTS } from '../../../cib/references/targets.js';
 import { CibError } from '../../../cib/result/error.js';
@@ -7,16 +7,21 @@ import type { CibClient, JournalEntry } from '../../../daemon/clients/cib/client
 import { CONTAINERS, MEMBERS } from '../elements.js';
 import { changedIds } from '../journal/changed-ids.js';
 import { changesSince, revisionIn } from '../journal/past.js';
+import { kindOf } from '../kinds.js';
 import { enclosingObject, objectName } from '../objects.js';
 import { HIDDEN } from './hidden.js';
 
-/** Others changed what the edits change, too. */
-export class MergeConflict extends CibError {
+/** Others changed what the edits change, too. Unlike other `old_data` errors, this does not pass on a retry. */
+export class Conflicting extends CibError {
+  constructor(message: string, details: readonly string[] = []) {
+    super('old_data', message, {}, details);
+  }
+}
+
+export class MergeConflict extends Conflicting {
   constructor(readonly conflicts: readonly Conflict[]) {
     super(
-      'old_data',
       'conflict with a concurrent CIB change',
-      {},
       conflicts.map((at) => conflictText(at)),
     );
   }
@@ -72,7 +77,7 @@ export const authorText = ({ user, command, time }: Author): string =>
   `${user} by '${command}' on ${time.slice(0, 19).replace('T', ' ')}`;
 
 export function conflictText(conflict: Conflict, secret?: RegExp): string {
-  const { element, id, path, attribute, base, mine, theirs, referrer } = conflict;
+  const { kind, element, id, path, attribute, base, mine, theirs, referrer } = conflict;
   const object = enclosingObject(element);
   const part = [object?.element === element ? undefined : (id ?? path), attribute].filter(Boolean).join(' ');
   const subject = [object && objectName(object), part].filter(Boolean).join(': ');
@@ -82,12 +87,18 @@ export function conflictText(conflict: Conflict, secret?: RegExp): string {
     if (!('kind' in side)) return side.join(' ');
     if (side.name === 'nvpair') return settingText(side, secret);
     const container = side.parent && CONTAINERS.has(side.parent.name) ? ` in ${side.parent.id}` : '';
-    return summary(side, secret) + container;
+    const isRenamed = kindOf(side) && side.id !== element.id;
+    return (isRenamed ? `${side.id} ` : '') + summary(side, secret) + container;
   };
   const user = referrer && enclosingObject(referrer);
   const use = user ? `; ${objectName(user)} now refers to it` : '';
-  return `${subject}: was ${show(base)}, mine is ${show(mine)}, theirs is ${show(theirs)}${use}`;
+  return `${subject}: was ${show(base)}, mine is ${show(mine)}, theirs is ${show(theirs)}${use}${REASONS[kind] ?? ''}`;
 }
+
+const REASONS: Partial<Record<ConflictKind, string>> = {
+  replacement: '; one side replaced or renamed what the other changed',
+  access: '; together they could grant access that neither grants',
+};
 
 const isSecret = (pair: Element, secret: RegExp | undefined): boolean => secret?.test(pair.get('name') ?? '') === true;
 

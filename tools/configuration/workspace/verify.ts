@@ -5,12 +5,17 @@ import type { Element } from '../../../cib/xml/element.js';
 import { pathOf } from '../../../cib/xml/path.js';
 import type { Environment } from '../../../daemon/agents/name.js';
 import type { CibClient } from '../../../daemon/clients/cib/client.js';
-import type { CheckFinding } from '../checks/finding.js';
+import { changedObjects } from '../changes.js';
+import { type CheckFinding, warning } from '../checks/finding.js';
+import { KnownProblems } from '../checks/known.js';
 import { removalFindings } from '../checks/removals.js';
+import { stallFindings } from '../checks/stall.js';
 import { impossibleValues } from '../checks/values.js';
-import { enclosingObject, objectName } from '../objects.js';
+import type { Edits } from '../commit/conflicts.js';
+import { TEMPLATE } from '../kinds.js';
+import { type ConfiguredObject, enclosingObject, objectKey, objectName } from '../objects.js';
 import { referrersIn } from './dependants.js';
-import type { Workspace } from './workspace.js';
+import { Workspace } from './workspace.js';
 
 export interface Verdict {
   /** What makes the configuration unusable, a line each. */
@@ -34,49 +39,28 @@ export async function validate(workspace: Pick<Workspace, 'cib'>): Promise<strin
   return told.length > 0 ? told : findings.map(({ path, message }) => `${path}: ${message}`);
 }
 
-/**
- * @returns false if the cluster's CIB is invalid too, as the part that an ACL user sees may be; the daemon decides then
- * @throws CibError if only the merged configuration is invalid
- */
-export async function validateMerge(current: Element, merged: Element): Promise<boolean> {
-  if (!isKnown(merged.get('validate-with'))) return false;
+/** @throws CibError if a merged configuration is invalid and the cluster's is not. An ACL user's part of it may be. */
+export async function validateMerge(current: Element, merged: Element): Promise<void> {
+  if (!isKnown(merged.get('validate-with'))) return;
   const errors = await validate({ cib: merged });
-  if (errors.length === 0) return true;
-  if ((await validate({ cib: current })).length > 0) return false;
+  if (errors.length === 0 || (await validate({ cib: current })).length > 0) return;
   throw new CibError('schema_validation', 'the merged configuration is invalid; nothing was changed', {}, errors);
 }
 
-/** What `crm_verify` finds in a merged configuration and not in the cluster's. @throws as `validateMerge` */
-export async function verifyMerge(merged: Workspace, client: CibClient, now: Date): Promise<CheckFinding[]> {
-  if (!(await validateMerge(merged.base, merged.cib))) return [];
-  return [...(await findingsOfCluster(merged, now.getTime(), true)), ...(await removalFindings(client, merged, now))];
-}
-
-/**
- * What the cluster itself will object to, as `crm_verify` says it.
- * @param changedOnly what it objected to before the edits is not told again, and does not stop them:
- * else nothing could be mended step by step
- */
-async function findingsOfCluster({ cib, base }: Workspace, now: number, changedOnly: boolean): Promise<CheckFinding[]> {
-  const found = await objections(cib, now);
-  const before = new Set(changedOnly && found.length > 0 ? (await objections(base, now)).map(keyOf) : []);
-  return found
-    .filter((finding) => !before.has(keyOf(finding)))
-    .map((finding) => ({ ...finding, serious: finding.level === 'error' }));
-}
-
+/** What the cluster itself will object to, as `crm_verify` says it. */
 async function objections(cib: Element, now: number): Promise<CheckFinding[]> {
   const [{ clusterFindings }, { NEEDS_FENCING }] = await Promise.all([
     import('../verification.js'),
     import('../../../cib/cluster/resources.js'),
   ]);
   const resources = cib.child('configuration')?.child('resources');
-  const found = await clusterFindings(cib, now);
+  const found = (await clusterFindings(cib, now)).map((finding) => ({
+    ...finding,
+    serious: finding.level === 'error',
+  }));
   // A cluster that has no resources yet has nothing to fence for: its options may be set in any order.
   return (resources?.elements().length ?? 0) > 0 ? found : found.filter(({ text }) => text !== NEEDS_FENCING);
 }
-
-const keyOf = ({ level, text }: CheckFinding): string => `${level}: ${text}`;
 
 /** What a schema has to say of ids that are used twice is hard to understand. */
 async function idsTakenTwice(cib: Element): Promise<string[]> {
@@ -99,41 +83,117 @@ function missingTargets(cib: Element): string[] {
   );
 }
 
-export interface VerifyOptions {
+export interface CheckSettings {
   readonly env: Environment;
-  /** Milliseconds since 1970-01-01 UTC. */
-  readonly now: number;
-  /** Look only at what was changed, besides the schema. */
-  readonly changedOnly: boolean;
-  /** When more than the schema is asked: whenever something is checked, only if everything is, or never. */
+  /** When agents are asked: whenever something is checked, or only if everything is. `never` checks the schema alone. */
   readonly frequency: 'always' | 'on-verify' | 'never';
   /** Errors that agents and others find stop a commit. */
   readonly strict: boolean;
   /** It is fine if an agent is not there to be asked. */
   readonly ignoreMissing: boolean;
+  /** Leave out what crmsh's recorded tests cannot know: deprecations, and the state of running resources. */
+  readonly isRegression?: boolean;
 }
 
-/** Check the edited configuration against its schema, and what is in it against agents and itself. */
-export async function verify(workspace: Workspace, options: VerifyOptions): Promise<Verdict> {
-  const { env, now, changedOnly, frequency, strict, ignoreMissing } = options;
-  const unknown = !isKnown(workspace.cib.get('validate-with'));
-  const errors = unknown ? [] : await validate(workspace);
-  const remark: CheckFinding = {
-    level: 'warning',
-    text: 'cannot validate the CIB: validate-with is not a known schema',
-  };
-  const objects = workspace.objects.filter(({ id }) => !changedOnly || workspace.changed.has(id));
-  const checks =
-    frequency === 'never'
-      ? []
-      : await (await import('../checks/check.js')).check(workspace, objects, {
-          env,
-          agents: frequency === 'always' || !changedOnly,
-          ignoreMissing,
-        });
+/** For front ends without user options; they are crm's defaults. */
+export const defaultChecks = (env: Environment): CheckSettings => ({
+  env,
+  frequency: 'always',
+  strict: true,
+  ignoreMissing: false,
+});
+
+const UNKNOWN_SCHEMA = warning('cannot validate the CIB: validate-with is not a known schema');
+
+/** Check a whole configuration against its schema, and what is in it against agents and itself. */
+export async function verify(
+  workspace: Workspace,
+  client: CibClient,
+  settings: CheckSettings,
+  now: Date,
+): Promise<Verdict> {
+  const isChecked = isKnown(workspace.cib.get('validate-with'));
+  const errors = isChecked ? await validate(workspace) : [];
   // What the schema does not allow, the scheduler is not asked about.
-  const cluster = unknown || errors.length > 0 ? [] : await findingsOfCluster(workspace, now, changedOnly);
-  const findings = [...(unknown ? [remark] : []), ...cluster, ...checks];
-  const stopped = findings.some(({ level, serious }) => serious || (strict && level === 'error'));
-  return { errors, findings, accepted: errors.length === 0 && !stopped };
+  const isUsable = isChecked && errors.length === 0;
+  const cluster = isUsable ? await objections(workspace.cib, now.getTime()) : [];
+  const findings = [
+    ...(isChecked ? [] : [UNKNOWN_SCHEMA]),
+    ...cluster,
+    ...(await checkObjects(workspace, workspace.objects, settings, true)),
+    ...(settings.isRegression ? [] : await removalFindings(client, workspace, now)),
+    ...(isUsable && !settings.isRegression ? await stallFindings(client, workspace, now) : []),
+  ];
+  return verdictOn(errors, findings, settings);
+}
+
+/**
+ * Check what edits change. A problem that the configuration had before does not stop them: else nothing could be
+ * repaired step by step. An ACL user's part of a configuration may even be invalid; the daemon decides then.
+ */
+export async function verifyChange(
+  { base, cib }: Edits,
+  client: CibClient,
+  settings: CheckSettings,
+  now: Date,
+): Promise<Verdict> {
+  const workspace = Workspace.resumed(base, cib, []);
+  const isChecked = isKnown(cib.get('validate-with'));
+  const invalid = isChecked ? await validate(workspace) : [];
+  const wasInvalid = invalid.length > 0 ? new Set(await validate({ cib: base })) : new Set<string>();
+  const changes = changedObjects(base, cib);
+  const known = new KnownProblems(changes);
+  const cluster = isChecked && invalid.length === 0 ? await objections(cib, now.getTime()) : [];
+  if (cluster.length > 0) known.add(await objections(base, now.getTime()));
+  const newInCluster = cluster.filter((finding) => !known.match(finding));
+  const checked = await checkObjects(workspace, affectedBy(changes, workspace), settings, false);
+  if (checked.some((finding) => blocks(finding, settings))) {
+    const before = new Workspace(base);
+    known.add(
+      await checkObjects(
+        before,
+        affectedBy(
+          changes.flatMap(({ earlier }) => earlier ?? []),
+          before,
+        ),
+        settings,
+        false,
+      ),
+    );
+  }
+  const findings = [
+    ...(isChecked ? [] : [UNKNOWN_SCHEMA]),
+    ...(wasInvalid.size > 0 ? invalid.filter((text) => !wasInvalid.has(text)).map(warning) : []),
+    ...newInCluster,
+    ...checked.map((finding) => (blocks(finding, settings) && known.match(finding) ? warning(finding.text) : finding)),
+    ...(settings.isRegression ? [] : await removalFindings(client, workspace, now)),
+  ];
+  return verdictOn(wasInvalid.size > 0 ? [] : invalid, findings, settings);
+}
+
+/** The objects of a configuration that are among these, and the resources that use one of them as a template. */
+function affectedBy(objects: readonly ConfiguredObject[], { objects: all }: Workspace): ConfiguredObject[] {
+  const keys = new Set(objects.map(objectKey));
+  const usesTemplate = ({ element }: ConfiguredObject): boolean =>
+    element.has('template') && keys.has(`${TEMPLATE.name} ${element.get('template')}`);
+  return all.filter((object) => keys.has(objectKey(object)) || usesTemplate(object));
+}
+
+async function checkObjects(
+  workspace: Workspace,
+  objects: readonly ConfiguredObject[],
+  { env, frequency, ignoreMissing }: CheckSettings,
+  isFull: boolean,
+): Promise<CheckFinding[]> {
+  if (frequency === 'never') return [];
+  const { check } = await import('../checks/check.js');
+  return check(workspace, objects, { env, agents: frequency === 'always' || isFull, ignoreMissing });
+}
+
+const blocks = ({ level, serious }: CheckFinding, { strict }: CheckSettings): boolean =>
+  serious === true || (strict && level === 'error');
+
+function verdictOn(errors: readonly string[], all: readonly CheckFinding[], settings: CheckSettings): Verdict {
+  const findings = settings.isRegression ? all.filter(({ text }) => !text.includes('is deprecated')) : all;
+  return { errors, findings, accepted: errors.length === 0 && !findings.some((finding) => blocks(finding, settings)) };
 }

@@ -11,7 +11,7 @@ export const ASSIST_ROWS: LevelRows = {
           'configure assist template x y',
         ],
         prints:
-          'INFO: Template created: template-thing-1\nWARNING: Resources x,y violate uniqueness for parameter "ip": "1"\nINFO: commit forced\n',
+          'INFO: Template created: template-thing-1\nWARNING: Resources x,y violate uniqueness for parameter "ip": "1"\n',
         changes: [
           '+ resources <primitive id="x" template="template-thing-1"><instance_attributes id="x-instance_attributes"><nvpair name="ip" value="1" id="x-instance_attributes-ip"/></instance_attributes></primitive>',
           '+ resources <primitive id="y" template="template-thing-1"><instance_attributes id="y-instance_attributes"><nvpair name="ip" value="1" id="y-instance_attributes-ip"/></instance_attributes></primitive>',

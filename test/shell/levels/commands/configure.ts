@@ -86,7 +86,7 @@ export const CONFIGURE_ROWS: LevelRows = {
       },
       {
         run: 'configure modgroup g remove a',
-        prints: 'ERROR: a: required parameter "ip" not defined\nINFO: commit forced\n',
+        prints: '',
         changes: [
           '- g <primitive id="a">',
           '+ resources <primitive id="a" class="ocf" provider="heartbeat" type="Thing"/>',

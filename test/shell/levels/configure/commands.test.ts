@@ -69,7 +69,8 @@ t.test('commit checks what was changed, and stops at what agents object to', asy
   const { good, bad, saved } = configure(t.testdir());
   await good('set a.ip fine', 'commit');
   t.match(saved(), /name="ip" value="fine"/);
-  t.match(await bad('set b.extra 2', 'commit'), 'ERROR: b: parameter "extra" is not known');
+  t.match(await good('set b.extra 3', 'commit'), 'WARNING: b: parameter "extra" is not known', 'an old problem');
+  t.match(await bad('primitive c Thing params ip=c extra=2', 'commit'), 'ERROR: c: parameter "extra" is not known');
   t.notMatch(saved(), /value="2"/);
   await good('commit force');
   t.match(saved(), /value="2"/);

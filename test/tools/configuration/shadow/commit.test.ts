@@ -8,6 +8,7 @@ import { cibadmin } from '../../../../tools/cibadmin.js';
 import { Branch } from '../../../../tools/configuration/shadow/branch.js';
 import { commitByMerge, rebaseShadow } from '../../../../tools/configuration/shadow/commit.js';
 import { ShadowStore } from '../../../../tools/configuration/shadow/store.js';
+import { defaultChecks } from '../../../../tools/configuration/workspace/verify.js';
 import { crmShadow } from '../../../../tools/crm_shadow.js';
 import { invoke } from '../../../harness/invoke.js';
 import { bench } from '../../../shell/harness.js';
@@ -181,7 +182,7 @@ scenario('rebase and reset move the base; delete leaves no file', async (t) => {
 scenario('a rebase does not overwrite an edit that another tool makes meanwhile', async (t) => {
   const branch = await branchOn(client);
   await copy('configure primitive late Dummy');
-  await t.rejects(rebaseShadow(branch, { advice: '' }), /changed by another process/);
+  await t.rejects(rebaseShadow(branch, {}), /changed by another process/);
   t.match(await copy('configure show'), 'late');
 });
 
@@ -204,25 +205,30 @@ scenario('edits that were rolled back can be committed again; confirmed ones are
 scenario('changes during the review and just before the write survive, under constant status updates', async (t) => {
   await copy('configure primitive mine Dummy');
   const late = ['late1', 'late2', 'late3'];
-  let updates = 0;
+  let [updates, reviews] = [0, 0];
   const busy: CibClient = Object.assign(Object.create(client), {
     async call(request: Parameters<CibClient['call']>[0]) {
+      if (reviews === 1 && late.length === 3 && request.operation !== 'query') {
+        await crm('configure primitive during Dummy');
+        await copy('configure primitive next Dummy');
+      }
       if (request.operation !== 'query' && late.length > 0) await crm(`configure primitive ${late.shift()} Dummy`);
       const input = new Element('node_state', { id: '1', uname: 'alpha', 'crm-debug-origin': String(updates++) });
       await client.call({ operation: 'modify', section: 'status', input, options: { canCreate: true } });
       return client.call(request);
     },
   });
-  let reviews = 0;
   await commitByMerge(await branchOn(busy), {
-    advice: '',
-    async review() {
-      if (reviews++ > 0) return;
-      await crm('configure primitive during Dummy');
-      await copy('configure primitive next Dummy');
+    reviewer: {
+      checks: { ...defaultChecks(env), frequency: 'never' },
+      now() {
+        reviews++;
+        return new Date();
+      },
+      verified: () => {},
     },
   });
-  t.equal(reviews, 2);
+  t.ok(reviews > 1, 'what is written was reviewed');
   t.match(await show(), /during.*late1.*late2.*late3.*mine/s);
   t.match(await crm('cib status s'), /copy:\n\+ primitive next\n.*\nChanges in the cluster/);
 });

@@ -1,0 +1,22 @@
+import type { Word } from './grammar/words.js';
+import type { Command } from './level.js';
+import type { Session } from './session.js';
+
+const EDITING_WORDS = new Set(['set', 'delete', 'edit']);
+
+/**
+ * Mark the shadow copy in use as edited if a command means to edit it, whatever comes of that.
+ * @param command undefined for a mistyped one
+ * @param words its name and arguments
+ */
+export async function noteEditAttempt(
+  { env, level }: Session,
+  command?: Command,
+  words: readonly Word[] = [],
+): Promise<void> {
+  if (!env['CIB_shadow'] || !level.edits) return;
+  const args = words.slice(1).map(({ text }) => text);
+  if (command?.edits?.(args) ?? (!command?.output || args.some((word) => EDITING_WORDS.has(word)))) {
+    (await import('../daemon/clients/cib/shadow.js')).markEditAttempt(env);
+  }
+}

@@ -1,0 +1,106 @@
+/** The shell's part in a commit: it shows findings, impact and conflicts, and asks about them. */
+import type { Party } from '../../cib/merge/conflict.js';
+import { CibError } from '../../cib/result/error.js';
+import type { CommitRequest } from '../../tools/configuration/commit/commit.js';
+import type { ConflictPolicy } from '../../tools/configuration/commit/conflicts.js';
+import type { Reviewer } from '../../tools/configuration/commit/review.js';
+import { type Impact, impactText } from '../../tools/configuration/impact/impact.js';
+import type { CheckSettings, Verdict } from '../../tools/configuration/workspace/verify.js';
+import type { Session } from '../session.js';
+import type { CommitWords } from './commit-words.js';
+import { secretNames } from './secrets.js';
+
+/** The user declined, or could not be asked. The reason was already shown. */
+export class Declined extends CibError {}
+
+export const cancelled = (): Declined => new Declined('ECANCELED', 'cancelled; nothing was changed');
+
+/** The checks that the user's options ask for. */
+export async function checkSettings(session: Session): Promise<CheckSettings> {
+  const preferences = await session.preferences();
+  return {
+    env: session.env,
+    frequency: preferences.get('core.check_frequency') as CheckSettings['frequency'],
+    strict: preferences.get('core.check_mode') === 'strict',
+    ignoreMissing: preferences.isOn('core.ignore_missing_metadata'),
+    isRegression: session.options.regression === true,
+  };
+}
+
+export const isInteractive = ({ canAsk, options }: Session, { force }: Pick<CommitWords, 'force'>): boolean =>
+  canAsk && !force && !options.regression;
+
+export interface ReviewOptions extends Pick<CommitWords, 'force'> {
+  /** The user has accepted whatever the change interrupts. */
+  readonly agreed?: boolean | undefined;
+  /** A script gets the impact too, on stderr. */
+  readonly logsImpact?: boolean;
+  /** The change goes to a shadow copy, which interrupts nothing before `cib commit`. */
+  readonly isShadow?: boolean;
+}
+
+export async function reviewerFor(session: Session, options: ReviewOptions): Promise<Reviewer> {
+  const asks = isInteractive(session, options) && !options.agreed;
+  const logs = options.logsImpact === true && !session.options.regression;
+  return {
+    checks: await checkSettings(session),
+    now: session.now,
+    verified: (verdict) => judge(session, verdict, options.force),
+    planned: asks ? (impact) => agree(session, impact, options) : logs ? (impact) => log(session, impact) : undefined,
+  };
+}
+
+async function judge(session: Session, { errors, findings, accepted }: Verdict, force: boolean): Promise<void> {
+  for (const text of errors) session.say('error', text);
+  for (const { level, text } of findings) session.say(level, text);
+  if (session.env['METRONOME_LAB'] && findings.length > 0) {
+    const { NEEDS_FENCING } = await import('../../cib/cluster/resources.js');
+    if (findings.some(({ text }) => text === NEEDS_FENCING))
+      session.say('info', 'to configure fencing in a lab: crm configure primitive power stonith:fence_lab');
+  }
+  if (accepted) return;
+  if (force) session.say('info', 'commit forced');
+  else if (!(await session.ask('Do you still want to commit?'))) {
+    throw new Declined('EINVAL', 'verification failed; nothing was changed (`force` commits anyway)');
+  }
+}
+
+/** Nobody need be asked unless something that runs is interrupted. */
+async function agree(session: Session, impact: Impact, { isShadow = false }: ReviewOptions): Promise<void> {
+  session.narrate(impactText(impact, isShadow));
+  if (isShadow || !impact.interrupts) return;
+  if (!(await session.ask('Running resources will be interrupted. Do you want to commit?'))) throw cancelled();
+}
+
+function log(session: Session, impact: Impact): void {
+  if (session.answer) session.say('info', impactText(impact).trimEnd());
+  else session.console.err(impactText(impact));
+}
+
+/** @param line the command that `mine` or `theirs` can follow */
+export async function conflictPolicy(
+  session: Session,
+  line: string,
+  prefer: Party | undefined,
+): Promise<ConflictPolicy> {
+  const choose = (description: string): Promise<Party | undefined> => {
+    session.narrate(`${session.console.paint.state.warn('Conflict')} in ${description}\n`);
+    return session.choose('Keep (m)ine, keep (t)heirs, or (a)bort? ', ['mine', 'theirs']);
+  };
+  return {
+    prefer,
+    choose: session.canChoose ? choose : undefined,
+    secret: await secretNames(session),
+    advice: `resolve with \`${line} mine\` or \`${line} theirs\`, or on a terminal one by one`,
+  };
+}
+
+/** How the commands of the `cib` level commit to the cluster. @param line as for `conflictPolicy` */
+export async function commitRequest(session: Session, line: string, words: CommitWords): Promise<CommitRequest> {
+  return {
+    ...(await conflictPolicy(session, line, words.prefer)),
+    confirmWithin: words.confirmWithin,
+    call: { withoutQuorum: words.force },
+    reviewer: await reviewerFor(session, { force: words.force, logsImpact: true }),
+  };
+}

@@ -1,0 +1,33 @@
+import type { ObjectChange } from '../changes.js';
+import type { CheckFinding } from './finding.js';
+
+/** The problems that a configuration had before some changes, under the names that the changes give its objects. */
+export class KnownProblems {
+  private readonly newIds: ReadonlyMap<string, string>;
+  /** Some texts name no object, so a second one of the same text is a new problem. */
+  private readonly counts = new Map<string, number>();
+  private readonly groups: ReadonlySet<string>[] = [];
+
+  constructor(changes: readonly ObjectChange[]) {
+    this.newIds = new Map(
+      changes.flatMap(({ id, earlier }) => (earlier && earlier.id !== id ? [[earlier.id, id]] : [])),
+    );
+  }
+
+  add(findings: readonly CheckFinding[]): void {
+    const renamed = (id: string): string => this.newIds.get(id) ?? id;
+    for (const { text, resources } of findings) {
+      const key = text.replaceAll(/[\p{L}\p{N}_.-]+/gu, renamed);
+      if (resources) this.groups.push(new Set(resources.map(renamed)));
+      else this.counts.set(key, (this.counts.get(key) ?? 0) + 1);
+    }
+  }
+
+  /** @returns whether a finding is one of them. Each is matched once. */
+  match({ text, resources }: CheckFinding): boolean {
+    if (resources) return this.groups.some((group) => resources.every((id) => group.has(id)));
+    const count = this.counts.get(text) ?? 0;
+    this.counts.set(text, count - 1);
+    return count > 0;
+  }
+}

@@ -1,0 +1,54 @@
+import type { Element } from '../../../cib/xml/element.js';
+import type { CibClient } from '../../../daemon/clients/cib/client.js';
+import { warning } from '../checks/finding.js';
+import { impactOfEdits } from '../impact/edits.js';
+import { type Impact, impactText } from '../impact/impact.js';
+import { type CheckSettings, type Verdict, verifyChange } from '../workspace/verify.js';
+import type { Edits } from './conflicts.js';
+
+/** A front end's part in a commit: it shows what was found, and asks. Either step throws a CibError to cancel. */
+export interface Reviewer {
+  readonly checks: CheckSettings;
+  now(): Date;
+  /** Unless the verdict is `accepted`, the commit needs force or the user's consent. */
+  verified(verdict: Verdict): Promise<void> | void;
+  /** Called if the change has an impact. Without it, the impact is not calculated. */
+  planned?: ((impact: Impact) => Promise<void> | void) | undefined;
+}
+
+/** Verifies edits of the current configuration and calculates their impact. A repeat reports only what is new. */
+export class Review {
+  private readonly seen = new Set<string>();
+
+  constructor(
+    private readonly client: CibClient,
+    private readonly reviewer: Reviewer,
+  ) {}
+
+  /** @param warnings shown before the findings */
+  async run(edits: Edits, warnings: readonly string[] = []): Promise<void> {
+    const { client, reviewer } = this;
+    const now = reviewer.now();
+    const verdict = await verifyChange(edits, client, reviewer.checks, now);
+    const findings = [...warnings.map(warning), ...verdict.findings];
+    const texts = [...verdict.errors, ...findings.map(({ text }) => text)];
+    if (this.isNew(texts)) await reviewer.verified({ ...verdict, findings });
+    if (!reviewer.planned) return;
+    const impact = await impactOfEdits(edits, client, now.getTime());
+    const hasImpact = impact.effects.length > 0 || impact.stalled !== undefined;
+    if (hasImpact && this.isNew([impactText(impact)])) await reviewer.planned(impact);
+  }
+
+  private isNew(texts: readonly string[]): boolean {
+    const before = this.seen.size;
+    for (const text of texts) this.seen.add(text);
+    return this.seen.size > before;
+  }
+}
+
+/** A configuration as edits of the current one, under the current root, as a replacement of the section has it. */
+export function replacing(current: Element, cib: Element): Edits {
+  const replaced = current.cloneShallow();
+  replaced.children.push(...cib.elements('configuration'), ...current.elements('status'));
+  return { base: current, cib: replaced };
+}
