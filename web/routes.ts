@@ -6,9 +6,9 @@ import type { Clock } from '../daemon/host/time/clock.js';
 import type { Answer, Exchange } from '../daemon/pcsd/exchange.js';
 import type { PcsdHost, Ran } from '../daemon/pcsd/host.js';
 import { dismissNotices } from '../tools/configuration/journal/dropped.js';
-import { revisionOf } from '../tools/configuration/journal/past.js';
 import type { ClusterAccess } from './access.js';
-import { carryOut, commandsOf, plan, textOf } from './change/plan.js';
+import { type Consent, carryOut, commandsOf, plan, textOf } from './change/plan.js';
+import type { Previews } from './change/previews.js';
 import { type ChangeRequest, isChangeRequest, isRevision } from './change/request.js';
 import { streamEvents } from './events.js';
 import type { ClusterFeeds } from './feeds.js';
@@ -27,6 +27,7 @@ export interface Visit {
   readonly exchange: Exchange;
   readonly access: ClusterAccess;
   readonly feeds: ClusterFeeds;
+  readonly previews: Previews;
   readonly clock: Clock;
   start(node: string | undefined, host: PcsdHost): Promise<Ran>;
 }
@@ -63,14 +64,15 @@ async function withClient(
 
 /** Something that changes the cluster is asked for. */
 const changing = (
-  use: (client: LiveClient, request: ChangeRequest, digest: string, visit: Visit) => Promise<Answer>,
+  use: (client: LiveClient, request: ChangeRequest, consent: Consent, visit: Visit) => Promise<Answer>,
 ): Route => ({
   method: 'POST',
   async run(visit) {
-    const { request, digest } = (await sentBy(visit.exchange)) as { request?: unknown; digest?: unknown };
+    const { request, digest, force } = (await sentBy(visit.exchange)) as Readonly<Record<string, unknown>>;
     if (!isChangeRequest(request)) return failure(400, 'Invalid change request.');
+    const consent = { digest: String(digest), force: force === true };
     // What is told in the history
-    return withClient(visit, commandsOf(request).join('; '), (client) => use(client, request, String(digest), visit));
+    return withClient(visit, commandsOf(request).join('; '), (client) => use(client, request, consent, visit));
   },
 });
 
@@ -135,14 +137,12 @@ export const ROUTES: Readonly<Record<string, Route>> = {
   },
   confirm: resolving('crm cib confirm', confirm),
   dismiss: resolving('crm cib dismiss', dismissNotices),
-  plan: changing(async (client, request, _, { clock }) => json(await plan(client, request, clock.now))),
-  /** Done, with the revision that it led to; or a plan again if the cluster has changed meanwhile. */
-  apply: changing(async (client, request, digest, { clock }) => {
-    const other = await carryOut(client, request, digest, clock.now);
-    if (other) return json({ plan: other });
-    const [last] = request.kind === 'operation' ? [] : await client.history({ last: 1, configuration: true });
-    return json({ revision: last ? revisionOf(last.to) : '' });
-  }),
+  plan: changing(async (client, request, _, { previews, clock }) =>
+    json(await plan(client, request, { previews, now: clock.now })),
+  ),
+  apply: changing(async (client, request, consent, { previews, clock }) =>
+    json(await carryOut(client, request, consent, { previews, now: clock.now })),
+  ),
 };
 
 /** What a request has sent as JSON; an empty object if it is none. */

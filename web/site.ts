@@ -12,6 +12,7 @@ import type { LogInResult } from '../daemon/pcsd/login.js';
 import { userOf } from '../daemon/pcsd/remote.js';
 import type { Areas } from '../daemon/pcsd/server.js';
 import type { ClusterAccess } from './access.js';
+import { Previews } from './change/previews.js';
 import { Document } from './document.js';
 import { ClusterFeeds } from './feeds.js';
 import { type Door, pcsWebUi } from './pcs-web-ui/areas.js';
@@ -57,6 +58,7 @@ class Site {
   private readonly sessions = new Sessions();
   private readonly document: Document;
   private readonly feeds: ClusterFeeds;
+  private readonly previews = new Previews();
   private readonly cookie: SessionCookie;
 
   constructor(private readonly options: SiteOptions) {
@@ -86,7 +88,7 @@ class Site {
     const { access, clock, actsAs, may, start } = this.options;
     const { user } = visitor;
     if (!may(user, route.method === 'GET' ? 'read' : 'write', host)) return failure(403, 'Permission denied.');
-    return route.run({ as: actsAs(user), exchange, access, feeds: this.feeds, clock, start });
+    return route.run({ as: actsAs(user), exchange, access, feeds: this.feeds, previews: this.previews, clock, start });
   };
 
   /** The same of another cluster. */

@@ -3,25 +3,33 @@
  * and what the cluster would do; and the same done, if that is still what was agreed to.
  */
 
-import { createHash } from 'node:crypto';
 import { CibError } from '../../cib/result/error.js';
-import type { CibClient, LiveClient } from '../../daemon/clients/cib/client.js';
-import { openCib } from '../../daemon/clients/cib/open.js';
+import type { Element } from '../../cib/xml/element.js';
+import type { LiveClient } from '../../daemon/clients/cib/client.js';
 import { splitWords } from '../../shell/grammar/words.js';
 import { quoteWords } from '../../tools/command/quote.js';
-import type { Impact } from '../../tools/configuration/impact/impact.js';
-import { preview } from '../../tools/configuration/impact/preview.js';
-import { readJournal } from '../../tools/configuration/journal/past.js';
+import { editedCopy } from '../../tools/configuration/impact/preview.js';
+import { readJournal, revisionOf } from '../../tools/configuration/journal/past.js';
 import { undoEdits } from '../../tools/configuration/journal/undo.js';
-import { commit } from '../../tools/configuration/workspace/commit.js';
 import { run, runOn } from './commands.js';
 import { checkOperation, operationOf } from './operations.js';
-import type { ChangeRequest, Plan } from './request.js';
+import type { Draft, Previews } from './previews.js';
+import type { Applied, ChangeRequest, Plan } from './request.js';
+import { commitAgreed, digestOf, OutcomeChanged, review } from './review.js';
 
-/** A plan, and how it is carried out. */
-interface Prepared {
-  readonly plan: Plan;
-  carryOut(): Promise<unknown>;
+type OperationRequest = Extract<ChangeRequest, { kind: 'operation' }>;
+
+export interface Planner {
+  readonly previews: Previews;
+  now(): number;
+}
+
+/** What the user agreed to. */
+export interface Consent {
+  /** Of the plan that was shown. */
+  readonly digest: string;
+  /** Despite the errors of its verification. */
+  readonly force?: boolean;
 }
 
 const NOTHING = { remarks: [], changes: [], effects: [], interrupts: false, digest: '' };
@@ -33,9 +41,10 @@ export function commandsOf(request: ChangeRequest): string[] {
 }
 
 /** What would come of a change; nothing is changed. What stands against it is in the plan. */
-export async function plan(client: LiveClient, request: ChangeRequest, now: () => number): Promise<Plan> {
+export async function plan(client: LiveClient, request: ChangeRequest, planner: Planner): Promise<Plan> {
   try {
-    return (await prepare(client, request, now)).plan;
+    if (request.kind === 'operation') return await planOperation(client, request, planner.now);
+    return await planDraft(client, await draftOf(client, request, planner.now), planner);
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
     return { ...NOTHING, commands: commandsOf(request), problem: textOf(error) };
@@ -43,62 +52,81 @@ export async function plan(client: LiveClient, request: ChangeRequest, now: () =
 }
 
 /**
- * Do it, if that still leads to what was agreed to.
- * @param digest of the plan that was shown
- * @returns the plan as it is now, if something else would come of it; then nothing was changed
+ * Do it, if that still leads to what was agreed to. The edits of the preview are merged with later changes.
  * @throws CibError if it cannot be done
  */
 export async function carryOut(
   client: LiveClient,
   request: ChangeRequest,
-  digest: string,
-  now: () => number,
-): Promise<Plan | undefined> {
-  const prepared = await prepare(client, request, now);
-  if (prepared.plan.digest !== digest) return prepared.plan;
-  await prepared.carryOut();
-  return undefined;
+  { digest, force }: Consent,
+  planner: Planner,
+): Promise<Applied> {
+  const { previews, now } = planner;
+  if (request.kind === 'operation') {
+    const current = await planOperation(client, request, now);
+    if (current.digest !== digest) return { plan: current };
+    await run(operationOf(request).words, client, now);
+    return { revision: '' };
+  }
+  const shown = previews.take(digest);
+  const isShown = shown !== undefined && digestOf(shown.commands) === digestOf(commandsOf(request));
+  const draft = isShown ? shown : await draftOf(client, request, now);
+  const reviewed = await review(client, draft, now);
+  if (reviewed.plan.digest !== digest) {
+    previews.keep(reviewed.plan.digest, draft);
+    return { plan: reviewed.plan };
+  }
+  if (reviewed.plan.needsForce && !force) {
+    const findings = reviewed.verdict.findings.map(({ text }) => text);
+    throw new CibError('EINVAL', 'Verification failed; nothing was changed', {}, findings);
+  }
+  try {
+    const version = await commitAgreed(client, draft.edits, reviewed, now);
+    return { revision: version ? revisionOf(version) : '' };
+  } catch (error) {
+    if (error instanceof OutcomeChanged) return { plan: await planDraft(client, draft, planner) };
+    throw error;
+  }
 }
 
-async function prepare(client: LiveClient, request: ChangeRequest, now: () => number): Promise<Prepared> {
-  const { output: base } = await client.call({ operation: 'query' });
-  if (!base) throw new CibError('EACCES', 'permission denied: cannot read the configuration');
+async function planDraft(client: LiveClient, draft: Draft, { previews, now }: Planner): Promise<Plan> {
+  const reviewed = await review(client, draft, now);
+  previews.keep(reviewed.plan.digest, draft);
+  return reviewed.plan;
+}
+
+async function planOperation(client: LiveClient, request: OperationRequest, now: () => number): Promise<Plan> {
+  const cib = await readCib(client);
+  await checkOperation(client, cib, request);
+  const impact = await operationOf(request).foresee(cib, now());
+  return { ...NOTHING, commands: commandsOf(request), ...impact, digest: digestOf(impact) };
+}
+
+async function draftOf(
+  client: LiveClient,
+  request: Exclude<ChangeRequest, OperationRequest>,
+  now: () => number,
+): Promise<Draft> {
   const commands = commandsOf(request);
-  if (request.kind === 'operation') {
-    const { words, foresee } = operationOf(request);
-    await checkOperation(client, base, request);
-    const plan = planOf(commands, await foresee(base, now()));
-    return { plan, carryOut: () => run(words, client, now) };
-  }
   const remarks: string[] = [];
-  const { cib, changes, impact } = await preview(base, now(), async (file) => {
-    if (request.kind === 'undo') {
-      await commit(await openFile(file), undoEdits(await readJournal(client), request.revision));
-      return;
-    }
+  if (request.kind === 'undo')
+    return { commands, remarks, edits: undoEdits(await readJournal(client), request.revision) };
+  const base = await readCib(client);
+  const cib = await editedCopy(base, async (file) => {
     for (const line of request.lines) {
       const words = splitWords(line).map(({ text }) => text);
       const said = await runOn(file, words, now);
       remarks.push(...said.remarks, ...said.output.split('\n').filter(Boolean));
     }
   });
-  // Whether this user may do it is for the daemon to say
-  await commit(client, { base, cib }, { call: { dryRun: true } });
-  const plan = planOf(commands, impact, remarks, changes);
-  return { plan, carryOut: () => commit(client, { base, cib }) };
+  return { commands, remarks, edits: { base, cib } };
 }
 
-function planOf(
-  commands: readonly string[],
-  impact: Impact,
-  remarks: readonly string[] = [],
-  changes: readonly string[] = [],
-): Plan {
-  const digest = createHash('sha256').update(JSON.stringify(impact)).digest('hex');
-  return { commands, remarks, changes, ...impact, digest };
+async function readCib(client: LiveClient): Promise<Element> {
+  const { output } = await client.call({ operation: 'query' });
+  if (!output) throw new CibError('EACCES', 'permission denied: cannot read the configuration');
+  return output;
 }
-
-const openFile = (file: string): Promise<CibClient> => openCib({ CIB_file: file }, 'pcsd');
 
 /** With all that there is to say: a line for each fault. */
 export const textOf = ({ message, details }: CibError): string => [message, ...details].join('\n');

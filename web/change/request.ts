@@ -20,6 +20,11 @@ export interface Plan {
   readonly problem?: string;
   /** What the commands say besides. */
   readonly remarks: readonly string[];
+  /** What the verification of the result found, and overlaps with a commit that awaits confirmation. */
+  readonly errors?: readonly string[];
+  readonly warnings?: readonly string[];
+  /** The findings stop the change unless it is forced. */
+  readonly needsForce?: boolean;
   /** Elements of the configuration that change. */
   readonly changes: readonly string[];
   readonly effects: readonly Effect[];
@@ -27,8 +32,18 @@ export interface Plan {
   readonly interrupts: boolean;
   /** What will be done is not known in full, for this reason. */
   readonly unknown?: string;
-  /** Of the effects: who agrees to a plan names it, and nothing else is done. */
+  /** Why the transition could not complete. */
+  readonly stalled?: string;
+  /** Of the edits, findings and effects: who agrees to a plan names it, and nothing else is done. */
   readonly digest: string;
+}
+
+/** The answer to `apply`: one of the two. */
+export interface Applied {
+  /** That the change led to; empty if the configuration did not change. */
+  readonly revision?: string;
+  /** The plan as it is now, if something else would come of the request. Nothing was changed. */
+  readonly plan?: Plan;
 }
 
 export const isRevision = (value: unknown): value is string =>

@@ -1,6 +1,6 @@
 import { createContext } from 'preact';
 import { useContext, useEffect, useRef, useState } from 'preact/hooks';
-import type { ChangeRequest, Plan } from '../change/request.js';
+import type { Applied, ChangeRequest, Plan } from '../change/request.js';
 import { Effects } from './effects.js';
 import { post } from './request.js';
 
@@ -26,6 +26,7 @@ export function ChangeDialog({ request, close }: Props) {
   const [plan, setPlan] = useState<Plan>();
   const [notice, setNotice] = useState('');
   const [busy, setBusy] = useState(false);
+  const [force, setForce] = useState(false);
   useEffect(() => {
     dialog.current?.showModal();
     post<Plan>('plan', { request }).then(setPlan, (error: Error) => setNotice(error.message));
@@ -33,9 +34,10 @@ export function ChangeDialog({ request, close }: Props) {
   const apply = async (): Promise<void> => {
     setBusy(true);
     try {
-      const done = await post<{ plan?: Plan; revision?: string }>('apply', { request, digest: plan?.digest });
+      const done = await post<Applied>('apply', { request, digest: plan?.digest, force });
       if (!done.plan) return close(done.revision);
       setPlan(done.plan);
+      setForce(false);
       setNotice('The cluster has changed since the preview. Updated impact:');
     } catch (error) {
       setNotice((error as Error).message);
@@ -51,15 +53,25 @@ export function ChangeDialog({ request, close }: Props) {
           {command}
         </code>
       ))}
-      {notice !== '' && <p class="problem">{notice}</p>}
+      {notice !== '' && <p class="problem lines">{notice}</p>}
       {!plan && notice === '' && <p class="soft">Calculating the transition …</p>}
       {plan && <PlanText plan={plan} isNothing={isNothing === true} />}
+      {plan?.needsForce && (
+        <label>
+          <input type="checkbox" checked={force} onChange={() => setForce(!force)} /> Apply despite the errors
+        </label>
+      )}
       <footer>
         <button type="button" onClick={() => dialog.current?.close()}>
           {plan?.problem === undefined && !isNothing ? 'Cancel' : 'Close'}
         </button>
         {plan && plan.problem === undefined && !isNothing && (
-          <button type="button" class={plan.interrupts ? 'danger' : 'primary'} disabled={busy} onClick={apply}>
+          <button
+            type="button"
+            class={plan.interrupts || plan.needsForce ? 'danger' : 'primary'}
+            disabled={busy || (plan.needsForce && !force)}
+            onClick={apply}
+          >
             {busy ? 'Applying …' : 'Apply'}
           </button>
         )}
@@ -69,13 +81,24 @@ export function ChangeDialog({ request, close }: Props) {
 }
 
 function PlanText({ plan, isNothing }: { readonly plan: Plan; readonly isNothing: boolean }) {
-  const { problem, remarks, changes, effects, unknown } = plan;
+  const { problem, remarks, errors = [], warnings = [], changes, effects, unknown, stalled } = plan;
   if (problem !== undefined) return <p class="problem lines">{problem}</p>;
   return (
     <>
       {remarks.length > 0 && <pre class="remarks">{remarks.join('\n')}</pre>}
+      {errors.map((text) => (
+        <p key={text} class="problem">
+          <b>Error:</b> {text}
+        </p>
+      ))}
+      {warnings.map((text) => (
+        <p key={text}>
+          <b>Warning:</b> {text}
+        </p>
+      ))}
       {isNothing ? <p>Nothing would be changed.</p> : <Effects effects={effects} />}
       {unknown !== undefined && <p class="problem">Further impact is unknown: {unknown}</p>}
+      {stalled !== undefined && <p class="problem">{stalled}</p>}
       {changes.length > 0 && (
         <details>
           <summary>Configuration changes</summary>

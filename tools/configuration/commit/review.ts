@@ -10,6 +10,8 @@ import type { Edits } from './conflicts.js';
 export interface Reviewer {
   readonly checks: CheckSettings;
   now(): Date;
+  /** Gets the edits as they apply to the current configuration, before they are verified. */
+  merged?(edits: Edits): void;
   /** Unless the verdict is `accepted`, the commit needs force or the user's consent. */
   verified(verdict: Verdict): Promise<void> | void;
   /** Called if the change has an impact. Without it, the impact is not calculated. */
@@ -29,6 +31,7 @@ export class Review {
   async run(edits: Edits, warnings: readonly string[] = []): Promise<void> {
     const { client, reviewer } = this;
     const now = reviewer.now();
+    reviewer.merged?.(edits);
     const verdict = await verifyChange(edits, client, reviewer.checks, now);
     const findings = [...warnings.map(warning), ...verdict.findings];
     const texts = [...verdict.errors, ...findings.map(({ text }) => text)];

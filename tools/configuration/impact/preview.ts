@@ -22,15 +22,20 @@ export interface Preview {
  * @param base a whole CIB, with status
  */
 export async function preview(base: Element, now: number, edit: (file: string) => Promise<void>): Promise<Preview> {
+  const cib = await editedCopy(base, edit);
+  const { changes } = diff(base, cib, { ignoreVersion: true });
+  if (changes.length === 0) return { cib, changes: [], impact: { effects: [], interrupts: false } };
+  return { cib, changes: describePatchset({ changes }), impact: await predict(base, cib, now) };
+}
+
+/** A CIB after an edit of its private temporary copy. */
+export async function editedCopy(base: Element, edit: (file: string) => Promise<void>): Promise<Element> {
   const directory = mkdtempSync(join(tmpdir(), 'preview-'));
   const file = join(directory, 'cib.xml');
   try {
     writeFileSync(file, serializePretty(base), { mode: 0o600 });
     await edit(file);
-    const cib = parseXml(readFileSync(file, 'utf8'));
-    const { changes } = diff(base, cib, { ignoreVersion: true });
-    if (changes.length === 0) return { cib, changes: [], impact: { effects: [], interrupts: false } };
-    return { cib, changes: describePatchset({ changes }), impact: await predict(base, cib, now) };
+    return parseXml(readFileSync(file, 'utf8'));
   } finally {
     rmSync(directory, { recursive: true, force: true });
   }

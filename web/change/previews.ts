@@ -1,0 +1,46 @@
+import { configurationOf } from '../../cib/merge/configuration.js';
+import { Element } from '../../cib/xml/element.js';
+import { parseXml } from '../../cib/xml/parse.js';
+import { serialize } from '../../cib/xml/serialize.js';
+import type { Edits } from '../../tools/configuration/commit/conflicts.js';
+
+/** A request, as edits of the configuration that it was previewed on. */
+export interface Draft {
+  readonly commands: readonly string[];
+  /** What the commands printed. */
+  readonly remarks: readonly string[];
+  readonly edits: Edits;
+}
+
+/** Each holds the configuration twice. A preview that was evicted is made and shown again. */
+const MAX_PREVIEWS = 16;
+
+/** The latest previews, by the digest of their plan, so that what is applied is what was shown. */
+export class Previews {
+  /** As text, which takes a fraction of the memory of a tree. */
+  private readonly drafts = new Map<string, Omit<Draft, 'edits'> & { readonly base: string; readonly cib: string }>();
+
+  keep(digest: string, { edits, ...draft }: Draft): void {
+    this.drafts.delete(digest);
+    this.drafts.set(digest, { ...draft, base: textOf(edits.base), cib: textOf(edits.cib) });
+    const [oldest] = this.drafts.keys();
+    if (this.drafts.size > MAX_PREVIEWS && oldest !== undefined) this.drafts.delete(oldest);
+  }
+
+  /** A preview is applied once. */
+  take(digest: string): Draft | undefined {
+    const kept = this.drafts.get(digest);
+    this.drafts.delete(digest);
+    if (!kept) return undefined;
+    const { base, cib, ...draft } = kept;
+    return { ...draft, edits: { base: cibOf(base), cib: cibOf(cib) } };
+  }
+}
+
+const textOf = (cib: Element): string => serialize(configurationOf(cib));
+
+function cibOf(text: string): Element {
+  const cib = parseXml(text);
+  cib.append(new Element('status'));
+  return cib;
+}

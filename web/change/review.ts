@@ -1,0 +1,113 @@
+/** The web UI's part in a commit. The preview is a dry run of the steps that apply the change. */
+import { createHash } from 'node:crypto';
+import { configurationOf } from '../../cib/merge/configuration.js';
+import type { Version } from '../../cib/operations/request.js';
+import { describePatchset } from '../../cib/patch/describe.js';
+import { diff } from '../../cib/patch/diff.js';
+import { BOOKKEEPING } from '../../cib/patch/rebase.js';
+import { CibError } from '../../cib/result/error.js';
+import type { Element } from '../../cib/xml/element.js';
+import { serialize } from '../../cib/xml/serialize.js';
+import type { CibClient } from '../../daemon/clients/cib/client.js';
+import { pendingTrialContent } from '../../daemon/clients/cib/trial.js';
+import { commitReviewed } from '../../tools/configuration/commit/commit.js';
+import type { Edits } from '../../tools/configuration/commit/conflicts.js';
+import type { Reviewer } from '../../tools/configuration/commit/review.js';
+import type { Impact } from '../../tools/configuration/impact/impact.js';
+import { overlapWarning } from '../../tools/configuration/trial/overlap.js';
+import { defaultChecks, type Verdict } from '../../tools/configuration/workspace/verify.js';
+import type { Draft } from './previews.js';
+import type { Plan } from './request.js';
+
+/** What the user agrees to, beside the edits. */
+interface Outcome {
+  readonly verdict: Verdict;
+  readonly impact: Impact;
+}
+
+export interface Reviewed extends Outcome {
+  readonly plan: Plan;
+}
+
+/** The cluster changed after the review, and with it the findings or the impact. */
+export class OutcomeChanged extends CibError {
+  constructor() {
+    super('ECANCELED');
+  }
+}
+
+export const digestOf = (value: unknown): string => createHash('sha256').update(JSON.stringify(value)).digest('hex');
+
+const reviewerAt = (now: () => number): Pick<Reviewer, 'checks' | 'now'> => ({
+  checks: defaultChecks(process.env),
+  now: () => new Date(now()),
+});
+
+/** @throws CibError on a conflict, an invalid result, or if the daemon would refuse the change to this user */
+export async function review(client: CibClient, draft: Draft, now: () => number): Promise<Reviewed> {
+  const { commands, edits } = draft;
+  let merged: Edits | undefined;
+  let verdict: Verdict = { errors: [], findings: [], accepted: true };
+  let impact: Impact = { effects: [], interrupts: false };
+  const reviewer: Reviewer = {
+    ...reviewerAt(now),
+    merged(result) {
+      merged = result;
+    },
+    verified(found) {
+      verdict = found;
+      if (found.errors.length > 0) throw new CibError('schema_validation', undefined, {}, found.errors);
+    },
+    planned(found) {
+      impact = found;
+    },
+  };
+  await commitReviewed(client, edits, { reviewer, call: { dryRun: true } });
+  const textsOf = (isError: boolean): string[] =>
+    verdict.findings
+      .filter(({ level, serious = false }) => (serious || level === 'error') === isError)
+      .map(({ text }) => text);
+  const contents = [edits.base, edits.cib].map((cib) => cib.elements('configuration').map((each) => serialize(each)));
+  const plan: Plan = {
+    commands,
+    remarks: draft.remarks,
+    errors: textsOf(true),
+    warnings: [...textsOf(false), ...(merged ? await overlapWarnings(client, merged, now()) : [])],
+    needsForce: !verdict.accepted,
+    changes: merged ? changesOf(merged) : [],
+    ...impact,
+    digest: digestOf([commands, contents, verdict, impact]),
+  };
+  return { plan, verdict, impact };
+}
+
+/** @returns undefined if there was nothing to write @throws OutcomeChanged with nothing changed */
+export async function commitAgreed(
+  client: CibClient,
+  edits: Edits,
+  agreed: Outcome,
+  now: () => number,
+): Promise<Version | undefined> {
+  const expect =
+    (wanted: unknown) =>
+    (found: unknown): void => {
+      if (digestOf(found) !== digestOf(wanted)) throw new OutcomeChanged();
+    };
+  const reviewer = { ...reviewerAt(now), verified: expect(agreed.verdict), planned: expect(agreed.impact) };
+  return commitReviewed(client, edits, { reviewer });
+}
+
+async function overlapWarnings(client: CibClient, { base, cib }: Edits, now: number): Promise<string[]> {
+  const trial = await pendingTrialContent(client);
+  const warning = trial && overlapWarning(trial, { before: base, after: cib }, now);
+  return warning === undefined ? [] : [warning];
+}
+
+function changesOf({ base, cib }: Edits): string[] {
+  const comparable = (version: Element): Element => {
+    const copy = configurationOf(version);
+    for (const name of BOOKKEEPING) copy.unset(name);
+    return copy;
+  };
+  return describePatchset({ changes: diff(comparable(base), comparable(cib)).changes });
+}
