@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
-import { fromFileError } from '../cib/result/error.js';
+import { fromFileError, inFile } from '../cib/result/error.js';
 import { readText, STANDARD_INPUT } from '../daemon/host/fs/text.js';
-import { logicalLines } from './grammar/words.js';
+import { type LogicalLine, logicalLines } from './grammar/words.js';
 import { goUp } from './navigate.js';
 import { answer, type LineResult, runLine } from './run.js';
 import type { Session } from './session.js';
@@ -11,15 +11,17 @@ const UNREADABLE = 2;
 
 /**
  * Run the commands of a file, or of standard input, one after the other; a mistake does not stop
- * it. What is still edited at the end is committed.
+ * it. What is still edited at the end is committed, unless its `commit` failed.
  * @returns 0 if all went well, 1 if anything failed, 2 if there is no such file
  */
 export async function runScript(session: Session, file: string | undefined): Promise<number> {
   let text: string;
+  let lines: LogicalLine[];
   try {
     text = await readText(file ?? STANDARD_INPUT);
+    lines = inFile(file ?? STANDARD_INPUT, () => logicalLines(text));
   } catch (error) {
-    const problem = fromFileError(error, file ?? 'standard input').message;
+    const problem = fromFileError(error, file ?? 'standard input').located;
     await told(session, `crm --file ${file}`, async () => {
       session.say('error', `cannot read ${problem}`);
       return { ok: false, status: UNREADABLE };
@@ -28,7 +30,7 @@ export async function runScript(session: Session, file: string | undefined): Pro
   }
   let ok = true;
   const echo = session.options.regression ? echoing(session, text) : () => {};
-  for (const line of logicalLines(text)) {
+  for (const line of lines) {
     session.line = line.place(0).line;
     echo(line.place(line.text.length - 1).line);
     const result = await runLine(session, line.text);

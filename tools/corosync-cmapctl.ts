@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { CibError, fromFileError } from '../cib/result/error.js';
 import { Element } from '../cib/xml/element.js';
 import {
@@ -8,6 +7,7 @@ import {
   type MapType,
   type MapValue,
 } from '../daemon/clients/membership/administration.js';
+import { readWhole } from '../daemon/host/fs/read.js';
 import { flag, value } from '../daemon/host/options/option.js';
 import type { Args } from '../daemon/host/options/parse.js';
 import { type CommandResult, command } from './command/command.js';
@@ -151,7 +151,7 @@ async function load(engine: Administration, file: string, map: MapName, context:
 
 function readText(file: string): Buffer {
   try {
-    return readFileSync(file);
+    return readWhole(file);
   } catch (error) {
     throw fromFileError(error, file);
   }

@@ -53,8 +53,8 @@ export function returnCode(code: ErrorCode): ReturnCode {
   return ERRNO[code as ErrnoName];
 }
 
-/** It was not even text: what a parser would say of it, or leave to the log, would not help. */
-export const isIllegible = ({ code }: CibError): boolean => code === 'EILSEQ' || code === 'compression';
+/** It was not even text, or too much: what a parser would say of it, or leave to the log, would not help. */
+export const isIllegible = ({ code }: CibError): boolean => ['EILSEQ', 'compression', 'EFBIG'].includes(code);
 
 /** The CibError for an exception of Node's file or socket calls. */
 export function fromSystemError(error: unknown, message?: string): CibError {

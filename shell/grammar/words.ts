@@ -1,4 +1,5 @@
 import { CibError } from '../../cib/result/error.js';
+import { exceeds, hasMore } from '../../cib/xml/limits.js';
 
 /** A word of a command line, quotes removed, and where it stands in the line. */
 export interface Word {
@@ -87,8 +88,24 @@ export interface LogicalLine {
   place(offset: number): { readonly line: number; readonly column: number };
 }
 
-/** Lines end in LF, CRLF or CR. In a text that has LFs, a CR inside a quoted value belongs to the value. */
+/** Far above real configurations; the parsed words take much more memory than their text. */
+const MAX_SCRIPT_MIB = 32;
+const MAX_LINES = 500_000;
+const MAX_WORDS = 2_000_000;
+
+/** @throws CibError `EFBIG` */
+function checkScriptLimits(text: string): void {
+  if (text.length > MAX_SCRIPT_MIB * 1024 * 1024) throw exceeds(MAX_SCRIPT_MIB, 'MiB of crm syntax');
+  if (hasMore(text, /\r\n?|\n/g, MAX_LINES)) throw exceeds(MAX_LINES, 'lines');
+  if (hasMore(text, /[^\s()[\]]+/g, MAX_WORDS)) throw exceeds(MAX_WORDS, 'words');
+}
+
+/**
+ * Lines end in LF, CRLF or CR. In a text that has LFs, a CR inside a quoted value belongs to the value.
+ * @throws CibError `EFBIG` if the text is too large for a script
+ */
 export function physicalLines(text: string): string[] {
+  checkScriptLimits(text);
   if (!text.includes('\n')) return text.split('\r');
   return text.split(/\r*\n/).flatMap((line) => {
     if (!line.includes('\r')) return line;

@@ -1,30 +1,38 @@
 import { spawnSync } from 'node:child_process';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { CibError } from '../../../cib/result/error.js';
+import { MAX_INPUT_BYTES, MIB, tooLarge } from './read.js';
 import type { Packing } from './text.js';
 
-/** No CIB is larger; what a few packed bytes unpack to has no end. */
-const MOST = 512 * 1024 * 1024;
+/** A small file may expand to this much, and a larger one by this factor. Decompressing more would take seconds. */
+const MIN_OUTPUT_BYTES = 32 * MIB;
+const MAX_RATIO = 1000;
 
-/** @param path for messages @throws CibError `compression` */
-export const unpack = (packing: Packing, input: Uint8Array, path: string): Uint8Array =>
-  packing === 'gzip' ? unzip(input, path) : run(packing, '-dc', input, path);
+/** @param path for messages @throws CibError `compression`, `EFBIG` */
+export function unpack(packing: Packing, input: Uint8Array, path: string): Uint8Array {
+  const limit = Math.min(MAX_INPUT_BYTES, Math.max(MIN_OUTPUT_BYTES, input.length * MAX_RATIO));
+  return packing === 'gzip' ? unzip(input, path, limit) : run(packing, '-dc', input, path, limit);
+}
 
 /** @param path for messages @throws CibError `compression` */
 export const pack = (packing: Packing, input: Uint8Array, path: string): Uint8Array =>
-  packing === 'gzip' ? gzipSync(input) : run(packing, '-c', input, path);
+  packing === 'gzip' ? gzipSync(input) : run(packing, '-c', input, path, MAX_INPUT_BYTES);
 
-function unzip(input: Uint8Array, path: string): Uint8Array {
+const codeOf = (error: unknown): string | undefined => (error as NodeJS.ErrnoException | undefined)?.code;
+
+function unzip(input: Uint8Array, path: string, limit: number): Uint8Array {
   try {
-    return gunzipSync(input, { maxOutputLength: MOST });
+    return gunzipSync(input, { maxOutputLength: limit });
   } catch (error) {
+    if (codeOf(error) === 'ERR_BUFFER_TOO_LARGE') throw tooLarge(`${path} (decompressed)`, limit);
     throw new CibError('compression', `gzip: ${(error as Error).message}`, { file: path });
   }
 }
 
 /** Node does not know the other formats, so their commands do the work. */
-function run(program: string, option: string, input: Uint8Array, path: string): Uint8Array {
-  const { error, status, stdout, stderr } = spawnSync(program, [option], { input, maxBuffer: MOST });
+function run(program: string, option: string, input: Uint8Array, path: string, limit: number): Uint8Array {
+  const { error, status, stdout, stderr } = spawnSync(program, [option], { input, maxBuffer: limit });
+  if (codeOf(error) === 'ENOBUFS') throw tooLarge(`${path} (decompressed)`, limit);
   if (error) throw new CibError('compression', `cannot run ${program} for ${path}: ${error.message}`, { file: path });
   if (status !== 0) throw new CibError('compression', stderr.toString().trim(), { file: path });
   return stdout;

@@ -1,9 +1,12 @@
 import { closeSync, fstatSync, openSync, readFileSync, readSync } from 'node:fs';
 import { CibError } from '../../../cib/result/error.js';
 
-/** No CIB, and no list of commands, is larger; some devices have no end. */
-const MOST = 512 * 1024 * 1024;
-const CHUNK = 1024 * 1024;
+export const MIB = 1024 * 1024;
+/** The CIB daemon takes no larger message; some devices have no end. */
+export const MAX_INPUT_BYTES = 256 * MIB;
+
+export const tooLarge = (source: string, limit = MAX_INPUT_BYTES): CibError =>
+  new CibError('EFBIG', `${source}: input exceeds the limit of ${Math.floor(limit / MIB)} MiB`);
 
 /**
  * All that a file holds, be it a file or a stream.
@@ -11,25 +14,27 @@ const CHUNK = 1024 * 1024;
  * @throws system errors, CibError `EFBIG`
  */
 export function readWhole(file: string | number): Buffer {
+  const source = typeof file === 'number' ? 'standard input' : file;
   const fd = typeof file === 'number' ? file : openSync(file, 'r');
   try {
-    return fstatSync(fd).isFile() ? readFileSync(fd) : readStream(fd, file);
+    const stats = fstatSync(fd);
+    if (!stats.isFile()) return readStream(fd, source);
+    if (stats.size > MAX_INPUT_BYTES) throw tooLarge(source);
+    return readFileSync(fd);
   } finally {
     if (fd !== file) closeSync(fd);
   }
 }
 
-function readStream(fd: number, file: string | number): Buffer {
+function readStream(fd: number, source: string): Buffer {
+  const buffer = Buffer.allocUnsafe(MIB);
   const chunks: Buffer[] = [];
-  for (let size = 0; size <= MOST; ) {
-    const chunk = Buffer.allocUnsafe(CHUNK);
-    const length = readSync(fd, chunk, 0, CHUNK, null);
+  for (let size = 0; size <= MAX_INPUT_BYTES; ) {
+    const length = readSync(fd, buffer, 0, MIB, null);
     if (length === 0) return Buffer.concat(chunks);
-    chunks.push(chunk.subarray(0, length));
+    // A copy: a pipe fills little of the buffer at a time.
+    chunks.push(Buffer.from(buffer.subarray(0, length)));
     size += length;
   }
-  throw new CibError(
-    'EFBIG',
-    `${typeof file === 'number' ? 'standard input' : file}: input exceeds the limit of ${MOST / 1024 / 1024} MiB`,
-  );
+  throw tooLarge(source);
 }

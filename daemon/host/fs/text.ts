@@ -1,5 +1,6 @@
 import { inFile } from '../../../cib/result/error.js';
 import { decodeText } from '../../../cib/xml/decode.js';
+import { checkXmlLimits } from '../../../cib/xml/limits.js';
 import { readWhole } from './read.js';
 
 /** As a path it stands for standard input. */
@@ -24,11 +25,16 @@ const NAMES = Object.keys(PACKINGS) as Packing[];
 export async function readText(path: string): Promise<string> {
   const bytes = readWhole(path === STANDARD_INPUT ? 0 : path);
   const packing = NAMES.find((name) => PACKINGS[name].magic.every((byte, index) => bytes[index] === byte));
-  const decode = (content: Uint8Array) => inFile(path, () => decodeText(content));
+  const decode = (content: Uint8Array) => inFile(path, () => withinLimits(decodeText(content)));
   if (packing === undefined) return decode(bytes);
   // Loaded late: starting processes is a large module, and few files are packed.
   const { unpack } = await import('./packing.js');
   return decode(unpack(packing, bytes, path));
+}
+
+function withinLimits(text: string): string {
+  if (text.trimStart().startsWith('<')) checkXmlLimits(text);
+  return text;
 }
 
 /** What a file of that name is to hold for a text: packed if the name says so. @throws CibError `compression` */

@@ -1,12 +1,11 @@
 import { spawnSync } from 'node:child_process';
 import { CibError } from '../../../cib/result/error.js';
+import { MAX_INPUT_BYTES, tooLarge } from '../../../daemon/host/fs/read.js';
 import { sequence, word } from '../../grammar/argument.js';
 import { free } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
 import { excerptOf } from './excerpt.js';
 import { SELECTORS } from './selection.js';
-
-const LIMIT = 512 * 1024 * 1024;
 
 export const FILTER = command({
   name: 'filter',
@@ -22,8 +21,9 @@ export const FILTER = command({
       encoding: 'utf8',
       stdio: ['pipe', 'pipe', 'inherit'],
       env: session.env as NodeJS.ProcessEnv,
-      maxBuffer: LIMIT,
+      maxBuffer: MAX_INPUT_BYTES,
     });
+    if ((error as NodeJS.ErrnoException | undefined)?.code === 'ENOBUFS') throw tooLarge(program);
     // A program need not read what it gets.
     const wrong = error && (error as NodeJS.ErrnoException).code !== 'EPIPE' ? `: ${error.message}` : '';
     if (wrong || status !== 0) throw new CibError('error', `${program} failed${wrong}`);

@@ -51,7 +51,7 @@ const READ: [line: string, told: RegExp][] = [
   ['cibstatus load nosuch', /nosuch: No such file or directory/],
   ['configure load update .', /\.: Is a directory/],
   ['cib import . copy', /\.: Is a directory/],
-  ['configure load update /dev/zero', /\/dev\/zero: input exceeds the limit of 512 MiB/],
+  ['configure load update /dev/zero', /\/dev\/zero: input exceeds the limit of 256 MiB/],
   ['configure save /dev/full', /\/dev\/full: No space left on device/],
   ['configure save nosuch/file', /nosuch\/file: No such file or directory/],
   ['configure save .', /\.: Is a directory/],
@@ -130,6 +130,6 @@ t.test('scripts that are none', async (t) => {
   t.equal(torn.cib, CLUSTER);
   t.equal(started(directory, ['-f', 'nosuch']).status, 2);
   const endless = started(directory, ['-f', '/dev/zero']);
-  t.match(endless.told, /cannot read \/dev\/zero: input exceeds the limit of 512 MiB/);
+  t.match(endless.told, /cannot read \/dev\/zero: input exceeds the limit of 256 MiB/);
   t.equal(endless.status, 2);
 });

@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto';
-import { existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync } from 'node:fs';
 import { basename, dirname, extname } from 'node:path';
+import { readWhole } from '../../../daemon/host/fs/read.js';
 import { writeDurably } from '../../../daemon/host/fs/write.js';
 import { isLab } from '../../../daemon/host/lab.js';
 import { PATHS } from '../../../daemon/pcsd/host.js';
@@ -57,7 +58,7 @@ export function installedBooths(context: PcsContext): BoothFiles[] {
 /** @param role how messages call the file @throws Refused */
 export function read(path: string, role: string): Buffer {
   try {
-    return readFileSync(path);
+    return readWhole(path);
   } catch (error) {
     throw new Refused(`Unable to read ${role} '${path}': ${reasonOf(error, path)}`);
   }

@@ -3,8 +3,10 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Element } from '../../../cib/xml/element.js';
+import { checkXmlLimits } from '../../../cib/xml/limits.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { serialize } from '../../../cib/xml/serialize.js';
+import { readWhole } from '../../../daemon/host/fs/read.js';
 import { writeDurably } from '../../../daemon/host/fs/write.js';
 import type { Answer } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
@@ -110,7 +112,9 @@ export async function editCib(words: readonly string[], context: PcsContext): Pr
 
 function readCib(file: string): Element {
   try {
-    return parseXml(readFileSync(file, 'utf8'));
+    const text = readWhole(file).toString();
+    checkXmlLimits(text);
+    return parseXml(text);
   } catch (error) {
     const reason = existsSync(file) ? (error as Error).message : `[Errno 2] No such file or directory: '${file}'`;
     throw new Refused(`unable to parse new cib: ${reason}`);

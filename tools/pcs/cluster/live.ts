@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { readFileSync } from 'node:fs';
+import { readWhole } from '../../../daemon/host/fs/read.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { readCorosync, reasonOf } from '../corosync/file.js';
@@ -132,7 +132,7 @@ export async function changeKey([path, ...others]: readonly string[], context: P
 
 function readKey(path: string): Buffer {
   try {
-    return readFileSync(path);
+    return readWhole(path);
   } catch (error) {
     throw new Refused(`Unable to read file '${path}': ${reasonOf(error, path)}`);
   }

@@ -1,4 +1,4 @@
-import { lchownSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { lchownSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { CibError } from '../../../cib/result/error.js';
 import { signatureOf } from '../../../cib/store/disk.js';
@@ -6,6 +6,7 @@ import { continuesCibFile } from '../../../daemon/cib/store/stored.js';
 import { parseDocument } from '../../../daemon/corosync/document.js';
 import { systemAccounts } from '../../../daemon/host/accounts.js';
 import { unpack } from '../../../daemon/host/fs/packing.js';
+import { readWhole } from '../../../daemon/host/fs/read.js';
 import { writeDurably } from '../../../daemon/host/fs/write.js';
 import { isLab } from '../../../daemon/host/lab.js';
 import { type Files, untar } from '../../report/collect/files.js';
@@ -25,7 +26,7 @@ const RUNNING = 'You need to stop the cluster in order to restore the configurat
 
 async function archiveOf(path: string | undefined): Promise<Buffer> {
   try {
-    return readFileSync(path ?? 0);
+    return readWhole(path ?? 0);
   } catch (error) {
     throw new Refused(`unable to read the tarball: ${reasonOf(error, path ?? 'standard input')}`);
   }

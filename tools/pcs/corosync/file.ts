@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { CibError } from '../../../cib/result/error.js';
 import { parseDocument, type Section, valuesIn } from '../../../daemon/corosync/document.js';
+import { readWhole } from '../../../daemon/host/fs/read.js';
 import { writeDurably } from '../../../daemon/host/fs/write.js';
 import { configurationFile } from '../../setup/corosync/file.js';
 import type { PcsContext } from '../cli/context.js';
@@ -20,7 +21,7 @@ export const readCorosync = (context: PcsContext): Section => parsed(textOf(cont
 export function textOf(context: PcsContext): string {
   const path = pathOf(context);
   try {
-    return readFileSync(path, 'utf8');
+    return readWhole(path).toString();
   } catch (error) {
     throw new Refused(`Unable to read Corosync configuration '${path}': ${reasonOf(error, path)}`);
   }

@@ -1,6 +1,6 @@
-import { readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline/promises';
 import { Writable } from 'node:stream';
+import { readWhole } from '../../../daemon/host/fs/read.js';
 import { changedHosts, type KnownHost } from '../../../daemon/pcsd/known-hosts.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
@@ -66,7 +66,7 @@ async function sayKnown(context: PcsContext, names: readonly string[]): Promise<
 
 function withToken(hosts: ReadonlyMap<string, Destination>, file: string): Record<string, KnownHost> {
   try {
-    const token = readFileSync(file).toString('base64');
+    const token = readWhole(file).toString('base64');
     return Object.fromEntries([...hosts].map(([name, destination]) => [name, { dest_list: [destination], token }]));
   } catch (error) {
     throw new Refused(`Unable to read file '${file}': ${(error as Error).message}`);

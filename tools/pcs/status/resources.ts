@@ -24,7 +24,8 @@ export async function resourceStatus(
     ...(id === undefined ? [] : ['--include', 'none,resources', '--resource', id]),
     ...(node === undefined ? [] : ['--node', node]),
   ]);
-  if (status !== 0) {
+  // crm_mon exits with 0 if a CIB file is unusable.
+  if (status !== 0 || (output === '' && complaints !== '')) {
     const what = id === undefined ? 'cluster status' : `status of '${id}'`;
     throw new Refused(`unable to get ${what} from crm_mon\n${`${output}${complaints}`.trimEnd()}`);
   }
