@@ -94,6 +94,7 @@ async function perform(session: Session, text: string): Promise<LineResult> {
     result = { failed: true };
   }
   session.openWorkspace?.checkpoint(text);
+  if (session.openWorkspace && isCommit(session, text) && result?.failed) session.commitFailed = true;
   if (!result) return DONE;
   const { status, moved, quits, agreed } = result;
   let ok = result.failed !== true;
@@ -101,6 +102,11 @@ async function perform(session: Session, text: string): Promise<LineResult> {
   while (!moved && !quits && session.stack.length > depth) ok = (await leaveBehind(session, agreed)) && ok;
   return { ok, status: status ?? (ok ? 0 : 1), quits };
 }
+
+/** Whether the line that was run is `configure commit`. One that cannot be split has reached no command. */
+const isCommit = ({ command, level }: Session, text: string): boolean =>
+  command === 'configure.commit' ||
+  (command === '' && level.name === 'configure' && /^(configure\s+)?commit\b/.test(text));
 
 /** Whoever is at a level may name it all the same: `cib use live` in `cib`. */
 const isHere = ({ stack, level }: Session, { text }: Word): boolean =>

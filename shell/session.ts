@@ -11,6 +11,7 @@ import type { Level, Message } from './level.js';
 import type { Preferences } from './preferences/preferences.js';
 import type { ParseContext } from './syntax/kind.js';
 import type { Paint } from './syntax/paint.js';
+import { isYesOrNo, yesOrNo } from './terminal/answers.js';
 
 /** The other end of the conversation. */
 export interface Console {
@@ -73,7 +74,9 @@ export class Session implements SetupContext {
   /** The name of the shadow copy was made up, and it goes when it is left. */
   temporaryShadow = false;
   /** Asks in the line editor, while that has the terminal. */
-  prompter: ((question: string) => Promise<string>) | undefined;
+  prompter: ((question: string, isAnswer: (line: string) => boolean) => Promise<string>) | undefined;
+  /** A `commit` of the staged edits has failed, so only another `commit` or the user's answer may write them. */
+  commitFailed = false;
   /** Where what is said about a line goes, if a program reads it. */
   answer: Answer | undefined;
   /** Name of the command being run, with its levels, for messages. */
@@ -234,6 +237,7 @@ export class Session implements SetupContext {
 
   dropWorkspace(): void {
     this.space = undefined;
+    this.commitFailed = false;
   }
 
   /**
@@ -243,6 +247,7 @@ export class Session implements SetupContext {
   async useShadow(name: string | undefined): Promise<void> {
     const before = this.env['CIB_shadow'];
     const edits = this.space?.isChanged ? this.space : undefined;
+    const { commitFailed } = this;
     await this.switchTo(name);
     if (!edits) return;
     try {
@@ -252,6 +257,8 @@ export class Session implements SetupContext {
       await this.switchTo(before);
       this.space = edits;
       throw error;
+    } finally {
+      this.commitFailed = commitFailed;
     }
   }
 
@@ -309,15 +316,16 @@ export class Session implements SetupContext {
     }
     if (!prompter) return this.console.ask?.(text) ?? false;
     for (;;) {
-      const answer = (await prompter(text)).trim().toLowerCase()[0];
-      if (answer === 'y' || answer === 'n') return answer === 'y';
+      const answer = yesOrNo(await prompter(text, isYesOrNo));
+      if (answer !== undefined) return answer;
     }
   }
 
   /** Ask for one of some words, or its beginning. @returns undefined if the user aborts */
   async choose<Word extends string>(question: string, words: readonly Word[]): Promise<Word | undefined> {
+    const isAnswer = (line: string) => [...words, 'abort'].some((each) => each.startsWith(line.trim().toLowerCase()));
     for (;;) {
-      const answer = (await (this.prompter ?? this.console.prompt)?.(question))?.trim().toLowerCase();
+      const answer = (await (this.prompter ?? this.console.prompt)?.(question, isAnswer))?.trim().toLowerCase();
       if (answer === '') continue;
       // The line editor answers `n` at the end of input.
       if (answer === undefined || answer === 'n' || 'abort'.startsWith(answer)) return undefined;

@@ -1,6 +1,7 @@
 import { harmless } from '../../daemon/host/logging/printable.js';
 import { writeAll } from '../../tools/command/write.js';
 import type { Console } from '../session.js';
+import { isYesOrNo, yesOrNo } from './answers.js';
 import { DISPLAYS, type Display, paintFor, wantsColor } from './colors.js';
 
 type Environment = Readonly<Record<string, string | undefined>>;
@@ -24,7 +25,7 @@ export function processConsole(env: Environment, display: Display | undefined): 
   return {
     ...base,
     ask,
-    prompt: (question) => prompt(question, /\S/),
+    prompt: (question) => prompt(question, (line) => line.trim() !== ''),
     runInTerminal,
     page,
     get rows() {
@@ -34,18 +35,18 @@ export function processConsole(env: Environment, display: Display | undefined): 
 }
 
 async function ask(question: string): Promise<boolean> {
-  return /^\s*y/i.test((await prompt(question, /^\s*[yn]/i)) ?? '');
+  return yesOrNo((await prompt(question, isYesOrNo)) ?? '') === true;
 }
 
 /** Ask until the answer matches. @returns undefined after Ctrl-C, or if the terminal has gone */
-async function prompt(question: string, expected: RegExp): Promise<string | undefined> {
+async function prompt(question: string, isAnswer: (line: string) => boolean): Promise<string | undefined> {
   const { Editor } = await import('./editor/editor.js');
   const editor = new Editor(process.stdin, process.stdout);
   try {
     for (;;) {
       const answer = await editor.read(question);
       if (typeof answer === 'string') return undefined;
-      if (expected.test(answer.line)) return answer.line;
+      if (isAnswer(answer.line)) return answer.line;
     }
   } finally {
     editor.close();

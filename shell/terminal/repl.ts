@@ -27,8 +27,9 @@ export async function converse(session: Session, { input, output }: Streams, his
   const editor = new Editor(input, output);
   const columns = () => output.columns || 80;
   const lines = [...history.lines];
-  session.prompter = async (question) => {
+  session.prompter = async (question, isAnswer) => {
     throwIfInterrupted();
+    editor.holdBack(isAnswer);
     return answered(await editor.read(question));
   };
   let last: LineResult = { ok: true, status: 0 };
@@ -48,6 +49,7 @@ export async function converse(session: Session, { input, output }: Streams, his
         remember(lines, whole);
         history.add(whole);
         last = await uninterrupted(session, editor, output, whole);
+        if (!last.ok) stopPaste(session, editor);
       }
     }
     output.write('bye\n');
@@ -60,6 +62,12 @@ export async function converse(session: Session, { input, output }: Streams, his
     editor.close();
     for (const signal of LOSSES) process.off(signal, lost);
   }
+}
+
+/** The rest of a pasted block depends on the line that failed, its `commit` above all. */
+function stopPaste(session: Session, editor: Editor): void {
+  const count = editor.dropPasted();
+  if (count > 0) session.say('warning', `${count} pasted ${count === 1 ? 'line was' : 'lines were'} not run`);
 }
 
 /** Nobody can say any more what is to become of the edits: they are kept. */

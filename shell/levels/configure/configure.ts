@@ -117,7 +117,10 @@ async function leave(session: Session, passing: boolean, agreed = false): Promis
   let ok = true;
   if (session.openWorkspace?.isChanged) {
     const asks = !passing && session.canAsk;
-    if (!asks || (await session.ask('There are changes pending. Do you want to commit them?'))) {
+    if (session.commitFailed && (!asks || session.options.force)) {
+      session.say('error', 'the staged edits were not committed, because `commit` failed');
+      ok = false;
+    } else if (!asks || (await session.ask('There are changes pending. Do you want to commit them?'))) {
       ok = await commitEdits(session, { force: session.options.force, agreed });
       if (ok && session.options.wait) ok = await (await import('../../settle.js')).settle(session);
     }

@@ -1,5 +1,6 @@
 import { type Key, KeyDecoder } from './keys.js';
 import { BLANK, changed, type Editing, edited, insert, type Line, lineOf } from './line.js';
+import { PastedLines } from './pasted.js';
 import { Recall, Search } from './recall.js';
 import { View } from './view.js';
 
@@ -40,6 +41,7 @@ const PASTE_OFF = '\u001b[?2004l';
 export class Editor {
   private readonly decoder = new KeyDecoder();
   private readonly keys: Key[] = [];
+  private readonly pasted = new PastedLines();
   private wake: (() => void) | undefined;
   private closed = false;
   private reading = false;
@@ -68,7 +70,7 @@ export class Editor {
 
   /** Nobody is there any more. */
   get ended(): boolean {
-    return this.closed && this.keys.length === 0;
+    return this.closed && this.keys.length === 0 && this.pasted.isEmpty;
   }
 
   close(): void {
@@ -88,6 +90,7 @@ export class Editor {
   /** The terminal has gone. */
   hangUp(): void {
     this.keys.length = 0;
+    this.pasted.clear();
     this.end();
     this.onInterrupt?.();
   }
@@ -127,6 +130,26 @@ export class Editor {
     }
   }
 
+  /**
+   * Before a question: keep the lines that have already arrived and are no answer for the command
+   * prompt. Not every terminal marks what is pasted.
+   */
+  holdBack(isAnswer: (line: string) => boolean): void {
+    for (;;) {
+      const end = this.keys.findIndex(({ name }) => name !== 'text' && name !== 'tab');
+      if (this.keys[end]?.name !== 'enter') return;
+      const line = this.keys.slice(0, end).reduce((typed, { text }) => typed + (text || ' '), '');
+      if (line.trim() !== '' && isAnswer(line)) return;
+      this.keys.splice(0, end + 1);
+      this.pasted.add([line, '']);
+    }
+  }
+
+  /** Forget the pasted lines that were not entered yet. @returns their number */
+  dropPasted(): number {
+    return this.pasted.clear();
+  }
+
   private hold(): void {
     this.raw(true);
     if (this.input.isTTY) this.write(PASTE_ON);
@@ -143,7 +166,7 @@ export class Editor {
   }
 
   private write(text: string): void {
-    if (!this.closed || this.keys.length > 0) this.output.write(text);
+    if (!this.ended) this.output.write(text);
   }
 
   private release(): void {
@@ -164,6 +187,11 @@ export class Editor {
   private async answer(help: Assistance | undefined): Promise<Answer> {
     const recall = new Recall(help?.history ?? []);
     let tabbed: string | undefined;
+    if (help && !this.pasted.isEmpty) {
+      const { text, isWhole } = this.pasted.take();
+      this.put(lineOf(text));
+      if (isWhole) return this.finished({ line: text });
+    }
     for (;;) {
       const key = await this.next();
       if (!key) return this.finished('end');
@@ -185,7 +213,8 @@ export class Editor {
           continue;
       }
       tabbed = undefined;
-      if (!this.recalled(recall, key.name) && !(await this.explained(help, key))) this.press(key);
+      if (key.name === 'paste') this.paste(key.text, help === undefined);
+      else if (!this.recalled(recall, key.name) && !(await this.explained(help, key))) this.press(key);
     }
   }
 
@@ -195,18 +224,26 @@ export class Editor {
   }
 
   private press(key: Key): void {
-    if (key.name === 'paste') this.paste(key.text);
-    else if (key.name === 'ctrl-l') this.view.clearScreen();
+    if (key.name === 'ctrl-l') this.view.clearScreen();
     else if (key.name === 'ctrl-z') this.suspend();
     this.editing = edited(this.editing, key) ?? this.editing;
     this.draw();
   }
 
-  /** Lines that are pasted are entered one after the other; nothing in them is a key. */
-  private paste(pasted: string): void {
-    const [first = '', ...more] = pasted.replaceAll('\r\n', '\n').replaceAll('\r', '\n').split('\n');
-    this.editing = changed(this.editing, insert(this.editing.line, first.replaceAll('\t', ' ')));
-    if (more.length > 0) this.keys.unshift({ name: 'enter', text: '' }, { name: 'paste', text: more.join('\n') });
+  /**
+   * Lines that are pasted are entered one after the other; nothing in them is a key. At a question
+   * none is entered: a single line waits for Enter, and several wait for the command prompt.
+   */
+  private paste(pasted: string, isQuestion: boolean): void {
+    const [first = '', ...more] = pasted.replaceAll('\t', ' ').split(/\r\n?|\n/);
+    if (isQuestion && more.some((line) => line.trim() !== '')) {
+      this.pasted.add([first, ...more]);
+      return;
+    }
+    this.put(insert(this.editing.line, first));
+    if (isQuestion || more.length === 0) return;
+    this.pasted.add(more);
+    this.keys.unshift({ name: 'enter', text: '' });
   }
 
   private suspend(): void {

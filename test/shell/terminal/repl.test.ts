@@ -150,3 +150,43 @@ t.test('a command that was left does not go on', async (t) => {
   t.match(on.output(), /^audit .*configure/s);
   t.equal(waits, 3);
 });
+
+const pasted = (...lines: string[]): string => `\u001b[200~${lines.join('\r')}\r\u001b[201~`;
+
+t.test('a pasted block stops at its first error', async (t) => {
+  const on = bench(t.testdir());
+  const { typed } = await person(on, [
+    ['# ', pasted('configure', 'primitive d \\', 'Dummy', 'order o d none', '', 'primitive e Dummy', 'commit')],
+    [/none.*configure# /s, `quit${ENTER}`],
+    ['pending', `no${ENTER}`],
+  ]);
+  t.same(typed, ['configure', 'primitive d  Dummy', 'order o d none', 'quit']);
+  t.match(on.output(), 'WARNING: 2 pasted lines were not run\n');
+  t.equal(on.saved(), SMALL);
+});
+
+t.test('pasted lines wait while a question is asked', async (t) => {
+  const directory = t.testdir();
+  const start = ['configure', 'primitive d Dummy', 'refresh'];
+  const rest = ['node far', 'show far'];
+  for (const text of [pasted(...start, ...rest), `${[...start, ...rest].join(ENTER)}${ENTER}`]) {
+    const on = bench(directory);
+    const { typed } = await person(on, [
+      ['# ', text],
+      ['proceed', `nothing${ENTER}`],
+      ['proceed', ` Yes${ENTER}`],
+      [/show far.*configure# /s, `quit${ENTER}`],
+      ['pending', `n${ENTER}`],
+    ]);
+    t.same(typed, [...start, ...rest, 'quit']);
+  }
+  const on = bench(directory);
+  const { typed } = await person(on, [
+    ['# ', pasted(...start, 'y', 'commit')],
+    ['proceed', `${pasted('y', 'y')}${pasted('n')}o${ENTER}`],
+    [/no.*configure# /s, `quit${ENTER}`],
+    ['pending', `n${ENTER}`],
+  ]);
+  t.same(typed, [...start, 'quit'], 'not even a pasted yes is an answer');
+  t.match(on.output(), 'WARNING: 4 pasted lines were not run\n');
+});
