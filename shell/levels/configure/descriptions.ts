@@ -90,7 +90,7 @@ export const DESCRIPTIONS: Readonly<Record<string, Description>> = {
     examples: ['fencing_topology n1: ipmi1 pdu1,pdu2 n2: ipmi2'],
   },
   property: {
-    summary: 'Set cluster properties',
+    summary: 'Set cluster properties, or list their names',
     usage: '[<id>:] [rule <rule> ...] <option>=<value> [<option>=<value> ...]',
     examples: ['property stonith-enabled=true', 'property no-quorum-policy=stop'],
   },

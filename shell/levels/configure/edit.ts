@@ -1,9 +1,10 @@
 import { createHash } from 'node:crypto';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { CibError } from '../../../cib/result/error.js';
 import { decodeText } from '../../../cib/xml/decode.js';
+import { readWhole } from '../../../daemon/host/fs/read.js';
 import { command } from '../../level.js';
 import type { Session } from '../../session.js';
 import { type Excerpt, excerptOf } from './excerpt.js';
@@ -12,7 +13,7 @@ import { SELECTORS } from './selection.js';
 export const EDIT = command({
   name: 'edit',
   summary: 'Edit the configuration, or a part of it, in an editor',
-  help: 'Opens the output of `show` in $EDITOR. Removed objects are deleted and new ones are created. On a syntax error, the editor reopens at that line.',
+  help: 'Opens the output of `show` in $EDITOR. Removed objects are deleted and new ones are created. Changing only the ID of one object renames it, as `rename` does. On a syntax error, the editor reopens at that line.',
   examples: ['edit', 'edit vip', 'edit type:location'],
   grammar: SELECTORS,
   async run(selectors, session) {
@@ -46,7 +47,7 @@ async function editUntilGood(session: Session, { text, take }: Excerpt, file: st
       return false;
     }
     try {
-      const edited = decodeText(readFileSync(file));
+      const edited = decodeText(readWhole(file));
       if (hash(edited) === hash(text)) return true;
       take(edited);
       return true;

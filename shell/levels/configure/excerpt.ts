@@ -1,13 +1,14 @@
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
+import { checkXmlLimits } from '../../../cib/xml/limits.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import type { PlacedDraft } from '../../../tools/configuration/objects.js';
 import { normalized, objectsOf, topmost } from '../../../tools/configuration/objects.js';
-import { update } from '../../../tools/configuration/workspace/update.js';
+import { revise } from '../../../tools/configuration/workspace/revise.js';
 import type { Workspace } from '../../../tools/configuration/workspace/workspace.js';
 import type { Session } from '../../session.js';
 import { readText } from '../../syntax/read.js';
-import { select } from './selection.js';
+import { selectShown } from './selection.js';
 import { shownText } from './show.js';
 import { xmlOf } from './xml.js';
 
@@ -25,19 +26,37 @@ export async function excerptOf(session: Session, workspace: Workspace, words: r
   const selectors = xml ? words.slice(1) : words;
   const reading = await session.readingOf(workspace);
   const text = xml ? xmlOf(workspace, selectors) : await shownText(session, workspace, selectors);
+  const draftsOf = (version: string) => (xml ? draftsOfXml(version) : readText(version, reading));
   return {
     text,
     xml,
     take(changed) {
-      const drafts = xml ? draftsOfXml(changed) : readText(changed, reading);
+      const drafts = draftsOf(changed);
       if (selectors.length === 0) refuseEmpty(session, drafts, 'the edited text');
-      update(workspace, drafts, select(workspace, selectors), (remark) => session.say('info', remark));
+      const remarks = revise(
+        workspace,
+        () => readable(() => draftsOf(text)),
+        drafts,
+        selectShown(workspace, selectors),
+      );
+      for (const remark of remarks) session.say('info', remark);
     },
   };
 }
 
+/** An edit may be the repair of a configuration whose text cannot be read back. */
+function readable(read: () => PlacedDraft[]): PlacedDraft[] {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof CibError) return [];
+    throw error;
+  }
+}
+
 function parsed(text: string, place: CibError['place']): Element {
   try {
+    checkXmlLimits(text);
     return parseXml(text);
   } catch (error) {
     if (!(error instanceof CibError)) throw error;

@@ -9,6 +9,11 @@ import { isBoolean } from '../../preferences/preference.js';
 
 const TRUTH = ['-t', '--true'];
 
+export const PROPERTY_LIST = {
+  output: list('property', object({ name: text(), value: maybe(text('Absent when only listing properties')) })),
+  render: { text: (found: readonly { name: string; value?: string | undefined }[]) => lines(found) },
+};
+
 export const GET_PROPERTY = command({
   name: 'get_property',
   aliases: ['get-property'],
@@ -34,8 +39,7 @@ export const GET_PROPERTY = command({
     });
     return { value };
   },
-  output: list('property', object({ name: text(), value: maybe(text('Absent when only listing properties')) })),
-  render: { text: (found: readonly { name: string; value?: string | undefined }[]) => lines(found) },
+  ...PROPERTY_LIST,
 });
 
 const lines = (found: readonly { readonly name: string; readonly value?: string | undefined }[]): string =>

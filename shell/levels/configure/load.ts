@@ -1,7 +1,9 @@
-import { CibError, fromFileError } from '../../../cib/result/error.js';
+import { CibError, fromFileError, inFile } from '../../../cib/result/error.js';
+import { MAX_INPUT_BYTES, tooLarge } from '../../../daemon/host/fs/read.js';
 import { readText as readFile } from '../../../daemon/host/fs/text.js';
 import { NODE } from '../../../tools/configuration/kinds.js';
 import type { PlacedDraft } from '../../../tools/configuration/objects.js';
+import { hanging } from '../../../tools/configuration/workspace/remove.js';
 import { update } from '../../../tools/configuration/workspace/update.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { choice, sequence, word } from '../../grammar/argument.js';
@@ -40,9 +42,9 @@ export const LOAD = command({
   async run({ xml, method, file }, session) {
     const workspace = await session.workspace();
     const text = await contentOf(file);
-    const at = physicalLines(text).findIndex((line) => !line.startsWith('#') && typographicQuote(line) !== undefined);
-    if (at >= 0 && !xml)
-      session.say('warning', `${file}:${at + 1}: typographic quotes are not treated as quotes: use " or '`);
+    const lines = xml ? [] : inFile(file, () => physicalLines(text));
+    const at = lines.findIndex((line) => !line.startsWith('#') && typographicQuote(line) !== undefined);
+    if (at >= 0) session.say('warning', `${file}:${at + 1}: typographic quotes are not treated as quotes: use " or '`);
     if (method === 'replace' && workspace.isChanged && session.canAsk) {
       if (!(await session.ask('This operation will erase all changes. Do you want to proceed?')))
         return { failed: true };
@@ -50,7 +52,8 @@ export const LOAD = command({
     const drafts = draftsIn(text, file, xml, await session.readingOf(workspace));
     if (method !== 'update') refuseEmpty(session, drafts, file);
     const part = method === 'update' ? [] : workspace.objects.filter(({ kind }) => kind !== NODE);
-    update(workspace, drafts, part, () => {}, method !== 'replace' && !xml);
+    const lost = update(workspace, drafts, part, () => {}, method !== 'replace' && !xml);
+    for (const object of lost) session.say('info', hanging(object));
     return undefined;
   },
 });
@@ -67,7 +70,14 @@ export async function contentOf(file: string): Promise<string> {
 async function download(url: string): Promise<string> {
   const answer = await fetch(url);
   if (!answer.ok) throw new CibError('EIO', `${url}: ${answer.status} ${answer.statusText}`);
-  return answer.text();
+  const chunks: Uint8Array[] = [];
+  let size = 0;
+  for await (const chunk of answer.body ?? []) {
+    size += chunk.length;
+    if (size > MAX_INPUT_BYTES) throw tooLarge(url);
+    chunks.push(chunk);
+  }
+  return new TextDecoder().decode(Buffer.concat(chunks));
 }
 
 /** Objects that a text of crm syntax or XML is about. @throws CibError with the place in the file */

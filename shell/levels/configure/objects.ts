@@ -5,7 +5,7 @@ import { MASTER, PROPERTY } from '../../../tools/configuration/kinds.js';
 import type { DraftObject } from '../../../tools/configuration/objects.js';
 import type { ConfigurationEditor } from '../../../tools/configuration/workspace/configuration.js';
 import type { Workspace } from '../../../tools/configuration/workspace/workspace.js';
-import type { Grammar } from '../../grammar/argument.js';
+import { type Grammar, optional } from '../../grammar/argument.js';
 import { SyntaxFault } from '../../grammar/fault.js';
 import { Reader } from '../../grammar/reader.js';
 import { plainWords } from '../../grammar/words.js';
@@ -17,6 +17,7 @@ import { readObject } from '../../syntax/read.js';
 import { vocabularyOf } from '../../syntax/vocabulary.js';
 import { clearRedundant, type Redundant, redundantMaintenance } from '../redundant-settings.js';
 import { DESCRIPTIONS } from './descriptions.js';
+import { GET_PROPERTY, PROPERTY_LIST } from './get_property.js';
 
 /** The commands that make objects: one for each kind, read by the kind's own grammar. */
 
@@ -144,4 +145,15 @@ const XML = command({
   run: putDraft,
 });
 
-export const OBJECTS: readonly Command[] = [...OBJECT_COMMANDS, XML];
+/** `property` alone lists the properties, as `get_property` does. */
+const orListing = (setting: Command): Command => ({
+  ...setting,
+  ...PROPERTY_LIST,
+  grammar: { ...optional(setting.grammar), usage: setting.grammar.usage },
+  run: (draft, session) => (draft ? setting.run(draft, session) : GET_PROPERTY.run([], session)),
+});
+
+export const OBJECTS: readonly Command[] = [
+  ...OBJECT_COMMANDS.map((each) => (each.name === PROPERTY.name ? orListing(each) : each)),
+  XML,
+];

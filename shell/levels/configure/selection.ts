@@ -1,4 +1,5 @@
 import { CibError } from '../../../cib/result/error.js';
+import type { Element } from '../../../cib/xml/element.js';
 import { NODE, OBJECT_KINDS, TAG } from '../../../tools/configuration/kinds.js';
 import type { ConfiguredObject } from '../../../tools/configuration/objects.js';
 import { resourcesOf } from '../../../tools/configuration/workspace/constraints.js';
@@ -25,7 +26,23 @@ export const SELECTORS = many(word(SELECTOR));
  * `and` between two keeps what both name.
  * @throws CibError `ENXIO` if an id or pattern names nothing
  */
-export function select(workspace: Workspace, selectors: readonly string[]): readonly ConfiguredObject[] {
+export const select = (workspace: Workspace, selectors: readonly string[]): readonly ConfiguredObject[] =>
+  selectBy(workspace, selectors, isAgent);
+
+/**
+ * As `select`, for commands that show what they select: there `related:` also takes a part of an
+ * agent's name, which elsewhere could select resources by accident.
+ */
+export const selectShown = (workspace: Workspace, selectors: readonly string[]): readonly ConfiguredObject[] =>
+  selectBy(workspace, selectors, (element, name) => (workspace.find(name) ? isAgent : isLikeAgent)(element, name));
+
+type AgentTest = (resource: Element, name: string) => boolean;
+
+function selectBy(
+  workspace: Workspace,
+  selectors: readonly string[],
+  hasAgent: AgentTest,
+): readonly ConfiguredObject[] {
   if (selectors.length === 0) return workspace.objects;
   let found = new Set<ConfiguredObject>();
   let both: Set<ConfiguredObject> | undefined;
@@ -36,7 +53,7 @@ export function select(workspace: Workspace, selectors: readonly string[]): read
       found = new Set();
       continue;
     }
-    for (const object of matches(workspace, selector)) found.add(object);
+    for (const object of matches(workspace, selector, hasAgent)) found.add(object);
     if (!both) continue;
     found = new Set([...found].filter((object) => both?.has(object)));
     both = undefined;
@@ -44,7 +61,7 @@ export function select(workspace: Workspace, selectors: readonly string[]): read
   return [...found];
 }
 
-function matches(workspace: Workspace, selector: string): readonly ConfiguredObject[] {
+function matches(workspace: Workspace, selector: string, hasAgent: AgentTest): readonly ConfiguredObject[] {
   const { objects } = workspace;
   const [prefix, ...rest] = selector.split(':');
   const name = rest.join(':');
@@ -56,7 +73,11 @@ function matches(workspace: Workspace, selector: string): readonly ConfiguredObj
       case 'tag':
         return taggedBy(workspace, name);
       case 'related':
-        return [...byPattern(workspace, name), ...relatedTo(objects, name), ...ofAgent(objects, rest)];
+        return [
+          ...byPattern(workspace, name),
+          ...relatedTo(objects, name),
+          ...objects.filter(({ element }) => hasAgent(element, name)),
+        ];
     }
   }
   const found = byPattern(workspace, selector);
@@ -105,15 +126,17 @@ function relatedTo(objects: readonly ConfiguredObject[], id: string): Configured
   });
 }
 
-/** Resources of an agent: `type`, `class:type` or `class:provider:type`. */
-function ofAgent(objects: readonly ConfiguredObject[], spec: readonly string[]): ConfiguredObject[] {
-  const type = spec.at(-1);
-  const [standard, provider] = spec.length === 3 ? spec : spec.length === 2 ? [spec[0], undefined] : [];
-  if (!type || spec.length > 3) return [];
-  return objects.filter(
-    ({ element }) =>
-      element.get('type') === type &&
-      (standard === undefined || element.get('class') === standard) &&
-      (provider === undefined || element.get('provider') === provider),
+/** Whether a resource has the agent `type`, `class:type` or `class:provider:type`. */
+function isAgent(resource: Element, name: string): boolean {
+  const [standard, provider, type] = ['class', 'provider', 'type'].map((attribute) => resource.get(attribute));
+  return type !== undefined && [type, `${standard}:${type}`, `${standard}:${provider}:${type}`].includes(name);
+}
+
+/** Whether a text is part of the name of a resource's agent, in any case. */
+function isLikeAgent(resource: Element, text: string): boolean {
+  if (!resource.has('class') || text === '') return false;
+  const parts = ['class', 'provider', 'type'].flatMap((attribute) => resource.get(attribute) ?? []);
+  return [parts.join(':'), `${parts[0]}:${parts.at(-1)}`].some((name) =>
+    name.toLowerCase().includes(text.toLowerCase()),
   );
 }

@@ -7,7 +7,7 @@ import { type Paint, PLAIN } from '../../syntax/paint.js';
 import { ConfigurationPrinter } from '../../syntax/printer.js';
 import { CONFIGURATION, type Described, definitions, described, describedCib } from '../description.js';
 import { secretNames } from '../secrets.js';
-import { SELECTORS, select } from './selection.js';
+import { SELECTORS, selectShown } from './selection.js';
 
 /** What to show: the printer, and the objects of it in the order that the user wants. */
 async function choice(session: Session, workspace: Workspace, selectors: readonly string[], secret?: RegExp) {
@@ -35,7 +35,7 @@ function chosenFrom(
   selectors: readonly string[],
 ): readonly ConfiguredObject[] {
   if (selectors.length === 0) return objects;
-  const wanted = new Set(select(workspace, selectors).map(objectKey));
+  const wanted = new Set(selectShown(workspace, selectors).map(objectKey));
   return objects.filter((object) => wanted.has(objectKey(object)));
 }
 
@@ -44,7 +44,7 @@ export const SHOW = command({
   summary: 'Show the configuration, or a part of it',
   help:
     'Shows objects in crm syntax, or in XML after `xml`. Defaults to all objects. A selector is an ID, a glob ' +
-    'pattern, a type, a tag, the objects related to a resource or agent, or those changed since the last commit. ' +
+    "pattern, a type, a tag, the objects related to a resource or to a part of an agent's name, or those changed since the last commit. " +
     '`and` intersects two selectors. obscure:<pattern> hides the values of matching attributes; the default is ' +
     'core.obscure_pattern, which matches passwords.',
   examples: ['show', 'show type:primitive', 'show xml vip', 'show related:vip', 'show obscure:secret*'],

@@ -3,7 +3,7 @@ import { normalized, objectKey, objectsOf, topmost } from '../../../tools/config
 import type { Workspace } from '../../../tools/configuration/workspace/workspace.js';
 import { xmlLines } from '../../syntax/xml_text.js';
 import { hide } from '../description.js';
-import { select } from './selection.js';
+import { selectShown } from './selection.js';
 
 /** Sections that every CIB has. */
 const SECTIONS = ['crm_config', 'nodes', 'resources', 'constraints'];
@@ -16,7 +16,7 @@ export const textOf = (cib: Element): string => `<?xml version="1.0" ?>\n${xmlLi
 
 /** The same as a tree. @param secret names of attributes whose values are not shown */
 export function partOf(workspace: Workspace, selectors: readonly string[], secret?: RegExp): Element {
-  const wanted = new Set(select(workspace, selectors).map(objectKey));
+  const wanted = new Set(selectShown(workspace, selectors).map(objectKey));
   const objects = objectsOf(normalized(workspace.cib));
   const chosen = objects.filter((object) => wanted.has(objectKey(object)));
   const outermost = new Map(objects.map(({ element }) => [`${element.name} ${element.id}`, element]));

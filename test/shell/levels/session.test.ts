@@ -225,6 +225,8 @@ t.test('selectors', async (t) => {
   t.same(await ids('tag:t'), ['vip']);
   t.same(await ids('related:vip'), ['vip', 't', 'vip-on-alpha', 'web-with-vip']);
   t.same(await ids('related:systemd:nginx'), ['web']);
+  for (const part of ['ipad', 'heartbeat', 'ocf', 'ocf:heartbeat:ip']) t.same(await ids(`related:${part}`), ['vip']);
+  t.same(await ids('related:t'), ['t'], 'an id is not taken for a part of a name');
   t.same(await ids('changed'), ['t']);
   await run('show xml vip');
   t.match(output(), /^<\?xml version="1.0" \?>\n<cib [^>]*>\n {2}<configuration>\n/);

@@ -124,6 +124,7 @@ t.test('get_property knows defaults and truth', async (t) => {
   t.equal(await good('get_property -t maintenance-mode nothing-like-that'), 'true\nfalse\n');
   t.match(await bad('get_property nothing-like-that'), 'nothing-like-that: Property not set');
   t.ok((await good('get_property')).split('\n').includes('stonith-enabled'), 'older names too');
+  t.equal(await good('property'), await good('get_property'));
 });
 
 t.test('graph draws nodes, resources, orders and locations', async (t) => {

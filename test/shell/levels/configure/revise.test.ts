@@ -1,0 +1,66 @@
+import t from 'tap';
+import { bench, CONFIGURE } from '../../harness.js';
+
+const CLONED = ['primitive db Dummy params a=1', 'clone c db', 'order o Mandatory: c web', 'tag t db web'];
+const GROUPED = ['primitive a Dummy', 'primitive b Dummy', 'group g a b', 'location l a 1: alpha', 'role r read ref:a'];
+
+/** What is configured, the edit, and the `rename` that has the same result. */
+const RENAMES: readonly (readonly [before: readonly string[], edit: string, rename: string])[] = [
+  [CLONED, "'sed s/primitive.db/primitive\\ new/'", 'db new'],
+  [CLONED, "'sed s/db/new/' db", 'db new'],
+  [CLONED, "'sed s/db/new/'", 'db new'],
+  [CLONED, `'sed /primitive/s/db/new/' xml`, 'db new'],
+  [CLONED, "'sed s/clone.c/clone\\ new/'", 'c new'],
+  [CLONED, "'sed s/order.o/order\\ new/'", 'o new'],
+  [GROUPED, "'sed s/primitive.a/primitive\\ new/' type:primitive", 'a new'],
+  [GROUPED, "'sed s/group.g/group\\ new/'", 'g new'],
+];
+
+async function staged(directory: string, ...lines: string[]) {
+  const made = bench(directory);
+  made.session.stack.push(CONFIGURE);
+  const ok = await made.run(...lines);
+  const said = made.output();
+  await made.run('show');
+  return { ...made, ok, said, shown: made.output() };
+}
+
+t.test('an edit that changes only an id is a rename', async (t) => {
+  const directory = t.testdir();
+  for (const [before, edit, rename] of RENAMES) {
+    const { ok, said, shown, run, output } = await staged(directory, ...before, `filter ${edit}`);
+    t.ok(ok, edit);
+    t.match(said, new RegExp(`INFO: renamed \\w+:${rename.replace(' ', ' to ')}\n`), edit);
+    t.equal(shown, (await staged(directory, ...before, `rename ${rename}`)).shown, edit);
+    await run('undo', 'show');
+    t.equal(output().replace(/^INFO.*\n/, ''), (await staged(directory, ...before)).shown, 'and one step of undo');
+  }
+});
+
+t.test('a rename may come with other changes, and fails with them', async (t) => {
+  const directory = t.testdir();
+  const good = await staged(
+    directory,
+    ...CLONED,
+    "filter 'sed s/primitive.db/primitive\\ new/\\;s/10.0.0.1/10.0.0.2/'",
+  );
+  t.match(good.shown, /10\.0\.0\.2.*\nclone c new/s);
+  const bad = await staged(directory, ...CLONED, "filter 'sed s/primitive.db/primitive\\ new/\\;s/c.web/c\\ none/'");
+  t.notOk(bad.ok);
+  t.notMatch(bad.said, 'renamed');
+  t.equal(bad.shown, (await staged(directory, ...CLONED)).shown);
+});
+
+t.test('whatever else an edit deletes is named', async (t) => {
+  const directory = t.testdir();
+  const replaced = await staged(directory, ...CLONED, "filter 'sed s/db/new/\\;s/a=1/a=2/' db");
+  t.notMatch(replaced.said, 'renamed');
+  t.match(replaced.said, 'hanging clone:c deleted');
+  t.match(replaced.said, 'hanging order:o deleted');
+  t.match(replaced.said, 'tag:t updated: its references to deleted objects were removed');
+  const grouped = await staged(directory, "filter 'cat; echo group g vip web' vip");
+  t.match(grouped.said, 'hanging colocation:web-with-vip deleted');
+  const remade = await staged(directory, ...GROUPED, 'tag t g', "filter 'sed s/group.g.a.b/group\\ h\\ a/\\;s/g$/h/'");
+  t.match(remade.shown, 'tag t h');
+  t.notMatch(remade.said, 'deleted', 'and nothing that stays');
+});

@@ -1,0 +1,74 @@
+/** Takes back a text that was shown and then edited. */
+import { REFERENCE_ELEMENTS, retarget } from '../../../cib/references/targets.js';
+import { type Element, equal } from '../../../cib/xml/element.js';
+import { isValidId } from '../identity.js';
+import { NODE } from '../kinds.js';
+import { type ConfiguredObject, type DraftObject, objectKey, type PlacedDraft, REFERENCE } from '../objects.js';
+import type { Configuration } from './configuration.js';
+import { referableIds } from './dependants.js';
+import { describe, rename } from './remove.js';
+import { objectsByKey, updateThrough } from './update.js';
+import type { Workspace } from './workspace.js';
+
+/**
+ * As `update`, but an object whose id alone was changed is renamed, so that references to it follow.
+ * @param shown reads the text as it was before the edit
+ * @returns what changed beyond the text, a line each
+ */
+export function revise(
+  workspace: Workspace,
+  shown: () => readonly DraftObject[],
+  edited: readonly PlacedDraft[],
+  part: readonly ConfiguredObject[],
+): string[] {
+  const renaming = renamingIn(workspace, shown, edited);
+  const remarks: string[] = [];
+  workspace.edit((editor) => {
+    let renamed: string[] = [];
+    if (renaming) {
+      const { from, to } = renaming;
+      remarks.push(`renamed ${describe(from)} to ${to}`);
+      renamed = rename(editor, from.id, to, (text) => remarks.push(text));
+      if (referableIds(from.element).includes(from.id)) for (const { element } of edited) follow(element, from.id, to);
+    }
+    const rest = part.filter((object) => !renaming || objectKey(object) !== objectKey(renaming.from));
+    const outcome = updateThrough(editor, edited, rest, false);
+    for (const text of outcome.remarks) remarks.push(text);
+    return [...renamed, ...outcome.changed];
+  });
+  return remarks;
+}
+
+/** The only object that has vanished from the text, if exactly one new object differs from it just in ids. */
+function renamingIn(
+  configuration: Configuration,
+  shown: () => readonly DraftObject[],
+  edited: readonly DraftObject[],
+): { readonly from: ConfiguredObject; readonly to: string } | undefined {
+  const after = objectsByKey(edited);
+  const appeared = [...after.values()].filter(({ id }) => !configuration.find(id));
+  if (appeared.length === 0) return undefined;
+  const before = objectsByKey(shown());
+  const [from, ...alsoVanished] = [...before].flatMap(([key, object]) => (after.has(key) ? [] : object));
+  if (!from || alsoVanished.length > 0 || from.kind === NODE) return undefined;
+  const definition = withoutIds(from.element);
+  const [successor, ...rivals] = appeared.filter(
+    ({ kind, id, element }) =>
+      kind === from.kind && !configuration.ids.has(id) && equal(definition, withoutIds(element)),
+  );
+  return successor && rivals.length === 0 && isValidId(successor.id) ? { from, to: successor.id } : undefined;
+}
+
+function withoutIds(element: Element): Element {
+  const copy = element.clone();
+  for (const part of copy.walk()) if (part.name !== REFERENCE && !REFERENCE_ELEMENTS.has(part.name)) part.unset('id');
+  return copy;
+}
+
+/** Point the references of a draft at the new id. */
+function follow(draft: Element, from: string, to: string): void {
+  for (const element of draft.walk()) {
+    if (element.name === REFERENCE && element.id === from) element.set('id', to);
+    else retarget(element, from, to);
+  }
+}
