@@ -30,16 +30,14 @@ export const sameOrder = (a: readonly string[], b: readonly string[]): boolean =
 
 /** Put the keys of another order that are missing in one behind what they follow there. */
 export function interleaved(order: readonly string[], other: readonly string[], wanted: ReadonlySet<string>): string[] {
-  const result = order.filter((key) => wanted.has(key));
-  const known = new Set(result);
-  let before: string | undefined;
-  for (const key of other) {
-    if (known.has(key)) before = key;
-    else if (wanted.has(key)) {
-      result.splice(before === undefined ? 0 : result.indexOf(before) + 1, 0, key);
-      known.add(key);
-      before = key;
-    }
+  const kept = order.filter((key) => wanted.has(key));
+  const followers = new Map(kept.map((key): [string, string[]] => [key, []]));
+  const leading: string[] = [];
+  let run = leading;
+  for (const key of new Set(other)) {
+    const known = followers.get(key);
+    if (known) run = known;
+    else if (wanted.has(key)) run.push(key);
   }
-  return result;
+  return [...leading, ...kept.flatMap((key) => [key, ...(followers.get(key) ?? [])])];
 }

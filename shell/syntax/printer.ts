@@ -139,8 +139,8 @@ export class ConfigurationPrinter {
       for (const child of element.children) if (child.kind === 'comment') draft.element.append(child.clone());
       if (kind.element === 'meta_attributes' || kind.element === 'cluster_property_set') {
         if (!draft.element.get('id')) draft.element.set('id', kind.defaultId as string);
-        assignIds(draft.element, element.parent ?? undefined, new Set());
-      } else assignIds(draft.element, element, new Set());
+      }
+      assignIds(draft.element, element, new Set());
       resolveReferences(draft.element, (id) => this.byId.get(id)?.element);
       return sameMeaning(element, draft.element, (child) =>
         child.name === REFERENCE ? this.byId.get(child.get('id') ?? '')?.element : child,

@@ -3,6 +3,15 @@ import type { Workspace } from '../../tools/configuration/workspace/workspace.js
 import type { ParseContext } from './kind.js';
 import { vocabularyOf } from './vocabulary.js';
 
+/** A text names the same few agents thousands of times, and each search reads directories. */
+function remembered(provider: (type: string) => string): (type: string) => string {
+  const providers = new Map<string, string>();
+  return (type) => {
+    if (!providers.has(type)) providers.set(type, provider(type));
+    return providers.get(type) as string;
+  };
+}
+
 /** How to read what is to go into a configuration, as it is now. */
 export const readingFor = (
   workspace: Workspace,
@@ -12,7 +21,7 @@ export const readingFor = (
   modern = false,
 ): ParseContext => ({
   vocabulary: vocabularyOf(workspace.cib.get('validate-with'), modern),
-  provider,
+  provider: remembered(provider),
   nodes: () => workspace.nodes,
   primitive(id) {
     const found = workspace.findResource(id);

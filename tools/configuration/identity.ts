@@ -71,7 +71,7 @@ export interface TakenIds {
 
 /**
  * Give every element below (and including) `made` that needs one an id.
- * @param old the object it replaces, or the element that holds that object, if there is one
+ * @param old the object it replaces, if there is one
  * @param used ids that are taken; the new ones are added
  */
 export function assignIds(made: Element, old: Element | undefined, used: TakenIds): void {

@@ -46,7 +46,7 @@ export function replace(
   resolveReferences(draft.element, (named) => editor.findResource(named)?.element);
   if (MERGED.has(draft.kind.element) && draft.element.get('id') === undefined) draft.element.set('id', existing.id);
   if (draft.kind === NODE && !draft.element.has('id')) draft.element.flat.unshift('id', existing.id);
-  assignIds(draft.element, MERGED.has(draft.kind.element) ? parent : element, editor.ids);
+  assignIds(draft.element, element, editor.ids);
   return place(editor, draft, { parent, old: element, remark });
 }
 

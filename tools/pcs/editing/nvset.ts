@@ -66,7 +66,12 @@ export function setValues(
     set = new Element(name, { id: freeId(editor, `${owner.id ?? 'cib'}-${name}`) });
     owner.insert(set, at === 'first' ? 0 : owner.children.length);
   }
-  for (const [key, value] of wanted) setValue(editor, set, key, value);
+  const present = new Set(set.elements('nvpair').map((pair) => pair.get('name')));
+  for (const [key, value] of wanted) {
+    if (present.has(key)) setValue(editor, set, key, value);
+    else if (value !== '') addValue(editor, set, key, value, key);
+    present.add(key);
+  }
 }
 
 /**
@@ -78,7 +83,11 @@ export function setValue(editor: ConfigurationEditor, set: Element, name: string
   for (const pair of value === '' && first ? [first, ...others] : others) pair.remove();
   if (value === '') return;
   if (first) first.set('value', value);
-  else set.append(new Element('nvpair', { id: freeId(editor, cleaned(`${set.id}-${label}`)), name, value }));
+  else addValue(editor, set, name, value, label);
+}
+
+function addValue(editor: ConfigurationEditor, set: Element, name: string, value: string, label: string): void {
+  set.append(new Element('nvpair', { id: freeId(editor, cleaned(`${set.id}-${label}`)), name, value }));
 }
 
 /** How much of a name is in the id of a value, where any set can be changed by itself. */

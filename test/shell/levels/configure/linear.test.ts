@@ -105,6 +105,7 @@ const CASES: Readonly<Record<string, readonly [before: Lines, commands: Lines, f
       each((id) => `property mine: ${id}=w`),
     ),
   ],
+  'many sets of properties': [each((id) => `property ${id}: a=v`), FILTER],
   'show of many': [PRIMITIVES, one('show')],
 };
 
