@@ -1,0 +1,96 @@
+/** Draws the commands of one side, each for the configuration that the previous ones left. */
+import type { Element } from '../../../cib/xml/element.js';
+import type { Random } from '../../simulator/random.js';
+import { identityOf, isChosen, referencesOf } from '../oracle/names.js';
+import type { State } from '../oracle/state.js';
+import { type Command, UPGRADE } from '../run/command.js';
+import { Context, type Edit, UNFIT } from './context.js';
+import { OTHER_EDITS } from './others.js';
+import { RESOURCE_EDITS } from './resources.js';
+import { rewritten } from './statements.js';
+
+const EDITS = { ...RESOURCE_EDITS, ...OTHER_EDITS };
+
+/** What `configure show` calls the sections that commands are aimed at as a whole. */
+const SECTIONS: Readonly<Record<string, string>> = {
+  crm_config: 'type:property',
+  rsc_defaults: 'type:rsc_defaults',
+  op_defaults: 'type:op_defaults',
+  'fencing-topology': 'type:fencing_topology',
+};
+
+export interface Aim {
+  /** The identity of the object that most commands are aimed at. */
+  readonly focus: string;
+  /** The letters that end the names of new objects. */
+  readonly letters: string;
+  readonly mayUpgrade: boolean;
+  /** Only commands of the configure level can be staged. */
+  readonly isStaged: boolean;
+}
+
+const nameOf = (element: Element): string => identityOf(element.get('uname') ?? element.id ?? element.name);
+
+const targetsIn = ({ cib }: State): Element[] => [...cib.walk()].filter(({ name }) => name in EDITS);
+
+/** Every kind is about as likely as any other, except that primitives have the most to edit. */
+export function drawFocus(random: Random, base: State): string {
+  const targets = targetsIn(base);
+  const kind = random.chance(0.15) ? 'primitive' : random.pick([...new Set(targets.map(({ name }) => name))]);
+  return nameOf(random.pick(targets.filter(({ name }) => name === kind)));
+}
+
+/** The focus, or at times an object that contains it, is part of it, refers to it or is referred to by it. */
+function drawTarget(random: Random, state: State, focus: string): Element {
+  const targets = targetsIn(state);
+  const target = targets.find((each) => nameOf(each) === focus);
+  if (!target) return random.pick(targets);
+  if (random.chance(0.7)) return target;
+  const leadsTo = (from: Element, to: Element): boolean =>
+    from.some((each) => each === to || referencesOf(each).includes(to.id as string));
+  return random.pick(targets.filter((each) => leadsTo(each, target) || leadsTo(target, each)));
+}
+
+function drawRename({ random, id, target }: Context): Command {
+  if (!isChosen(id) || /[v-y]\d?$/.test(id) || target.name === 'acl_target') throw UNFIT;
+  const newName = identityOf(id) + random.pick(['1', '2']);
+  const how = random.next();
+  if (how < 0.75) return { line: `crm configure rename ${id} {new}`, newName };
+  if (how < 0.97) return { line: `crm configure edit ${id}`, newName };
+  return { line: `crm configure filter 'sed "1s/ ${id}/ {new}/"' ${id}`, newName };
+}
+
+async function drawStatement(context: Context, show: (selector: string) => Promise<string>): Promise<Command> {
+  const selector = SECTIONS[context.target.name] ?? context.id;
+  const shown = (await show(selector)).replace(/\s*\\\n\s*/g, ' ').trim();
+  const statements = shown.split('\n');
+  const at = context.random.below(statements.length);
+  const input = statements.with(at, rewritten(context, statements[at] as string)).join('\n');
+  const how = context.random.next();
+  if (how < 0.55) return { line: `crm configure edit ${selector}`, input, replaces: true };
+  if (how < 0.98) return { line: 'crm configure load update {file}', input, replaces: true };
+  return { line: `crm configure filter 'cat >/dev/null; cat {file}' ${selector}`, input, replaces: true };
+}
+
+export async function drawCommand(
+  random: Random,
+  state: State,
+  aim: Aim,
+  show: (selector: string) => Promise<string>,
+): Promise<Command> {
+  if (aim.mayUpgrade && !aim.isStaged && state.schema === 'pacemaker-3.9' && random.chance(0.3)) return UPGRADE;
+  for (;;) {
+    const context = new Context(random, state.cib, drawTarget(random, state, aim.focus), aim.letters);
+    const how = random.next();
+    try {
+      if (how < 0.08) return drawRename(context);
+      if (how < 0.13 && !(context.target.name in SECTIONS)) return { line: `crm configure delete ${context.id}` };
+      if (how < 0.35) return await drawStatement(context, show);
+      const drawn = context.pick(EDITS[context.target.name] as readonly Edit[])(context);
+      const command = typeof drawn === 'string' ? { line: drawn } : drawn;
+      if (!aim.isStaged || command.line.startsWith('crm configure ')) return command;
+    } catch (error) {
+      if (error !== UNFIT) throw error;
+    }
+  }
+}

@@ -1,0 +1,98 @@
+/** The promises of merge, undo and rollback. Each function returns those that a result breaks. */
+import { gainedAccess } from './access.js';
+import { differences, type Facts, objectsOf } from './facts.js';
+import { type Apply, isReplayable, outcomes, replayStep } from './replay.js';
+import { rollbackFaults } from './rollback.js';
+import { misplaced, overwritten, unwritten, withoutDeletedMembers } from './settings.js';
+import { type State, type Step, type Versions, type Violation, violations } from './state.js';
+import { invalidities } from './validity.js';
+
+export interface Replayer {
+  readonly apply: Apply;
+  /** The same configuration in the schema of the versions. */
+  normalize(state: State): Promise<State>;
+}
+
+function mismatches(expected: Facts, found: Facts): string[] {
+  return differences(expected, found).map(
+    (key) => `${key}: expected ${expected.get(key)?.value ?? '-'} | result ${found.get(key)?.value ?? '-'}`,
+  );
+}
+
+/** What any result must be, even that of a resolved conflict. */
+export async function checkWritten(versions: Versions, prefix = ''): Promise<Violation[]> {
+  const { mine, theirs, result } = versions;
+  return [
+    ...violations(`${prefix}the result is valid`, await invalidities(result, [mine, theirs])),
+    ...violations(
+      `${prefix}a side wrote every constraint, rule and permission`,
+      unwritten(withoutDeletedMembers(versions)),
+    ),
+  ];
+}
+
+/** How the result differs from the closest order of the commands; nothing if it equals one. */
+async function unlikeAnyOrder(replayer: Replayer, all: AsyncIterable<State>, result: State): Promise<string[]> {
+  let closest: string[] | undefined;
+  for await (const outcome of all) {
+    const found = mismatches((await replayer.normalize(outcome)).facts, result.facts);
+    if (found.length === 0) return [];
+    if (!closest || found.length < closest.length) closest = found;
+  }
+  return closest ?? ['the commands cannot be run in any order'];
+}
+
+export async function checkMerge(
+  replayer: Replayer,
+  versions: Versions,
+  start: State,
+  mine: readonly Step[],
+  theirs: readonly Step[],
+): Promise<Violation[]> {
+  const compared = withoutDeletedMembers(versions);
+  const found = [
+    ...(await checkWritten(versions)),
+    ...violations('no user gains access', gainedAccess(versions)),
+    ...violations('different changes to one setting conflict', overwritten(compared)),
+  ];
+  if (!isReplayable(mine) || !isReplayable(theirs)) {
+    return [...found, ...violations("a merge keeps each side's changes", misplaced(compared))];
+  }
+  const all = outcomes(replayer.apply, start, theirs, mine);
+  return [...found, ...violations('a merge equals some order', await unlikeAnyOrder(replayer, all, versions.result))];
+}
+
+/** @param versions `base` has the change, `mine` is from before it, and `theirs` has the later changes too */
+export async function checkUndo(
+  replayer: Replayer,
+  versions: Versions,
+  start: State,
+  later: readonly Step[],
+): Promise<Violation[]> {
+  const found = [
+    ...(await checkWritten(versions, 'undo: ')),
+    ...violations('undo: no user gains access', gainedAccess(versions)),
+  ];
+  let alone = isReplayable(later) ? start : undefined;
+  for (const step of later) alone &&= await replayStep(replayer.apply, alone, step);
+  if (alone) {
+    const details = mismatches((await replayer.normalize(alone)).facts, versions.result.facts);
+    return [...found, ...violations('undo equals the later commands alone', details)];
+  }
+  // A change to an object that was deleted later needs no undoing.
+  const compared = withoutDeletedMembers(versions);
+  const deleted = [...objectsOf(compared.base)].filter((id) => !compared.theirs.has(id));
+  const mine = new Map([...compared.mine].filter(([, { owner }]) => !deleted.includes(owner)));
+  return [...found, ...violations('undo keeps the later changes', misplaced({ ...compared, mine }))];
+}
+
+/** @param versions as for an undo */
+export async function checkRollback(versions: Versions): Promise<Violation[]> {
+  const { lost, dropped, kept } = rollbackFaults(withoutDeletedMembers(versions));
+  return [
+    ...(await checkWritten(versions, 'rollback: ')),
+    ...violations('rollback loses no earlier object', lost),
+    ...violations('rollback keeps the later changes', dropped),
+    ...violations('rollback reverts the trial', kept),
+  ];
+}

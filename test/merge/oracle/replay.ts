@@ -1,0 +1,56 @@
+/**
+ * Runs both sides' commands one after the other, in every order that keeps each side's own.
+ *
+ * - A command calls each object by the name that it has at that point, so it follows the other side's renames. An id
+ *   that the user looked up (`{{XPATH}}`) is looked up again.
+ * - A command that failed or changed nothing on its own side is left out: a merge cannot know of it.
+ * - A command that fails in the replay ends that order, unless its effect is there already, as when both sides
+ *   create the same object.
+ * - Some sides cannot be replayed (`isReplayable`). Their merges are checked fact by fact instead.
+ */
+import type { Command } from '../run/command.js';
+import { differences } from './facts.js';
+import { namesIn, translate } from './names.js';
+import type { State, Step } from './state.js';
+
+/** Run a command on a CIB; undefined if it fails. */
+export type Apply = (state: State, command: Command) => Promise<State | undefined>;
+
+/**
+ * A replaced statement means only its differences from the previous one, but running it would also revert the other
+ * side's edits. A side that reverts its own edit leaves no trace of it, like a command that changes nothing.
+ */
+export function isReplayable(steps: readonly Step[]): boolean {
+  const [first, last] = [steps[0], steps.at(-1)];
+  if (!first || !last) return true;
+  const net = new Set(differences(first.before.facts, last.after.facts));
+  return steps.every(
+    ({ command, before, after }) =>
+      !command.replaces && differences(before.facts, after.facts).every((key) => net.has(key)),
+  );
+}
+
+export async function replayStep(apply: Apply, state: State, step: Step): Promise<State | undefined> {
+  const { command, before, after } = step;
+  if (state === before) return after;
+  const names = namesIn(state.cib);
+  const input = command.input === undefined ? {} : { input: translate(command.input, names) };
+  const next = await apply(state, { ...command, line: translate(command.line, names), ...input });
+  if (next) return next;
+  const effects = differences(before.facts, after.facts).filter((key) => after.facts.get(key)?.form !== 'order');
+  return effects.every((key) => state.facts.get(key)?.value === after.facts.get(key)?.value) ? state : undefined;
+}
+
+/** The outcome of every order that can be run, starting with all of `one` before `other`. */
+export async function* outcomes(
+  apply: Apply,
+  state: State,
+  one: readonly Step[],
+  other: readonly Step[],
+): AsyncGenerator<State> {
+  if (one.length + other.length === 0) yield state;
+  const afterOne = one[0] && (await replayStep(apply, state, one[0]));
+  if (afterOne) yield* outcomes(apply, afterOne, one.slice(1), other);
+  const afterOther = other[0] && (await replayStep(apply, state, other[0]));
+  if (afterOther) yield* outcomes(apply, afterOther, one, other.slice(1));
+}
