@@ -6,18 +6,27 @@ export const AGENT = 'ocf:test:Dummy';
 export interface Base {
   readonly schema: string;
   readonly statements: readonly string[];
+  /** The objects that the cases on this base are about. */
+  readonly subjects: readonly string[];
 }
+
+const PRIMITIVE = [
+  `primitive pa ${AGENT} params state=pa one=1 two=1 op monitor interval=10s timeout=20s`,
+  `primitive pa ${AGENT} params state=pa one=1 meta priority=1 op start interval=0 timeout=20s op monitor interval=10s timeout=20s op monitor interval=30s timeout=40s`,
+  `primitive pa ${AGENT} params rule #uname eq n1 one=2 params rule #uname eq n2 one=3 two=3 params state=pa one=1`,
+  `primitive pa ${AGENT} params 2: rule rack eq 1 or site eq 1 one=2 params 1: state=pa one=1 op monitor interval=10s`,
+];
+
+const ACLS = [
+  'role ra read ref:pa\nrole rb write ref:pb\nacl_target ua ra\nacl_group va rb',
+  'role ra read ref:pa deny ref:pb\nrole rb read xpath://nodes\nacl_target ua ra rb\nacl_target ub rb\nacl_group va ra',
+];
 
 /** Each line lists alternatives, of which a base has one. */
 const ALWAYS: readonly (readonly string[])[] = [
   ['node 1: n1', 'node 1: n1 attributes rack=1 site=1 utilization cpu=1'],
   ['node 2: n2', 'node 2: n2 attributes rack=2'],
-  [
-    `primitive pa ${AGENT} params state=pa one=1 two=1 op monitor interval=10s timeout=20s`,
-    `primitive pa ${AGENT} params state=pa one=1 meta priority=1 op start interval=0 timeout=20s op monitor interval=10s timeout=20s op monitor interval=30s timeout=40s`,
-    `primitive pa ${AGENT} params rule #uname eq n1 one=2 params rule #uname eq n2 one=3 two=3 params state=pa one=1`,
-    `primitive pa ${AGENT} params 2: rule rack eq 1 or site eq 1 one=2 params 1: state=pa one=1 op monitor interval=10s`,
-  ],
+  PRIMITIVE,
   [
     `primitive pb ${AGENT}`,
     `primitive pb ${AGENT} params state=pb meta target-role=Stopped utilization cpu=1`,
@@ -70,10 +79,7 @@ const SOMETIMES: readonly (readonly string[])[] = [
     'alert aa /bin/one meta timeout=20s to { /to1 meta timeout=20s } to { /to2 }',
     'alert aa /bin/one attributes one=1 select nodes to { /to1 attributes one=1 }',
   ],
-  [
-    'role ra read ref:pa\nrole rb write ref:pb\nacl_target ua ra\nacl_group va rb',
-    'role ra read ref:pa deny ref:pb\nrole rb read xpath://nodes\nacl_target ua ra rb\nacl_target ub rb\nacl_group va ra',
-  ],
+  ACLS,
 ];
 
 /** Statements that an upgrade to the newest schema rewrites. */
@@ -82,9 +88,34 @@ const LEGACY: readonly (readonly string[])[] = [
   ['location le pc rule 100: rack eq 1 rule -inf: site eq 2'],
 ];
 
-export function drawBase(random: Random): Base {
-  const isLegacy = random.chance(0.3);
-  const optional = [...SOMETIMES, ...(isLegacy ? LEGACY : [])].filter(() => random.chance(0.35));
-  const statements = [...ALWAYS, ...optional].map((alternatives) => random.pick(alternatives));
-  return { schema: isLegacy ? 'pacemaker-3.9' : 'pacemaker-4.0', statements };
+/** Primitives and ACLs have the most parts, so they come up more often. */
+const THEMES = [...ALWAYS, PRIMITIVE, PRIMITIVE, ...SOMETIMES, ACLS, ACLS, ...LEGACY];
+
+/** The section of the CIB that a statement without an id belongs to. */
+const SECTIONS: Readonly<Record<string, string>> = {
+  property: 'crm_config',
+  rsc_defaults: 'rsc_defaults',
+  op_defaults: 'op_defaults',
+  fencing_topology: 'fencing-topology',
+};
+
+function subjectOf(statement: string): string {
+  const [keyword = '', id = '', name = ''] = statement.split(' ');
+  return SECTIONS[keyword] ?? (keyword === 'node' ? name : id);
+}
+
+/** @param number selects the theme, so that a short run meets every one */
+export function drawBase(random: Random, number: number): Base {
+  const theme = THEMES[number % THEMES.length] as readonly string[];
+  const isLegacy = LEGACY.includes(theme) || random.chance(0.2);
+  const optional = [...SOMETIMES, ...(isLegacy ? LEGACY : [])].filter((each) => each === theme || random.chance(0.2));
+  const chosen = new Map([...ALWAYS, ...optional].map((alternatives) => [alternatives, random.pick(alternatives)]));
+  const about = (chosen.get(theme) as string).split('\n');
+  // The primitives of a theme with other statements are only there to be used by those.
+  const main = about.filter((statement) => !statement.startsWith('primitive '));
+  return {
+    schema: isLegacy ? 'pacemaker-3.9' : 'pacemaker-4.0',
+    statements: [...chosen.values()],
+    subjects: (main.length > 0 ? main : about).map(subjectOf),
+  };
 }

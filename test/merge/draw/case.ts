@@ -12,7 +12,7 @@ const MAX_TRIES = 5;
 
 const FLOWS: readonly Flow[] = [...Array(5).fill('commit'), 'rebase', 'staged', 'undo', 'rollback', 'rollback'];
 
-let last: { readonly number: number; readonly base: State } | undefined;
+let last: { readonly number: number; readonly base: State; readonly subjects: readonly string[] } | undefined;
 
 export async function loadBase(site: Site, schema: string, statements: readonly string[]): Promise<State> {
   const file = site.file('scratch', new State(cibWith({}).replace('pacemaker-4.0', schema)));
@@ -21,13 +21,13 @@ export async function loadBase(site: Site, schema: string, statements: readonly 
   return file.read();
 }
 
-async function baseOf(site: Site, seed: number): Promise<State> {
+async function baseOf(site: Site, seed: number): Promise<NonNullable<typeof last>> {
   const number = Math.floor(seed / SEEDS_PER_BASE);
   if (last?.number !== number) {
-    const { schema, statements } = drawBase(new Random(~number));
-    last = { number, base: await loadBase(site, schema, statements) };
+    const { schema, statements, subjects } = drawBase(new Random(~number), number);
+    last = { number, subjects, base: await loadBase(site, schema, statements) };
   }
-  return last.base;
+  return last;
 }
 
 /** Draws commands until one to three of them have had an effect. */
@@ -40,12 +40,12 @@ function scriptFor(site: Site, random: Random, aim: Aim): Script {
 }
 
 export async function drawCase(site: Site, seed: number): Promise<Case> {
-  const base = await baseOf(site, seed);
+  const { base, subjects } = await baseOf(site, seed);
   const random = new Random(seed);
   const flow = random.pick(FLOWS);
   const isRevert = flow === 'undo' || flow === 'rollback';
   const isRelated = random.chance(0.8);
-  const focus = drawFocus(random, base);
+  const focus = random.pick(subjects);
   const mine = { focus, letters: 'xy', mayUpgrade: !isRevert && random.chance(0.5), isStaged: flow === 'staged' };
   const theirs = {
     focus: isRelated ? focus : drawFocus(random, base),

@@ -33,10 +33,10 @@ const nameOf = (element: Element): string => identityOf(element.get('uname') ?? 
 
 const targetsIn = ({ cib }: State): Element[] => [...cib.walk()].filter(({ name }) => name in EDITS);
 
-/** Every kind is about as likely as any other, except that primitives have the most to edit. */
+/** Any object; each kind is as likely as any other. */
 export function drawFocus(random: Random, base: State): string {
   const targets = targetsIn(base);
-  const kind = random.chance(0.15) ? 'primitive' : random.pick([...new Set(targets.map(({ name }) => name))]);
+  const kind = random.pick([...new Set(targets.map(({ name }) => name))]);
   return nameOf(random.pick(targets.filter(({ name }) => name === kind)));
 }
 
@@ -83,9 +83,9 @@ export async function drawCommand(
     const context = new Context(random, state.cib, drawTarget(random, state, aim.focus), aim.letters);
     const how = random.next();
     try {
-      if (how < 0.08) return drawRename(context);
-      if (how < 0.13 && !(context.target.name in SECTIONS)) return { line: `crm configure delete ${context.id}` };
-      if (how < 0.35) return await drawStatement(context, show);
+      if (how < 0.07) return drawRename(context);
+      if (how < 0.11 && !(context.target.name in SECTIONS)) return { line: `crm configure delete ${context.id}` };
+      if (how < 0.33) return await drawStatement(context, show);
       const drawn = context.pick(EDITS[context.target.name] as readonly Edit[])(context);
       const command = typeof drawn === 'string' ? { line: drawn } : drawn;
       if (!aim.isStaged || command.line.startsWith('crm configure ')) return command;

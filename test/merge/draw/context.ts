@@ -45,7 +45,7 @@ export class Context {
 
   /** A primitive that is in no container. */
   loose(): string {
-    const all = (this.cib.child('configuration')?.child('resources') as Element).elements('primitive');
+    const all = this.cib.child('configuration')?.child('resources')?.elements('primitive') ?? [];
     return this.pick(all.filter((each) => each !== this.target && each.get('class') !== 'stonith')).id as string;
   }
 

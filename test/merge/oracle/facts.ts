@@ -24,12 +24,14 @@ export interface Fact {
   readonly form?: 'setting' | 'whole' | 'order';
   /** The key of the entry that it is part of, if that entry is known only by its content, as an operation is. */
   readonly entry?: string;
+  /** How often it is defined, if more than once. `value` then lists the different values, by precedence. */
+  readonly definitions?: number;
 }
 
 export type Facts = ReadonlyMap<string, Fact>;
 
 /** Joins the values of a setting that is defined more than once. */
-export const AND_ALSO = ' & ';
+const AND_ALSO = ' & ';
 
 const SETS = new Set(['instance_attributes', 'meta_attributes', 'utilization', 'cluster_property_set']);
 const RESOURCES = new Set(['primitive', 'template', 'group', 'clone', 'master', 'bundle']);
@@ -88,11 +90,13 @@ class Reader {
     }
   }
 
-  private add({ key: prefix, ...scope }: Scope, name: string, value: string, more: Partial<Fact> = {}): void {
+  private add({ key: prefix, owner, kind, entry }: Scope, name: string, value: string, more: Partial<Fact> = {}): void {
     const key = name === '' ? prefix : `${prefix} ${name}`;
     const before = this.facts.get(key);
-    const all = before ? `${before.value}${AND_ALSO}${value}` : value;
-    this.facts.set(key, { mentions: [], ...scope, ...more, value: all });
+    if (before) {
+      const values = new Set([...before.value.split(AND_ALSO), value]);
+      this.facts.set(key, { ...before, value: [...values].join(AND_ALSO), definitions: (before.definitions ?? 1) + 1 });
+    } else this.facts.set(key, { value, owner, kind, mentions: [], ...(entry && { entry }), ...more });
   }
 
   /** An element and all below it, without generated ids. */
@@ -168,7 +172,7 @@ class Reader {
     }
   }
 
-  /** Unconditional sets without a chosen id count as one set. @returns the set's label */
+  /** Unconditional sets count as one, except those that other resources may refer to. @returns the set's label */
   private set(set: Element, outer: Scope): string {
     const reference = set.get('id-ref');
     if (reference !== undefined) {
@@ -178,15 +182,17 @@ class Reader {
     const rule = set.child('rule');
     const condition = [set.get('score'), rule && this.text(rule)].filter(Boolean).join(' ');
     const pairs = set.elements('nvpair');
-    const label = isChosen(set.id) ? `${set.name}#${set.id}` : `${set.name}${condition && `[${condition}]`}`;
+    const isNamed = isChosen(set.id) && (condition !== '' || RESOURCES.has(set.parent?.name ?? ''));
+    const label = isNamed ? `${set.name}#${set.id}` : `${set.name}${condition && `[${condition}]`}`;
     let scope: Scope = { ...outer, key: `${outer.key} ${label}` };
-    if (isChosen(set.id)) this.add({ ...outer, key: set.id }, 'is in', outer.owner, { mentions: [set.id] });
-    else if (condition) scope = { ...scope, kind: 'conditional set', entry: outer.entry ?? scope.key };
+    const mentions = isNamed ? [set.id as string] : [];
+    if (isNamed && !condition) this.add({ ...outer, key: set.id as string }, 'is in', outer.owner, { mentions });
+    if (condition) scope = { ...scope, kind: 'conditional set', entry: outer.entry ?? scope.key };
     if (condition && pairs.length > 0 && !this.facts.has(scope.key)) {
       this.add(scope, '', condition, { form: 'whole', kind: 'conditional set' });
     }
     const isPlain = condition === '' && outer.entry === undefined;
-    const mentions = isChosen(set.id) ? [set.id] : [];
+
     for (const pair of pairs) {
       const name = pair.get('name') ?? `-> ${pair.get('id-ref')}`;
       this.add(scope, name, pair.get('value') ?? '', { mentions, ...(isPlain && { form: 'setting' }) });

@@ -34,12 +34,16 @@ export function unwritten(versions: Compared): string[] {
     .map(([key]) => explain(key, versions));
 }
 
+/** A setting that the base defines twice has two values, of which each side may change one. */
+const isAmbiguous = (key: string, versions: Compared): boolean => versions.base.get(key)?.definitions !== undefined;
+
 /** Facts to which the sides gave different new values. Either order of their commands would lose one silently. */
 export function overwritten(versions: Compared): string[] {
   return differences(versions.base, versions.mine)
     .filter((key) => {
       const [base, mine, theirs] = valuesOf(key, versions);
-      return theirs !== base && theirs !== mine && mine !== undefined && theirs !== undefined;
+      if (mine === undefined || theirs === undefined || isAmbiguous(key, versions)) return false;
+      return theirs !== base && theirs !== mine;
     })
     .map((key) => explain(key, versions));
 }
@@ -68,6 +72,7 @@ export function misplaced(versions: Compared): string[] {
     const changed = [mine, theirs].filter((value) => value !== base && (form !== 'order' || value !== undefined));
     if (form === 'order' && (result === undefined || (base === undefined && changed.length === 0))) return true;
     if (entry !== undefined && entry !== key && unsure.has(entry)) return true;
+    if (changed.length === 2 && isAmbiguous(key, versions)) return true;
     return changed.length === 0 ? result === base : changed.every((value) => value === result);
   };
   return [...allFacts(versions)].filter(([key, fact]) => !isRight(key, fact)).map(([key]) => explain(key, versions));

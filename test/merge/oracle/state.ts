@@ -23,7 +23,8 @@ export class State {
   }
 
   means(other: State): boolean {
-    return this.schema === other.schema && differences(this.facts, other.facts).length === 0;
+    if (this.schema !== other.schema || differences(this.facts, other.facts).length > 0) return false;
+    return [...this.facts].every(([key, { definitions }]) => other.facts.get(key)?.definitions === definitions);
   }
 }
 

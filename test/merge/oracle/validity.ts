@@ -1,7 +1,7 @@
 /** What must hold for any configuration that a merge, an undo or a rollback writes. */
 import { validateConfigured } from '../../../cib/schema/validate.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { AND_ALSO, type Facts } from './facts.js';
+import type { Facts } from './facts.js';
 import { identityOf, isChosen, REFERRING, referencesOf } from './names.js';
 import type { State } from './state.js';
 
@@ -27,9 +27,9 @@ export function brokenReferences(cib: Element): string[] {
 /** How many values each setting has, over all unconditional sets of its object. */
 function valueCounts(facts: Facts): Map<string, number> {
   const counts = new Map<string, number>();
-  for (const [key, { value, form }] of facts) {
+  for (const [key, { definitions = 1, form }] of facts) {
     const setting = form === 'setting' ? key.replace(/#\w+/, '') : key;
-    counts.set(setting, (counts.get(setting) ?? 0) + value.split(AND_ALSO).length);
+    counts.set(setting, (counts.get(setting) ?? 0) + definitions);
   }
   return counts;
 }

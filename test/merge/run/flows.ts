@@ -44,7 +44,9 @@ const TRIAL_MINUTES = 5;
 async function play(place: Place, start: State, script: Script): Promise<Side> {
   const [commands, steps]: [Command[], Step[]] = [[], []];
   let end = start;
-  for (let command; (command = await script(end, steps, commands.length)); ) {
+  for (;;) {
+    const command = await script(end, steps, commands.length);
+    if (!command) return { commands, steps, end };
     commands.push(command);
     await place.run(command, end);
     const after = await place.read();
@@ -52,7 +54,6 @@ async function play(place: Place, start: State, script: Script): Promise<Side> {
     if (!after.means(end)) steps.push({ command, before: end, after });
     end = after;
   }
-  return { commands, steps, end };
 }
 
 /** With `--force`, a command can leave a fencing level without its device, and the like. */
