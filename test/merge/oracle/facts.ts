@@ -56,6 +56,14 @@ export const differences = (one: Facts, other: Facts): string[] => [
   ...[...other.keys()].filter((key) => !one.has(key)),
 ];
 
+/** The keys whose values differ, or the number of their definitions. */
+export const edits = (one: Facts, other: Facts): string[] => [
+  ...new Set([
+    ...differences(one, other),
+    ...[...one].filter(([key, { definitions }]) => other.get(key)?.definitions !== definitions).map(([key]) => key),
+  ]),
+];
+
 /** The identities of the objects that exist. */
 export const objectsOf = (facts: Facts): Set<string> =>
   new Set([...facts].filter(([key, { owner }]) => key === owner).map(([key]) => key));
@@ -143,12 +151,13 @@ class Reader {
     return inner;
   }
 
-  /** An entry that is nothing but its content. A second one with the same content adds nothing. */
+  /** An entry that is nothing but its content.   */
   private content(scope: Scope, element: Element): void {
     const key = `${scope.key} ${this.text(element)}`;
-    const { owner } = scope;
-    const mentions = mentionsOf(element);
-    this.facts.set(key, { value: 'exists', owner, kind: element.name, mentions, form: 'whole', entry: key });
+    this.add({ key, owner: scope.owner, kind: element.name, entry: key }, '', 'exists', {
+      mentions: mentionsOf(element),
+      form: 'whole',
+    });
   }
 
   private order(scope: Scope, one: string, other: string, mentions: readonly string[]): void {
@@ -273,7 +282,7 @@ class Reader {
   private acl(element: Element): void {
     const scope = this.object(element);
     for (const permission of element.elements('acl_permission')) this.content(scope, permission);
-    for (const role of new Set(element.elements('role').flatMap(mentionsOf))) {
+    for (const role of element.elements('role').flatMap(mentionsOf)) {
       this.add(scope, `has ${role}`, 'exists', { mentions: [role] });
     }
   }

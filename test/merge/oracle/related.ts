@@ -1,8 +1,8 @@
 /** Whether two sides edited the same objects, judged by what their commands did. */
-import { differences, type Fact, type Facts } from './facts.js';
+import { edits, type Fact, type Facts, objectsOf } from './facts.js';
 
 const changedFacts = (base: Facts, side: Facts): [string, Fact][] =>
-  differences(base, side).flatMap((key) =>
+  edits(base, side).flatMap((key) =>
     [base.get(key), side.get(key)].flatMap((fact): [string, Fact][] => (fact ? [[key, fact]] : [])),
   );
 
@@ -37,4 +37,19 @@ export function areUnrelated(base: Facts, mine: Facts, theirs: Facts): boolean {
   const all = [base, mine, theirs];
   const theirObjects = footprint(base, theirs, all);
   return ![...footprint(base, mine, all)].some((object) => theirObjects.has(object));
+}
+
+/** All that is known of an object, apart from its name and its place. */
+function likenessOf(object: string, facts: Facts): string {
+  const own = [...facts].filter(([key, { owner }]) => owner === object && !/ (?:name|parent)$/.test(key));
+  const members = [...objectsOf(facts)].filter((id) => facts.get(`${id} parent`)?.value === object);
+  return [...own.map(([key, { value }]) => `${key.slice(object.length)}=${value}`), ...members].sort().join();
+}
+
+/** A side deleted an object and created the same under another name, which no merge can tell from a rename. */
+export function mimicsRename(base: Facts, side: Facts): boolean {
+  const onlyIn = (one: Facts, other: Facts): string[] =>
+    [...objectsOf(one)].filter((id) => !other.has(id)).map((id) => likenessOf(id, one));
+  const deleted = onlyIn(base, side);
+  return onlyIn(side, base).some((likeness) => deleted.includes(likeness));
 }

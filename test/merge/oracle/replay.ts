@@ -9,26 +9,24 @@
  * - Some sides cannot be replayed (`isReplayable`). Their merges are checked fact by fact instead.
  */
 import type { Command } from '../run/command.js';
-import { differences } from './facts.js';
+import { differences, edits } from './facts.js';
 import { namesIn, translate } from './names.js';
 import type { State, Step } from './state.js';
 
 /** Run a command on a CIB; undefined if it fails. */
 export type Apply = (state: State, command: Command) => Promise<State | undefined>;
 
-/**
- * A replaced statement means only its differences from the previous one, but running it would also revert the other
- * side's edits. A side that reverts its own edit leaves no trace of it, like a command that changes nothing.
- */
-export function isReplayable(steps: readonly Step[]): boolean {
+/** A side that reverts its own edit leaves no trace of it, as with a command that changes nothing. */
+export function revertsItself(steps: readonly Step[]): boolean {
   const [first, last] = [steps[0], steps.at(-1)];
-  if (!first || !last) return true;
-  const net = new Set(differences(first.before.facts, last.after.facts));
-  return steps.every(
-    ({ command, before, after }) =>
-      !command.replaces && differences(before.facts, after.facts).every((key) => net.has(key)),
-  );
+  if (!first || !last) return false;
+  const net = new Set(edits(first.before.facts, last.after.facts));
+  return steps.some(({ before, after }) => edits(before.facts, after.facts).some((key) => !net.has(key)));
 }
+
+/** A replaced statement means only its differences, but running it would also revert the other side's edits. */
+export const isReplayable = (steps: readonly Step[]): boolean =>
+  !steps.some(({ command }) => command.replaces) && !revertsItself(steps);
 
 export async function replayStep(apply: Apply, state: State, step: Step): Promise<State | undefined> {
   const { command, before, after } = step;

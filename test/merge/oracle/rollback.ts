@@ -3,10 +3,13 @@
  * before the trial, and `theirs` the one after the later changes. There are no conflicts: the later change stays.
  */
 import { differences, type Fact, type Facts, objectsOf } from './facts.js';
-import { allFacts, type Compared, explain, familyOf, valuesOf } from './settings.js';
+import { allFacts, type Compared, explain, familyOf, isAmbiguous, valuesOf } from './settings.js';
 
 const LABELS = ['trial', 'before', 'later', 'result'];
 const CONTAINERS = new Set(['group', 'clone', 'master', 'tag']);
+
+/** What a fencing level, a permission or a mapping applies to. */
+const placeOf = (entry: string): string => entry.replace(/\b(?:devices|kind|internal-port|options)=\S+ /g, '');
 
 /** The later version of each fact that was changed later, and the version before the trial of all others. */
 function expectedFacts({ base, mine, theirs }: Compared): Facts {
@@ -44,8 +47,8 @@ function lostObjects(versions: Compared, expected: Facts): { removed: Set<string
 }
 
 /**
- * Entries that the trial added or removed where a later change edited or removed one of the trial's entries. The
- * edited entry can count as the trial's or as later work, so either outcome is accepted.
+ * Entries that the trial added or removed, where a later change edited or removed one of the trial's entries, or put
+ * another in the same place. Such an entry can count as the trial's or as later work, so either outcome is accepted.
  */
 function contestedEntries(versions: Compared): Set<string> {
   const { base, mine, theirs } = versions;
@@ -57,7 +60,9 @@ function contestedEntries(versions: Compared): Set<string> {
   const families = new Set(ofTrial.filter((key) => editedLater.has(key)).map(family));
   const editedByTrial = differences(base, mine).map((key) => all.get(key)?.entry);
   const removedLater = editedByTrial.filter((key) => key !== undefined && base.has(key) && !theirs.has(key));
-  return new Set([...ofTrial.filter((key) => families.has(family(key))), ...(removedLater as string[])]);
+  const placesTaken = new Set(differences(base, theirs).filter(isEntry).map(placeOf));
+  const isContested = (key: string): boolean => families.has(family(key)) || placesTaken.has(placeOf(key));
+  return new Set([...ofTrial.filter(isContested), ...(removedLater as string[])]);
 }
 
 export function rollbackFaults(versions: Compared): { lost: string[]; dropped: string[]; kept: string[] } {
@@ -70,7 +75,7 @@ export function rollbackFaults(versions: Compared): { lost: string[]; dropped: s
     if (form === 'order') return !wanted || !found || wanted.value === found.value || isOrderContested(owner, versions);
     if (lost.has(owner)) return key !== owner || found !== undefined || !existsOnItsOwn(owner, versions.mine, lost);
     if (wanted?.mentions.some((id) => lost.has(id)) || (entry !== undefined && contested.has(entry))) return true;
-    return wanted?.value === found?.value;
+    return wanted?.value === found?.value || isAmbiguous(key, versions);
   };
   const faults = { lost: [] as string[], dropped: [] as string[], kept: [] as string[] };
   for (const [key, fact] of allFacts(versions)) {

@@ -1,5 +1,5 @@
 /** Checks that compare the result with both sides fact by fact, without running a command. */
-import { differences, type Fact, type Facts, factsOf, objectsOf } from './facts.js';
+import { differences, edits, type Fact, type Facts, factsOf, objectsOf } from './facts.js';
 import type { Versions } from './state.js';
 
 export type Compared = Readonly<Record<keyof Versions, Facts>>;
@@ -34,8 +34,11 @@ export function unwritten(versions: Compared): string[] {
     .map(([key]) => explain(key, versions));
 }
 
-/** A setting that the base defines twice has two values, of which each side may change one. */
-const isAmbiguous = (key: string, versions: Compared): boolean => versions.base.get(key)?.definitions !== undefined;
+/** Where a setting or entry is defined twice, each side may have edited another definition. */
+export function isAmbiguous(key: string, { base, mine, theirs }: Compared): boolean {
+  if ([base, mine, theirs].every((facts) => facts.get(key)?.definitions === undefined)) return false;
+  return [mine, theirs].every((side) => edits(base, side).includes(key));
+}
 
 /** Facts to which the sides gave different new values. Either order of their commands would lose one silently. */
 export function overwritten(versions: Compared): string[] {
@@ -72,7 +75,7 @@ export function misplaced(versions: Compared): string[] {
     const changed = [mine, theirs].filter((value) => value !== base && (form !== 'order' || value !== undefined));
     if (form === 'order' && (result === undefined || (base === undefined && changed.length === 0))) return true;
     if (entry !== undefined && entry !== key && unsure.has(entry)) return true;
-    if (changed.length === 2 && isAmbiguous(key, versions)) return true;
+    if (isAmbiguous(key, versions)) return true;
     return changed.length === 0 ? result === base : changed.every((value) => value === result);
   };
   return [...allFacts(versions)].filter(([key, fact]) => !isRight(key, fact)).map(([key]) => explain(key, versions));

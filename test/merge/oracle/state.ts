@@ -1,7 +1,7 @@
 import type { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import type { Command } from '../run/command.js';
-import { differences, type Facts, factsOf } from './facts.js';
+import { edits, type Facts, factsOf } from './facts.js';
 
 /** A CIB at one moment. */
 export class State {
@@ -14,6 +14,10 @@ export class State {
     return (this.parsed ??= parseXml(this.xml));
   }
 
+  get configuration(): Element {
+    return this.cib.child('configuration') as Element;
+  }
+
   get facts(): Facts {
     return (this.read ??= factsOf(this.cib));
   }
@@ -23,8 +27,7 @@ export class State {
   }
 
   means(other: State): boolean {
-    if (this.schema !== other.schema || differences(this.facts, other.facts).length > 0) return false;
-    return [...this.facts].every(([key, { definitions }]) => other.facts.get(key)?.definitions === definitions);
+    return this.schema === other.schema && edits(this.facts, other.facts).length === 0;
   }
 }
 

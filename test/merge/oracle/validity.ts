@@ -28,6 +28,7 @@ export function brokenReferences(cib: Element): string[] {
 function valueCounts(facts: Facts): Map<string, number> {
   const counts = new Map<string, number>();
   for (const [key, { definitions = 1, form }] of facts) {
+    if (form === 'whole' || key.includes(' has ')) continue;
     const setting = form === 'setting' ? key.replace(/#\w+/, '') : key;
     counts.set(setting, (counts.get(setting) ?? 0) + definitions);
   }

@@ -1,6 +1,8 @@
 /** What a user does to merge, undo or roll back, and which properties apply to the outcome. */
+import { equal } from '../../../cib/xml/element.js';
 import { checkMerge, checkRollback, checkUndo, checkWritten, type Replayer } from '../oracle/properties.js';
-import { areUnrelated, kindsEdited } from '../oracle/related.js';
+import { areUnrelated, kindsEdited, mimicsRename } from '../oracle/related.js';
+import { revertsItself } from '../oracle/replay.js';
 import { type State, type Step, type Versions, type Violation, violations } from '../oracle/state.js';
 import { brokenReferences } from '../oracle/validity.js';
 import type { Command } from './command.js';
@@ -25,12 +27,14 @@ export interface Side {
   readonly commands: readonly Command[];
   readonly steps: readonly Step[];
   readonly end: State;
+  /** It may have left an empty set or a new id on an object that its net changes do not name. */
+  readonly leavesTraces: boolean;
 }
 
 export interface Verdict {
   readonly mine: Side;
   readonly theirs: Side;
-  /** `void`: a side broke the configuration by itself, or there was nothing to revert. */
+  /** `void`: a side broke the configuration by itself or mimics a rename, or there was nothing to revert. */
   readonly outcome: 'clean' | 'conflict' | 'void';
   readonly isUnrelated?: boolean;
   /** The kinds of objects that both sides edited. */
@@ -44,20 +48,25 @@ const TRIAL_MINUTES = 5;
 async function play(place: Place, start: State, script: Script): Promise<Side> {
   const [commands, steps]: [Command[], Step[]] = [[], []];
   let end = start;
+  let leavesTraces = false;
   for (;;) {
     const command = await script(end, steps, commands.length);
-    if (!command) return { commands, steps, end };
+    if (!command) return { commands, steps, end, leavesTraces: leavesTraces || revertsItself(steps) };
     commands.push(command);
     await place.run(command, end);
     const after = await place.read();
     if (after.xml === end.xml) continue;
     if (!after.means(end)) steps.push({ command, before: end, after });
+    else leavesTraces ||= !equal(after.configuration, end.configuration);
     end = after;
   }
 }
 
-/** With `--force`, a command can leave a fencing level without its device, and the like. */
-const isBroken = ({ steps }: Side): boolean => steps.some(({ after }) => brokenReferences(after.cib).length > 0);
+function isUnusable({ steps, end }: Side): boolean {
+  // With `--force`, a command can leave a fencing level without its device, and the like.
+  if (steps.some(({ after }) => brokenReferences(after.cib).length > 0)) return true;
+  return steps[0] !== undefined && mimicsRename(steps[0].before.facts, end.facts);
+}
 
 async function must(place: Place, line: string): Promise<void> {
   const { ok, output } = await place.run({ line });
@@ -65,13 +74,15 @@ async function must(place: Place, line: string): Promise<void> {
 }
 
 /** The three inputs of a merge, upgraded if a side is. */
-async function inputsOf(site: Site, base: State, mine: State, theirs: State) {
+async function inputsOf(site: Site, base: State, mine: State, theirs: State, sides: readonly Side[]) {
   const { schema } = mine.schema === base.schema ? theirs : mine;
   const normalize = async (state: State) => (state.schema === schema ? state : site.upgraded(state));
   const inputs = { base: await normalize(base), mine: await normalize(mine), theirs: await normalize(theirs) };
   const myKinds = kindsEdited(inputs.base.facts, inputs.mine.facts);
   const kinds = [...kindsEdited(inputs.base.facts, inputs.theirs.facts)].filter((kind) => myKinds.has(kind));
-  const isUnrelated = areUnrelated(inputs.base.facts, inputs.mine.facts, inputs.theirs.facts);
+  const isUnrelated =
+    !sides.some(({ leavesTraces }) => leavesTraces) &&
+    areUnrelated(inputs.base.facts, inputs.mine.facts, inputs.theirs.facts);
   const replayer: Replayer = { apply: site.apply, normalize };
   const withResult = async (result: State): Promise<Versions> => ({ ...inputs, result: await normalize(result) });
   const downgrade = (result: State) =>
@@ -110,8 +121,11 @@ export const scriptOf =
 async function runMerge(site: Site, given: Case): Promise<Verdict> {
   const { sides, merge, cluster, copy, merged } = await diverge(site, given);
   const { mine, theirs } = sides;
-  if (isBroken(mine) || isBroken(theirs)) return { ...sides, outcome: 'void', violations: [] };
-  const { about, replayer, withResult, downgrade } = await inputsOf(site, given.base, mine.end, theirs.end);
+  if (isUnusable(mine) || isUnusable(theirs)) return { ...sides, outcome: 'void', violations: [] };
+  const { about, replayer, withResult, downgrade } = await inputsOf(site, given.base, mine.end, theirs.end, [
+    mine,
+    theirs,
+  ]);
   const outcome = await merge();
   if (outcome.ok) {
     const result = await merged.read();
@@ -146,13 +160,18 @@ async function runRevert(
   const [cluster, copy] = [site.daemon(), site.shadow()];
   await must(cluster, 'crm cib new s');
   const mine = await play(copy, base, scripts.mine);
-  const nothing = { mine, theirs: { commands: [], steps: [], end: base }, outcome: 'void', violations: [] } as const;
-  if (isBroken(mine) || mine.end.means(base)) return nothing;
+  const nothing = {
+    mine,
+    theirs: { commands: [], steps: [], end: base, leavesTraces: false },
+    outcome: 'void',
+    violations: [],
+  } as const;
+  if (isUnusable(mine) || mine.end.means(base)) return nothing;
   await must(cluster, `crm cib commit s merge force${flow === 'rollback' ? ` confirm ${TRIAL_MINUTES}` : ''}`);
   const changed = await cluster.read();
   const theirs = await play(cluster, changed, scripts.theirs);
-  if (isBroken(theirs)) return { ...nothing, theirs };
-  const { about, replayer, withResult, downgrade } = await inputsOf(site, changed, base, theirs.end);
+  if (isUnusable(theirs)) return { ...nothing, theirs };
+  const { about, replayer, withResult, downgrade } = await inputsOf(site, changed, base, theirs.end, [mine, theirs]);
   const verdict = { mine, theirs, ...about, outcome: 'clean' } as const;
   if (flow === 'rollback') {
     // The daemon may take several ticks, and answers a query only after the changes before it.
