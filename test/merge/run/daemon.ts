@@ -17,11 +17,14 @@ export interface Daemon {
   stop(): Promise<void>;
 }
 
-/** @param directory what clients have in `METRONOME_DIR` */
-export async function startDaemon(directory: string, cib: string): Promise<Daemon> {
+/** @param directory what clients have in `METRONOME_DIR` @param stored the files of the CIB directory, by name */
+export async function startDaemon(
+  directory: string,
+  stored: Readonly<Record<string, string | Buffer>>,
+): Promise<Daemon> {
   let now = START_MS;
   const disk = new Disk();
-  disk.put('/cib/cib.xml', cib);
+  for (const [name, content] of Object.entries(stored)) disk.put(`/cib/${name}`, content);
   const [log, pause] = [() => {}, async () => {}];
   const files = disk.files({ turn: pause, failure: () => undefined });
   const host = { files, directory: '/cib', boot: 'boot', settings: SETTINGS, log, now: () => now, pause };

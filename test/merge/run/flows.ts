@@ -198,7 +198,7 @@ async function runRevert(
 
 export async function runCase(site: Site, given: Case): Promise<Verdict> {
   if (given.flow !== 'undo' && given.flow !== 'rollback') return runMerge(site, given);
-  const daemon = await startDaemon(site.daemonDirectory, given.base.xml);
+  const daemon = await startDaemon(site.daemonDirectory, { 'cib.xml': given.base.xml });
   try {
     return await runRevert(site, given, daemon.advance);
   } finally {
