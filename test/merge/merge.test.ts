@@ -19,8 +19,8 @@ const findings = await search(FIRST_SEED, seeds, Number(process.env['KEEP_GOING'
 // Loaded only now: its asynchronous hooks slow every promise down, and its timeout would end a long search.
 const { default: t } = await import('tap');
 
-for (const text of [...findings.examples, ...findings.tally.summary(), ...findings.failures]) t.comment(text);
-t.equal(findings.examples[0], undefined, `${seeds} seeds from ${FIRST_SEED} keep every property`);
+t.same(findings.failures, [], `${seeds} seeds from ${FIRST_SEED} keep every property`);
 if (findings.tally.cases >= (FIRST_SEED === 1 ? USUAL_SEEDS : ENOUGH_SEEDS)) {
   t.same(findings.tally.gaps(), [], 'the generator is not vacuous');
 }
+for (const text of [...findings.examples, ...findings.tally.summary(), ...findings.failures]) t.comment(text);

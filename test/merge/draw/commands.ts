@@ -31,6 +31,8 @@ export interface Aim {
 
 const nameOf = (element: Element): string => identityOf(element.get('uname') ?? element.id ?? element.name);
 
+const isNew = (id = ''): boolean => /^[a-z][v-y]$/.test(id);
+
 const targetsIn = ({ cib }: State): Element[] => [...cib.walk()].filter(({ name }) => name in EDITS);
 
 /** Any object; each kind is as likely as any other. */
@@ -40,11 +42,13 @@ export function drawFocus(random: Random, base: State): string {
   return nameOf(random.pick(targets.filter(({ name }) => name === kind)));
 }
 
-/** The focus, or at times an object that contains it, is part of it, refers to it or is referred to by it. */
+/** The focus, or at times a new object, or one that contains the focus, is part of it, refers to it or is referred to by it. */
 function drawTarget(random: Random, state: State, focus: string): Element {
   const targets = targetsIn(state);
   const target = targets.find((each) => nameOf(each) === focus);
   if (!target) return random.pick(targets);
+  const created = targets.filter(({ id }) => isNew(id));
+  if (created.length > 0 && random.chance(0.35)) return random.pick(created);
   if (random.chance(0.7)) return target;
   const leadsTo = (from: Element, to: Element): boolean =>
     from.some((each) => each === to || referencesOf(each).includes(to.id as string));
@@ -52,7 +56,7 @@ function drawTarget(random: Random, state: State, focus: string): Element {
 }
 
 function drawRename({ random, id, target }: Context): Command {
-  if (!isChosen(id) || /[v-y]\d?$/.test(id) || target.name === 'acl_target') throw UNFIT;
+  if (!isChosen(id) || isNew(id) || target.name === 'acl_target') throw UNFIT;
   const newName = identityOf(id) + random.pick(['1', '2']);
   const how = random.next();
   if (how < 0.75) return { line: `crm configure rename ${id} {new}`, newName };
@@ -85,7 +89,8 @@ export async function drawCommand(
     try {
       if (how < 0.07) return drawRename(context);
       if (how < 0.11 && !(context.target.name in SECTIONS)) return { line: `crm configure delete ${context.id}` };
-      if (how < 0.33) return await drawStatement(context, show);
+      // A replaced role renumbers its permissions, and a wrong merge of those grants access.
+      if (how < (context.target.name === 'acl_role' ? 0.55 : 0.33)) return await drawStatement(context, show);
       const drawn = context.pick(EDITS[context.target.name] as readonly Edit[])(context);
       const command = typeof drawn === 'string' ? { line: drawn } : drawn;
       if (!aim.isStaged || command.line.startsWith('crm configure ')) return command;

@@ -48,8 +48,8 @@ function options(section: string, statement: string, pcs: string, names: string)
     (c) => `crm configure ${statement} ${c.word(names)}=${c.number()}`,
     (c) => `crm configure ${statement} s${statement[0]}: ${c.word(names)}=${c.number()}`,
     (c) => `pcs ${pcs} ${c.word(names)}=${c.word('1 2 3 ')}`,
-    (c) => `crm_attribute --type ${section} --name ${c.word(names)} --update ${c.number()}`,
-    (c) => `crm_attribute --type ${section} --name ${c.word(names)} --delete`,
+    (c) => `crm_attribute --type ${section} --node n1 --name ${c.word(names)} --update ${c.number()}`,
+    (c) => `crm_attribute --type ${section} --node n1 --name ${c.word(names)} --delete`,
   ];
 }
 
@@ -99,6 +99,7 @@ const ROLE: readonly Edit[] = [
   (c) => `pcs acl permission add ${c.id} ${access(c)} id ${c.resource()}`,
   (c) => `pcs acl permission delete {{${permission(c)}}}`,
   (c) => modify('acl_permission', permission(c), `kind="${access(c)}"`),
+  (c) => set(c, 'description', `text${c.number()}`),
   (c) => `pcs acl role delete ${c.id}`,
   (c) => `pcs acl user create ${c.fresh('u')} ${c.id}`,
   (c) => `crm configure acl_group ${c.fresh('v')} ${c.id}`,

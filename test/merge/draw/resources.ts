@@ -59,7 +59,7 @@ const PARAMETERS: readonly Edit[] = [
   (c) => `crm resource param ${c.id} set ${parameter(c)} ${c.number()}`,
   (c) => `crm resource param ${c.id} delete ${parameter(c)}`,
   (c) => `crm resource utilization ${c.id} set cpu ${c.number()}`,
-  (c) => `crm configure set ${c.id}.${parameter(c)} ${c.number()}`,
+  (c) => `crm configure set ${c.id}.${c.word('one two')} ${c.number()}`,
   (c) => `pcs resource update ${c.id} ${parameter(c)}=${c.word('1 2 3 ')} --force`,
   (c) => `crm_resource -r ${c.id} -p ${parameter(c)} -v ${c.number()}`,
 ];
@@ -103,7 +103,7 @@ const CONTAINERS: readonly Edit[] = [
   (c) => `crm configure clone ${c.fresh('c')} ${c.id}`,
   (c) => `crm configure modgroup ${c.other('group')} add ${c.id}`,
   (c) => `pcs resource group add ${c.fresh('g')} ${c.id}`,
-  (c) => `pcs resource clone ${c.id} ${c.fresh('c')}`,
+  (c) => `pcs resource clone ${c.id} ${c.fresh('c')} --force`,
   (c) => created(c),
 ];
 
@@ -150,7 +150,7 @@ export const RESOURCE_EDITS: Readonly<Record<string, readonly Edit[]>> = {
   primitive: [...META, ...REFERENCES, ...PARAMETERS, ...SETS, ...OPERATIONS, ...OPERATIONS, ...CONTAINERS, DELETE],
   template: [
     ...OPERATIONS.slice(-2),
-    (c) => `crm configure set ${c.id}.${parameter(c)} ${c.number()}`,
+    (c) => `crm configure set ${c.id}.${c.word('one two')} ${c.number()}`,
     (c) => `crm configure primitive ${c.fresh('p')} @${c.id} params two=${c.number()}`,
   ],
   group: [

@@ -95,6 +95,8 @@ const REWRITES: Readonly<Record<string, readonly Rewrite[]>> = {
     [/select \w+/g, (c) => `select ${c.word('fencing resources')}`],
   ],
   acl_role: [
+    [PERMISSION, (c) => ` read xpath:${xpathOf(c)}$&`],
+    [/ (?:read|deny) /g, () => ' write '],
     [PERMISSION, (c) => `${permission(c)}$&`],
     [PERMISSION, (c) => c.pick(['', `$&${permission(c)}`])],
     [/ (?:read|write|deny) /g, (c) => ` ${access(c)} `],

@@ -88,7 +88,7 @@ export async function checkUndo(
 
 /** @param versions as for an undo */
 export async function checkRollback(versions: Versions): Promise<Violation[]> {
-  const { lost, dropped, kept } = rollbackFaults(withoutDeletedMembers(versions));
+  const { lost, dropped, kept } = rollbackFaults(versions);
   return [
     ...(await checkWritten(versions, 'rollback: ')),
     ...violations('rollback loses no earlier object', lost),

@@ -3,7 +3,16 @@
  * before the trial, and `theirs` the one after the later changes. There are no conflicts: the later change stays.
  */
 import { differences, type Fact, type Facts, objectsOf } from './facts.js';
-import { allFacts, type Compared, explain, familyOf, isAmbiguous, valuesOf } from './settings.js';
+import {
+  allFacts,
+  type Compared,
+  explain,
+  familyOf,
+  isAmbiguous,
+  valuesOf,
+  withoutDeletedMembers,
+} from './settings.js';
+import type { Versions } from './state.js';
 
 const LABELS = ['trial', 'before', 'later', 'result'];
 const CONTAINERS = new Set(['group', 'clone', 'master', 'tag']);
@@ -65,7 +74,8 @@ function contestedEntries(versions: Compared): Set<string> {
   return new Set([...ofTrial.filter(isContested), ...(removedLater as string[])]);
 }
 
-export function rollbackFaults(versions: Compared): { lost: string[]; dropped: string[]; kept: string[] } {
+export function rollbackFaults(states: Versions): { lost: string[]; dropped: string[]; kept: string[] } {
+  const versions = withoutDeletedMembers(states);
   const expected = expectedFacts(versions);
   const { removed, lost } = lostObjects(versions, expected);
   const contested = contestedEntries(versions);
@@ -75,7 +85,11 @@ export function rollbackFaults(versions: Compared): { lost: string[]; dropped: s
     if (form === 'order') return !wanted || !found || wanted.value === found.value || isOrderContested(owner, versions);
     if (lost.has(owner)) return key !== owner || found !== undefined || !existsOnItsOwn(owner, versions.mine, lost);
     if (wanted?.mentions.some((id) => lost.has(id)) || (entry !== undefined && contested.has(entry))) return true;
-    return wanted?.value === found?.value || isAmbiguous(key, versions);
+    // Deleting a member is a later change to a constraint, which may then stay as it is.
+    const [trial, later, result] = [states.base, states.theirs, states.result].map(
+      ({ facts }) => facts.get(key)?.value,
+    );
+    return wanted?.value === found?.value || (later !== trial && result === later) || isAmbiguous(key, versions);
   };
   const faults = { lost: [] as string[], dropped: [] as string[], kept: [] as string[] };
   for (const [key, fact] of allFacts(versions)) {
