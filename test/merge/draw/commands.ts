@@ -9,6 +9,8 @@ import { OTHER_EDITS } from './others.js';
 import { RESOURCE_EDITS } from './resources.js';
 import { rewritten } from './statements.js';
 
+const MAX_DRAWS = 50;
+
 const EDITS = { ...RESOURCE_EDITS, ...OTHER_EDITS };
 
 /** What `configure show` calls the sections that commands are aimed at as a whole. */
@@ -76,14 +78,15 @@ async function drawStatement(context: Context, show: (selector: string) => Promi
   return { line: `crm configure filter 'cat >/dev/null; cat {file}' ${selector}`, input, replaces: true };
 }
 
+/** @returns undefined if nothing fits, as when an empty section is to be edited in a staged session */
 export async function drawCommand(
   random: Random,
   state: State,
   aim: Aim,
   show: (selector: string) => Promise<string>,
-): Promise<Command> {
+): Promise<Command | undefined> {
   if (aim.mayUpgrade && !aim.isStaged && state.schema === 'pacemaker-3.9' && random.chance(0.3)) return UPGRADE;
-  for (;;) {
+  for (let draw = 0; draw < MAX_DRAWS; draw++) {
     const context = new Context(random, state.cib, drawTarget(random, state, aim.focus), aim.letters);
     const how = random.next();
     try {
@@ -98,4 +101,5 @@ export async function drawCommand(
       if (error !== UNFIT) throw error;
     }
   }
+  return undefined;
 }
