@@ -6,7 +6,7 @@ import type { State } from '../oracle/state.js';
 import { type Command, UPGRADE } from '../run/command.js';
 import { Context, type Edit, UNFIT } from './context.js';
 import { OTHER_EDITS } from './others.js';
-import { RESOURCE_EDITS } from './resources.js';
+import { intoNewGroup, RESOURCE_EDITS } from './resources.js';
 import { rewritten } from './statements.js';
 
 const MAX_DRAWS = 50;
@@ -90,6 +90,7 @@ export async function drawCommand(
     const context = new Context(random, state.cib, drawTarget(random, state, aim.focus), aim.letters);
     const how = random.next();
     try {
+      if (how > 0.92 && context.target.name === 'primitive') return { line: intoNewGroup(context) };
       if (how < 0.07) return drawRename(context);
       if (how < 0.11 && !(context.target.name in SECTIONS)) return { line: `crm configure delete ${context.id}` };
       // A replaced role renumbers its permissions, and a wrong merge of those grants access.

@@ -98,8 +98,10 @@ const created = (c: Context, then = ''): string => {
   return `pcs resource create ${id} ${AGENT} state=${id} one=${c.word('1 1 2')}${then} --no-default-ops --force`;
 };
 
+export const intoNewGroup = (c: Context): string =>
+  `crm configure group ${c.fresh('g')} ${c.id}${c.pick(['', '', ` ${c.loose()}`])}`;
+
 const CONTAINERS: readonly Edit[] = [
-  (c) => `crm configure group ${c.fresh('g')} ${c.id}${c.pick(['', ` ${c.loose()}`])}`,
   (c) => `crm configure clone ${c.fresh('c')} ${c.id}`,
   (c) => `crm configure modgroup ${c.other('group')} add ${c.id}`,
   (c) => `pcs resource group add ${c.fresh('g')} ${c.id}`,

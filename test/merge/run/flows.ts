@@ -1,4 +1,5 @@
 /** What a user does to merge, undo or roll back, and which properties apply to the outcome. */
+import { validateConfigured } from '../../../cib/schema/validate.js';
 import { equal } from '../../../cib/xml/element.js';
 import { checkMerge, checkRollback, checkUndo, checkWritten, type Replayer } from '../oracle/properties.js';
 import { areUnrelated, kindsEdited, mimicsRename } from '../oracle/related.js';
@@ -62,7 +63,9 @@ async function play(place: Place, start: State, script: Script): Promise<Side> {
   }
 }
 
-function isUnusable({ steps, end }: Side): boolean {
+async function isUnusable({ steps, end }: Side): Promise<boolean> {
+  // Staged edits are validated only by their commit.
+  if ((await validateConfigured(end.cib)).length > 0) return true;
   // With `--force`, a command can leave a fencing level without its device, and the like.
   if (steps.some(({ after }) => brokenReferences(after.cib).length > 0)) return true;
   return steps[0] !== undefined && mimicsRename(steps[0].before.facts, end.facts);
@@ -121,7 +124,7 @@ export const scriptOf =
 async function runMerge(site: Site, given: Case): Promise<Verdict> {
   const { sides, merge, cluster, copy, merged } = await diverge(site, given);
   const { mine, theirs } = sides;
-  if (isUnusable(mine) || isUnusable(theirs)) return { ...sides, outcome: 'void', violations: [] };
+  if ((await isUnusable(mine)) || (await isUnusable(theirs))) return { ...sides, outcome: 'void', violations: [] };
   const { about, replayer, withResult, downgrade } = await inputsOf(site, given.base, mine.end, theirs.end, [
     mine,
     theirs,
@@ -166,11 +169,11 @@ async function runRevert(
     outcome: 'void',
     violations: [],
   } as const;
-  if (isUnusable(mine) || mine.end.means(base)) return nothing;
+  if ((await isUnusable(mine)) || mine.end.means(base)) return nothing;
   await must(cluster, `crm cib commit s merge force${flow === 'rollback' ? ` confirm ${TRIAL_MINUTES}` : ''}`);
   const changed = await cluster.read();
   const theirs = await play(cluster, changed, scripts.theirs);
-  if (isUnusable(theirs)) return { ...nothing, theirs };
+  if (await isUnusable(theirs)) return { ...nothing, theirs };
   const { about, replayer, withResult, downgrade } = await inputsOf(site, changed, base, theirs.end, [mine, theirs]);
   const verdict = { mine, theirs, ...about, outcome: 'clean' } as const;
   if (flow === 'rollback') {
