@@ -3,7 +3,7 @@ import { type Element, equal, type Node } from '../xml/element.js';
 import type { Party, Versions } from './conflict.js';
 import { matchEntries } from './entries.js';
 import { readerOf } from './meaning.js';
-import { isContainer, isObject, matchObjects, objectKeyOf, objectsIn } from './objects.js';
+import { isObject, matchObjects, objectKeyOf, objectsIn } from './objects.js';
 import { type Doubt, type Match, Pairing } from './pairing.js';
 import { nameOf, type Reader, ruleOf } from './table.js';
 import { type Appearance, otherParty, PARTIES, Unit, VERSIONS, type Version } from './unit.js';
@@ -25,7 +25,8 @@ export class Alignment {
   /** Some id stands for different objects in different versions, or the reverse. */
   private hasRenames = false;
   private readonly unitsByNode = eachVersion(() => new Map<Node, Unit>());
-  private readonly objectsById = eachVersion(() => new Map<string, Unit>());
+  private objects: readonly Unit[] = [];
+  private readonly objectIndexes: Partial<Record<Version, Map<string, Unit>>> = {};
   private readonly owners: Partial<Record<Version, Map<string, Unit>>> = {};
   private readonly referrers: Partial<Record<Version, Map<Unit, Set<Unit>>>> = {};
 
@@ -34,12 +35,12 @@ export class Alignment {
     roots: Versions<Element>,
     private readonly guesses = false,
   ) {
-    this.readers = eachVersion((version) => readerOf((id) => this.objectsById[version].get(id)?.key));
-    this.alignObjects(eachVersion((version) => objectsIn(roots[version])));
-    const objects = [...this.units];
+    this.readers = eachVersion((version) => readerOf((id) => this.objectsById(version).get(id)?.key));
+    const base = objectsIn(roots.base);
+    this.alignObjects(eachVersion((version) => (roots[version] === roots.base ? base : objectsIn(roots[version]))));
     this.root = this.create(roots.base);
     for (const version of VERSIONS) this.place(this.root, version, roots[version]);
-    for (const unit of [this.root, ...objects]) this.alignChildren(unit);
+    for (const unit of [this.root, ...this.objects]) this.alignChildren(unit);
   }
 
   /** The unit that a node of a version is, unless it is only a part of one. */
@@ -49,13 +50,15 @@ export class Alignment {
 
   /** Equal in these two versions even in its ids, which refer to the same objects. */
   isIdentical(unit: Unit, a: Version, b: Version): boolean {
-    const [left, right] = [unit[a]?.node, unit[b]?.node];
+    if (unit.isUntouched) return true;
+    const left = unit[a]?.node;
+    const right = unit[b]?.node;
     return !this.hasRenames && left !== undefined && right !== undefined && (left === right || equal(left, right));
   }
 
   /** The unit that has or contains an id which references can point to. */
   ownerOf(version: Version, id: string): Unit | undefined {
-    return this.objectsById[version].get(id) ?? this.innerOwners(version).get(id);
+    return this.objectsById(version).get(id) ?? this.innerOwners(version).get(id);
   }
 
   /** The units that refer to a unit or, if it is whole, to a part of it. */
@@ -69,6 +72,17 @@ export class Alignment {
     return ownElements(unit, version)
       .flatMap(targetsOf)
       .flatMap((id) => this.ownerOf(version, id) ?? []);
+  }
+
+  private objectsById(version: Version): Map<string, Unit> {
+    if (this.objectIndexes[version]) return this.objectIndexes[version];
+    const index = new Map<string, Unit>();
+    for (const unit of this.objects) {
+      const id = unit.rule.namespace === 'id' ? unit.element(version)?.id : undefined;
+      if (id !== undefined && !index.has(id)) index.set(id, unit);
+    }
+    this.objectIndexes[version] = index;
+    return index;
   }
 
   private innerOwners(version: Version): Map<string, Unit> {
@@ -104,14 +118,12 @@ export class Alignment {
       pairing.by(objectKeyOf, objectKeyOf);
       return pairing.matches;
     });
-    for (const unit of units.filter(({ rule }) => rule.namespace === 'id')) {
-      for (const version of VERSIONS) {
-        const id = unit.element(version)?.id;
-        if (id !== undefined && !this.objectsById[version].has(id)) this.objectsById[version].set(id, unit);
-        if (id !== undefined && unit.base && id !== unit.element('base')?.id) this.hasRenames = true;
-      }
+    this.objects = units;
+    this.hasRenames = units.some((unit) => isRenamed(unit, 'mine') || isRenamed(unit, 'theirs'));
+    for (const unit of units) {
+      this.markIfUntouched(unit);
+      if (!this.guesses && !unit.isUntouched) this.doubtIfRedefined(unit);
     }
-    if (!this.guesses) for (const unit of units) this.doubtIfRedefined(unit);
   }
 
   /** A resource with another agent, or a set with another rule, has little in common with its former self. */
@@ -127,10 +139,6 @@ export class Alignment {
   }
 
   private alignChildren(unit: Unit): void {
-    if (unit.isWhole) return;
-    const base = unit.element('base');
-    const isLeafObject = base !== undefined && unit.isObject && !isContainer(base) && unit.rule.unit === 'parts';
-    unit.isWhole = isLeafObject && !unit.rule.members && !ACCESS.has(base.name) && this.isUntouched(unit);
     if (unit.isWhole) return;
     const entries = eachVersion((version) => ({
       nodes: (unit.element(version)?.children ?? []).filter((child) => !this.unitsByNode[version].get(child)?.isObject),
@@ -153,8 +161,16 @@ export class Alignment {
     for (const child of created) this.alignChildren(child);
   }
 
-  private isUntouched(unit: Unit): boolean {
-    return this.isIdentical(unit, 'base', 'mine') && this.isIdentical(unit, 'base', 'theirs');
+  /** Most objects are, so this keeps the cost of a merge close to that of comparing the trees. */
+  private markIfUntouched(unit: Unit): void {
+    const base = unit.element('base');
+    if (!base || unit.rule.members || unit.rule.unit === 'holder' || ACCESS.has(base.name)) return;
+    const isSame = (party: Party): boolean =>
+      unit.element(party)?.parent?.id === base.parent?.id &&
+      unit.element(party)?.parent?.name === base.parent?.name &&
+      this.isIdentical(unit, 'base', party);
+    unit.isUntouched = isSame('mine') && isSame('theirs');
+    if (unit.isUntouched) unit.isWhole = true;
   }
 
   /** Make the units of some siblings. @param matchAdded pairs what both sides added, theirs with mine */

@@ -60,6 +60,7 @@ export class Decisions {
 
   /** The side that an aspect comes from. */
   sideOf(unit: Unit, aspect: string): Party {
+    if (unit.isUntouched) return 'theirs';
     const chosen = this.chosenSide(unit, aspect);
     if (chosen && (unit[chosen] || unit.isHolder)) return chosen;
     if (!unit.isHolder && !(unit.mine && unit.theirs)) return unit.mine ? 'mine' : 'theirs';

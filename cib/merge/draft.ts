@@ -116,24 +116,27 @@ export class Draft {
 
   /** Both sides may have generated the same id for different elements. Objects keep theirs, then the cluster's. */
   private separateIds(): void {
-    const { alignment } = this.decisions;
+    const taken = new Set<string>();
+    const repeated = new Set<string>();
+    for (const element of this.root.walk()) {
+      const id = xmlIdOf(element);
+      if (id !== undefined && taken.size === taken.add(id).size) repeated.add(id);
+    }
+    if (repeated.size === 0) return;
     const owned = [...this.nodes].flatMap(([unit, node]) => {
-      if (node.kind !== 'element') return [];
-      return (unit.isWhole ? [...node.walk()] : [node]).map((element) => ({ unit, element }));
+      const elements = node.kind !== 'element' ? [] : unit.isWhole ? [...node.walk()] : [node];
+      return elements.filter((element) => repeated.has(xmlIdOf(element) ?? '')).map((element) => ({ unit, element }));
     });
-    const isXmlId = (element: Element): boolean => element.name !== 'node' && element.name !== 'acl_target';
-    const byId = groupBy(owned, ({ element }) => (isXmlId(element) ? ownId(element) : undefined));
-    for (const [id, owners] of [...byId].filter(([, each]) => each.length > 1)) {
+    for (const [id, owners] of groupBy(owned, ({ element }) => element.id)) {
       const keeper =
         owners.find(({ element }) => isObject(element)) ??
-        owners.find(({ unit }) => alignment.ownerOf('theirs', id) === unit) ??
+        owners.find(({ unit }) => this.decisions.alignment.ownerOf('theirs', id) === unit) ??
         owners[0];
-      for (const owner of owners) {
-        if (owner === keeper || isObject(owner.element)) continue;
+      for (const { element } of owners.filter((owner) => owner !== keeper && !isObject(owner.element))) {
         let count = 0;
-        while (byId.has(`${id}-${count}`)) count++;
-        owner.element.set('id', `${id}-${count}`);
-        byId.set(`${id}-${count}`, [owner]);
+        while (taken.has(`${id}-${count}`)) count++;
+        taken.add(`${id}-${count}`);
+        element.set('id', `${id}-${count}`);
       }
     }
   }
@@ -154,6 +157,10 @@ export class Draft {
     element.set(attribute, ids.join(','));
   }
 }
+
+/** Nodes and ACL users have ids of another namespace. */
+const xmlIdOf = (element: Element): string | undefined =>
+  element.name === 'node' || element.name === 'acl_target' ? undefined : ownId(element);
 
 const isEmpty = (holder: Element): boolean =>
   holder.children.length === 0 && holder.attributeNames().every((name) => name === 'id');

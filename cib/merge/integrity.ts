@@ -33,10 +33,11 @@ const identityClaim: Claim = ({ alignment }, unit, side) => {
 
 /** No two units have one name or one identity, unless a side already had both. */
 export function separateClaims(decisions: Decisions, draft: Draft): void {
+  const touched = [...draft.nodes.keys()].filter((unit) => !unit.isUntouched);
   for (const claimOf of [nameClaim, identityClaim]) {
     const sideOf = (unit: Unit): Party =>
       claimOf === nameClaim ? decisions.sideOf(unit, NAME) : identitySide(decisions, unit);
-    const claims = groupBy(draft.nodes.keys(), (unit) => claimOf(decisions, unit, sideOf(unit)));
+    const claims = groupBy(touched, (unit) => claimOf(decisions, unit, sideOf(unit)));
     for (const [claim, units] of claims) {
       if (units.length < 2) continue;
       const onlyOn = (party: Party): Unit | undefined =>

@@ -27,6 +27,7 @@ export const objectKeyOf = (object: Element): string => `${labelOf(object)} ${na
 /** The earlier version of each object that has one. */
 export function matchObjects(before: readonly Element[], after: readonly Element[]): Map<Element, Match<Element>> {
   const pairing = new Pairing(before, after);
+  pairing.atBothEnds((a, b) => a.name === b.name && ruleOf(a) === ruleOf(b) && nameOf(a) === nameOf(b));
   pairing.by(objectKeyOf, objectKeyOf);
   if (pairing.added.some(canBeRenamed)) new Renames(pairing, before, after).find();
   return pairing.matches;

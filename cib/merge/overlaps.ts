@@ -10,7 +10,8 @@ import { otherParty, PARTIES, type Unit } from './unit.js';
 
 /** @param ignored attributes of the root that never conflict: theirs are kept */
 export function decideOverlaps(decisions: Decisions, ignored: ReadonlySet<string>): void {
-  const { units, root } = decisions.alignment;
+  const { root } = decisions.alignment;
+  const units = decisions.alignment.units.filter((unit) => !unit.isUntouched);
   for (const attribute of ignored) decisions.choose(root, attribute, 'theirs');
   const revived: [Unit, Party][] = [];
   for (const unit of units) {

@@ -47,6 +47,17 @@ export class Pairing<T> {
     this.matches.delete(later);
   }
 
+  /** Pair the items that both lists begin and end with, which spares computing their keys. A first step only. */
+  atBothEnds(isSame: (earlier: T, later: T) => boolean): void {
+    const { earlier, later } = this;
+    const tryPair = (a: T, b: T): boolean => {
+      if (isSame(a, b)) this.pair(a, b);
+      return this.matches.has(b);
+    };
+    for (let at = 0; !this.isDone && tryPair(earlier[at] as T, later[at] as T); ) at++;
+    for (let at = -1; !this.isDone && tryPair(earlier.at(at) as T, later.at(at) as T); ) at--;
+  }
+
   /**
    * Pair the remaining items that have equal keys, in their order. An item without a key stays unpaired.
    * @param doubt is told whether each of the two was the only item with that key

@@ -25,7 +25,9 @@ export class Unit {
   theirs: Appearance | undefined = undefined;
   /** Sides on which this may be something else than in the base. */
   doubts: Partial<Record<Party, Doubt>> | undefined = undefined;
-  /** It is merged with everything in it: by its rule, or because no side changed it. */
+  /** An object that is the same in all versions, in the same place, and refers to the same objects. */
+  isUntouched = false;
+  /** It is merged with everything in it: by its rule, or because it is untouched. */
   isWhole: boolean;
 
   /** @param key differs from every other unit's, and from every id */

@@ -25,6 +25,7 @@ export const alignmentOf = (before: Element, after: Element): Alignment => {
 export function changedObjects(before: Element, after: Element): ObjectChange[] {
   const alignment = alignmentOf(before, after);
   const changes = alignment.units.flatMap((unit): ObjectChange[] => {
+    if (unit.isUntouched) return [];
     const [earlier, later] = [objectIn(unit, 'base'), objectIn(unit, 'mine')];
     const deletion = earlier ? [{ ...earlier, change: 'delete', earlier } as const] : [];
     if (!earlier || !later || (isRenamed(unit, 'mine') && unit.doubts?.mine === 'possible')) {

@@ -3,7 +3,7 @@ import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { TransitionChange, Verb } from '../../../cib/cluster/model/graph.js';
 import { CibError } from '../../../cib/result/error.js';
 import { upgradeConfigured } from '../../../cib/upgrade/configured.js';
-import type { Element } from '../../../cib/xml/element.js';
+import { type Element, equal } from '../../../cib/xml/element.js';
 import { stallOf } from '../../../daemon/scheduler/graph/stall.js';
 import { schedule } from '../../../daemon/scheduler/schedule.js';
 import type { Effect, Predict } from './impact.js';
@@ -17,7 +17,7 @@ export const predict: Predict = async (given, changed, now) => {
     const after = await scheduleConfigured(changed, now);
     const [wanted, stall] = [effectsOf(after), stallOf(after)];
     // What would happen anyway is nobody's impact.
-    const before = !stall && areAllNew(wanted, given, changed) ? undefined : await scheduleConfigured(given, now);
+    const before = !stall && areAllEdited(wanted, given, changed) ? undefined : await scheduleConfigured(given, now);
     const anyway = new Set((before ? effectsOf(before) : []).map(keyOf));
     const effects = wanted.filter((effect) => !anyway.has(keyOf(effect)));
     const interrupts = effects.some((effect) => effect.interrupts && !effect.blocked);
@@ -33,17 +33,22 @@ export const predict: Predict = async (given, changed, now) => {
 export const scheduleConfigured = async (cib: Element, now: number): Promise<Cluster> =>
   schedule((await upgradeConfigured(cib)).root, { now });
 
-/** Is all of it about resources that are configured now, and were not before? */
-function areAllNew(effects: readonly Effect[], before: Element, after: Element): boolean {
+/** Is all of it about resources that the change itself creates or redefines? That spares a second scheduler run. */
+function areAllEdited(effects: readonly Effect[], before: Element, after: Element): boolean {
   const subjects = new Set(effects.map(({ subject }) => withoutInstance(subject)));
-  const known = (cib: Element): number => {
-    const found = new Set<string>();
-    for (const { id } of cib.child('configuration')?.walk() ?? []) {
-      if (id !== undefined && subjects.has(id)) found.add(id);
-    }
-    return found.size;
+  if (subjects.size === 0) return true;
+  const primitivesIn = (cib: Element): Map<string | undefined, Element> => {
+    const elements = [...(cib.child('configuration')?.child('resources')?.walk() ?? [])];
+    return new Map(
+      elements.filter(({ name, id }) => name === 'primitive' && subjects.has(id ?? '')).map((each) => [each.id, each]),
+    );
   };
-  return subjects.size === 0 || (known(before) === 0 && known(after) === subjects.size);
+  const [old, edited] = [primitivesIn(before), primitivesIn(after)];
+  const isEdited = (id: string): boolean => {
+    const [was, is] = [old.get(id), edited.get(id)];
+    return is !== undefined && (!was || !equal(was, is));
+  };
+  return [...subjects].every(isEdited);
 }
 
 const keyOf = ({ what, subject, from, to }: Effect): string => [what, subject, from, to].join('\u0000');
