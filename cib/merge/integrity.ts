@@ -45,7 +45,7 @@ export function separateClaims(decisions: Decisions, draft: Draft): void {
           (unit) => claimOf(decisions, unit, party) === claim && claimOf(decisions, unit, otherParty(party)) !== claim,
         );
       const [mine, theirs] = [onlyOn('mine'), onlyOn('theirs')];
-      if (mine && theirs) separate(decisions, { mine, theirs }, claimOf === nameClaim);
+      if (mine && theirs) separate(decisions, { mine, theirs }, claimOf === nameClaim, units.length > 2);
     }
   }
 }
@@ -58,11 +58,17 @@ function identitySide(decisions: Decisions, unit: Unit): Party {
   return decisions.takenFrom(unit) ?? changer ?? (unit.theirs ? 'theirs' : 'mine');
 }
 
-function separate(decisions: Decisions, units: Record<Party, Unit>, isName: boolean): void {
+/** @param hasRivals a third definition exists, so it matters which of two equal ones stays */
+function separate(decisions: Decisions, units: Record<Party, Unit>, isName: boolean, hasRivals: boolean): void {
   const { readers } = decisions.alignment;
   const [mine, theirs] = [units.mine.element('mine') as Element, units.theirs.element('theirs') as Element];
   const isReferredTo = decisions.alignment.referrersOf('mine', units.mine).size > 0;
-  if (!units.mine.isObject && !isReferredTo && readers.mine.meaning(mine) === readers.theirs.meaning(theirs)) {
+  if (
+    !units.mine.isObject &&
+    !isReferredTo &&
+    !hasRivals &&
+    readers.mine.meaning(mine) === readers.theirs.meaning(theirs)
+  ) {
     decisions.duplicates.add(units.mine);
     decisions.drop(units.mine);
     return;
@@ -130,7 +136,10 @@ function withdraw(decisions: Decisions, draft: Draft, { unit, aspect, side, elem
   const targets = decisions.alignment.targetsOf(other, unit);
   const hasUsableVersion =
     unit[other] && !decisions.contested.has(unit) && targets.every((each) => draft.nodes.has(each));
-  if (element.name === 'resource_ref' && survivesPruning(draft, unit)) decisions.prune(unit);
+  // The lost resource may stand for one that the other side's version names, as a new group does for its member.
+  const own = new Set(decisions.alignment.targetsOf(side, unit));
+  const losesMore = hasUsableVersion && targets.some((target) => !own.has(target));
+  if (element.name === 'resource_ref' && !losesMore && survivesPruning(draft, unit)) decisions.prune(unit);
   else if (!hasUsableVersion) decisions.drop(unit);
   else {
     decisions.contest(unit);

@@ -1,6 +1,6 @@
 import { ownId, referenceAttributes } from '../references/targets.js';
 import type { Element, Node } from '../xml/element.js';
-import { DEFAULT_ATTRIBUTES, type Reader } from './table.js';
+import type { Reader } from './table.js';
 
 /** @param keyOf gives the key of the object that has an id in this version, if it is an object's */
 export function readerOf(keyOf: (id: string) => string | undefined): Reader {
@@ -8,20 +8,15 @@ export function readerOf(keyOf: (id: string) => string | undefined): Reader {
   return reader;
 }
 
-/** An attribute's value, with references resolved. Undefined if it is absent or repeats the default. */
+/** An attribute's value, with references resolved. */
 export function attributeMeaning(element: Element, name: string, reader: Reader): string | undefined {
   const value = element.get(name);
-  if (value === undefined || isDefault(element, name, value)) return undefined;
-  if (!referenceAttributes(element).includes(name)) return value;
+  if (value === undefined || !referenceAttributes(element).includes(name)) return value;
   return value
     .split(',')
     .map((id) => reader.target(id))
     .join(',');
 }
-
-const isDefault = ({ name: element }: Element, name: string, value: string): boolean =>
-  Object.hasOwn(DEFAULT_ATTRIBUTES, element) &&
-  DEFAULT_ATTRIBUTES[element]?.some((pair) => pair[0] === name && pair[1] === value) === true;
 
 /** The separators are characters that XML does not allow, so no value can imitate them. */
 function meaningOf(node: Node, reader: Reader): string {

@@ -1,9 +1,9 @@
 /** Finds the same objects in two versions of a configuration, by name or across a rename. */
-import { ownId, targetsOf } from '../references/targets.js';
+import { ownId, referenceAttributes, targetsOf } from '../references/targets.js';
 import type { Element } from '../xml/element.js';
 import { readerOf } from './meaning.js';
 import { groupBy, type Match, Pairing } from './pairing.js';
-import { labelOf, NVSETS, nameOf, type Reader, ruleOf } from './table.js';
+import { isHolder, labelOf, NVSETS, nameOf, type Reader, ruleOf } from './table.js';
 
 export const isObject = (element: Element): boolean => ruleOf(element).namespace !== undefined;
 
@@ -81,6 +81,10 @@ class Renames {
         (isOnly) => (isOnly ? 'likely' : 'possible'),
       );
       pairBy(
+        (object, reader) => [membersOf(object, reader).join() || undefined],
+        () => 'likely',
+      );
+      pairBy(
         (object, reader) => [identityOf(object, reader), successors.get(object)],
         () => 'possible',
       );
@@ -125,9 +129,9 @@ class Renames {
     const uses = [...removed].flatMap(([object, features]) => [...features].map((feature) => ({ object, feature })));
     const owners = groupBy(uses, ({ feature }) => feature);
     for (const [object, features] of featured(pairing.added, readers.after)) {
-      const candidates = [...features].flatMap((feature) =>
-        owners.get(feature)?.length === 1 ? (owners.get(feature) ?? []) : [],
-      );
+      const candidates = [...features]
+        .filter(isTelling)
+        .flatMap((feature) => (owners.get(feature)?.length === 1 ? (owners.get(feature) ?? []) : []));
       const earlier = candidates.find((each) => isSimilar(removed.get(each.object), features))?.object;
       if (!earlier) continue;
       removed.delete(earlier);
@@ -175,28 +179,34 @@ function contentOf(object: Element, reader: Reader): string {
   return [reader.meaning(object.cloneShallow()), ...parts].join('\u0003');
 }
 
-/** A constraint's resources, or another object's members and innermost entries. */
+const membersOf = (object: Element, reader: Reader): string[] =>
+  object.elements().flatMap((child) => (isObject(child) ? reader.target(nameOf(child)) : []));
+
+/** Marks a feature that many unrelated objects have, such as a score. */
+const COMMONPLACE = '\u0004';
+const isTelling = (feature: string): boolean => !feature.endsWith(COMMONPLACE);
+
+/** A constraint's resources and attributes, or another object's members and innermost entries. */
 function featuresOf(object: Element, reader: Reader): Set<string> {
-  const targets = partsOf(object).flatMap(targetsOf);
-  const leaves = partsOf(object).filter((part) => part !== object && part.children.length === 0);
-  const members = object.elements().filter(isObject).map(nameOf);
-  const features =
-    ruleOf(object).unit === 'whole'
-      ? [
-          targets
-            .map((id) => reader.target(id))
-            .sort()
-            .join(),
-        ]
-      : [...leaves.map((leaf) => reader.meaning(leaf)), ...members.map((id) => reader.target(id))];
+  const features = membersOf(object, reader);
+  if (ruleOf(object).unit === 'whole') {
+    for (const id of partsOf(object).flatMap(targetsOf)) features.push(reader.target(id));
+    for (const [name, value] of object.attributes()) {
+      if (name === 'id' || referenceAttributes(object).includes(name)) continue;
+      features.push(`${name}=${value}${name === 'ticket' || name === 'rsc-pattern' ? '' : COMMONPLACE}`);
+    }
+  } else {
+    const leaves = partsOf(object).filter((part) => part !== object && part.children.length === 0 && !isHolder(part));
+    for (const leaf of leaves) features.push(reader.meaning(leaf));
+  }
   return new Set(features.map((feature) => [labelOf(object), identityOf(object, reader), feature].join('\u0003')));
 }
 
-/** They share most of their features, or one has all of the other's. */
+/** They share more than half of their features, or one has all of the other's. */
 function isSimilar(a: ReadonlySet<string> | undefined, b: ReadonlySet<string>): boolean {
   if (!a) return false;
   const shared = [...a].filter((feature) => b.has(feature)).length;
-  return shared * 2 > Math.max(a.size, b.size) || shared === Math.min(a.size, b.size);
+  return shared * 4 > a.size + b.size || shared === Math.min(a.size, b.size);
 }
 
 /** An object and its descendants, without its members. */

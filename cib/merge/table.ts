@@ -247,14 +247,3 @@ export const NVSETS: ReadonlySet<string> = new Set([
   'meta_attributes',
   'utilization',
 ]);
-
-/** Attributes that say no more than their default, and those defaults. */
-export const DEFAULT_ATTRIBUTES: Readonly<Record<string, readonly (readonly [string, string])[]>> = {
-  node: [['type', 'normal']],
-  resource_set: [
-    ['sequential', 'true'],
-    ['require-all', 'true'],
-  ],
-  rule: [['boolean-op', 'and']],
-  expression: [['type', 'string']],
-};

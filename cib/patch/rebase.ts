@@ -30,3 +30,9 @@ export function rebase(current: Element, { changes }: Patchset): Patchset {
 }
 
 const isOfRoot = ({ operation, path }: PatchChange): boolean => operation === 'modify' && path === '/cib';
+
+/** A change of nothing but the root's version and last writer. */
+export const isBookkeeping = (change: PatchChange): boolean =>
+  change.operation === 'modify' &&
+  change.path === '/cib' &&
+  change.attributes.every(({ name }) => BOOKKEEPING.has(name));

@@ -9,10 +9,11 @@ import type { revertChange } from '../../cib/merge/revert.js';
 import type { Request } from '../../cib/operations/request.js';
 import { applyPatch } from '../../cib/patch/apply.js';
 import { diff } from '../../cib/patch/diff.js';
-import { type PatchChange, type Patchset, readPatchset, writePatchset } from '../../cib/patch/patchset.js';
-import { BOOKKEEPING, rebase } from '../../cib/patch/rebase.js';
+import { canBeGuarded, guardedPatch } from '../../cib/patch/guarded.js';
+import { type Patchset, readPatchset, writePatchset } from '../../cib/patch/patchset.js';
+import { isBookkeeping, rebase } from '../../cib/patch/rebase.js';
 import { CibError } from '../../cib/result/error.js';
-import { Element } from '../../cib/xml/element.js';
+import type { Element } from '../../cib/xml/element.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import type { NoticeKind } from './notice-file.js';
 import { type PendingConfirmation, rollbackOrigin } from './pending-confirmation.js';
@@ -85,18 +86,6 @@ export function inverseOf({ inverse }: PendingConfirmation): Patchset {
 function patchRequest(cib: Element, patch: Patchset, protocol: number): Request {
   const tied = rebase(cib, patch);
   const changes = tied.changes.filter((change) => !isBookkeeping(change));
-  const canGuard = changes.length > 0 && changes.every(({ path }) => path.startsWith('/cib/configuration'));
-  if (protocol < GUARDED_SINCE || !canGuard) return { operation: 'patch', input: writePatchset(tied) };
-  // A patchset's version includes the status, which a busy cluster changes faster than the leader could retry.
-  const guard = `/cib[@admin_epoch='${cib.get('admin_epoch')}'][@epoch='${cib.get('epoch')}']`;
-  const requests: Request[] = [
-    { operation: 'modify', xpath: guard, input: new Element('cib') },
-    { operation: 'patch', input: writePatchset({ changes }) },
-  ];
-  return { operation: 'transaction', requests };
+  if (protocol < GUARDED_SINCE || !canBeGuarded(changes)) return { operation: 'patch', input: writePatchset(tied) };
+  return guardedPatch(Number(cib.get('admin_epoch')), Number(cib.get('epoch')), changes);
 }
-
-const isBookkeeping = (change: PatchChange): boolean =>
-  change.operation === 'modify' &&
-  change.path === '/cib' &&
-  change.attributes.every(({ name }) => BOOKKEEPING.has(name));

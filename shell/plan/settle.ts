@@ -1,8 +1,8 @@
 import { childrenOf, interleaved, sameOrder } from '../../cib/merge/children.js';
 import { ORDERED } from '../../cib/merge/order.js';
-import { DEFAULT_ATTRIBUTES } from '../../cib/merge/table.js';
 import type { Element, Node } from '../../cib/xml/element.js';
 import { ATTRIBUTE_SETS } from '../../tools/configuration/elements.js';
+import { DEFAULT_ATTRIBUTES } from '../../tools/configuration/objects.js';
 
 /**
  * Undo what makes no difference in a new version of a tree: other orders of attributes and children

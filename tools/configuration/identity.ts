@@ -1,4 +1,5 @@
 import type { Element } from '../../cib/xml/element.js';
+import { ATTRIBUTE_SETS } from './elements.js';
 import { addTo } from './lists.js';
 import { REFERENCE } from './objects.js';
 
@@ -78,7 +79,8 @@ export function assignIds(made: Element, old: Element | undefined, used: TakenId
   const counterparts = new Counterparts();
   const suffixes = new Map<string, number>();
   const visit = (element: Element, among: Element | undefined, prefix: string): void => {
-    const match = among && counterparts.find(element, among);
+    const found = among && counterparts.find(element, among);
+    const match = found && belongsToSibling(found, element) ? undefined : found;
     if (needsId(element)) {
       const known = match?.get('id') || undefined;
       const id = (element.get('id') || known || element.get('uname')) ?? makeId(element, prefix, used, suffixes);
@@ -91,6 +93,14 @@ export function assignIds(made: Element, old: Element | undefined, used: TakenId
   };
   visit(made, old, PREFIX[made.name] ?? '');
 }
+
+/** A set with a rule that is put before the plain one must not get its id, which others may refer to. */
+const belongsToSibling = (old: Element, set: Element): boolean =>
+  ATTRIBUTE_SETS.has(set.name) &&
+  !set.has('id') &&
+  set.child('rule') !== undefined &&
+  !old.child('rule') &&
+  set.parent?.elements(set.name).some((sibling) => !sibling.child('rule')) === true;
 
 const needsId = (element: Element): boolean =>
   !REFERENCES.has(element.name) && !element.has('id-ref') && !WITHOUT_ID.has(element.name);

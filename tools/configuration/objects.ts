@@ -1,4 +1,3 @@
-import { DEFAULT_ATTRIBUTES } from '../../cib/merge/table.js';
 import { Comment, Element, type Node } from '../../cib/xml/element.js';
 import { CONTAINERS, MEMBERS } from './elements.js';
 import { FENCING_TOPOLOGY, kindOf, OBJECT_KINDS, type ObjectKind } from './kinds.js';
@@ -66,6 +65,16 @@ export function idOf(kind: ObjectKind, element: Element): string {
   return element.get('id') ?? element.get('uname') ?? kind.defaultId ?? '';
 }
 
+/** Attributes that say no more than their default, and their defaults. */
+export const DEFAULT_ATTRIBUTES: Readonly<Record<string, readonly (readonly [string, string])[]>> = {
+  node: [['type', 'normal']],
+  resource_set: [
+    ['sequential', 'true'],
+    ['require-all', 'true'],
+  ],
+  rule: [['boolean-op', 'and']],
+  expression: [['type', 'string']],
+};
 /**
  * A CIB in the form that crm syntax is about: no text, no attributes that repeat a default, the
  * resources of a container last, comments starting with `#`. What is in that form already is shared

@@ -1,7 +1,7 @@
 import { applyPatch } from '../../../cib/patch/apply.js';
 import { type PatchChange, readPatchset, VERSION_ATTRIBUTES } from '../../../cib/patch/patchset.js';
 import { CibError } from '../../../cib/result/error.js';
-import { Element } from '../../../cib/xml/element.js';
+import { Element, equal } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import type { CibClient, JournalEntry, LiveClient } from '../../../daemon/clients/cib/client.js';
 
@@ -56,22 +56,40 @@ export async function readJournal(client: LiveClient): Promise<Journal> {
   return { cib: withoutStatus(current), entries: last >= 0 && isNewest ? entries.slice(0, last) : entries };
 }
 
-/** The configuration just before and just after one of the journal's changes. */
+/**
+ * The configuration just before and just after one of the journal's changes.
+ * @throws CibError `old_data` if a change that the journal lacks, as after a resynchronisation, has overwritten it
+ */
 export function versionsAround({ cib, entries }: Journal, entry: JournalEntry): Record<'before' | 'after', Element> {
-  const after = cib.clone();
-  rewind(after, entries.slice(entries.indexOf(entry) + 1));
-  const before = after.clone();
+  const before = cib.clone();
+  rewind(before, entries.slice(entries.indexOf(entry) + 1));
+  const expected = before.child('configuration')?.clone() as Element;
   rewind(before, [entry]);
+  const after = patched(before, entry.patch);
+  if (!equal(after.child('configuration') as Element, expected)) {
+    throw new CibError(
+      'old_data',
+      `a change that is not in this node's history has overwritten ${revisionOf(entry.to)}`,
+    );
+  }
+  // An upgrade that only renamed the schema has no undo data, so the root may still be the later one.
+  if (!changesOf(entry.undo as string).some(({ path }) => path === '/cib'))
+    before.flat.splice(0, Infinity, ...after.flat);
   return { before: atRevision(before, revisionOf(entry.from)), after: atRevision(after, revisionOf(entry.to)) };
 }
+
+const changesOf = (patch: string): PatchChange[] =>
+  readPatchset(parseXml(patch)).changes.filter((change) => !isOfStatus(change));
+
+/** A copy of a configuration with a patchset of the journal applied. @throws CibError `diff_failed` if it does not fit */
+export const patched = (cib: Element, patch: string): Element => applyPatch(cib.clone(), { changes: changesOf(patch) });
 
 /** Revert, in place, the changes that led to a configuration. */
 export function rewind(cib: Element, entries: readonly JournalEntry[]): void {
   for (const { undo, to } of entries.toReversed()) {
     if (undo === undefined) continue;
-    const { changes } = readPatchset(parseXml(undo));
     try {
-      applyPatch(cib, { changes: changes.filter((change) => !isOfStatus(change)) });
+      applyPatch(cib, { changes: changesOf(undo) });
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
       throw new CibError('ENOTSUP', `cannot revert ${revisionOf(to)} from the history: ${error.message}`);
@@ -79,7 +97,7 @@ export function rewind(cib: Element, entries: readonly JournalEntry[]): void {
   }
 }
 
-export const isOfStatus = ({ path }: PatchChange): boolean => /^\/cib\/status(\/|$|\[)/.test(path);
+const isOfStatus = ({ path }: PatchChange): boolean => /^\/cib\/status(\/|$|\[)/.test(path);
 
 function atRevision(cib: Element, revision: string): Element {
   const [adminEpoch, epoch, updates] = revision.split('.') as [string, string, string];

@@ -1,14 +1,14 @@
 import { droppedChangeId, resolveRequest } from '../../../cib/document/dropped.js';
-import { applyPatch } from '../../../cib/patch/apply.js';
 import { readPatchset } from '../../../cib/patch/patchset.js';
 import { CibError } from '../../../cib/result/error.js';
+import { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import type { JournalEntry, LiveClient } from '../../../daemon/clients/cib/client.js';
 import { type CommitRequest, commitReviewed } from '../commit/commit.js';
 import type { Edits } from '../commit/conflicts.js';
 import { writeChange } from '../workspace/commit.js';
 import { droppedChanges } from './dropped.js';
-import { isOfStatus, type Journal, notInHistory, readJournal, revisionOf, versionsAround } from './past.js';
+import { type Journal, notInHistory, patched, readJournal, revisionOf, versionsAround } from './past.js';
 import { isStatusChange } from './undo.js';
 
 /**
@@ -28,20 +28,22 @@ export async function redoChange(client: LiveClient, revision: string, request: 
   for (const entry of await client.history({ dropped: true })) {
     const id = droppedChangeId(revisionOf(entry.to), entry.time);
     if (!notices.some((notice) => notice.id === id)) continue;
-    await commitReviewed(client, redoEdits(journal, entry), request);
+    await commitReviewed(client, droppedEdits(journal, entry), request);
     await client.call(resolveRequest([id], 'redone'));
     return;
   }
   throw new CibError('ENXIO', `Dropped change ${revision} is stored on ${notices[0]?.node}: run this command there`);
 }
 
-/** Without the configuration that a change was made to, only its patchset is left to apply. */
-function redoEdits(journal: Journal, { to, time, patch }: JournalEntry): Edits {
-  const entry = journal.entries.find((each) => each.time === time && revisionOf(each.to) === revisionOf(to));
-  if (entry?.undo !== undefined) {
-    const { before, after } = versionsAround(journal, entry);
-    return { base: before, cib: after };
-  }
-  const changes = readPatchset(parseXml(patch)).changes.filter((change) => !isOfStatus(change));
-  return { base: journal.cib, cib: applyPatch(journal.cib.clone(), { changes }) };
+function redoEdits(journal: Journal, entry: JournalEntry): Edits {
+  if (entry.undo === undefined) return { base: journal.cib, cib: patched(journal.cib, entry.patch) };
+  const { before, after } = versionsAround(journal, entry);
+  return { base: before, cib: after };
+}
+
+/** The configuration that it was made to is gone, but its undo data has the values that it replaced. */
+function droppedEdits({ cib: current }: Journal, { patch, undo }: JournalEntry): Edits {
+  const withCurrentRoot = (cib: Element): Element => new Element('cib', [...current.flat], cib.elements());
+  const cib = patched(current, patch);
+  return { base: undo === undefined ? current : withCurrentRoot(patched(cib, undo)), cib: withCurrentRoot(cib) };
 }

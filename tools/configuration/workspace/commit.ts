@@ -1,8 +1,9 @@
 import { configurationOf } from '../../../cib/merge/configuration.js';
 import type { CallOptions, Request, Version } from '../../../cib/operations/request.js';
 import { diff } from '../../../cib/patch/diff.js';
-import { type PatchChange, type Patchset, writePatchset } from '../../../cib/patch/patchset.js';
-import { BOOKKEEPING, rebase } from '../../../cib/patch/rebase.js';
+import { canBeGuarded, guardedPatch } from '../../../cib/patch/guarded.js';
+import { type Patchset, writePatchset } from '../../../cib/patch/patchset.js';
+import { BOOKKEEPING, isBookkeeping, rebase } from '../../../cib/patch/rebase.js';
 import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../../daemon/clients/cib/client.js';
@@ -100,16 +101,10 @@ async function patchAt(
     });
     return (await client.call({ operation: 'patch', input, ...terms })).version;
   } catch (error) {
-    if (!isOutdated(error) || changes.some(({ path }) => !path.startsWith('/cib/configuration'))) throw error;
+    if (!isOutdated(error) || !canBeGuarded(changes)) throw error;
   }
-  // A patchset is also tied to the status, which a busy cluster updates faster than we could retry.
-  const guard = `/cib[@admin_epoch='${adminEpoch}'][@epoch='${epoch}']`;
-  const requests: Request[] = [
-    { operation: 'modify', xpath: guard, input: new Element('cib') },
-    { operation: 'patch', input: writePatchset({ changes }) },
-  ];
   try {
-    return (await client.call({ operation: 'transaction', requests, ...terms })).version;
+    return (await client.call({ ...guardedPatch(adminEpoch, epoch, changes), ...terms })).version;
   } catch (error) {
     throw error instanceof CibError && error.code === 'ENXIO' ? new CibError('old_data') : error;
   }
@@ -158,11 +153,6 @@ export async function writeChange(
     await patchAt(client, version, changes, {});
   });
 }
-
-const isBookkeeping = (change: PatchChange): boolean =>
-  change.operation === 'modify' &&
-  change.path === '/cib' &&
-  change.attributes.every(({ name }) => BOOKKEEPING.has(name));
 
 const isOutdated = (error: unknown): boolean =>
   error instanceof CibError &&

@@ -168,6 +168,8 @@ function addOptions(editor: ConfigurationEditor, kind: ObjectKind, draft: Elemen
   }
   const set = found?.element ?? editor.insert(editor.section(kind.section), new Element(kind.element, { id }));
   for (const [name, value] of draft.attributes()) if (name !== 'id') editor.set(set, name, value);
+  // A set has one rule at most.
+  if (draft.child('rule')) for (const rule of set.elements('rule')) editor.detach(rule);
   for (const child of draft.children) {
     if (child.kind !== 'element') editor.insert(set, child.clone());
     else if (child.name === 'nvpair') setPair(editor, set, child, id);

@@ -170,3 +170,19 @@ t.test('a group keeps constraints on its own members when it is written anew', a
   t.match(shown, 'colocation c1 inf: a b');
   t.match(shown, 'ip=fine');
 });
+
+t.test('a replaced statement keeps its sets apart', async (t) => {
+  const directory = t.testdir({
+    defaults: 'rsc_defaults later: rule date gt 2020-01-01 priority=2',
+    ruled: 'primitive a Thing params rule k eq 1 ip=2 params ip=1',
+  });
+  const { good, session } = configure(directory);
+  await good(
+    `load update ${directory}/defaults`,
+    `load update ${directory}/defaults`,
+    `load update ${directory}/ruled`,
+  );
+  const workspace = await session.workspace();
+  t.equal(workspace.find('later')?.element.elements('rule').length, 1);
+  t.equal(workspace.find('a')?.element.elements('instance_attributes')[1]?.id, 'a-i');
+});
