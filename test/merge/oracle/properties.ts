@@ -1,6 +1,7 @@
 /** The promises of merge, undo and rollback. Each function returns those that a result breaks. */
 import { gainedAccess } from './access.js';
 import { differences, type Facts, objectsOf } from './facts.js';
+import { areUnrelated, kindsEdited } from './related.js';
 import { type Apply, isReplayable, outcomes, replayStep } from './replay.js';
 import { rollbackFaults } from './rollback.js';
 import { misplaced, overwritten, unwritten, withoutDeletedMembers } from './settings.js';
@@ -62,6 +63,18 @@ export async function checkMerge(
   return [...found, ...violations('a merge equals some order', await unlikeAnyOrder(replayer, all, versions.result))];
 }
 
+/**
+ * Undefined also if the command changes something there that it did not change originally. Grouping a resource
+ * redirects its constraints, but not one that an undo brings back afterwards.
+ */
+async function replayAlike(apply: Apply, state: State, step: Step): Promise<State | undefined> {
+  const next = await replayStep(apply, state, step);
+  const original = new Set(differences(step.before.facts, step.after.facts));
+  const isAlike = (key: string): boolean =>
+    original.has(key) || (state.facts.get(key) ?? next?.facts.get(key))?.form === 'order';
+  return next && differences(state.facts, next.facts).every(isAlike) ? next : undefined;
+}
+
 /** @param versions `base` has the change, `mine` is from before it, and `theirs` has the later changes too */
 export async function checkUndo(
   replayer: Replayer,
@@ -74,7 +87,7 @@ export async function checkUndo(
     ...violations('undo: no user gains access', gainedAccess(versions)),
   ];
   let alone = isReplayable(later) ? start : undefined;
-  for (const step of later) alone &&= await replayStep(replayer.apply, alone, step);
+  for (const step of later) alone &&= await replayAlike(replayer.apply, alone, step);
   if (alone) {
     const details = mismatches((await replayer.normalize(alone)).facts, versions.result.facts);
     return [...found, ...violations('undo equals the later commands alone', details)];
@@ -86,13 +99,25 @@ export async function checkUndo(
   return [...found, ...violations('undo keeps the later changes', misplaced({ ...compared, mine }))];
 }
 
+/** Where the trial and a later change both edited ACLs, reverting the trial's edit could give access that neither gave.
+ * A restriction of the trial may then stay, but never a write permission that it added. */
+const isAccessContested = ({ base, mine, theirs }: Versions): boolean =>
+  !areUnrelated(base.facts, mine.facts, theirs.facts) &&
+  [mine, theirs].every(({ facts }) => [...kindsEdited(base.facts, facts)].some((kind) => /^(?:acl_|role)/.test(kind)));
+
 /** @param versions as for an undo */
 export async function checkRollback(versions: Versions): Promise<Violation[]> {
   const { lost, dropped, kept } = rollbackFaults(versions);
+  const isWithheld = (line: string): boolean =>
+    isAccessContested(versions) && /^[uvr]\w (?:has |acl_permission)/.test(line) && !/kind=write.*before -/.test(line);
   return [
     ...(await checkWritten(versions, 'rollback: ')),
+    ...violations('rollback: no user gains access', gainedAccess(versions)),
     ...violations('rollback loses no earlier object', lost),
     ...violations('rollback keeps the later changes', dropped),
-    ...violations('rollback reverts the trial', kept),
+    ...violations(
+      'rollback reverts the trial',
+      kept.filter((line) => !isWithheld(line)),
+    ),
   ];
 }

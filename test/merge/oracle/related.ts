@@ -46,6 +46,23 @@ function likenessOf(object: string, facts: Facts): string {
   return [...own.map(([key, { value }]) => `${key.slice(object.length)}=${value}`), ...members].sort().join();
 }
 
+/** A side renamed a constraint and rewrote at least half of it, which no merge can tell from a new constraint. */
+export function hidesRename(base: Facts, side: Facts): boolean {
+  const wordsOf = (facts: Facts, object: string): Set<string> =>
+    new Set(
+      facts
+        .get(`${object} says`)
+        ?.value.match(/[\w-]+=[^ ()]+|\b[a-z]{2}\b/g)
+        ?.map((word) => word.replace(/^(?:rsc|with-rsc|first|then)=/, '')),
+    );
+  return [...objectsOf(base)].some((object) => {
+    if (!side.has(`${object} says`) || base.get(`${object} name`)?.value === side.get(`${object} name`)?.value)
+      return false;
+    const [before, after] = [wordsOf(base, object), wordsOf(side, object)];
+    return [...before].filter((word) => after.has(word)).length * 2 <= Math.max(before.size, after.size);
+  });
+}
+
 /** A side deleted an object and created the same under another name, which no merge can tell from a rename. */
 export function mimicsRename(base: Facts, side: Facts): boolean {
   const onlyIn = (one: Facts, other: Facts): string[] =>

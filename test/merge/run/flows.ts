@@ -2,7 +2,7 @@
 import { validateConfigured } from '../../../cib/schema/validate.js';
 import { equal } from '../../../cib/xml/element.js';
 import { checkMerge, checkRollback, checkUndo, checkWritten, type Replayer } from '../oracle/properties.js';
-import { areUnrelated, kindsEdited, mimicsRename } from '../oracle/related.js';
+import { areUnrelated, hidesRename, kindsEdited, mimicsRename } from '../oracle/related.js';
 import { revertsItself } from '../oracle/replay.js';
 import { type State, type Step, type Versions, type Violation, violations } from '../oracle/state.js';
 import { brokenReferences } from '../oracle/validity.js';
@@ -35,7 +35,7 @@ export interface Side {
 export interface Verdict {
   readonly mine: Side;
   readonly theirs: Side;
-  /** `void`: a side broke the configuration by itself or mimics a rename, or there was nothing to revert. */
+  /** `void`: a side broke the configuration by itself or mimics or hides a rename, or there was nothing to revert. */
   readonly outcome: 'clean' | 'conflict' | 'void';
   readonly isUnrelated?: boolean;
   /** The kinds of objects that both sides edited. */
@@ -68,7 +68,8 @@ async function isUnusable({ steps, end }: Side): Promise<boolean> {
   if ((await validateConfigured(end.cib)).length > 0) return true;
   // With `--force`, a command can leave a fencing level without its device, and the like.
   if (steps.some(({ after }) => brokenReferences(after.cib).length > 0)) return true;
-  return steps[0] !== undefined && mimicsRename(steps[0].before.facts, end.facts);
+  const start = steps[0]?.before.facts;
+  return start !== undefined && (mimicsRename(start, end.facts) || hidesRename(start, end.facts));
 }
 
 async function must(place: Place, line: string): Promise<void> {
