@@ -64,7 +64,7 @@ export async function checkMerge(
 }
 
 /**
- * Undefined also if the command changes something there that it did not change originally. Grouping a resource
+ * Undefined also if the command changes something there that it did not change originally, or does nothing. Grouping a resource
  * redirects its constraints, but not one that an undo brings back afterwards.
  */
 async function replayAlike(apply: Apply, state: State, step: Step): Promise<State | undefined> {
@@ -72,7 +72,10 @@ async function replayAlike(apply: Apply, state: State, step: Step): Promise<Stat
   const original = new Set(differences(step.before.facts, step.after.facts));
   const isAlike = (key: string): boolean =>
     original.has(key) || (state.facts.get(key) ?? next?.facts.get(key))?.form === 'order';
-  return next && differences(state.facts, next.facts).every(isAlike) ? next : undefined;
+  const isIgnored =
+    next?.means(state) &&
+    ![...original].every((key) => state.facts.get(key)?.value === step.after.facts.get(key)?.value);
+  return next && !isIgnored && differences(state.facts, next.facts).every(isAlike) ? next : undefined;
 }
 
 /** @param versions `base` has the change, `mine` is from before it, and `theirs` has the later changes too */
