@@ -149,6 +149,7 @@ const XML = command({
 const orListing = (setting: Command): Command => ({
   ...setting,
   ...PROPERTY_LIST,
+  edits: (words) => words.length > 0,
   grammar: { ...optional(setting.grammar), usage: setting.grammar.usage },
   run: (draft, session) => (draft ? setting.run(draft, session) : GET_PROPERTY.run([], session)),
 });
