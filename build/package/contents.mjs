@@ -2,7 +2,7 @@
  * What metronome installs, for every package format.
  *
  * An entry has a `path`, relative to the prefix unless it is absolute, and one of `source` (a file), `content` or
- * `link`. Entries below /etc are configuration files.
+ * `link`. Files below /etc are configuration files.
  */
 import {
   chmodSync,
@@ -25,6 +25,7 @@ failures. It replaces Pacemaker, crmsh, pcs and ldirectord, and works with
 their configurations, resource agents and fence agents.`;
 
 const LIBRARY = 'lib/metronome';
+export const UNITS = 'lib/systemd/system';
 const OCF = '/usr/lib/ocf/resource.d';
 /** Commands for labs and tests, and those whose names belong to other packages. `metronome NAME` runs them. */
 const PRIVATE_COMMAND = /^(?:corosync|ipvsadm|fence_lab|cts-exec-helper)/;
@@ -89,8 +90,8 @@ const manualsAndCompletions = ({ directory }, { zshDirectory = 'site-functions' 
         : { path: path.replace('site-functions', zshDirectory), source },
     );
 
-const units = ({ sbin = '/usr/sbin', unitDirectory = 'lib/systemd/system' }) =>
-  tree(at('build', 'systemd'), unitDirectory).map(({ path, source }) => ({
+const units = ({ sbin = '/usr/sbin' }) =>
+  tree(at('build', 'systemd'), UNITS).map(({ path, source }) => ({
     path,
     content: readFileSync(source, 'utf8').replaceAll('@SBIN@', sbin),
   }));
@@ -127,7 +128,7 @@ export const contents = (build, conventions) => [
   { path: 'share/doc/metronome/copyright', content: template('copyright') },
 ];
 
-export const isConfiguration = ({ path }) => path.startsWith('/etc/');
+export const isConfiguration = ({ path, link }) => path.startsWith('/etc/') && !link;
 
 /** Writes entries: those with an absolute path below `root`, the others below `prefix`. */
 export function stage(entries, root, prefix = join(root, 'usr')) {

@@ -3,6 +3,15 @@ import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import {
+  aliasDescription,
+  aliasFileName,
+  aliasMarker,
+  aliasSummary,
+  beforeAliasInstall,
+  DEB_ALIASES,
+  EPOCH,
+} from './aliases.mjs';
+import {
   contents,
   DESCRIPTION,
   DLM_FILES,
@@ -11,30 +20,49 @@ import {
   shellScript,
   stage,
   template,
+  UNITS,
 } from './contents.mjs';
 
 const ARCHITECTURES = { x64: 'amd64', arm64: 'arm64' };
 const MAINTAINER = `${process.env.DEBFULLNAME ?? 'The metronome contributors'} <${process.env.DEBEMAIL ?? 'metronome@example.org'}>`;
 
 const CONVENTIONS = {
-  unitDirectory: '/lib/systemd/system',
   zshDirectory: 'vendor-completions',
   pam: { auth: 'common-auth', account: 'common-account' },
   // In pacemaker-resource-agents
   distributionAgents: ['Dummy', 'Stateful', 'attribute', 'ping'],
 };
 
-/** Packages whose commands this one has, with the version whose interface it implements. */
-const REPLACED = {
-  pacemaker: '3.0.2',
-  'pacemaker-cli-utils': '3.0.2',
-  'pacemaker-remote': '3.0.2',
-  crmsh: '4.4.0',
-  pcs: '0.12.3',
-  ldirectord: '1:4.12.0',
-};
-const REPLACED_NAMES = Object.keys(REPLACED).join(', ');
-const PROVIDED = Object.entries(REPLACED).map(([name, version]) => `${name} (= ${version})`);
+const PROVIDED = DEB_ALIASES.map(({ name, debEpoch = '', version }) => `${name} (= ${debEpoch}${version})`).join(', ');
+const REPLACED = DEB_ALIASES.map(({ name }) => `${name} (<< ${EPOCH}:0)`).join(', ');
+const REPLACED_NAMES = DEB_ALIASES.map(({ name }) => name).join(' ');
+
+/** Protects a host without the aliases, where `apt install pcs` would otherwise remove metronome. */
+const APT_PREFERENCES = `Explanation: Aliases of metronome
+Package: ${REPLACED_NAMES}
+Pin: version ${EPOCH}:*
+Pin-Priority: 500
+
+Explanation: Installing these would remove metronome. To go back to them, remove metronome first.
+Package: ${REPLACED_NAMES}
+Pin: version *
+Pin-Priority: -1
+`;
+
+/** A link, because a configuration file would outlast `apt remove` and block the way back. */
+const PIN = [
+  { path: 'share/metronome/apt.pref', content: APT_PREFERENCES },
+  { path: '/etc/apt/preferences.d/metronome.pref', link: '/usr/share/metronome/apt.pref' },
+];
+
+/**
+ * Debian 12 packages Pacemaker's units in /lib and Debian 13 in /usr/lib. dpkg does not know that both are one
+ * directory, so it can delete our units when it removes Pacemaker after unpacking metronome.
+ */
+const SPARE_UNITS = 'share/metronome/units';
+const RESTORE_UNITS = `for unit in /usr/${SPARE_UNITS}/*; do
+[ -e "/usr/${UNITS}/\${unit##*/}" ] || cp "$unit" /usr/${UNITS}/
+done`;
 
 /** Whichever package is installed first, dlm_controld runs our fence agent. */
 const divertDlm = (action) =>
@@ -42,7 +70,7 @@ const divertDlm = (action) =>
 
 const SCRIPTS = {
   preinst: `case $1 in install | upgrade)\nbefore_install\n${divertDlm('add')}\nesac`,
-  postinst: 'case $1 in configure) after_install ;; esac',
+  postinst: `case $1 in configure)\n${RESTORE_UNITS}\nafter_install\nesac`,
   prerm: 'case $1 in remove) before_removal ;; esac',
   postrm: `case $1 in remove) after_removal ;; esac
 case $1 in remove | abort-install)\n${divertDlm('remove')}\nesac`,
@@ -54,12 +82,12 @@ Version: ${id}
 Architecture: ${ARCHITECTURES[arch]}
 Maintainer: ${MAINTAINER}
 Installed-Size: ${kibibytes}
-Depends: libc6 (>= 2.28), libstdc++6, libpam0g, libpam-runtime, corosync (>= 3.0), dbus, iproute2, passwd, bzip2, resource-agents, pacemaker-resource-agents
-Recommends: fence-agents, logrotate, openssh-client, openssh-server, pacemaker-common
+Depends: libc6 (>= 2.28), libstdc++6, libpam0g, libpam-runtime, corosync (>= 3.0), dbus, iproute2, passwd, bzip2, resource-agents | resource-agents-base, pacemaker-resource-agents
+Recommends: fence-agents, logrotate, openssh-client, openssh-server, pacemaker-common, resource-agents-extra | resource-agents
 Suggests: booth, corosync-qdevice, ipvsadm | nftables, sbd
-Provides: ${PROVIDED.join(', ')}
-Conflicts: ${REPLACED_NAMES}
-Replaces: ${REPLACED_NAMES}, pacemaker-common
+Provides: ${PROVIDED}
+Conflicts: ${REPLACED}
+Replaces: ${REPLACED}, pacemaker-common
 Section: admin
 Priority: optional
 Description: ${SUMMARY}
@@ -73,10 +101,31 @@ const changelog = ({ id, commit, time }) => `metronome (${id}) unstable; urgency
  -- ${MAINTAINER}  ${new Date(time).toUTCString().replace('GMT', '+0000')}
 `;
 
+const aliasControl = (alias) => `Package: ${alias.name}
+Version: ${EPOCH}:${alias.version}
+Architecture: all
+Maintainer: ${MAINTAINER}
+Depends: metronome
+Section: admin
+Priority: optional
+Description: ${aliasSummary(alias)}
+${aliasDescription(alias).replace(/^/gm, ' ')}
+`;
+
+function pack(root, metadata, file, fast) {
+  stage(metadata, root, join(root, 'DEBIAN'));
+  execFileSync('dpkg-deb', ['--root-owner-group', ...(fast ? ['-Znone'] : ['-Zxz', '-z2']), '--build', root, file]);
+  return file;
+}
+
 export function writeDeb(build, { scratch, output, fast }) {
   const root = join(scratch, 'root');
+  const common = contents(build, CONVENTIONS);
+  const units = common.filter(({ path }) => path.startsWith(UNITS));
   const entries = [
-    ...contents(build, CONVENTIONS),
+    ...common,
+    ...units.map((unit) => ({ ...unit, path: unit.path.replace(UNITS, SPARE_UNITS) })),
+    ...PIN,
     { path: '/etc/logrotate.d/metronome', content: template('corosync.logrotate') },
     { path: 'share/doc/metronome/changelog.gz', content: gzipSync(changelog(build), { level: 9 }) },
     { path: 'share/lintian/overrides/metronome', content: template('lintian-overrides') },
@@ -87,15 +136,23 @@ export function writeDeb(build, { scratch, output, fast }) {
   const metadata = [
     { path: 'control', content: control(build, Number.parseInt(inRoot('du -sk'), 10)) },
     { path: 'conffiles', content: conffiles.join('') },
-    { path: 'md5sums', content: inRoot('find lib usr -type f -exec md5sum {} +') },
+    { path: 'md5sums', content: inRoot('find usr -type f -exec md5sum {} +') },
     ...Object.entries(SCRIPTS).map(([path, body]) => ({
       path,
       content: shellScript(`prefix=/usr\n${body}`),
       mode: 0o755,
     })),
   ];
-  stage(metadata, root, join(root, 'DEBIAN'));
-  const file = join(output, `metronome_${build.id}_${ARCHITECTURES[build.arch]}.deb`);
-  execFileSync('dpkg-deb', ['--root-owner-group', ...(fast ? ['-Znone'] : ['-Zxz', '-z2']), '--build', root, file]);
-  return file;
+  return pack(root, metadata, join(output, `metronome_${build.id}_${ARCHITECTURES[build.arch]}.deb`), fast);
 }
+
+export const writeDebAliases = ({ scratch, output, fast }) =>
+  DEB_ALIASES.map((alias) => {
+    const root = join(scratch, alias.name);
+    stage([aliasMarker(alias)], root);
+    const metadata = [
+      { path: 'control', content: aliasControl(alias) },
+      { path: 'preinst', content: beforeAliasInstall(alias, '[ "$1" = upgrade ]'), mode: 0o755 },
+    ];
+    return pack(root, metadata, join(output, `${aliasFileName(alias)}_all.deb`), fast);
+  });

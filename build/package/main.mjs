@@ -8,14 +8,14 @@ import { at } from '../bootstrap.mjs';
 import { buildRelease } from '../compile.mjs';
 import { readBuild } from './contents.mjs';
 import { ARCHITECTURES, crossCompile } from './cross.mjs';
-import { writeDeb } from './deb.mjs';
-import { writeRpm } from './rpm.mjs';
+import { writeDeb, writeDebAliases } from './deb.mjs';
+import { writeRpm, writeRpmAliases } from './rpm.mjs';
 import { writeTarball } from './tarball.mjs';
 
 const FORMATS = {
-  deb: { tool: 'dpkg-deb', write: writeDeb },
-  rpm: { tool: 'rpmbuild', write: writeRpm },
-  tar: { tool: 'tar', write: writeTarball },
+  deb: { tool: 'dpkg-deb', write: writeDeb, writeAliases: writeDebAliases },
+  rpm: { tool: 'rpmbuild', write: writeRpm, writeAliases: writeRpmAliases },
+  tar: { tool: 'tar', write: writeTarball, writeAliases: () => [] },
 };
 
 const USAGE = `Usage: npm run package -- [OPTION...]
@@ -69,6 +69,10 @@ async function writePackages(options) {
       console.log(FORMATS[format].write(build, { scratch, output, fast: options.fast }));
       rmSync(scratch, { recursive: true });
     }
+  }
+  for (const format of formats) {
+    const scratch = mkdtempSync(join(temporary, format));
+    for (const file of FORMATS[format].writeAliases({ scratch, output, fast: options.fast })) console.log(file);
   }
 }
 

@@ -2,11 +2,25 @@
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
+import {
+  aliasDescription,
+  aliasFileName,
+  aliasMarker,
+  aliasSummary,
+  beforeAliasInstall,
+  EPOCH,
+  RPM_ALIASES,
+} from './aliases.mjs';
 import { contents, DESCRIPTION, DLM_FILES, isConfiguration, SUMMARY, shellScript, stage } from './contents.mjs';
 
 const ARCHITECTURES = { x64: 'x86_64', arm64: 'aarch64' };
 
-const scriptlet = (body) => shellScript(`prefix=/usr\n${body}`).replaceAll('%', '%%');
+const escaped = (script) => script.replaceAll('%', '%%');
+const scriptlet = (body) => escaped(shellScript(`prefix=/usr\n${body}`));
+
+const installSection = (root) => `%install
+mkdir -p "%{buildroot}"
+cp -al "${root}/." "%{buildroot}"`;
 
 function fileList(entries) {
   const directories = new Set();
@@ -26,21 +40,19 @@ Release: 1
 Summary: ${SUMMARY}
 License: GPL-2.0-or-later
 AutoReqProv: no
-Requires: corosync >= 3.0, glibc >= 2.28, libstdc++.so.6()(64bit), pam, bzip2, findutils, resource-agents
+Requires: corosync >= 3.0, glibc >= 2.28, libstdc++.so.6()(64bit), pam, bzip2, findutils, tar, resource-agents
 Requires: (iproute or iproute2)
 Requires(pre): coreutils, grep
 Requires(post): /usr/sbin/useradd, /usr/sbin/groupadd
 Recommends: logrotate, openssh-clients, openssh-server
-Provides: pacemaker = 3.0.2, pacemaker-cli = 3.0.2, pacemaker-remote = 3.0.2, pcmk-cluster-manager = 3.0.2
-Provides: crmsh = 4.4.0, pcs = 0.12.3, ldirectord
-Conflicts: pacemaker, pacemaker-cli, pacemaker-remote, crmsh, pcs, ldirectord
+Provides: ${RPM_ALIASES.map(({ name, version }) => `${name} = ${version}`).join(', ')}
+Provides: pcmk-cluster-manager = 3.0.2, pacemaker-ticket-support = 2.0
+Conflicts: ${RPM_ALIASES.map(({ name }) => `${name} < ${EPOCH}:0`).join(', ')}
 
 %description
 ${DESCRIPTION}
 
-%install
-mkdir -p "%{buildroot}"
-cp -al "${root}/." "%{buildroot}"
+${installSection(root)}
 
 %pre
 ${scriptlet('before_install')}
@@ -55,17 +67,30 @@ ${scriptlet('[ "$1" != 0 ] || after_removal')}
 ${fileList(entries)}
 `;
 
-export function writeRpm(build, { scratch, output, fast }) {
-  const root = join(scratch, 'root');
-  // rpm has no diversions
-  const entries = contents(build, { settingsDirectory: '/etc/sysconfig' }).filter(
-    ({ path }) => !DLM_FILES.includes(path),
-  );
-  stage(entries, root);
-  const specFile = join(scratch, 'metronome.spec');
-  writeFileSync(specFile, spec(build, entries, root));
-  const arch = ARCHITECTURES[build.arch];
-  const name = `metronome-${build.id}-1.${arch}.rpm`;
+const aliasSpec = (alias, root) => `Name: ${alias.name}
+Epoch: ${EPOCH}
+Version: ${alias.version}
+Release: 1
+Summary: ${aliasSummary(alias)}
+License: GPL-2.0-or-later
+AutoReqProv: no
+Requires: metronome
+
+%description
+${aliasDescription(alias)}
+
+${installSection(root)}
+
+%pre
+${escaped(beforeAliasInstall(alias, '[ "$1" -gt 1 ]'))}
+%files
+%defattr(-,root,root,-)
+${fileList([aliasMarker(alias)])}
+`;
+
+function pack(specText, name, arch, { scratch, output, fast }) {
+  const specFile = join(scratch, 'package.spec');
+  writeFileSync(specFile, specText);
   const macros = {
     _topdir: scratch,
     _dbpath: join(scratch, 'database'),
@@ -81,3 +106,21 @@ export function writeRpm(build, { scratch, output, fast }) {
   execFileSync('rpmbuild', ['--quiet', '-bb', '--target', `${arch}-linux`, ...definitions, specFile]);
   return join(output, name);
 }
+
+export function writeRpm(build, options) {
+  const root = join(options.scratch, 'root');
+  // rpm has no diversions
+  const entries = contents(build, { settingsDirectory: '/etc/sysconfig' }).filter(
+    ({ path }) => !DLM_FILES.includes(path),
+  );
+  stage(entries, root);
+  const arch = ARCHITECTURES[build.arch];
+  return pack(spec(build, entries, root), `metronome-${build.id}-1.${arch}.rpm`, arch, options);
+}
+
+export const writeRpmAliases = (options) =>
+  RPM_ALIASES.map((alias) => {
+    const root = join(options.scratch, alias.name);
+    stage([aliasMarker(alias)], root);
+    return pack(aliasSpec(alias, root), `${aliasFileName(alias)}-1.noarch.rpm`, 'noarch', options);
+  });

@@ -11,11 +11,16 @@ check_cpu() {
     done
 }
 
+add_cluster_user() {
+    useradd --system --gid haclient --no-create-home --home-dir /var/lib/pacemaker \
+        --shell /usr/sbin/nologin --comment 'cluster user' "$@" hacluster
+}
+
+# Prefers the id that Pacemaker's rpm reserves, so that files have the same owner on every host.
 create_account() {
-    getent group haclient >/dev/null || groupadd --system haclient
-    getent passwd hacluster >/dev/null ||
-        useradd --system --gid haclient --no-create-home --home-dir /var/lib/pacemaker \
-            --shell /usr/sbin/nologin --comment 'cluster user' hacluster
+    if grep -qs '^ID\(_LIKE\)\?=.*suse' /etc/os-release; then id=90; else id=189; fi
+    getent group haclient >/dev/null || groupadd --system --gid $id haclient 2>/dev/null || groupadd --system haclient
+    getent passwd hacluster >/dev/null || add_cluster_user --uid $id 2>/dev/null || add_cluster_user
 }
 
 # No package owns these, so that removing metronome keeps the CIB and the logs.
@@ -69,6 +74,15 @@ prune_builds() {
 
 service_manager() {
     [ ! -d /run/systemd/system ] || systemctl "$@"
+}
+
+# An alias replaces the distribution's package as an upgrade, which would leave its daemons running without their
+# files, and its init scripts active. Arguments: its units.
+stop_replaced() {
+    for unit; do
+        service_manager stop "$unit" 2>/dev/null || true
+        [ ! -f "/etc/init.d/$unit" ] || chmod -x "/etc/init.d/$unit"
+    done
 }
 
 before_install() {

@@ -6,13 +6,22 @@ import type { DebianHosts } from './hosts.js';
 
 export const ROOT = repository(import.meta.dirname);
 
-/** Packages the current build in `dist` for this machine, in the /run of the test's namespace. @returns the file */
-export function buildPackage(format: 'deb' | 'rpm' | 'tar', from = join(ROOT, 'dist')): string {
+type Format = 'deb' | 'rpm' | 'tar';
+
+/**
+ * Packages the current build in `dist` for this machine, in the /run of the test's namespace.
+ * @returns metronome's file, then those of its aliases
+ */
+export function buildPackages(format: Format, from = join(ROOT, 'dist')): string[] {
   const output = mkdtempSync('/run/package-');
   const options = ['--format', format, '--arch', process.arch, '--fast', '--from', from, '--output', output];
   const script = join(ROOT, 'build', 'package', 'main.mjs');
-  return execFileSync(process.execPath, [script, ...options], { encoding: 'utf8' }).trim();
+  return execFileSync(process.execPath, [script, ...options], { encoding: 'utf8' })
+    .trim()
+    .split('\n');
 }
+
+export const buildPackage = (format: Format, from?: string): string => buildPackages(format, from)[0] as string;
 
 export async function installPackage(hosts: DebianHosts, file = buildPackage('deb')): Promise<void> {
   await hosts.each(async (host) => {

@@ -16,7 +16,7 @@ const STEP = 2000;
 const PATIENCE = 120_000;
 
 /** Ports that have to be open: of remote nodes, of the tools of the cluster. */
-const PORTS = ['3121/tcp', '5403/tcp', '9929/tcp', '9929/udp', '21064/tcp', '5404-5412/udp'];
+const PORTS = ['2224/tcp', '3121/tcp', '5403/tcp', '9929/tcp', '9929/udp', '21064/tcp', '5404-5412/udp'];
 
 /** Let the cluster through the firewall of this node, if it has one that we know. */
 export async function openFirewall(setup: Setup): Promise<void> {
