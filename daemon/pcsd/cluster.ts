@@ -83,6 +83,8 @@ export async function destroyCluster(host: PcsdHost): Promise<Ran> {
     if (enabled) await host.control(service, 'disable');
   }
   if (problems.length > 0) return { status: 1, output: problems.join('') };
+  // Debian enables sbd when it is installed, and Pacemaker then fails to start unless sbd is configured
+  if ((await host.state('sbd')).enabled) await host.control('sbd', 'disable');
   const state = host.list(PATHS.state).filter(isState);
   const files = [PATHS.corosync, PATHS.corosyncKey, PATHS.pacemakerKey, PATHS.recovery];
   for (const path of [...files, ...state.map((name) => `${PATHS.state}/${name}`)]) host.remove(path);

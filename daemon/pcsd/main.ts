@@ -3,11 +3,13 @@ import { hostname } from 'node:os';
 import { runDaemon, type Start } from '../host/processes/lifetime.js';
 import { systemClock } from '../host/time/clock.js';
 import { AREAS } from './areas.js';
+import { PCSD_CAPABILITIES } from './capabilities.js';
 import { type Certificate, selfSigned } from './certificate.js';
 import { PATHS, type PcsdHost } from './host.js';
 import { checkBySystem, LOGIN, runLogin } from './passwords.js';
 import { type Areas, servePcsd } from './server.js';
 import { systemHost } from './system.js';
+import { versionText } from './version.js';
 
 export const PORT = 2224;
 
@@ -37,5 +39,9 @@ const startWith =
   };
 
 /** `pcsd`: hosts set each other up through it. @param others what it serves besides. @returns the exit status */
-export const runPcsd = (args: readonly string[], others: () => Areas = () => ({})): Promise<number> =>
-  args[0] === LOGIN ? runLogin() : runDaemon('pcsd', args, startWith(others));
+export async function runPcsd(args: readonly string[], others: () => Areas = () => ({})): Promise<number> {
+  if (args[0] === LOGIN) return runLogin();
+  if (!args.includes('--version')) return runDaemon('pcsd', args, startWith(others));
+  process.stdout.write(versionText(args.includes('--full'), PCSD_CAPABILITIES));
+  return 0;
+}

@@ -17,6 +17,7 @@ export interface Ran {
 export interface World {
   readonly env?: Readonly<Record<string, string | undefined>>;
   readonly stdin?: string;
+  readonly terminal?: boolean;
   readonly now?: Date;
   /** Daemons that run; by default there are none. */
   readonly attributes?: Attributes;
@@ -50,7 +51,7 @@ export async function inWorld(
   const make = (shape: Shape): Context => ({
     ...shape,
     env,
-    terminal: false,
+    terminal: world.terminal ?? false,
     now: () => world.now ?? new Date(),
     stdin: async () => world.stdin ?? '',
     write: out,

@@ -1,5 +1,5 @@
-import { METRONOME_VERSION } from '../../cib/document/product.js';
 import { CibError } from '../../cib/result/error.js';
+import { versionText } from '../../daemon/pcsd/version.js';
 import type { MakeContext, Streams } from '../command/run.js';
 import {
   type Answer,
@@ -19,13 +19,6 @@ import { usageOf } from './cli/usage.js';
 import { jsonLines, jsonText } from './output/json.js';
 import { lineOf, type Report } from './output/reports.js';
 import { listed, plural, quoted } from './output/text.js';
-
-/** The pcs whose commands and output these are. */
-const PCS_VERSION = '0.12.3';
-
-/** @param full with what else there is to know: the product behind the interface */
-const versionText = (full: boolean): string =>
-  `${PCS_VERSION}\n${full ? `Compatible interface by metronome ${METRONOME_VERSION}\n` : ''}`;
 
 /** Where a line leads: the command, and the words that are left for it. */
 interface Route {
@@ -112,7 +105,7 @@ const explained = ({ code, located, details }: CibError): string =>
 
 /** What is asked for by an option or by `help`, whatever the command. */
 async function information(nouns: NounIndex, { words, given }: Line): Promise<string | undefined> {
-  if (given.has('version')) return versionText(given.has('full'));
+  if (given.has('version')) return versionText(given.has('full'), (await import('./capabilities.js')).PCS_CAPABILITIES);
   if (given.has('fullhelp')) {
     const all = await Promise.all(Object.keys(nouns).map((noun) => usageOf(nouns, [noun])));
     return all.join('');
@@ -144,7 +137,7 @@ export async function routeOf(nouns: NounIndex, words: readonly string[]): Promi
   return { path, command: entry, words: [...taken, ...rest] };
 }
 
-function checkOptions({ options = [], formats = [], changed }: PcsCommand, given: Given): void {
+export function checkOptions({ options = [], formats = [], changed }: PcsCommand, given: Given): void {
   const known = new Set<OptionName>([...options, 'debug']);
   if (formats.length > 0) known.add('output-format');
   // Whatever works on a file edits a configuration, and can tell what it would do.

@@ -32,8 +32,10 @@ export async function answerApi(exchange: Exchange, path: string, user: User | u
   return version === 'v1' ? answerCommand(exchange.host, user, rest, data) : task(exchange, user, rest.join('/'), data);
 }
 
-/** The second version of a command has other parameters than the first, which is gone. */
+/** Paths that do not follow from the command's name. A second version replaces the first. */
 const NAMES: Readonly<Record<string, string>> = {
+  'node-maintenance-unmaintenance/v1': 'node.maintenance_unmaintenance_list',
+  'node-standby-unstandby/v1': 'node.standby_unstandby_list',
   'scsi-unfence-node/v2': 'scsi.unfence_node',
   'scsi-unfence-node-mpath/v1': 'scsi.unfence_node_mpath',
   'status-full-cluster-status-plaintext/v1': 'status.full_cluster_status_plaintext',

@@ -134,7 +134,7 @@ export const CLUSTER: Noun = {
     auth: {
       syntax: '[<host name> [addr=<address>[:<port>]]]... [-u <username>] [-p <password>]',
       help: 'Authenticate to pcsd on hosts (default: the nodes of this cluster). See also "pcs host auth".',
-      options: ['u', 'p', 'request-timeout'],
+      options: ['u', 'p', 'request-timeout', 'corosync_conf'],
       run: authMembers,
     },
     authkey: {
@@ -173,15 +173,15 @@ export const CLUSTER: Noun = {
     start: {
       syntax: '[--all | <node>...] [--wait[=<n>]]',
       help: 'Start the cluster on this host, on others, or on all.',
-      options: ['wait', 'all', 'request-timeout'],
+      options: ['wait', 'all', 'request-timeout', 'corosync_conf'],
       run: start,
     },
     stop: {
       syntax: '[--all | <node>...]',
       help:
         'Stop the cluster on this host, on others, or on all. The remaining nodes must keep quorum, unless --force ' +
-        'is given.',
-      options: ['all', 'force', 'request-timeout', 'pacemaker', 'corosync'],
+        'is given. It always waits until the services have stopped, so --wait has no effect.',
+      options: ['all', 'force', 'request-timeout', 'pacemaker', 'corosync', 'wait'],
       run: stop,
     },
     enable: {
@@ -198,7 +198,9 @@ export const CLUSTER: Noun = {
     },
     destroy: {
       syntax: '[--all] [--yes]',
-      help: 'Stop the cluster and permanently delete its configuration on this node, or on all nodes with --all.',
+      help:
+        'Stop the cluster, disable its services and sbd, and permanently delete its configuration on this node, or on ' +
+        'all nodes with --all. On a terminal, it needs --yes.',
       options: ['all', 'force', 'request-timeout', 'yes'],
       run: destroy,
     },

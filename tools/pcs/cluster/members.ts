@@ -15,6 +15,7 @@ import { type SentFiles, sendFiles } from '../hosts/files.js';
 import { readKnownHosts } from '../hosts/known.js';
 import { listed } from '../output/text.js';
 import { setUpCertificates } from '../quorum/certificates.js';
+import { enableSbdOn, isSbdWord, planSbd } from '../stonith/sbd-new-node.js';
 import { placeOf } from '../system/settings.js';
 import { runTool } from '../system/tool.js';
 import { checkNodes } from './check.js';
@@ -37,7 +38,7 @@ const KEYS = [
 
 /** `pcs cluster node add` */
 export async function addNode(words: readonly string[], context: PcsContext): Promise<void> {
-  const [typed, ...others] = nodesIn(words);
+  const [typed, ...others] = nodesIn(words.filter((word) => !isSbdWord(word)));
   if (!typed || others.length > 0) throw new CommandLineError();
   const { reports } = context;
   const root = readCorosync(context);
@@ -64,7 +65,9 @@ export async function addNode(words: readonly string[], context: PcsContext): Pr
   await checkNodes(context, { nodes: [node], type: transportOf(root), transport });
   reports.check();
   await checkHosts(context, [name]);
+  const sbdSettings = await planSbd(context, nodeNames(root), name, words.filter(isSbdWord));
   await demand(context, [name], 'cluster_destroy');
+  if (sbdSettings !== undefined) await enableSbdOn(context, name, sbdSettings);
   const change = { known_hosts_add: readKnownHosts(context).known_hosts, known_hosts_remove: {} };
   await demand(context, [name], 'known_hosts_change', { data_json: JSON.stringify(change) });
   await setUpCertificates(context, root, [name]);

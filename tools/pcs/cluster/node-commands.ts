@@ -29,9 +29,12 @@ const remove: PcsCommand = {
 export const NODE: Noun = {
   commands: {
     add: {
-      syntax: '<node name> [addr=<node address>]... [--start [--wait[=<n>]]] [--enable]',
-      help: 'Add an authenticated host to the cluster, with an address for each link.',
-      options: ['wait', 'start', 'enable', 'force', 'skip-offline', 'request-timeout'],
+      syntax:
+        '<node name> [addr=<node address>]... [watchdog=<path>] [device=<path>]... [--start [--wait[=<n>]]] [--enable]',
+      help:
+        'Add an authenticated host to the cluster, with an address for each link. If the cluster uses SBD, the ' +
+        'host gets its settings, with this watchdog (default: /dev/watchdog) and these devices.',
+      options: ['wait', 'start', 'enable', 'force', 'skip-offline', 'no-watchdog-validation', 'request-timeout'],
       run: addNode,
     },
     'add-outside': {

@@ -7,7 +7,7 @@ import { CommandLineError, Refused } from '../cli/errors.js';
 import { membersOf } from '../corosync/facts.js';
 import { pathOf, readCorosync, textOf } from '../corosync/file.js';
 import { nodeNames } from '../corosync/save.js';
-import { askHosts, demand, problemOf } from '../hosts/client.js';
+import { askHosts, demand, problemOf, type Reply } from '../hosts/client.js';
 import { isKnown } from '../hosts/known.js';
 import { labOf } from '../hosts/lab.js';
 import { askThisHost } from '../hosts/local.js';
@@ -156,7 +156,8 @@ export const enable = (verb: 'enable' | 'disable') => async (words: readonly str
 /** `pcs cluster destroy`: a host that belongs to no cluster any more, or all of them with --all. */
 export async function destroy(words: readonly string[], context: PcsContext): Promise<void> {
   if (words.length > 0) throw new CommandLineError();
-  if (!context.has('yes') && !context.has('force')) {
+  // As in pcs, scripts need no confirmation
+  if (context.world.terminal && !context.has('yes') && !context.has('force')) {
     throw new Refused(
       'This would kill all cluster processes and then PERMANENTLY remove cluster state and configuration, use --yes to do it',
     );
@@ -201,28 +202,33 @@ export async function sync(words: readonly string[], context: PcsContext): Promi
   );
 }
 
-const STATES = {
-  answered: 'Online',
-  timeout: 'Offline',
-  unreachable: 'Offline',
-  untrusted: 'Certificate changed',
-} as const;
+const ONLINE = 'Online';
 
-/** `pcs pcsd status`: which hosts can be reached. */
-export async function reachability(words: readonly string[], context: PcsContext): Promise<Answer> {
-  const lines = await reachableAmong(context, words.length > 0 ? words : nodeNames(readCorosync(context)));
-  return { text: () => lines };
+/** @param reply none from a host for which there is no token */
+function pcsdState(reply: Reply | undefined): string {
+  if (!reply || (reply.kind === 'answered' && reply.status === 401)) return 'Unable to authenticate';
+  if (reply.kind === 'untrusted') return 'Certificate changed';
+  return reply.kind === 'answered' && reply.status === 200 ? ONLINE : 'Offline';
 }
 
+/** `pcs pcsd status`: which hosts can be reached. Automation authenticates when it exits with 2. */
+export async function reachability(words: readonly string[], context: PcsContext): Promise<Answer> {
+  const states = await pcsdStates(context, words.length > 0 ? words : nodeNames(readCorosync(context)));
+  return { text: () => stateLines(states), exit: states.every(({ state }) => state === ONLINE) ? 0 : 2 };
+}
+
+interface PcsdState {
+  readonly name: string;
+  readonly state: string;
+}
+
+const stateLines = (states: readonly PcsdState[]): string[] => states.map(({ name, state }) => `  ${name}: ${state}`);
+
 /** @param seconds that a host may take */
-async function reachableAmong(context: PcsContext, nodes: readonly string[], seconds?: number): Promise<string[]> {
-  const replies = await askHosts(context, nodes, 'check_auth', { check_auth_only: '1' }, seconds);
-  return [...replies]
-    .sort(([a], [b]) => byCharacters(a, b))
-    .map(([name, reply]) => {
-      const isRefused = reply.kind === 'answered' && reply.status === 401;
-      return `  ${name}: ${isRefused ? 'Unable to authenticate' : STATES[reply.kind]}`;
-    });
+async function pcsdStates(context: PcsContext, nodes: readonly string[], seconds?: number): Promise<PcsdState[]> {
+  const known = nodes.filter((name) => isKnown(context, name));
+  const replies = await askHosts(context, known, 'check_auth', { check_auth_only: '1' }, seconds);
+  return [...new Set(nodes)].sort(byCharacters).map((name) => ({ name, state: pcsdState(replies.get(name)) }));
 }
 
 /** Seconds after which a host that does not answer is no reason to wait with the rest. */
@@ -232,7 +238,7 @@ const SHORT = 5;
 export async function pcsdStatus(context: PcsContext): Promise<string[]> {
   const nodes = membersOf(readCorosync(context)).flatMap(({ name }) => name ?? []);
   const known = nodes.filter((name) => isKnown(context, name));
-  return known.length === 0 ? [] : ['', 'PCSD Status:', ...(await reachableAmong(context, known, SHORT))];
+  return known.length === 0 ? [] : ['', 'PCSD Status:', ...stateLines(await pcsdStates(context, known, SHORT))];
 }
 
 /** `pcs cluster reload corosync`: Corosync reads its file again, on all nodes. */

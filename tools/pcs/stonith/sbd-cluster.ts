@@ -16,7 +16,7 @@ import { COUNT, checkNames, checkValue, type Options, oneOf } from '../validatio
 
 /** SBD on all nodes of the cluster, through their pcsd. */
 
-const WATCHDOG = '/dev/watchdog';
+export const WATCHDOG = '/dev/watchdog';
 /** Disks that SBD can have. */
 const DISKS = 3;
 /** What a node does whose time is over: what becomes of its disks, how it ends, or both in any order. */
@@ -66,7 +66,7 @@ interface Wanted {
   readonly options: Options;
 }
 
-function wantedIn(words: readonly string[]): Wanted {
+export function wantedIn(words: readonly string[]): Wanted {
   const [watchdogs, devices] = [perNode(words, 'watchdog'), perNode(words, 'device')];
   if (watchdogs.all.length > 1) throw new CommandLineError('Multiple watchdog definitions.');
   for (const [node, paths] of watchdogs.of) {
@@ -76,7 +76,11 @@ function wantedIn(words: readonly string[]): Wanted {
   return { watchdogs, devices, options: new Map([...others].map(([name, value]) => [name.toUpperCase(), value])) };
 }
 
-function checkWanted({ reports }: PcsContext, names: readonly string[], { watchdogs, devices, options }: Wanted): void {
+export function checkWanted(
+  { reports }: PcsContext,
+  names: readonly string[],
+  { watchdogs, devices, options }: Wanted,
+): void {
   for (const name of new Set([...watchdogs.of.keys(), ...devices.of.keys()])) {
     if (!names.includes(name)) reports.error(`Node '${name}' does not appear to exist in configuration`);
   }
@@ -112,13 +116,13 @@ async function onlineNodes(context: PcsContext, names: readonly string[]): Promi
   return online;
 }
 
-interface SbdCheck {
+export interface SbdCheck {
   readonly sbd: { readonly installed: boolean; readonly enabled: boolean; readonly running: boolean };
   readonly watchdog?: { readonly path: string; readonly exist: boolean; readonly is_supported?: boolean };
   readonly device_list?: readonly { readonly path: string; readonly exist: boolean; readonly block_device: boolean }[];
 }
 
-function problemsOf(name: string, { sbd, watchdog, device_list: devices = [] }: SbdCheck): string[] {
+export function problemsOf(name: string, { sbd, watchdog, device_list: devices = [] }: SbdCheck): string[] {
   return [
     ...(sbd.installed ? [] : [`${name}: Required cluster services not installed: 'sbd'`]),
     ...(watchdog && !watchdog.exist ? [`Watchdog '${watchdog.path}' does not exist on node '${name}'`] : []),
