@@ -5,6 +5,7 @@ import { CIB_DIRECTORY, CIB_FILE } from '../../../cib/store/disk.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { must, type Setup } from '../bootstrap/setup.js';
 import { type NodeResult, nodeError, onEach } from '../remote/fanout.js';
+import type { Host } from '../remote/runner.js';
 import { cibOnDisk } from './record.js';
 import type { Stack, StackTools } from './stack.js';
 
@@ -140,11 +141,16 @@ export async function choose(setup: Setup, node: string, { folder }: Stack): Pro
   await runner.write(node, DEFAULTS, `${[...others, path].join('\n')}\n`);
 }
 
+/** The `crm_feature_set` of a stack's installed version. */
+export async function featureSetOf(setup: Setup, node: Host, { command }: StackTools): Promise<string> {
+  return parseXml(await must(setup, node, command('cibadmin', '--empty'))).get('crm_feature_set') ?? '';
+}
+
 /** An older Pacemaker refuses each change of a CIB that says it was made by a newer one. */
-async function adoptFeatures(setup: Setup, node: string, { command }: StackTools): Promise<void> {
+async function adoptFeatures(setup: Setup, node: string, tools: StackTools): Promise<void> {
   const written = (await cibOnDisk(setup, node))?.get('crm_feature_set');
-  const own = parseXml(await must(setup, node, command('cibadmin', '--empty'))).get('crm_feature_set') ?? '';
+  const own = await featureSetOf(setup, node, tools);
   if (written === undefined || !isNewerFeatureSet(written, own)) return;
-  const change = ['--modify', '--xml-text', `<cib crm_feature_set="${own}"/>`];
-  await must(setup, node, ['env', `CIB_file=${join(CIB_DIRECTORY, CIB_FILE)}`, ...command('cibadmin', ...change)]);
+  const change = tools.command('cibadmin', '--modify', '--xml-text', `<cib crm_feature_set="${own}"/>`);
+  await must(setup, node, ['env', `CIB_file=${join(CIB_DIRECTORY, CIB_FILE)}`, ...change]);
 }

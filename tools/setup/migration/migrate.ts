@@ -1,8 +1,10 @@
 import { CibError } from '../../../cib/result/error.js';
+import { parseXml } from '../../../cib/xml/parse.js';
+import { serializePretty } from '../../../cib/xml/serialize.js';
 import { type Setup, takeSteps } from '../bootstrap/setup.js';
 import { everywhere } from '../remote/fanout.js';
 import { MARK, PATIENCE, PAUSE, putInCharge, withoutRestarted } from './charge.js';
-import { replaceDaemons } from './daemons.js';
+import { featureSetOf, replaceDaemons } from './daemons.js';
 import { begin, cibAtHand, cibOnDisk, end, MAINTENANCE, type MigrationRecord, recordIn } from './record.js';
 import { type ClusterState, memberNames, type Stack, StackTools, transientAttributes } from './stack.js';
 import { standing } from './standing.js';
@@ -105,13 +107,19 @@ async function checked(setup: Setup, old: StackTools, next: StackTools): Promise
         throw new CibError('ENOENT', `${launcher} not found: install ${next.stack.name} on that node first`);
     },
   );
-  const cib = await old.must('cibadmin', '--query');
-  const tried = await setup.runner.run(undefined, next.command('crm_simulate', '--xml-pipe', '--run'), cib);
-  if (tried.status !== 0) {
-    const schema = /validate-with="([^"]*)"/.exec(cib)?.[1];
-    throw new CibError('ENOTSUP', `${next.stack.name} rejects this configuration (schema ${schema})`);
-  }
+  await checkConfiguration(setup, old, next);
   return state;
+}
+
+/** @throws CibError if the next stack cannot schedule the CIB that it will be given, which has its own feature set */
+async function checkConfiguration(setup: Setup, old: StackTools, next: StackTools): Promise<void> {
+  const cib = parseXml(await old.must('cibadmin', '--query'));
+  cib.set('crm_feature_set', await featureSetOf(setup, undefined, next));
+  const simulate = next.command('crm_simulate', '--xml-pipe', '--run');
+  const { status, stderr } = await setup.runner.run(undefined, simulate, serializePretty(cib));
+  if (status === 0) return;
+  const message = `${next.stack.name} rejects this configuration (schema ${cib.get('validate-with')})`;
+  throw new CibError('ENOTSUP', message, {}, stderr.split('\n').filter(Boolean));
 }
 
 async function writeDown(

@@ -17,11 +17,12 @@ for name in attrd_updater cib* crm* pcs stonith_admin; do
   ln -sf "$1/$name" "$name"
 done`;
 
+/** rpm has no diversions: if an update has replaced our link, its file is newer than the saved one. */
 const RESTORE = `${FUNCTIONS}
 for saved in *.displaced; do
   [ -e "$saved" ] || continue
   divert --remove "\${saved%.*}"
-  mv "$saved" "\${saved%.*}"
+  if [ -L "\${saved%.*}" ] || [ ! -e "\${saved%.*}" ]; then mv "$saved" "\${saved%.*}"; else rm "$saved"; fi
 done`;
 
 export const redirectCommands = (setup: Setup, node: string, from: string, to: string): Promise<string> =>

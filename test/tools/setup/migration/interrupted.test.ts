@@ -7,6 +7,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import t from 'tap';
 import type { CibError } from '../../../../cib/result/error.js';
+import { cibadmin } from '../../../../tools/cibadmin.js';
 import { crmAttribute } from '../../../../tools/crm_attribute.js';
 import { migrate } from '../../../../tools/setup/migration/migrate.js';
 import { standing } from '../../../../tools/setup/migration/standing.js';
@@ -48,6 +49,15 @@ t.test('whoever changes maintenance-mode by hand has ended the migration', async
     t.equal((await standing(twin.setup, BOTH)).at(-1), 'No migration is in progress');
   }
   twin.cib.remove();
+});
+
+t.test('the next stack judges the CIB with its own feature set, and its reason is shown', async (t) => {
+  const twin = new ClusterTwin(null);
+  t.teardown(() => twin.cib.remove());
+  await twin.cib.run(cibadmin, ['--modify', '--xml-text', '<cib crm_feature_set="3.20.5"/>']);
+  twin.simulate = (cib) => ({ status: 1, stdout: '', stderr: `got ${/crm_feature_set="[^"]*"/.exec(cib)}\n` });
+  const refusal = await migrate(twin.setup, PACEMAKER, METRONOME).catch((error: CibError) => error);
+  t.match(refusal, { message: /rejects this configuration/, details: ['got crm_feature_set="3.19.0"'] });
 });
 
 t.test('a node is lost with whoever drove the migration', async (t) => {

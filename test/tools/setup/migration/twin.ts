@@ -34,6 +34,8 @@ export class ClusterTwin {
   /** Whether daemons of both stacks ever ran at once. */
   hasMixed = false;
   private milliseconds = 0;
+  /** What `crm_simulate` does with a CIB. */
+  simulate = (_cib: string): Ran => ({ status: 0, stdout: '', stderr: '' });
   private refusing: string | undefined;
 
   constructor(maintenance: string | null) {
@@ -130,7 +132,7 @@ export class ClusterTwin {
   private async tool(host: string, folder: string, name: string, args: readonly string[], input: string): Promise<Ran> {
     const done = (stdout = ''): Ran => ({ status: 0, stdout, stderr: '' });
     if (args[0] === '--empty') return done('<cib crm_feature_set="3.19.0"/>');
-    if (name === 'crm_simulate') return done();
+    if (name === 'crm_simulate') return this.simulate(input);
     if (this.runs.get(host) !== folder) return { status: 102, stdout: '', stderr: 'Connection refused\n' };
     if (name === 'crm_mon') return done(this.status(folder));
     if (name === 'attrd_updater') {
