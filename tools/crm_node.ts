@@ -16,17 +16,23 @@ import { type CommandResult, command } from './command/command.js';
 import type { Context } from './command/context.js';
 import { helpText } from './command/help.js';
 
+/** A node that the controller has never seen has no state. */
+type ListedNode = Omit<KnownNode, 'isMember'> & Partial<KnownNode>;
+
 type Value =
   | { readonly kind: 'name'; readonly name: string }
   | { readonly kind: 'id'; readonly id: number }
   | { readonly kind: 'quorum'; readonly isQuorate: boolean }
-  | { readonly kind: 'list' | 'partition'; readonly nodes: readonly KnownNode[] }
+  | { readonly kind: 'list' | 'partition'; readonly nodes: readonly ListedNode[] }
   | { readonly kind: 'removed' };
 
 const OPTIONS = {
   quiet: flag('Reduce output', { short: 'Q' }),
   'cluster-id': flag("Show this node's cluster id", { short: 'i', group: 'commands' }),
-  list: flag('Show all nodes that are or were members of the cluster', { short: 'l', group: 'commands' }),
+  list: flag('Show all cluster nodes, with their state if they have ever been members', {
+    short: 'l',
+    group: 'commands',
+  }),
   name: flag('Show the name of this node in the cluster', { short: 'n', group: 'commands' }),
   partition: flag('Show the members of this partition', { short: 'p', group: 'commands' }),
   quorum: flag('Show 1 if this partition has quorum, 0 if not', { short: 'q', group: 'commands' }),
@@ -71,7 +77,9 @@ export const crmNode = command({
       return { exit: 'DISCONNECT', errors: [refusal(program, given.name, given.value)] };
     }
     if (given.name === 'remove') return remove(given.value ?? '', controller, context);
-    return pick(given, await controller.nodes());
+    const known = await controller.nodes();
+    if (given.name !== 'list') return pick(given, known);
+    return { value: { kind: 'list', nodes: withConfigured(known.nodes, await configuredNodes(context)) } };
   },
   render: {
     text(value) {
@@ -110,9 +118,35 @@ export const crmNode = command({
 /** 0 is the local node. */
 const nodeIdOf = (text = ''): number => Math.max(0, Number.parseInt(text, 10) || 0);
 
-const stateOf = ({ isMember }: KnownNode): string => (isMember ? 'member' : 'lost');
-const nodeElement = (node: KnownNode): Element =>
-  new Element('node', { id: String(node.id), name: node.name, state: stateOf(node) });
+function stateOf({ isMember }: ListedNode): string {
+  if (isMember === undefined) return '';
+  return isMember ? 'member' : 'lost';
+}
+
+function nodeElement(node: ListedNode): Element {
+  const state = stateOf(node);
+  return new Element('node', { id: String(node.id), name: node.name, ...(state !== '' && { state }) });
+}
+
+/** The cluster nodes of the CIB; none if the caller may not read them. */
+async function configuredNodes(context: Context): Promise<ListedNode[]> {
+  try {
+    const entries = await query(await context.cib(), '/cib/configuration/nodes/node', true);
+    return entries
+      .filter((entry) => entry.get('type') !== 'remote' && /^\d+$/.test(entry.id ?? ''))
+      .map((entry) => ({ id: Number(entry.id), name: entry.get('uname') ?? '' }));
+  } catch (error) {
+    if (error instanceof CibError) return [];
+    throw error;
+  }
+}
+
+function withConfigured(known: readonly KnownNode[], configured: readonly ListedNode[]): ListedNode[] {
+  const unseen = configured.filter(
+    ({ id, name }) => !known.some((node) => node.id === id || isSameName(node.name, name)),
+  );
+  return [...known, ...unseen].sort((a, b) => a.id - b.id);
+}
 
 /** What is asked for, of what the controller knows. */
 function pick(
@@ -122,7 +156,6 @@ function pick(
   const sorted = [...nodes].sort((a, b) => a.id - b.id);
   if (name === 'cluster-id') return { value: { kind: 'id', id: self.id } };
   if (name === 'quorum') return { value: { kind: 'quorum', isQuorate } };
-  if (name === 'list') return { value: { kind: 'list', nodes: sorted } };
   if (name === 'partition') return { value: { kind: 'partition', nodes: sorted.filter(({ isMember }) => isMember) } };
   const id = name === 'name' ? self.id : nodeIdOf(value) || self.id;
   const found = [self, ...nodes].find((node) => node.id === id);

@@ -117,6 +117,8 @@ t.test('a backup has the latest change, and restoring it undoes later ones', { s
 
 t.test('a node that the controller has never seen is removed by its id', async (t) => {
   await eventually(t, 'crmadmin -Dq', /^node1/);
-  succeeds(t, `cibadmin --force -C -o nodes -X '<node id="77" uname="old"/>'`, 'crm_node --force -R 77');
+  succeeds(t, `cibadmin --force -C -o nodes -X '<node id="77" uname="old"/>'`);
+  t.match(run('crm_node -l'), /^1 \S+ member\n.*^77 old $/ms, 'a node that was never seen has no state');
+  succeeds(t, 'crm_node --force -R 77');
   t.notMatch(run('crmadmin -N'), 'old');
 });
