@@ -2,13 +2,18 @@
  * Checks that log in to a database or a directory. Each client library is loaded when it is first needed, and gets
  * our connected socket, which the check's timeout destroys.
  */
+import { once } from 'node:events';
 import type { Socket } from 'node:net';
+import { connect as connectSecurely } from 'node:tls';
 import { type Check, patternOf } from '../configuration/check.js';
 import type { Protocol } from '../configuration/directives.js';
 import { openSocket } from './conversation.js';
 
+/** Turns a connected socket into the one that the library uses. */
+type Upgrade = (socket: Socket) => Promise<Socket>;
+
 /** @throws if the login or the query fails */
-type Login = (check: Check, open: () => Promise<Socket>) => Promise<void>;
+type Login = (check: Check, open: (upgrade?: Upgrade) => Promise<Socket>) => Promise<void>;
 
 const NO_ROWS = 'query returned no rows';
 /** The pending call fails with the same error; an event without a listener would end the process. */
@@ -30,9 +35,38 @@ const mysql: Login = async ({ login: user, password, database, request }, open) 
   if (!Array.isArray(rows) || rows.length === 0) throw new Error(NO_ROWS);
 };
 
-const pgsql: Login = async ({ login: user, password, database, request }, open) => {
+/** SSLRequest of PostgreSQL's protocol: its length, and the code 80877103. */
+const SSL_REQUEST = Buffer.from('0000000804d2162f', 'hex');
+/** The SQLSTATE with which pg_hba.conf refuses a connection. */
+const NOT_AUTHORIZED = '28000';
+
+/** As libpq's default, `sslmode=prefer`: TLS if the server offers it, then without if that is refused. */
+const pgsql: Login = async (check, open) => {
+  let isOffered = false;
+  const startTls: Upgrade = async (socket) => {
+    socket.write(SSL_REQUEST);
+    const closed = once(socket, 'close').then(() => Promise.reject(new Error('connection closed')));
+    const [answer] = await Promise.race([once(socket, 'data'), closed]);
+    if (String(answer) === 'N') return socket;
+    if (String(answer) !== 'S') throw new Error('invalid response to the TLS request');
+    isOffered = true;
+    const secure = connectSecurely({ socket, rejectUnauthorized: false });
+    await once(secure, 'secureConnect');
+    return secure;
+  };
+  let socket: Socket | undefined;
+  try {
+    socket = await open(startTls);
+    await queryPostgres(check, socket);
+  } catch (error) {
+    const isRefused = socket === undefined || (error as { code?: string }).code === NOT_AUTHORIZED;
+    if (!isOffered || !isRefused) throw error;
+    await queryPostgres(check, await open());
+  }
+};
+
+async function queryPostgres({ login: user, password, database, request }: Check, socket: Socket): Promise<void> {
   const { Client } = await import('pg');
-  const socket = await open();
   // pg connects its stream itself.
   socket.connect = () => {
     queueMicrotask(() => socket.emit('connect'));
@@ -52,7 +86,7 @@ const pgsql: Login = async ({ login: user, password, database, request }, open) 
   const results = [await client.query(request)].flat();
   await client.end();
   if (results.every(({ rows }) => rows.length === 0)) throw new Error(NO_ROWS);
-};
+}
 
 const ldap: Login = async ({ login, password, request, receive }, open) => {
   const { Client } = await import('ldapts');
@@ -75,13 +109,16 @@ export const LOGINS: Readonly<Partial<Record<Protocol, Login>>> = { mysql, pgsql
 const MAX_RESPONSE_BYTES = 16 * 1024 * 1024;
 
 export async function checkLogin(login: Login, check: Check, signal: AbortSignal): Promise<string> {
-  let socket: Socket | undefined;
+  const sockets: Socket[] = [];
   try {
     await new Promise<void>((resolve, reject) => {
       signal.addEventListener('abort', reject, { once: true });
-      const open = async (): Promise<Socket> => {
+      const open = async (upgrade?: Upgrade): Promise<Socket> => {
         signal.throwIfAborted();
-        socket = await openSocket(check, signal, check.service === 'ldaps');
+        const connected = await openSocket(check, signal, check.service === 'ldaps');
+        sockets.push(connected);
+        const socket = upgrade ? await upgrade(connected) : connected;
+        sockets.push(socket);
         contain(socket, reject);
         return socket;
       };
@@ -89,7 +126,7 @@ export async function checkLogin(login: Login, check: Check, signal: AbortSignal
     });
     return 'Success';
   } finally {
-    socket?.destroy();
+    for (const socket of sockets) socket.destroy();
   }
 }
 

@@ -12,6 +12,7 @@ import { inNamespace } from '../../harness/namespace.js';
 const FILES = {
   password: 'secret',
   'init.sql': "CREATE USER IF NOT EXISTS monitor@'%' IDENTIFIED BY 'secret';\nGRANT SELECT ON *.* TO monitor@'%';\n",
+  hba: 'hostssl postgres all all scram-sha-256\nhostnossl template1 all all scram-sha-256\n',
   'entry.ldif': 'dn: o=example\nobjectClass: organization\no: example\n',
   'slapd.conf': `include /etc/ldap/schema/core.schema
 TLSCertificateFile /run/certificate
@@ -23,8 +24,11 @@ rootdn cn=monitor,o=example
 rootpw secret
 `,
 };
-const SERVERS = `cd /run; mkdir ldap; install -d -o postgres pg; PATH=$PATH:$(ls -d /usr/lib/postgresql/*/bin | tail -1)
-setpriv --reuid postgres sh -c 'initdb -U monitor -A scram-sha-256 --pwfile password pg && postgres -D pg -k ""' &
+const SERVERS = `cd /run; mkdir ldap; install -d -o postgres -m 700 pg pg-tls; PATH=$PATH:$(ls -d /usr/lib/postgresql/*/bin | tail -1)
+install -o postgres -m 600 key pg.key
+setpriv --reuid postgres sh -c 'initdb -U monitor -A scram-sha-256 --pwfile password pg && cp -a pg/. pg-tls && {
+  postgres -D pg-tls -k "" -p 5433 -l --ssl_cert_file=/run/certificate --ssl_key_file=/run/pg.key --hba_file=/run/hba &
+  postgres -D pg -k ""; }' &
 slapadd -f slapd.conf -l entry.ldif && slapd -f slapd.conf -h 'ldap:/// ldaps:///'
 mariadb-install-db --no-defaults --datadir=/run/my --skip-test-db
 mariadbd --no-defaults --datadir=/run/my --user=root --socket=/run/my/socket --init-file=/run/init.sql`;
@@ -34,6 +38,9 @@ const LDAP = { login: 'cn=monitor,o=example', database: '', request: 'o=example'
 const SERVICES = [
   { ...SQL, service: 'mysql', port: 3306, database: 'mysql' },
   { ...SQL, service: 'pgsql', port: 5432, database: 'postgres' },
+  // With TLS only, and on a server that offers TLS but admits the user only without it
+  { ...SQL, service: 'pgsql', port: 5433, database: 'postgres' },
+  { ...SQL, service: 'pgsql', port: 5433, database: 'template1' },
   { ...LDAP, service: 'ldap', port: 389 },
   { ...LDAP, service: 'ldaps', port: 636 },
 ] as const;
@@ -73,10 +80,10 @@ if (inNamespace(['nft', 'mariadbd', 'slapd', 'pg_ctlcluster'])) {
       }
     });
 
-  t.test('the executable adds all four servers', async (t) => {
-    const sections = SERVICES.map(({ port, service, ...settings }) => {
+  t.test('the executable adds all servers', async (t) => {
+    const sections = SERVICES.map(({ port, service, ...settings }, at) => {
       const lines = Object.entries(settings).flatMap(([name, value]) => (value ? ` ${name}="${value}"\n` : []));
-      return `virtual=10.0.0.1:${port}\n real=127.0.0.1:${port} masq\n service=${service}\n passwd="secret"\n${lines.join('')}`;
+      return `virtual=10.0.0.${at + 1}:${port}\n real=127.0.0.1:${port} masq\n service=${service}\n passwd="secret"\n${lines.join('')}`;
     });
     writeFileSync('/run/logins.cf', `quiescent=no\n${sections.join('')}`);
     background(`${BIN}/ldirectord -d /run/logins.cf start`);
