@@ -17,6 +17,7 @@ import { checkPrerequisites, isClusterActive, removeSampleCluster } from './prer
 import { addDevice, checkDevice, isDeviceConfigured } from './qdevice.js';
 import { withRollback } from './rollback.js';
 import { checkSbd, configureSbd, disableSbd, type SbdOptions, setUpSbd } from './sbd.js';
+import { addSbd } from './sbd-running.js';
 import { must, type Setup, type Step, takeSteps } from './setup.js';
 
 const FILE = '/etc/crm/profiles.yml';
@@ -76,6 +77,9 @@ const EITHER: readonly InitStage[] = ['ssh', 'firewalld', 'csync2', 'sbd'];
  */
 export async function init(setup: Setup, request: InitRequest, stage: InitStage | undefined): Promise<void> {
   await checkOptions(setup, request, stage);
+  const { sbd } = request;
+  if (stage === 'sbd' && sbd && (await isClusterActive(setup)))
+    return takeSteps([{ name: stage, run: () => addSbd(setup, sbd, isDeviceConfigured(setup)) }]);
   const steps = stepsFor(setup, request);
   if (stage !== undefined) return takeSteps(steps.filter(({ name }) => name === stage));
   await checkPrerequisites(setup);

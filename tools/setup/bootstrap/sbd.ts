@@ -38,7 +38,7 @@ export async function checkSbd(setup: Setup, { devices, diskless, watchdog }: Sb
 const watchdogDevice = (name: string | undefined): string => (name?.startsWith('/') ? name : WATCHDOG);
 
 /** `SBD_WATCHDOG_TIMEOUT` of a new cluster, in seconds. */
-const watchdogTime = ({ diskless }: SbdOptions, hasQdevice: boolean): number =>
+export const watchdogTime = ({ diskless }: SbdOptions, hasQdevice: boolean): number =>
   diskless && hasQdevice ? WITH_DEVICE : DEFAULTS.watchdog;
 
 /** @throws CibError if others would take a node for reset while it still waits for the vote of a quorum device */

@@ -100,6 +100,37 @@ for (const [more, watchdog, fencing] of [
     t.equal(said.includes('above the qdevice sync timeout'), more === '', 'a device is refused where they have not');
   });
 
+t.test('SBD is added to all nodes of a running cluster, which counts on it only once it runs', async (t) => {
+  let unprepared: FakeNode | undefined;
+  const program: Program = (argv, at, input) =>
+    at === unprepared && argv[1] === '-c' ? { status: 1 } : willing(argv, at, input);
+  const { step, node, saved } = nodes(t.testdir(), { program });
+  const all = ['host', 'beta', 'gamma'].map(node);
+  const start = (each: FakeNode, service: string) => each.services.set(service, { active: true, enabled: true });
+  for (const each of all) {
+    install(each, 'sbd');
+    for (const service of ['corosync', 'pacemaker']) start(each, service);
+  }
+  const enabled = () => all.map(({ services }) => services.get('sbd')?.enabled);
+  const line = 'cluster init sbd -S -y';
+
+  unprepared = node('gamma');
+  t.match(await step(line), { ok: false, said: /gamma: sbd is not installed/ });
+  t.same(enabled(), [false, false, false]);
+  unprepared = undefined;
+  t.match(await step(line), { ok: true, said: /does not fence yet/ });
+  t.same(enabled(), [true, true, true]);
+  for (const { files } of all) t.match(String(files.get('/etc/sysconfig/sbd')), 'SBD_WATCHDOG_TIMEOUT=5\n');
+
+  start(node('host'), 'sbd');
+  t.match(await step(line), { ok: false, said: /sbd is not running on beta, gamma/ });
+  for (const each of all) start(each, 'sbd');
+  t.match(await step('cluster init sbd -s /dev/a -y'), { ok: false, said: /other devices or timeouts/ });
+  t.notMatch(saved(), 'stonith-watchdog-timeout');
+  t.match(await step(line), { ok: true });
+  t.match(saved(), 'name="stonith-watchdog-timeout" value="15s"');
+});
+
 t.test('a device that votes', async (t) => {
   const { step, conf, node } = nodes(t.testdir(), { program: willing });
   for (const name of ['host', 'beta', 'gamma']) install(node(name), 'corosync-qdevice', 'corosync-qnetd');
