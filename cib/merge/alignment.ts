@@ -228,7 +228,7 @@ export function ownElements(unit: Unit, version: Version): Element[] {
 
 /**
  * A likely pair is taken for certain, and a merely possible one for a deletion and a creation. So is a likely one
- * that the other side deleted: the new element would be lost. What both sides replaced stays one doubtful unit.
+ * of theirs that I deleted: their new element would be lost. What both sides replaced stays one doubtful unit.
  */
 function settleDoubts(matches: Matches): void {
   const doubtsIn = (party: Party): Map<Node, Doubt | undefined> =>
@@ -239,7 +239,7 @@ function settleDoubts(matches: Matches): void {
     const others = doubts[otherParty(party)];
     for (const [node, { earlier, doubt }] of matches[party]) {
       if (!doubt || others.get(earlier)) continue;
-      if (doubt === 'likely' && others.has(earlier)) matches[party].set(node, { earlier });
+      if (doubt === 'likely' && (party === 'mine' || others.has(earlier))) matches[party].set(node, { earlier });
       else matches[party].delete(node);
     }
   }

@@ -50,6 +50,22 @@ export function separateClaims(decisions: Decisions, draft: Draft): void {
   }
 }
 
+/** A setting that one side moved to another set and changed is still the one that the other side deleted. */
+export function checkMovedSettings(decisions: Decisions, draft: Draft): void {
+  const { units, readers } = decisions.alignment;
+  const isPair = (unit: Unit, version: Version): boolean => unit.element(version)?.name === 'nvpair';
+  const gone = units.filter((unit) => isPair(unit, 'base') && !unit.mine && !unit.theirs);
+  const deleted = groupBy(gone, (unit) => identityClaim(decisions, unit, 'base'));
+  for (const unit of deleted.size > 0 ? draft.nodes.keys() : []) {
+    const mover = unit.base || (unit.mine && unit.theirs) ? undefined : PARTIES.find((party) => isPair(unit, party));
+    const base = mover && deleted.get(identityClaim(decisions, unit, mover) as string)?.[0]?.element('base');
+    if (!mover || !base || decisions.isDecided(unit)) continue;
+    if (readers.base.meaning(base) === readers[mover].meaning(unit.element(mover) as Element)) continue;
+    const sides = { ...eachVersion((version) => unit.element(version)), base };
+    decisions.take(unit, decisions.conflict('value', unit, { sides }));
+  }
+}
+
 /** The side whose identity a merged unit has. Only a side that replaced an entry can have changed its identity. */
 function identitySide(decisions: Decisions, unit: Unit): Party {
   if (unit.isWhole) return decisions.sideOf(unit, VALUE);

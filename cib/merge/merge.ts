@@ -7,7 +7,7 @@ import type { Conflict, Party, Versions } from './conflict.js';
 import { Decisions, type Resolver } from './decisions.js';
 import { discardedChanges } from './discarded.js';
 import { Draft } from './draft.js';
-import { checkContainers, checkReferences, separateClaims } from './integrity.js';
+import { checkContainers, checkMovedSettings, checkReferences, separateClaims } from './integrity.js';
 import { decideOverlaps } from './overlaps.js';
 import { withCommonSchema } from './schemas.js';
 
@@ -29,7 +29,7 @@ export interface MergeOptions {
 }
 
 /** Each may decide conflicts, after which the tree is built again. */
-const CHECKS = [separateClaims, checkContainers, checkReferences, checkAccess];
+const CHECKS = [separateClaims, checkMovedSettings, checkContainers, checkReferences, checkAccess];
 
 /**
  * Merge two versions of a CIB that have the same ancestor, by the rules of `table.ts`. The status is left out, the

@@ -135,7 +135,7 @@ class Renames {
       const earlier = candidates.find((each) => isSimilar(removed.get(each.object), features))?.object;
       if (!earlier) continue;
       removed.delete(earlier);
-      pairing.pair(earlier, object, 'possible');
+      pairing.pair(earlier, object, isContainer(object) ? 'likely' : 'possible');
     }
   }
 

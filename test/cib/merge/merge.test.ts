@@ -83,6 +83,13 @@ for (const [base, mine, theirs, result] of CLEAN) {
 const CONFLICTS: readonly (readonly [base: string, mine: string, theirs: string, kind: string, discarded: string])[] = [
   [A, 'set a.x 2', 'set a.x 3', 'value', 'primitive a: attribute x (changed)'],
   ['location l a 100: n1', 'location l a 100: n2', 'location l a -inf: n1', 'value', 'location l (changed)'],
+  [
+    'property one: x=1 y=1',
+    'xpath delete //nvpair[@name="x"]; property two: x=2',
+    'xpath delete //nvpair[@name="x"]',
+    'value',
+    '',
+  ],
   ['order o a b', 'order o c b', 'order o a c', 'value', 'order o (changed)'],
   [
     'location l a rule -inf: x eq 1 or y eq 1',
@@ -132,6 +139,7 @@ const CONFLICTS: readonly (readonly [base: string, mine: string, theirs: string,
   ['', 'delete a', 'group g a', 'deletion', 'primitive a (moved into group g); group g (created)'],
   ['', 'rename a z', 'rename a y', 'value', 'primitive y (renamed from a)'],
   ['', 'rename c z', 'rename c y', 'replacement', 'primitive y (renamed from c)'],
+  ['location l a 1: n1', 'rename l m; location m a 2: n1', 'location l a 3: n1', 'replacement', 'location l (changed)'],
   ['', 'rename a z', 'primitive z lsb:z', 'creation', 'primitive z (created)'],
   // A similar new resource does not inherit what the cluster did to a deleted one.
   [

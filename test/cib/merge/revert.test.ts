@@ -60,6 +60,8 @@ const CASES: readonly (readonly [
     'primitive c lsb:c meta target-role=Stopped; location l c 1: n1',
   ],
   ['', 'primitive a lsb:other', 'resource stop a', 'primitive a lsb:a meta target-role=Stopped'],
+  ['group g a', 'rename g h; modgroup h add b', 'location l h 1: n1', 'group g a; location l g 1: n1'],
+  ['order o a b', 'rename o p', 'delete p', '', '', 'order o'],
   ['order o a b', 'delete o', 'delete b', 'no b', '', 'order o'],
   ['group g a b', 'delete b', 'delete g', '', '', 'primitive b'],
   ['role r read ref:a', 'role r write ref:b read ref:a', 'role r write ref:b deny ref:a', 'role r deny ref:a'],

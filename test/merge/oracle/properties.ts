@@ -4,7 +4,7 @@ import { differences, type Facts, objectsOf } from './facts.js';
 import { areUnrelated, kindsEdited } from './related.js';
 import { type Apply, isReplayable, outcomes, replayStep } from './replay.js';
 import { rollbackFaults } from './rollback.js';
-import { misplaced, overwritten, unwritten, withoutDeletedMembers } from './settings.js';
+import { allFacts, isAmbiguous, misplaced, overwritten, unwritten, withoutDeletedMembers } from './settings.js';
 import { type State, type Step, type Versions, type Violation, violations } from './state.js';
 import { invalidities } from './validity.js';
 
@@ -89,7 +89,9 @@ export async function checkUndo(
     ...(await checkWritten(versions, 'undo: ')),
     ...violations('undo: no user gains access', gainedAccess(versions)),
   ];
-  let alone = isReplayable(later) ? start : undefined;
+  const inputs = withoutDeletedMembers(versions);
+  const isUnclear = [...allFacts(inputs).keys()].some((key) => isAmbiguous(key, inputs));
+  let alone = isReplayable(later) && !isUnclear ? start : undefined;
   for (const step of later) alone &&= await replayAlike(replayer.apply, alone, step);
   if (alone) {
     const details = mismatches((await replayer.normalize(alone)).facts, versions.result.facts);

@@ -1,5 +1,7 @@
 /** Whether two sides edited the same objects, judged by what their commands did. */
 import { edits, type Fact, type Facts, objectsOf } from './facts.js';
+import { isChosen, REFERRING } from './names.js';
+import type { State } from './state.js';
 
 const changedFacts = (base: Facts, side: Facts): [string, Fact][] =>
   edits(base, side).flatMap((key) =>
@@ -46,20 +48,25 @@ function likenessOf(object: string, facts: Facts): string {
   return [...own.map(([key, { value }]) => `${key.slice(object.length)}=${value}`), ...members].sort().join();
 }
 
-/** A side renamed a constraint and rewrote at least half of it, which no merge can tell from a new constraint. */
-export function hidesRename(base: Facts, side: Facts): boolean {
-  const wordsOf = (facts: Facts, object: string): Set<string> =>
-    new Set(
-      facts
-        .get(`${object} says`)
-        ?.value.match(/[\w-]+=[^ ()]+|\b[a-z]{2}\b/g)
-        ?.map((word) => word.replace(/^(?:rsc|with-rsc|first|then)=/, '')),
-    );
-  return [...objectsOf(base)].some((object) => {
-    if (!side.has(`${object} says`) || base.get(`${object} name`)?.value === side.get(`${object} name`)?.value)
-      return false;
-    const [before, after] = [wordsOf(base, object), wordsOf(side, object)];
-    return [...before].filter((word) => after.has(word)).length * 2 <= Math.max(before.size, after.size);
+/**
+ * A side renamed an object and changed it, and it kept neither an inner id nor all its members. Nothing in the CIB
+ * then tells it from a new object, so no merge can be required to.
+ */
+export function hidesRename(base: State, side: State): boolean {
+  const idsIn = ({ cib }: State, name: string | undefined): string[] => {
+    const object = [...cib.walk()].find((element) => element.id === name && !REFERRING.has(element.name));
+    const parts = object?.elements().flatMap((part) => (isChosen(part.id) ? [] : [...part.walk()])) ?? [];
+    return parts.flatMap(({ name, id }) => (REFERRING.has(name) ? [] : (id ?? [])));
+  };
+  const membersIn = ({ facts }: State, object: string): string[] =>
+    [...objectsOf(facts)].filter((id) => facts.get(`${id} parent`)?.value === object);
+  return [...objectsOf(base.facts)].some((object) => {
+    const [before, after] = [base, side].map(({ facts }) => facts.get(`${object} name`)?.value);
+    if (after === undefined || before === after) return false;
+    if (likenessOf(object, base.facts) === likenessOf(object, side.facts)) return false;
+    const members = membersIn(base, object);
+    const keepsMembers = members.length > 0 && members.every((id) => membersIn(side, object).includes(id));
+    return !keepsMembers && !idsIn(base, before).some((id) => idsIn(side, after).includes(id));
   });
 }
 

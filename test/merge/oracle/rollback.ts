@@ -59,7 +59,7 @@ function lostObjects(versions: Compared, expected: Facts): { removed: Set<string
  * Entries that the trial added or removed, where a later change edited or removed one of the trial's entries, or put
  * another in the same place. Such an entry can count as the trial's or as later work, so either outcome is accepted.
  */
-function contestedEntries(versions: Compared): Set<string> {
+function contestedEntries(versions: Compared, states: Versions): Set<string> {
   const { base, mine, theirs } = versions;
   const all = allFacts(versions);
   const isEntry = (key: string): boolean => all.get(key)?.entry === key;
@@ -70,6 +70,11 @@ function contestedEntries(versions: Compared): Set<string> {
   const editedByTrial = differences(base, mine).map((key) => all.get(key)?.entry);
   const removedLater = editedByTrial.filter((key) => key !== undefined && base.has(key) && !theirs.has(key));
   const placesTaken = new Set(differences(base, theirs).filter(isEntry).map(placeOf));
+  // An entry cannot return if what it refers to was deleted later.
+  for (const [key, { entry, mentions }] of states.mine.facts) {
+    const cannotReturn = key === entry && mentions.some((id) => base.has(id) && !theirs.has(id));
+    if (cannotReturn) placesTaken.add(placeOf(key));
+  }
   const isContested = (key: string): boolean => families.has(family(key)) || placesTaken.has(placeOf(key));
   return new Set([...ofTrial.filter(isContested), ...(removedLater as string[])]);
 }
@@ -78,13 +83,14 @@ export function rollbackFaults(states: Versions): { lost: string[]; dropped: str
   const versions = withoutDeletedMembers(states);
   const expected = expectedFacts(versions);
   const { removed, lost } = lostObjects(versions, expected);
-  const contested = contestedEntries(versions);
+  const contested = contestedEntries(versions, states);
   const isRight = (key: string, { owner, form, entry }: Fact): boolean => {
     const [wanted, found] = [expected.get(key), versions.result.get(key)];
     if (removed.has(owner)) return found === undefined;
     if (form === 'order') return !wanted || !found || wanted.value === found.value || isOrderContested(owner, versions);
     if (lost.has(owner)) return key !== owner || found !== undefined || !existsOnItsOwn(owner, versions.mine, lost);
     if (wanted?.mentions.some((id) => lost.has(id)) || (entry !== undefined && contested.has(entry))) return true;
+    if (isHeld(key, removed, versions)) return true;
     // Deleting a member is a later change to a constraint, which may then stay as it is.
     const [trial, later, result] = [states.base, states.theirs, states.result].map(
       ({ facts }) => facts.get(key)?.value,
@@ -99,6 +105,15 @@ export function rollbackFaults(states: Versions): { lost: string[]; dropped: str
     faults[isLost ? 'lost' : later === trial ? 'kept' : 'dropped'].push(explain(key, versions, LABELS));
   }
   return faults;
+}
+
+/** A resource that was stopped or unmanaged through one of the trial's containers stays so without it. */
+function isHeld(key: string, removed: ReadonlySet<string>, { theirs, result }: Compared): boolean {
+  const [, object = '', setting] = /^(\w+) (meta_attributes (?:target-role|is-managed|maintenance))$/.exec(key) ?? [];
+  for (let at = theirs.get(`${object} parent`)?.value; at && removed.has(at); at = theirs.get(`${at} parent`)?.value) {
+    if (result.has(key) && theirs.get(`${at} ${setting}`)?.value === result.get(key)?.value) return true;
+  }
+  return false;
 }
 
 /** A constraint that was made to depend on the trial's objects can still return to its earlier form. */

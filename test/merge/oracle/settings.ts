@@ -36,7 +36,9 @@ export function unwritten(versions: Compared): string[] {
 
 /** Where a setting or entry is defined twice, each side may have edited another definition. */
 export function isAmbiguous(key: string, { base, mine, theirs }: Compared): boolean {
-  if ([base, mine, theirs].every((facts) => facts.get(key)?.definitions === undefined)) return false;
+  // All unconditional sets count as one, which has no single position if both sides added some.
+  const isPooledOrder = / first of \w+_\w+, /.test(key) && !base.has(key);
+  if (!isPooledOrder && [base, mine, theirs].every((facts) => facts.get(key)?.definitions === undefined)) return false;
   return [mine, theirs].every((side) => edits(base, side).includes(key));
 }
 

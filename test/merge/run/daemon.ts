@@ -2,6 +2,7 @@
 import { mkdirSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { Driver } from '../../../daemon/cib/driver.js';
+import { loadMerge } from '../../../daemon/cib/rollback.js';
 import { serve } from '../../../daemon/cib/server.js';
 import { LIMITS } from '../../../daemon/cib/settings.js';
 import { socketPaths } from '../../../daemon/ipc/location.js';
@@ -22,6 +23,8 @@ export async function startDaemon(
   directory: string,
   stored: Readonly<Record<string, string | Buffer>>,
 ): Promise<Daemon> {
+  // Loading it at the deadline would take real time.
+  await loadMerge();
   let now = START_MS;
   const disk = new Disk();
   for (const [name, content] of Object.entries(stored)) disk.put(`/cib/${name}`, content);

@@ -68,8 +68,8 @@ async function isUnusable({ steps, end }: Side): Promise<boolean> {
   if ((await validateConfigured(end.cib)).length > 0) return true;
   // With `--force`, a command can leave a fencing level without its device, and the like.
   if (steps.some(({ after }) => brokenReferences(after.cib).length > 0)) return true;
-  const start = steps[0]?.before.facts;
-  return start !== undefined && (mimicsRename(start, end.facts) || hidesRename(start, end.facts));
+  const start = steps[0]?.before;
+  return start !== undefined && (mimicsRename(start.facts, end.facts) || hidesRename(start, end));
 }
 
 async function must(place: Place, line: string): Promise<void> {
@@ -174,7 +174,8 @@ async function runRevert(
   await must(cluster, `crm cib commit s merge force${flow === 'rollback' ? ` confirm ${TRIAL_MINUTES}` : ''}`);
   const changed = await cluster.read();
   const theirs = await play(cluster, changed, scripts.theirs);
-  if (await isUnusable(theirs)) return { ...nothing, theirs };
+  // A setting that was deleted and defined again elsewhere is later work, which the facts cannot show.
+  if ((await isUnusable(theirs)) || (flow === 'rollback' && revertsItself(theirs.steps))) return { ...nothing, theirs };
   const { about, replayer, withResult, downgrade } = await inputsOf(site, changed, base, theirs.end, [mine, theirs]);
   const verdict = { mine, theirs, ...about, outcome: 'clean' } as const;
   if (flow === 'rollback') {
