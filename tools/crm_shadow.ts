@@ -288,7 +288,7 @@ async function merge(run: Run): Promise<CommandResult<Value>> {
           if (accepted || run.args.has('force')) return;
           throw new CibError('schema_validation', 'Verification failed; --force commits anyway', {}, lines);
         },
-        planned: context.verbosity > 0 ? (impact) => context.warn(impactText(impact)) : undefined,
+        planned: (impact) => context.warn(impactText(impact)),
       },
     }),
   );

@@ -5,6 +5,7 @@ import { differs, VALUE } from './aspects.js';
 import type { Party } from './conflict.js';
 import type { Decisions } from './decisions.js';
 import type { Draft } from './draft.js';
+import { account } from './table.js';
 import { otherParty, type Unit, type Version } from './unit.js';
 
 type Kind = 'deny' | 'read' | 'write';
@@ -27,12 +28,17 @@ const hasName = (unit: Unit, ...names: string[]): boolean => {
 export function checkAccess(decisions: Decisions, draft: Draft): void {
   for (const subject of draft.nodes.keys()) {
     if (!hasName(subject, 'acl_target', 'acl_group') || decisions.contested.has(subject)) continue;
-    const held = eachVersion((version) => permissionsIn(decisions, subject, version));
+    const isSameAccount = (version: Version): boolean => {
+      const element = subject.element(version);
+      return element !== undefined && account(element) === account(draft.element(subject) as Element);
+    };
+    const held = eachVersion((version) => (isSameAccount(version) ? permissionsIn(decisions, subject, version) : []));
     const merged = mergedPermissions(decisions, draft, subject);
     if (!mayExceed(merged, held.mine, held.theirs)) continue;
     const sides = eachVersion((version) => subject[version] && held[version].map(({ text }) => text));
     const winner = decisions.conflict('access', subject, { sides });
     decisions.contest(subject);
+    if (subject[winner] && !isSameAccount(winner)) decisions.take(subject, winner);
     discardWidening(decisions, subject, otherParty(winner), merged);
   }
 }

@@ -3,8 +3,9 @@ import { type Element, equal, type Node } from '../xml/element.js';
 import type { Party, Versions } from './conflict.js';
 import { matchEntries } from './entries.js';
 import { readerOf } from './meaning.js';
-import { isObject, matchObjects, objectKeyOf, objectsIn } from './objects.js';
+import { isObject, objectKeyOf, objectsIn } from './objects.js';
 import { type Doubt, type Match, Pairing } from './pairing.js';
+import { matchObjects } from './renames.js';
 import { nameOf, type Reader, ruleOf } from './table.js';
 import { type Appearance, otherParty, PARTIES, Unit, VERSIONS, type Version } from './unit.js';
 

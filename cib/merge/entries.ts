@@ -1,6 +1,6 @@
 /** Finds the same entries in two versions of one parent: settings, operations, permissions and the like. */
 import type { Node } from '../xml/element.js';
-import { type Match, Pairing } from './pairing.js';
+import { type DoubtOf, type Match, Pairing } from './pairing.js';
 import { type Reader, ruleOf } from './table.js';
 
 export interface Entries {
@@ -30,7 +30,7 @@ const withId =
  */
 export function matchEntries(before: Entries, after: Entries, isEdit: boolean): Map<Node, Match<Node>> {
   const pairing = new Pairing(before.nodes, after.nodes);
-  const pairBy = (read: Read, doubt?: Parameters<Pairing<Node>['by']>[2]): void =>
+  const pairBy = (read: Read, doubt?: DoubtOf<Node>): void =>
     pairing.by(
       (node) => read(node, before.reader),
       (node) => read(node, after.reader),

@@ -1,100 +1,13 @@
-/** Finds and decides the conflicts between changes of different units, which show only in the merged tree. */
+/** Finds and decides the conflicts that leave a container or a reference of the merged tree invalid. */
 import type { Element } from '../xml/element.js';
 import { eachVersion } from './alignment.js';
-import { NAME, PLACE, VALUE } from './aspects.js';
+import { PLACE, VALUE } from './aspects.js';
 import type { Party } from './conflict.js';
 import type { Decisions } from './decisions.js';
 import type { BrokenReference, Draft } from './draft.js';
-import { entryIdentity } from './entries.js';
 import { namesOf } from './overlaps.js';
 import { groupBy } from './pairing.js';
-import { isHolder, nameOf } from './table.js';
-import { otherParty, PARTIES, type Unit, VERSIONS, type Version } from './unit.js';
-
-/** Something that only one unit can be, have or set; undefined if a side's version of the unit claims nothing. */
-type Claim = (decisions: Decisions, unit: Unit, side: Version) => string | undefined;
-
-const nameClaim: Claim = (_, unit, side) => {
-  const element = unit.isObject ? unit.element(side) : undefined;
-  return element && `${unit.rule.namespace} ${nameOf(element)}`;
-};
-
-/** A setting has one value in all unconditional sets of its owner together. */
-const identityClaim: Claim = ({ alignment }, unit, side) => {
-  const [element, parent] = [unit.element(side), unit[side]?.parent];
-  if (!element || !parent) return undefined;
-  const reader = alignment.readers[side];
-  const claim = unit.rule.claim?.(element, reader);
-  if (claim !== undefined || unit.isObject) return claim && `${parent.key} ${claim}`;
-  const set = element.parent as Element;
-  const scope = element.name === 'nvpair' && isHolder(set) ? `${parent[side]?.parent?.key} ${set.name}` : parent.key;
-  return isHolder(element) ? undefined : `${scope} ${entryIdentity(element, reader)}`;
-};
-
-/** No two units have one name or one identity, unless a side already had both. */
-export function separateClaims(decisions: Decisions, draft: Draft): void {
-  const touched = [...draft.nodes.keys()].filter((unit) => !unit.isUntouched);
-  for (const claimOf of [nameClaim, identityClaim]) {
-    const sideOf = (unit: Unit): Party =>
-      claimOf === nameClaim ? decisions.sideOf(unit, NAME) : identitySide(decisions, unit);
-    const claims = groupBy(touched, (unit) => claimOf(decisions, unit, sideOf(unit)));
-    for (const [claim, units] of claims) {
-      if (units.length < 2) continue;
-      const onlyOn = (party: Party): Unit | undefined =>
-        units.find(
-          (unit) => claimOf(decisions, unit, party) === claim && claimOf(decisions, unit, otherParty(party)) !== claim,
-        );
-      const [mine, theirs] = [onlyOn('mine'), onlyOn('theirs')];
-      if (mine && theirs) separate(decisions, { mine, theirs }, claimOf === nameClaim, units.length > 2);
-    }
-  }
-}
-
-/** A setting that one side moved to another set and changed is still the one that the other side deleted. */
-export function checkMovedSettings(decisions: Decisions, draft: Draft): void {
-  const { units, readers } = decisions.alignment;
-  const isPair = (unit: Unit, version: Version): boolean => unit.element(version)?.name === 'nvpair';
-  const gone = units.filter((unit) => isPair(unit, 'base') && !unit.mine && !unit.theirs);
-  const deleted = groupBy(gone, (unit) => identityClaim(decisions, unit, 'base'));
-  for (const unit of deleted.size > 0 ? draft.nodes.keys() : []) {
-    const mover = unit.base || (unit.mine && unit.theirs) ? undefined : PARTIES.find((party) => isPair(unit, party));
-    const base = mover && deleted.get(identityClaim(decisions, unit, mover) as string)?.[0]?.element('base');
-    if (!mover || !base || decisions.isDecided(unit)) continue;
-    if (readers.base.meaning(base) === readers[mover].meaning(unit.element(mover) as Element)) continue;
-    const sides = { ...eachVersion((version) => unit.element(version)), base };
-    decisions.take(unit, decisions.conflict('value', unit, { sides }));
-  }
-}
-
-/** The side whose identity a merged unit has. Only a side that replaced an entry can have changed its identity. */
-function identitySide(decisions: Decisions, unit: Unit): Party {
-  if (unit.isWhole) return decisions.sideOf(unit, VALUE);
-  const identity = (version: Version): string | undefined => identityClaim(decisions, unit, version);
-  const changer = PARTIES.findLast((party) => unit[party] && identity(party) !== identity('base'));
-  return decisions.takenFrom(unit) ?? changer ?? (unit.theirs ? 'theirs' : 'mine');
-}
-
-/** @param hasRivals a third definition exists, so it matters which of two equal ones stays */
-function separate(decisions: Decisions, units: Record<Party, Unit>, isName: boolean, hasRivals: boolean): void {
-  const { readers } = decisions.alignment;
-  const [mine, theirs] = [units.mine.element('mine') as Element, units.theirs.element('theirs') as Element];
-  const isReferredTo = decisions.alignment.referrersOf('mine', units.mine).size > 0;
-  if (
-    !units.mine.isObject &&
-    !isReferredTo &&
-    !hasRivals &&
-    readers.mine.meaning(mine) === readers.theirs.meaning(theirs)
-  ) {
-    decisions.duplicates.add(units.mine);
-    decisions.drop(units.mine);
-    return;
-  }
-  const winner = decisions.conflict('creation', units.mine, { sides: { base: undefined, mine, theirs } });
-  const loser = units[otherParty(winner)];
-  if (isName && loser[winner] && decisions.sideOf(loser, NAME) !== winner) decisions.choose(loser, NAME, winner);
-  else if (decisions.takenFrom(loser) !== winner) decisions.take(loser, winner);
-  else decisions.drop(loser);
-}
+import { otherParty, PARTIES, type Unit, VERSIONS } from './unit.js';
 
 /** Every container holds as many members as it may. */
 export function checkContainers(decisions: Decisions, draft: Draft): void {

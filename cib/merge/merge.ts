@@ -2,12 +2,13 @@ import { BOOKKEEPING } from '../patch/rebase.js';
 import { Element } from '../xml/element.js';
 import { checkAccess } from './access.js';
 import { Alignment, eachVersion } from './alignment.js';
+import { checkMovedSettings, separateClaims } from './claims.js';
 import { configurationOf } from './configuration.js';
 import type { Conflict, Party, Versions } from './conflict.js';
 import { Decisions, type Resolver } from './decisions.js';
 import { discardedChanges } from './discarded.js';
 import { Draft } from './draft.js';
-import { checkContainers, checkMovedSettings, checkReferences, separateClaims } from './integrity.js';
+import { checkContainers, checkReferences } from './integrity.js';
 import { decideOverlaps } from './overlaps.js';
 import { withCommonSchema } from './schemas.js';
 

@@ -1,15 +1,5 @@
 import type { Party, Versions } from './conflict.js';
 
-/** Elements in which the order of the members has a meaning. */
-export const ORDERED: ReadonlySet<string> = new Set([
-  'group',
-  'resource_set',
-  'rsc_order',
-  'rsc_colocation',
-  'fencing-topology',
-  'recipient',
-]);
-
 type Orders<T> = Versions<readonly T[]>;
 
 /**

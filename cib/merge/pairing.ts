@@ -9,6 +9,9 @@ export interface Match<T> {
   readonly doubt?: Doubt | undefined;
 }
 
+/** @param isOnly each of the two was the only item with its key */
+export type DoubtOf<T> = (isOnly: boolean, earlier: T) => Doubt | undefined;
+
 type Key<T> = (item: T) => string | undefined;
 
 /** Pairs the items of two versions in steps, from the strongest evidence to the weakest. */
@@ -60,9 +63,8 @@ export class Pairing<T> {
 
   /**
    * Pair the remaining items that have equal keys, in their order. An item without a key stays unpaired.
-   * @param doubt is told whether each of the two was the only item with that key
    */
-  by(earlierKey: Key<T>, laterKey: Key<T>, doubt?: (isOnly: boolean, earlier: T) => Doubt | undefined): void {
+  by(earlierKey: Key<T>, laterKey: Key<T>, doubt?: DoubtOf<T>): void {
     if (this.isDone) return;
     const candidates = groupBy(this.removed, earlierKey);
     if (candidates.size === 0) return;

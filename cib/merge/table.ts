@@ -106,6 +106,9 @@ const orDefault =
   (constraint: Element): string[] =>
     names.map((name) => constraint.get(name) ?? fallback);
 
+/** The user or group of the host that an ACL entry stands for. */
+export const account = (subject: Element): string => subject.get('name') ?? subject.id ?? '';
+
 const SECTION: ElementRule = { unit: 'holder' };
 const RESOURCE: ElementRule = { unit: 'parts', namespace: 'id', identity: agent, together: [AGENT] };
 const CLONE: ElementRule = {
@@ -201,8 +204,8 @@ export const ELEMENT_RULES: Readonly<Record<string, ElementRule>> = {
   acls: SECTION,
   acl_role: { unit: 'parts', namespace: 'id', label: 'role' },
   acl_permission: PERMISSION,
-  acl_target: { unit: 'parts', namespace: 'user' },
-  acl_group: { unit: 'parts', namespace: 'id' },
+  acl_target: { unit: 'parts', namespace: 'user', identity: account },
+  acl_group: { unit: 'parts', namespace: 'id', identity: account },
   role: REFERENCE,
   acl_user: { unit: 'whole', namespace: 'id', label: 'user' },
   read: PERMISSION,

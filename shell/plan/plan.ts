@@ -1,10 +1,10 @@
-import { sameOrder } from '../../cib/merge/children.js';
 import { type Element, equal } from '../../cib/xml/element.js';
 import type { ConfiguredObject } from '../../tools/configuration/objects.js';
 import { objectKey } from '../../tools/configuration/objects.js';
 import { list, maybe, object, oneOf, type Shape, text } from '../answer/shape.js';
 import { type Paint, PLAIN } from '../syntax/paint.js';
 import { ConfigurationPrinter } from '../syntax/printer.js';
+import { sameOrder } from './children.js';
 
 /** What becomes of one object. */
 export interface PlannedChange {

@@ -1,8 +1,17 @@
-import { childrenOf, interleaved, sameOrder } from '../../cib/merge/children.js';
-import { ORDERED } from '../../cib/merge/order.js';
 import type { Element, Node } from '../../cib/xml/element.js';
 import { ATTRIBUTE_SETS } from '../../tools/configuration/elements.js';
 import { DEFAULT_ATTRIBUTES } from '../../tools/configuration/objects.js';
+import { childrenOf, interleaved, sameOrder } from './children.js';
+
+/** Elements in which the order of the members has a meaning. */
+const ORDERED: ReadonlySet<string> = new Set([
+  'group',
+  'resource_set',
+  'rsc_order',
+  'rsc_colocation',
+  'fencing-topology',
+  'recipient',
+]);
 
 /**
  * Undo what makes no difference in a new version of a tree: other orders of attributes and children

@@ -149,11 +149,26 @@ const CONFLICTS: readonly (readonly [base: string, mine: string, theirs: string,
     'replacement',
     'primitive a: meta attribute target-role (created)',
   ],
+  [
+    `${A}; rename a z`,
+    'delete z; primitive a lsb:a params x=2',
+    'resource stop z',
+    'replacement',
+    'primitive z: meta attribute target-role (created)',
+  ],
   ['', 'primitive x lsb:x', 'group x a', 'creation', 'primitive a (moved into group x); group x (created)'],
   ['', 'group g a', 'clone k a', 'value', 'primitive a (moved into clone k); clone k (created)'],
   ['group g a b c', 'group g b a c', 'group g a c b', 'members', 'group g (reordered)'],
   ['group g a b', 'delete a', 'delete b', 'members', 'primitive b (deleted)'],
   ['clone k a', 'clone k b', 'clone k c', 'members', 'primitive c (moved into clone k)'],
+  // Neither side lets the group y write.
+  [
+    'role r read ref:a; acl_group x r; acl_group z r',
+    'rename x y; delete z',
+    'role r write ref:a; delete z',
+    'access',
+    'role r: permission a (changed)',
+  ],
   // Neither side lets u write to b.
   [
     'role r read ref:a; role s read ref:c; acl_target u s',

@@ -114,7 +114,9 @@ const isAccessContested = ({ base, mine, theirs }: Versions): boolean =>
 export async function checkRollback(versions: Versions): Promise<Violation[]> {
   const { lost, dropped, kept } = rollbackFaults(versions);
   const isWithheld = (line: string): boolean =>
-    isAccessContested(versions) && /^[uvr]\w (?:has |acl_permission)/.test(line) && !/kind=write.*before -/.test(line);
+    isAccessContested(versions) &&
+    /^[uvr]\w (?:has |name|acl_permission)/.test(line) &&
+    !/kind=write.*before -/.test(line);
   return [
     ...(await checkWritten(versions, 'rollback: ')),
     ...violations('rollback: no user gains access', gainedAccess(versions)),

@@ -7,7 +7,7 @@ import { type ConflictPolicy, discardWarnings } from '../commit/conflicts.js';
 import { revisionOf } from '../journal/past.js';
 import { objectKey, objectName } from '../objects.js';
 import type { WriteOptions } from '../workspace/commit.js';
-import { validateMerge } from '../workspace/verify.js';
+import { validateMerge } from '../workspace/validate.js';
 import { Workspace } from '../workspace/workspace.js';
 import { Branch } from './branch.js';
 import type { Shadow } from './store.js';

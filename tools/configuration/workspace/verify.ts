@@ -1,8 +1,5 @@
-import { ownId } from '../../../cib/references/targets.js';
-import { CibError } from '../../../cib/result/error.js';
-import { isKnown, versionOf } from '../../../cib/schema/versions.js';
+import { isKnown } from '../../../cib/schema/versions.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { pathOf } from '../../../cib/xml/path.js';
 import type { Environment } from '../../../daemon/agents/name.js';
 import type { CibClient } from '../../../daemon/clients/cib/client.js';
 import { changedObjects } from '../changes.js';
@@ -10,11 +7,10 @@ import { type CheckFinding, warning } from '../checks/finding.js';
 import { KnownProblems } from '../checks/known.js';
 import { removalFindings } from '../checks/removals.js';
 import { stallFindings } from '../checks/stall.js';
-import { impossibleValues } from '../checks/values.js';
 import type { Edits } from '../commit/conflicts.js';
 import { TEMPLATE } from '../kinds.js';
-import { type ConfiguredObject, enclosingObject, objectKey, objectName } from '../objects.js';
-import { referrersIn } from './dependants.js';
+import { type ConfiguredObject, objectKey } from '../objects.js';
+import { validate } from './validate.js';
 import { Workspace } from './workspace.js';
 
 export interface Verdict {
@@ -24,27 +20,6 @@ export interface Verdict {
   readonly findings: readonly CheckFinding[];
   /** Nothing found is reason enough not to commit it. */
   readonly accepted: boolean;
-}
-
-/** Does the edited configuration conform to its schema, and do its references resolve? A line for each that does not. */
-export async function validate(workspace: Pick<Workspace, 'cib'>): Promise<string[]> {
-  const { validateConfigured } = await import('../../../cib/schema/validate.js');
-  const findings = await validateConfigured(workspace.cib);
-  if (findings.length === 0) return [];
-  const told = [
-    ...(await idsTakenTwice(workspace.cib)),
-    ...impossibleValues(workspace.cib),
-    ...missingTargets(workspace.cib),
-  ];
-  return told.length > 0 ? told : findings.map(({ path, message }) => `${path}: ${message}`);
-}
-
-/** @throws CibError if a merged configuration is invalid and the cluster's is not. An ACL user's part of it may be. */
-export async function validateMerge(current: Element, merged: Element): Promise<void> {
-  if (!isKnown(merged.get('validate-with'))) return;
-  const errors = await validate({ cib: merged });
-  if (errors.length === 0 || (await validate({ cib: current })).length > 0) return;
-  throw new CibError('schema_validation', 'the merged configuration is invalid; nothing was changed', {}, errors);
 }
 
 /** What the cluster itself will object to, as `crm_verify` says it. */
@@ -60,27 +35,6 @@ async function objections(cib: Element, now: number): Promise<CheckFinding[]> {
   }));
   // A cluster that has no resources yet has nothing to fence for: its options may be set in any order.
   return (resources?.elements().length ?? 0) > 0 ? found : found.filter(({ text }) => text !== NEEDS_FENCING);
-}
-
-/** What a schema has to say of ids that are used twice is hard to understand. */
-async function idsTakenTwice(cib: Element): Promise<string[]> {
-  const version = versionOf(cib.get('validate-with'));
-  if (version === undefined) return [];
-  const { ReferenceIndex } = await import('../../../cib/references/index.js');
-  return ReferenceIndex.of(cib, version)
-    .repeated()
-    .map(({ id, element, first }) => `${pathOf(element)}: the id ${id} is already used by ${pathOf(first)}`);
-}
-
-/** References that the schema would report as unknown IDREFs. */
-function missingTargets(cib: Element): string[] {
-  const ids = new Set([...cib.walk()].map(ownId));
-  return [...referrersIn(cib)].flatMap(([id, referrers]) =>
-    referrers.flatMap((referrer) => {
-      const object = ids.has(id) || referrer.name === 'fencing-level' ? undefined : enclosingObject(referrer);
-      return object ? `${objectName(object)} refers to '${id}', which does not exist` : [];
-    }),
-  );
 }
 
 export interface CheckSettings {
@@ -149,17 +103,8 @@ export async function verifyChange(
   const checked = await checkObjects(workspace, affectedBy(changes, workspace), settings, false);
   if (checked.some((finding) => blocks(finding, settings))) {
     const before = new Workspace(base);
-    known.add(
-      await checkObjects(
-        before,
-        affectedBy(
-          changes.flatMap(({ earlier }) => earlier ?? []),
-          before,
-        ),
-        settings,
-        false,
-      ),
-    );
+    const earlier = changes.flatMap((change) => change.earlier ?? []);
+    known.add(await checkObjects(before, affectedBy(earlier, before), settings, false));
   }
   const findings = [
     ...(isChecked ? [] : [UNKNOWN_SCHEMA]),

@@ -1,4 +1,4 @@
-import type { Element, Node } from '../xml/element.js';
+import type { Element, Node } from '../../cib/xml/element.js';
 
 /** What tells a child from its siblings, in all versions of its parent. */
 function keyOf(node: Node, seen: Map<string, number>): string {

@@ -1,0 +1,161 @@
+/** Finds the same objects in two versions of a configuration, by name or across a rename. */
+import type { Element } from '../xml/element.js';
+import {
+  contentOf,
+  featuresOf,
+  identityOf,
+  innerIds,
+  isSimilar,
+  isTelling,
+  membersOf,
+  referrersOf,
+} from './likeness.js';
+import { readerOf } from './meaning.js';
+import { isContainer, isObject, objectKeyOf } from './objects.js';
+import { type DoubtOf, groupBy, type Match, Pairing } from './pairing.js';
+import { labelOf, NVSETS, nameOf, type Reader, ruleOf } from './table.js';
+
+/** The earlier version of each object that has one. */
+export function matchObjects(before: readonly Element[], after: readonly Element[]): Map<Element, Match<Element>> {
+  const pairing = new Pairing(before, after);
+  pairing.atBothEnds((a, b) => a.name === b.name && ruleOf(a) === ruleOf(b) && nameOf(a) === nameOf(b));
+  pairing.by(objectKeyOf, objectKeyOf);
+  if (pairing.added.some(canBeRenamed)) new Renames(pairing, before, after).find();
+  return pairing.matches;
+}
+
+/** The names of nodes and users belong to something outside the configuration. */
+const canBeRenamed = (object: Element): boolean => ruleOf(object).namespace === 'id';
+
+/** An object is compared after those that it can contain or refer to. */
+const STAGES = ['rsc_template', 'primitive', 'group', 'clone', 'bundle', 'tag', undefined, 'role', 'acl_group'];
+const stageOf = (object: Element): string | undefined => STAGES.find((label) => label === labelOf(object));
+
+/**
+ * Nothing records a rename, so it is inferred from its traces: it keeps the object's content, its inner ids, its
+ * position and the references to it. Deleting an object and creating a similar one leaves only some of those.
+ */
+class Renames {
+  private readonly earlierNames = new Map<string, string>();
+  private readonly readers = {
+    before: readerOf(() => undefined),
+    after: readerOf((id) => this.earlierNames.get(id)),
+  };
+
+  constructor(
+    private readonly pairing: Pairing<Element>,
+    private readonly before: readonly Element[],
+    private readonly after: readonly Element[],
+  ) {}
+
+  find(): void {
+    this.byInnerIds();
+    if (this.pairing.isDone) return;
+    const successors = this.nextSurvivors();
+    const referrers = new Map([...referrersOf(this.before), ...referrersOf(this.after)]);
+    for (const stage of STAGES) {
+      const pairBy = (read: (object: Element, reader: Reader) => unknown[], doubt?: DoubtOf<Element>) => {
+        const keyBy = (reader: Reader) => (object: Element) => {
+          const parts = canBeRenamed(object) && stageOf(object) === stage ? read(object, reader) : [undefined];
+          return parts.includes(undefined) ? undefined : [labelOf(object), ...parts].join('\u0003');
+        };
+        this.pairing.by(keyBy(this.readers.before), keyBy(this.readers.after), doubt);
+      };
+      this.noteNames();
+      pairBy((object, reader) => [contentOf(object, reader), successors.get(object)], unlessOnly);
+      pairBy((object, reader) => [contentOf(object, reader), referrers.get(object)], unlessOnly);
+      pairBy(
+        (object, reader) => [contentOf(object, reader)],
+        (isOnly) => (isOnly ? 'likely' : 'possible'),
+      );
+      pairBy(
+        (object, reader) => [membersOf(object, reader).join() || undefined],
+        () => 'likely',
+      );
+      pairBy(
+        (object, reader) => [identityOf(object, reader), successors.get(object)],
+        () => 'possible',
+      );
+      this.bySimilarity(stage);
+    }
+  }
+
+  /** The old name may have gone to another object since, which is then new or renamed itself. */
+  private byInnerIds(): void {
+    const { pairing } = this;
+    const owners = new Map(this.before.flatMap((object) => innerIds(object).map((id) => [id, object] as const)));
+    // A set that was added before the rename has an id made from the old name.
+    for (const object of pairing.removed) for (const set of NVSETS) owners.set(`${nameOf(object)}-${set}`, object);
+    const namesakes = new Map([...pairing.matches].map(([later, { earlier }]) => [earlier, later]));
+    const renamed = new Set<Element>();
+    const added = pairing.added.filter(canBeRenamed);
+    for (const object of added) {
+      const [earlier, ...others] = new Set(innerIds(object).flatMap((id) => owners.get(id) ?? []));
+      if (!earlier || others.length > 0 || renamed.has(earlier) || labelOf(earlier) !== labelOf(object)) continue;
+      const namesake = namesakes.get(earlier);
+      if (namesake && innerIds(namesake).some((id) => owners.get(id) === earlier)) continue;
+      if (namesake) {
+        pairing.unpair(namesake);
+        added.push(namesake);
+      }
+      renamed.add(earlier);
+      // A new object of a name that another once had generates the inner ids that the other has kept.
+      const isOwnName = innerIds(object).every((id) => id.startsWith(`${nameOf(object)}-`));
+      const mayBeNew = isOwnName && contentOf(earlier, this.readers.before) !== contentOf(object, this.readers.before);
+      pairing.pair(earlier, object, namesake || mayBeNew ? 'likely' : undefined);
+    }
+  }
+
+  /** A renamed object that was edited too still has most of its features, and one that no other object has. */
+  private bySimilarity(stage: string | undefined): void {
+    const { pairing, readers } = this;
+    const featured = (objects: readonly Element[], reader: Reader): Map<Element, Set<string>> =>
+      new Map(
+        objects
+          .filter((each) => canBeRenamed(each) && stageOf(each) === stage)
+          .map((each) => [each, featuresOf(each, reader)]),
+      );
+    if (pairing.isDone) return;
+    const removed = featured(pairing.removed, readers.before);
+    const uses = [...removed].flatMap(([object, features]) => [...features].map((feature) => ({ object, feature })));
+    const owners = groupBy(uses, ({ feature }) => feature);
+    for (const [object, features] of featured(pairing.added, readers.after)) {
+      const candidates = [...features]
+        .filter(isTelling)
+        .flatMap((feature) => (owners.get(feature)?.length === 1 ? (owners.get(feature) ?? []) : []));
+      const earlier = candidates.find((each) => isSimilar(removed.get(each.object), features))?.object;
+      if (!earlier) continue;
+      removed.delete(earlier);
+      pairing.pair(earlier, object, isContainer(object) ? 'likely' : 'possible');
+    }
+  }
+
+  private noteNames(): void {
+    for (const [later, { earlier }] of this.pairing.matches) {
+      if (canBeRenamed(later)) this.earlierNames.set(nameOf(later), nameOf(earlier));
+    }
+  }
+
+  /** For each object, the next sibling that both versions have in the same parent. New objects are appended. */
+  private nextSurvivors(): Map<Element, string> {
+    const { matches } = this.pairing;
+    const survivors = new Map<Element, string>();
+    const parentOf = ({ parent }: Element): Element | undefined =>
+      parent && isObject(parent) ? (matches.get(parent)?.earlier ?? parent) : undefined;
+    for (const [later, { earlier }] of matches) {
+      if (parentOf(later) !== parentOf(earlier)) continue;
+      for (const object of [earlier, later]) survivors.set(object, objectKeyOf(earlier));
+    }
+    const successors = new Map<Element, string>();
+    for (const siblings of groupBy([...this.before, ...this.after], ({ parent }) => parent).values()) {
+      let next: string | undefined;
+      for (const object of siblings.toReversed()) {
+        if (next !== undefined) successors.set(object, next);
+        next = survivors.get(object) ?? next;
+      }
+    }
+    return successors;
+  }
+}
+
+const unlessOnly = (isOnly: boolean): 'likely' | undefined => (isOnly ? undefined : 'likely');

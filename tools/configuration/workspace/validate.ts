@@ -1,0 +1,52 @@
+/** Schema validation, in messages that name the object at fault. */
+import { ownId } from '../../../cib/references/targets.js';
+import { CibError } from '../../../cib/result/error.js';
+import { isKnown, versionOf } from '../../../cib/schema/versions.js';
+import type { Element } from '../../../cib/xml/element.js';
+import { pathOf } from '../../../cib/xml/path.js';
+import { impossibleValues } from '../checks/values.js';
+import { enclosingObject, objectName } from '../objects.js';
+import { referrersIn } from './dependants.js';
+import type { Workspace } from './workspace.js';
+
+/** Does the edited configuration conform to its schema, and do its references resolve? A line for each that does not. */
+export async function validate(workspace: Pick<Workspace, 'cib'>): Promise<string[]> {
+  const { validateConfigured } = await import('../../../cib/schema/validate.js');
+  const findings = await validateConfigured(workspace.cib);
+  if (findings.length === 0) return [];
+  const told = [
+    ...(await idsTakenTwice(workspace.cib)),
+    ...impossibleValues(workspace.cib),
+    ...missingTargets(workspace.cib),
+  ];
+  return told.length > 0 ? told : findings.map(({ path, message }) => `${path}: ${message}`);
+}
+
+/** @throws CibError if a merged configuration is invalid and the cluster's is not. An ACL user's part of it may be. */
+export async function validateMerge(current: Element, merged: Element): Promise<void> {
+  if (!isKnown(merged.get('validate-with'))) return;
+  const errors = await validate({ cib: merged });
+  if (errors.length === 0 || (await validate({ cib: current })).length > 0) return;
+  throw new CibError('schema_validation', 'the merged configuration is invalid; nothing was changed', {}, errors);
+}
+
+/** What a schema has to say of ids that are used twice is hard to understand. */
+async function idsTakenTwice(cib: Element): Promise<string[]> {
+  const version = versionOf(cib.get('validate-with'));
+  if (version === undefined) return [];
+  const { ReferenceIndex } = await import('../../../cib/references/index.js');
+  return ReferenceIndex.of(cib, version)
+    .repeated()
+    .map(({ id, element, first }) => `${pathOf(element)}: the id ${id} is already used by ${pathOf(first)}`);
+}
+
+/** References that the schema would report as unknown IDREFs. */
+function missingTargets(cib: Element): string[] {
+  const ids = new Set([...cib.walk()].map(ownId));
+  return [...referrersIn(cib)].flatMap(([id, referrers]) =>
+    referrers.flatMap((referrer) => {
+      const object = ids.has(id) || referrer.name === 'fencing-level' ? undefined : enclosingObject(referrer);
+      return object ? `${objectName(object)} refers to '${id}', which does not exist` : [];
+    }),
+  );
+}
