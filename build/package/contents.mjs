@@ -15,7 +15,7 @@ import {
   symlinkSync,
   writeFileSync,
 } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { basename, dirname, join, relative } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { at } from '../bootstrap.mjs';
 
@@ -80,6 +80,13 @@ const commandLinks = (name) => [
         { path: `sbin/${name}`, link: `../${LIBRARY}/metronome` },
       ]),
 ];
+
+/** Hawk runs these in Pacemaker's daemon directory for their metadata. Not for the tarball, which may be beside it. */
+export const daemonLinks = (directory) =>
+  ['based', 'controld', 'fenced', 'schedulerd'].map((name) => ({
+    path: `${directory}/pacemaker-${name}`,
+    link: relative(`/${directory}`, `/${LIBRARY}/metronome`),
+  }));
 
 const manualsAndCompletions = ({ directory }, { zshDirectory = 'site-functions' }) =>
   tree(join(directory, 'share'), 'share')

@@ -15,6 +15,7 @@ import {
   contents,
   DESCRIPTION,
   DLM_FILES,
+  daemonLinks,
   isConfiguration,
   SUMMARY,
   shellScript,
@@ -94,15 +95,22 @@ Description: ${SUMMARY}
 ${DESCRIPTION.replace(/^/gm, ' ')}
 `;
 
-const changelog = ({ id, commit, time }) => `metronome (${id}) unstable; urgency=medium
+const changelogText = (name, { id, commit, time }) => `${name} (${id}) unstable; urgency=medium
 
   * Build of commit ${commit}.
 
  -- ${MAINTAINER}  ${new Date(time).toUTCString().replace('GMT', '+0000')}
 `;
 
+const changelog = (name, build) => ({
+  path: `share/doc/${name}/changelog.gz`,
+  content: gzipSync(changelogText(name, build), { level: 9 }),
+});
+
+const aliasVersion = ({ version }) => `${EPOCH}:${version}`;
+
 const aliasControl = (alias) => `Package: ${alias.name}
-Version: ${EPOCH}:${alias.version}
+Version: ${aliasVersion(alias)}
 Architecture: all
 Maintainer: ${MAINTAINER}
 Depends: metronome
@@ -126,8 +134,9 @@ export function writeDeb(build, { scratch, output, fast }) {
     ...common,
     ...units.map((unit) => ({ ...unit, path: unit.path.replace(UNITS, SPARE_UNITS) })),
     ...PIN,
+    ...daemonLinks('lib/pacemaker'),
     { path: '/etc/logrotate.d/metronome', content: template('corosync.logrotate') },
-    { path: 'share/doc/metronome/changelog.gz', content: gzipSync(changelog(build), { level: 9 }) },
+    changelog('metronome', build),
     { path: 'share/lintian/overrides/metronome', content: template('lintian-overrides') },
   ];
   stage(entries, root);
@@ -146,10 +155,11 @@ export function writeDeb(build, { scratch, output, fast }) {
   return pack(root, metadata, join(output, `metronome_${build.id}_${ARCHITECTURES[build.arch]}.deb`), fast);
 }
 
-export const writeDebAliases = ({ scratch, output, fast }) =>
+export const writeDebAliases = (build, { scratch, output, fast }) =>
   DEB_ALIASES.map((alias) => {
     const root = join(scratch, alias.name);
-    stage([aliasMarker(alias)], root);
+    const copyright = { path: `share/doc/${alias.name}/copyright`, content: template('copyright') };
+    stage([aliasMarker(alias), copyright, changelog(alias.name, { ...build, id: aliasVersion(alias) })], root);
     const metadata = [
       { path: 'control', content: aliasControl(alias) },
       { path: 'preinst', content: beforeAliasInstall(alias, '[ "$1" = upgrade ]'), mode: 0o755 },

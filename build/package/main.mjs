@@ -72,7 +72,7 @@ async function writePackages(options) {
   }
   for (const format of formats) {
     const scratch = mkdtempSync(join(temporary, format));
-    for (const file of FORMATS[format].writeAliases({ scratch, output, fast: options.fast })) console.log(file);
+    for (const file of FORMATS[format].writeAliases(native, { scratch, output, fast: options.fast })) console.log(file);
   }
 }
 

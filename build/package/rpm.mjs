@@ -11,7 +11,16 @@ import {
   EPOCH,
   RPM_ALIASES,
 } from './aliases.mjs';
-import { contents, DESCRIPTION, DLM_FILES, isConfiguration, SUMMARY, shellScript, stage } from './contents.mjs';
+import {
+  contents,
+  DESCRIPTION,
+  DLM_FILES,
+  daemonLinks,
+  isConfiguration,
+  SUMMARY,
+  shellScript,
+  stage,
+} from './contents.mjs';
 
 const ARCHITECTURES = { x64: 'x86_64', arm64: 'aarch64' };
 
@@ -110,15 +119,16 @@ function pack(specText, name, arch, { scratch, output, fast }) {
 export function writeRpm(build, options) {
   const root = join(options.scratch, 'root');
   // rpm has no diversions
-  const entries = contents(build, { settingsDirectory: '/etc/sysconfig' }).filter(
+  const common = contents(build, { settingsDirectory: '/etc/sysconfig' }).filter(
     ({ path }) => !DLM_FILES.includes(path),
   );
+  const entries = [...common, ...daemonLinks('libexec/pacemaker')];
   stage(entries, root);
   const arch = ARCHITECTURES[build.arch];
   return pack(spec(build, entries, root), `metronome-${build.id}-1.${arch}.rpm`, arch, options);
 }
 
-export const writeRpmAliases = (options) =>
+export const writeRpmAliases = (_build, options) =>
   RPM_ALIASES.map((alias) => {
     const root = join(options.scratch, alias.name);
     stage([aliasMarker(alias)], root);
