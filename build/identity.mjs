@@ -12,5 +12,7 @@ export function identifyBuild() {
   const isClean = commit !== '' && git('status', '--porcelain', '--untracked-files=no') === '';
   const time = (isClean ? new Date(seconds * 1000) : new Date()).toISOString();
   const parts = [time.replace(/\D/g, '').slice(0, 14), commit && `g${commit}`, !isClean && 'modified'];
-  return { id: `${version}+${parts.filter(Boolean).join('.')}`, commit: commit || 'unknown', time };
+  // dpkg and rpm sort a pre-release before its release only if a tilde introduces it
+  const packageVersion = version.replace('-', '~');
+  return { id: `${packageVersion}+${parts.filter(Boolean).join('.')}`, commit: commit || 'unknown', time };
 }

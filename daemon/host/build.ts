@@ -1,7 +1,7 @@
 import { METRONOME_VERSION } from '../../cib/document/product.js';
 
 export interface Build {
-  /** Unique, and ordered as package managers order versions: `0.1.0+20260131120000.g1a2b3c4`. */
+  /** Unique, and ordered as package managers order versions: `0.3.0~dev+20260131120000.g1a2b3c4`. */
   readonly id: string;
   readonly commit: string;
 }
