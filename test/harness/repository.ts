@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
@@ -13,7 +13,10 @@ export function repository(from: string): string {
   }
 }
 
-/** Where Pacemaker's scheduler cases are, if they are anywhere: CONTRIBUTING.md says how to get them. */
+const ROOT = repository(dirname(fileURLToPath(import.meta.url)));
+const FETCHED_CASES = join(ROOT, '.conformance', 'cts', 'scheduler');
+
+/** Where Pacemaker's scheduler cases are, if they are anywhere. `npm run scheduler-cases` fetches them. */
 export const CONFORMANCE =
   process.env['METRONOME_CONFORMANCE'] ??
-  join(repository(dirname(fileURLToPath(import.meta.url))), '..', 'shared', 'conformance', 'scheduler');
+  (existsSync(FETCHED_CASES) ? FETCHED_CASES : join(ROOT, '..', 'shared', 'conformance', 'scheduler'));

@@ -10,12 +10,13 @@ import { comparable, expected, findSuite, OUTPUTS, produced } from './cases.js';
 
 const root = repository(dirname(fileURLToPath(import.meta.url)));
 const suite = findSuite();
+const skip = suite === undefined && 'needs `npm run scheduler-cases`';
 
 // Seconds of work, but a busy machine may take its time
 const timeout = 300_000;
 t.setTimeout(timeout);
 
-t.test("Pacemaker's scheduler cases", { timeout, skip: suite === undefined && 'they are not here' }, async (t) => {
+t.test("Pacemaker's scheduler cases", { timeout, skip }, async (t) => {
   if (!suite) return;
   const known = new Set(
     readFileSync(join(root, 'test/daemon/scheduler/known-failures.txt'), 'utf8').split('\n').filter(Boolean),
@@ -47,7 +48,7 @@ t.test("Pacemaker's scheduler cases", { timeout, skip: suite === undefined && 't
   t.same(mended, [], 'what is mended is to be struck off known-failures.txt');
 });
 
-t.test('cases with dates, elsewhere on earth', { skip: suite === undefined && 'they are not here' }, async (t) => {
+t.test('cases with dates, elsewhere on earth', { skip }, async (t) => {
   if (!suite) return;
   t.teardown(() => setLocalZone(() => undefined));
   const dated = suite.names.filter((name) =>
