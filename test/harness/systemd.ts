@@ -1,6 +1,7 @@
 import { execFile, execFileSync, spawn } from 'node:child_process';
 import { rmSync } from 'node:fs';
 import { promisify } from 'node:util';
+import { repository } from './repository.js';
 
 /**
  * The root of a host is a layer of its own on an image or on this machine's files. Nothing else is within
@@ -28,6 +29,11 @@ done
 mknod -m 666 dev/tty c 5 0
 for folder in dev/shm tmp; do mount -t tmpfs -o mode=1777 tmpfs $folder; done
 mount -t tmpfs -o mode=755 tmpfs run
+# A host on this machine's files runs the checkout's programs, even if they are below /tmp or on another file system
+if [ "$1" = / ]; then
+  mkdir -p $disk/checkout/upper $disk/checkout/work ".$2"
+  mount -t overlay overlay -o "lowerdir=$2,upperdir=$disk/checkout/upper,workdir=$disk/checkout/work" ".$2"
+fi
 # A volume that can hold overlays, which the root cannot, and one that all hosts share
 mkdir -p $disk/volume /run/shared-volume mnt/local mnt/shared
 mount --bind $disk/volume mnt/local
@@ -63,7 +69,7 @@ top=$(findmnt -n -o TARGET -t cgroup2 | head -n 1)$(sed -n 's/^0:://p' /proc/sel
 group=$top/test-$0-$$
 mkdir "$group"
 sh -c 'echo $$ > "$0/cgroup.procs"; exec "$@"' "$group" \
-  ip netns exec "$0" unshare -C -m -u -i -p -f --kill-child sh -c "$1" "$0" "$2" 3>&2 2>/dev/null &
+  ip netns exec "$0" unshare -C -m -u -i -p -f --kill-child sh -c "$1" "$0" "$2" "$3" 3>&2 2>/dev/null &
 echo $! > "/run/power-$0"
 cat
 kill -KILL $! 2>/dev/null || true
@@ -80,7 +86,8 @@ rm "/run/power-$0"
 echo $first`;
 
 function powerOn(name: string, layers: string): void {
-  spawn('sh', ['-c', POWER, name, BOOT, layers], { stdio: ['pipe', 'ignore', 'inherit'] }).unref();
+  const checkout = repository(import.meta.dirname);
+  spawn('sh', ['-c', POWER, name, BOOT, layers, checkout], { stdio: ['pipe', 'ignore', 'inherit'] }).unref();
 }
 
 /** Boots a host from the layers of an image. @returns the process id of its systemd, once the boot is complete */
