@@ -1,7 +1,6 @@
 /** The examples of the README and the manual run in a lab. Those that need real hosts are only parsed. */
 import { symlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as pause } from 'node:timers/promises';
 import t, { type Test } from 'tap';
 import { CRM } from '../harness/crm.js';
 import { CHECKOUT, type Example, examplesOf, outputPattern, readPage, stable } from '../harness/examples.js';
@@ -9,21 +8,25 @@ import { type ShellRun, startLab } from '../harness/lab-shell.js';
 import { haveTerminals, NO_TERMINALS, Terminal } from '../harness/pty.js';
 import { bench } from '../shell/harness.js';
 import { checkUsage, hasCommandTable } from './command-tables.js';
+import { runUntil } from './polling.js';
 
 const PAGES = [
   'README.md',
   'docs/agents.md',
+  'docs/concepts.md',
   'docs/differences.md',
   'docs/fencing-and-quorum.md',
+  'docs/first-cluster.md',
   'docs/health.md',
   'docs/labs.md',
   'docs/node.md',
+  'docs/operations.md',
   'docs/scripting.md',
   'docs/shell.md',
   'docs/troubleshooting.md',
 ];
-const WAIT_TIMEOUT_MS = 60_000;
-const POLL_INTERVAL_MS = 200;
+/** It comes from the distribution, so it has no command table here. */
+const DISTRIBUTED_AGENT = /^fence_ipmilan /;
 /** These change nothing, so they can be repeated until a failover has finished. */
 const QUERY = /^status$|--dry-run$/;
 
@@ -32,14 +35,11 @@ symlinkSync(join(CHECKOUT, 'build'), join(directory, 'build'));
 /** The README kills node1. */
 const run = (script: string): Promise<ShellRun> => sh(script, 'node3');
 
-async function runUntil(script: string, pattern: RegExp): Promise<ShellRun> {
-  const deadline = Date.now() + WAIT_TIMEOUT_MS;
-  for (;;) {
-    const result = await run(script);
-    if (pattern.test(stable(result.output)) || Date.now() > deadline) return result;
-    await pause(POLL_INTERVAL_MS);
-  }
-}
+const runUntilMatch = (script: string, pattern: RegExp): Promise<ShellRun> =>
+  runUntil(
+    () => run(script),
+    (output) => pattern.test(stable(output)),
+  );
 
 /** An example as a line for a POSIX shell. */
 const lineOf = ({ prompt, command }: Example): string =>
@@ -54,19 +54,19 @@ async function follow(t: Test, examples: readonly Example[]): Promise<void> {
     if (/^(export|unset) /.test(line)) environment += `${line}; `;
     let result: ShellRun;
     if (line.startsWith('crm lab ')) result = await lab(...line.split(' ').slice(2));
-    else if (QUERY.test(example.command)) result = await runUntil(line, pattern);
+    else if (QUERY.test(example.command)) result = await runUntilMatch(line, pattern);
     else result = await run(environment + line);
     t.match(stable(result.output), pattern, line);
     t.equal(result.status !== 0, /ERROR|"errors"/.test(example.output), 'exit status');
     if (line.startsWith('crm lab kill'))
-      t.match((await runUntil("stonith_admin --history '*'", /successful/)).output, /successful/);
+      t.match((await runUntilMatch("stonith_admin --history '*'", /successful/)).output, /successful/);
   }
 }
 
 t.test('docs/labs.md', async (t) => {
   const onLoopback = examplesOf('docs/labs.md').filter(({ prompt }) => prompt === '$');
   await follow(t, onLoopback);
-  t.match((await runUntil('crm status', /website.*Started/)).output, /website.*Started/);
+  t.match((await runUntilMatch('crm status', /website.*Started/)).output, /website.*Started/);
   t.match(await run('crm_resource --wait'), { status: 0 });
 });
 
@@ -96,7 +96,7 @@ t.test('README.md', (t) => follow(t, examplesOf('README.md')));
 t.test('commands for real hosts, and those in the text, match the command tables', async (t) => {
   const { session } = bench(t.testdir());
   for (const page of PAGES) {
-    const shown = examplesOf(page).filter(({ prompt }) => prompt !== '$');
+    const shown = examplesOf(page).filter(({ prompt, command }) => prompt !== '$' && !DISTRIBUTED_AGENT.test(command));
     const mentioned = [...readPage(page).matchAll(/`([^`\n]+)`|^ +fix: (.*)/gm)]
       .map(([, inline, fix]) => (inline ?? fix ?? '').replace(/[[\]…]/g, ''))
       .filter(hasCommandTable);

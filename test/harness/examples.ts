@@ -36,8 +36,8 @@ export const stable = (text: string): string =>
     .replace(/^ERROR: lab: .*\n/m, '')
     .replace(/ (on|Started) node\d/g, ' $1 NODE');
 
-/** Matches the `stable` form of the output that an example shows. */
-export function outputPattern({ output }: Example): RegExp {
-  const parts = stable(output).split(/^\.\.\.\n/m);
+/** Matches the masked form of the output that an example shows. */
+export function outputPattern({ output }: Example, mask = stable): RegExp {
+  const parts = mask(output).split(/^\.\.\.\n/m);
   return new RegExp(`^${parts.map((part) => part.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')).join('(?:.*\n)*')}$`);
 }

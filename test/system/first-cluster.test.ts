@@ -86,6 +86,8 @@ const STAGES: Record<string, Stage> = {
   },
 
   async 'the VIP answers elsewhere after a crash'(t, hosts) {
+    // These hosts have a power switch instead of the page's BMCs
+    await hosts.run('node1', 'crm configure primitive power stonith:fence_power op monitor interval=60s');
     await followManual(hosts, PAGE, 'Configure fencing');
     await followManual(hosts, PAGE, 'Add a service');
     const [{ script: curl }] = blocksOf(PAGE, 'Test a failover');
