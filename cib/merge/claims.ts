@@ -44,14 +44,15 @@ export function separateClaims(decisions: Decisions, draft: Draft): void {
           (unit) => claimOf(decisions, unit, party) === claim && claimOf(decisions, unit, otherParty(party)) !== claim,
         );
       const [mine, theirs] = [onlyOn('mine'), onlyOn('theirs')];
-      if (mine && theirs) separate(decisions, { mine, theirs }, claimOf === nameClaim, units.length > 2);
+      if (mine && theirs)
+        separate(decisions, { mine, theirs }, claimOf === nameClaim, units.length > 2 || hasConditionalRival(theirs));
     }
   }
 }
 
-/** A setting that one side moved to another set and changed is still the one that the other side deleted. */
+/** A setting that one side moved to another set is still the one that the other side deleted. */
 export function checkMovedSettings(decisions: Decisions, draft: Draft): void {
-  const { units, readers } = decisions.alignment;
+  const { units } = decisions.alignment;
   const isPair = (unit: Unit, version: Version): boolean => unit.element(version)?.name === 'nvpair';
   const gone = units.filter((unit) => isPair(unit, 'base') && !unit.mine && !unit.theirs);
   const deleted = groupBy(gone, (unit) => identityClaim(decisions, unit, 'base'));
@@ -59,7 +60,6 @@ export function checkMovedSettings(decisions: Decisions, draft: Draft): void {
     const mover = unit.base || (unit.mine && unit.theirs) ? undefined : PARTIES.find((party) => isPair(unit, party));
     const base = mover && deleted.get(identityClaim(decisions, unit, mover) as string)?.[0]?.element('base');
     if (!mover || !base || decisions.isDecided(unit)) continue;
-    if (readers.base.meaning(base) === readers[mover].meaning(unit.element(mover) as Element)) continue;
     const sides = { ...eachVersion((version) => unit.element(version)), base };
     decisions.take(unit, decisions.conflict('value', unit, { sides }));
   }
@@ -71,6 +71,15 @@ function identitySide(decisions: Decisions, unit: Unit): Party {
   const identity = (version: Version): string | undefined => identityClaim(decisions, unit, version);
   const changer = PARTIES.findLast((party) => unit[party] && identity(party) !== identity('base'));
   return decisions.takenFrom(unit) ?? changer ?? (unit.theirs ? 'theirs' : 'mine');
+}
+
+/** Whether a set with a rule or a score, beside a setting's own set, defines it too. */
+function hasConditionalRival(setting: Unit): boolean {
+  const pair = setting.element('theirs') as Element;
+  const sets = pair.parent?.parent?.elements(pair.parent.name) ?? [];
+  const definesIt = (set: Element): boolean =>
+    set.elements('nvpair').some((each) => each.get('name') === pair.get('name'));
+  return pair.name === 'nvpair' && sets.some((set) => !isHolder(set) && definesIt(set));
 }
 
 /** @param hasRivals a third definition exists, so it matters which of two equal ones stays */

@@ -15,6 +15,8 @@ export type ConflictKind =
   | 'replacement'
   /** The sides' members contradict each other in order or number. */
   | 'members'
+  /** One side constrains a resource that the other put into a container, which the constraint would have to name. */
+  | 'containment'
   /** Together, the sides' ACL changes may give a user access that neither side gave. */
   | 'access';
 

@@ -1,7 +1,7 @@
 /** Finds and decides the conflicts in which both sides changed the same unit. */
 import type { Element } from '../xml/element.js';
 import { eachVersion, isRenamed } from './alignment.js';
-import { aspectsOf, differs, ELEMENT, isSameAspect, NAME, PLACE, sequencesOf, VALUE } from './aspects.js';
+import { aspectsOf, differs, ELEMENT, isMovable, isSameAspect, NAME, PLACE, sequencesOf, VALUE } from './aspects.js';
 import type { Party, Side, Versions } from './conflict.js';
 import { type Decisions, ORDER } from './decisions.js';
 import { contradicts, mergeOrder } from './order.js';
@@ -25,6 +25,7 @@ export function decideOverlaps(decisions: Decisions, ignored: ReadonlySet<string
   for (const unit of units) {
     if (unit.mine && unit.theirs ? !decisions.takenFrom(unit) : unit.isHolder) decideAspects(decisions, unit);
   }
+  if (!decisions.isRollback) for (const unit of units) decideContainment(decisions, unit);
   for (const unit of units) decideOrder(decisions, unit);
 }
 
@@ -116,6 +117,32 @@ function valuesOf(unit: Unit): Shown {
   const { node } = unit.appearance;
   const isPair = node.kind === 'element' && node.name === 'nvpair' && node.has('value');
   return isPair ? { attribute: 'value', sides: eachVersion((version) => unit.element(version)?.get('value')) } : {};
+}
+
+/** A constraint cannot name a resource inside a clone or bundle, nor relate two members of one group. */
+function decideContainment(decisions: Decisions, resource: Unit): void {
+  const { alignment } = decisions;
+  if (!isMovable(resource) || !resource.base || !resource.mine || !resource.theirs) return;
+  const mover = decisions.sideOf(resource, PLACE);
+  const writer = otherParty(mover);
+  const container = resource[mover]?.parent;
+  if (!container?.isObject || container === resource[writer]?.parent || !decisions.isWanted(container)) return;
+  const isInside = (target: Unit): boolean => target[mover]?.parent === container;
+  const known = alignment.referrersOf('base', resource);
+  for (const constraint of alignment.referrersOf(writer, resource)) {
+    const referrer = constraint.element(writer) as Element;
+    if (referrer.parent?.name !== 'constraints' || known.has(constraint) || !decisions.isWanted(constraint)) continue;
+    if (decisions.sideOf(constraint, VALUE) !== writer || alignment.referrersOf(mover, resource).has(constraint))
+      continue;
+    const isGroup = container.element(mover)?.name === 'group';
+    if (isGroup && new Set(alignment.targetsOf(writer, constraint).filter(isInside)).size < 2) continue;
+    const winner = decisions.conflict('containment', resource, { ...shown(resource, PLACE), referrer });
+    if (winner === mover) decisions.take(constraint, mover);
+    else {
+      decisions.choose(resource, PLACE, writer);
+      return;
+    }
+  }
 }
 
 function decideOrder(decisions: Decisions, unit: Unit): void {

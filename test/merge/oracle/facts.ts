@@ -197,7 +197,7 @@ class Reader {
     const mentions = isNamed ? [set.id as string] : [];
     if (isNamed && !condition) this.add({ ...outer, key: set.id as string }, 'is in', outer.owner, { mentions });
     if (condition) scope = { ...scope, kind: 'conditional set', entry: outer.entry ?? scope.key };
-    if (condition && pairs.length > 0 && !this.facts.has(scope.key)) {
+    if (condition && !this.facts.has(scope.key)) {
       this.add(scope, '', condition, { form: 'whole', kind: 'conditional set' });
     }
     const isPlain = condition === '' && outer.entry === undefined;

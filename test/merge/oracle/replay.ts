@@ -24,9 +24,18 @@ export function revertsItself(steps: readonly Step[]): boolean {
   return steps.some(({ before, after }) => edits(before.facts, after.facts).some((key) => !net.has(key)));
 }
 
+/** Adding a member after the last one leaves the same group as appending it, but not in a replay. */
+function appendsAfter({ command, before }: Step): boolean {
+  const anchor = /after (\w+)/.exec(command.line)?.[1];
+  return (
+    anchor !== undefined &&
+    before.cib.some((group) => group.name === 'group' && group.elements('primitive').at(-1)?.id === anchor)
+  );
+}
+
 /** A replaced statement means only its differences, but running it would also revert the other side's edits. */
 export const isReplayable = (steps: readonly Step[]): boolean =>
-  !steps.some(({ command }) => command.replaces) && !revertsItself(steps);
+  !steps.some((step) => step.command.replaces || appendsAfter(step)) && !revertsItself(steps);
 
 export async function replayStep(apply: Apply, state: State, step: Step): Promise<State | undefined> {
   const { command, before, after } = step;

@@ -9,6 +9,7 @@ import {
   explain,
   familyOf,
   isAmbiguous,
+  reidentified,
   valuesOf,
   withoutDeletedMembers,
 } from './settings.js';
@@ -84,12 +85,14 @@ export function rollbackFaults(states: Versions): { lost: string[]; dropped: str
   const expected = expectedFacts(versions);
   const { removed, lost } = lostObjects(versions, expected);
   const contested = contestedEntries(versions, states);
+  const unsure = reidentified(versions.base, versions.theirs);
   const isRight = (key: string, { owner, form, entry }: Fact): boolean => {
     const [wanted, found] = [expected.get(key), versions.result.get(key)];
     if (removed.has(owner)) return found === undefined;
     if (form === 'order') return !wanted || !found || wanted.value === found.value || isOrderContested(owner, versions);
     if (lost.has(owner)) return key !== owner || found !== undefined || !existsOnItsOwn(owner, versions.mine, lost);
     if (wanted?.mentions.some((id) => lost.has(id)) || (entry !== undefined && contested.has(entry))) return true;
+    if (entry !== undefined && entry !== key && unsure.has(entry)) return true;
     if (isHeld(key, removed, versions)) return true;
     // Deleting a member is a later change to a constraint, which may then stay as it is.
     const [trial, later, result] = [states.base, states.theirs, states.result].map(

@@ -60,7 +60,7 @@ export const familyOf = ({ owner, kind }: Fact): string => `${owner} ${kind}`;
  * an operation, the address of a recipient or the rule of a set. A merge may follow that, and the canonical form
  * cannot, so the settings within those entries are not compared.
  */
-function reidentified(base: Facts, side: Facts): Set<string> {
+export function reidentified(base: Facts, side: Facts): Set<string> {
   const entriesOnlyIn = (one: Facts, other: Facts) =>
     [...one].filter(([key, { entry }]) => key === entry && !other.has(key));
   const [removed, added] = [entriesOnlyIn(base, side), entriesOnlyIn(side, base)];
