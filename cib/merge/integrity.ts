@@ -60,15 +60,16 @@ function outermostMissing(draft: Draft, target: Unit, side: Party): Unit {
 }
 
 /** Remove a reference to something that is gone, losing as little else as possible. */
-function withdraw(decisions: Decisions, draft: Draft, { unit, aspect, side, element }: BrokenReference): void {
+function withdraw(decisions: Decisions, draft: Draft, { unit, aspect, side, element, target }: BrokenReference): void {
   const other = otherParty(side);
   const targets = decisions.alignment.targetsOf(other, unit);
   const hasUsableVersion =
     unit[other] && !decisions.contested.has(unit) && targets.every((each) => draft.nodes.has(each));
   // The lost resource may stand for one that the other side's version names, as a new group does for its member.
   const own = new Set(decisions.alignment.targetsOf(side, unit));
-  const losesMore = hasUsableVersion && targets.some((target) => !own.has(target));
-  if (element.name === 'resource_ref' && !losesMore && survivesPruning(draft, unit)) decisions.prune(unit);
+  const losesMore = hasUsableVersion && targets.some((each) => !own.has(each));
+  const isDeletedMember = element.name === 'resource_ref' && target.base !== undefined;
+  if (isDeletedMember && !losesMore && survivesPruning(draft, unit)) decisions.prune(unit);
   else if (!hasUsableVersion) decisions.drop(unit);
   else {
     decisions.contest(unit);

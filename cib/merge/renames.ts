@@ -72,11 +72,11 @@ class Renames {
         (object, reader) => [membersOf(object, reader).join() || undefined],
         () => 'likely',
       );
+      this.bySimilarity(stage);
       pairBy(
         (object, reader) => [identityOf(object, reader), successors.get(object)],
         () => 'possible',
       );
-      this.bySimilarity(stage);
     }
   }
 

@@ -45,7 +45,12 @@ export function areUnrelated(base: Facts, mine: Facts, theirs: Facts): boolean {
 function likenessOf(object: string, facts: Facts): string {
   const own = [...facts].filter(([key, { owner }]) => owner === object && !/ (?:name|parent)$/.test(key));
   const members = [...objectsOf(facts)].filter((id) => facts.get(`${id} parent`)?.value === object);
-  return [...own.map(([key, { value }]) => `${key.slice(object.length)}=${value}`), ...members].sort().join();
+  return [
+    ...own.map(([key, { value, definitions }]) => `${key.slice(object.length)}=${value} ${definitions}`),
+    ...members,
+  ]
+    .sort()
+    .join();
 }
 
 /**
