@@ -6,7 +6,7 @@ import { ping } from '../clients/ping.js';
 import { systemAccounts } from '../host/accounts.js';
 import type { Log } from '../host/logging/log.js';
 import { type Running, runMachine } from '../host/machine.js';
-import { FATAL, findSbd, panic } from '../host/processes/panic.js';
+import { FATAL, panic } from '../host/processes/panic.js';
 import { onStopSignal } from '../host/processes/process.js';
 import { prepareReset } from '../host/processes/reset.js';
 import { readDaemonSettings, rotateLogs } from '../host/settings.js';
@@ -15,8 +15,8 @@ import { runDirectories } from '../ipc/location.js';
 import { type Caller, serve } from '../ipc/service.js';
 import { ClusterLayer } from './cluster-layer.js';
 import { Launcher, type LauncherEffect, type LauncherEvent } from './core.js';
-import { DaemonProcesses } from './processes.js';
-import type { SbdDriver } from './sbd/driver.js';
+import { DaemonProcesses, hasSurvivors } from './processes.js';
+import { SbdLink } from './sbd/link.js';
 
 /** Exit status where what it needs does not run: whoever supervises it may start it again. */
 const UNAVAILABLE = 69;
@@ -33,6 +33,7 @@ export async function runLauncher(version: string): Promise<number> {
   const launcher = new Launcher(isTrue(env['PCMK_fail_fast']));
   const cluster = new ClusterLayer(() => openMembership(env, clock), clock, log);
   let processes: DaemonProcesses | undefined;
+  let sbd: SbdLink | undefined;
   const status = await new Promise<number>((resolve, reject) => {
     const execute = (effect: LauncherEffect): void => {
       switch (effect.kind) {
@@ -42,6 +43,9 @@ export async function runLauncher(version: string): Promise<number> {
         case 'launch': {
           const pid = processes?.start(effect.name, effect.isRespawn);
           if (pid !== undefined) machine.post({ kind: 'started', name: effect.name, pid });
+          // A respawned controller accepts an sbd that has started since.
+          if (effect.isRespawn)
+            sbd?.attach().catch((error: Error) => log('error', `Cannot serve sbd: ${error.message}`));
           return;
         }
         case 'ping':
@@ -51,7 +55,7 @@ export async function runLauncher(version: string): Promise<number> {
           processes?.signal(effect.name, effect.signal);
           return;
         case 'panic':
-          panic(env, log);
+          panic(env, log, effect);
           return;
         case 'exit':
           machine.stop();
@@ -59,12 +63,20 @@ export async function runLauncher(version: string): Promise<number> {
       }
     };
     const machine = runMachine(launcher, clock, execute);
-    const begin = (awaitsSbd: boolean) => {
+    const begin = async () => {
+      await listen(machine, launcher, log);
+      const node = await cluster.connect((isThere) => {
+        machine.post({ kind: 'cluster', isThere });
+        sbd?.changed();
+      });
+      const [state, isQuorate] = [() => launcher.state, () => cluster.isQuorate];
+      sbd = new SbdLink({ env, clock, log, node, state, isQuorate, post: machine.post });
       const roster = `${runDirectories(env)[0]}/daemons.json`;
+      const awaitsSbd = await sbd.attach({ isResumed: hasSurvivors(roster) });
       processes = new DaemonProcesses(roster, clock, (name, end) => machine.post({ kind: 'ended', name, end }));
       machine.post({ kind: 'start', survivors: processes.pids, awaitsSbd });
     };
-    attend(machine, launcher, cluster, log).then(begin, (error) => {
+    begin().catch((error) => {
       if (!(error instanceof CibError)) {
         reject(error);
         return;
@@ -79,20 +91,16 @@ export async function runLauncher(version: string): Promise<number> {
   process.exit(status);
 }
 
-/** Listen to clients, signals, the cluster layer and sbd. @returns whether daemons are to wait for sbd */
-async function attend(
-  machine: Running<LauncherEvent>,
-  launcher: Launcher,
-  cluster: ClusterLayer,
-  log: Log,
-): Promise<boolean> {
+/** Listen to clients and signals. */
+async function listen(machine: Running<LauncherEvent>, launcher: Launcher, log: Log): Promise<void> {
   const { env } = process;
   const shutDown = () => machine.post({ kind: 'shutdown' });
   void onStopSignal().then(shutDown);
   const service = {
     request(body: unknown, { privileged }: Caller): LauncherStatus | undefined {
       const { kind } = body as LauncherRequest;
-      if (kind === 'status') return { state: launcher.state, updatedAt: clock.now() };
+      if (kind === 'status')
+        return { state: launcher.state, updatedAt: clock.now(), hasSbdWatcher: launcher.sbd.hasWatcher };
       if (kind !== 'shutdown') throw new CibError('EPROTONOSUPPORT');
       if (!privileged) throw new CibError('EACCES');
       shutDown();
@@ -101,16 +109,4 @@ async function attend(
   };
   const path = `${runDirectories(env)[0]}/launcher`;
   await serve(service, { path, mode: 0o666, accounts: systemAccounts, log });
-  let sbd: SbdDriver | undefined;
-  const node = await cluster.connect((isThere) => {
-    machine.post({ kind: 'cluster', isThere });
-    sbd?.changed();
-  });
-  if (findSbd(env) === undefined) return false;
-  // It brings libqb and the reading of CIBs along, for which other hosts are not to pay.
-  const driver = await import('./sbd/driver.js');
-  const [state, isQuorate] = [() => launcher.state, () => cluster.isQuorate];
-  sbd = new driver.SbdDriver({ env, clock, log, node, state, isQuorate, post: machine.post });
-  await sbd.serve();
-  return sbd.syncsStart;
 }

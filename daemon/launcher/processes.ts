@@ -100,6 +100,10 @@ export class DaemonProcesses {
   }
 }
 
+/** Whether daemons have outlived an earlier launcher. */
+export const hasSurvivors = (file: string): boolean =>
+  readRoster(file)?.daemons.some(([, known]) => isAlive(known)) ?? false;
+
 function readRoster(file: string): Roster | undefined {
   try {
     const roster = JSON.parse(readFileSync(file, 'utf8')) as Roster;

@@ -26,6 +26,26 @@ if (inNamespace(PROGRAMS))
         await site.whole(t);
       });
 
+    await t.test('a node that sbd does not watch runs no resources', async (t) => {
+      const log = 'cat /var/log/pacemaker/pacemaker.log';
+      const runs = 'test -e /run/Dummy-web.state && echo runs';
+      t.match(await site.until('node3', runs, /runs/), /runs/);
+      t.notMatch(site.on('node3', 'crm cluster health --local'), /sbd-not-watching/);
+      site.must(t, 'node3', 'kill $(cat /run/sbd.pid)');
+      t.match(await site.until('node1', runs, /runs/), /runs/, 'node3 shuts down when sbd has exited');
+      t.match(site.on('node3', log), /Shutting down: this node counts as self-fencing/);
+
+      const schemas = '/usr/share/pacemaker';
+      site.must(t, 'node3', 'systemctl stop corosync', `mount -t tmpfs none ${schemas}`, 'systemctl start pacemaker');
+      const refusal = /Not joining the cluster: this node counts as self-fencing/;
+      t.match(await site.until('node3', log, refusal), refusal, "sbd's watcher fails without the schemas");
+      t.equal(site.on('node3', `pidof pacemaker-controld; ${runs}`), '');
+      t.match(site.on('node3', 'crm cluster health --local'), /sbd-not-watching/);
+      site.must(t, 'node3', `umount ${schemas}`);
+      t.same(site.reset, []);
+      await site.whole(t);
+    });
+
     await t.test('a clean stop, for which one node takes long', async (t) => {
       site.must(
         t,

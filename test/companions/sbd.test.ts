@@ -25,8 +25,10 @@ if (inNamespace(['corosync', 'sbd', 'fence_sbd', 'losetup', 'sshd']))
     const spread = /stonith-sbd.*Started.*web.*Started node2/s;
     t.match(await site.until('node1', 'crm_mon -1', spread), spread);
     const health = site.on('node1', 'crm cluster health');
-    t.match(health, /node2: can be fenced through stonith-sbd from node1.*\[fencing-race\]/s);
-    t.notMatch(health, /^ERROR.*\]$/m);
+    t.match(health, /\[fencing-race\]/);
+    const errors = health.match(/(?<=^ERROR.*\[).*(?=\]$)/gm);
+    t.same(errors, ['sbd-no-watchdog', 'sbd-no-watchdog'], '/dev/null is no watchdog');
+    t.notMatch(health, /\[(?:fencing-ready|fencing-device-failed)\]/);
     site.on('node2', 'kill -9 $(pidof corosync)');
     const fenced = /Online: \[ node1 \].*web.*Started node1/s;
     t.match(await site.until('node1', 'crm_mon -1', fenced), fenced);

@@ -28,6 +28,10 @@ export const CODES = {
   'fencing-heuristics-alone': ['fencing', 'error'],
   'fencing-race': ['fencing', 'warning'],
   'sbd-inactive': ['fencing', 'error'],
+  'sbd-not-watching': ['fencing', 'error'],
+  'sbd-pacemaker-off': ['fencing', 'error'],
+  'sbd-no-watchdog': ['fencing', 'error'],
+  'sbd-disk-with-watchdog-timeout': ['fencing', 'error'],
   'sbd-two-node': ['fencing', 'error'],
 
   'quorum-at-risk': ['quorum', 'error'],

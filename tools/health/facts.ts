@@ -26,6 +26,17 @@ export interface SbdFacts {
   /** `SBD_WATCHDOG_TIMEOUT`; the header of a disk overrides it. */
   readonly watchdog: number;
   readonly disks: readonly { readonly path: string; readonly watchdog: number; readonly msgwait: number }[];
+  /** Absent if sbd is not active, or the node runs an older build. */
+  readonly monitoring?: SbdMonitoring | undefined;
+}
+
+export interface SbdMonitoring {
+  /** `SBD_PACEMAKER` */
+  readonly pacemaker: boolean;
+  /** sbd's Pacemaker watcher is subscribed to the CIB; absent if pacemakerd did not report it. */
+  readonly hasWatcher?: boolean | undefined;
+  /** sbd has a watchdog device open. */
+  readonly hasWatchdog: boolean;
 }
 
 /** A successful operation or fencing action of the past. */
@@ -103,6 +114,7 @@ const NODE_FACTS = record({
       active: isFlag,
       watchdog: isNumber,
       disks: records({ path: isText, watchdog: isNumber, msgwait: isNumber }),
+      monitoring: optional(record({ pacemaker: isFlag, hasWatcher: optional(isFlag), hasWatchdog: isFlag })),
     }),
   ),
   durations: optional(

@@ -9,6 +9,8 @@ export interface LauncherStatus {
   readonly state: LauncherState;
   /** Milliseconds since 1970-01-01 UTC: when the state was last looked at. */
   readonly updatedAt: number;
+  /** sbd's Pacemaker watcher is subscribed to the CIB. Older builds do not report it. */
+  readonly hasSbdWatcher?: boolean;
 }
 
 /** What clients ask pacemakerd. */

@@ -3,10 +3,12 @@
  * node is. It gets a CIB that says only that. The real one may be of a schema and a feature set that the host's
  * libraries refuse, has times where those before Pacemaker 2.1.7 want words, and may not fit their buffers.
  */
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { findNode } from '../../../cib/cluster/nodes.js';
-import { unpack } from '../../../cib/cluster/unpack.js';
 import { emptyCib } from '../../../cib/document/empty.js';
+import { fencingWatchdogSeconds, selfFences, watchdogNodes } from '../../../cib/options/watchdog.js';
 import { Element } from '../../../cib/xml/element.js';
+import { DEFAULT_WATCHDOG_SECONDS } from './settings.js';
 
 /** A `node_state` that each version of Pacemaker takes for this. */
 const STATES = {
@@ -26,26 +28,34 @@ export interface Standing {
 /** While there is no CIB. Without a coordinator sbd neither vouches for a node nor gives it up at once. */
 export const UNKNOWN: Standing = { hasCoordinator: false, quorate: false, state: 'offline' };
 
-/** @param now milliseconds since 1970-01-01 UTC @throws CibError as `unpack` */
-export function standingIn(cib: Element, name: string, now: number): Standing {
-  const cluster = unpack(cib, { now, noCounts: true });
+export function standingIn(cluster: Cluster, name: string): Standing {
   const node = findNode(cluster, name);
   const state = node?.online ? ((['unclean', 'pending'] as const).find((flag) => node[flag]) ?? 'online') : 'offline';
   return { hasCoordinator: cluster.dc !== undefined, quorate: cluster.quorate, state };
+}
+
+/** Whether the cluster takes this node for fenced once `fencing-watchdog-timeout` has passed. */
+export function mustSelfFence({ cib, options }: Cluster, name: string): boolean {
+  const timeout = fencingWatchdogSeconds(options.text.get('fencing-watchdog-timeout') ?? '0', DEFAULT_WATCHDOG_SECONDS);
+  const listed = watchdogNodes(cib.child('configuration')?.child('resources'));
+  return options.fencingEnabled && timeout !== undefined && selfFences(listed, name);
 }
 
 /** Those of Pacemaker 2.0.0, which all later ones read. */
 const SCHEMA = 'pacemaker-3.0';
 const FEATURE_SET = '3.1.0';
 
-/** The smallest CIB in which a node stands so: it is alone there, and so the coordinator if there is any. */
-export function cibOf({ hasCoordinator, quorate, state }: Standing, name: string): Element {
-  const node = { id: '1', uname: name };
+/** The smallest CIB in which a node has this standing under each of its names. It is the DC, if there is one. */
+export function cibOf({ hasCoordinator, quorate, state }: Standing, ...names: string[]): Element {
   const cib = emptyCib(SCHEMA)
     .set('crm_feature_set', FEATURE_SET)
     .set('have-quorum', quorate ? '1' : '0');
-  if (hasCoordinator) cib.set('dc-uuid', node.id);
-  cib.child('configuration')?.child('nodes')?.append(new Element('node', node));
-  cib.child('status')?.append(new Element('node_state', { ...node, ...STATES[state] }));
+  if (hasCoordinator) cib.set('dc-uuid', '1');
+  const distinct = new Map(names.map((name) => [name.toLowerCase(), name]));
+  for (const [index, uname] of [...distinct.values()].entries()) {
+    const node = { id: String(index + 1), uname };
+    cib.child('configuration')?.child('nodes')?.append(new Element('node', node));
+    cib.child('status')?.append(new Element('node_state', { ...node, ...STATES[state] }));
+  }
   return cib;
 }

@@ -1,4 +1,5 @@
 import { watchdogSeconds } from '../../../cib/options/watchdog.js';
+import { sbdOption } from '../../clients/sbd/settings.js';
 
 export interface DisklessSbd {
   /** The watchdog timeout. */
@@ -9,7 +10,7 @@ export interface DisklessSbd {
 
 /** Reads sbd's settings from the environment. @returns undefined if there are none, or if sbd uses disks */
 export function disklessSbd(env: NodeJS.ProcessEnv): DisklessSbd | undefined {
-  const option = (letter: string) => new RegExp(`.*(?:^|\\s)-${letter}\\s*(\\S+)`).exec(env['SBD_OPTS'] ?? '')?.[1];
+  const option = (letter: string) => sbdOption(env, letter);
   const seconds = watchdogSeconds(option('1') ?? env['SBD_WATCHDOG_TIMEOUT']);
   if (seconds === undefined || env['SBD_DEVICE']?.trim() || option('d')) return undefined;
   return { seconds, node: option('n') };

@@ -1,8 +1,10 @@
-import { booleanValue } from '../../../cib/options/boolean.js';
+import { hostname } from 'node:os';
+import { watchdogSeconds } from '../../../cib/options/watchdog.js';
 import { CibError } from '../../../cib/result/error.js';
 import { openLive } from '../../clients/cib/live.js';
 import type { LauncherState } from '../../clients/launcher/launcher.js';
 import { CHANGED, cibReply, pingReply } from '../../clients/sbd/messages.js';
+import { DEFAULT_WATCHDOG_SECONDS, sbdOption } from '../../clients/sbd/settings.js';
 import { cibOf } from '../../clients/sbd/standing.js';
 import type { Log } from '../../host/logging/log.js';
 import { isSbdWatcher } from '../../host/processes/panic.js';
@@ -36,15 +38,11 @@ export class SbdDriver {
     this.observer = new Observer(world.node, world.clock, () => this.changed());
   }
 
-  /** Whether daemons are to wait for sbd. Both settings are on unless they are switched off (sbd(8)). */
-  get syncsStart(): boolean {
-    return ['SBD_PACEMAKER', 'SBD_SYNC_RESOURCE_STARTUP'].every((name) => booleanValue(this.world.env[name]) !== false);
-  }
-
   /** @throws CibError as `serveLibqb` */
   async serve(): Promise<void> {
     const { env, log } = this.world;
     await serveLibqb({ cib_ro: this.cib, pacemakerd: this.launcher }, log);
+    this.report();
     void this.observer.follow(() => openLive(env, 'pacemakerd'));
   }
 
@@ -54,6 +52,25 @@ export class SbdDriver {
       if (this.isCibOver) client.close();
       else client.tell(request, CHANGED);
     }
+    this.report();
+  }
+
+  private report(): void {
+    const { env, post, isQuorate } = this.world;
+    const seconds = watchdogSeconds(sbdOption(env, '1') ?? env['SBD_WATCHDOG_TIMEOUT']) ?? DEFAULT_WATCHDOG_SECONDS;
+    const status = {
+      hasWatcher: this.subscribers.size > 0,
+      mustSelfFence: this.observer.mustSelfFence,
+      isQuorate: isQuorate(),
+      watchdogMs: 1000 * seconds,
+    };
+    post({ kind: 'sbd-status', status });
+  }
+
+  /** sbd looks for the host name unless it is given another, and never arms itself for a node that it does not find. */
+  private get names(): string[] {
+    const { env, node } = this.world;
+    return [node, sbdOption(env, 'n') ?? hostname().toLowerCase()];
   }
 
   /** The CIB daemon has ended, and will not be started again. */
@@ -79,17 +96,23 @@ export class SbdDriver {
     received: (client, request) => {
       const operation = request.message.get('cib_op');
       // sbd takes a subscription back only to make it anew.
-      if (operation === 'cib_notify') this.subscribers.set(client, request);
+      if (operation === 'cib_notify') {
+        this.subscribers.set(client, request);
+        this.report();
+      }
       if (operation === 'cib_query') void this.query(client, request);
       else client.reply(request, cibReply(request.message));
     },
-    closed: (client) => this.subscribers.delete(client),
+    closed: (client) => {
+      this.subscribers.delete(client);
+      this.report();
+    },
   };
 
   private async query(client: QbClient, request: Packet): Promise<void> {
     const standing = await this.observer.standing();
     const quorate = standing.quorate && this.world.isQuorate();
-    client.reply(request, cibReply(request.message, cibOf({ ...standing, quorate }, this.world.node)));
+    client.reply(request, cibReply(request.message, cibOf({ ...standing, quorate }, ...this.names)));
   }
 
   private readonly launcher: QbService = {

@@ -1,7 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
+import { unpack } from '../../../cib/cluster/unpack.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { LiveClient } from '../../clients/cib/client.js';
-import { type Standing, standingIn, UNKNOWN } from '../../clients/sbd/standing.js';
+import { mustSelfFence, type Standing, standingIn, UNKNOWN } from '../../clients/sbd/standing.js';
 import type { Clock } from '../../host/time/clock.js';
 
 /** Milliseconds between two readings of a CIB that keeps changing: at least, and at most. */
@@ -13,6 +14,8 @@ export type ObservedCib = Pick<LiveClient, 'call' | 'subscribe' | 'onClosed' | '
 
 /** Keeps to what the CIB says of a node, however often its daemon ends. */
 export class Observer {
+  /** As last read: it stays in force while the CIB daemon is down. */
+  mustSelfFence: boolean | undefined;
   private known = UNKNOWN;
   private client: ObservedCib | undefined;
 
@@ -65,14 +68,17 @@ export class Observer {
       });
       const began = clock.monotonic();
       const { output } = await client.call({ operation: 'query' });
-      this.learn(output ? standingIn(output, node, clock.now()) : UNKNOWN);
+      const cluster = output && unpack(output, { now: clock.now(), noCounts: true });
+      if (cluster) this.learn(standingIn(cluster, node), mustSelfFence(cluster, node));
+      else this.learn(UNKNOWN);
       await this.pause(Math.min(Math.max(PAUSE, REST * (clock.monotonic() - began)), LONGEST_PAUSE));
       await woken;
     }
   }
 
-  private learn(standing: Standing): void {
-    if (isDeepStrictEqual(standing, this.known)) return;
+  private learn(standing: Standing, isSelfFencing = this.mustSelfFence): void {
+    if (isDeepStrictEqual(standing, this.known) && isSelfFencing === this.mustSelfFence) return;
+    this.mustSelfFence = isSelfFencing;
     this.known = standing;
     this.changed();
   }

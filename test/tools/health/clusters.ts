@@ -1,7 +1,13 @@
 /** A healthy cluster, and variations that are each broken in one way. */
 import type { Trial } from '../../../cib/document/trial.js';
 import type { HealthCode } from '../../../tools/health/codes.js';
-import type { DeviceRehearsal, MembershipFacts, NodeFacts, TargetRehearsal } from '../../../tools/health/facts.js';
+import type {
+  DeviceRehearsal,
+  MembershipFacts,
+  NodeFacts,
+  SbdFacts,
+  TargetRehearsal,
+} from '../../../tools/health/facts.js';
 import { cibOf, type Situation } from '../../daemon/scheduler/placed.js';
 import { meta, pairs, primitive } from '../../harness/cib.js';
 
@@ -88,15 +94,18 @@ const HEURISTICS: Variation = {
   facts: { rehearsal: [answers(), answers('untested', NODES, 'ping')] },
 };
 
-export const diskless = (timeout: string, watchdog = 5, active = true): Variation => ({
+const MONITORING = { pacemaker: true, hasWatcher: true, hasWatchdog: true };
+const DISK = { path: '/dev/sdb', watchdog: 5, msgwait: 10 };
+
+export const diskless = (timeout: string, watchdog = 5, more: Partial<SbdFacts> = {}): Variation => ({
   devices: '',
   options: { 'have-watchdog': 'true', 'stonith-watchdog-timeout': timeout, 'stonith-timeout': '84s' },
-  facts: { rehearsal: [], sbd: { active, watchdog, disks: [] } },
+  facts: { rehearsal: [], sbd: { active: true, watchdog, disks: [], monitoring: MONITORING, ...more } },
 });
 
-export const disk = (watchdog: number, msgwait: number): Variation => ({
+export const disk = (watchdog: number, msgwait: number, monitoring = MONITORING): Variation => ({
   devices: device({}, 'fence_sbd'),
-  facts: { sbd: { active: true, watchdog: 5, disks: [{ path: '/dev/sdb', watchdog, msgwait }] } },
+  facts: { sbd: { active: true, watchdog: 5, disks: [{ ...DISK, watchdog, msgwait }], monitoring } },
 });
 
 const unit = (state: 'enabled' | 'masked' | 'missing'): Variation => ({
@@ -115,6 +124,8 @@ export const HEALTHY: Readonly<Record<string, Variation>> = {
     options: { 'priority-fencing-delay': '15s' },
   },
   'SBD on a disk, as set up': disk(5, 10),
+  'SBD on a disk, without a Pacemaker watcher': disk(5, 10, { ...MONITORING, pacemaker: false, hasWatcher: false }),
+  'a priority delay of twice the random one': { ...PAIR, options: { 'priority-fencing-delay': '20s' } },
   'diskless SBD, as set up': diskless('15s'),
   'diskless SBD with a qdevice, as set up': {
     ...diskless('70s', 35),
@@ -139,6 +150,10 @@ export const BROKEN_IN_CIB: Broken = {
   'fencing disabled': [{ options: { 'fencing-enabled': 'false' } }, 'fencing-disabled'],
   'two nodes without a delay': [{ ...PAIR, devices: device() }, 'fencing-race'],
   'two nodes with equal delays': [{ ...PAIR, devices: device({ pcmk_delay_base: '20s' }) }, 'fencing-race'],
+  'a priority delay below twice the random one': [
+    { ...PAIR, options: { 'priority-fencing-delay': '19s' } },
+    'priority-delay-short',
+  ],
   'a priority delay below the random one': [
     { ...PAIR, options: { 'priority-fencing-delay': '5s' } },
     'priority-delay-short',
@@ -201,7 +216,22 @@ export const BROKEN: Broken = {
     'watchdog-below-qdevice',
   ],
   'msgwait equal to the watchdog timeout': [disk(10, 10), 'msgwait-short'],
-  'sbd stopped': [diskless('15s', 5, false), 'sbd-inactive'],
+  'sbd stopped': [diskless('15s', 5, { active: false }), 'sbd-inactive'],
+  'a watcher that keeps failing': [
+    diskless('15s', 5, { monitoring: { ...MONITORING, hasWatcher: false } }),
+    'sbd-not-watching',
+  ],
+  'SBD_PACEMAKER=no': [
+    diskless('15s', 5, { monitoring: { ...MONITORING, pacemaker: false, hasWatcher: false } }),
+    'sbd-pacemaker-off',
+  ],
+  'diskless SBD without a watchdog': [
+    diskless('15s', 5, { monitoring: { ...MONITORING, hasWatchdog: false } }),
+    'sbd-no-watchdog',
+  ],
+  'SBD on a disk without a watchdog': [disk(5, 10, { ...MONITORING, hasWatchdog: false }), 'sbd-no-watchdog'],
+  'a watchdog timeout with disks': [diskless('15s', 5, { disks: [DISK] }), 'sbd-disk-with-watchdog-timeout'],
+  'diskless SBD on an older build': [diskless('15s', 5, { monitoring: undefined }), 'not-checked'],
   'diskless SBD on two nodes': [{ ...PAIR, ...diskless('15s') }, 'sbd-two-node'],
   'two nodes without two_node': [{ ...PAIR, membership: { essential: ['n1', 'n2'] } }, 'quorum-at-risk'],
   'one of three nodes offline': [

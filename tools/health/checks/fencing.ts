@@ -2,9 +2,10 @@
 
 import { finding, type HealthFinding } from '../codes.js';
 import { unsafeParameter } from '../collect/rehearsal.js';
-import { canFence, type FencingPlan, fencingPlan, isHeuristic, isolates, total, usesSbd } from '../fencing-plan.js';
+import { canFence, type FencingPlan, fencingPlan, isHeuristic, isolates, total } from '../fencing-plan.js';
 import { fencingTargets, membersOf, type Survey } from '../survey.js';
-import { crm, fencingProperty, onNode, pcs, setParameter, setProperty } from './fixes.js';
+import { crm, fencingProperty, pcs, setParameter, setProperty } from './fixes.js';
+import { checkSbd } from './sbd.js';
 
 const RACE_DELAY_SECONDS = 15;
 
@@ -31,7 +32,7 @@ export function* checkFencing(survey: Survey): Iterable<HealthFinding> {
     const found = [...checkHeuristics(plan), ...checkSbd(survey, plan)];
     yield* found;
     if (!canFence(plan)) yield impossible(survey, plan);
-    else if (![...problems, ...found].some(({ node, state }) => node === name && state === 'error')) {
+    else if (found.length === 0 && !problems.some(({ node, state }) => node === name && state === 'error')) {
       yield* ready(survey, plan);
     }
   }
@@ -100,15 +101,6 @@ function* checkHeuristics({ target, levels, effective, hasTopology }: FencingPla
       : { inspect: 'pcs stonith config' };
     yield finding('fencing-heuristics-alone', text, { node: target, ...remedy });
   }
-}
-
-function* checkSbd({ facts }: Survey, { target: node, levels, watchdog }: FencingPlan): Iterable<HealthFinding> {
-  const reliesOnSbd = watchdog !== undefined || levels.flat().some(({ device }) => usesSbd(device));
-  if (!reliesOnSbd || facts.get(node)?.sbd?.active !== false) return;
-  yield finding('sbd-inactive', 'fencing relies on SBD, but sbd is not running: the node would not reset', {
-    node,
-    inspect: onNode(node, 'systemctl', 'status', 'sbd'),
-  });
 }
 
 /** After a split both nodes carry on, and each fences the other. */

@@ -104,7 +104,7 @@ function* checkDevice({ cluster }: Survey, { device, agentDelay, msgwait }: Fenc
 function* checkPriorityDelay({ cluster }: Survey, plans: readonly FencingPlan[]): Iterable<HealthFinding> {
   const priority = cluster.options.priorityFencingDelayMs / 1000;
   const longest = Math.max(0, ...plans.map((plan) => total(plan, (step) => step.delay.max + step.agentDelay)));
-  if (priority === 0 || priority > longest) return;
-  const text = `priority-fencing-delay (${priority}s) does not exceed the devices' delay (${longest}s): the active node can lose a fencing race`;
+  if (priority === 0 || priority >= 2 * longest) return;
+  const text = `priority-fencing-delay (${priority}s) is below twice the devices' delay (${longest}s): the active node can lose a fencing race`;
   yield finding('priority-delay-short', text, { fix: setProperty('priority-fencing-delay', `${2 * longest}s`) });
 }

@@ -2,10 +2,12 @@
 import { dirname, join } from 'node:path';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Primitive } from '../../../cib/cluster/model/resource.js';
+import { booleanValue } from '../../../cib/options/boolean.js';
 import { WATCHDOG_AGENT } from '../../../cib/options/watchdog.js';
 import { CibError } from '../../../cib/result/error.js';
 import { agentFile, unitFile, unitName } from '../../../daemon/agents/list.js';
 import { connectFencer } from '../../../daemon/clients/fencer/live.js';
+import { connectLauncher } from '../../../daemon/clients/launcher/launcher.js';
 import { openAdministration } from '../../../daemon/clients/membership/open.js';
 import { disklessSbd } from '../../../daemon/executor/watchdog/settings.js';
 import { hostFenceAgents } from '../../../daemon/fencer/agents.js';
@@ -13,6 +15,7 @@ import { readConfiguration } from '../../../daemon/fencer/configuration.js';
 import { UNKNOWN_AGENT } from '../../../daemon/fencer/device.js';
 import { logFile } from '../../../daemon/host/fs/directories.js';
 import { EVENTS_FILE } from '../../../daemon/host/logging/events.js';
+import { findSbd, holdsWatchdog } from '../../../daemon/host/processes/panic.js';
 import { isActive, servicesBy } from '../../../daemon/host/processes/services.js';
 import { primitivesOf } from '../../../daemon/simulation/audit.js';
 import type { SetupContext } from '../../setup/context.js';
@@ -20,7 +23,15 @@ import type { Runner } from '../../setup/remote/runner.js';
 import { DEFAULTS, dump, timeoutsIn } from '../../setup/sbd/disk.js';
 import { devicesOf, readSettings, settingOf } from '../../setup/sbd/sysconfig.js';
 import { basicFacts } from '../basic.js';
-import type { AgentFacts, DeviceRehearsal, MembershipFacts, NodeFacts, RecordedDuration, SbdFacts } from '../facts.js';
+import type {
+  AgentFacts,
+  DeviceRehearsal,
+  MembershipFacts,
+  NodeFacts,
+  RecordedDuration,
+  SbdFacts,
+  SbdMonitoring,
+} from '../facts.js';
 import { agentSpec, fencingTargets, membersOf } from '../survey.js';
 import { durationsIn } from './events.js';
 import { membershipFacts } from './membership.js';
@@ -59,10 +70,14 @@ export async function localFacts(context: SetupContext, cluster: Cluster, node: 
   const timing = await timingFacts(context, cluster, node);
   const gaps = [...timing.gaps];
   const agents = await attempt(gaps, 'agents', agentFacts(context, cluster));
+  // A remote node counts as self-fencing only while pacemaker-remoted makes these checks itself.
   if (isRemote(cluster, node)) return { ...timing, agents, gaps };
+  const sbd = timing.sbd?.active
+    ? { ...timing.sbd, monitoring: await attempt(gaps, 'SBD', sbdMonitoring(context)) }
+    : timing.sbd;
   const basic = await attempt(gaps, 'services', basicFacts(context, undefined, node, false));
   const rehearsal = await attempt(gaps, 'fence devices', askFencer(context, cluster, node));
-  return { ...timing, agents, basic, rehearsal, gaps };
+  return { ...timing, sbd, agents, basic, rehearsal, gaps };
 }
 
 async function askEngine({ env }: SetupContext, cluster: Cluster): Promise<MembershipFacts> {
@@ -105,6 +120,23 @@ async function sbdFacts(runner: Runner): Promise<SbdFacts> {
   const variables = ['SBD_WATCHDOG_TIMEOUT', 'SBD_OPTS'].map((name) => [name, settingOf(settings, name)]);
   const watchdog = disklessSbd(Object.fromEntries(variables))?.seconds ?? DEFAULTS.watchdog;
   return { active, watchdog, disks: await Promise.all(disks) };
+}
+
+async function sbdMonitoring(context: SetupContext): Promise<SbdMonitoring> {
+  // Only root can see which files sbd has open.
+  if (process.getuid?.() !== 0) throw new CibError('EACCES', 'only root can inspect sbd');
+  const settings = await readSettings(await context.runner(), undefined);
+  const inquisitor = findSbd(context.env);
+  const launcher = await connectLauncher(context.env, 'crm');
+  try {
+    return {
+      pacemaker: booleanValue(settingOf(settings, 'SBD_PACEMAKER')) !== false,
+      hasWatcher: (await launcher.status()).hasSbdWatcher,
+      hasWatchdog: inquisitor !== undefined && holdsWatchdog(inquisitor),
+    };
+  } finally {
+    launcher.close();
+  }
 }
 
 async function recordedDurations({ env }: SetupContext, runner: Runner): Promise<RecordedDuration[]> {

@@ -21,14 +21,20 @@ export interface SbdOptions {
 }
 
 const WATCHDOG = '/dev/watchdog';
+/** The schema of the CIB that sbd's Pacemaker watcher is given, and validates. */
+const SCHEMA = '/usr/share/pacemaker/pacemaker-3.0.rng';
 
 /** @throws CibError if SBD is not here, or a device is none */
 export async function checkSbd(setup: Setup, { devices, diskless, watchdog }: SbdOptions): Promise<void> {
   if (!(await has(setup, undefined, 'sbd'))) throw new CibError('ENOENT', 'sbd is not installed');
   if (diskless && (await setup.runner.run(undefined, ['test', '-d', '/run/systemd/system'])).status !== 0)
     throw new CibError('ENOTSUP', 'diskless SBD requires systemd: the init script does not start it');
+  if (diskless && (await setup.runner.run(undefined, ['test', '-r', SCHEMA])).status !== 0)
+    throw new CibError('ENOENT', `diskless SBD requires ${SCHEMA}: install pacemaker-common (rpm: pacemaker-schemas)`);
   await checkDevices(setup.runner, devices, [undefined]);
   const device = watchdogDevice(watchdog);
+  if (device === '/dev/null')
+    setup.note('/dev/null is not a watchdog: sbd cannot reset a hung host. Use it only for tests');
   const { status } = await setup.runner.run(undefined, ['test', '-c', device]);
   if (status !== 0)
     throw new CibError('ENXIO', `${device} is not a watchdog device: load a driver first (softdog as a last resort)`);

@@ -1,7 +1,8 @@
 import t from 'tap';
+import { unpack } from '../../../../cib/cluster/unpack.js';
 import { upgradeConfigured } from '../../../../cib/upgrade/configured.js';
 import { parseXml } from '../../../../cib/xml/parse.js';
-import { cibOf, standingIn } from '../../../../daemon/clients/sbd/standing.js';
+import { cibOf, mustSelfFence, standingIn } from '../../../../daemon/clients/sbd/standing.js';
 
 const NOW = 1_800_000_000_000;
 
@@ -11,7 +12,7 @@ t.test("sbd's CIB says what it is to say, also once Pacemaker 3 has upgraded it"
       for (const hasCoordinator of [true, false]) {
         const standing = { hasCoordinator, quorate, state };
         const { root } = await upgradeConfigured(cibOf(standing, 'alice'), {});
-        t.same(standingIn(root, 'alice', NOW), standing);
+        t.same(standingIn(unpack(root, { now: NOW }), 'alice'), standing);
       }
 });
 
@@ -30,9 +31,42 @@ const afterStop = (status: number) =>
   </status></cib>`);
 
 t.test('what a resource does to its node counts, though sbd sees no resources', async (t) => {
-  t.same(standingIn(afterStop(0), 'alice', NOW), { hasCoordinator: true, quorate: true, state: 'online' });
+  t.same(standingIn(unpack(afterStop(0), { now: NOW }), 'alice'), {
+    hasCoordinator: true,
+    quorate: true,
+    state: 'online',
+  });
   t.same(
-    ['alice', 'bob', 'stranger'].map((name) => standingIn(afterStop(1), name, NOW).state),
+    ['alice', 'bob', 'stranger'].map((name) => standingIn(unpack(afterStop(1), { now: NOW }), name).state),
     ['unclean', 'online', 'offline'],
   );
+});
+
+t.test('sbd finds its node under the host name too', async (t) => {
+  const cib = cibOf({ hasCoordinator: true, quorate: true, state: 'online' }, 'Alice', 'db1', 'alice');
+  t.same(
+    unpack(cib, { now: NOW }).nodes.map(({ name, online }) => `${name} ${online}`),
+    ['alice true', 'db1 true'],
+  );
+});
+
+t.test('which nodes must self-fence', async (t) => {
+  const onlyBob = `<primitive id="watchdog" class="stonith" type="fence_watchdog"><instance_attributes id="a">
+    <nvpair id="list" name="pcmk_host_list" value="bob"/></instance_attributes></primitive>`;
+  for (const [options, resources, expected] of [
+    [{}, '', false],
+    [{ 'stonith-watchdog-timeout': '0' }, '', false],
+    [{ 'stonith-watchdog-timeout': '15s' }, '', true],
+    [{ 'fencing-watchdog-timeout': '-1' }, '', true],
+    [{ 'stonith-watchdog-timeout': '15s' }, onlyBob, false],
+    [{ 'stonith-watchdog-timeout': '15s', 'stonith-enabled': 'false' }, '', false],
+  ] as const) {
+    const pairs = Object.entries(options).map(
+      ([name, value]) => `<nvpair id="${name}" name="${name}" value="${value}"/>`,
+    );
+    const cib = parseXml(`<cib><configuration>
+      <crm_config><cluster_property_set id="options">${pairs.join('')}</cluster_property_set></crm_config>
+      <resources>${resources}</resources></configuration><status/></cib>`);
+    t.equal(mustSelfFence(unpack(cib, { now: NOW }), 'alice'), expected, JSON.stringify(options));
+  }
 });

@@ -1,0 +1,38 @@
+import { booleanValue } from '../../../cib/options/boolean.js';
+import { isLab } from '../../host/lab.js';
+import { findSbd } from '../../host/processes/panic.js';
+import type { SbdDriver, SbdWorld } from './driver.js';
+
+/** Loads the driver only on a host with sbd: it brings along libqb and the code that reads a CIB. */
+export class SbdLink {
+  private driver: SbdDriver | undefined;
+  private isAttached = false;
+
+  constructor(private readonly world: SbdWorld) {}
+
+  /**
+   * Start serving sbd if it runs.
+   * @param isResumed the node is a member already, so it may count on an sbd that is restarting or has exited
+   * @returns whether daemons are to wait for sbd's first ping
+   * @throws CibError as `serveLibqb`
+   */
+  async attach({ isResumed = false } = {}): Promise<boolean> {
+    if (this.isAttached) return false;
+    const { env } = this.world;
+    const isRunning = findSbd(env) !== undefined;
+    const isExpected = isResumed && !isLab(env) && env['SBD_WATCHDOG_TIMEOUT'] !== undefined;
+    if (!isRunning && !isExpected) return false;
+    this.isAttached = true;
+    const { SbdDriver } = await import('./driver.js');
+    this.driver = new SbdDriver(this.world);
+    await this.driver.serve();
+    // Both settings are on unless they are switched off (sbd(8)).
+    return (
+      isRunning && ['SBD_PACEMAKER', 'SBD_SYNC_RESOURCE_STARTUP'].every((name) => booleanValue(env[name]) !== false)
+    );
+  }
+
+  changed(): void {
+    this.driver?.changed();
+  }
+}
