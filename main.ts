@@ -1,9 +1,10 @@
 #!/usr/bin/env node
+import { basename } from 'node:path';
 /**
  * The one executable: the name it is called by chooses the command, as in busybox.
  * `metronome NAME ARG…` does the same under any name.
  */
-import { basename } from 'node:path';
+import { writeAll } from './daemon/host/stdio.js';
 
 /** `exe`: `crm cluster upgrade` asks /proc/PID/exe which build a daemon runs. */
 const OWN_NAMES = new Set(['exe', 'metronome', 'main', 'main.js', 'main.ts']);
@@ -31,6 +32,15 @@ const DESCRIBED = /^pacemaker-(?:based|controld|fenced|schedulerd)$/;
 /** What the runtime puts in the place of bytes that are no UTF-8: saved, it would damage a configuration. */
 const UNREADABLE = '\ufffd';
 
+const ABOUT = ['', '--help', '-h', '--version'];
+const NEEDS_NO_CLUSTER = new Set([...ABOUT, 'complete']);
+/** To ignore `CIB_port` would be to act on the local cluster instead of the one that is meant. */
+const NO_REMOTE_CIB =
+  'CIB_port is set, but remote CIB administration is not supported: run the command on a cluster node ' +
+  '(ssh NODE COMMAND) or use pcsd; unset CIB_port to act locally';
+/** The exit status of Pacemaker's tools when they cannot reach the remote CIB. */
+const NOT_CONNECTED = 102;
+
 async function main(): Promise<number> {
   // A compiled executable reports its own path in argv[1]; what the user called it by is argv0.
   let [name, args] = [basename(process.env['METRONOME_ARGV0'] ?? process.argv0), process.argv.slice(2)];
@@ -40,7 +50,7 @@ async function main(): Promise<number> {
   }
   const broken = args.findIndex((arg) => arg.includes(UNREADABLE));
   if (broken >= 0) {
-    process.stderr.write(`${name}: argument ${broken + 1} is not valid UTF-8\n`);
+    writeAll(2, `${name}: argument ${broken + 1} is not valid UTF-8\n`);
     return name === 'crm' ? 2 : 64;
   }
   if (DESCRIBED.test(name) && (TOLD.has(args[0] ?? '') || !DAEMONS.has(name))) {
@@ -54,6 +64,10 @@ async function main(): Promise<number> {
     // What a daemon has left open must not keep it when it has been told to stop.
     process.exit(await (await daemon())(args));
   }
+  if (process.env['CIB_port'] && !NEEDS_NO_CLUSTER.has(name)) {
+    writeAll(2, `${name}: ${NO_REMOTE_CIB}\n`);
+    return name === 'crm' || name === 'pcs' ? 1 : NOT_CONNECTED;
+  }
   if (name === 'crm') {
     const { runShell } = await import('./shell/main.js');
     return runShell(args);
@@ -66,7 +80,7 @@ async function main(): Promise<number> {
     const { runReport } = await import('./shell/crm_report.js');
     return runReport(args);
   }
-  if (['', '--help', '-h', '--version'].includes(name)) {
+  if (ABOUT.includes(name)) {
     const { runAbout } = await import('./tools/about.js');
     return runAbout(name, args);
   }
@@ -84,10 +98,10 @@ async function failed(error: unknown): Promise<number> {
   if (error instanceof Error && 'syscall' in error) {
     const { fromFileError } = await import('./cib/result/error.js');
     const { message, exit } = fromFileError(error);
-    process.stderr.write(`${basename(process.env['METRONOME_ARGV0'] ?? process.argv0)}: ${message}\n`);
+    writeAll(2, `${basename(process.env['METRONOME_ARGV0'] ?? process.argv0)}: ${message}\n`);
     return exit.number;
   }
-  process.stderr.write(`metronome: internal error: ${error instanceof Error ? error.stack : String(error)}\n`);
+  writeAll(2, `metronome: internal error: ${error instanceof Error ? error.stack : String(error)}\n`);
   return 70;
 }
 

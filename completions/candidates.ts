@@ -6,6 +6,7 @@ import type { ClientEnvironment } from '../daemon/clients/cib/client.js';
 import { openCib } from '../daemon/clients/cib/open.js';
 import { shadowFile } from '../daemon/clients/cib/shadow.js';
 import type { ValueKind } from '../daemon/host/options/option.js';
+import { writeAll } from '../daemon/host/stdio.js';
 import { TOOLS } from '../tools/registry.js';
 
 const SECTIONS =
@@ -57,7 +58,7 @@ export async function runComplete(args: readonly string[], env: ClientEnvironmen
   try {
     // What cannot be typed would only disturb the terminal.
     const found = (await candidates(args[0] as ValueKind, env)).filter((name) => !/\p{C}/u.test(name));
-    process.stdout.write(found.map((name) => `${name}\n`).join(''));
+    writeAll(1, found.map((name) => `${name}\n`).join(''));
     return 0;
   } catch {
     return 1;

@@ -1,6 +1,7 @@
 import { hostname } from 'node:os';
 import { CibError } from '../cib/result/error.js';
 import { UsageError } from '../daemon/host/options/parse.js';
+import { isTerminal, writeAll } from '../daemon/host/stdio.js';
 import { useSystemZone } from '../daemon/host/time/zone.js';
 import { shellLine } from '../tools/setup/remote/runner.js';
 import { isLevel } from './level.js';
@@ -26,11 +27,11 @@ export async function runShell(args: readonly string[]): Promise<number> {
     line = parseCommandLine(args);
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    process.stderr.write(`${USAGE}crm: ${error.message}\n`);
+    writeAll(2, `${USAGE}crm: ${error.message}\n`);
     return 2;
   }
   if (line.show === 'version') {
-    process.stdout.write(`${VERSION}\n`);
+    writeAll(1, `${VERSION}\n`);
     return 0;
   }
   const env = { ...process.env };
@@ -107,7 +108,7 @@ async function run(session: Session, { words, file, cib }: CommandLine): Promise
     // The name of a level alone starts a session there; everything else is done.
     if (quits || !ok || session.stack.length === 1) return status;
   }
-  if (file === undefined && process.stdin.isTTY && process.stdout.isTTY) {
+  if (file === undefined && isTerminal(0) && isTerminal(1)) {
     const [{ converse }, { openHistory }] = await Promise.all([
       import('./terminal/repl.js'),
       import('./terminal/history.js'),

@@ -1,6 +1,7 @@
 import { METRONOME_VERSION } from '../cib/document/product.js';
 import { BUILD } from '../daemon/host/build.js';
 import { commandFolder } from '../daemon/host/processes/subdaemon.js';
+import { writeAll } from '../daemon/host/stdio.js';
 import { PROTOCOL_VERSIONS, rangeText, STORE_FORMAT } from '../daemon/host/versions.js';
 
 const USAGE = `Usage: metronome COMMAND [ARGUMENT...]
@@ -18,6 +19,6 @@ Build ${BUILD.id}, protocol ${rangeText(PROTOCOL_VERSIONS)}, store format ${STOR
 export function runAbout(option: string, args: readonly string[]): number {
   const build = { ...BUILD, protocol: PROTOCOL_VERSIONS, format: STORE_FORMAT, commands: commandFolder() };
   const version = args.includes('--json') ? `${JSON.stringify(build)}\n` : VERSION;
-  (option === '' ? process.stderr : process.stdout).write(option === '--version' ? version : USAGE);
+  writeAll(option === '' ? 2 : 1, option === '--version' ? version : USAGE);
   return option === '' ? 64 : 0;
 }

@@ -1,8 +1,9 @@
+import { writeAll } from '../daemon/host/stdio.js';
 import { nearest } from './command/suggest.js';
 
 /** Say that no command has this name, and which one may be meant. @returns the exit status */
 export function unknownCommand(name: string, known: readonly string[]): number {
   const near = nearest(name, known);
-  process.stderr.write(`metronome: unknown command '${name}'${near ? ` (did you mean ${near}?)` : ''}\n`);
+  writeAll(2, `metronome: unknown command '${name}'${near ? ` (did you mean ${near}?)` : ''}\n`);
   return 127;
 }

@@ -3,9 +3,8 @@
  * allocator takes each rest of a tenth of a second for the time to tidy up, and whoever wakes it meanwhile has to
  * wait: that was a quarter of what a change of the cluster took of the processors. Once in two seconds is enough.
  */
-import { statSync } from 'node:fs';
 import { basename } from 'node:path';
-import { restartWith, takeBack } from './restart.js';
+import { linkOf, restartWith, takeBack } from './restart.js';
 import { trimMemoryWhenIdle } from './trim-memory.js';
 
 const DAEMONS = /^(?:corosync|pacemakerd|pacemaker-(?:attrd|based|controld|execd|fenced|remoted|schedulerd)|pcsd)$/;
@@ -22,18 +21,6 @@ const SETTINGS = {
   // The heap size at which garbage is first collected; commands keep the default of 8 MiB
   BUN_JSC_largeHeapSize: String(1024 * 1024),
 };
-
-/** By the link that it was called by, as a process goes by the name of what it executes: if that is this program. */
-function linkOf(argv0) {
-  const folders = argv0.includes('/') ? [''] : (process.env.PATH ?? '').split(':').map((folder) => `${folder || '.'}/`);
-  const self = statSync('/proc/self/exe');
-  return folders
-    .map((folder) => folder + argv0)
-    .find((file) => {
-      const status = statSync(file, { throwIfNoEntry: false });
-      return status?.ino === self.ino && status.dev === self.dev;
-    });
-}
 
 function begin() {
   const { argv, argv0 } = process;

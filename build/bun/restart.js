@@ -2,18 +2,87 @@
  * Bun takes settings of its engine from the environment alone, when a process begins: where others than the usual
  * ones pay, the process starts anew, as itself, with them set.
  */
+import { statSync } from 'node:fs';
+import { HEAP_CAP, isOvercommitStrict, SMALL_RESERVATIONS } from '../../daemon/host/overcommit.ts';
+
+const RLIMIT_DATA = 2;
+/**
+ * Machine code commits the first GB of its heap at once, and no setting but a cap changes that. If this limit
+ * refuses it, the runtime commits the heap as it grows. The limit is lifted as soon as the process has started.
+ */
+const START_DATA_LIMIT_BYTES = 512n * 1024n * 1024n;
+/** Marks a process that was restarted with bounds, and holds the soft limit that it had before. */
+const SAVED_LIMIT = 'METRONOME_SAVED_DATA_LIMIT';
+/** The runtime closes inherited descriptors when it restarts. */
+const NAMES_DESCRIPTOR = /\/(?:dev|proc\/self)\/fd\//;
+
+const isBounded = liftStartLimit();
+const isStrict = isBounded || isOvercommitStrict();
+
+/** Set the soft limit. @returns the previous one */
+function changeDataLimit(change) {
+  const { dlopen } = require('bun:ffi');
+  const { prlimit } = dlopen('libc.so.6', { prlimit: { args: ['i32', 'i32', 'ptr', 'ptr'], returns: 'i32' } }).symbols;
+  const limits = new BigUint64Array(2);
+  prlimit(0, RLIMIT_DATA, null, limits);
+  const [previous] = limits;
+  limits[0] = change(previous);
+  prlimit(0, RLIMIT_DATA, limits, null);
+  return previous;
+}
+
+/** Children inherit neither the limit nor the settings. @returns whether this process was started with them */
+function liftStartLimit() {
+  const saved = process.env[SAVED_LIMIT];
+  if (saved === undefined || !/^\d+$/.test(saved)) return false;
+  changeDataLimit(() => BigInt(saved));
+  takeBack({ ...SMALL_RESERVATIONS, [SAVED_LIMIT]: saved });
+  return true;
+}
 
 /**
  * @param file what to execute: the process goes by its name
- * @returns only if there is nothing to do: the settings are there, or it cannot be
+ * @returns only if the process cannot be restarted
  */
 export function restartWith(settings, file, ...words) {
   const { env, argv0 } = process;
+  if ([env.CIB_file ?? '', ...words].some((word) => NAMES_DESCRIPTOR.test(word))) return;
+  let limit;
   try {
-    process.execve?.(file, [argv0, ...words], { ...env, ...settings });
+    if (isStrict) {
+      takeBack(HEAP_CAP);
+      limit = changeDataLimit((soft) => (soft < START_DATA_LIMIT_BYTES ? soft : START_DATA_LIMIT_BYTES));
+    }
+    const bounds = isStrict && { ...SMALL_RESERVATIONS, [SAVED_LIMIT]: String(limit) };
+    process.execve?.(file, [argv0, ...words], { ...env, ...settings, ...bounds });
   } catch {
-    // Then it takes a little more
+    // Then it takes more memory or time
   }
+  if (limit !== undefined) changeDataLimit(() => limit);
+}
+
+/** With strict overcommit, restart a process that has not been restarted for another reason. */
+export function boundReservations() {
+  if (!isStrict || isBounded) return;
+  let file;
+  try {
+    file = linkOf(process.argv0);
+  } catch {
+    // A directory of the PATH cannot be read
+  }
+  restartWith({}, file ?? process.execPath, ...process.argv.slice(2));
+}
+
+/** By the link that it was called by, as a process goes by the name of what it executes: if that is this program. */
+export function linkOf(argv0) {
+  const folders = argv0.includes('/') ? [''] : (process.env.PATH ?? '').split(':').map((folder) => `${folder || '.'}/`);
+  const self = statSync('/proc/self/exe');
+  return folders
+    .map((folder) => folder + argv0)
+    .find((file) => {
+      const status = statSync(file, { throwIfNoEntry: false });
+      return status?.ino === self.ino && status.dev === self.dev;
+    });
 }
 
 /** Was this process started with such settings? What it starts itself is to be as ever. */

@@ -9,6 +9,7 @@ import { systemFiles } from '../host/fs/files.js';
 import { openLog } from '../host/logging/log.js';
 import { afterReading, onSignals, runId } from '../host/processes/process.js';
 import { openNodeLog } from '../host/settings.js';
+import { writeAll } from '../host/stdio.js';
 import { systemClock } from '../host/time/clock.js';
 import { useSystemZone } from '../host/time/zone.js';
 import { NewerFormat } from '../host/versions.js';
@@ -51,7 +52,7 @@ export async function runDaemon(args: readonly string[]): Promise<number> {
   const isRoot = process.getuid?.() === 0;
   const options = readOptions(args, process.env, isRoot || (isLaunched(process.env) && ownName() === FILE_OWNER));
   if ('text' in options) {
-    process[options.status === 0 ? 'stdout' : 'stderr'].write(options.text);
+    writeAll(options.status === 0 ? 1 : 2, options.text);
     return options.status;
   }
   // One that somebody tries out alone tells nothing to the logs of this host's cluster.

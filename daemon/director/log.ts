@@ -2,6 +2,7 @@ import { appendFileSync } from 'node:fs';
 import { CibError } from '../../cib/result/error.js';
 import { harmless } from '../host/logging/printable.js';
 import { startProgram } from '../host/processes/program.js';
+import { writeAll } from '../host/stdio.js';
 
 export type Write = (text: string) => void;
 
@@ -22,8 +23,6 @@ export function writeMoment(now: number): string {
  * @throws CibError if the file can't be written
  */
 export function openDirectorLog(target: string | undefined, name: string, now: () => number): Write {
-  // Who reads it may go away
-  if (target === undefined) process.stdout.on('error', () => {});
   try {
     if (target?.startsWith('/')) appendFileSync(target, '', { mode: 0o640 });
   } catch (error) {
@@ -32,7 +31,7 @@ export function openDirectorLog(target: string | undefined, name: string, now: (
   return (text) => {
     const told = harmless(text).replaceAll('\n', ' ');
     try {
-      if (target === undefined) process.stdout.write(`[${writeMoment(now())}] ${told}\n`);
+      if (target === undefined) writeAll(1, `[${writeMoment(now())}] ${told}\n`);
       // Opened for each line, so that it can be rotated at any time
       else if (target.startsWith('/'))
         appendFileSync(target, `[${writeMoment(now())}|${name}|${process.pid}] ${told}\n`, { mode: 0o640 });

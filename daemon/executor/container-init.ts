@@ -37,7 +37,7 @@ export async function runContainerInit(name: string, args: readonly string[]): P
     for (const signal of FORWARDED_SIGNALS) process.on(signal, () => daemon.kill(signal));
     const daemon = startDaemon(name, (end) => resolve(end.kind === 'exited' ? end.status : 1), {
       args,
-      output: process.stdout.fd,
+      output: 1,
     });
   });
 }

@@ -14,6 +14,7 @@ import {
   isReadableBy,
 } from '../host/processes/privileges.js';
 import { buildDirectory, isScript } from '../host/processes/subdaemon.js';
+import { writeAll } from '../host/stdio.js';
 import { systemClock } from '../host/time/clock.js';
 import { SYSTEM_RUN_DIRECTORY } from '../ipc/location.js';
 
@@ -38,7 +39,7 @@ export async function switchToDaemonUser(name: string, env: Environment): Promis
   const account = daemonAccount();
   // On Node, modules are loaded from the build directory later
   if (!account || (isScript() && !isReadableBy(buildDirectory(), account))) {
-    process.stderr.write(`${name}: running as root: the user hacluster is missing or cannot read this build\n`);
+    writeAll(2, `${name}: running as root: the user hacluster is missing or cannot read this build\n`);
     return;
   }
   const directories = nodeDirectories(env);

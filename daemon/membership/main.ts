@@ -12,6 +12,7 @@ import { type Log, openLog } from '../host/logging/log.js';
 import { lockCode, runFirst } from '../host/processes/priority.js';
 import { onSignals } from '../host/processes/process.js';
 import { detach } from '../host/processes/subdaemon.js';
+import { writeAll } from '../host/stdio.js';
 import { systemClock } from '../host/time/clock.js';
 import { runDirectories } from '../ipc/location.js';
 import { type Caller, serve } from '../ipc/service.js';
@@ -37,7 +38,7 @@ const BAD_CONFIGURATION = 8;
 export async function runCorosync(args: readonly string[]): Promise<number> {
   const options = readOptions(args, process.env);
   if ('text' in options) {
-    process.stdout.write(options.text);
+    writeAll(1, options.text);
     return options.status;
   }
   try {
@@ -50,7 +51,7 @@ export async function runCorosync(args: readonly string[]): Promise<number> {
     return 0;
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
-    process.stderr.write(`${NAME}: ${error.located}\n`);
+    writeAll(2, `${NAME}: ${error.located}\n`);
     return BAD_CONFIGURATION;
   }
 }

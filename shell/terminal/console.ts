@@ -1,5 +1,5 @@
 import { harmless } from '../../daemon/host/logging/printable.js';
-import { writeAll } from '../../tools/command/write.js';
+import { isTerminal, writeAll } from '../../daemon/host/stdio.js';
 import type { Console } from '../session.js';
 import { isYesOrNo, yesOrNo } from './answers.js';
 import { DISPLAYS, type Display, paintFor, wantsColor } from './colors.js';
@@ -8,8 +8,8 @@ type Environment = Readonly<Record<string, string | undefined>>;
 
 /** This process's streams. Questions and editors need a terminal at both ends. */
 export function processConsole(env: Environment, display: Display | undefined): Console {
-  const [input, output] = [process.stdin.isTTY === true, process.stdout.isTTY === true];
-  const errors = process.stderr.isTTY === true;
+  const [input, output] = [isTerminal(0), isTerminal(1)];
+  const errors = isTerminal(2);
   const base: Console = {
     out: (text) => writeAll(1, text),
     err: (text) => writeAll(2, text),

@@ -2,12 +2,13 @@ import { closeSync, constants, readFileSync } from 'node:fs';
 import { fromSystemError } from '../../cib/result/error.js';
 import type { CibClient } from '../../daemon/clients/cib/client.js';
 import { openUnlessPlanted } from '../../daemon/host/fs/link.js';
+import { isTerminal, writeAll } from '../../daemon/host/stdio.js';
 import { useSystemZone } from '../../daemon/host/time/zone.js';
 import type { Context } from './context.js';
 import { localDaemons } from './daemons.js';
 import { type LogPolicy, logPolicy } from './log.js';
 import type { MakeContext, Streams } from './run.js';
-import { modeOfOutput, writeAll } from './write.js';
+import { modeOfOutput } from './write.js';
 
 useSystemZone();
 
@@ -52,7 +53,7 @@ export const processContext: MakeContext = (shape): Context => {
     ...(process.argv0.endsWith(`/${shape.program}`) && { invoked: process.argv0 }),
     // Asked only by who cares: making process.stdout costs more than most tools' whole work.
     get terminal() {
-      return (shape.format === 'text' || shape.format === 'console') && output === 1 && process.stdout.isTTY === true;
+      return (shape.format === 'text' || shape.format === 'console') && output === 1 && isTerminal(1);
     },
     now: () => new Date(),
     caller,

@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto';
 import { servicesBy } from '../../daemon/host/processes/services.js';
 import type { SetupContext } from '../setup/context.js';
 import { configurationFile } from '../setup/corosync/file.js';
+import { commitWarning } from '../setup/memory.js';
 import { onEach } from '../setup/remote/fanout.js';
 import type { Host } from '../setup/remote/runner.js';
 import type { HealthFinding } from './codes.js';
@@ -56,6 +57,8 @@ export async function basicFacts(context: SetupContext, host: Host, node: string
     state: full.length > 0 ? 'warning' : 'ok',
     text: full.length > 0 ? [...new Set(full)].join(', ') : 'enough free disk space',
   });
+  const shortage = await commitWarning(runner, host);
+  if (shortage) checks.push({ node, check: 'memory', state: 'warning', text: shortage });
   const content = await runner.read(host, configurationFile(context.env));
   return { checks, digest: content && createHash('sha1').update(content).digest('hex') };
 }

@@ -4,6 +4,7 @@ import { FENCING_PARAMETERS } from '../../cib/options/fencing.js';
 import type { Option, OptionList } from '../../cib/options/option.js';
 import { Element, Text } from '../../cib/xml/element.js';
 import { serialize } from '../../cib/xml/serialize.js';
+import { writeAll } from '../../daemon/host/stdio.js';
 import { PRODUCT } from '../command/version.js';
 
 /**
@@ -66,10 +67,10 @@ const ANSWERS: Readonly<Record<string, string>> = {
 export function runDescribed(name: string, args: readonly string[]): number {
   const answer = args[0] === 'metadata' ? daemonMetadata(name) : ANSWERS[args[0] ?? ''];
   if (answer !== undefined) {
-    process.stdout.write(answer);
+    writeAll(1, answer);
     return 0;
   }
-  process.stderr.write(`${name}: this daemon is not available; '${name} metadata' lists its options\n`);
+  writeAll(2, `${name}: this daemon is not available; '${name} metadata' lists its options\n`);
   return UNAVAILABLE;
 }
 

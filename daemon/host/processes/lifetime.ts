@@ -1,6 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import type { Log } from '../logging/log.js';
 import { type DaemonSettings, readDaemonSettings } from '../settings.js';
+import { writeAll } from '../stdio.js';
 import { systemClock } from '../time/clock.js';
 import { panicIfOrphaned } from './panic.js';
 import { onStopSignal } from './process.js';
@@ -46,7 +47,7 @@ export type Start = (settings: DaemonSettings, lifetime: Lifetime) => Promise<()
 export async function runDaemon(name: string, args: readonly string[], start: Start): Promise<number> {
   const settings = readDaemonSettings(name, args, process.env, systemClock.now);
   if ('text' in settings) {
-    process.stdout.write(settings.text);
+    writeAll(1, settings.text);
     return settings.status;
   }
   const { log } = settings;

@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import { constants } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { BUILD } from '../build.js';
+import { HEAP_CAP, isOvercommitStrict, SMALL_RESERVATIONS } from '../overcommit.js';
 
 /** How a process ended. */
 export type ProcessEnd =
@@ -65,8 +66,10 @@ export function startDaemon(
   const [file, ...first] = commandFor(name);
   // The name that this process goes by is not the daemon's
   const { METRONOME_ARGV0: _, ...env } = environment;
+  // Daemons start together, and each would otherwise take all that the kernel can commit until it restarts itself.
+  const bounds = !isScript() && isOvercommitStrict() && { ...SMALL_RESERVATIONS, ...HEAP_CAP };
   const child = spawn(file, [...first, ...args], {
-    env,
+    env: { ...env, ...bounds },
     stdio: ['ignore', output ?? 'ignore', output ?? 'inherit'],
     detached: true,
   });

@@ -5,6 +5,7 @@ import { serializePretty } from '../../../cib/xml/serialize.js';
 import { readStoredCib } from '../../../daemon/cib/store/stored.js';
 import { pack } from '../../../daemon/host/fs/packing.js';
 import { writeDurably } from '../../../daemon/host/fs/write.js';
+import { writeAll } from '../../../daemon/host/stdio.js';
 import { PATHS } from '../../../daemon/pcsd/host.js';
 import { tar } from '../../report/collect/files.js';
 import type { PcsContext } from '../cli/context.js';
@@ -84,7 +85,7 @@ export async function backup([name, ...others]: readonly string[], context: PcsC
   }
   const archive = pack('bzip2', await tar(await filesOf(context), context.world.now().getTime()), path ?? 'the backup');
   if (path === undefined) {
-    process.stdout.write(archive);
+    writeAll(1, archive);
     return;
   }
   try {

@@ -1,6 +1,7 @@
 import { createInterface } from 'node:readline/promises';
 import { Writable } from 'node:stream';
 import { readWhole } from '../../../daemon/host/fs/read.js';
+import { isTerminal, writeAll } from '../../../daemon/host/stdio.js';
 import { changedHosts, type KnownHost } from '../../../daemon/pcsd/known-hosts.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
@@ -109,12 +110,12 @@ export async function tellMembers(context: PcsContext, added: Readonly<Record<st
 async function credentials(context: PcsContext): Promise<readonly [string, string]> {
   let [user, password] = [context.value('u'), context.value('p')];
   if (user !== undefined && password !== undefined) return [user, password];
-  if (!process.stdin.isTTY) {
+  if (!isTerminal(0)) {
     const lines = (await context.world.stdin()).split('\n');
     user ??= lines.shift() ?? '';
     return [user, password ?? lines.shift() ?? ''];
   }
-  user ??= await question('Username: ', process.stderr);
+  user ??= await question('Username: ', isTerminal(2) ? process.stderr : plainErrors());
   if (password === undefined) {
     context.world.warn('Password: ');
     password = await question('', new Writable({ write: (_chunk, _encoding, done) => done() }));
@@ -122,6 +123,14 @@ async function credentials(context: PcsContext): Promise<readonly [string, strin
   }
   return [user, password];
 }
+
+const plainErrors = (): Writable =>
+  new Writable({
+    write(chunk: Uint8Array, _encoding, done) {
+      writeAll(2, chunk);
+      done();
+    },
+  });
 
 /** Not readline-sync: on Bun it prompts through a script that needs Perl and ignores Backspace and Ctrl-C. */
 async function question(text: string, output: NodeJS.WritableStream): Promise<string> {

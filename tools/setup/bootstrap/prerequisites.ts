@@ -2,6 +2,7 @@ import { CibError } from '../../../cib/result/error.js';
 import { parseDocument, valuesAt } from '../../../daemon/corosync/document.js';
 import { isActive } from '../../../daemon/host/processes/services.js';
 import { configurationFile } from '../corosync/file.js';
+import { commitWarning } from '../memory.js';
 import { has, must, type Setup } from './setup.js';
 
 /** What a host needs before it becomes a node. */
@@ -23,6 +24,8 @@ export async function checkPrerequisites(setup: Setup): Promise<void> {
       problems.push(`The service ${service} is missing: install ${source}`);
   if (problems.length > 0)
     throw new CibError('ENOENT', `${setup.context.host} is not ready for a cluster; nothing was changed`, {}, problems);
+  const shortage = await commitWarning(setup.runner, undefined);
+  if (shortage) setup.note(shortage);
 }
 
 /** Debian's Corosync package starts a one-node cluster on loopback. It is a sample unless Pacemaker runs on it. */
