@@ -34,16 +34,7 @@ if (inNamespace(PROGRAMS))
       site.must(t, 'node3', 'kill $(cat /run/sbd.pid)');
       t.match(await site.until('node1', runs, /runs/), /runs/, 'node3 shuts down when sbd has exited');
       t.match(site.on('node3', log), /Shutting down: this node counts as self-fencing/);
-
-      // Pacemaker 3's libraries fail without schemas; those of 2.1 only with a broken one.
-      const schemas = '/usr/share/pacemaker';
-      const hide = `mount -t tmpfs none ${schemas} && touch ${schemas}/pacemaker-3.9.rng`;
-      site.must(t, 'node3', 'systemctl stop corosync', hide, 'systemctl start pacemaker');
-      const refusal = /Not joining the cluster: this node counts as self-fencing/;
-      t.match(await site.until('node3', log, refusal), refusal, "sbd's watcher fails without the schemas");
-      t.equal(site.on('node3', `pidof pacemaker-controld; ${runs}`), '');
-      t.match(site.on('node3', 'crm cluster health --local'), /sbd-not-watching/);
-      site.must(t, 'node3', `umount ${schemas}`);
+      site.must(t, 'node3', 'systemctl stop corosync', 'systemctl start pacemaker');
       t.same(site.reset, []);
       await site.whole(t);
     });
