@@ -48,4 +48,13 @@ export function findBun() {
   return candidates.find((candidate) => spawnSync(candidate, ['--version'], { stdio: 'ignore' }).status === 0);
 }
 
+/** Bun's compiler and the edits of its executable are tested with one version only. @throws for another */
+export function requirePinnedBun() {
+  const { version } = JSON.parse(readFileSync(at('package-lock.json'), 'utf8')).packages['node_modules/bun'];
+  const bun = findBun();
+  const found = bun && spawnSync(bun, ['--version'], { encoding: 'utf8' }).stdout.trim();
+  if (found !== version)
+    throw new Error(`packages need Bun ${version} of package-lock.json, found ${found ?? 'none'}: run npm ci`);
+}
+
 if (process.argv[1] === fileURLToPath(import.meta.url)) bootstrap();

@@ -2,16 +2,16 @@
  * Compiles the executable: `bun compile.js JSON`, with the options below. Run by Bun, as only its API puts other modules in
  * the place of some.
  */
-import { readFileSync } from 'node:fs';
+import { readFileSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { assetsModule } from '../page.mjs';
 
 /**
  * `identity` names the build, `aot` selects machine code instead of bytecode, `order` lists files that order the
  * bytecode, `cross` is the target and the Bun executable of another architecture, `protocol` the version range of a
- * future release, for tests.
+ * future release and `entry` another program, both for tests.
  */
-const { outfile, identity, aot = false, order = [], cross, protocol } = JSON.parse(process.argv[2] ?? '{}');
+const { outfile, identity, aot = false, order = [], cross, protocol, entry } = JSON.parse(process.argv[2] ?? '{}');
 if (!outfile) throw new Error('usage: bun compile.js JSON, with at least outfile and identity');
 
 /** What stands in the executable for a source that is `node:` only, or reads files of the build. */
@@ -23,6 +23,11 @@ const substitutes = {
       importer.includes('/node_modules/') ? undefined : { path: join(import.meta.dir, basename(path)) },
     );
     build.onLoad({ filter: /\/web\/assets\.ts$/ }, () => ({ contents: assetsModule(), loader: 'js' }));
+    // cli-table3 draws no colours for us, and this probe would touch process.stderr (daemon/host/stdio.ts).
+    build.onLoad({ filter: /\/@colors\/colors\/lib\/system\/supports-colors\.js$/ }, () => ({
+      contents: 'exports.supportsColor = () => false;',
+      loader: 'js',
+    }));
   },
 };
 
@@ -49,8 +54,18 @@ const lazyBuiltins = {
   },
 };
 
-await Bun.build({
-  entrypoints: [join(import.meta.dir, 'main.js')],
+/** The compiler's warnings that were found harmless. Any other may mean that code fails at run time. */
+const ACCEPTED_WARNINGS = [
+  // A regular expression that is built at run time is only slower.
+  /^TS100058:/,
+  // Optional packages, required inside a try block
+  /^TS100151: Could not resolve: "(?:cardinal|pg-native)"/,
+  // It adds a symbol to Reflect, which is allowed.
+  /^TS100014:.* \(.*\/node_modules\/reflect-metadata\/Reflect\.js:\d+\)$/s,
+];
+
+const { logs } = await Bun.build({
+  entrypoints: [entry ?? join(import.meta.dir, 'main.js')],
   plugins: aot ? [substitutes] : [substitutes, lazyBuiltins],
   define: {
     COMPILED_BUILD: JSON.stringify(identity),
@@ -66,6 +81,7 @@ await Bun.build({
   bytecode: !aot,
   compile: {
     outfile,
+    // `aotHarden` is off: it costs the scheduler's cases and the simulator about half as much CPU time again.
     ...(aot && { aot }),
     ...cross,
     // Compile to machine code late: most commands end before the optimising compiler's work has paid.
@@ -78,3 +94,13 @@ await Bun.build({
     ...(order.length > 0 && { bytecodeOrder: order }),
   },
 });
+
+const warnings = logs
+  .filter(({ level }) => /^warn/.test(level))
+  .map(({ message, position }) => `${message} (${position?.file}:${position?.line})`)
+  .filter((text) => !ACCEPTED_WARNINGS.some((pattern) => pattern.test(text)));
+if (warnings.length > 0) {
+  rmSync(outfile, { force: true });
+  console.error(`New compiler warnings; fix them, or accept them in build/bun/compile.js:\n${warnings.join('\n')}`);
+  process.exit(1);
+}

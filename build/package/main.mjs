@@ -4,7 +4,7 @@ import { existsSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { at } from '../bootstrap.mjs';
+import { at, bootstrap, requirePinnedBun } from '../bootstrap.mjs';
 import { buildRelease } from '../compile.mjs';
 import { readBuild } from './contents.mjs';
 import { ARCHITECTURES, crossCompile } from './cross.mjs';
@@ -55,6 +55,8 @@ function isAvailable(format) {
 
 async function writePackages(options) {
   const formats = options.format.filter(isAvailable);
+  bootstrap();
+  requirePinnedBun();
   if (!options.from) await buildRelease();
   const native = readBuild(resolve(options.from ?? at('dist')));
   if (!native.executable) throw new Error('packages need the executable, but Bun does not run on this machine');
