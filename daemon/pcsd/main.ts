@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { hostname } from 'node:os';
 import { runDaemon, type Start } from '../host/processes/lifetime.js';
+import { writeAll } from '../host/stdio.js';
 import { systemClock } from '../host/time/clock.js';
 import { AREAS } from './areas.js';
 import { PCSD_CAPABILITIES } from './capabilities.js';
@@ -42,6 +43,6 @@ const startWith =
 export async function runPcsd(args: readonly string[], others: () => Areas = () => ({})): Promise<number> {
   if (args[0] === LOGIN) return runLogin();
   if (!args.includes('--version')) return runDaemon('pcsd', args, startWith(others));
-  process.stdout.write(versionText(args.includes('--full'), PCSD_CAPABILITIES));
+  writeAll(1, versionText(args.includes('--full'), PCSD_CAPABILITIES));
   return 0;
 }
