@@ -68,7 +68,7 @@ export const BREAKS: readonly Break[] = [
     isQuick: true,
     story: 'stack',
     file: `${CONTROLLER}/dc/dc.js`,
-    from: "this.abort('Node state change', { priority: 0 });",
+    from: "this.recalculate('Node state change');",
     to: '',
   },
   {

@@ -1,4 +1,3 @@
-import { INFINITY_SCORE } from '../../../cib/number/score.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { FencingAction } from '../../clients/fencer/fencer.js';
 import type { NodeIdentity } from '../../clients/membership/registry.js';
@@ -90,7 +89,7 @@ export class Dc {
     if (nodes.length === 0) return;
     this.integration.nodesChanged();
     this.rechecks.awaitControllers(nodes, this.host.options.pendingPatience, this.host.now);
-    this.abort('Node state change', { priority: 0 });
+    this.recalculate('Node state change');
   }
 
   controllersChanged(joined: readonly NodeRecord[], left: readonly NodeRecord[]): void {
@@ -140,14 +139,14 @@ export class Dc {
   nodeFenced(node: NodeIdentity, action: FencingAction): void {
     this.outbox.order({ kind: 'fenced', action });
     this.integration.nodeFenced(node.id);
-    if (this.fencing.targets(node.name)) this.abort('Node fenced', { priority: 0 });
+    if (this.fencing.targets(node.name)) this.recalculate('Node fenced');
     else this.abort('External Fencing Operation');
     this.fencing.nodeFenced(node.name);
   }
 
   private fencingEnded({ id }: GraphAction, sequel: Sequel): void {
     this.execution?.confirm(id, sequel === 'done');
-    if (sequel !== 'done') this.abort('Stonith failed', { sequel });
+    if (sequel !== 'done') this.abort('Stonith failed', '', sequel);
   }
 
   takeReply(reply: DcReply): void {
@@ -174,21 +173,23 @@ export class Dc {
     const { running } = this;
     if (!parts || parts.coordinator !== this.term || parts.transition !== running?.graph.id) return;
     const succeeded = refused === undefined && exitStatus === parts.expected;
-    if (running.confirm(parts.action, succeeded) && !succeeded) this.abort('Event failed', { priority: 1 });
+    if (running.confirm(parts.action, succeeded) && !succeeded) this.abort('Event failed');
   }
 
-  /**
-   * Another transition is needed.
-   * @param priority actions of the running transition that have at least this priority still begin
-   */
-  abort(reason: string, { priority = INFINITY_SCORE, sequel = 'restart' as Sequel, path = '' } = {}): void {
-    const { running } = this;
+  /** Calculate another transition once the running one has finished. @param path of the change in the CIB */
+  recalculate(reason: string, path = '', sequel: Sequel = 'restart'): void {
     this.story.because(reason, path);
-    if (!running) this.calculation.markDue();
-    else if (running.abort(priority, sequel, reason) && priority > 0) {
-      const where = path === '' ? '' : ` | path=${path}`;
-      this.host.log('notice', `Transition ${running.graph.id} aborted: ${reason}${where}`);
-    }
+    if (this.running) this.running.requestSequel(sequel);
+    else this.calculation.markDue();
+  }
+
+  /** The same, and the running transition begins no further action. */
+  abort(reason: string, path = '', sequel: Sequel = 'restart'): void {
+    const { running } = this;
+    this.recalculate(reason, path, sequel);
+    if (!running?.abort(reason)) return;
+    const where = path === '' ? '' : ` | path=${path}`;
+    this.host.log('notice', `Transition ${running.graph.id} aborted: ${reason}${where}`);
   }
 
   tick(): void {
@@ -201,7 +202,7 @@ export class Dc {
       this.abort('Action lost');
     }
     if (now >= (integration.deadline ?? Infinity)) integration.deadline = undefined;
-    if (this.rechecks.take(now)) this.abort('Recheck timer', { priority: 0 });
+    if (this.rechecks.take(now)) this.recalculate('Recheck timer');
   }
 
   proceed(): void {
@@ -280,12 +281,12 @@ export class Dc {
         this.integration.proceed();
       }
       this.dispatcher.setMaintenance(action);
-    } else if (task === 'do_shutdown' && node?.id === String(self.id)) execution.abort(0, 'shutdown', 'local shutdown');
+    } else if (task === 'do_shutdown' && node?.id === String(self.id)) execution.requestSequel('shutdown');
     else {
       const outcome = this.dispatcher.begin(action, this.keyOf(action));
       if (outcome !== 'sent') execution.confirm(action.id, outcome === 'succeeded');
       // The node's join or loss starts the next transition; one now would only repeat the action.
-      if (outcome === 'failed') this.abort('Action failed', { priority: 0, sequel: 'wait' });
+      if (outcome === 'failed') this.recalculate('Action failed', '', 'wait');
     }
   }
 

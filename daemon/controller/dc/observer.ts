@@ -10,7 +10,8 @@ import type { DcHost } from './host.js';
 interface Steered {
   readonly term: string;
   readonly execution: TransitionExecution | undefined;
-  abort(reason: string, how?: { readonly priority?: number; readonly path?: string }): void;
+  abort(reason: string, path?: string): void;
+  recalculate(reason: string, path?: string): void;
 }
 
 const connects = ({ task, resource }: GraphAction): boolean =>
@@ -26,7 +27,7 @@ export class CibObserver {
   take(observation: Observation): void {
     switch (observation.kind) {
       case 'changed':
-        this.dc.abort(observation.reason, observation);
+        this.dc.abort(observation.reason, observation.path);
         return;
       case 'removed':
         this.takeRemoval(observation);
@@ -40,7 +41,7 @@ export class CibObserver {
       case 'forgotten': {
         const action = this.dc.execution?.cancellation(observation.entry, observation.node);
         if (action) this.dc.execution?.confirm(action.id, true);
-        else this.dc.abort('Resource operation removal', observation);
+        else this.dc.abort('Resource operation removal', observation.path);
       }
     }
   }
@@ -48,7 +49,8 @@ export class CibObserver {
   private takeRemoval({ node, reason, path }: Extract<Observation, { kind: 'removed' }>): void {
     const { dc } = this;
     // Where it is expected, the transition goes on. But what is gone may have kept something from starting.
-    dc.abort(reason, dc.execution?.takesDown(node) ? { path, priority: 0 } : { path });
+    if (dc.execution?.takesDown(node)) dc.recalculate(reason, path);
+    else dc.abort(reason, path);
   }
 
   private takeResult(entry: Element, node: string): void {
@@ -64,9 +66,9 @@ export class CibObserver {
     // A resync repeats every entry of a node's history.
     if (ends || entry.get('crm-debug-origin') !== 'build_active_RAs')
       this.host.log(verdict.exit === verdict.expected ? 'info' : 'notice', describeResult(entry, name, verdict));
-    if (abort) this.dc.abort(abort.reason, abort);
-    else if (ends && !ends.succeeded) this.dc.abort('Event failed', { priority: 1 });
+    if (abort) this.dc.abort(abort);
+    else if (ends && !ends.succeeded) this.dc.abort('Event failed');
     // Resources are probed on a guest node only once it is there.
-    else if (ends && connects(ends.action)) this.dc.abort('Remote node integrated', { priority: 0 });
+    else if (ends && connects(ends.action)) this.dc.recalculate('Remote node integrated');
   }
 }

@@ -1,4 +1,3 @@
-import { INFINITY_SCORE } from '../../../cib/number/score.js';
 import { isRemoteNode } from '../../clients/executor/executor.js';
 import { invariant } from '../../host/invariant.js';
 import type { GraphAction, Synapse, TransitionGraph } from './graph.js';
@@ -74,19 +73,17 @@ function awaitedProbes(action: GraphAction): string | undefined {
 const recurrenceOf = ({ task, interval }: GraphAction): number => (task === 'monitor' ? interval : 0);
 
 /** All that decides whether a job may begin. */
-const laneOf = ({ synapse: { action, priority }, nodes }: Job): string =>
-  `${action.kind} ${priority} ${isMigration(action)} ${recurrenceOf(action)} ${awaitedProbes(action)} ${disconnects(action) && action.id} ${nodes.join(' ')}`;
+const laneOf = ({ synapse: { action, isUnconditional }, nodes }: Job): string =>
+  `${action.kind} ${isUnconditional} ${isMigration(action)} ${recurrenceOf(action)} ${awaitedProbes(action)} ${disconnects(action) && action.id} ${nodes.join(' ')}`;
 
 /**
- * A transition being carried out: it says which actions may begin, and is told of their ends. What
- * is begun is finished also if the transition is aborted meanwhile; points in the transition, and
- * what has a priority of at least the abort's, go on even then (Pacemaker's pcmk__execute_graph).
+ * A running transition: it decides which actions may begin, and receives their results. After an abort, begun actions
+ * finish, and only pseudo-actions and unconditional notifications still begin.
  */
 export class TransitionExecution {
   sequel: Sequel = 'done';
   abortReason: string | undefined;
   isComplete = false;
-  private abortPriority = 0;
   private readonly jobs: Job[];
   private readonly byId: Map<number, Job>;
   private readonly dependents = new Map<number, Job[]>();
@@ -158,9 +155,9 @@ export class TransitionExecution {
     return begun;
   }
 
-  private readonly mayBegin = ({ synapse: { action, priority }, nodes }: Job): boolean => {
+  private readonly mayBegin = ({ synapse: { action, isUnconditional }, nodes }: Job): boolean => {
     if (action.kind === 'pseudo') return true;
-    if (priority < this.abortPriority) return false;
+    if (this.abortReason !== undefined && !isUnconditional) return false;
     if (disconnects(action) && this.carriesActions(action)) return false;
     return nodes.every((node) => this.hasRoom(node, action));
   };
@@ -238,8 +235,7 @@ export class TransitionExecution {
     job.deadline = undefined;
     this.timed.delete(job);
     for (const next of this.dependents.get(action.id) ?? []) {
-      // What is needed at any cost is done after a failure, too
-      if (next.state !== 'waiting' || (!succeeded && next.synapse.priority < INFINITY_SCORE)) continue;
+      if (next.state !== 'waiting' || (!succeeded && !next.synapse.isUnconditional)) continue;
       next.missing--;
       if (next.missing === 0) this.ready.add(laneOf(next), next);
     }
@@ -266,23 +262,15 @@ export class TransitionExecution {
     return true;
   }
 
-  /**
-   * Nothing more with less than this priority begins.
-   * @returns whether that is news
-   */
-  abort(priority: number, sequel: Sequel, reason: string): boolean {
-    if (this.isComplete) return false;
-    let changed = false;
-    if (priority > this.abortPriority) {
-      this.abortPriority = priority;
-      this.abortReason = reason;
-      changed = true;
-    }
-    if (SEQUELS.indexOf(sequel) > SEQUELS.indexOf(this.sequel)) {
-      this.sequel = sequel;
-      changed = true;
-    }
-    return changed;
+  /** No further action begins. @returns whether this is the first abort */
+  abort(reason: string): boolean {
+    if (this.isComplete || this.abortReason !== undefined) return false;
+    this.abortReason = reason;
+    return true;
+  }
+
+  requestSequel(sequel: Sequel): void {
+    if (!this.isComplete && SEQUELS.indexOf(sequel) > SEQUELS.indexOf(this.sequel)) this.sequel = sequel;
   }
 
   /**
@@ -345,7 +333,7 @@ export class TransitionExecution {
   /** Something waits for what never comes, though nothing failed: the scheduler was wrong. */
   get isStuck(): boolean {
     const { incomplete } = this.counts;
-    return this.isComplete && incomplete > 0 && this.abortPriority <= 0;
+    return this.isComplete && incomplete > 0 && this.abortReason === undefined;
   }
 
   /** Whether it has changed the resource history, so that the scheduler would not repeat it. */

@@ -1,4 +1,5 @@
 import { int } from '../../../cib/number/int.js';
+import { INFINITY_SCORE } from '../../../cib/number/score.js';
 import { isTrue } from '../../../cib/options/boolean.js';
 import { CibError } from '../../../cib/result/error.js';
 import { parseInterval } from '../../../cib/time/interval.js';
@@ -26,8 +27,8 @@ export interface TransitionGraph {
 
 /** An action, and what must be done before it. */
 export interface Synapse {
-  /** Once a transition is aborted, only what has at least the priority of the abort goes on. */
-  readonly priority: number;
+  /** It also follows a failed input, and goes on in an aborted transition: a notification of what has happened. */
+  readonly isUnconditional: boolean;
   readonly action: GraphAction;
   /** Ids of actions. */
   readonly inputs: readonly number[];
@@ -108,12 +109,15 @@ function duration(text: string | undefined, otherwise: number): number {
 }
 
 function readSynapse(element: Element): Synapse {
-  const [action] = element.child('action_set')?.elements() ?? [];
-  if (!action) throw new CibError('bad_xml', `synapse ${element.id} has no action`);
+  const [xml] = element.child('action_set')?.elements() ?? [];
+  if (!xml) throw new CibError('bad_xml', `synapse ${element.id} has no action`);
   const triggers = element.child('inputs')?.elements('trigger') ?? [];
+  const action = readAction(xml);
+  // A synapse also inherits its resource's `priority`, which is about placement and must not defeat an abort.
+  const isHarmless = action.kind === 'pseudo' || action.task === 'notify';
   return {
-    priority: Math.max(0, int(element.get('priority'), 0)),
-    action: readAction(action),
+    isUnconditional: isHarmless && int(element.get('priority'), 0) >= INFINITY_SCORE,
+    action,
     inputs: triggers.flatMap((trigger) => trigger.elements().map(({ id }) => int(id, -1))),
   };
 }

@@ -1,7 +1,6 @@
 import { Execution, Exit, historyKey, intervalOf } from '../../../cib/cluster/history/operation.js';
 import { exitText } from '../../../cib/cluster/history/text.js';
 import { int32 } from '../../../cib/number/int.js';
-import { INFINITY_SCORE } from '../../../cib/number/score.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { AttributeUpdate } from '../../clients/attributes/attributes.js';
 import type { TransitionExecution } from './execution.js';
@@ -12,8 +11,8 @@ import { readKey } from './key.js';
 export interface ResultVerdict {
   /** Action of the present transition that it ends. */
   readonly ends?: { readonly action: GraphAction; readonly succeeded: boolean } | undefined;
-  /** Why the scheduler must look again, and what goes on nevertheless. */
-  readonly abort?: { readonly priority: number; readonly reason: string } | undefined;
+  /** Why the transition is aborted. */
+  readonly abort?: string | undefined;
   /** It is a failure that counts. */
   readonly failure?: Failure | undefined;
   /** Of what is not a result of the present transition: where it comes from. */
@@ -50,13 +49,12 @@ export function judgeResult(
   if (text === undefined || int32(entry.get('op-status'), Execution.error) === Execution.pending) return undefined;
   const key = readKey(text);
   const exit = effective(int32(entry.get('rc-code'), Exit.error));
-  const abort = (reason: string) => ({ priority: INFINITY_SCORE, reason });
-  if (!key) return { abort: abort('Bad event'), exit, expected: exit, source: 'with an invalid transition key' };
+  if (!key) return { abort: 'Bad event', exit, expected: exit, source: 'with an invalid transition key' };
   const { expected } = key;
   const foreign = (reason: string, source: string, always = false): ResultVerdict => {
     // A failure is written as two entries, and counts once.
     const failure = entry.id?.endsWith('_last_0') ? undefined : failureOf(entry, exit, expected, always);
-    return { abort: abort(reason), failure, exit, expected, source };
+    return { abort: reason, failure, exit, expected, source };
   };
   if (key.transition === -1) return foreign('Unexpected event', 'initiated outside of the cluster', true);
   if (key.coordinator !== coordinator) return foreign('Foreign event', 'initiated by a different DC');
@@ -78,7 +76,9 @@ export function judgeResult(
     const isNews = intervalOf(entry) > 0 && exit !== expected && entry.id?.endsWith('_last_failure_0') === true;
     return isNews ? foreign('Change in recurring result', 'arrived after initial scheduling') : undefined;
   }
-  const isIgnored = action.parameters['CRM_meta_on_fail']?.toLowerCase() === 'ignore';
+  // The rest of the transition relies on the state that a probe expects.
+  const isProbe = action.task === 'monitor' && action.interval === 0;
+  const isIgnored = !isProbe && action.parameters['CRM_meta_on_fail']?.toLowerCase() === 'ignore';
   const succeeded = exit === expected || isIgnored;
   const failure = failureOf(entry, exit, expected, false);
   return { ends: { action, succeeded }, failure: failure && { ...failure, isIgnored }, exit, expected };

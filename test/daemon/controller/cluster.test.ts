@@ -3,6 +3,7 @@ import { performNow } from '../../../cib/operations/perform.js';
 import { writePatchset } from '../../../cib/patch/patchset.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { serialize } from '../../../cib/xml/serialize.js';
+import { loadEngine } from '../../../cib/xpath/select.js';
 import type { Notification } from '../../../daemon/clients/cib/client.js';
 import type { ControllerRequest } from '../../../daemon/clients/controller/controller.js';
 import { tellStory } from '../../../tools/report/history/story.js';
@@ -24,6 +25,8 @@ const allRun = (cluster: SimulatedCluster): boolean =>
   cluster.isIdle && NAMES.every((name) => cluster.reality.places(name).length === 1);
 
 async function start({ fencing = false, seed = 1, ...rest }: Partial<ClusterOptions> & { fencing?: boolean } = {}) {
+  // Loading takes real time, during which simulated time would run on.
+  await loadEngine();
   const resources = fencing ? DEVICE + RESOURCES : RESOURCES;
   const cluster = new SimulatedCluster({
     ...{ seed, nodes: 3, cib: cibWith({ crm_config: options(fencing), resources }) },

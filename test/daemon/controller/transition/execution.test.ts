@@ -45,16 +45,17 @@ t.test('an action begins when all that it waits for has ended', async (t) => {
   t.match(run, { isComplete: true, isStuck: false, sequel: 'done' });
 });
 
-t.test('an aborted transition finishes what it has begun, and what must be done at any cost', async (t) => {
+t.test('an aborted transition finishes what it has begun, and its unconditional notifications', async (t) => {
   const run = transition([
     {},
-    { after: [1] },
     { after: [1], priority: 1_000_000 },
+    { after: [1], priority: 1_000_000, task: 'notify' },
     { after: [1], kind: 'pseudo_event' },
   ]);
   run.advance(0);
-  t.ok(run.abort(1, 'restart', 'Configuration change'));
-  t.notOk(run.abort(1, 'restart', 'Another'), 'no news');
+  run.requestSequel('restart');
+  t.ok(run.abort('Configuration change'));
+  t.notOk(run.abort('Another'), 'no news');
   run.confirm(1, true);
   t.equal(ids(run.advance(0)), '3 4');
   run.confirm(3, true);
@@ -63,8 +64,13 @@ t.test('an aborted transition finishes what it has begun, and what must be done 
   t.same(run.counts, { complete: 3, pending: 0, skipped: 1, incomplete: 0 });
 });
 
-t.test('after a failure only what has infinite priority goes on', async (t) => {
-  const run = transition([{}, { after: [1] }, { after: [1], priority: 1_000_000 }]);
+t.test('after a failure only unconditional notifications go on, whatever the priority of a resource', async (t) => {
+  const run = transition([
+    {},
+    { after: [1], priority: 1_000_000 },
+    { after: [1], priority: 1_000_000, task: 'notify' },
+    { after: [1], task: 'notify' },
+  ]);
   run.advance(0);
   run.confirm(1, false);
   t.equal(ids(run.advance(0)), '3');
