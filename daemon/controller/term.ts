@@ -7,6 +7,7 @@
  * - The claim is the only unconditional write. If a stale one lands, the real DC sees it (`isRivalClaim`), claims
  *   the CIB again and rewrites the status before it calculates another transition.
  */
+import { TERM_ATTRIBUTE } from '../../cib/cluster/history/order.js';
 import { FEATURE_SET } from '../../cib/document/empty.js';
 import type { Request } from '../../cib/operations/request.js';
 import { Element } from '../../cib/xml/element.js';
@@ -32,8 +33,6 @@ export function isStale(event: ControllerEvent, { dcNode, followedTerm, ownTerm 
   // A `sync` from the elected node is how a node learns of a term.
   return from !== dcNode || (message.kind !== 'sync' && message.term !== followedTerm);
 }
-
-const TERM_ATTRIBUTE = 'dc-term';
 
 /** Record a node as the DC of a term. */
 export function claim(node: number, term: string): Request {

@@ -8,7 +8,7 @@ import { Role } from '../model/role.js';
 import { findNode } from '../nodes.js';
 import { addRunning } from '../running.js';
 import { Execution, Exit, endedWith, type HistoryOperation } from './operation.js';
-import { compareAge } from './order.js';
+import { followsMigration } from './order.js';
 
 const operationsOn = (cluster: Cluster, id: string, node: string): IterableIterator<Element> | readonly Element[] =>
   cluster.history.get(node)?.get(id)?.elements('lrm_rsc_op') ?? [];
@@ -66,7 +66,7 @@ const CHANGES_STATE = new Set(['start', 'stop', 'migrate_to', 'migrate_from']);
 function changedAfter({ cluster, id }: Resource, node: string, entry: Element): boolean {
   for (const other of operationsOn(cluster, id, node)) {
     if (other === entry || !CHANGES_STATE.has(other.get('operation') ?? '')) continue;
-    if (compareAge(other, entry, cluster) > 0) return true;
+    if (followsMigration(other, entry, cluster)) return true;
   }
   return false;
 }
@@ -74,7 +74,7 @@ function changedAfter({ cluster, id }: Resource, node: string, entry: Element): 
 /** A later monitor found the resource not running on that node. */
 function foundStoppedAfter({ cluster, id }: Resource, node: string, entry: Element): boolean {
   const monitor = only(operationsOn(cluster, id, node), (other) => other.get('operation') === 'monitor');
-  return monitor !== undefined && endedWith(monitor, Exit.notRunning) && compareAge(monitor, entry, cluster) > 0;
+  return monitor !== undefined && endedWith(monitor, Exit.notRunning) && followsMigration(monitor, entry, cluster);
 }
 
 /** The state on a node is newer than the migration. */

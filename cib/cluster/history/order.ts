@@ -2,6 +2,7 @@ import { int, int32 } from '../../number/int.js';
 import { sortAsList } from '../../order/sort.js';
 import type { Element } from '../../xml/element.js';
 import { type ClusterLog, configError } from '../log.js';
+import type { Cluster } from '../model/cluster.js';
 
 /**
  * Which of two entries of the history is newer: negative if the second is, positive if the first is,
@@ -9,8 +10,7 @@ import { type ClusterLog, configError } from '../log.js';
  * one is still pending.
  */
 export function compareAge(a: Element, b: Element, journal: ClusterLog): number {
-  const [nodeA, nodeB] = [a.get('on_node'), b.get('on_node')];
-  const sameNode = nodeA === nodeB || nodeA?.toLowerCase() === nodeB?.toLowerCase();
+  const sameNode = isSameNode(a, b);
   if (sameNode && a.id === b.id) {
     configError(journal, 'pe__is_newer_op', `Duplicate lrm_rsc_op entries named ${a.id}`);
     return 0;
@@ -22,6 +22,35 @@ export function compareAge(a: Element, b: Element, journal: ClusterLog): number 
   if (sameNode && callB >= 0 && callA > callB) return 1;
   if (callA >= 0 && callB >= 0) return compareTime(a, b);
   return compareTransition(a, b, callA, callB);
+}
+
+/** Marks the `node_state` of the DC with its term, which its transition keys end with. */
+export const TERM_ATTRIBUTE = 'dc-term';
+/** Marks the `lrm_resource` of a migration's target, until an operation there shows the resource's state. */
+export const MIGRATION_SOURCE = 'migration-source';
+
+/**
+ * Whether an entry is newer than half of a migration, which may be another node's. The clocks of two nodes need not
+ * agree, so only histories that name no DC term, such as Pacemaker's, are ordered by them.
+ */
+export function followsMigration(entry: Element, half: Element, cluster: Cluster): boolean {
+  const [ours, theirs] = [transitionOf(entry), transitionOf(half)];
+  const term = isSameNode(entry, half) ? undefined : currentTerm(cluster);
+  if (term === undefined || !ours || !theirs || ours.number < 0 || theirs.number < 0)
+    return compareAge(entry, half, cluster) > 0;
+  if (entry.parent?.get(MIGRATION_SOURCE)) return false;
+  // A DC's transitions do not overlap. Of two former terms nothing tells the order but the mark above.
+  return ours.graph === theirs.graph ? ours.number > theirs.number : theirs.graph !== term;
+}
+
+function currentTerm({ cib }: Cluster): string | undefined {
+  const states = cib.child('status')?.elements('node_state') ?? [];
+  return states.find((state) => state.has(TERM_ATTRIBUTE))?.get(TERM_ATTRIBUTE);
+}
+
+function isSameNode(a: Element, b: Element): boolean {
+  const [nodeA, nodeB] = [a.get('on_node'), b.get('on_node')];
+  return nodeA === nodeB || nodeA?.toLowerCase() === nodeB?.toLowerCase();
 }
 
 function compareTime(a: Element, b: Element): number {

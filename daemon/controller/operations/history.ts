@@ -1,3 +1,4 @@
+import { MIGRATION_SOURCE } from '../../../cib/cluster/history/order.js';
 import type { Request } from '../../../cib/operations/request.js';
 import { Element } from '../../../cib/xml/element.js';
 import { xpathLiteral } from '../../../cib/xpath/literal.js';
@@ -43,9 +44,6 @@ export const replaceHistory = (state: Element, keepsLocks: boolean): Request[] =
   ...removeHistory(state.id ?? '', keepsLocks),
   addHistory(state),
 ];
-
-/** Marks the `lrm_resource` of a migration's target, until an operation there shows the resource's state. */
-export const MIGRATION_SOURCE = 'migration-source';
 
 /** Only the source's history says that a resource may run on the target. Without it, the target must be probed. */
 export function migrationTargetsPath(source: string, resource?: string): string {

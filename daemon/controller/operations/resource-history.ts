@@ -1,8 +1,8 @@
 /** One resource's history on one node, and the rules for entries that would mislead the scheduler if they stayed. */
+import { MIGRATION_SOURCE } from '../../../cib/cluster/history/order.js';
 import { int } from '../../../cib/number/int.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { AgentReference } from '../../clients/executor/executor.js';
-import { MIGRATION_SOURCE } from './history.js';
 
 /** The same entries as in the CIB. */
 export interface ResourceHistory {
