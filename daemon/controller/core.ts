@@ -1,6 +1,6 @@
 import { FEATURE_SET } from '../../cib/document/empty.js';
 import type { Request } from '../../cib/operations/request.js';
-import type { FencingAction } from '../clients/fencer/fencer.js';
+import { type FencingAction, mayBeSameBoot } from '../clients/fencer/fencer.js';
 import type { GroupMember, MembershipView } from '../clients/membership/membership.js';
 import { isSameName } from '../clients/membership/registry.js';
 import { InvariantViolation, invariant } from '../host/invariant.js';
@@ -260,6 +260,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     return {
       node: this.self.id,
       name: this.self.name,
+      boot: this.setup.boot,
       featureSet: this.featureSet,
       uptime: this.now - this.startedAt,
       term: this.ownTerm ?? this.join.lastTerm,
@@ -267,7 +268,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
       isEstablished: this.standing.isEstablished,
       hasServed: this.hasServed,
       isLeaving: this.departure.isLeaving,
-      isUnfit: this.state === 'S_STOPPING',
+      isUnfit: this.state === 'S_STOPPING' || this.ledger.pendingFor(this.self.name).length > 0,
     };
   }
 
@@ -323,6 +324,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     if (!sender?.online) return;
     switch (message.kind) {
       case 'hello':
+        sender.boot = message.candidate.boot;
         this.finishElection(this.candidacy.receive(message.group, from, message.candidate) ?? []);
         return;
       case 'elect':
@@ -368,19 +370,20 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
   }
 
   /** A node that has not joined this partition yet may be running resources all the same. */
-  private expectMember(id: number): void {
+  private expectMember(id: number, isServing = true): void {
     const node = this.nodes.get(id);
     if (node?.controller !== 'joining') return;
     node.expected = 'member';
+    if (isServing) node.servingBoot = node.boot;
     this.ledger.clear(String(id));
   }
 
   private admit(node: NodeRecord, term: string): void {
     if (node.controller !== 'joining') return;
-    this.expectMember(node.id);
-    // A rebooted node first joins itself as DC. That must not let it in while its fencing is still pending.
-    const isOurTerm = term === (this.ownTerm ?? this.followedTerm);
-    if (isOurTerm || this.ledger.pendingFor(node.name).length === 0) node.controller = 'joined';
+    // A booting node first joins itself as DC. That must not let it in while it is being fenced.
+    const isAdmitted = term === (this.ownTerm ?? this.followedTerm) || !this.ledger.mayBePending(node.name);
+    this.expectMember(node.id, isAdmitted);
+    if (isAdmitted) node.controller = 'joined';
   }
 
   private obey(order: DcOrder, term: string): void {
@@ -395,6 +398,8 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
         this.join.begin(term, order.round);
         return;
       case 'welcome':
+        // Those that joined before this node did must not be kept out if it becomes the DC.
+        if (!this.dc) for (const node of this.nodes.all()) if (order.nodes.includes(node.id)) this.admit(node, term);
         if (order.nodes.includes(id)) this.finishJoin();
         return;
       case 'ask':
@@ -454,15 +459,15 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
       this.reactToOwnFencing(action);
       return;
     }
-    const node = this.ledger.markFenced(action.target);
+    const node = this.ledger.isConclusive(action) && this.ledger.markFenced(action.target);
     if (!node) return;
     this.dc?.nodeFenced(node, action);
     this.resources.remotes.fenced(node.name);
   }
 
-  private reactToOwnFencing({ action, delegate, origin }: FencingAction): void {
-    // A host can boot before its reboot is confirmed. Having run nothing, it is as safe as one that boots afterwards.
-    if (action === 'reboot' && !this.hasServed) {
+  private reactToOwnFencing({ action, boot, delegate, origin }: FencingAction): void {
+    // A host can boot before its reboot is confirmed. Where the result names no boot, one that has run nothing is safe.
+    if (!mayBeSameBoot(boot, this.setup.boot) || (action === 'reboot' && !this.hasServed)) {
       this.log('notice', 'This node has restarted since it was fenced; joining the cluster');
       this.send({ kind: 'rejoin' });
       return;

@@ -6,7 +6,7 @@ import { CibError } from '../../cib/result/error.js';
 import { Element } from '../../cib/xml/element.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import type { Attributes } from '../clients/attributes/attributes.js';
-import type { LiveClient } from '../clients/cib/client.js';
+import type { LiveClient, Notification } from '../clients/cib/client.js';
 import { touches, touchesOptions } from '../clients/cib/touches.js';
 import type { ControllerRequest } from '../clients/controller/controller.js';
 import type { Executor } from '../clients/executor/executor.js';
@@ -53,6 +53,8 @@ export interface ControllerHost {
   readonly processors?: () => { readonly average: number; readonly cores: number };
   /** Actions that this node takes at a time, whatever the cluster's option says; 0 is as that says. */
   readonly actionLimit?: number;
+  /** Identifies this boot of the node. */
+  readonly boot?: string;
   /** The launcher has started this controller after another one failed. */
   readonly isRespawned?: boolean;
   /** End the process. */
@@ -104,7 +106,7 @@ export class ControllerDriver implements Service {
 
   /** Join the other controllers. Settles when this one is there. */
   static async start(world: ControllerHost): Promise<ControllerDriver> {
-    const { membership, clock, uuid, executor, cib, isRespawned } = world;
+    const { membership, clock, uuid, executor, cib, boot, isRespawned } = world;
     const time = () => Math.floor(clock.now() / 1000);
     const configured = await membership.nodes();
     const about = {
@@ -114,23 +116,19 @@ export class ControllerDriver implements Service {
       'dc-version': `${PACEMAKER_VERSION}-${PRODUCT_BUILD}`,
     };
     const loads = new NodeLoads();
-    const controller = new Controller({ self: membership.self, configured, time, uuid, about, loads, isRespawned });
+    const controller = new Controller({
+      self: membership.self,
+      boot,
+      configured,
+      time,
+      uuid,
+      about,
+      loads,
+      isRespawned,
+    });
     const driver = new ControllerDriver(world, controller);
     const { machine } = driver;
-    await cib.subscribe(
-      (change) => {
-        const { patch } = change;
-        driver.progress.note(patch);
-        const isMerge = change.isTakeover === true;
-        machine.post(isOverwriting(change) ? { kind: 'cib-replaced', isMerge } : { kind: 'cib', patch });
-        if (isMerge || touches(patch, ['configuration/nodes'])) driver.do(driver.readNodes());
-        const mayNeedWatchdog = driver.lacksWatchdog && touches(patch, ['configuration/resources']);
-        if (driver.concernsLegacyAgents(patch)) driver.do(driver.readLegacyAgents());
-        if (mayNeedWatchdog || touchesOptions(patch, HEEDED)) driver.do(driver.readOptions());
-        if (touches(patch, ['configuration/alerts'])) driver.do(driver.alerts.readConfiguration());
-      },
-      { skipsRoutine: true },
-    );
+    await cib.subscribe((change) => driver.takeChange(change), { skipsRoutine: true });
     await Promise.all([
       driver.readOptions(),
       driver.readLegacyAgents(),
@@ -165,6 +163,18 @@ export class ControllerDriver implements Service {
     });
     driver.watchLoad();
     return driver;
+  }
+
+  private takeChange(change: Notification): void {
+    const { patch } = change;
+    this.progress.note(patch);
+    const isMerge = change.isTakeover === true;
+    this.machine.post(isOverwriting(change) ? { kind: 'cib-replaced', isMerge } : { kind: 'cib', patch });
+    if (isMerge || touches(patch, ['configuration/nodes'])) this.do(this.readNodes());
+    const mayNeedWatchdog = this.lacksWatchdog && touches(patch, ['configuration/resources']);
+    if (this.concernsLegacyAgents(patch)) this.do(this.readLegacyAgents());
+    if (mayNeedWatchdog || touchesOptions(patch, HEEDED)) this.do(this.readOptions());
+    if (touches(patch, ['configuration/alerts'])) this.do(this.alerts.readConfiguration());
   }
 
   private tellLoad(): void {

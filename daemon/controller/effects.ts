@@ -51,8 +51,8 @@ export type ControllerEvent =
   | { readonly kind: 'written'; readonly id: number | undefined; readonly error: CibError | undefined }
   /** The fencer reports a finished action, whoever requested it. */
   | { readonly kind: 'fencing'; readonly action: FencingAction }
-  /** All fencing actions that are in progress. */
-  | { readonly kind: 'fencing-pending'; readonly actions: readonly FencingAction[] }
+  /** All fencing actions that are in progress; undefined while the fencer cannot tell. */
+  | { readonly kind: 'fencing-pending'; readonly actions: readonly FencingAction[] | undefined }
   /** On a remote node behind this one, or on this one. */
   | { readonly kind: 'operation'; readonly event: OperationEvent; readonly node?: string | undefined }
   /** A remote node behind this one wants to stop. */

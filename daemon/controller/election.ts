@@ -4,6 +4,7 @@ import type { GroupMember } from '../clients/membership/membership.js';
 export interface Candidate {
   readonly node: number;
   readonly name: string;
+  readonly boot?: string | undefined;
   readonly featureSet: string;
   /** Milliseconds that it has run. */
   readonly uptime: number;
@@ -15,7 +16,7 @@ export interface Candidate {
   /** It may be running resources. */
   readonly hasServed: boolean;
   readonly isLeaving: boolean;
-  /** It is exiting, or has just resigned as DC. */
+  /** It is exiting, is being fenced, or has just resigned as DC. */
   readonly isUnfit: boolean;
 }
 

@@ -13,7 +13,8 @@ interface LinkHost {
 
 interface FencingListener {
   ended(action: FencingAction): void;
-  pending(actions: readonly FencingAction[]): void;
+  /** @param actions undefined while they are not known */
+  pending(actions: readonly FencingAction[] | undefined): void;
 }
 
 /** The controller's connection to the local fencer, which it keeps up for as long as it runs. */
@@ -27,14 +28,17 @@ export class FencerLink {
 
   async keepConnected(): Promise<never> {
     const { clock, log } = this.host;
+    this.listener.pending(undefined);
     for (;;) {
       try {
         await this.follow(await this.host.fencer());
+        this.listener.pending(undefined);
         log('error', 'Connection to fencer closed');
         log('error', 'Lost fencer connection (will attempt to reconnect)');
       } catch (error) {
         if (!(error instanceof CibError)) throw error;
         log('warning', `Could not connect to the fencer (will retry): ${error.message}`);
+        // Without a fencer, nodes must still be able to join.
         this.listener.pending([]);
         await new Promise<void>((resolve) => clock.after(RECONNECT_INTERVAL_MS, resolve));
       }
@@ -44,9 +48,9 @@ export class FencerLink {
   /** Settles when the connection closes. */
   private async follow(fencer: Fencer): Promise<void> {
     const readPending = () =>
-      fencer.history().then(
-        (actions) => this.listener.pending(actions.filter(({ state }) => state === 'pending')),
-        // The connection has closed; the next one reads the history again.
+      fencer.pending().then(
+        (actions) => this.listener.pending(actions),
+        // The connection has closed; the next one asks again.
         () => {},
       );
     this.fencer = fencer;

@@ -1,4 +1,4 @@
-import type { FencingAction } from '../clients/fencer/fencer.js';
+import { type FencingAction, mayBeSameBoot } from '../clients/fencer/fencer.js';
 import { isSameName, type NodeIdentity } from '../clients/membership/registry.js';
 import type { ClusterNodes } from './nodes.js';
 
@@ -21,6 +21,8 @@ export function fencingText({ target, action, delegate, client, origin, state, r
  * a result is not lost with the DC that requested it.
  */
 export class FencingLedger {
+  /** False while the fencer cannot tell which actions are pending. The last known ones still count. */
+  isCurrent = true;
   private pending: readonly FencingAction[] = [];
   /** Ids of the actions whose results have been accounted for. */
   private readonly known = new Set<string>();
@@ -28,12 +30,23 @@ export class FencingLedger {
 
   constructor(private readonly nodes: ClusterNodes) {}
 
-  setPending(actions: readonly FencingAction[]): void {
-    this.pending = actions.filter(({ id, action }) => action !== 'on' && !this.known.has(id));
+  setPending(actions: readonly FencingAction[] | undefined): void {
+    this.isCurrent = actions !== undefined;
+    if (actions) this.pending = actions.filter(({ id, action }) => action !== 'on' && !this.known.has(id));
   }
 
   pendingFor(name: string): FencingAction[] {
     return this.pending.filter(({ target }) => isSameName(target, name));
+  }
+
+  mayBePending(name: string): boolean {
+    return !this.isCurrent || this.pendingFor(name).length > 0;
+  }
+
+  /** Whether a success shows that the target runs nothing. It says nothing of a later boot that has joined since. */
+  isConclusive({ target, boot }: FencingAction): boolean {
+    const node = this.nodes.byName(target);
+    return mayBeSameBoot(boot, node?.servingBoot) || boot === node?.boot;
   }
 
   /** Note a result, which may arrive by several routes. @returns whether it is new */

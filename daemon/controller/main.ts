@@ -12,6 +12,7 @@ import { connectScheduler } from '../clients/scheduler/live.js';
 import { systemAccounts } from '../host/accounts.js';
 import { runDaemon } from '../host/processes/lifetime.js';
 import { findSbd } from '../host/processes/panic.js';
+import { nodeBootId } from '../host/processes/process.js';
 import { systemClock as clock } from '../host/time/clock.js';
 import { runDirectories } from '../ipc/location.js';
 import { serve } from '../ipc/service.js';
@@ -45,6 +46,7 @@ export const runController = (args: readonly string[]): Promise<number> =>
       ...(env['METRONOME_DIR'] === undefined && {
         processors: () => ({ average: loadavg()[0] ?? 0, cores: availableParallelism() }),
       }),
+      boot: nodeBootId(env),
       isRespawned: env['PCMK_respawned'] === 'true',
       actionLimit: Math.max(0, int(env['PCMK_node_action_limit'], 0)),
       attributes: reconnecting(() => connectAttributes(env, NAME), clock),

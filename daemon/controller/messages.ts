@@ -16,6 +16,8 @@ export type DcOrder =
       readonly rewrite: readonly number[];
       /** Ids of recent fencing actions that the DC has accounted for; a slow fencer may still report them. */
       readonly fencings: readonly string[];
+      /** The DC's scheduler waits for operations in flight, so a node need not. Absent from older builds. */
+      readonly awaitsInFlight?: boolean | undefined;
     }
   /** Join acknowledgement: the CIB lists these nodes as members. */
   | { readonly kind: 'welcome'; readonly nodes: readonly number[] }
@@ -33,7 +35,7 @@ export type ControllerMessage =
   | (DcOrder & { readonly term: string })
   /** Sent by all when an election begins; `group` names the electorate. */
   | { readonly kind: 'hello'; readonly group: string; readonly candidate: Candidate }
-  /** The DC has resigned. */
+  /** The DC has resigned, or is being fenced. */
   | { readonly kind: 'elect' }
   /** Reply to `sync`: the sender's history is in the CIB, and it takes orders from now on. */
   | { readonly kind: 'synced'; readonly term: string; readonly round: number }

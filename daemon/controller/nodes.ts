@@ -16,6 +16,10 @@ export interface NodeRecord {
   controller: 'absent' | 'joining' | 'joined' | 'expelled' | 'exiting';
   /** Whether it must be fenced once it is gone. Undefined if only the CIB knows. */
   expected: 'member' | 'down' | undefined;
+  /** The boot that its controller announced last. Undefined, like the next, if unknown or on a build that has none. */
+  boot?: string | undefined;
+  /** The last boot that may have run resources. */
+  servingBoot?: string | undefined;
   /** It has been a member since this controller started. */
   wasSeen: boolean;
 }

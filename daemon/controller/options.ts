@@ -12,6 +12,8 @@ import type { LoadLimits } from './transition/execution.js';
 /** What a controller knows from the start. */
 export interface ControllerSetup {
   readonly self: Member;
+  /** Identifies this boot of the node. */
+  readonly boot?: string | undefined;
   /** All nodes that are configured, be they there or not. */
   readonly configured: readonly Member[];
   /** Seconds since 1970-01-01 UTC. */

@@ -26,6 +26,7 @@ const ACTION = {
 const CANDIDATE = {
   node: 'number',
   name: 'string',
+  boot: maybe('string'),
   featureSet: 'string',
   uptime: 'number',
   term: maybe('string'),
@@ -50,7 +51,14 @@ export const CONTROLLER_PROTOCOL: GroupProtocol<ControllerMessage> = {
   group: 'metronome-controller',
   schema: {
     $kinds: {
-      sync: { term: 'string', round: 'number', nodes: ['number'], rewrite: ['number'], fencings: ['string'] },
+      sync: {
+        term: 'string',
+        round: 'number',
+        nodes: ['number'],
+        rewrite: ['number'],
+        fencings: ['string'],
+        awaitsInFlight: maybe('boolean'),
+      },
       welcome: { term: 'string', nodes: ['number'] },
       ask: {
         term: 'string',

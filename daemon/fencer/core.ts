@@ -1,5 +1,5 @@
 import { toSeconds } from '../../cib/cluster/interval.js';
-import type { DeviceResult, FencingAction, FencingEvent } from '../clients/fencer/fencer.js';
+import { type DeviceResult, type FencingAction, type FencingEvent, mayBeSameBoot } from '../clients/fencer/fencer.js';
 import { isSameName } from '../clients/membership/registry.js';
 import { invariant } from '../host/invariant.js';
 import type { ClusterEvent } from '../host/logging/events.js';
@@ -12,6 +12,7 @@ import { type Entry, FencingHistory, pendingAction } from './history.js';
 import { LocalDevices } from './local.js';
 import type { Message, Operation, Order } from './messages.js';
 import { OperationInCharge, type Verdict } from './operation.js';
+import { Peers } from './peers.js';
 import { findDevices } from './search.js';
 import { endEvent, endText, HUMAN } from './texts.js';
 import { Topology, targetText } from './topology.js';
@@ -26,14 +27,17 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
   readonly history = new FencingHistory();
   /** From the CIB: who ends itself, and which nodes have which attributes. */
   configuration: Pick<Configuration, 'watchdog' | 'hasAttribute'> = { watchdog: undefined, hasAttribute: () => false };
-  private nodes: readonly string[] = [];
+  private readonly peers: Peers;
   private readonly inCharge = new Map<string, OperationInCharge>();
   private readonly tickets = new Map<string, number>();
+  /** Clients that wait for the list of pending actions. */
+  private readonly pendingTickets: number[] = [];
   /** The time of the current step, for searches that began in an earlier one. */
   private now = 0;
   private effects: FencerEffect[] = [];
 
   constructor(private readonly settings: FencerSettings) {
+    this.peers = new Peers(settings.node);
     this.local = new LocalDevices(settings.node, {
       effect: (effect) => this.effects.push(effect),
       log: this.log,
@@ -47,19 +51,26 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
   }
 
   get deadline(): number | undefined {
-    return earliest(this.local.deadline, ...[...this.inCharge.values()].map(({ deadline }) => deadline));
+    return earliest(...[this.local, this.peers, ...this.inCharge.values()].map(({ deadline }) => deadline));
   }
 
   step(event: FencerEvent | Tick, now: number): readonly FencerEffect[] {
     this.effects = [];
     this.now = now;
     this.take(event, now);
+    if (this.peers.haveSentHistory)
+      for (const ticket of this.pendingTickets.splice(0))
+        this.reply(
+          ticket,
+          this.history.pending.map(({ action }) => action),
+        );
     return this.effects;
   }
 
   private take(event: FencerEvent | Tick, now: number): void {
     switch (event.kind) {
       case 'tick':
+        this.peers.tick(now);
         this.local.dispatch(now);
         for (const operation of [...this.inCharge.values()]) operation.tick(now);
         break;
@@ -76,6 +87,9 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
       }
       case 'use':
         this.use(event, now);
+        break;
+      case 'list-pending':
+        this.pendingTickets.push(event.ticket);
         break;
       case 'forget-history':
         this.send({ kind: 'forget-history', target: event.target });
@@ -96,6 +110,9 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
         break;
       case 'configured':
         this.configure(event.configuration);
+        break;
+      case 'view':
+        this.takeView(event.members, now);
         break;
       case 'group':
         this.regroup(event, now);
@@ -127,7 +144,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
   }
 
   private ask({ ticket, client, id, request }: FencerEvent & { kind: 'fence' }): void {
-    const { target, action, timeout, tolerance = 0, delay = 0 } = request;
+    const { target, action, timeout, tolerance = 0, delay = 0, boot = this.peers.bootOf(target) } = request;
     const { node } = this.settings;
     const wish = `Client ${client} wants to fence (${action}) ${target} using any device`;
     this.log('notice', wish, { kind: 'fencing', target, action, client });
@@ -139,7 +156,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
       return;
     }
     const operation: Operation = {
-      ...{ id, target, action, client, origin: node, timeout: toSeconds(timeout) },
+      ...{ id, target, action, boot, client, origin: node, timeout: toSeconds(timeout) },
       delay: delay < 0 ? -1 : toSeconds(delay),
     };
     this.tickets.set(id, ticket);
@@ -150,7 +167,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
   private ownerFor(target: string): string {
     const { node } = this.settings;
     if (!isSameName(target, node)) return node;
-    const other = this.nodes.find((peer) => peer !== node);
+    const other = this.peers.fencers.find((peer) => peer !== node);
     if (other === undefined) this.log('warning', 'Will handle own fencing because no peer can');
     else this.log('notice', `Forwarding self-fencing request to ${other}`);
     return other ?? node;
@@ -180,16 +197,21 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     findDevices(this.local, this.settings.node, { target, action, timeout }, this.log, now, found);
   }
 
+  private takeView(members: readonly string[], now: number): void {
+    const left = this.peers.members.filter((node) => !members.includes(node));
+    this.peers.members = members;
+    for (const operation of this.inCharge.values()) operation.membersLeft(left, now);
+  }
+
   private regroup({ nodes, joined, left }: FencerEvent & { kind: 'group' }, now: number): void {
-    this.nodes = nodes;
+    const { node, boot } = this.settings;
+    this.peers.regroup(nodes, now);
     for (const operation of [...this.inCharge.values()]) operation.lost(left, now);
-    const speaker = nodes.find((node) => !joined.includes(node)) ?? nodes[0];
-    const { node } = this.settings;
-    if (joined.length > 0 && (speaker === node || joined.includes(node))) {
-      this.send({ kind: 'history', entries: this.history.export() });
-    } else if (joined.length > 0 && this.history.pending.length > 0) {
-      // The speaker may die first. An operation that only some know of would never end, and keep its target out.
-      this.send({ kind: 'history', entries: this.history.pending });
+    if (joined.length > 0) {
+      // One member sends the finished operations. All send the pending ones, in case that member fails first.
+      const speaker = nodes.find((peer) => !joined.includes(peer)) ?? nodes[0];
+      const entries = speaker === node || joined.includes(node) ? this.history.export() : this.history.pending;
+      this.send({ kind: 'history', entries, boot });
     }
     this.concludeAbandoned();
   }
@@ -200,8 +222,8 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     for (const entry of this.history.pending) {
       const { operation, owner, mergedInto } = entry;
       const fail = (reason: string) => this.conclude(operation, { isGood: false, status: 'invalid', reason }, true);
-      if (!this.nodes.includes(owner)) {
-        if (this.nodes[0] === node) fail(`Fencer of ${owner} was lost`);
+      if (!this.peers.fencers.includes(owner)) {
+        if (this.peers.fencers[0] === node) fail(`Fencer of ${owner} was lost`);
       } else if (owner !== node) continue;
       else if (mergedInto !== undefined) this.concludeMerged(entry, this.history.get(mergedInto)?.action);
       else if (!this.inCharge.has(operation.id)) fail('Initiated by earlier fencer process and presumed failed');
@@ -237,6 +259,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
         this.finished(message.action, message.orphaned === true, now);
         break;
       case 'history':
+        this.peers.historyReceived(from, message.boot);
         this.learn(message.entries, now);
         break;
       case 'forget-history':
@@ -271,7 +294,9 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
         log: this.log,
         order: (order) => this.send({ kind: 'perform', ...order }),
         finish: (verdict) => this.conclude(operation, verdict),
-        peers: () => this.nodes,
+        peers: () => this.peers.fencers,
+        isTargetPresent: () => this.peers.isPresent(target),
+        hasTargetRebooted: () => !mayBeSameBoot(operation.boot, this.peers.bootOf(target)),
         levels: () => this.topology.levelsOf(target, this.configuration.hasAttribute),
         device: (device) => this.local.devices.get(device),
         watchdog: () => this.watchdogOf(target),
@@ -339,7 +364,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
       // Others may have merged these with the orphan, unlike this node, and begin their query only now.
       for (const { operation, mergedInto } of this.history.pending)
         if (mergedInto === undefined && isSameName(operation.target, target)) this.answerQuery(operation, now);
-      const [first, ...others] = waiting.filter(({ owner }) => this.nodes.includes(owner));
+      const [first, ...others] = waiting.filter(({ owner }) => this.peers.fencers.includes(owner));
       if (!first) return;
       for (const entry of others) entry.mergedInto = first.operation.id;
       first.mergedInto = undefined;

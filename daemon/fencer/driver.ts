@@ -1,7 +1,7 @@
 import { CibError } from '../../cib/result/error.js';
 import type { DeviceResult, FencingDevice, FencingEvent } from '../clients/fencer/fencer.js';
 import type { FencerRequest } from '../clients/fencer/live.js';
-import type { GroupMember, Membership } from '../clients/membership/membership.js';
+import type { GroupMember, Membership, MembershipView } from '../clients/membership/membership.js';
 import { MessageGroup } from '../clients/membership/messages.js';
 import type { Log } from '../host/logging/log.js';
 import { type Running, runMachine } from '../host/machine.js';
@@ -19,6 +19,8 @@ import { FENCER_PROTOCOL } from './wire.js';
 /** What a fencer needs of the world. */
 export interface FencerHost {
   readonly membership: Membership;
+  /** Identifies this boot of the node. */
+  readonly boot?: string | undefined;
   readonly clock: Clock;
   readonly log: Log;
   random(): number;
@@ -57,8 +59,8 @@ export class FencerDriver implements Service {
   private readonly group = new MessageGroup(FENCER_PROTOCOL);
 
   private constructor(private readonly host: FencerHost) {
-    const { membership, clock, random } = host;
-    this.core = new FencerCore({ node: membership.self.name, now: () => clock.now(), random });
+    const { membership, boot, clock, random } = host;
+    this.core = new FencerCore({ node: membership.self.name, boot, now: () => clock.now(), random });
     this.running = runMachine(this.core, clock, (effect) => this.execute(effect));
   }
 
@@ -67,6 +69,10 @@ export class FencerDriver implements Service {
     const driver = new FencerDriver(host);
     const { membership } = host;
     for (const { id, name } of await membership.nodes()) driver.names.set(id, name);
+    const deliverView = ({ members }: MembershipView) =>
+      driver.deliver({ kind: 'view', members: members.map(({ name }) => name) });
+    membership.onView(deliverView);
+    deliverView(membership.view);
     await driver.group.join(membership, host.log, {
       changed: (members, joined, left) =>
         driver.deliver({
@@ -180,6 +186,8 @@ export class FencerDriver implements Service {
         return answered((ticket) => ({ kind: 'find', ticket, target: request.target ?? '', timeout: 60_000 }));
       case 'history':
         return core.history.list(request.target);
+      case 'pending':
+        return answered((ticket) => ({ kind: 'list-pending', ticket }));
       case 'forget-history':
         this.running.post({ kind: 'forget-history', target: request.target });
         return undefined;

@@ -40,6 +40,7 @@ export type FencerEvent =
       readonly timeout: number;
       readonly target?: string | undefined;
     }
+  | { readonly kind: 'list-pending'; readonly ticket: number }
   | { readonly kind: 'forget-history'; readonly target?: string | undefined }
   | {
       readonly kind: 'register';
@@ -62,6 +63,8 @@ export type FencerEvent =
       readonly joined: readonly string[];
       readonly left: readonly string[];
     }
+  /** The members of the cluster layer. */
+  | { readonly kind: 'view'; readonly members: readonly string[] }
   | { readonly kind: 'message'; readonly from: string; readonly message: Message }
   /** An agent has ended. */
   | { readonly kind: 'ran'; readonly run: number; readonly result: DeviceResult };
@@ -76,6 +79,8 @@ export type FencerEffect =
 
 export interface FencerSettings {
   readonly node: string;
+  /** Identifies this boot of the node. */
+  readonly boot?: string | undefined;
   /** Milliseconds since 1970. */
   now(): number;
   /** From 0 to below 1. */

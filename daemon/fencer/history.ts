@@ -1,4 +1,4 @@
-import type { FencingAction } from '../clients/fencer/fencer.js';
+import { type FencingAction, mayBeSameBoot } from '../clients/fencer/fencer.js';
 import { isSameName } from '../clients/membership/registry.js';
 import type { Operation } from './messages.js';
 
@@ -17,8 +17,9 @@ const LIMIT = 500;
 
 const isPending = ({ action }: Entry): boolean => action.state === 'pending';
 
-export const pendingAction = ({ id, target, action, origin, client }: Operation): FencingAction => ({
+export const pendingAction = ({ id, target, action, origin, client, boot }: Operation): FencingAction => ({
   ...{ id, target, action, origin, client },
+  ...(boot !== undefined && { boot }),
   state: 'pending',
 });
 
@@ -52,14 +53,15 @@ export class FencingHistory {
     return target === undefined ? all : all.filter((action) => isSameName(action.target, target));
   }
 
-  /** Of one that waits for the same: itself, or the one it was merged into. */
-  findEqual({ id, target, action, client, origin }: Operation): Entry | undefined {
+  /** A pending operation to merge with. The device of one for an earlier boot may have switched before this boot began. */
+  findEqual({ id, target, action, client, origin, boot }: Operation): Entry | undefined {
     return this.pending.find(
       ({ operation, mergedInto }) =>
         mergedInto === undefined &&
         operation.id !== id &&
         isSameName(operation.target, target) &&
         operation.action === action &&
+        mayBeSameBoot(operation.boot, boot) &&
         (operation.client !== client || operation.origin !== origin),
     );
   }

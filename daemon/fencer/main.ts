@@ -11,6 +11,7 @@ import { InvariantViolation } from '../host/invariant.js';
 import type { Log } from '../host/logging/log.js';
 import { runDaemon } from '../host/processes/lifetime.js';
 import { PANIC } from '../host/processes/panic.js';
+import { nodeBootId } from '../host/processes/process.js';
 import { prepareReset } from '../host/processes/reset.js';
 import { systemClock as clock } from '../host/time/clock.js';
 import { runDirectories } from '../ipc/location.js';
@@ -32,6 +33,7 @@ export const runFencer = (args: readonly string[]): Promise<number> =>
     const { run, describe } = hostFenceAgents(env, log);
     const driver = await FencerDriver.start({
       ...{ membership, clock, log, run, describe, random: Math.random, uuid: () => crypto.randomUUID() },
+      boot: nodeBootId(env),
       panic: () => panic(log),
     });
     const path = `${runDirectories(env)[0]}/fencer`;

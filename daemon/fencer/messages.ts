@@ -8,6 +8,8 @@ export interface Operation {
   readonly id: string;
   readonly target: string;
   readonly action: FencingActionName;
+  /** The boot of the target that is to end, if one is known. */
+  readonly boot?: string | undefined;
   /** Node whose fencer was asked, and the client that asked. */
   readonly origin: string;
   readonly client: string;
@@ -43,5 +45,6 @@ export type Message =
     }
   /** It is over. `orphaned`: only because its owner is gone, so that equal ones go on by themselves. */
   | { readonly kind: 'finished'; readonly action: FencingAction; readonly orphaned?: boolean | undefined }
-  | { readonly kind: 'history'; readonly entries: readonly Entry[] }
+  /** Sent by every fencer when one joins, with the sender's boot. */
+  | { readonly kind: 'history'; readonly entries: readonly Entry[]; readonly boot?: string | undefined }
   | { readonly kind: 'forget-history'; readonly target?: string | undefined };

@@ -37,6 +37,10 @@ export interface Surroundings {
   finish(verdict: Verdict): void;
   /** Nodes whose fencers are there, and so can answer. */
   peers(): readonly string[];
+  /** Whether the target is a member of the cluster layer, with or without its fencer. */
+  isTargetPresent(): boolean;
+  /** Whether the target has announced another boot than the one that this operation is about. */
+  hasTargetRebooted(): boolean;
   levels(): Levels | undefined;
   device(id: string): Device | undefined;
   /** Milliseconds after which the target has ended itself if it can; undefined if it does not do so. */
@@ -68,8 +72,8 @@ export class OperationInCharge {
   private totalEnds: number | undefined;
   private oneEnds: number | undefined;
   private selfFencedAt: number | undefined;
-  /** The target was asked to self-fence, and has left since. */
-  private selfFencing: 'requested' | 'begun' | undefined;
+  /** The target was ordered to self-fence. */
+  private isSelfFencing = false;
 
   constructor(
     readonly operation: Operation,
@@ -147,14 +151,21 @@ export class OperationInCharge {
     for (const node of nodes) this.loseNode(node, now);
   }
 
-  private loseNode(node: string, now: number): void {
+  /** Nodes have left the cluster layer, perhaps long after their fencers. */
+  membersLeft(nodes: readonly string[], now: number): void {
+    for (const node of nodes) this.restartWatchdogWait(node, now);
+  }
+
+  /** Until it left, the target may have been feeding its watchdog. @returns whether the wait began anew */
+  private restartWatchdogWait(node: string, now: number): boolean {
     const watchdog = isSameName(node, this.operation.target) ? this.around.watchdog() : undefined;
-    if (watchdog !== undefined && (this.selfFencing === 'requested' || this.selfFencedAt !== undefined)) {
-      // Up to now the target may have been waiting out a delay or trying devices, and feeding its watchdog.
-      this.selfFencing &&= 'begun';
-      this.awaitSelfFencing(watchdog, now);
-      return;
-    }
+    if (watchdog === undefined || (!this.isSelfFencing && this.selfFencedAt === undefined)) return false;
+    this.awaitSelfFencing(watchdog, now);
+    return true;
+  }
+
+  private loseNode(node: string, now: number): void {
+    if (this.restartWatchdogWait(node, now)) return;
     const wasAsked = this.state === 'executing' && this.asked === node && this.selfFencedAt === undefined;
     if (wasAsked || (this.state === 'query' && !this.isWaiting())) this.request(now);
   }
@@ -259,7 +270,7 @@ export class OperationInCharge {
     this.asked = answer.node;
     const watchdog = device === undefined || device === WATCHDOG_ID ? this.around.watchdog() : undefined;
     const usesWatchdog = watchdog !== undefined && action !== 'on';
-    this.selfFencing = usesWatchdog && isTarget(answer, need) ? 'requested' : undefined;
+    this.isSelfFencing = usesWatchdog && isTarget(answer, need);
     if (usesWatchdog && !includesName(this.around.peers(), target)) this.awaitSelfFencing(watchdog, now);
     else this.oneEnds = now + one * 1000;
     const timeout = device === undefined ? base : deviceTimeout(answer, device, need, false);
@@ -374,14 +385,15 @@ export class OperationInCharge {
     }
   }
 
+  /** The target has self-fenced if it is back with another boot, or has been out of the cluster for the whole wait. */
   private concludeSelfFencing(): void {
     const { target, client } = this.operation;
-    // Its daemons or its network were away for a moment only: its watchdog has had no reason to end it.
-    if (this.selfFencing !== 'begun' && includesName(this.around.peers(), target)) {
+    const hasRebooted = this.around.hasTargetRebooted();
+    if (!hasRebooted && this.around.isTargetPresent()) {
       this.fail('error', 'Target is a cluster member and has not self-fenced');
       return;
     }
-    if (this.selfFencing !== 'begun' && this.around.watchdog() === undefined) {
+    if (!hasRebooted && this.around.watchdog() === undefined) {
       this.fail('error', 'Watchdog fencing of the target was disabled before it completed');
       return;
     }

@@ -18,6 +18,7 @@ export function equivalentRequests(body: unknown): readonly Request[] {
     case 'run':
       return ['any', request.target ?? 'any'].map(writingState);
     case 'history':
+    case 'pending':
     case 'devices':
     case 'listen':
       return [READING_STATES];

@@ -4,7 +4,7 @@ import { maybe } from '../ipc/schema.js';
 import type { Message } from './messages.js';
 
 const TASK = { id: 'string', target: 'string', action: 'string', timeout: 'number', delay: 'number' } as const;
-const OPERATION = { ...TASK, origin: 'string', client: 'string' } as const;
+const OPERATION = { ...TASK, origin: 'string', client: 'string', boot: maybe('string') } as const;
 const TERMS = maybe({ base: 'number', max: 'number', timeout: maybe('number'), disallowed: maybe('boolean') });
 const DEVICE = {
   id: 'string',
@@ -29,6 +29,7 @@ export const FENCER_PROTOCOL: GroupProtocol<Message> = {
       finished: { action: FENCING_ACTION, orphaned: maybe('boolean') },
       history: {
         entries: [{ operation: OPERATION, owner: 'string', mergedInto: maybe('string'), action: FENCING_ACTION }],
+        boot: maybe('string'),
       },
       'forget-history': { target: maybe('string') },
     },

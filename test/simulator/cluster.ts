@@ -181,6 +181,7 @@ export class SimulatedCluster {
           });
         }),
       history: async () => [],
+      pending: async () => [],
       devices: async () => [],
       onEvent: (listener) => void this.fencingListeners.push({ host, listener }),
       onClosed: () => {},

@@ -13,6 +13,8 @@ export interface FencingRequest {
   readonly tolerance?: number | undefined;
   /** Milliseconds to wait first; -1: not even the delays that devices are configured with. None if absent. */
   readonly delay?: number | undefined;
+  /** The boot of the target that is to end; by default, the last that the fencer knows of. */
+  readonly boot?: string | undefined;
 }
 
 /** One fencing action, under way or past, as every node's fencer knows it. */
@@ -21,6 +23,8 @@ export interface FencingAction {
   readonly id: string;
   readonly target: string;
   readonly action: FencingActionName;
+  /** The boot of the target that it is about. Absent if none was known: then it is about any. */
+  readonly boot?: string | undefined;
   readonly state: 'pending' | 'success' | 'failed';
   /** Node whose fencer was asked, and what asked it there. */
   readonly origin: string;
@@ -36,6 +40,10 @@ export interface FencingAction {
   /** It waited for an equal one that was under way, and ended with it. */
   readonly merged?: boolean | undefined;
 }
+
+/** Whether two boots may be the same: an unknown one may be any. */
+export const mayBeSameBoot = (a: string | undefined, b: string | undefined): boolean =>
+  a === undefined || b === undefined || a === b;
 
 /** A fence device: an agent and what it is told. */
 export interface FencingDevice {
@@ -88,6 +96,8 @@ export interface Fencer {
   confirm(target: string): Promise<FencingAction>;
   /** Newest first; of one target, or all. */
   history(target?: string): Promise<readonly FencingAction[]>;
+  /** The actions in progress. A fencer that has just started answers once it has its peers' histories. */
+  pending(): Promise<readonly FencingAction[]>;
   /** Forget what is over, on all nodes; of one target, or all. */
   forgetHistory(target?: string): Promise<void>;
 

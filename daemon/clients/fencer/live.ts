@@ -8,6 +8,7 @@ export type FencerRequest =
   | { readonly kind: 'confirm'; readonly target: string }
   /** Hear of all that happens, from now on. */
   | { readonly kind: 'listen' }
+  | { readonly kind: 'pending' }
   | { readonly kind: 'history' | 'forget-history' | 'devices'; readonly target?: string | undefined }
   | { readonly kind: 'register'; readonly device: FencingDevice }
   | { readonly kind: 'deregister'; readonly device: string }
@@ -33,6 +34,7 @@ export function fencerOver(connection: Connection): Fencer {
     fence: (request) => ask({ kind: 'fence', request }),
     confirm: (target) => ask({ kind: 'confirm', target }),
     history: (target) => ask({ kind: 'history', target }),
+    pending: () => ask({ kind: 'pending' }),
     forgetHistory: (target) => ask({ kind: 'forget-history', target }),
     register: (device) => ask({ kind: 'register', device }),
     deregister: (device) => ask({ kind: 'deregister', device }),

@@ -6,6 +6,7 @@ export const FENCING_ACTION: Schema<FencingAction> = {
   id: 'string',
   target: 'string',
   action: 'string',
+  boot: maybe('string'),
   state: 'string',
   origin: 'string',
   client: 'string',

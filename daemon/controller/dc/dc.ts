@@ -41,6 +41,7 @@ export class Dc {
   private readonly rechecks = new Rechecks();
   /** Controllers have arrived, one of which may win the election: this DC writes and starts nothing meanwhile. */
   private isContested = false;
+  private hasOfferedHandover = false;
 
   /** @param continuing nodes whose resource history is in the CIB from the previous term */
   constructor(
@@ -207,6 +208,7 @@ export class Dc {
 
   proceed(): void {
     const { host, integration, calculation } = this;
+    this.handOverIfFenced();
     this.fencing.proceed();
     const isJoining = this.isContested || integration.isJoining;
     if (isJoining && host.state !== 'S_INTEGRATION') {
@@ -230,6 +232,17 @@ export class Dc {
       host.enter('S_POLICY_ENGINE', host.state === 'S_FINALIZE_JOIN' ? 'I_FINALIZED' : 'I_PE_CALC');
     invariant(host.state !== 'S_IDLE' || (calculation.isIdle && !this.running), 'an idle DC has nothing outstanding');
     calculation.proceed(isReady);
+  }
+
+  /** A DC that is being fenced calculates no transition, and the device may hang. It is unfit in this election. */
+  private handOverIfFenced(): void {
+    const { ledger, self, log, emit } = this.host;
+    const isBeingFenced = ledger.pendingFor(self.name).length > 0;
+    if (isBeingFenced && !this.hasOfferedHandover) {
+      log('notice', 'Calling a DC election because this node is being fenced');
+      emit({ kind: 'send', message: { kind: 'elect' } });
+    }
+    this.hasOfferedHandover = isBeingFenced;
   }
 
   private beginTransition(graph: TransitionGraph, inputFile: string | undefined): void {

@@ -44,14 +44,24 @@ export class FencingRequests {
       action: wanted === 'off' || wanted === 'on' ? wanted : 'reboot',
       timeout,
       delay: Number(parameters['CRM_meta_priority_fencing_delay'] ?? 0) * 1000 || 0,
+      boot: this.host.nodes.byName(node.name)?.servingBoot,
     };
     this.attempts.set(++this.lastId, { action, request, isSent: false });
-    if (this.isRepetition(request)) {
+    if (this.isPrematureUnfencing(request)) {
+      this.host.log('notice', `Not unfencing ${node.name}: it has not joined the cluster`);
+      this.end(this.lastId, 'wait');
+    } else if (this.isRepetition(request)) {
       this.host.log('notice', `Not fencing ${node.name} again: it has not been connected since it was fenced`);
       this.end(this.lastId, 'done');
     } else if (this.isInProgress(request))
       this.host.log('notice', `Waiting for the fencing of ${node.name} that is in progress`);
     else this.send(this.lastId);
+  }
+
+  /** A node that was fenced from its disk may still be a member, and run its resources. */
+  private isPrematureUnfencing({ target, action }: FencingRequest): boolean {
+    const node = this.host.nodes.byName(target);
+    return action === 'on' && node !== undefined && node.controller !== 'joined';
   }
 
   /** Fencing a remote node breaks its connection. If no node can host that, the scheduler wants it fenced for this, too. */
@@ -62,7 +72,8 @@ export class FencingRequests {
   }
 
   private isInProgress({ target, action }: FencingRequest): boolean {
-    return this.host.ledger.pendingFor(target).some((other) => other.action === action);
+    const { ledger } = this.host;
+    return ledger.pendingFor(target).some((other) => other.action === action && ledger.isConclusive(other));
   }
 
   private send(id: number): void {
@@ -110,7 +121,7 @@ export class FencingRequests {
       if (isPowerOff(result)) this.host.noteFencing(result);
       else this.markUnfenced(request.target, action.parameters);
       this.failures.delete(request.target);
-      this.end(id, 'done');
+      this.end(id, this.host.ledger.isConclusive(result) ? 'done' : 'restart');
     }
   }
 

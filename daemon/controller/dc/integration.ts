@@ -135,7 +135,7 @@ export class Integration {
     if (this.owesWelcome) outbox.order({ kind: 'welcome', nodes: this.admissible().map(({ id }) => id) });
     this.owesWelcome = false;
     this.failures = 0;
-    // This node joined itself when it booted, perhaps before its own reboot was confirmed.
+    // No other node could take over. This one may have joined itself before its own reboot was confirmed.
     if (host.ledger.pendingFor(host.self.name).length > 0) return false;
     // A node that is kept out until its fencing ends may still run resources. To the scheduler it would be merely
     // pending, which does not keep it from promoting another instance.
@@ -162,6 +162,7 @@ export class Integration {
 
   private requestSyncs(): void {
     const nodes = this.admissible()
+      .filter(({ controller }) => controller === 'joined' || this.host.ledger.isCurrent)
       .map(({ id }) => id)
       .filter((id) => !this.syncs.has(id));
     if (nodes.length === 0) return;

@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { NODE_MARK } from '../lab.js';
 
 /** Names the host's current boot; the same text until it restarts. */
 export function bootId(): string {
@@ -7,6 +8,10 @@ export function bootId(): string {
 
 /** Names what the state of a node belongs to: this start of its cluster, or this boot if nobody says more. */
 export const runId = (env: Readonly<Record<string, string | undefined>>): string => env['METRONOME_RUN'] ?? bootId();
+
+/** Identifies this boot of the node. A lab's nodes share the host's kernel, so each run of their daemons is a boot. */
+export const nodeBootId = (env: Readonly<Record<string, string | undefined>>): string =>
+  env[NODE_MARK] === undefined ? bootId() : runId(env);
 
 /** When a process was started, in ticks since the boot: with its id, that names it. Undefined if it has ended. */
 export function startOf(pid: number | string): string | undefined {

@@ -7,7 +7,8 @@ import { fenceAction } from './fence.js';
 /** Whether a node was unfenced since it came up. */
 export const isUnfenced = (node: Node): boolean => (node.attributes.get('#node-unfenced') ?? '0') !== '0';
 
-const canBeUnfenced = (node: Node): boolean => node.online && !node.unclean && !node.shutdown;
+/** A pending node may be one that has just been fenced, and still runs its resources. Pacemaker unfences it. */
+const canBeUnfenced = (node: Node): boolean => node.online && !node.unclean && !node.shutdown && !node.pending;
 
 /** A fence device changed: unfence the node again; if it is not there, all nodes that may run the device. */
 export function unfenceAgain(device: Resource, node: Node, reason: string): void {

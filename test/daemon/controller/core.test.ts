@@ -25,6 +25,7 @@ class Bench {
     let terms = 0;
     this.controller = new Controller({
       self: { id: 1, name: 'node1' },
+      boot: 'current',
       configured: [],
       time: () => 1000,
       uuid: () => `term${++terms}`,
@@ -276,12 +277,47 @@ t.test('nothing is scheduled while a returning member waits for the end of its f
   t.ok(hasScheduled());
 });
 
-t.test('a DC schedules nothing while its own reboot is unconfirmed', async (t) => {
+t.test('a DC that is being fenced hands over, and schedules nothing if no node can take over', async (t) => {
+  const pending: ControllerEvent = { kind: 'fencing-pending', actions: [{ ...reboot('node1'), state: 'pending' }] };
   const node = new Bench();
-  node.step({ kind: 'fencing-pending', actions: [{ ...reboot('node1'), state: 'pending' }] });
   node.group([1, 2, 3]);
-  const hasScheduled = () => node.effects.some(({ kind }) => kind === 'schedule');
+  node.step(pending);
+  t.equal(node.controller.dcName, 'node2');
+
+  const alone = new Bench();
+  alone.step(pending);
+  alone.group([1]);
+  const hasScheduled = () => alone.effects.some(({ kind }) => kind === 'schedule');
   t.notOk(hasScheduled());
-  node.step({ kind: 'fencing', action: reboot('node1') });
+  alone.step({ kind: 'fencing', action: reboot('node1') });
   t.ok(hasScheduled());
+});
+
+t.test('no node joins while the pending fencing actions are not known', async (t) => {
+  const node = new Bench();
+  node.group([1, 2, 3]);
+  node.step({ kind: 'fencing-pending', actions: undefined });
+  node.group([1, 2, 3, 4]);
+  t.equal(node.controller.nodes.get(4)?.controller, 'joining');
+  node.step({ kind: 'fencing-pending', actions: [] });
+  t.equal(node.controller.nodes.get(4)?.controller, 'joined');
+});
+
+t.test('a fencing result counts for the boot that it names, or for any if it names none', async (t) => {
+  for (const [boot, counts] of [
+    ['current', true],
+    [undefined, true],
+    ['earlier', false],
+  ] as const) {
+    const node = new Bench({}, true);
+    node.group([1, 2, 3]);
+    node.step({ kind: 'fencing', action: { ...reboot('node2'), boot } });
+    t.equal(node.controller.nodes.get(2)?.expected, counts ? 'down' : 'member', `${boot} boot of a peer`);
+    const effects = node.step({ kind: 'fencing', action: { ...reboot('node1'), boot } });
+    t.equal(
+      effects.some(({ kind }) => kind === 'exit'),
+      counts,
+      `${boot} boot of this node`,
+    );
+  }
 });

@@ -1,8 +1,10 @@
 /** The owner of an operation waits for its whole timeout if a fencer that has just started never answers. */
 import t from 'tap';
 import { FencerCore } from '../../../daemon/fencer/core.js';
+import type { FencerEvent } from '../../../daemon/fencer/events.js';
 import { pendingAction } from '../../../daemon/fencer/history.js';
 import type { Message, Operation } from '../../../daemon/fencer/messages.js';
+import type { Tick } from '../../../daemon/host/machine.js';
 
 const OPERATION: Operation = {
   id: 'x',
@@ -35,4 +37,24 @@ t.test('an operation that its owner may have merged with an orphan is answered a
   t.same(deliver({ kind: 'operate', operation: OPERATION, owner: 'n1' }), ANSWER);
   const action = { ...pendingAction({ ...OPERATION, id: 'earlier' }), state: 'failed' } as const;
   t.same(deliver({ kind: 'finished', action, orphaned: true }), ANSWER);
+});
+
+t.test('a new fencer lists the pending actions only once it has the histories of its peers', async (t) => {
+  const history = (from: string, boot?: string): FencerEvent => {
+    return { kind: 'message', from, message: { kind: 'history', entries: [], boot } };
+  };
+  const isAnsweredAfter = (events: readonly (FencerEvent | Tick)[], now = 0): boolean => {
+    const core = new FencerCore({ node: 'n2', boot: 'own', now: () => 0, random: () => 0 });
+    const early = [
+      ...core.step({ kind: 'list-pending', ticket: 1 }, 0),
+      ...core.step({ kind: 'group', nodes: ['n1', 'n2', 'n3'], joined: ['n2'], left: [] }, 0),
+    ];
+    return [...early, ...events.flatMap((event) => core.step(event, now))].some(({ kind }) => kind === 'reply');
+  };
+  t.notOk(isAnsweredAfter([history('n2', 'own'), history('n1', 'one')]));
+  t.ok(isAnsweredAfter([history('n1', 'one'), history('n3', 'three')]));
+  t.ok(isAnsweredAfter([history('n1', 'one'), { kind: 'group', nodes: ['n1', 'n2'], joined: [], left: ['n3'] }]));
+  t.ok(isAnsweredAfter([history('n1')]), 'of older builds, only one sends its history');
+  t.notOk(isAnsweredAfter([{ kind: 'tick' }], 29_999));
+  t.ok(isAnsweredAfter([{ kind: 'tick' }], 30_000));
 });

@@ -1,26 +1,54 @@
 import t from 'tap';
-import { OperationInCharge } from '../../../daemon/fencer/operation.js';
+import { FencerCore } from '../../../daemon/fencer/core.js';
+import type { FencerEvent } from '../../../daemon/fencer/events.js';
+import type { Tick } from '../../../daemon/host/machine.js';
 
-t.test('a watchdog is not counted on to have ended a node that is back, or has withdrawn its promise', async (t) => {
-  for (const change of ['none', 'is back', 'has withdrawn']) {
-    let watchdog: number | undefined = 10_000;
-    const [peers, verdicts] = [['alice'], [] as boolean[]];
-    const operation = new OperationInCharge(
-      { id: 'one', target: 'bob', action: 'reboot', origin: 'alice', client: 'test', timeout: 60, delay: 0 },
-      {
-        ...{ log() {}, order() {}, levels: () => undefined, device: () => undefined },
-        finish: ({ isGood }) => verdicts.push(isGood),
-        peers: () => peers,
-        watchdog: () => watchdog,
-      },
-    );
-    operation.begin(0);
-    operation.answer('alice', [], 0);
-    if (change === 'is back') peers.push('bob');
-    if (change === 'has withdrawn') watchdog = undefined;
-    operation.tick(9999);
-    t.same(verdicts, []);
-    operation.tick(10_000);
-    t.same(verdicts, [change === 'none'], change);
-  }
+const group = (nodes: string[], joined: string[], left: string[]): FencerEvent => ({
+  kind: 'group',
+  nodes,
+  joined,
+  left,
 });
+const view = (...members: string[]): FencerEvent => ({ kind: 'view', members });
+const hello = (boot?: string): FencerEvent => ({
+  kind: 'message',
+  from: 'bob',
+  message: { kind: 'history', entries: [], boot },
+});
+const watchdog = (nodes: string[]): FencerEvent => ({
+  kind: 'configured',
+  configuration: { devices: [], levels: [], watchdog: { timeout: 10_000, nodes }, hasAttribute: () => false },
+});
+const RETURN = [view('alice', 'bob'), group(['alice', 'bob'], ['bob'], [])];
+
+/** What happens 4 s after the request, and the result with its time in seconds. Bob's fencer has left before. */
+const CASES: Readonly<Record<string, { isMember?: boolean; events: FencerEvent[]; result: string }>> = {
+  'it stays away': { events: [], result: '10 success' },
+  'it is back with the same boot': { events: [...RETURN, hello('first')], result: '10 failed' },
+  'it is back with another boot': { events: [...RETURN, hello('second')], result: '10 success' },
+  'it is back on a build that names no boot': { events: [...RETURN, hello()], result: '10 failed' },
+  'it is back without its fencer': { events: [view('alice', 'bob')], result: '10 failed' },
+  'it has withdrawn its promise': { events: [watchdog([])], result: '10 failed' },
+  'only its fencer is down': { isMember: true, events: [], result: '10 failed' },
+  'it leaves later than its fencer': { isMember: true, events: [view('alice')], result: '14 success' },
+};
+
+for (const [name, { isMember, events, result }] of Object.entries(CASES))
+  t.test(`watchdog fencing of a node: ${name}`, async (t) => {
+    const core = new FencerCore({ node: 'alice', boot: 'own', now: () => 0, random: () => 0 });
+    const results: string[] = [];
+    const step = (event: FencerEvent | Tick, seconds: number): void => {
+      for (const effect of core.step(event, 1000 * seconds)) {
+        if (effect.kind === 'send') step({ kind: 'message', from: 'alice', message: effect.message }, seconds);
+        if (effect.kind === 'notify' && effect.event.kind === 'fenced')
+          results.push(`${seconds} ${effect.event.action.state}`);
+      }
+    };
+    for (const event of [watchdog(['bob']), ...RETURN, hello('first'), group(['alice'], [], ['bob'])]) step(event, 0);
+    if (!isMember) step(view('alice'), 0);
+    const request = { target: 'bob', action: 'reboot', timeout: 60_000 } as const;
+    step({ kind: 'fence', ticket: 1, client: 'test', id: 'one', request }, 0);
+    for (const event of events) step(event, 4);
+    for (let seconds = 4; seconds <= 20; seconds++) step({ kind: 'tick' }, seconds);
+    t.same(results, [result]);
+  });
