@@ -131,6 +131,7 @@ function emptyCluster(basics: Pick<Cluster, Basics>, options: ClusterOptions, qu
     failedOperations: [],
     failedKeys: new Set(),
     history: indexHistory(basics.cib.child('status')),
+    inFlight: [],
     requiredActions: [],
     toBeStopped: new Set(),
     parameterChecks: [],

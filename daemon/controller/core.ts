@@ -393,9 +393,9 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
         for (const fencing of order.fencings) this.ledger.accountedByDc(fencing);
         if (!order.nodes.includes(id)) return;
         if (term !== this.join.term) this.resources.dropUnbegun();
-        // With record-pending=false, only a rewrite shows a new DC the actions that are running.
+        // A rewrite lists the operations in flight.
         if (order.rewrite.includes(id) || !this.resources.isQuiet) this.join.invalidate();
-        this.join.begin(term, order.round);
+        this.join.begin(term, order.round, order.awaitsInFlight === true);
         return;
       case 'welcome':
         // Those that joined before this node did must not be kept out if it becomes the DC.

@@ -3,7 +3,7 @@ import type { CibError } from '../../cib/result/error.js';
 import type { Log } from '../host/logging/log.js';
 import type { Emit } from './effects.js';
 
-/** How long a join waits for a former DC's stops: the default operation timeout. Recovery waits meanwhile, too. */
+/** How long a join waits for a former DC's stops, if the new DC is of a build that does not wait for them itself. */
 const INHERITED_ACTION_TIMEOUT_MS = 20_000;
 const RETRY_INTERVAL_MS = 1000;
 const MAX_WRITE_FAILURES = 60;
@@ -48,8 +48,10 @@ export class Join {
     return this.sync?.flush === undefined ? this.sync?.dueAt : undefined;
   }
 
-  begin(term: string, round: number): void {
-    const dueAt = this.deadline ?? this.host.now + INHERITED_ACTION_TIMEOUT_MS;
+  /** @param awaitsInFlight the DC's scheduler waits for operations in flight */
+  begin(term: string, round: number, awaitsInFlight: boolean): void {
+    const { now } = this.host;
+    const dueAt = awaitsInFlight ? now : (this.deadline ?? now + INHERITED_ACTION_TIMEOUT_MS);
     this.term = term;
     this.sync = { term, round, dueAt };
   }
@@ -76,7 +78,6 @@ export class Join {
   proceed(): void {
     const { sync, host } = this;
     if (!sync || sync.flush !== undefined) return;
-    // Until a stop has ended the scheduler takes its resource for active, and would start dependants beside it.
     if (host.now < sync.dueAt && (sync.isRetry || host.isBusyForOtherTerm(sync.term))) return;
     if (this.isHistoryStale)
       host.emit({ kind: 'write', request: { operation: 'transaction', requests: host.history() } });

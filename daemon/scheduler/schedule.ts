@@ -19,6 +19,7 @@ import { nameChanges } from './graph/changes.js';
 import { makeGraph } from './graph/graph.js';
 import { giveKinds } from './kinds/kinds.js';
 import { applyOrderings } from './orderings/apply.js';
+import { awaitOperationsInFlight } from './orderings/in-flight.js';
 import { orderParts } from './orderings/order.js';
 import { orderRemoteActions } from './orderings/remote.js';
 
@@ -49,6 +50,7 @@ export function decide(cluster: Cluster): Cluster {
   orderRemoteActions(cluster);
   scheduleNodeActions(cluster);
   applyOrderings(cluster);
+  awaitOperationsInFlight(cluster);
   cluster.changes = nameChanges(cluster);
   cluster.graph = makeGraph(cluster);
   return cluster;

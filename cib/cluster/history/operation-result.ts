@@ -15,6 +15,7 @@ import { isWorse, onFailOf, roleAfterFailure } from '../operations/on-fail.js';
 import { requireStop } from '../required-actions.js';
 import { checkExpiry } from './expiry.js';
 import { applyFailure, recordFailure, setActive } from './failure.js';
+import { noteInFlight } from './in-flight.js';
 import { afterMigrateTo } from './migration.js';
 import type { HistoryProgress } from './node.js';
 import { Execution, Exit, type HistoryOperation, historyKey, intervalOf, readOperation } from './operation.js';
@@ -71,7 +72,9 @@ function maskProbe(operation: HistoryOperation, reported: number, progress: Hist
 /** What a ban goes for: of what is exchangeable, all. */
 const wholeOf = (resource: Resource): Resource => (resource.unique ? resource : topResource(resource));
 
-function applyPending({ resource, node, xml, task, probe }: HistoryOperation, lastFailure: Element | undefined): void {
+function applyPending(operation: HistoryOperation, lastFailure: Element | undefined): void {
+  const { resource, node, xml, task, probe } = operation;
+  noteInFlight(operation);
   if (lastFailure && isNewerFailure(xml, lastFailure)) return;
   if (task === 'start') {
     resource.startPending = true;

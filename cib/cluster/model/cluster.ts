@@ -74,6 +74,17 @@ export interface RunOptions {
   readonly configurationCache?: ConfigurationCache;
 }
 
+/** An operation that is running, and changes its resource's state. */
+export interface OperationInFlight {
+  readonly resource: Resource;
+  readonly task: string;
+  readonly node: Node;
+  /** The cluster node whose controller awaits the result. */
+  readonly host: Node;
+  /** Of a migration. */
+  readonly target: Node | undefined;
+}
+
 /** All that is known and decided in one run: filled by the passes, in order. */
 export interface Cluster {
   readonly cib: Element;
@@ -115,6 +126,7 @@ export interface Cluster {
   /** Key and node of each of them. */
   readonly failedKeys: Set<string>;
   readonly history: History;
+  readonly inFlight: OperationInFlight[];
   /** Actions that the state calls for, in the order in which that was found. */
   readonly requiredActions: RequiredAction[];
   /** Resources that must be stopped. */

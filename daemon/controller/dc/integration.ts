@@ -169,6 +169,6 @@ export class Integration {
     const round = ++this.round;
     for (const id of nodes) this.syncs.set(id, round);
     const rewrite = nodes.filter((id) => !this.continuing.has(id));
-    this.outbox.order({ kind: 'sync', round, nodes, rewrite, fencings: this.host.ledger.recent });
+    this.outbox.order({ kind: 'sync', round, nodes, rewrite, fencings: this.host.ledger.recent, awaitsInFlight: true });
   }
 }

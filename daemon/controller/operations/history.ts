@@ -1,3 +1,4 @@
+import { IN_FLIGHT } from '../../../cib/cluster/history/in-flight.js';
 import { MIGRATION_SOURCE } from '../../../cib/cluster/history/order.js';
 import type { Request } from '../../../cib/operations/request.js';
 import { Element } from '../../../cib/xml/element.js';
@@ -55,7 +56,11 @@ export function migrationTargetsPath(source: string, resource?: string): string 
 export function removeHistory(id: string, keepsLocks: boolean): Request[] {
   const history = `${statePath(id)}/lrm`;
   const resources = `${history}/lrm_resources/lrm_resource`;
-  const unlocked = [`${resources}[not(@shutdown-lock) or @shutdown-lock='0']`, `${resources}/lrm_rsc_op`];
+  const unlocked = [
+    `${resources}[not(@shutdown-lock) or @shutdown-lock='0']`,
+    `${resources}/lrm_rsc_op`,
+    `${history}/@${IN_FLIGHT}`,
+  ];
   const old = [migrationTargetsPath(id), ...(keepsLocks ? unlocked : [history])];
   return old.map((xpath) => ({ operation: 'delete', xpath, options: { multiple: true } }));
 }

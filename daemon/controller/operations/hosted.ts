@@ -1,3 +1,4 @@
+import { IN_FLIGHT } from '../../../cib/cluster/history/in-flight.js';
 import type { Request } from '../../../cib/operations/request.js';
 import type { CibError } from '../../../cib/result/error.js';
 import type { Member } from '../../clients/membership/membership.js';
@@ -51,7 +52,10 @@ export class HostedResources {
 
   /** The writes that put all that is known here into the CIB. */
   history(): Request[] {
-    return [...replaceHistory(this.local.operations.history(), this.options.keepsLocks), ...this.remotes.history()];
+    const state = this.local.operations.history();
+    const inFlight = this.nodes.flatMap(({ operations }) => operations.inFlight);
+    if (inFlight.length > 0) state.child('lrm')?.set(IN_FLIGHT, inFlight.join(' '));
+    return [...replaceHistory(state, this.options.keepsLocks), ...this.remotes.history()];
   }
 
   get isQuiet(): boolean {

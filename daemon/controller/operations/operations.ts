@@ -149,6 +149,11 @@ export class NodeOperations {
     return [...this.pending.values()].every(({ interval }) => interval > 0) && this.waiting.size === 0;
   }
 
+  /** Transition keys of the running actions that change a resource's state. */
+  get inFlight(): string[] {
+    return [...this.pending].filter(([, request]) => changesState(request)).map(([key]) => key);
+  }
+
   /** Whether an action of another term is running that takes a resource away from this node. */
   isBusyForOtherTerm(term: string): boolean {
     return [...this.pending].some(([key, { action }]) => RELEASING.has(action) && readKey(key)?.coordinator !== term);
@@ -235,7 +240,8 @@ export class NodeOperations {
         exitStatus: Exit.unknown,
         call: -1,
       } as const;
-      this.record(pending, action.parameters['CRM_meta_record_pending'] !== 'false');
+      // Safety depends on the pending entry of whatever changes a resource's state.
+      this.record(pending, changesState(request) || action.parameters['CRM_meta_record_pending'] !== 'false');
     }
     if (!isPostponed(request)) this.pending.set(key, request);
     this.effects.push({ kind: 'execute', action: request });

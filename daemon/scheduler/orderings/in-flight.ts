@@ -1,0 +1,46 @@
+/**
+ * A new DC can find operations running that a former one began. Nothing is done with their resources, nor anything
+ * that is ordered after them, until their results start the next transition. All else goes on, and fencing always.
+ */
+import { note } from '../../../cib/cluster/log.js';
+import { type Action, OrderingFlag } from '../../../cib/cluster/model/action.js';
+import type { Cluster, OperationInFlight } from '../../../cib/cluster/model/cluster.js';
+import type { Node } from '../../../cib/cluster/model/node.js';
+import type { Resource } from '../../../cib/cluster/model/resource.js';
+
+const isUp = ({ online, unclean }: Node): boolean => online && !unclean;
+
+const isFencing = ({ task, pseudo, meta }: Action): boolean =>
+  task === 'stonith' && !pseudo && meta.get('stonith_action') !== 'on';
+
+const contains = (whole: Resource | undefined, part: Resource | undefined): boolean =>
+  part !== undefined && (part === whole || contains(whole, part.parent));
+
+export function awaitOperationsInFlight(cluster: Cluster): void {
+  for (const operation of cluster.inFlight) {
+    const { resource, task, node, host } = operation;
+    // Fencing ends the operation.
+    if (!isUp(node) || !isUp(host)) continue;
+    const text = `Waiting for the ${task} of ${resource.id} on ${node.name}, which is in progress`;
+    note(cluster, 'notice', 'awaitOperationsInFlight', text);
+    for (const action of waitingFor(cluster, operation)) {
+      action.runnable = false;
+      action.reason = `${task} of ${resource.id} in progress`;
+    }
+  }
+}
+
+function waitingFor({ actions }: Cluster, { resource, target }: OperationInFlight): Set<Action> {
+  // The history of a migration's target does not show the resource yet.
+  const takesTargetDown = ({ task, node, resource: stopped, optional }: Action): boolean =>
+    task === 'do_shutdown' ? node === target : task === 'stop' && !optional && stopped === target?.remote;
+  const waiting = new Set([...resource.actions, ...(target ? actions.filter(takesTargetDown) : [])]);
+  for (const action of waiting)
+    for (const { action: next, flags } of action.after) {
+      if (flags === OrderingFlag.none) continue;
+      if (isFencing(next)) {
+        for (const input of next.before) if (input.action === action) input.flags = OrderingFlag.none;
+      } else if (!next.optional || contains(next.resource, resource)) waiting.add(next);
+    }
+  return waiting;
+}
