@@ -39,6 +39,11 @@ export class Reality {
   /** By remote node, what breaks its connection. */
   readonly disconnections = new Map<string, () => void>();
   onMigrated: ((source: string) => void) | undefined;
+  /** Nodes without access to the shared disk: what runs there can do no harm. */
+  readonly revoked = new Set<string>();
+  /** The action that an agent is performing, by `NODE RESOURCE`. */
+  readonly performing = new Map<string, string>();
+  onBegin = (_node: string, _action: ResourceAction): void => {};
   private readonly off = new Set<string>();
 
   of(node: string): Map<string, Activity> {
@@ -50,6 +55,15 @@ export class Reality {
   set(node: string, resource: string, activity: Activity | undefined): void {
     if (activity === undefined) this.of(node).delete(resource);
     else this.of(node).set(resource, activity);
+    this.changed();
+  }
+
+  unfence(node: string): void {
+    this.revoked.delete(node);
+    this.changed();
+  }
+
+  private changed(): void {
     for (const watch of this.watchers) watch();
   }
 
@@ -87,7 +101,7 @@ export class Reality {
 }
 
 /** Whether an action fails, though it could be done. */
-export type Fault = (node: string, action: ResourceAction) => boolean | 'hangs' | 'lies';
+export type Fault = (node: string, action: ResourceAction) => boolean | 'hangs' | 'lies' | 'is slow';
 
 /** Agents that take a while, change what really runs, and do otherwise where they are told to. */
 class SimulatedAgents implements Agents {
@@ -114,16 +128,25 @@ class SimulatedAgents implements Agents {
   start(action: ResourceAction): RunningOperation {
     if (this.nodes && isRemoteNode(action.agent)) return this.nodes.start(action);
     const fault = this.fault(this.node, action);
+    const key = `${this.node} ${action.resource}`;
+    this.reality.onBegin(this.node, action);
+    this.reality.performing.set(key, action.action);
     // A resource is active from the moment on in which it is being started.
     if (action.action === 'start' && fault !== 'lies') this.reality.set(this.node, action.resource, 'started');
     let kill = () => {};
     const ended = new Promise<Execution>((resolve) => {
       kill = () => resolve({ status: 'cancelled', exit: Exit.ok });
-      const lasts = fault === 'hangs' ? Number.POSITIVE_INFINITY : this.random.between(5, 300);
+      const lasts = this.durationOf(action, fault);
       if (lasts < action.timeout) this.host.after(lasts, () => resolve(this.perform(action, fault)));
       else this.host.after(action.timeout, () => resolve({ status: 'timeout', exit: Exit.error, reason: 'it hangs' }));
     });
+    void ended.then(() => this.reality.performing.delete(key));
     return { ended, kill };
+  }
+
+  private durationOf({ timeout }: ResourceAction, fault: ReturnType<Fault>): number {
+    if (fault === 'hangs') return Number.POSITIVE_INFINITY;
+    return fault === 'is slow' ? timeout * this.random.between(0.7, 0.95) : this.random.between(5, 300);
   }
 
   private perform({ resource, action, parameters }: ResourceAction, fault: ReturnType<Fault>): Execution {

@@ -15,7 +15,11 @@ type Checks = typeof import('../daemon/membership/checks.js');
 type Cibs = typeof import('./cib-story.js');
 
 /** Whether a story goes wrong. A crash is as good a sign as any. */
-async function tellers({ story }: Break, query: string): Promise<(seed: number) => Promise<boolean>> {
+async function tellers({ story, scenario }: Break, query: string): Promise<(seed: number) => Promise<boolean>> {
+  if (scenario !== undefined) {
+    const { playScenario }: typeof import('./stack/scenarios.js') = await import(`./stack/scenarios.js${query}`);
+    return (seed) => playScenario(scenario, seed).then(() => false);
+  }
   if (story === 'stack') {
     const { Run }: typeof import('./stack/run.js') = await import(`./stack/run.js${query}`);
     return (seed) => new Run(seed).play().then(() => false);

@@ -10,6 +10,8 @@ export interface Break extends Edit {
   readonly name: string;
   /** Which simulation finds it. */
   readonly story: 'engine' | 'cib' | 'stack';
+  /** The scripted scenario that finds it, instead of random seeds. */
+  readonly scenario?: string;
   /** Further edits, where a fix has several parts. */
   readonly also?: readonly Edit[];
   /** Found within a few seeds, so that `npm test` tries it. */
@@ -87,6 +89,98 @@ export const BREAKS: readonly Break[] = [
     file: `${CONTROLLER}/dc/calculation.js`,
     from: 'this.notBefore = this.host.now + RETRY_INTERVAL_MS * this.failures++;',
     to: 'this.notBefore = this.host.now + 900_000;',
+  },
+  {
+    name: 'a node is unfenced before it has joined',
+    story: 'stack',
+    scenario: 'a node that is fenced from its disk is not unfenced before it has joined again',
+    file: `${CONTROLLER}/dc/fencing.js`,
+    from: "node.controller !== 'joined'",
+    to: 'false',
+    also: [{ file: 'daemon/scheduler/actions/unfence.js', from: ' && !node.pending', to: '' }],
+  },
+  {
+    name: 'a member counts as self-fenced',
+    story: 'stack',
+    scenario: 'watchdog fencing fails if its target has only lost its fencer',
+    isQuick: true,
+    file: 'daemon/fencer/operation.js',
+    from: 'this.around.isTargetPresent()',
+    to: 'false',
+  },
+  {
+    name: 'a new boot does not prove self-fencing',
+    story: 'stack',
+    scenario: 'watchdog fencing succeeds if its target is back with another boot',
+    file: 'daemon/fencer/operation.js',
+    from: 'this.around.hasTargetRebooted()',
+    to: 'false',
+  },
+  {
+    name: 'a new fencer reports that nothing is pending',
+    story: 'stack',
+    scenario: "a rebooted node stays out while the DC's fencer restarts",
+    file: 'daemon/fencer/core.js',
+    from: 'this.peers.haveSentHistory',
+    to: 'true',
+  },
+  {
+    name: 'a late fencing result hits a later boot',
+    story: 'stack',
+    scenario: 'a late fencing result does not count for a boot that has joined since',
+    file: 'daemon/clients/fencer/fencer.js',
+    from: 'a === b',
+    to: 'true',
+  },
+  {
+    name: 'a DC that is being fenced stays in office',
+    story: 'stack',
+    scenario: 'a service is recovered while a requested reboot of the DC hangs',
+    file: `${CONTROLLER}/dc/dc.js`,
+    from: 'this.handOverIfFenced();',
+    to: '',
+  },
+  {
+    name: "a resource's priority defeats an abort",
+    story: 'stack',
+    scenario: 'with priority=INFINITY, a probe that finds a primary prevents another promotion',
+    isQuick: true,
+    file: `${CONTROLLER}/transition/graph.js`,
+    from: 'isHarmless &&',
+    to: '',
+  },
+  {
+    name: 'on-fail=ignore applies to probes',
+    story: 'stack',
+    scenario: 'with on-fail=ignore, a probe that finds a primary prevents another promotion',
+    file: `${CONTROLLER}/transition/result.js`,
+    from: '!isProbe &&',
+    to: '',
+  },
+  {
+    name: 'record-pending=false applies to starts',
+    story: 'stack',
+    scenario: 'with record-pending=false, a start on a remote node is not repeated elsewhere',
+    file: `${CONTROLLER}/operations/operations.js`,
+    from: 'changesState(request) || action.parameters',
+    to: 'action.parameters',
+  },
+  {
+    name: 'a node does not list its operations in flight',
+    story: 'stack',
+    scenario: 'after a DC change, dependants wait for a slow stop, and fencing does not',
+    isQuick: true,
+    file: `${CONTROLLER}/operations/hosted.js`,
+    from: 'inFlight.length > 0',
+    to: 'false',
+  },
+  {
+    name: 'results of two nodes are ordered by their clocks',
+    story: 'stack',
+    scenario: "a redirected migration leaves one copy although the source's clock is behind",
+    file: 'cib/cluster/history/order.js',
+    from: 'term === undefined ||',
+    to: 'true ||',
   },
   {
     ...{ name: 'nothing is sent again', story: 'engine', file: `${TOTEM}/ordering.js` },

@@ -8,28 +8,35 @@ import type {
 import type { Membership } from '../../daemon/clients/membership/membership.js';
 import type { Configuration } from '../../daemon/fencer/configuration.js';
 import type { AgentTraits } from '../../daemon/fencer/device.js';
-import { FencerDriver } from '../../daemon/fencer/driver.js';
+import { FencerDriver, type FencerHost } from '../../daemon/fencer/driver.js';
 import type { AgentRun } from '../../daemon/fencer/local.js';
 import type { Host } from './host.js';
 import type { Random } from './random.js';
 
-const TRAITS: AgentTraits = {
+export const TRAITS: AgentTraits = {
   actions: ['on', 'off', 'reboot', 'list', 'status', 'monitor'],
   ...{ unfences: false, onTarget: [], targetParameter: 'port' },
 };
 
-/** How often the switches of simulated power supplies misbehave. */
+/** How often simulated fence devices misbehave. */
 export interface Faults {
   readonly failing: number;
-  /** Answers after the time that it may take. */
+  /** Times out, and may switch all the same, before or after that. */
   readonly late: number;
   /** Reports its success only after the node has had time to boot. */
   readonly slow?: number;
+  /** Times out, and never switches. */
+  readonly hanging?: number;
 }
 
-/** The power supply of all nodes: what was really switched, and when. */
+/** The fence device of all nodes: what was really switched, and when. */
 export class PowerTwin {
   readonly switched: { readonly target: string; readonly action: string; readonly at: number }[] = [];
+  /** Milliseconds between switching and answering, where a scenario sets them. */
+  answerDelay: number | undefined;
+  onUnfenced = (_target: string): void => {};
+  /** A request that has timed out takes effect. */
+  onLateSwitch = (_target: string): void => {};
 
   constructor(
     private readonly random: Random,
@@ -39,23 +46,31 @@ export class PowerTwin {
   ) {}
 
   run({ parameters, timeout }: AgentRun, host: Host): Promise<DeviceResult> {
+    const { random } = this;
+    const { failing, late, slow = 0, hanging = 0 } = this.faults;
     const { action = '', nodename: target = '' } = parameters;
+    const fences = action === 'off' || action === 'reboot';
     const answer = (exitStatus: number, delay: number, status: DeviceResult['status'] = 'done') =>
       new Promise<DeviceResult>((resolve) => {
         host.after(delay, () => resolve({ status, exitStatus, reason: '', output: '' }));
       });
-    if (this.random.chance(this.faults.late)) return answer(1, timeout, 'timeout');
-    const delay = this.random.between(10, 2000);
-    if (this.random.chance(this.faults.failing)) return answer(1, delay);
-    if (action === 'off' || action === 'reboot') {
-      // The node is off before the switch says so.
-      host.after(delay, () => {
-        this.switched.push({ target, action, at: host.timeline.now });
-        this.cut(target, host);
-      });
+    if (hanging > 0 && random.chance(hanging)) return answer(1, timeout, 'timeout');
+    if (random.chance(late)) {
+      if (fences && random.chance(0.5))
+        host.timeline.after(random.between(0, timeout + 10_000), () => this.onLateSwitch(target));
+      return answer(1, timeout, 'timeout');
     }
-    const { slow } = this.faults;
-    return answer(0, delay + (slow && this.random.chance(slow) ? this.random.between(1, 15_000) : 1));
+    const delay = random.between(10, 2000);
+    if (random.chance(failing)) return answer(1, delay);
+    // The node is off before the device says so.
+    host.after(delay, () => {
+      if (action === 'on') this.onUnfenced(target);
+      if (!fences) return;
+      this.switched.push({ target, action, at: host.timeline.now });
+      this.cut(target, host);
+    });
+    const lag = slow > 0 && random.chance(slow) ? random.between(1, 15_000) : 1;
+    return answer(0, delay + (this.answerDelay ?? lag));
   }
 }
 
@@ -63,19 +78,30 @@ export class PowerTwin {
 export class FencerTwin {
   private constructor(readonly driver: FencerDriver) {}
 
-  static async start(host: Host, membership: Membership, random: Random, power: PowerTwin): Promise<FencerTwin> {
+  static async start(
+    host: Host,
+    membership: Membership,
+    random: Random,
+    power: PowerTwin,
+    more: Partial<FencerHost> = {},
+  ): Promise<FencerTwin> {
     const driver = await FencerDriver.start({
       ...{ membership, clock: host.clock, log: () => {}, panic: () => {} },
       random: () => random.next(),
       uuid: () => `${random.next()}`.slice(2),
       run: (run) => power.run(run, host),
       describe: async () => TRAITS,
+      ...more,
     });
     return new FencerTwin(driver);
   }
 
-  configure(devices: readonly FencingDevice[], levels: readonly FencingLevel[]): Promise<void> {
-    const configuration: Configuration = { devices, levels, watchdog: undefined, hasAttribute: () => false };
+  configure(
+    devices: readonly FencingDevice[],
+    levels: readonly FencingLevel[],
+    watchdog?: Configuration['watchdog'],
+  ): Promise<void> {
+    const configuration: Configuration = { devices, levels, watchdog, hasAttribute: () => false };
     return this.driver.configure(configuration);
   }
 

@@ -2,10 +2,12 @@ import type { ResourceAction } from '../../../daemon/clients/executor/executor.j
 import { fencerOver } from '../../../daemon/clients/fencer/live.js';
 import type { Member } from '../../../daemon/clients/membership/membership.js';
 import type { Fault } from '../agents.js';
+import type { Allowances } from './allowances.js';
 import { REMOTE } from './configuration.js';
 import { DAEMONS, type Daemon } from './machine.js';
 import { eraseHistory, maintenance, move, parameter, refresh, standby, targetRole } from './operator.js';
 import type { Oracle } from './oracle.js';
+import { races } from './races.js';
 import type { Site } from './site.js';
 
 /** The loss of these takes the controller with it, for which a node may be fenced. */
@@ -16,29 +18,64 @@ const SPLIT_REPLAY_MS = 6000;
 
 /** Injects faults and operator actions, and tells the oracle which fencing each one justifies. */
 export class Faults {
+  /** Most fenced nodes boot again by themselves. */
+  rebootsFencedNodes = true;
   private agentFault: ReturnType<Fault> = false;
+  private onSlowOperation: (() => void) | undefined;
   private splitUntil = 0;
+  private lastVictim: Member | undefined;
   private readonly lingering = new Set<string>();
   private readonly failingStops = new Set<string>();
   /** Never with shutdowns: a node that shuts down in maintenance mode leaves its resources running by design. */
   private readonly usesMaintenance: boolean;
+  private readonly allowances: Allowances;
 
   constructor(
     private readonly site: Site,
     private readonly oracle: Oracle,
   ) {
+    this.allowances = oracle.allowances;
     this.usesMaintenance = site.random.chance(0.2);
     site.fault = (node, action) => this.faultOf(node, action);
-    site.onFenced = (name, isUnwitnessed) => {
-      site.note(`*** ${name} is fenced`);
-      oracle.switchedOff(name);
-      // The node fenced itself, or another partition did it: the DC cannot learn the result.
-      if (isUnwitnessed || site.timeline.now < this.splitUntil) oracle.blame(name);
-      site.powerOff(name);
-      const lingering = site.hosts.find((node) => node.name === name && this.lingering.has(name));
-      if (lingering) site.boot(lingering, false);
-      else if (site.random.chance(0.7)) this.bootSoon(name);
+    site.onFenced = (name, isUnwitnessed) => this.fenced(name, isUnwitnessed);
+    site.onReset = (name) => this.reset(name);
+    site.power.onUnfenced = (name) => site.reality.unfence(name);
+    site.power.onLateSwitch = (name) => {
+      if (site.switchFaults.late > 0) this.reset(name);
     };
+  }
+
+  private fenced(name: string, isUnwitnessed: boolean): void {
+    const { site } = this;
+    site.note(`*** ${name} is fenced`);
+    this.oracle.switchedOff(name);
+    // The node fenced itself, or another partition did it: the DC cannot learn the result.
+    if (isUnwitnessed || site.timeline.now < this.splitUntil) this.allowances.grant(name);
+    if (site.configuration.fencing === 'disk') {
+      this.revoke(name);
+      return;
+    }
+    site.powerOff(name);
+    const lingering = site.hosts.find((node) => node.name === name && this.lingering.has(name));
+    if (lingering) site.boot(lingering, false);
+    else if (this.rebootsFencedNodes && site.random.chance(0.7)) this.bootSoon(name);
+  }
+
+  /** The host runs on without its disk, until a watchdog script such as `fence_scsi_check` notices. */
+  private revoke(name: string): void {
+    const { site } = this;
+    const boot = site.bootOf(name);
+    site.reality.revoked.add(name);
+    site.timeline.after(site.random.between(3000, 10_000), () => {
+      if (site.bootOf(name) === boot && site.reality.revoked.has(name)) this.reset(name);
+    });
+  }
+
+  /** By a watchdog, or by a device whose request has timed out. To the cluster it is a crash. */
+  private reset(name: string): void {
+    this.site.note(`*** ${name} is reset`);
+    this.crash(name);
+    if (this.rebootsFencedNodes) this.bootSoon(name);
   }
 
   /** Often sooner than the token timeout. */
@@ -50,25 +87,41 @@ export class Faults {
 
   private faultOf(node: string, { action, interval }: ResourceAction): ReturnType<Fault> {
     const isFailingStop = action === 'stop' && this.failingStops.delete(node);
+    if (!isFailingStop && (this.onSlowOperation || this.agentFault === 'is slow')) {
+      if (action === 'monitor' || action === 'notify' || !this.site.random.chance(0.4)) return false;
+      this.onSlowOperation?.();
+      this.onSlowOperation = undefined;
+      return 'is slow';
+    }
     const fault = isFailingStop || (this.site.random.chance(0.05) && this.agentFault);
     // No cluster is safe from a stop, a demotion or a probe that lies.
     if (!fault || (fault === 'lies' && action !== 'start' && interval === 0)) return false;
     this.oracle.checksDependencies = false;
+    if (action !== 'stop') return fault;
+    this.allowances.grant(node);
     // The remote node goes with the host of its connection, if no other node can take that over.
-    if (action === 'stop') for (const name of new Set([node, REMOTE])) this.oracle.blame(name);
+    if (this.site.remote.lastHost === node) this.allowances.grant(REMOTE);
     return fault;
+  }
+
+  /** One of the next operations takes most of its timeout. */
+  slowDownOne(onBegin: () => void): void {
+    this.onSlowOperation = onBegin;
   }
 
   inject(): void {
     const { site } = this;
-    const node = (site.random.chance(0.35) && site.dc?.node) || site.random.pick(site.nodelist);
-    const [what, act] = site.random.pick(Object.entries(this.choices(node)));
+    const isAgain = site.random.chance(0.2) && site.nodelist.find((node) => node === this.lastVictim);
+    const node = isAgain || (site.random.chance(0.35) && site.dc?.node) || site.random.pick(site.nodelist);
+    this.lastVictim = node;
+    const choices = site.random.chance(0.15) ? races(site, this, node) : this.choices(node);
+    const [what, act] = site.random.pick(Object.entries(choices));
     site.note(`*** ${node.name}: ${what}`);
     act();
   }
 
   private choices(node: Member): Record<string, () => unknown> {
-    const { site, oracle } = this;
+    const { site } = this;
     const { random, configuration } = site;
     const machine = site.machines.get(node.id);
     const daemon = random.pick(DAEMONS);
@@ -107,6 +160,8 @@ export class Faults {
         return site.change(machine, standby(node, true));
       },
       'stonith_admin --reboot': () => this.fence(node),
+      'its clock is set': () => site.stepClock(node.name, random.between(-60_000, 60_000)),
+      'agents become slow': () => (this.agentFault = 'is slow'),
       'agents change': () => (this.agentFault = random.pick([false, true, 'hangs', 'lies'] as const)),
       'switches misbehave': () => Object.assign(site.switchFaults, { failing: 0.3, late: 0.05, slow: 0.5 }),
       ...(this.usesMaintenance
@@ -118,9 +173,9 @@ export class Faults {
           return site.change(machine, move(resource, node));
         },
       }),
-      ...(configuration.hasRemote && {
+      ...(configuration.remote && {
         'the remote node reboots': () => {
-          oracle.blame(REMOTE);
+          this.allowances.grant(REMOTE);
           site.powerOff(REMOTE);
           this.bootSoon(REMOTE);
         },
@@ -171,12 +226,11 @@ export class Faults {
     const isWitnessed = [...machines.values()].some(
       (other) => !other.isShuttingDown && other.controller?.controller.operations.hasHistory,
     );
-    if (!isWitnessed) this.oracle.blame(name);
+    if (!isWitnessed) this.allowances.grant(name);
   }
 
-  private crash(name: string): void {
-    this.oracle.knowledgeLost();
-    this.oracle.blame(name);
+  crash(name: string): void {
+    this.blame(name);
     this.site.powerOff(name);
   }
 
@@ -191,11 +245,15 @@ export class Faults {
     });
   }
 
+  private blame(name: string): void {
+    this.allowances.grant(name);
+    this.allowances.nodeLost(name);
+  }
+
   /** Each of two nodes takes the other for lost. */
   private blameSplit(name: string): void {
     const { nodelist } = this.site;
-    for (const node of nodelist) if (node.name === name || nodelist.length === 2) this.oracle.blame(node.name);
-    this.oracle.knowledgeLost();
+    for (const node of nodelist) if (node.name === name || nodelist.length === 2) this.blame(node.name);
   }
 
   private freeze({ id, name }: Member): void {
@@ -214,11 +272,15 @@ export class Faults {
     const { site } = this;
     const { nodelist, random } = site;
     const side = [...new Set([node, ...(nodelist.length > 3 && random.chance(0.5) ? [random.pick(nodelist)] : [])])];
-    for (const { name } of side.length * 2 === nodelist.length ? nodelist : side) this.oracle.blame(name);
-    this.oracle.knowledgeLost();
+    this.cutOff(side);
+    if (random.chance(0.5)) site.timeline.after(random.between(100, 8000), () => this.heal());
+  }
+
+  cutOff(side: readonly Member[]): void {
+    const { site } = this;
+    for (const { name } of side.length * 2 === site.nodelist.length ? site.nodelist : side) this.blame(name);
     site.cutOff = side.map(({ id }) => id);
     site.rewire();
-    if (random.chance(0.5)) site.timeline.after(random.between(100, 8000), () => this.heal());
   }
 
   private heal(): void {
@@ -226,29 +288,32 @@ export class Faults {
     this.site.rewire();
   }
 
-  private kill({ id, name }: Member, daemon: Daemon, hangsFor: number): void {
+  kill({ id, name }: Member, daemon: Daemon, hangsFor: number): void {
     const process = this.site.machines.get(id)?.processes.get(daemon);
     process?.freeze();
     this.site.timeline.after(hangsFor, () => {
-      if (VITAL.includes(daemon)) this.oracle.blame(name);
-      if (VITAL.includes(daemon) || daemon === 'fencer') this.oracle.knowledgeLost();
+      if (VITAL.includes(daemon)) this.blame(name);
+      else if (daemon === 'fencer') this.allowances.nodeLost(name);
       process?.crash();
     });
   }
 
-  private fence({ name }: Member): void {
-    const { site } = this;
-    const machine = site.machines.get(site.random.pick(site.nodelist).id);
-    this.oracle.blame(name);
+  /** As `stonith_admin --reboot`. @param delay milliseconds */
+  fence({ name }: Member, delay = 0, origin = this.site.random.pick(this.site.nodelist)): void {
+    const machine = this.site.machines.get(origin.id);
+    const request = { target: name, action: 'reboot', timeout: 60_000, delay } as const;
+    this.allowances.grantRequest(name);
     machine
       ?.connect(machine.system, 'fencer', 'stonith_admin')
-      .then((connection) => fencerOver(connection).fence({ target: name, action: 'reboot', timeout: 60_000 }))
+      .then((connection) => fencerOver(connection).fence(request))
+      .then(({ state }) => state === 'success' && this.allowances.requestSucceeded(name))
       .catch(() => {});
   }
 
   /** Stop injecting faults. */
   repair(): void {
     this.agentFault = false;
+    this.onSlowOperation = undefined;
     this.failingStops.clear();
     this.site.reality.onMigrated = undefined;
     Object.assign(this.site.switchFaults, { failing: 0, late: 0, slow: 0 });

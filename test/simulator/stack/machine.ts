@@ -1,3 +1,4 @@
+import { WATCHDOG_AGENT, WATCHDOG_ID } from '../../../cib/options/watchdog.js';
 import { CibError } from '../../../cib/result/error.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { serialize } from '../../../cib/xml/serialize.js';
@@ -19,10 +20,10 @@ import { graphXml } from '../../../daemon/scheduler/graph/graph-xml.js';
 import { schedule } from '../../../daemon/scheduler/schedule.js';
 import type { Disk } from '../../daemon/cib/disk.js';
 import { executorDriver } from '../agents.js';
-import { FencerTwin } from '../fencer.js';
+import { FencerTwin, TRAITS } from '../fencer.js';
 import { startCib } from '../replicated-cib.js';
 import { cibClient } from './cib-client.js';
-import { REMOTE } from './configuration.js';
+import { REMOTE, SBD_WATCHDOG_TIMEOUT_MS } from './configuration.js';
 import { connect, Process, Socket } from './process.js';
 import type { Site } from './site.js';
 
@@ -41,6 +42,8 @@ export class Machine {
   readonly processes = new Map<Daemon, Process>();
   controller: ControllerDriver | undefined;
   isShuttingDown = false;
+  /** A daemon has asked for the host to be reset. */
+  hasPanicked = false;
   private readonly services = new Map<Daemon, Service>();
   private cib: Driver | undefined;
   private lastPid = 0;
@@ -52,9 +55,15 @@ export class Machine {
     private readonly site: Site,
     private readonly disk: Disk,
   ) {
-    this.system = new Process(site.timeline);
-    this.bootId = `boot-${site.timeline.now}`;
+    this.system = this.newProcess();
+    this.bootId = `boot-${site.bootOf(node.name)}`;
     site.membership.start(node.id, this.system);
+  }
+
+  private newProcess(): Process {
+    const process = new Process(this.site.timeline);
+    process.shiftClock(this.site.clockOffsets.get(this.node.name) ?? 0);
+    return process;
   }
 
   get all(): Process[] {
@@ -73,14 +82,15 @@ export class Machine {
   }
 
   private launch(daemon: Daemon, isRespawned: boolean): void {
-    const { random, timeline } = this.site;
-    const process = new Process(timeline);
+    const { random } = this.site;
+    const process = this.newProcess();
     this.processes.set(daemon, process);
     process.onExit(() => {
       this.services.delete(daemon);
       if (daemon === 'cib') this.cib = undefined;
       if (daemon === 'controller') this.controller = undefined;
       this.system.after(1, () => {
+        if (this.hasPanicked) return;
         if (daemon === 'controller' && this.isShuttingDown) this.site.stopCluster(this);
         else this.launch(daemon, true);
       });
@@ -134,15 +144,10 @@ export class Machine {
           await startCib(process, random, this.disk, this.bootId, this.membership(process, pid), pid, log)
         ).driver;
         return undefined;
-      case 'fencer': {
-        await this.requireCib(process, 'pacemaker-fenced');
-        const fencer = await FencerTwin.start(process, this.membership(process, pid), random, site.power);
-        const parameters = { pcmk_host_list: [...site.hosts.map(({ name }) => name), REMOTE].join(' ') };
-        await fencer.configure([{ id: 'fence', agent: 'fence_simulated', parameters }], []);
-        return fencer.driver;
-      }
+      case 'fencer':
+        return this.runFencer(process, pid);
       case 'executor':
-        return executorDriver(node.name, process, site, () => site.remote.connect(process));
+        return executorDriver(node.name, process, site, () => site.remote.connect(process, node.name));
       case 'attributes': {
         const cib = await this.requireCib(process, 'pacemaker-attrd');
         return AttributesDriver.start({
@@ -170,6 +175,33 @@ export class Machine {
     }
   }
 
+  private async runFencer(process: Process, pid: number): Promise<Service> {
+    const { site, node } = this;
+    const { fencing, device } = site.configuration;
+    await this.requireCib(process, 'pacemaker-fenced');
+    const fencer = await FencerTwin.start(process, this.membership(process, pid), site.random, site.power, {
+      describe: async () => (fencing === 'disk' ? { ...TRAITS, unfences: true, onTarget: ['on'] } : TRAITS),
+      boot: this.bootId,
+      panic: () => this.panic(),
+    });
+    const nodes = site.hosts.map(({ name }) => name);
+    if (fencing === 'watchdog') {
+      const watchdog = { id: WATCHDOG_ID, agent: WATCHDOG_AGENT, parameters: { pcmk_host_list: node.name } };
+      await fencer.configure([watchdog], [], { timeout: 3 * SBD_WATCHDOG_TIMEOUT_MS, nodes });
+    } else {
+      const parameters = { ...device, pcmk_host_list: [...nodes, REMOTE].join(' ') };
+      await fencer.configure([{ id: 'fence', agent: 'fence_simulated', parameters }], []);
+    }
+    return fencer.driver;
+  }
+
+  /** The launcher stops feeding sbd, and exits with all daemons. */
+  private panic(): void {
+    this.site.note(`${this.node.name} panics`);
+    this.hasPanicked = true;
+    for (const process of this.processes.values()) process.crash();
+  }
+
   private async runController(process: Process, pid: number, isRespawned: boolean): Promise<ControllerDriver> {
     const { site, node } = this;
     const { clock } = process;
@@ -182,6 +214,8 @@ export class Machine {
       cib,
       executor,
       isRespawned,
+      boot: this.bootId,
+      watchdog: site.configuration.fencing === 'watchdog' ? SBD_WATCHDOG_TIMEOUT_MS / 1000 : undefined,
       membership: this.membership(process, pid),
       log(level, text) {
         if (!process.hasCrashed) site.note(`${node.name} ${level}: ${text}`);

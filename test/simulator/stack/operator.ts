@@ -1,6 +1,7 @@
 /** What operators do to a running cluster. */
 import type { Request } from '../../../cib/operations/request.js';
 import { parseXml } from '../../../cib/xml/parse.js';
+import { attributesOver } from '../../../daemon/clients/attributes/live.js';
 import type { Member } from '../../../daemon/clients/membership/membership.js';
 import { meta, pairs } from '../../harness/cib.js';
 import { REMOTE } from './configuration.js';
@@ -37,6 +38,11 @@ export const eraseHistory = ({ id }: Member): Request => ({
   operation: 'delete',
   xpath: `/cib/status/node_state[@id='${id}']/lrm`,
 });
+
+/** Clear all fail counts. */
+export function cleanUp({ dc }: Site): void {
+  void dc?.connect(dc.system, 'attributes').then((connection) => attributesOver(connection).clearFailures({}));
+}
 
 /** As `crm_resource --refresh`, on one node or on all. */
 export function refresh(site: Site, resource: string, only?: Member): void {

@@ -1,5 +1,8 @@
 import { parseXml } from '../../../cib/xml/parse.js';
-import { readGraph } from '../../../daemon/controller/transition/graph.js';
+import type { ResourceAction } from '../../../daemon/clients/executor/executor.js';
+import type { Member } from '../../../daemon/clients/membership/membership.js';
+import { type GraphAction, readGraph } from '../../../daemon/controller/transition/graph.js';
+import { Allowances } from './allowances.js';
 import { REMOTE } from './configuration.js';
 import { calculate } from './machine.js';
 import type { Site } from './site.js';
@@ -16,23 +19,28 @@ const MAX_LOG_LINES = 20_000;
 /** Judges a simulation run from outside, by what really runs and which hosts are really switched off. */
 export class Oracle {
   violation: string | undefined;
-  /** Once agents have failed or lied, a dependant may outlive what it depends on. */
+  /** Until the cluster has recovered from a failed or lying agent, a dependant may outlive what it depends on. */
   checksDependencies = true;
-  /** By node, the faults for which it has not been fenced yet. */
-  private readonly faults = new Map<string, number>();
-  /** Fenced, and not known to have rejoined. */
+  readonly allowances: Allowances;
+  /** Fenced since the cluster last recovered. */
   private readonly fenced = new Set<string>();
   /** Reports of fencing whose fencer was lost or has restarted; every node logs each. */
   private readonly orphaned = new Set<string>();
+  /** By `NODE RESOURCE`, while restarts are forbidden. */
+  private readonly stopped = new Set<string>();
+  private isHealthy = (_node: string, _resource: string): boolean => false;
   private stateChanges = 0;
 
   constructor(private readonly site: Site) {
+    this.allowances = new Allowances(site);
+    site.reality.onBegin = (node, action) => this.checkAction(node, action);
+    if (site.configuration.fencing !== 'none') site.reality.onChange(() => this.checkResources());
     site.onLogged = (line) => {
       if (line.includes('State transition')) this.stateChanges++;
-      // The device may still switch, but nobody is left to learn the result.
+      // The device may have switched, but nobody is left to learn the result.
       const [report = '', target = ''] =
         /Peer (\S+) was not terminated .*(?:Fencer of \S+ was lost|earlier fencer process)/.exec(line) ?? [];
-      if (this.faults.has(target) && !this.orphaned.has(report)) this.blame(target);
+      if (this.fenced.has(target) && !this.orphaned.has(report)) this.allowances.grant(target);
       this.orphaned.add(report);
       if (site.log.length === MAX_LOG_LINES) this.fail('the cluster is in a busy loop');
       if (/Invariant violated|internal error|did not send .* result/.test(line)) this.fail(line);
@@ -44,52 +52,55 @@ export class Oracle {
     this.site.log.push(`!!! ${what}`);
   }
 
-  /** A fault allows one fencing of the node. */
-  blame(name: string): void {
-    this.faults.set(name, (this.faults.get(name) ?? 0) + 1);
-  }
-
-  /**
-   * A host, the network or a daemon has failed, and may have taken the knowledge with it that some node is down.
-   * It may also have carried the remote node's connection.
-   */
-  knowledgeLost(): void {
-    const { hosts, machines } = this.site;
-    this.blame(REMOTE);
-    for (const { id, name } of hosts) {
-      const machine = machines.get(id);
-      const isEstablished = machine?.controller?.controller.operations.hasHistory && !machine.isShuttingDown;
-      if (!isEstablished || this.faults.has(name)) this.blame(name);
-    }
-  }
-
   switchedOff(name: string): void {
-    const faults = this.faults.get(name) ?? 0;
-    // The scheduler fences a remote node again once its connection cannot start anywhere.
-    if (faults === 0 && name === REMOTE && !this.site.remote.isUp) return;
-    if (faults === 0)
+    if (!this.allowances.take(name))
       this.fail(this.fenced.has(name) ? `${name} was fenced twice for one fault` : `healthy ${name} was fenced`);
-    if (name !== REMOTE) this.knowledgeLost();
-    this.faults.set(name, faults - 1);
+    if (name !== REMOTE && this.site.isServing(name)) this.allowances.nodeLost(name);
     this.fenced.add(name);
   }
 
   /** The cluster has recovered from all faults so far. */
   recovered(): void {
-    this.faults.clear();
+    this.allowances.clear();
     this.fenced.clear();
     this.orphaned.clear();
+    this.checksDependencies = true;
+  }
+
+  /** From now on, a healthy resource may move, but not stop and start again on its node. */
+  forbidRestarts(isHealthy: (node: string, resource: string) => boolean): void {
+    this.isHealthy = isHealthy;
+  }
+
+  private checkAction(node: string, { resource, action }: ResourceAction): void {
+    const { reality, configuration } = this.site;
+    const key = `${node} ${resource}`;
+    if (action === 'start' && this.site.isInMajority(node)) this.allowances.joined(node);
+    if (action === 'stop' && this.isHealthy(node, resource)) this.stopped.add(key);
+    if (action !== 'start') return;
+    if (this.stopped.has(key) && this.isHealthy(node, resource)) this.fail(`healthy ${resource} restarts on ${node}`);
+    if (!this.checksDependencies || configuration.fencing === 'none') return;
+    for (const [first, then] of configuration.dependencies) {
+      const other = reality.performing.get(`${node} ${first}`);
+      if (then === resource && (other === 'start' || other === 'stop'))
+        this.fail(`${then} starts on ${node} during the ${other} of ${first}`);
+    }
+  }
+
+  /** Nodes where a resource runs with access to the shared disk. */
+  private places(resource: string): string[] {
+    const { reality } = this.site;
+    return reality.places(resource).filter((node) => !reality.revoked.has(node));
   }
 
   private promoted(resource: string): string[] {
-    const { reality } = this.site;
-    return reality.places(resource).filter((node) => reality.of(node).get(resource) === 'promoted');
+    return this.places(resource).filter((node) => this.site.reality.of(node).get(resource) === 'promoted');
   }
 
-  checkResources(): void {
+  private checkResources(): void {
     const { reality, configuration } = this.site;
     for (const resource of configuration.exclusive) {
-      const places = reality.places(resource);
+      const places = this.places(resource);
       if (places.length > 1) this.fail(`${resource} runs on ${places.join(' and ')}`);
     }
     for (const resource of configuration.promotable) {
@@ -98,19 +109,23 @@ export class Oracle {
     }
     if (!this.checksDependencies) return;
     for (const [first, then] of configuration.dependencies)
-      for (const place of reality.places(then))
+      for (const place of this.places(then))
         if (!reality.of(place).has(first)) this.fail(`${then} runs on ${place} without ${first}`);
   }
 
-  get isAsConfigured(): boolean {
-    const { reality, configuration, nodelist, isIdle } = this.site;
+  runsAsConfigured(nodes: readonly Member[]): boolean {
+    const { exclusive, dependencies, cloned, promotable } = this.site.configuration;
     return (
-      isIdle &&
-      configuration.exclusive.every((resource) => reality.places(resource).length === 1) &&
-      configuration.dependencies.every(([first, then]) => reality.places(first)[0] === reality.places(then)[0]) &&
-      configuration.cloned.every((resource) => nodelist.every(({ name }) => reality.of(name).has(resource))) &&
-      configuration.promotable.every((resource) => this.promoted(resource).length === 1)
+      exclusive.every((resource) => this.places(resource).length === 1) &&
+      dependencies.every(([first, then]) => this.places(first)[0] === this.places(then)[0]) &&
+      cloned.every((resource) => nodes.every(({ name }) => this.places(resource).includes(name))) &&
+      promotable.every((resource) => this.promoted(resource).length === 1)
     );
+  }
+
+  get isAsConfigured(): boolean {
+    const { reality, nodelist, isIdle } = this.site;
+    return isIdle && !nodelist.some(({ name }) => reality.revoked.has(name)) && this.runsAsConfigured(nodelist);
   }
 
   /** If the DC is idle and stays so, the scheduler must have nothing to do. */
@@ -131,21 +146,21 @@ export class Oracle {
     if (cib === undefined || this.stateChanges !== before || !isIdle()) return;
     const { synapses } = readGraph(parseXml(calculate({ cib, now, transition: 0 })));
     const hasJoined = (name: string) => dc.controller?.controller.nodes.byName(name)?.controller === 'joined';
+    const isInMaintenance = /"maintenance-mode" value="true"/.test(cib);
+    const isMoot = ({ task, key, router }: GraphAction): boolean =>
+      // A monitor of which only a failure is left is cancelled again, and a lost connection is not recovered.
+      task === 'cancel' && (!cib?.includes(`id="${key}"`) || (router !== undefined && !hasJoined(router)));
     const work = synapses
       .map(({ action }) => action)
-      .filter(({ kind, task }) => kind !== 'pseudo' && !NO_WORK.has(task))
-      // In maintenance mode, it also cancels a monitor again of which only a failure is left.
-      .filter(({ task, key }) => task !== 'cancel' || cib?.includes(`id="${key}"`))
-      // And there a lost connection is not recovered, so the remote node's monitors cannot be cancelled.
-      .filter(({ task, router }) => task !== 'cancel' || router === undefined || hasJoined(router));
+      .filter((action) => action.kind !== 'pseudo' && !NO_WORK.has(action.task))
+      .filter((action) => !isInMaintenance || !isMoot(action));
     if (work.length === 0) return;
-    // In maintenance mode, probes behind a failed remote connection wait for a restart that is not in the graph.
+    // Probes behind a failed remote connection wait for a restart that is not in the graph.
     const isBehindConnection = work.every(({ task, node }) => task === 'monitor' && node?.name === REMOTE);
-    if (isBehindConnection && /"maintenance-mode" value="true"/.test(cib) && cib.includes(`${REMOTE}_last_failure_0`))
-      return;
+    if (isInMaintenance && isBehindConnection && cib.includes(`${REMOTE}_last_failure_0`)) return;
     // An instance whose promotion failed is preferred again once it has restarted. Acting on that at once would loop.
-    if (cib.includes('fail-count-db#promote_0') && work.every(({ key }) => /^db_(?:monitor|demote|promote)/.test(key)))
-      return;
+    const isFailback = work.every(({ key }) => /^db_(?:monitor|demote|promote)/.test(key));
+    if (isFailback && cib.includes('fail-count-db#promote_0') && work.some(({ task }) => task === 'demote')) return;
     this.site.log.push(cib);
     this.fail(`the DC is idle, but the scheduler wants ${work.map(({ key }) => key).join(', ')}`);
   }

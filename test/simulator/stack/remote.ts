@@ -12,6 +12,8 @@ export class RemoteHost {
   private running: { readonly process: Process; readonly service: RemoteService } | undefined;
 
   private client: Process | undefined;
+  /** The cluster node that has connected last to this boot, whether it still runs or not. */
+  lastHost: string | undefined;
 
   constructor(private readonly site: Site) {}
 
@@ -28,7 +30,8 @@ export class RemoteHost {
   boot(): void {
     if (this.running) return;
     const process = new Process(this.site.timeline);
-    this.site.reality.powerOn(REMOTE);
+    this.site.powerOn(REMOTE);
+    this.lastHost = undefined;
     this.running = { process, service: new RemoteService(executorDriver(REMOTE, process, this.site), () => {}) };
   }
 
@@ -38,9 +41,10 @@ export class RemoteHost {
     this.site.reality.powerOff(REMOTE);
   }
 
-  async connect(client: Process): Promise<RemoteExecutor> {
+  async connect(client: Process, host: string): Promise<RemoteExecutor> {
     if (!this.running) throw new CibError('ENOTCONN');
     this.client = client;
+    this.lastHost = host;
     const connection = connect(client, this.running.process, this.running.service, this.site.random);
     const ping = () => connection.request<void>({ kind: 'agent', resource: '' });
     const greeting = await connection.request<RemoteGreeting>({ kind: 'greet' });

@@ -2,10 +2,13 @@ import { Element } from '../../../cib/xml/element.js';
 import { loadEngine } from '../../../cib/xpath/select.js';
 import { fencerOver } from '../../../daemon/clients/fencer/live.js';
 import type { Member } from '../../../daemon/clients/membership/membership.js';
+import { Random } from '../random.js';
+import { drawFeatures, type Features } from './configuration.js';
 import { Faults } from './faults.js';
 import type { Machine } from './machine.js';
-import { maintenance, standby, targetRole } from './operator.js';
+import { cleanUp, maintenance, standby, targetRole } from './operator.js';
 import { Oracle } from './oracle.js';
+import { OUTAGE_DEADLINE_MS, Outage } from './outage.js';
 import { Site } from './site.js';
 
 const RECOVERY_TIMEOUT_MS = 400_000;
@@ -19,38 +22,48 @@ const STEP = /Request|Result of|Asking|State transition|terminated|is fenced|sta
 /** One simulation run of the whole stack. */
 export class Run {
   readonly site: Site;
-  private readonly oracle: Oracle;
+  readonly oracle: Oracle;
+  readonly faults: Faults;
 
+  /** @param features of the cluster; a seed draws them, with or without fencing */
   constructor(
     private readonly seed: number,
-    private readonly hasFencing = true,
+    features: Features | boolean = true,
   ) {
-    this.site = new Site(seed, hasFencing);
+    const random = new Random(seed);
+    this.site = new Site(random, typeof features === 'boolean' ? drawFeatures(random, features) : features);
     this.oracle = new Oracle(this.site);
+    this.faults = new Faults(this.site, this.oracle);
   }
 
-  /** @throws at the first violation, with the seed and the end of the log */
-  async play(): Promise<void> {
+  /**
+   * @param script runs on the started cluster, instead of random faults
+   * @throws at the first violation, with the seed and the end of the log
+   */
+  async play(script?: (run: Run) => Promise<void>): Promise<void> {
     try {
-      await (this.hasFencing ? this.injectFaults() : this.splitAndMerge());
+      await this.start();
+      if (script) await script(this);
+      else await (this.site.configuration.fencing === 'none' ? this.splitAndMerge() : this.injectFaults());
+      await this.pass(0);
     } catch (error) {
       const log = this.site.log.slice(-80).join('\n');
       throw new Error(`SEED=${this.seed} ${(error as Error).message}\n${log}`, { cause: error });
     }
   }
 
-  private async pass(duration: number, isOver?: () => boolean): Promise<void> {
+  async pass(duration: number, isOver?: () => boolean): Promise<void> {
     await this.site.timeline.play(duration, isOver);
     if (this.oracle.violation) throw new Error(this.oracle.violation);
   }
 
-  private async until(what: string, holds: () => boolean): Promise<void> {
+  async until(what: string, holds: () => boolean, timeout = RECOVERY_TIMEOUT_MS): Promise<void> {
     const { timeline } = this.site;
-    for (const end = timeline.now + RECOVERY_TIMEOUT_MS; !holds(); await this.pass(POLL_INTERVAL_MS))
+    for (const end = timeline.now + timeout; !holds(); await this.pass(POLL_INTERVAL_MS))
       if (timeline.now > end) this.oracle.fail(`timed out waiting until ${what}`);
   }
 
-  async start(): Promise<void> {
+  private async start(): Promise<void> {
     const { site } = this;
     await loadEngine();
     site.remote.boot();
@@ -61,13 +74,10 @@ export class Run {
     await this.until('the cluster has started', () => this.oracle.isAsConfigured);
   }
 
-  /** Two bursts of faults. The cluster must recover from each. */
+  /** Two bursts of faults that are repaired, then one that is not. The cluster must recover from each. */
   private async injectFaults(): Promise<void> {
-    const { site, oracle } = this;
+    const { site, oracle, faults } = this;
     const { random } = site;
-    const faults = new Faults(site, oracle);
-    site.reality.onChange(() => oracle.checkResources());
-    await this.start();
     for (let burst = 0; burst < 2; burst++) {
       if (site.nodelist.length > 2 && random.chance(0.15)) await this.changeNodelist();
       // Without a pause, each fault follows some step of the reaction to the last one.
@@ -83,6 +93,21 @@ export class Run {
       faults.repair();
       await this.recover();
     }
+    await this.sufferOutage();
+  }
+
+  private async sufferOutage(): Promise<void> {
+    const { site, oracle } = this;
+    const outage = new Outage(site, oracle, this.faults);
+    // A fail count would ban its resource from a node that may be the last.
+    cleanUp(site);
+    await this.pass(QUIET_PERIOD_MS);
+    await this.until('the cluster has settled', () => oracle.isAsConfigured);
+    outage.begin();
+    await this.passSteps(1 + site.random.below(12));
+    if (site.random.chance(0.5)) outage.worsen();
+    await this.until('the remaining nodes run all resources', () => outage.isOver, OUTAGE_DEADLINE_MS);
+    await oracle.checkIdle();
   }
 
   private async passSteps(count: number): Promise<void> {
@@ -96,7 +121,7 @@ export class Run {
     await this.pass(random.between(0, random.pick([0, 10])));
   }
 
-  private async recover(): Promise<void> {
+  async recover(): Promise<void> {
     const { site, oracle } = this;
     const requests = [
       maintenance(false),
@@ -160,7 +185,6 @@ export class Run {
   private async splitAndMerge(): Promise<void> {
     const { site } = this;
     const { random } = site;
-    await this.start();
     for (let round = 1; round <= 3; round++) {
       const { id } = random.pick(site.nodelist);
       site.cutOff = [id];

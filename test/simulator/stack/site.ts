@@ -4,16 +4,16 @@ import { Disk } from '../../daemon/cib/disk.js';
 import { type Fault, Reality } from '../agents.js';
 import { PowerTwin } from '../fencer.js';
 import { MembershipTwin } from '../membership.js';
-import { Random } from '../random.js';
+import type { Random } from '../random.js';
 import { Timeline } from '../timeline.js';
-import { type Configuration, drawConfiguration, REMOTE } from './configuration.js';
+import { type Configuration, configure, type Features, REMOTE } from './configuration.js';
 import { Machine } from './machine.js';
 import { RemoteHost } from './remote.js';
+import { watchBySbd } from './sbd.js';
 
 /** The hardware of a simulated cluster: hosts, disks, network and power switches. */
 export class Site {
   readonly timeline = new Timeline();
-  readonly random: Random;
   readonly configuration: Configuration;
   /** The initial nodes and one spare. */
   readonly hosts: readonly Member[];
@@ -23,26 +23,34 @@ export class Site {
   readonly machines = new Map<number, Machine>();
   readonly reality = new Reality();
   readonly remote = new RemoteHost(this);
-  readonly switchFaults = { failing: 0, late: 0, slow: 0 };
+  readonly switchFaults = { failing: 0, late: 0, slow: 0, hanging: 0 };
   readonly power: PowerTwin;
   readonly log: string[] = [];
+  /** By node, how many milliseconds its clock is ahead. */
+  readonly clockOffsets = new Map<string, number>();
   /** Ids of the nodes behind a network cut; they still reach each other. */
   cutOff: readonly number[] = [];
   fault: Fault = () => false;
   onFenced = (_name: string, _isUnwitnessed: boolean): void => {};
+  /** A node's watchdog has expired. */
+  onReset = (_name: string): void => {};
   onLogged = (_line: string): void => {};
+  private readonly boots = new Map<string, number>();
   private readonly disks = new Map<number, Disk>();
   /** With two nodes, those that have seen the other since they booted (`wait_for_all`). */
   private readonly hasMetPeer = new Set<number>();
 
-  constructor(seed: number, hasFencing = true) {
-    this.random = new Random(seed);
-    this.configuration = drawConfiguration(this.random, hasFencing);
+  constructor(
+    readonly random: Random,
+    features: Features,
+  ) {
+    this.configuration = configure(features);
     this.hosts = Array.from({ length: this.configuration.nodes + 1 }, (_, at) => ({
       id: at + 1,
       name: `node${at + 1}`,
     }));
     this.nodelist = this.hosts.slice(0, -1);
+    for (const [at, offset] of features.clockOffsets.entries()) this.clockOffsets.set(`node${at + 1}`, offset);
     this.membership = new MembershipTwin(this.timeline, this.random, this.nodelist, {
       detection: this.random.pick([500, 1500, 3500]),
       synchronisation: this.random.pick([5, 100, 1500]),
@@ -50,18 +58,52 @@ export class Site {
     });
     this.power = new PowerTwin(this.random, this.switchFaults, (name, fencer) => {
       const by = [...this.machines.values()].find(({ processes }) => processes.get('fencer') === fencer);
-      this.onFenced(name, by?.node.name === name || this.cutOff.length > 0 || !by?.controller?.controller.isQuorate());
+      this.onFenced(name, !by || by.node.name === name || !this.isInMajority(by.node.name));
     });
     this.reality.reaches = (from, to) => this.isCutOff(from) === this.isCutOff(to) && !this.isBooting(to);
   }
 
+  /** Whether the quorate partition learns what a node does. Of two nodes, each is a quorate partition. */
+  isInMajority(node: string): boolean {
+    if (node === REMOTE) return this.remote.host !== undefined && this.isInMajority(this.remote.host);
+    const side = this.nodelist.filter(({ name }) => this.isCutOff(name) === this.isCutOff(node));
+    const isLargeEnough = this.nodelist.length === 2 || side.length * 2 > this.nodelist.length;
+    return isLargeEnough && this.machineOf(node)?.controller?.controller.isQuorate() === true;
+  }
+
   /** Hosts boot at once here. A real one takes too long to accept a migration that was ordered before it went down. */
   private isBooting(name: string): boolean {
-    const machine = [...this.machines.values()].find(({ node }) => node.name === name);
+    const machine = this.machineOf(name);
     return machine !== undefined && !machine.controller?.controller.operations.hasHistory;
   }
 
-  private isCutOff(name: string): boolean {
+  machineOf(name: string): Machine | undefined {
+    return [...this.machines.values()].find(({ node }) => node.name === name);
+  }
+
+  /** Number of a host's current boot, or of its last if it is off. */
+  bootOf(name: string): number {
+    return this.boots.get(name) ?? 0;
+  }
+
+  powerOn(name: string): void {
+    this.boots.set(name, this.bootOf(name) + 1);
+    this.reality.powerOn(name);
+  }
+
+  /** Whether a node is up, has been probed, and is not leaving. */
+  isServing(name: string): boolean {
+    if (name === REMOTE) return this.remote.isUp && this.remote.host !== undefined && this.reality.of(name).size > 0;
+    const machine = this.machineOf(name);
+    return machine?.controller?.controller.operations.hasHistory === true && !machine.isShuttingDown;
+  }
+
+  stepClock(name: string, milliseconds: number): void {
+    this.clockOffsets.set(name, (this.clockOffsets.get(name) ?? 0) + milliseconds);
+    for (const process of this.machineOf(name)?.all ?? []) process.shiftClock(milliseconds);
+  }
+
+  isCutOff(name: string): boolean {
     return this.cutOff.some((id) => name === `node${id}`);
   }
 
@@ -85,10 +127,12 @@ export class Site {
       const disk = this.disks.get(node.id) ?? new Disk();
       if (!this.disks.has(node.id)) disk.put('/var/lib/pacemaker/cib/cib.xml', this.configuration.cib);
       this.disks.set(node.id, disk);
-      this.reality.powerOn(node.name);
+      if (this.reality.revoked.has(node.name)) this.reality.clear(node.name);
+      this.powerOn(node.name);
       machine = new Machine(node, this, disk);
       this.machines.set(node.id, machine);
       this.rewire();
+      if (this.configuration.fencing === 'watchdog') watchBySbd(this, machine);
     }
     if (withDaemons && machine.system.isRunning) machine.startDaemons();
   }
@@ -102,7 +146,7 @@ export class Site {
   /** The launcher stops all daemons and Corosync. Whatever resources are left keep running. */
   stopCluster(machine: Machine): void {
     // Corosync leaves in order: it first delivers what the daemons have sent.
-    machine.system.after(100, () => {
+    machine.system.after(this.random.between(100, 1500), () => {
       if (this.membership.isDrained(machine.node.id)) this.halt(machine);
       else this.stopCluster(machine);
     });

@@ -1,0 +1,67 @@
+import { REMOTE } from './configuration.js';
+import type { Site } from './site.js';
+
+/** The right to fence a node once. */
+interface Allowance {
+  readonly node: string;
+  /** The boot that had the fault. Undefined for an operator's request, which hits whichever boot is up. */
+  readonly boot: number | undefined;
+}
+
+/**
+ * Which fencing the injected faults justify. A fault allows one fencing of the boot that had it. The device may find
+ * a later boot that has not joined yet; once one has joined, the allowance is void.
+ */
+export class Allowances {
+  private open: Allowance[] = [];
+  /** By node, the operators' requests that have not succeeded yet. */
+  private readonly requests = new Map<string, number>();
+
+  constructor(private readonly site: Site) {}
+
+  grant(node: string): void {
+    this.open.push({ node, boot: this.site.bootOf(node) });
+  }
+
+  grantRequest(node: string): void {
+    this.requests.set(node, (this.requests.get(node) ?? 0) + 1);
+    this.open.push({ node, boot: undefined });
+  }
+
+  /** A request that was merged with another has used no allowance, and must leave none behind. */
+  requestSucceeded(node: string): void {
+    const left = Math.max(0, (this.requests.get(node) ?? 0) - 1);
+    this.requests.set(node, left);
+    const spare = this.open.filter((allowance) => allowance.node === node && allowance.boot === undefined).slice(left);
+    this.open = this.open.filter((allowance) => !spare.includes(allowance));
+  }
+
+  /**
+   * A node has failed or was cut off. It may have been the only one to know that the nodes that have not joined run
+   * nothing, and it may have carried the remote node's connection.
+   */
+  nodeLost(name: string): void {
+    const { site } = this;
+    for (const host of site.hosts) if (host.name !== name && !site.isServing(host.name)) this.grant(host.name);
+    if (site.remote.lastHost === name || !site.isServing(REMOTE)) this.grant(REMOTE);
+  }
+
+  /** A boot has joined the cluster. */
+  joined(node: string): void {
+    const current = this.site.bootOf(node);
+    this.open = this.open.filter(({ node: name, boot = current }) => name !== node || boot === current);
+  }
+
+  /** @returns whether the node may be fenced; that uses up an allowance */
+  take(node: string): boolean {
+    const own = this.open.filter((allowance) => allowance.node === node);
+    const taken = own.find(({ boot }) => boot !== undefined) ?? own[0];
+    this.open = this.open.filter((allowance) => allowance !== taken);
+    return taken !== undefined;
+  }
+
+  clear(): void {
+    this.open = [];
+    this.requests.clear();
+  }
+}

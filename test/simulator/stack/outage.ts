@@ -1,0 +1,82 @@
+import { fencerOver } from '../../../daemon/clients/fencer/live.js';
+import type { Member } from '../../../daemon/clients/membership/membership.js';
+import { REMOTE } from './configuration.js';
+import type { Faults } from './faults.js';
+import type { Oracle } from './oracle.js';
+import type { Site } from './site.js';
+
+/** Detection, an election, a delayed or watchdog fencing, a monitor interval and the recovery itself. */
+export const OUTAGE_DEADLINE_MS = 60_000;
+
+/** A fault that nobody repairs. The nodes that are left have quorum and can fence, so they must restore all services. */
+export class Outage {
+  private readonly lost = new Set<string>();
+  /** Nodes and resources whose restart is in order. */
+  private readonly disturbed = new Set<string>();
+
+  constructor(
+    private readonly site: Site,
+    private readonly oracle: Oracle,
+    private readonly faults: Faults,
+  ) {}
+
+  private get survivors(): Member[] {
+    return this.site.nodelist.filter(({ name }) => !this.lost.has(name));
+  }
+
+  private pickVictim(): Member {
+    const { random, dc } = this.site;
+    return dc && !this.lost.has(dc.node.name) && random.chance(0.5) ? dc.node : random.pick(this.survivors);
+  }
+
+  begin(): void {
+    const { random, configuration, nodelist } = this.site;
+    this.faults.rebootsFencedNodes = false;
+    this.oracle.forbidRestarts((...names) => !names.some((name) => this.lost.has(name) || this.disturbed.has(name)));
+    if (configuration.fencing === 'power' && random.chance(0.25)) this.hangFencing(this.pickVictim());
+    else if (nodelist.length > 2 && random.chance(0.4)) this.cut(this.pickVictim());
+    else this.powerOff(this.pickVictim());
+  }
+
+  /** A second loss, if the cluster is large enough for it. */
+  worsen(): void {
+    if (this.lost.size > 0 && (this.survivors.length - 1) * 2 > this.site.nodelist.length)
+      this.powerOff(this.pickVictim());
+  }
+
+  private powerOff({ name }: Member): void {
+    this.site.note(`*** ${name}: fails for good`);
+    this.lost.add(name);
+    this.faults.crash(name);
+  }
+
+  private cut(node: Member): void {
+    this.site.note(`*** ${node.name}: is cut off for good`);
+    this.lost.add(node.name);
+    // Without quorum it may stop the remote node's resources before another node connects.
+    if (this.site.remote.host === node.name) this.disturbed.add(REMOTE);
+    this.faults.cutOff([node]);
+  }
+
+  /** An operator's reboot of a healthy node hangs, and a service fails meanwhile. */
+  hangFencing({ name }: Member): void {
+    const { site } = this;
+    const [machine] = site.machines.values();
+    site.note(`*** ${name}: its requested reboot hangs, and a fails`);
+    site.switchFaults.hanging = 1;
+    machine
+      ?.connect(machine.system, 'fencer', 'stonith_admin')
+      .then((connection) =>
+        fencerOver(connection).fence({ target: name, action: 'reboot', timeout: 2 * OUTAGE_DEADLINE_MS }),
+      );
+    this.disturbed.add('a').add('b');
+    this.oracle.checksDependencies = false;
+    for (const place of site.reality.places('a')) site.reality.set(place, 'a', undefined);
+  }
+
+  get isOver(): boolean {
+    const { dc, reality } = this.site;
+    const isAbandoned = [...this.lost].every((name) => reality.of(name).size === 0);
+    return isAbandoned && dc?.controller?.controller.state === 'S_IDLE' && this.oracle.runsAsConfigured(this.survivors);
+  }
+}

@@ -1,0 +1,59 @@
+import type { Member } from '../../../daemon/clients/membership/membership.js';
+import type { Faults } from './faults.js';
+import { DAEMONS } from './machine.js';
+import { move, parameter, refresh, standby, targetRole } from './operator.js';
+import type { Site } from './site.js';
+
+/** Pairs of faults that independent draws would hardly ever bring together. */
+export function races(site: Site, faults: Faults, node: Member): Record<string, () => unknown> {
+  const { random, timeline, configuration } = site;
+  const soon = (act: () => unknown, within = 3000) => timeline.after(random.between(0, within), act);
+  const anyNode = (): Member => random.pick(site.nodelist);
+  const resource = random.pick(configuration.exclusive);
+  const any = random.pick([...configuration.exclusive, ...configuration.cloned]);
+  const loseDc = () => {
+    const dc = site.dc?.node;
+    const host = site.nodelist.find(({ name }) => name === site.remote.host);
+    if (host && random.chance(0.5)) faults.crash(host.name);
+    else if (dc)
+      random.pick([
+        () => faults.crash(dc.name),
+        () => faults.fence(dc, 10_000),
+        () => faults.kill(dc, 'controller', 0),
+      ])();
+  };
+  const [change, changeOfMind] = random.pick([
+    [targetRole(resource, 'Stopped'), targetRole(resource, 'Started')],
+    [move(resource, node), move(resource, anyNode())],
+    [standby(node, true), standby(node, false)],
+    [parameter(any, random.below(100)), standby(anyNode(), true)],
+  ] as const);
+  return {
+    'an operator reconsiders during a slow operation, and the DC may be lost': () => {
+      faults.slowDownOne(() => {
+        soon(() => (random.chance(0.8) ? site.change(site.dc, changeOfMind) : refresh(site, any)), 1000);
+        if (random.chance(0.8)) soon(loseDc);
+      });
+      return site.change(site.dc, change);
+    },
+    'a daemon dies during its delayed reboot': () => {
+      faults.fence(node, 10_000);
+      soon(() => faults.kill(node, random.pick(['fencer', random.pick(DAEMONS)]), 0), 10_000);
+    },
+    "the DC's fencer dies during its reboot, while the others lag": () => {
+      site.switchFaults.slow = 1;
+      faults.fence(node);
+      soon(() => {
+        const { dc, machines } = site;
+        if (dc) faults.kill(dc.node, 'fencer', 0);
+        const others = [...machines.values()]
+          .filter((other) => other !== dc)
+          .map(({ processes }) => processes.get('fencer'));
+        for (const fencer of others) fencer?.freeze();
+        soon(() => {
+          for (const fencer of others) fencer?.thaw();
+        });
+      }, 10_000);
+    },
+  };
+}
