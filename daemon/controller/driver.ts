@@ -21,19 +21,19 @@ import type { Clock } from '../host/time/clock.js';
 import type { Caller, Service } from '../ipc/service.js';
 import { AlertSender } from './alerts.js';
 import { AttributeQueue } from './attribute-queue.js';
-import { readConfiguredNodes } from './configured-nodes.js';
+import { mentionsLegacyAgent, usesLegacyAgent } from './cib/legacy-agents.js';
+import { isOverwriting } from './cib/overwritten.js';
+import { CibProgress } from './cib/progress.js';
+import { type RequestResult, resultOf } from './clients/requests.js';
 import { Controller } from './core.js';
 import type { AttributeEffect, ControllerEffect, ControllerEvent, Ticket } from './effects.js';
-import { FencerLink } from './fencer-link.js';
-import { mentionsLegacyAgent, usesLegacyAgent } from './legacy-agents.js';
-import { loadOf, type NodeLoad, NodeLoads } from './load.js';
+import { FencerLink } from './fencing/link.js';
+import { readConfiguredNodes } from './nodes/configured.js';
+import { loadOf, type NodeLoad, NodeLoads } from './nodes/load.js';
 import { HEEDED } from './options.js';
-import { isOverwriting } from './overwritten.js';
-import { CibProgress } from './progress.js';
-import { type RequestResult, resultOf } from './requests.js';
+import { CONTROLLER_PROTOCOL, isAskForOther } from './protocol/wire.js';
 import { readGraph } from './transition/graph.js';
 import { readKey } from './transition/key.js';
-import { CONTROLLER_PROTOCOL, isAskForOther } from './wire.js';
 
 /** All that a controller has to do with. */
 export interface ControllerHost {

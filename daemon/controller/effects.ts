@@ -5,9 +5,9 @@ import type { AttributeUpdate, FailureFilter } from '../clients/attributes/attri
 import type { ControllerRequest } from '../clients/controller/controller.js';
 import type { FencingAction, FencingRequest } from '../clients/fencer/fencer.js';
 import type { GroupMember, Member, MembershipView } from '../clients/membership/membership.js';
-import type { ControllerMessage } from './messages.js';
+import type { RequestResult } from './clients/requests.js';
 import type { OperationEffect, OperationEvent } from './operations/effects.js';
-import type { RequestResult } from './requests.js';
+import type { ControllerMessage } from './protocol/messages.js';
 import type { TransitionGraph } from './transition/graph.js';
 
 /** Identifies a request of the DC to another daemon; the reply carries it back. */

@@ -16,9 +16,9 @@ import { nodeBootId } from '../host/processes/process.js';
 import { systemClock as clock } from '../host/time/clock.js';
 import { runDirectories } from '../ipc/location.js';
 import { serve } from '../ipc/service.js';
+import { equivalentRequests } from './clients/permission.js';
 import { ControllerDriver } from './driver.js';
-import { equivalentRequests } from './permission.js';
-import { enterStartState } from './start-state.js';
+import { enterStartState } from './nodes/start-state.js';
 
 const NAME = 'pacemaker-controld';
 /** Exit status where something is lost that a controller can't do without: Pacemaker's has its own. */

@@ -6,7 +6,7 @@ import { CibError } from '../../cib/result/error.js';
 import { parseInterval } from '../../cib/time/interval.js';
 import type { Member } from '../clients/membership/membership.js';
 import { FATAL, PANIC } from '../host/processes/panic.js';
-import { NodeLoads } from './load.js';
+import { NodeLoads } from './nodes/load.js';
 import type { LoadLimits } from './transition/execution.js';
 
 /** What a controller knows from the start. */

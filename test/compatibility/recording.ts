@@ -7,7 +7,7 @@ import { ATTRIBUTES_PROTOCOL } from '../../daemon/attributes/wire.js';
 import { CIB_PROTOCOL } from '../../daemon/cib/wire.js';
 import { RequestReader } from '../../daemon/clients/cib/protocol.js';
 import type { GroupProtocol } from '../../daemon/clients/membership/messages.js';
-import { CONTROLLER_PROTOCOL } from '../../daemon/controller/wire.js';
+import { CONTROLLER_PROTOCOL } from '../../daemon/controller/protocol/wire.js';
 import { FENCER_PROTOCOL } from '../../daemon/fencer/wire.js';
 import { DaemonProcess } from '../daemon/cib/process.js';
 import { repository } from '../harness/repository.js';

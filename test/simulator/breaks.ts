@@ -28,7 +28,7 @@ export const BREAKS: readonly Break[] = [
   {
     name: "a former DC's writes reach the CIB",
     story: 'stack',
-    file: `${CONTROLLER}/term.js`,
+    file: `${CONTROLLER}/election/term.js`,
     from: '[guard, ...requests]',
     to: 'requests',
   },
@@ -78,7 +78,7 @@ export const BREAKS: readonly Break[] = [
     skipsSeeds: 5,
     story: 'stack',
     isQuick: true,
-    file: `${CONTROLLER}/fencing-ledger.js`,
+    file: `${CONTROLLER}/fencing/ledger.js`,
     from: 'this.nodes.registry.resolve(name)',
     to: "this.nodes.registry.resolve(name) ?? { id: name, name, kind: 'remote' }",
     also: [{ file: `${CONTROLLER}/dc/records.js`, from: '...shadows,', to: '' }],

@@ -1,4 +1,4 @@
-import type { NodeRecord } from '../nodes.js';
+import type { NodeRecord } from '../nodes/nodes.js';
 import type { DcHost } from './host.js';
 
 /** After quorum is gained, how long further nodes may take to join before they are fenced. */

@@ -1,7 +1,7 @@
 import { xpathLiteral } from '../../../cib/xpath/literal.js';
 import { invariant } from '../../host/invariant.js';
-import type { NodeRecord } from '../nodes.js';
-import { failurePath, historyPath, remoteState } from '../operations/history.js';
+import type { NodeRecord } from '../nodes/nodes.js';
+import { failurePath, historyPath, remoteState } from '../operations/cib-requests.js';
 import type { GraphAction } from '../transition/graph.js';
 import type { DcHost } from './host.js';
 import type { Outbox } from './outbox.js';

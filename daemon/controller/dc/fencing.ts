@@ -2,7 +2,7 @@ import { CibError } from '../../../cib/result/error.js';
 import type { FencingAction, FencingRequest } from '../../clients/fencer/fencer.js';
 import { isSameName } from '../../clients/membership/registry.js';
 import { invariant } from '../../host/invariant.js';
-import { isPowerOff } from '../fencing-ledger.js';
+import { isPowerOff } from '../fencing/ledger.js';
 import type { Sequel } from '../transition/execution.js';
 import type { GraphAction } from '../transition/graph.js';
 import type { DcHost } from './host.js';

@@ -1,8 +1,8 @@
 import type { FencingAction } from '../../clients/fencer/fencer.js';
 import type { Log } from '../../host/logging/log.js';
 import type { Emit } from '../effects.js';
-import type { FencingLedger } from '../fencing-ledger.js';
-import type { ClusterNodes, NodeRecord } from '../nodes.js';
+import type { FencingLedger } from '../fencing/ledger.js';
+import type { ClusterNodes, NodeRecord } from '../nodes/nodes.js';
 import type { ControllerOptions } from '../options.js';
 import type { ControllerState } from '../states.js';
 import type { GraphAction } from '../transition/graph.js';

@@ -1,5 +1,5 @@
 import type { CibError } from '../../../cib/result/error.js';
-import type { NodeRecord } from '../nodes.js';
+import type { NodeRecord } from '../nodes/nodes.js';
 import type { DcHost } from './host.js';
 import type { Outbox } from './outbox.js';
 import { absence, configuration, fenced, isUnaccounted, presence } from './records.js';

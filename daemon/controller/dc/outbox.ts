@@ -1,7 +1,7 @@
 import type { Request } from '../../../cib/operations/request.js';
 import type { Emit } from '../effects.js';
-import type { DcOrder } from '../messages.js';
-import { claim, withinTerm } from '../term.js';
+import { claim, withinTerm } from '../election/term.js';
+import type { DcOrder } from '../protocol/messages.js';
 
 /** `optional`: there may be nothing to change, or no quorum to change it. */
 export type WritePurpose = 'claim' | 'status' | 'optional';

@@ -1,4 +1,4 @@
-import type { NodeRecord } from '../nodes.js';
+import type { NodeRecord } from '../nodes/nodes.js';
 
 /** Why the scheduler is to look again later. */
 type Cause =

@@ -3,8 +3,8 @@ import type { Request } from '../../../cib/operations/request.js';
 import { Element } from '../../../cib/xml/element.js';
 import { xpathLiteral } from '../../../cib/xpath/literal.js';
 import { isSameName, type NodeIdentity } from '../../clients/membership/registry.js';
-import type { ClusterNodes, NodeRecord } from '../nodes.js';
-import { remoteState, removeHistory, statePath } from '../operations/history.js';
+import type { ClusterNodes, NodeRecord } from '../nodes/nodes.js';
+import { remoteState, removeHistory, statePath } from '../operations/cib-requests.js';
 
 /** Where Pacemaker's own options are. */
 const OPTIONS = 'cib-bootstrap-options';

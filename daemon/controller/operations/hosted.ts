@@ -4,10 +4,10 @@ import type { CibError } from '../../../cib/result/error.js';
 import type { Member } from '../../clients/membership/membership.js';
 import type { Emit } from '../effects.js';
 import type { ControllerOptions } from '../options.js';
+import { replaceHistory } from './cib-requests.js';
 import type { Answer, MigrationObsolete, OperationEvent } from './effects.js';
-import { replaceHistory } from './history.js';
-import { OperationEffects } from './local.js';
 import { NodeOperations } from './operations.js';
+import { OperationEffects } from './perform.js';
 import { RemoteNodes } from './remote.js';
 
 /** The resources that one controller manages: those of its node, and those of the remote nodes connected to it. */

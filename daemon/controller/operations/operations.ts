@@ -12,9 +12,9 @@ import { invariant } from '../../host/invariant.js';
 import type { LogLevel } from '../../host/logging/log.js';
 import type { GraphAction, GraphNode } from '../transition/graph.js';
 import { readKey } from '../transition/key.js';
+import { historyPath, migrationTargetsPath, pendingMigrationsPath } from './cib-requests.js';
 import type { Answer, Cancellation, OperationEffect, OperationEvent } from './effects.js';
 import { hasFailed, historyEntries, type OperationResult } from './entry.js';
-import { historyPath, migrationTargetsPath, pendingMigrationsPath } from './history.js';
 import {
   callOf,
   dateAfterEarlierResults,
@@ -23,7 +23,7 @@ import {
   resourceElement,
   settle,
 } from './resource-history.js';
-import { readable, tellResult } from './told.js';
+import { readable, tellResult } from './result-log.js';
 import { type AgentTraits, NO_TRAITS, readTraits } from './traits.js';
 import { activates } from './write-ahead.js';
 

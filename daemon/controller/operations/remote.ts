@@ -5,10 +5,10 @@ import type { Emit } from '../effects.js';
 import type { ControllerOptions } from '../options.js';
 import type { GraphAction } from '../transition/graph.js';
 import { NO_COORDINATOR, writeKey } from '../transition/key.js';
+import { addHistory, remoteState, removeHistory, replaceHistory } from './cib-requests.js';
 import type { Answer, OperationEvent } from './effects.js';
-import { addHistory, remoteState, removeHistory, replaceHistory } from './history.js';
-import { OperationEffects } from './local.js';
 import { NodeOperations } from './operations.js';
+import { OperationEffects } from './perform.js';
 
 interface RemoteHost {
   readonly options: ControllerOptions;

@@ -4,9 +4,9 @@ import { parseXml } from '../../../cib/xml/parse.js';
 import type { FencingAction } from '../../../daemon/clients/fencer/fencer.js';
 import { Controller } from '../../../daemon/controller/core.js';
 import type { ControllerEffect, ControllerEvent, Ticket } from '../../../daemon/controller/effects.js';
-import type { Candidate } from '../../../daemon/controller/election.js';
-import type { ControllerMessage } from '../../../daemon/controller/messages.js';
+import type { Candidate } from '../../../daemon/controller/election/election.js';
 import { ControllerOptions } from '../../../daemon/controller/options.js';
+import type { ControllerMessage } from '../../../daemon/controller/protocol/messages.js';
 import { readGraph } from '../../../daemon/controller/transition/graph.js';
 import type { Tick } from '../../../daemon/host/machine.js';
 

@@ -1,7 +1,7 @@
 import t from 'tap';
 import type { FencingAction } from '../../../daemon/clients/fencer/fencer.js';
-import { FencingLedger } from '../../../daemon/controller/fencing-ledger.js';
-import { ClusterNodes } from '../../../daemon/controller/nodes.js';
+import { FencingLedger } from '../../../daemon/controller/fencing/ledger.js';
+import { ClusterNodes } from '../../../daemon/controller/nodes/nodes.js';
 
 t.test("a fencer's late report counts until its target joins", async (t) => {
   const nodes = new ClusterNodes([{ id: 1, name: 'node1' }], () => 100);

@@ -1,5 +1,5 @@
 import t from 'tap';
-import { loadOf, NodeLoads } from '../../../daemon/controller/load.js';
+import { loadOf, NodeLoads } from '../../../daemon/controller/nodes/load.js';
 
 const CASES = [
   { average: 3.9, cores: 4, threshold: 0.8, strain: 'low' },

@@ -1,6 +1,6 @@
 import t from 'tap';
 import { parseXml } from '../../../cib/xml/parse.js';
-import { CibProgress } from '../../../daemon/controller/progress.js';
+import { CibProgress } from '../../../daemon/controller/cib/progress.js';
 
 const versionOf = (numUpdates: number) => `admin_epoch="0" epoch="7" num_updates="${numUpdates}"`;
 

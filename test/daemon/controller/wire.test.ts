@@ -4,8 +4,8 @@ import { Dispatcher } from '../../../daemon/controller/dc/dispatch.js';
 import type { DcHost } from '../../../daemon/controller/dc/host.js';
 import { Outbox } from '../../../daemon/controller/dc/outbox.js';
 import type { ControllerEffect } from '../../../daemon/controller/effects.js';
+import { isAskForOther } from '../../../daemon/controller/protocol/wire.js';
 import { readGraph } from '../../../daemon/controller/transition/graph.js';
-import { isAskForOther } from '../../../daemon/controller/wire.js';
 
 const encode = (message: object): Buffer => Buffer.from(JSON.stringify(message));
 

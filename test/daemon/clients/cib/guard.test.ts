@@ -5,7 +5,7 @@ import t from 'tap';
 import { parseXml } from '../../../../cib/xml/parse.js';
 import { equivalentRequests as attributes } from '../../../../daemon/attributes/permission.js';
 import { type Equivalent, guarded } from '../../../../daemon/clients/cib/guard.js';
-import { equivalentRequests as controller } from '../../../../daemon/controller/permission.js';
+import { equivalentRequests as controller } from '../../../../daemon/controller/clients/permission.js';
 import { equivalentRequests as fencer } from '../../../../daemon/fencer/permission.js';
 import type { Caller } from '../../../../daemon/ipc/service.js';
 import { cibWith } from '../../../harness/cib.js';

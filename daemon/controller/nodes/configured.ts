@@ -1,7 +1,7 @@
-import type { LiveClient } from '../clients/cib/client.js';
-import type { Membership } from '../clients/membership/membership.js';
-import type { ConfiguredNodes } from './effects.js';
-import { findElements } from './query.js';
+import type { LiveClient } from '../../clients/cib/client.js';
+import type { Membership } from '../../clients/membership/membership.js';
+import { findElements } from '../cib/query.js';
+import type { ConfiguredNodes } from '../effects.js';
 
 /** Read the nodes from Corosync's nodelist and from the CIB. @throws CibError */
 export async function readConfiguredNodes(membership: Membership, cib: LiveClient): Promise<ConfiguredNodes> {

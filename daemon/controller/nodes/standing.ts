@@ -1,4 +1,4 @@
-import type { FencingLedger } from './fencing-ledger.js';
+import type { FencingLedger } from '../fencing/ledger.js';
 import type { ClusterNodes } from './nodes.js';
 
 /**

@@ -1,10 +1,10 @@
-import type { ControllerRequest } from '../clients/controller/controller.js';
-import type { FencingAction } from '../clients/fencer/fencer.js';
-import type { Candidate } from './election.js';
-import type { NodeLoad } from './load.js';
-import type { Answer, MigrationObsolete } from './operations/effects.js';
-import type { RequestResult } from './requests.js';
-import type { GraphAction } from './transition/graph.js';
+import type { ControllerRequest } from '../../clients/controller/controller.js';
+import type { FencingAction } from '../../clients/fencer/fencer.js';
+import type { RequestResult } from '../clients/requests.js';
+import type { Candidate } from '../election/election.js';
+import type { NodeLoad } from '../nodes/load.js';
+import type { Answer, MigrationObsolete } from '../operations/effects.js';
+import type { GraphAction } from '../transition/graph.js';
 
 /** What only the DC sends. */
 export type DcOrder =

@@ -7,11 +7,11 @@
  * - The claim is the only unconditional write. If a stale one lands, the real DC sees it (`isRivalClaim`), claims
  *   the CIB again and rewrites the status before it calculates another transition.
  */
-import { TERM_ATTRIBUTE } from '../../cib/cluster/history/order.js';
-import { FEATURE_SET } from '../../cib/document/empty.js';
-import type { Request } from '../../cib/operations/request.js';
-import { Element } from '../../cib/xml/element.js';
-import type { ControllerEvent } from './effects.js';
+import { TERM_ATTRIBUTE } from '../../../cib/cluster/history/order.js';
+import { FEATURE_SET } from '../../../cib/document/empty.js';
+import type { Request } from '../../../cib/operations/request.js';
+import { Element } from '../../../cib/xml/element.js';
+import type { ControllerEvent } from '../effects.js';
 
 /** A controller's view of who is in office. */
 export interface Authority {

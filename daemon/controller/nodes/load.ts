@@ -1,4 +1,4 @@
-import type { LoadLimits } from './transition/execution.js';
+import type { LoadLimits } from '../transition/execution.js';
 
 /** How busy a node is, as far as that keeps it from work for the cluster. */
 type Strain = 'high' | 'medium' | 'low' | 'none';

@@ -1,7 +1,7 @@
-import type { Request } from '../../cib/operations/request.js';
-import { CibError } from '../../cib/result/error.js';
-import type { Element } from '../../cib/xml/element.js';
-import type { LiveClient } from '../clients/cib/client.js';
+import type { Request } from '../../../cib/operations/request.js';
+import { CibError } from '../../../cib/result/error.js';
+import type { Element } from '../../../cib/xml/element.js';
+import type { LiveClient } from '../../clients/cib/client.js';
 
 /** The matching elements of the CIB, without their children. @throws CibError */
 export async function findElements(cib: LiveClient, xpath: string): Promise<readonly Element[]> {

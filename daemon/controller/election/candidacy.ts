@@ -1,5 +1,5 @@
-import type { GroupMember } from '../clients/membership/membership.js';
-import type { Emit } from './effects.js';
+import type { GroupMember } from '../../clients/membership/membership.js';
+import type { Emit } from '../effects.js';
 import { type Candidate, Electorate } from './election.js';
 
 /** Between a resignation and the election, so that a fault on all nodes causes no election storm. */

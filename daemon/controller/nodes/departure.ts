@@ -1,6 +1,6 @@
-import { earliest } from '../host/machine.js';
-import type { DcHost } from './dc/host.js';
-import type { NodeOperations } from './operations/operations.js';
+import { earliest } from '../../host/machine.js';
+import type { DcHost } from '../dc/host.js';
+import type { NodeOperations } from '../operations/operations.js';
 
 /** The request is a transient attribute, which is lost if all attribute managers restart. */
 const REQUEST_INTERVAL_MS = 10_000;

@@ -1,6 +1,6 @@
-import { type FencingAction, mayBeSameBoot } from '../clients/fencer/fencer.js';
-import { isSameName, type NodeIdentity } from '../clients/membership/registry.js';
-import type { ClusterNodes } from './nodes.js';
+import { type FencingAction, mayBeSameBoot } from '../../clients/fencer/fencer.js';
+import { isSameName, type NodeIdentity } from '../../clients/membership/registry.js';
+import type { ClusterNodes } from '../nodes/nodes.js';
 
 /** Action ids that are remembered; the fencer's own history is no longer. */
 const MAX_REMEMBERED = 500;

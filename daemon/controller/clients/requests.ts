@@ -1,10 +1,10 @@
-import { CibError, type ErrorCode } from '../../cib/result/error.js';
-import type { ControllerRequest, KnownNode, KnownNodes } from '../clients/controller/controller.js';
-import type { Emit } from './effects.js';
-import type { ControllerMessage } from './messages.js';
-import type { ClusterNodes, NodeRecord } from './nodes.js';
-import type { Answer, OperationEvent } from './operations/effects.js';
-import type { ControllerState } from './states.js';
+import { CibError, type ErrorCode } from '../../../cib/result/error.js';
+import type { ControllerRequest, KnownNode, KnownNodes } from '../../clients/controller/controller.js';
+import type { Emit } from '../effects.js';
+import type { ClusterNodes, NodeRecord } from '../nodes/nodes.js';
+import type { Answer, OperationEvent } from '../operations/effects.js';
+import type { ControllerMessage } from '../protocol/messages.js';
+import type { ControllerState } from '../states.js';
 
 /** What clients' requests need of the controller. */
 interface RequestHost {

@@ -1,8 +1,8 @@
 import type { CibError } from '../../../cib/result/error.js';
 import type { ControllerEffect, Emit } from '../effects.js';
 import { HistoryBatch } from './batch.js';
+import { addHistory } from './cib-requests.js';
 import type { Answer, OperationEvent } from './effects.js';
-import { addHistory } from './history.js';
 import type { NodeOperations } from './operations.js';
 import { activates, WriteAhead } from './write-ahead.js';
 

@@ -1,4 +1,4 @@
-import type { GroupMember } from '../clients/membership/membership.js';
+import type { GroupMember } from '../../clients/membership/membership.js';
 
 /** What a controller says of itself when the group changes. */
 export interface Candidate {

@@ -1,7 +1,7 @@
-import { CibError } from '../../cib/result/error.js';
-import type { Fencer, FencingAction, FencingRequest } from '../clients/fencer/fencer.js';
-import type { Log } from '../host/logging/log.js';
-import type { Clock } from '../host/time/clock.js';
+import { CibError } from '../../../cib/result/error.js';
+import type { Fencer, FencingAction, FencingRequest } from '../../clients/fencer/fencer.js';
+import type { Log } from '../../host/logging/log.js';
+import type { Clock } from '../../host/time/clock.js';
 
 const RECONNECT_INTERVAL_MS = 1000;
 

@@ -1,7 +1,7 @@
-import type { Request } from '../../cib/operations/request.js';
-import type { CibError } from '../../cib/result/error.js';
-import type { Log } from '../host/logging/log.js';
-import type { Emit } from './effects.js';
+import type { Request } from '../../../cib/operations/request.js';
+import type { CibError } from '../../../cib/result/error.js';
+import type { Log } from '../../host/logging/log.js';
+import type { Emit } from '../effects.js';
 
 /** How long a join waits for a former DC's stops, if the new DC is of a build that does not wait for them itself. */
 const INHERITED_ACTION_TIMEOUT_MS = 20_000;

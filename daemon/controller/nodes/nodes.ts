@@ -1,8 +1,8 @@
-import type { GroupMember, Member, MembershipView } from '../clients/membership/membership.js';
-import { NodeRegistry } from '../clients/membership/registry.js';
-import { invariant } from '../host/invariant.js';
-import type { LogEffect } from '../host/logging/log.js';
-import type { ConfiguredNodes } from './effects.js';
+import type { GroupMember, Member, MembershipView } from '../../clients/membership/membership.js';
+import { NodeRegistry } from '../../clients/membership/registry.js';
+import { invariant } from '../../host/invariant.js';
+import type { LogEffect } from '../../host/logging/log.js';
+import type { ConfiguredNodes } from '../effects.js';
 
 /** A cluster node as this controller knows it. Times are seconds since 1970-01-01 UTC. */
 export interface NodeRecord {

@@ -1,5 +1,5 @@
-import { VERSION_ATTRIBUTES } from '../../cib/patch/patchset.js';
-import type { Element } from '../../cib/xml/element.js';
+import { VERSION_ATTRIBUTES } from '../../../cib/patch/patchset.js';
+import type { Element } from '../../../cib/xml/element.js';
 
 /**
  * How far this controller has been told of the CIB's changes. An answer and what is told right after it
