@@ -1,6 +1,6 @@
 import { FEATURE_SET } from '../../cib/document/empty.js';
 import type { Request } from '../../cib/operations/request.js';
-import { type FencingAction, mayBeSameBoot } from '../clients/fencer/fencer.js';
+import type { FencingAction } from '../clients/fencer/fencer.js';
 import type { GroupMember, MembershipView } from '../clients/membership/membership.js';
 import { isSameName } from '../clients/membership/registry.js';
 import { InvariantViolation, invariant } from '../host/invariant.js';
@@ -14,6 +14,7 @@ import { type ControllerEffect, type ControllerEvent, followsHistory } from './e
 import { Candidacy } from './election/candidacy.js';
 import { type Candidate, elect } from './election/election.js';
 import { type Authority, isStale } from './election/term.js';
+import { admit, noteServing, survivesFencing } from './fencing/admission.js';
 import { FencingLedger, fencingText, isPowerOff } from './fencing/ledger.js';
 import { Departure } from './nodes/departure.js';
 import { Join } from './nodes/join.js';
@@ -280,7 +281,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
   private finishElection(candidates: readonly Candidate[]): void {
     const winner = elect(candidates);
     if (!winner || this.state === 'S_STOPPING') return;
-    for (const { node, hasServed } of candidates) if (hasServed) this.expectMember(node);
+    for (const { node, hasServed } of candidates) if (hasServed) noteServing(this.nodes.get(node), this.ledger);
     if (winner.node === this.self.id) {
       if (this.dc) this.dc.reelected(candidates);
       else this.takeOver(candidates);
@@ -331,7 +332,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
         this.candidacy.begin();
         return;
       case 'synced':
-        this.admit(sender, message.term);
+        admit(sender, this.ledger, message.term === (this.ownTerm ?? this.followedTerm));
         this.dc?.synced(from, message.term, message.round);
         return;
       case 'rejoin':
@@ -369,23 +370,6 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     }
   }
 
-  /** A node that has not joined this partition yet may be running resources all the same. */
-  private expectMember(id: number, isServing = true): void {
-    const node = this.nodes.get(id);
-    if (node?.controller !== 'joining') return;
-    node.expected = 'member';
-    if (isServing) node.servingBoot = node.boot;
-    this.ledger.clear(String(id));
-  }
-
-  private admit(node: NodeRecord, term: string): void {
-    if (node.controller !== 'joining') return;
-    // A booting node first joins itself as DC. That must not let it in while it is being fenced.
-    const isAdmitted = term === (this.ownTerm ?? this.followedTerm) || !this.ledger.mayBePending(node.name);
-    this.expectMember(node.id, isAdmitted);
-    if (isAdmitted) node.controller = 'joined';
-  }
-
   private obey(order: DcOrder, term: string): void {
     const { id } = this.self;
     switch (order.kind) {
@@ -399,7 +383,8 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
         return;
       case 'welcome':
         // Those that joined before this node did must not be kept out if it becomes the DC.
-        if (!this.dc) for (const node of this.nodes.all()) if (order.nodes.includes(node.id)) this.admit(node, term);
+        if (!this.dc)
+          for (const node of this.nodes.all()) if (order.nodes.includes(node.id)) admit(node, this.ledger, true);
         if (order.nodes.includes(id)) this.finishJoin();
         return;
       case 'ask':
@@ -465,9 +450,9 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     this.resources.remotes.fenced(node.name);
   }
 
-  private reactToOwnFencing({ action, boot, delegate, origin }: FencingAction): void {
-    // A host can boot before its reboot is confirmed. Where the result names no boot, one that has run nothing is safe.
-    if (!mayBeSameBoot(boot, this.setup.boot) || (action === 'reboot' && !this.hasServed)) {
+  private reactToOwnFencing(action: FencingAction): void {
+    const { delegate, origin } = action;
+    if (survivesFencing(action, this.setup.boot, this.hasServed)) {
       this.log('notice', 'This node has restarted since it was fenced; joining the cluster');
       this.send({ kind: 'rejoin' });
       return;

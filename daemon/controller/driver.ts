@@ -28,7 +28,7 @@ import { type RequestResult, resultOf } from './clients/requests.js';
 import { Controller } from './core.js';
 import type { AttributeEffect, ControllerEffect, ControllerEvent, Ticket } from './effects.js';
 import { FencerLink } from './fencing/link.js';
-import { readConfiguredNodes } from './nodes/configured.js';
+import { changesNodeList, readConfiguredNodes } from './nodes/configured.js';
 import { loadOf, type NodeLoad, NodeLoads } from './nodes/load.js';
 import { HEEDED } from './options.js';
 import { CONTROLLER_PROTOCOL, isAskForOther } from './protocol/wire.js';
@@ -170,7 +170,7 @@ export class ControllerDriver implements Service {
     this.progress.note(patch);
     const isMerge = change.isTakeover === true;
     this.machine.post(isOverwriting(change) ? { kind: 'cib-replaced', isMerge } : { kind: 'cib', patch });
-    if (isMerge || touches(patch, ['configuration/nodes'])) this.do(this.readNodes());
+    if (isMerge || changesNodeList(patch)) this.do(this.readNodes());
     const mayNeedWatchdog = this.lacksWatchdog && touches(patch, ['configuration/resources']);
     if (this.concernsLegacyAgents(patch)) this.do(this.readLegacyAgents());
     if (mayNeedWatchdog || touchesOptions(patch, HEEDED)) this.do(this.readOptions());

@@ -1,16 +1,15 @@
 import { CibError } from '../../cib/result/error.js';
 import { type Execution, failureOf, type RunningOperation } from '../agents/execute.js';
 import type { ActionResult, ResourceAction } from '../clients/executor/executor.js';
+import { ConnectionOutput } from '../clients/executor/executor.js';
 import { REMOTE_PORT, type RemoteExecutor } from '../clients/executor/remote.js';
 import type { Clock } from '../host/time/clock.js';
 
 /** Milliseconds between two tries to reach a node that may just be starting. */
 const RETRY = 1000;
 const OK: Execution = { status: 'done', exit: 0 };
-/** The output tells the controller that the node has not restarted, so that its attributes still hold. */
-const RESUMED: Execution = { ...OK, stdout: 'resumed' };
-/** After a migration of the connection: the node's resource history holds, too. */
-const HANDED_OVER: Execution = { ...OK, stdout: 'handed over' };
+const RESUMED: Execution = { ...OK, stdout: ConnectionOutput.resumed };
+const HANDED_OVER: Execution = { ...OK, stdout: ConnectionOutput.handedOver };
 
 /** An action on a connection, while it is tried. */
 interface Attempt {

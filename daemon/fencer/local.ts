@@ -3,6 +3,7 @@ import type { DeviceResult, FencingActionName, FencingDevice } from '../clients/
 import { isSameName } from '../clients/membership/registry.js';
 import { invariant } from '../host/invariant.js';
 import type { LogLevel } from '../host/logging/log.js';
+import { earliest } from '../host/machine.js';
 import {
   type ActionTerms,
   type AgentTraits,
@@ -289,7 +290,7 @@ export class LocalDevices {
   /** When something that waits is to begin. */
   get deadline(): number | undefined {
     const times = this.commands.filter((one) => one.run === undefined && !one.isReady).map(({ readyAt }) => readyAt);
-    return times.length === 0 ? undefined : Math.min(...times);
+    return earliest(...times);
   }
 
   /** What a device of this node can do about a target. */

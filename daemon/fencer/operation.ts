@@ -5,6 +5,7 @@ import type { DeviceResult } from '../clients/fencer/fencer.js';
 import { isSameName } from '../clients/membership/registry.js';
 import { invariant } from '../host/invariant.js';
 import type { LogLevel } from '../host/logging/log.js';
+import { earliest } from '../host/machine.js';
 import {
   type Answer,
   countUsable,
@@ -356,10 +357,8 @@ export class OperationInCharge {
   }
 
   get deadline(): number | undefined {
-    const times = [this.queryEnds, this.totalEnds, this.oneEnds, this.selfFencedAt].filter(
-      (time) => time !== undefined,
-    );
-    return this.state === 'over' || times.length === 0 ? undefined : Math.min(...times);
+    if (this.state === 'over') return undefined;
+    return earliest(this.queryEnds, this.totalEnds, this.oneEnds, this.selfFencedAt);
   }
 
   tick(now: number): void {

@@ -114,3 +114,11 @@ export interface Executor {
 /** The agent whose resources are connections to remote nodes: it is no program. */
 export const isRemoteNode = ({ standard, provider, type }: AgentReference): boolean =>
   standard === 'ocf' && provider === 'pacemaker' && type === 'remote';
+
+/** The output of the action that opens a remote connection tells the controller what still holds of the node. */
+export const ConnectionOutput = {
+  /** The node has not restarted, so its attributes hold. */
+  resumed: 'resumed',
+  /** After a migration of the connection: its resource history holds, too. */
+  handedOver: 'handed over',
+} as const;

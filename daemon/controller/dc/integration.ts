@@ -1,4 +1,5 @@
 import type { CibError } from '../../../cib/result/error.js';
+import { blocksScheduling } from '../fencing/admission.js';
 import type { NodeRecord } from '../nodes/nodes.js';
 import type { DcHost } from './host.js';
 import type { Outbox } from './outbox.js';
@@ -135,11 +136,7 @@ export class Integration {
     if (this.owesWelcome) outbox.order({ kind: 'welcome', nodes: this.admissible().map(({ id }) => id) });
     this.owesWelcome = false;
     this.failures = 0;
-    // No other node could take over. This one may have joined itself before its own reboot was confirmed.
-    if (host.ledger.pendingFor(host.self.name).length > 0) return false;
-    // A node that is kept out until its fencing ends may still run resources. To the scheduler it would be merely
-    // pending, which does not keep it from promoting another instance.
-    return !host.nodes.all().some(({ controller, expected }) => controller === 'joining' && expected === 'member');
+    return !blocksScheduling(host.self, host.nodes, host.ledger);
   }
 
   private writePresence(): void {

@@ -1,7 +1,17 @@
+import type { Element } from '../../../cib/xml/element.js';
 import type { LiveClient } from '../../clients/cib/client.js';
+import { touches } from '../../clients/cib/touches.js';
 import type { Membership } from '../../clients/membership/membership.js';
 import { findElements } from '../cib/query.js';
 import type { ConfiguredNodes } from '../effects.js';
+
+/** The new version in the root, and changes inside a node's attribute sets. */
+const UNRELATED = /^modify \/cib$|^\w+ \/cib\/configuration\/nodes\/node\[[^\]]*\]\/\w/;
+
+/** Whether a v2 patchset may add, remove or rename a node. A change of its attributes does not. */
+export const changesNodeList = (patch: Element): boolean =>
+  touches(patch, ['configuration/nodes']) &&
+  !patch.elements('change').every((change) => UNRELATED.test(`${change.get('operation')} ${change.get('path')}`));
 
 /** Read the nodes from Corosync's nodelist and from the CIB. @throws CibError */
 export async function readConfiguredNodes(membership: Membership, cib: LiveClient): Promise<ConfiguredNodes> {

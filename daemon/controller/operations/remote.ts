@@ -1,6 +1,6 @@
 import { Exit } from '../../../cib/cluster/history/operation.js';
 import type { Request } from '../../../cib/operations/request.js';
-import { type ActionResult, isRemoteNode } from '../../clients/executor/executor.js';
+import { type ActionResult, ConnectionOutput, isRemoteNode } from '../../clients/executor/executor.js';
 import type { Emit } from '../effects.js';
 import type { ControllerOptions } from '../options.js';
 import type { GraphAction } from '../transition/graph.js';
@@ -106,10 +106,10 @@ export class RemoteNodes {
     }
     if (!isWell) return;
     // Any other migration has found the node restarted, or without its former host and so without monitors.
-    const isInherited = action === 'migrate_from' && result.output === 'handed over';
+    const isInherited = action === 'migrate_from' && result.output === ConnectionOutput.handedOver;
     if (connection && isOpening(action)) Object.assign(connection, { isUp: true, isInherited });
     if (action === 'migrate_to' && connection) connection.isHandedOver = true;
-    else if (isOpening(action) && !isInherited) this.arrive(node, result.output === 'resumed');
+    else if (isOpening(action) && !isInherited) this.arrive(node, result.output === ConnectionOutput.resumed);
     else if (action === 'stop') {
       const launcher = connection?.isLeaving && connection.start.parameters['CRM_meta_container'];
       if (launcher) this.host.operate({ kind: 'guest-exited', launcher });

@@ -8,9 +8,10 @@ import { whereActive } from '../../../cib/cluster/kinds/status.js';
 import type { Action } from '../../../cib/cluster/model/action.js';
 import type { Graph, Synapse } from '../../../cib/cluster/model/graph.js';
 import { isRemote } from '../../../cib/cluster/model/node.js';
+import { isRecurring } from '../orderings/remote.js';
 
-const isRemoteProbe = ({ task, node, meta }: Action): boolean =>
-  task === 'monitor' && node !== undefined && isRemote(node) && Number(meta.get('interval') ?? 0) === 0;
+const isRemoteProbe = (action: Action): boolean =>
+  action.task === 'monitor' && action.node !== undefined && isRemote(action.node) && !isRecurring(action);
 
 const STOPPING = new Set(['stop', 'stopped', 'demote', 'demoted']);
 

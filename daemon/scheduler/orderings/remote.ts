@@ -64,7 +64,7 @@ function orderRemoteAction(cluster: Cluster, action: Action): void {
 /** Migrations go with stops: both need the connection as it is. */
 const kindOfTask = (task: string): string => (/^migrate_(?:to|from)$/i.test(task) ? 'stop' : task);
 
-const isRecurring = ({ meta }: Action): boolean => Number(meta.get('interval') ?? 0) > 0;
+export const isRecurring = ({ meta }: Action): boolean => Number(meta.get('interval') ?? 0) > 0;
 
 function afterStart(connection: Resource, action: Action, extra: number): void {
   const flags = OrderingFlag.guestAllowed | OrderingFlag.unrunnableFirstBlocks | extra;
