@@ -18,7 +18,7 @@ import { admit, noteServing, survivesFencing } from './fencing/admission.js';
 import { FencingLedger, fencingText, isPowerOff } from './fencing/ledger.js';
 import { Departure } from './nodes/departure.js';
 import { Join } from './nodes/join.js';
-import { ClusterNodes, type NodeRecord, tellPresence } from './nodes/nodes.js';
+import { announcePresence, ClusterNodes, type NodeRecord } from './nodes/nodes.js';
 import { Standing } from './nodes/standing.js';
 import type { Answer, OperationEvent } from './operations/effects.js';
 import { HostedResources } from './operations/hosted.js';
@@ -222,7 +222,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     this.view = view;
     // This node has been known from the start, but that was not logged.
     const changed = [...(sequence === 0 ? [this.self] : []), ...this.nodes.see(view)];
-    for (const node of changed) this.emit(tellPresence(node));
+    for (const node of changed) this.emit(announcePresence(node));
     this.dc?.nodesChanged(changed);
     if (quorate === view.quorate) return;
     this.log('notice', `Quorum ${view.quorate ? 'acquired' : 'lost'}`, { kind: 'quorum', quorate: view.quorate });

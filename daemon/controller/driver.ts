@@ -30,12 +30,12 @@ import type { AttributeEffect, ControllerEffect, ControllerEvent, Ticket } from 
 import { FencerLink } from './fencing/link.js';
 import { changesNodeList, readConfiguredNodes } from './nodes/configured.js';
 import { loadOf, type NodeLoad, NodeLoads } from './nodes/load.js';
-import { HEEDED } from './options.js';
+import { CONTROLLER_OPTIONS } from './options.js';
 import { CONTROLLER_PROTOCOL, isAskForOther } from './protocol/wire.js';
 import { readGraph } from './transition/graph.js';
 import { readKey } from './transition/key.js';
 
-/** All that a controller has to do with. */
+/** The controller's I/O. */
 export interface ControllerHost {
   readonly clock: Clock;
   readonly log: Log;
@@ -43,7 +43,7 @@ export interface ControllerHost {
   readonly membership: Membership;
   readonly cib: LiveClient;
   readonly executor: Executor;
-  /** Those that may go and come again are looked for when they are needed. */
+  /** These daemons can respawn, so they are connected on demand. */
   readonly scheduler: () => Promise<Scheduler>;
   readonly fencer: () => Promise<Fencer>;
   readonly attributes: () => Promise<Attributes>;
@@ -68,7 +68,7 @@ const toError = (error: unknown): CibError => {
 
 const ticketOf = ({ term, id }: Ticket): Ticket => ({ term, id });
 
-/** Runs a controller: tells it what happens, and does what it wants done. */
+/** Runs the controller's state machine, and performs its effects. */
 export class ControllerDriver implements Service {
   readonly controller: Controller;
   private readonly machine: Running<ControllerEvent>;
@@ -155,7 +155,7 @@ export class ControllerDriver implements Service {
     machine.post({ kind: 'view', view: membership.view });
     await driver.group.join(membership, world.log, {
       changed: (members, joined, left) => {
-        if (joined.length > 0) driver.tellLoad();
+        if (joined.length > 0) driver.announceLoad();
         machine.post({ kind: 'group', members, left });
       },
       received: (message, { node: from }) => machine.post({ kind: 'message', from, message }),
@@ -173,11 +173,11 @@ export class ControllerDriver implements Service {
     if (isMerge || changesNodeList(patch)) this.do(this.readNodes());
     const mayNeedWatchdog = this.lacksWatchdog && touches(patch, ['configuration/resources']);
     if (this.concernsLegacyAgents(patch)) this.do(this.readLegacyAgents());
-    if (mayNeedWatchdog || touchesOptions(patch, HEEDED)) this.do(this.readOptions());
+    if (mayNeedWatchdog || touchesOptions(patch, CONTROLLER_OPTIONS)) this.do(this.readOptions());
     if (touches(patch, ['configuration/alerts'])) this.do(this.alerts.readConfiguration());
   }
 
-  private tellLoad(): void {
+  private announceLoad(): void {
     if (this.load) this.group.send({ kind: 'load', load: this.load });
   }
 
@@ -188,7 +188,7 @@ export class ControllerDriver implements Service {
     const { average, cores } = processors();
     const before = this.load;
     this.load = { ...loadOf(average, cores, this.controller.options.loadThreshold), limit: actionLimit };
-    if (before?.strain !== this.load.strain) this.tellLoad();
+    if (before?.strain !== this.load.strain) this.announceLoad();
   }
 
   private watchLoad(): void {
@@ -234,7 +234,7 @@ export class ControllerDriver implements Service {
     exit(1);
   }
 
-  /** Let something go on by itself. A mistake in it is one of the program. */
+  /** Run work in the background. A rejection is a bug. */
   private do(work: Promise<unknown>): void {
     work.catch(this.crash);
   }

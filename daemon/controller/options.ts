@@ -29,7 +29,7 @@ export interface ControllerSetup {
 }
 
 /** Names of the options below, old ones too: a change of others is no reason to read them. */
-export const HEEDED = [
+export const CONTROLLER_OPTIONS = [
   'cluster-recheck-interval',
   'dc-deadtime',
   'fence-reaction',
@@ -47,7 +47,7 @@ export const HEEDED = [
   'transition-delay',
 ] as const;
 
-type Name = (typeof HEEDED)[number];
+type Name = (typeof CONTROLLER_OPTIONS)[number];
 
 /** Cluster options that the controller itself heeds, as they are now. */
 export class ControllerOptions {
@@ -83,17 +83,17 @@ export class ControllerOptions {
   }
 
   /** Milliseconds for which a starting cluster waits for nodes that were never seen. */
-  get startPatience(): number {
+  get dcDeadtime(): number {
     return this.duration('dc-deadtime', 20_000);
   }
 
   /** Milliseconds that a node may take to get rid of its resources. */
-  get shutdownPatience(): number {
+  get shutdownEscalation(): number {
     return this.duration('shutdown-escalation', 20 * 60_000);
   }
 
   /** Milliseconds that a member may be without its controller; 0 is any time. */
-  get pendingPatience(): number {
+  get nodePendingTimeout(): number {
     return this.duration('node-pending-timeout', 0);
   }
 

@@ -7,17 +7,17 @@ import type { ActionTerms, CapableDevice } from './device.js';
  */
 export type Phase = 'requested' | 'off' | 'on';
 
-/** What one node can do about the target, and what it has been asked for. */
+/** A peer's capable devices, and which of them have been tried. */
 export interface Answer {
   readonly node: string;
   readonly devices: ReadonlyMap<string, CapableDevice>;
   /** Pairs of phase and device. */
   readonly used: Set<string>;
-  /** It was asked to use whatever it has. */
+  /** It was ordered to use any of its devices. */
   isTried: boolean;
 }
 
-/** How the action under way is to be judged. */
+/** The current action, by which devices are chosen. */
 export interface Need {
   readonly target: string;
   /** In this phase. */
@@ -25,7 +25,7 @@ export interface Need {
   readonly phase: Phase;
   /** As it was asked for. */
   readonly requested: FencingActionName;
-  /** Seconds per device, unless it has its own idea. */
+  /** Seconds per device, unless the device has its own timeout. */
   readonly timeout: number;
   /** Seconds asked for; -1: none at all. */
   readonly delay: number;

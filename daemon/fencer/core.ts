@@ -11,24 +11,24 @@ import type { FencerEffect, FencerEvent, FencerSettings } from './events.js';
 import { type Entry, FencingHistory, pendingAction } from './history.js';
 import { LocalDevices } from './local.js';
 import type { Message, Operation, Order } from './messages.js';
-import { OperationInCharge, type Verdict } from './operation.js';
+import { OwnedOperation, type Verdict } from './operation.js';
 import { Peers } from './peers.js';
 import { findDevices } from './search.js';
 import { endEvent, endText, HUMAN } from './texts.js';
 import { Topology, targetText } from './topology.js';
 
 /**
- * The fencer: every node's knows what is being fenced and what has been. The one that is in charge of
- * an operation asks the others, which answer with what their devices can do.
+ * The fencer's state machine. Every node keeps the pending and finished operations. Each operation has one owner,
+ * which queries all nodes for capable devices, orders one of them to fence, and announces the result.
  */
 export class FencerCore implements Machine<FencerEvent, FencerEffect> {
   readonly local: LocalDevices;
   readonly topology = new Topology();
   readonly history = new FencingHistory();
-  /** From the CIB: who ends itself, and which nodes have which attributes. */
+  /** From the CIB: which nodes self-fence, and their permanent attributes. */
   configuration: Pick<Configuration, 'watchdog' | 'hasAttribute'> = { watchdog: undefined, hasAttribute: () => false };
   private readonly peers: Peers;
-  private readonly inCharge = new Map<string, OperationInCharge>();
+  private readonly owned = new Map<string, OwnedOperation>();
   private readonly tickets = new Map<string, number>();
   /** Clients that wait for the list of pending actions. */
   private readonly pendingTickets: number[] = [];
@@ -45,13 +45,13 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     });
   }
 
-  /** In charge of something that is not over. */
+  /** Whether this node owns a pending operation. */
   get isBusy(): boolean {
-    return this.inCharge.size > 0;
+    return this.owned.size > 0;
   }
 
   get deadline(): number | undefined {
-    return earliest(...[this.local, this.peers, ...this.inCharge.values()].map(({ deadline }) => deadline));
+    return earliest(...[this.local, this.peers, ...this.owned.values()].map(({ deadline }) => deadline));
   }
 
   step(event: FencerEvent | Tick, now: number): readonly FencerEffect[] {
@@ -72,7 +72,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
       case 'tick':
         this.peers.tick(now);
         this.local.dispatch(now);
-        for (const operation of [...this.inCharge.values()]) operation.tick(now);
+        for (const operation of [...this.owned.values()]) operation.tick(now);
         break;
       case 'fence':
         this.ask(event);
@@ -163,7 +163,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     this.send({ kind: 'operate', operation, owner: this.ownerFor(target) });
   }
 
-  /** A node cannot see its own end through. */
+  /** The target could not report its own fencing, so a peer owns the operation. */
   private ownerFor(target: string): string {
     const { node } = this.settings;
     if (!isSameName(target, node)) return node;
@@ -200,13 +200,13 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
   private takeView(members: readonly string[], now: number): void {
     const left = this.peers.members.filter((node) => !members.includes(node));
     this.peers.members = members;
-    for (const operation of this.inCharge.values()) operation.membersLeft(left, now);
+    for (const operation of this.owned.values()) operation.membersLeft(left, now);
   }
 
   private regroup({ nodes, joined, left }: FencerEvent & { kind: 'group' }, now: number): void {
     const { node, boot } = this.settings;
     this.peers.regroup(nodes, now);
-    for (const operation of [...this.inCharge.values()]) operation.lost(left, now);
+    for (const operation of [...this.owned.values()]) operation.lost(left, now);
     if (joined.length > 0) {
       // One member sends the finished operations. All send the pending ones, in case that member fails first.
       const speaker = nodes.find((peer) => !joined.includes(peer)) ?? nodes[0];
@@ -216,7 +216,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     this.concludeAbandoned();
   }
 
-  /** What nobody is in charge of any more has failed. One says so, that all see it at the same place among other news. */
+  /** Fail operations whose owner is gone. One node announces it, so that all see it at one place in the message order. */
   private concludeAbandoned(): void {
     const { node } = this.settings;
     for (const entry of this.history.pending) {
@@ -226,13 +226,13 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
         if (this.peers.fencers[0] === node) fail(`Fencer of ${owner} was lost`);
       } else if (owner !== node) continue;
       else if (mergedInto !== undefined) this.concludeMerged(entry, this.history.get(mergedInto)?.action);
-      else if (!this.inCharge.has(operation.id)) fail('Initiated by earlier fencer process and presumed failed');
+      else if (!this.owned.has(operation.id)) fail('Initiated by earlier fencer process and presumed failed');
     }
   }
 
   /**
-   * It ends as the one that it was merged with. Its owner says so: nodes that have just met may not
-   * agree on what was merged.
+   * A merged operation gets the result of the other. Its owner announces that: after partitions merge, nodes may
+   * disagree on which operations were merged.
    */
   private concludeMerged({ operation }: Entry, other: FencingAction | undefined): void {
     if (other?.state === 'pending') return;
@@ -247,13 +247,13 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
         this.record(message.operation, message.owner, now);
         break;
       case 'capable':
-        this.inCharge.get(message.id)?.answer(from, message.devices, now);
+        this.owned.get(message.id)?.answer(from, message.devices, now);
         break;
       case 'perform':
         if (message.to === this.settings.node) this.perform(message, now);
         break;
       case 'performed':
-        this.inCharge.get(message.id)?.performed(from, message.device, message.result, now);
+        this.owned.get(message.id)?.performed(from, message.device, message.result, now);
         break;
       case 'finished':
         this.finished(message.action, message.orphaned === true, now);
@@ -286,11 +286,11 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     );
   }
 
-  /** Somebody is in charge, and all say what they can do about it. */
+  /** The owner begins the operation, and every node answers the device query. */
   private launch({ operation, owner }: Entry, now: number): void {
     const { id, target } = operation;
     if (owner === this.settings.node) {
-      const charge = new OperationInCharge(operation, {
+      const own = new OwnedOperation(operation, {
         log: this.log,
         order: (order) => this.send({ kind: 'perform', ...order }),
         finish: (verdict) => this.conclude(operation, verdict),
@@ -301,8 +301,8 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
         device: (device) => this.local.devices.get(device),
         watchdog: () => this.watchdogOf(target),
       });
-      this.inCharge.set(id, charge);
-      if (!charge.begin(now)) return;
+      this.owned.set(id, own);
+      if (!own.begin(now)) return;
     }
     this.answerQuery(operation, now);
   }
@@ -347,7 +347,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
   }
 
   private conclude(operation: Operation, { isGood, status, reason, delegate }: Verdict, orphaned = false): void {
-    this.inCharge.delete(operation.id);
+    this.owned.delete(operation.id);
     const end = { status, completedAt: this.settings.now(), ...(reason && { reason }), ...(delegate && { delegate }) };
     const action: FencingAction = { ...pendingAction(operation), state: isGood ? 'success' : 'failed', ...end };
     this.send({ kind: 'finished', action, ...(orphaned && { orphaned }) });
@@ -373,11 +373,11 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     }
     for (const entry of waiting) if (entry.owner === this.settings.node) this.concludeMerged(entry, action);
     if (delegate !== HUMAN) return;
-    for (const charge of [...this.inCharge.values()])
-      if (isSameName(charge.operation.target, target) && charge.operation.action !== 'on') charge.confirmed();
+    for (const own of [...this.owned.values()])
+      if (isSameName(own.operation.target, target) && own.operation.action !== 'on') own.confirmed();
   }
 
-  /** It is over, for one who asked. */
+  /** Record the result, notify listeners and reply to the client. */
   private end(action: FencingAction): void {
     const { id, target, client, origin } = action;
     const entry = this.history.get(id);
@@ -427,7 +427,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
   };
 }
 
-/** Nobody knows any more how it ended. */
+/** The result of an operation that is no longer in the history. */
 const LOST: Partial<FencingAction> & Pick<FencingAction, 'state'> = {
   state: 'failed',
   status: 'invalid',

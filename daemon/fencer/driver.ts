@@ -16,7 +16,7 @@ import type { AgentRun } from './local.js';
 import { FENCER_REQUESTS } from './request.js';
 import { FENCER_PROTOCOL } from './wire.js';
 
-/** What a fencer needs of the world. */
+/** The fencer's I/O. */
 export interface FencerHost {
   readonly membership: Membership;
   /** Identifies this boot of the node. */
@@ -24,22 +24,22 @@ export interface FencerHost {
   readonly clock: Clock;
   readonly log: Log;
   random(): number;
-  /** A name that no other has. */
+  /** Unique in the cluster. */
   uuid(): string;
   run(run: AgentRun): Promise<DeviceResult>;
-  /** What an agent says of itself; undefined if it says nothing, now. */
+  /** Read an agent's metadata; undefined if that fails. */
   describe(agent: string): Promise<AgentTraits | undefined>;
-  /** End this node, at once. */
+  /** Reset this host at once. */
   panic(): void;
 }
 
-/** Milliseconds until an agent that has not told anything is asked again, at first and at most. */
-const ASK_AGAIN = 10_000;
-const ASK_SELDOM = 160_000;
-/** Milliseconds that fencing waits for a changed configuration, at most. */
-const CONFIGURATION_PATIENCE = 2000;
+/** The first and the longest wait before unreadable metadata is read again. */
+const METADATA_RETRY_MS = 10_000;
+const MAX_METADATA_RETRY_MS = 160_000;
+/** How long fencing waits for a changed configuration. */
+const CONFIGURATION_TIMEOUT_MS = 2000;
 
-/** A fencer that runs. */
+/** Runs the fencer's state machine, and performs its effects. */
 export class FencerDriver implements Service {
   private readonly running: Running<FencerEvent>;
   private readonly core: FencerCore;
@@ -47,7 +47,7 @@ export class FencerDriver implements Service {
   private readonly listeners = new Set<(event: FencingEvent) => void>();
   private readonly callers = new Map<Caller, (event: FencingEvent) => void>();
   private readonly names = new Map<number, string>();
-  /** Configurations that are being read, and what the group has said meanwhile. */
+  /** Configurations that are being read, and the group's events that wait for them. */
   private readonly readings = new Set<Promise<unknown>>();
   private readonly held: FencerEvent[] = [];
   /** Agents whose metadata is being requested again. */
@@ -95,15 +95,15 @@ export class FencerDriver implements Service {
   }
 
   /**
-   * A changed configuration is on its way to `configure`. The coordinator may be quicker, and have nodes
-   * unfenced because of that very change: this must not be done by the devices as they were.
+   * A changed configuration is on its way to `configure`. The DC may already request unfencing because of that
+   * change, which must not use the old devices.
    */
   awaitConfiguration(reading: Promise<unknown>): void {
     const goOn = () => {
       cancel();
       if (this.readings.delete(reading)) for (const event of this.held.splice(0)) this.running.post(event);
     };
-    const cancel = this.host.clock.after(CONFIGURATION_PATIENCE, goOn);
+    const cancel = this.host.clock.after(CONFIGURATION_TIMEOUT_MS, goOn);
     this.readings.add(reading);
     void reading.finally(goOn);
   }
@@ -208,7 +208,7 @@ export class FencerDriver implements Service {
 
   private register(device: FencingDevice, traits: AgentTraits | undefined, from: 'client' | 'cib'): void {
     this.running.post({ kind: 'register', device, traits: traits ?? UNKNOWN_AGENT, from });
-    if (!traits) this.askAgain(device.agent, ASK_AGAIN);
+    if (!traits) this.askAgain(device.agent, METADATA_RETRY_MS);
   }
 
   /** Without knowing what an agent can do, a reboot would only be an off. */
@@ -220,7 +220,7 @@ export class FencerDriver implements Service {
       if (![...this.core.local.devices.values()].some((device) => device.agent === agent)) return;
       const traits = await this.host.describe(agent);
       if (traits) this.running.post({ kind: 'learnt', agent, traits });
-      else this.askAgain(agent, Math.min(2 * delay, ASK_SELDOM));
+      else this.askAgain(agent, Math.min(2 * delay, MAX_METADATA_RETRY_MS));
     });
   }
 
@@ -236,7 +236,7 @@ export class FencerDriver implements Service {
     this.running.post({ kind: 'configured', configuration });
   }
 
-  /** Settles when this node is in charge of no operation. */
+  /** Settles when this node owns no pending operation. */
   async idle(): Promise<void> {
     while (this.core.isBusy) await new Promise<void>((resolve) => this.host.clock.after(100, resolve));
   }

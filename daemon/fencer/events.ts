@@ -11,15 +11,15 @@ import type { AgentTraits } from './device.js';
 import type { AgentRun, Panic } from './local.js';
 import type { Message } from './messages.js';
 
-/** What a fencer is told, and what it wants done. */
+/** The inputs of the fencer's state machine. */
 export type FencerEvent =
-  /** A client asks; the answer goes by the ticket. */
+  /** A client's request; the reply carries its ticket. */
   | {
       readonly kind: 'fence';
       readonly ticket: number;
       /** For the log. */
       readonly client: string;
-      /** A name for the operation that no other has. */
+      /** Unique in the cluster. */
       readonly id: string;
       readonly request: FencingRequest;
     }
@@ -46,17 +46,17 @@ export type FencerEvent =
       readonly kind: 'register';
       readonly device: FencingDevice;
       readonly traits: AgentTraits;
-      /** Who knows of it. */
+      /** The source of the registration. */
       readonly from: 'client' | 'cib';
     }
   | { readonly kind: 'deregister'; readonly device: string }
   /** Index 0 removes all levels of a target. */
   | { readonly kind: 'level'; readonly change: 'added' | 'removed'; readonly level: FencingLevel }
-  /** An agent has told what it can do. */
+  /** An agent's metadata has been read. */
   | { readonly kind: 'learnt'; readonly agent: string; readonly traits: AgentTraits }
   /** The CIB has changed; its devices are registered already. */
   | { readonly kind: 'configured'; readonly configuration: Configuration }
-  /** Nodes whose fencers are there, who has come and who has gone. */
+  /** The process group has changed. */
   | {
       readonly kind: 'group';
       readonly nodes: readonly string[];

@@ -5,14 +5,14 @@ import type { Operation } from './messages.js';
 /** An operation as all nodes know it. */
 export interface Entry {
   readonly operation: Operation;
-  /** Node that is in charge of it. */
+  /** The node that drives it, and announces its result. */
   owner: string;
-  /** An equal one that was under way before: this one ends with it. */
+  /** Id of an equal operation that was already pending, whose result this one shares. */
   mergedInto: string | undefined;
   action: FencingAction;
 }
 
-/** Entries that are kept; beyond it, the older half of what is over goes. */
+/** Beyond this many entries, the older half of the finished ones is dropped. */
 const LIMIT = 500;
 
 const isPending = ({ action }: Entry): boolean => action.state === 'pending';
@@ -23,7 +23,7 @@ export const pendingAction = ({ id, target, action, origin, client, boot }: Oper
   state: 'pending',
 });
 
-/** What is being fenced, and what has been: the same on all nodes. */
+/** The pending and finished operations: the same on all nodes. */
 export class FencingHistory {
   private entries = new Map<string, Entry>();
 
@@ -42,7 +42,7 @@ export class FencingHistory {
     return [...this.entries.values()].filter(isPending);
   }
 
-  /** What is under way first, then what ended last. */
+  /** Pending operations first, then the most recently finished. */
   private sorted(): Entry[] {
     const time = ({ action }: Entry) => action.completedAt ?? Number.POSITIVE_INFINITY;
     return [...this.entries.values()].reverse().sort((a, b) => (time(a) === time(b) ? 0 : time(b) - time(a)));
@@ -70,14 +70,14 @@ export class FencingHistory {
     return this.pending.filter((entry) => entry.mergedInto === id);
   }
 
-  /** The same done not long ago. @param since milliseconds since 1970 */
+  /** A recent success of the same action. @param since milliseconds since 1970 */
   findDone(target: string, action: string, since: number): FencingAction | undefined {
     const isIt = (one: FencingAction) =>
       one.state === 'success' && one.action === action && (one.completedAt ?? 0) >= since;
     return this.list(target).find(isIt);
   }
 
-  /** Forget what is over. */
+  /** Drop the finished operations. */
   forget(target?: string): void {
     for (const entry of this.entries.values()) {
       const isMeant = target === undefined || isSameName(entry.operation.target, target);
@@ -89,7 +89,7 @@ export class FencingHistory {
     return [...this.entries.values()];
   }
 
-  /** Learn what others know. @returns what was new */
+  /** Merge a peer's history. @returns the actions that were new, or are now better known */
   learn(others: readonly Entry[]): readonly FencingAction[] {
     const learnt: FencingAction[] = [];
     for (const entry of others) {
@@ -104,6 +104,6 @@ export class FencingHistory {
 
 const CERTAINTY = { pending: 0, failed: 1, success: 2 } as const;
 
-/** Nodes that have lost each other may think that something has failed which others have seen succeed. */
+/** One partition may have presumed a failure where another has seen the success. */
 const isBetterKnown = (a: FencingAction, b: FencingAction): boolean =>
   CERTAINTY[a.state] > CERTAINTY[b.state] || (a.state === b.state && (a.completedAt ?? 0) > (b.completedAt ?? 0));

@@ -32,7 +32,7 @@ export interface AgentRun {
   readonly timeout: number;
 }
 
-/** The watchdog is to end this node, now. */
+/** This node is to self-fence at once. */
 export interface Panic {
   readonly kind: 'panic';
 }
@@ -41,7 +41,7 @@ export interface Panic {
 export interface DeviceRequest {
   readonly action: string;
   readonly target?: string | undefined;
-  /** Seconds, unless the device has its own idea. */
+  /** Seconds, unless the device has its own timeout. */
   readonly timeout: number;
   /** Seconds to wait first; -1: not even what the device is configured with. */
   readonly delay: number;
@@ -100,7 +100,7 @@ export class LocalDevices {
   register(given: FencingDevice, described: AgentTraits, from: 'client' | 'cib'): void {
     const old = this.devices.get(given.id);
     const traits = described === UNKNOWN_AGENT && old?.agent === given.agent ? old.traits : described;
-    // It is a meta-attribute, of which who starts the device as a resource is not told.
+    // It is a meta-attribute, which the executor does not get when it starts the device.
     const provides = from === 'client' && old?.inCib ? old.parameters['provides'] : undefined;
     const registered = provides === undefined ? given : { ...given, parameters: { ...given.parameters, provides } };
     const key = from === 'cib' ? 'inCib' : 'byClient';
@@ -122,7 +122,7 @@ export class LocalDevices {
     return `${this.devices.size} active device${this.devices.size === 1 ? '' : 's'}`;
   }
 
-  /** Its agent has told more of itself than was known. */
+  /** An agent's metadata has been read after its devices were registered. */
   learn(agent: string, traits: AgentTraits): void {
     for (const device of this.devices.values()) if (device.agent === agent) device.traits = traits;
   }
@@ -293,7 +293,7 @@ export class LocalDevices {
     return earliest(...times);
   }
 
-  /** What a device of this node can do about a target. */
+  /** A local device's entry in the reply to a query. */
   describe(id: string, action: FencingActionName, target: string): CapableDevice | undefined {
     const device = this.devices.get(id);
     if (!device) return undefined;

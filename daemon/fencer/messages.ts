@@ -2,7 +2,7 @@ import type { DeviceResult, FencingAction, FencingActionName } from '../clients/
 import type { CapableDevice } from './device.js';
 import type { Entry } from './history.js';
 
-/** What is to be done, as it was asked for. */
+/** A client's fencing request. */
 export interface Operation {
   /** The same on all nodes. */
   readonly id: string;
@@ -19,21 +19,21 @@ export interface Operation {
   readonly delay: number;
 }
 
-/** A node is to do its part. */
+/** The owner orders a peer to run a device. */
 export interface Order {
   readonly id: string;
   readonly to: string;
   readonly target: string;
   readonly action: FencingActionName;
-  /** Absent: whatever it has. */
+  /** Absent: any capable device of that peer. */
   readonly device?: string | undefined;
   readonly timeout: number;
   readonly delay: number;
 }
 
-/** What the fencers of all nodes tell each other. Each hears all, in the same order. */
+/** Fencer messages reach all fencers, in the same order. */
 export type Message =
-  /** Something is to be fenced: who can help says so to the owner. */
+  /** A new operation. Every node replies with its capable devices. */
   | { readonly kind: 'operate'; readonly operation: Operation; readonly owner: string }
   | { readonly kind: 'capable'; readonly id: string; readonly devices: readonly CapableDevice[] }
   | ({ readonly kind: 'perform' } & Order)
@@ -43,7 +43,7 @@ export type Message =
       readonly device?: string | undefined;
       readonly result: DeviceResult;
     }
-  /** It is over. `orphaned`: only because its owner is gone, so that equal ones go on by themselves. */
+  /** The result. `orphaned`: it failed because its owner is gone, so merged operations continue by themselves. */
   | { readonly kind: 'finished'; readonly action: FencingAction; readonly orphaned?: boolean | undefined }
   /** Sent by every fencer when one joins, with the sender's boot. */
   | { readonly kind: 'history'; readonly entries: readonly Entry[]; readonly boot?: string | undefined }

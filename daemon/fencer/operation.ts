@@ -31,12 +31,12 @@ export interface Verdict {
   readonly delegate?: string | undefined;
 }
 
-/** What the node that is in charge of an operation needs of its fencer. */
-export interface Surroundings {
+/** What an operation uses of its owner's fencer. */
+export interface OperationHost {
   log(level: LogLevel, text: string): void;
   order(order: Order): void;
   finish(verdict: Verdict): void;
-  /** Nodes whose fencers are there, and so can answer. */
+  /** Nodes whose fencers are in the process group. */
   peers(): readonly string[];
   /** Whether the target is a member of the cluster layer, with or without its fencer. */
   isTargetPresent(): boolean;
@@ -44,50 +44,49 @@ export interface Surroundings {
   hasTargetRebooted(): boolean;
   levels(): Levels | undefined;
   device(id: string): Device | undefined;
-  /** Milliseconds after which the target has ended itself if it can; undefined if it does not do so. */
+  /** Milliseconds within which the target self-fences; undefined if it has no watchdog. */
   watchdog(): number | undefined;
 }
 
-/** Nodes and networks are not as quick as sums: each is given a fifth more. */
+/** Timeouts get a margin of 20 % for the network and the peer. */
 const allowance = (seconds: number): number => Math.trunc(seconds * 1.2);
 
 /**
- * The work of the node that is in charge of an operation: find out who can do what, ask one after the
- * other, level by level, until the target is fenced or nobody is left. The order of choices and the
- * sums of times are those of Pacemaker's `fenced_remote.c`.
+ * A fencing operation on its owner: query the peers' devices, then try them level by level until the target is
+ * fenced or no device is left. The order of choices and the timeouts are those of Pacemaker's `fenced_remote.c`.
  */
-export class OperationInCharge {
+export class OwnedOperation {
   private state: 'query' | 'executing' | 'over' = 'query';
   private readonly plan: Plan;
   private delay: number;
   private answers: Answer[] = [];
   private readonly replied = new Set<string>();
-  /** Who was asked: nodes that come later do not know of it. */
+  /** The peers that were queried; later ones do not know of the query. */
   private queried: readonly string[] = [];
-  /** Whom it waits for. */
+  /** The peer whose result is awaited. */
   private asked: string | undefined;
   private delegate: string | undefined;
   private last: DeviceResult | undefined;
-  /** Monotonic milliseconds at which patience ends. */
+  /** Deadlines on the monotonic clock: of the query, the whole operation, the current peer and the watchdog. */
   private queryEnds: number | undefined;
   private totalEnds: number | undefined;
-  private oneEnds: number | undefined;
+  private peerEnds: number | undefined;
   private selfFencedAt: number | undefined;
   /** The target was ordered to self-fence. */
   private isSelfFencing = false;
 
   constructor(
     readonly operation: Operation,
-    private readonly around: Surroundings,
+    private readonly host: OperationHost,
   ) {
-    this.plan = new Plan(operation, around.levels, (text) => this.log('info', text));
+    this.plan = new Plan(operation, host.levels, (text) => this.log('info', text));
     this.delay = operation.delay;
   }
 
-  /** @returns whether there is anything to try: then everybody is to be asked what they can do */
+  /** @returns whether there is anything to try, so that the peers are to be queried */
   begin(now: number): boolean {
     const { target, timeout } = this.operation;
-    if (this.around.levels() && !this.nextLevel()) {
+    if (this.host.levels() && !this.nextLevel()) {
       this.log('warning', `Could not request peer fencing (${this.plan.action}) targeting ${target}`);
       this.fail('error', 'All topology levels failed');
       return false;
@@ -95,16 +94,16 @@ export class OperationInCharge {
     const what = `Requesting peer fencing (${this.plan.action}) targeting ${target}`;
     this.log('notice', `${what} state=querying base_timeout=${timeout}s`);
     this.queryEnds = now + allowance(timeout) * 1000;
-    this.queried = this.around.peers();
+    this.queried = this.host.peers();
     return true;
   }
 
   private nextLevel(): boolean {
-    return this.plan.nextLevel(this.around.watchdog() === undefined ? 'fencing' : 'non-watchdog fencing');
+    return this.plan.nextLevel(this.host.watchdog() === undefined ? 'fencing' : 'non-watchdog fencing');
   }
 
   private log(level: LogLevel, text: string): void {
-    this.around.log(level, `${text} | id=${this.operation.id.slice(0, 8)}`);
+    this.host.log(level, `${text} | id=${this.operation.id.slice(0, 8)}`);
   }
 
   private get need(): Need {
@@ -116,14 +115,14 @@ export class OperationInCharge {
     return { target, requested, timeout, action, phase, delay };
   }
 
-  /** A node says what it can do. */
+  /** A peer's reply to the device query. */
   answer(node: string, devices: readonly CapableDevice[], now: number): void {
     if (this.state === 'over' || !this.queried.includes(node)) return;
     if (this.answers.some((answer) => answer.node === node)) return;
     this.replied.add(node);
     const { target } = this.operation;
     const count = `${devices.length} device${devices.length === 1 ? '' : 's'}`;
-    const result = `Query result ${this.replied.size} of ${this.around.peers().length} from ${node}`;
+    const result = `Query result ${this.replied.size} of ${this.host.peers().length} from ${node}`;
     this.log('info', `${result} for ${target}/${this.plan.action} (${count})`);
     const answer: Answer = {
       ...{ node, devices: new Map(devices.map((device) => [device.id, device])), used: new Set(), isTried: false },
@@ -141,12 +140,12 @@ export class OperationInCharge {
     else if (!this.isWaiting()) this.request(now);
   }
 
-  /** Somebody is there who has not answered. */
+  /** Whether a queried peer has yet to reply. */
   private isWaiting(): boolean {
-    return this.around.peers().some((peer) => this.queried.includes(peer) && !this.replied.has(peer));
+    return this.host.peers().some((peer) => this.queried.includes(peer) && !this.replied.has(peer));
   }
 
-  /** Nodes have left: one that is still here takes over what they were asked to do. */
+  /** Fencers have left the group: another peer takes over their orders. */
   lost(nodes: readonly string[], now: number): void {
     this.answers = this.answers.filter(({ node }) => !nodes.includes(node));
     for (const node of nodes) this.loseNode(node, now);
@@ -159,7 +158,7 @@ export class OperationInCharge {
 
   /** Until it left, the target may have been feeding its watchdog. @returns whether the wait began anew */
   private restartWatchdogWait(node: string, now: number): boolean {
-    const watchdog = isSameName(node, this.operation.target) ? this.around.watchdog() : undefined;
+    const watchdog = isSameName(node, this.operation.target) ? this.host.watchdog() : undefined;
     if (watchdog === undefined || (!this.isSelfFencing && this.selfFencedAt === undefined)) return false;
     this.awaitSelfFencing(watchdog, now);
     return true;
@@ -174,7 +173,7 @@ export class OperationInCharge {
   private hasAllDevices(): boolean {
     const { need } = this;
     const others = this.answers.filter((answer) => need.action === 'on' || !isTarget(answer, need));
-    const wanted = [...(this.around.levels() ?? [])].flatMap(([, devices]) => devices);
+    const wanted = [...(this.host.levels() ?? [])].flatMap(([, devices]) => devices);
     return wanted.length > 0 && wanted.every((id) => others.some((answer) => usable(answer, id, need, false)));
   }
 
@@ -193,12 +192,12 @@ export class OperationInCharge {
     }
     if (this.plan.device !== undefined) answer = this.choose();
     if (answer) this.orderFrom(answer, this.plan.hasLevels ? this.plan.device : undefined, now);
-    else this.nobody(now);
+    else this.handleNoPeer(now);
   }
 
   /** Some devices are not to turn a node on again. */
   private staysOff(id: string): boolean {
-    const device = this.around.device(id);
+    const device = this.host.device(id);
     const isMeant = device?.parameters['pcmk_reboot_action'] === 'off';
     if (!isMeant && device?.traits.actions.includes('on')) return false;
     const why = isMeant
@@ -217,7 +216,7 @@ export class OperationInCharge {
       const find = (verifiedOnly: boolean, target: boolean) => this.find(device, verifiedOnly, target);
       const verified = find(true, false);
       if (verified) return verified;
-      // Somebody who knows the device may still answer.
+      // A peer that has verified the device may still reply.
       if (this.queryEnds !== undefined && this.isWaiting()) return undefined;
       const other = find(false, false) ?? (this.plan.phase === 'on' ? undefined : find(false, true));
       if (other) return other;
@@ -239,15 +238,15 @@ export class OperationInCharge {
     return found;
   }
 
-  /** Seconds for all that may have to be tried. */
+  /** The total timeout in seconds: that of all devices that may be tried. */
   private total(answer: Answer | undefined): number {
     const { need } = this;
-    const levels = this.plan.hasLevels ? this.around.levels() : undefined;
+    const levels = this.plan.hasLevels ? this.host.levels() : undefined;
     let sum = answer && !levels ? nodeTimeout(answer, need) : 0;
     if (levels) {
       const devices = [...levels.values()].flat();
       const required = this.plan.action === 'on' ? this.plan.required.filter((id) => !devices.includes(id)) : [];
-      const selfFencing = (id: string) => (id === WATCHDOG_ID ? Math.ceil((this.around.watchdog() ?? 0) / 1000) : 0);
+      const selfFencing = (id: string) => (id === WATCHDOG_ID ? Math.ceil((this.host.watchdog() ?? 0) / 1000) : 0);
       sum = devicesTimeout(this.answers, [...devices, ...required], need, selfFencing);
     }
     return (sum > 0 ? sum : need.timeout) + Math.max(0, this.delay);
@@ -269,13 +268,13 @@ export class OperationInCharge {
     this.delay = Math.min(0, delay);
     answer.isTried = true;
     this.asked = answer.node;
-    const watchdog = device === undefined || device === WATCHDOG_ID ? this.around.watchdog() : undefined;
+    const watchdog = device === undefined || device === WATCHDOG_ID ? this.host.watchdog() : undefined;
     const usesWatchdog = watchdog !== undefined && action !== 'on';
     this.isSelfFencing = usesWatchdog && isTarget(answer, need);
-    if (usesWatchdog && !includesName(this.around.peers(), target)) this.awaitSelfFencing(watchdog, now);
-    else this.oneEnds = now + one * 1000;
+    if (usesWatchdog && !includesName(this.host.peers(), target)) this.awaitSelfFencing(watchdog, now);
+    else this.peerEnds = now + one * 1000;
     const timeout = device === undefined ? base : deviceTimeout(answer, device, need, false);
-    this.around.order({ ...{ id, to: answer.node, target, action, timeout, delay }, ...(device && { device }) });
+    this.host.order({ ...{ id, to: answer.node, target, action, timeout, delay }, ...(device && { device }) });
   }
 
   private awaitSelfFencing(timeout: number, now: number): void {
@@ -283,16 +282,16 @@ export class OperationInCharge {
     const text = `Waiting ${formatInterval(timeout)} for ${target} to self-fence (${this.plan.action}) for client ${client}`;
     this.log('notice', text);
     this.state = 'executing';
-    this.oneEnds = undefined;
+    this.peerEnds = undefined;
     this.selfFencedAt = now + timeout;
     this.totalEnds = Math.max(this.totalEnds ?? 0, this.selfFencedAt);
   }
 
-  /** There is nobody to ask now. */
-  private nobody(now: number): void {
+  /** No capable peer is known at present. */
+  private handleNoPeer(now: number): void {
     const { target, client } = this.operation;
     const what = `capable of fencing (${this.plan.action}) ${target} for client ${client}`;
-    const watchdog = this.plan.action === 'on' ? undefined : this.around.watchdog();
+    const watchdog = this.plan.action === 'on' ? undefined : this.host.watchdog();
     if (this.plan.phase === 'on') {
       const text = `Ignoring ${this.plan.device} 'on' failure (no capable peers) targeting ${target} after successful 'off'`;
       this.log('warning', text);
@@ -312,7 +311,7 @@ export class OperationInCharge {
     }
   }
 
-  /** A node has done what it was asked for, or could not. */
+  /** A peer's result of an order. */
   performed(node: string, device: string | undefined, result: DeviceResult, now: number): void {
     if (this.state === 'over') return;
     const { target, client, origin } = this.operation;
@@ -347,7 +346,7 @@ export class OperationInCharge {
     }
   }
 
-  /** A device of the level has done its part, or need not. */
+  /** A device of the level has succeeded, or is skipped. */
   private deviceDone(now: number): void {
     if (!this.plan.advance()) {
       this.finish();
@@ -358,7 +357,7 @@ export class OperationInCharge {
 
   get deadline(): number | undefined {
     if (this.state === 'over') return undefined;
-    return earliest(this.queryEnds, this.totalEnds, this.oneEnds, this.selfFencedAt);
+    return earliest(this.queryEnds, this.totalEnds, this.peerEnds, this.selfFencedAt);
   }
 
   tick(now: number): void {
@@ -370,8 +369,8 @@ export class OperationInCharge {
         'Fencing did not complete within a total timeout based on the configured timeout and retries for any devices attempted',
       );
     }
-    if (isDue(this.oneEnds)) {
-      this.oneEnds = undefined;
+    if (isDue(this.peerEnds)) {
+      this.peerEnds = undefined;
       const text = `Peer's '${this.plan.action}' action targeting ${target} for client ${client} timed out`;
       this.log('notice', text);
       this.request(now);
@@ -387,12 +386,12 @@ export class OperationInCharge {
   /** The target has self-fenced if it is back with another boot, or has been out of the cluster for the whole wait. */
   private concludeSelfFencing(): void {
     const { target, client } = this.operation;
-    const hasRebooted = this.around.hasTargetRebooted();
-    if (!hasRebooted && this.around.isTargetPresent()) {
+    const hasRebooted = this.host.hasTargetRebooted();
+    if (!hasRebooted && this.host.isTargetPresent()) {
       this.fail('error', 'Target is a cluster member and has not self-fenced');
       return;
     }
-    if (!hasRebooted && this.around.watchdog() === undefined) {
+    if (!hasRebooted && this.host.watchdog() === undefined) {
       this.fail('error', 'Watchdog fencing of the target was disabled before it completed');
       return;
     }
@@ -400,7 +399,7 @@ export class OperationInCharge {
     this.finish();
   }
 
-  /** Somebody vouches that the target is down. */
+  /** An operator has confirmed that the target is down. */
   confirmed(): void {
     this.delegate = HUMAN;
     this.finish();
@@ -424,6 +423,6 @@ export class OperationInCharge {
     invariant(this.state !== 'over', 'an operation has one result');
     this.state = 'over';
     this.plan.undoRemap();
-    this.around.finish({ ...verdict, delegate: this.delegate });
+    this.host.finish({ ...verdict, delegate: this.delegate });
   }
 }

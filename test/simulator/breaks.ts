@@ -105,7 +105,7 @@ export const BREAKS: readonly Break[] = [
     scenario: 'watchdog fencing fails if its target has only lost its fencer',
     isQuick: true,
     file: 'daemon/fencer/operation.js',
-    from: 'this.around.isTargetPresent()',
+    from: 'this.host.isTargetPresent()',
     to: 'false',
   },
   {
@@ -113,7 +113,7 @@ export const BREAKS: readonly Break[] = [
     story: 'stack',
     scenario: 'watchdog fencing succeeds if its target is back with another boot',
     file: 'daemon/fencer/operation.js',
-    from: 'this.around.hasTargetRebooted()',
+    from: 'this.host.hasTargetRebooted()',
     to: 'false',
   },
   {

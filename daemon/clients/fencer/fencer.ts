@@ -29,7 +29,7 @@ export interface FencingAction {
   /** Node whose fencer was asked, and what asked it there. */
   readonly origin: string;
   readonly client: string;
-  /** Node that carried it out, if any has; `a human` if somebody has vouched for it. */
+  /** Node that carried it out, if any has; `a human` after a manual confirmation. */
   readonly delegate?: string | undefined;
   /** Milliseconds since 1970-01-01 UTC; absent while it is pending. */
   readonly completedAt?: number | undefined;
@@ -92,16 +92,16 @@ export interface Fencer {
    * @throws CibError if the fencer cannot be asked
    */
   fence(request: FencingRequest): Promise<FencingAction>;
-  /** Somebody vouches that a node is down. */
+  /** An operator confirms that a node is down. */
   confirm(target: string): Promise<FencingAction>;
   /** Newest first; of one target, or all. */
   history(target?: string): Promise<readonly FencingAction[]>;
   /** The actions in progress. A fencer that has just started answers once it has its peers' histories. */
   pending(): Promise<readonly FencingAction[]>;
-  /** Forget what is over, on all nodes; of one target, or all. */
+  /** Drop the finished actions, on all nodes; of one target, or all. */
   forgetHistory(target?: string): Promise<void>;
 
-  /** Make a device known, in the place of one with the same id. Whether its agent works is found out when it is used. */
+  /** Make a device known, replacing one with the same id. Whether its agent works is found out when it is used. */
   register(device: FencingDevice): Promise<void>;
   deregister(device: string): Promise<void>;
   registerLevel(level: FencingLevel): Promise<void>;

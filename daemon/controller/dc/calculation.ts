@@ -57,7 +57,7 @@ export class Calculation {
     const hasUnseen = nodes.unseen().some(({ expected }) => expected === undefined);
     return Math.max(
       this.notBefore,
-      hasUnseen ? startedAt + options.startPatience : 0,
+      hasUnseen ? startedAt + options.dcDeadtime : 0,
       hasUnseen || missing.length > 0 ? this.arrivalEnds : 0,
       ...missing.map((node) => (node.member > 0 ? (this.respawnEnds.get(node) ?? 0) : 0)),
     );

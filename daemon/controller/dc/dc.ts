@@ -9,10 +9,10 @@ import { isRivalClaim } from '../election/term.js';
 import type { NodeRecord } from '../nodes/nodes.js';
 import type { Answer } from '../operations/effects.js';
 import { recordLost } from '../operations/lost.js';
-import { type Sequel, TransitionExecution } from '../transition/execution.js';
+import { type CompletionAction, TransitionExecution } from '../transition/execution.js';
 import type { GraphAction, TransitionGraph } from '../transition/graph.js';
 import { readKey, writeKey } from '../transition/key.js';
-import { TransitionStory } from '../transition/log.js';
+import { TransitionLog } from '../transition/log.js';
 import { observe } from '../transition/observation.js';
 import { describeLateness } from '../transition/result.js';
 import { Calculation } from './calculation.js';
@@ -37,7 +37,7 @@ export class Dc {
   private readonly dispatcher: Dispatcher;
   private readonly fencing: FencingRequests;
   private readonly observer: CibObserver;
-  private readonly story: TransitionStory;
+  private readonly transitionLog: TransitionLog;
   private readonly rechecks = new Rechecks();
   /** Controllers have arrived, one of which may win the election: this DC writes and starts nothing meanwhile. */
   private isContested = false;
@@ -50,16 +50,16 @@ export class Dc {
     continuing: readonly number[],
   ) {
     this.outbox = new Outbox(host.self.id, term, host.emit);
-    this.fencing = new FencingRequests(host, term, (action, sequel) => this.fencingEnded(action, sequel));
+    this.fencing = new FencingRequests(host, term, (action, completion) => this.fencingEnded(action, completion));
     const isBeingFenced = ({ name }: NodeRecord) =>
       this.fencing.targets(name) || host.ledger.pendingFor(name).length > 0;
     this.integration = new Integration(host, this.outbox, isBeingFenced, continuing);
     this.calculation = new Calculation(host, term);
     this.dispatcher = new Dispatcher(host, this.outbox);
     this.observer = new CibObserver(this, host);
-    this.story = new TransitionStory(term);
-    this.story.because('DC election');
-    this.rechecks.awaitControllers(host.nodes.all(), host.options.pendingPatience, host.now);
+    this.transitionLog = new TransitionLog(term);
+    this.transitionLog.because('DC election');
+    this.rechecks.awaitControllers(host.nodes.all(), host.options.nodePendingTimeout, host.now);
   }
 
   get deadline(): number | undefined {
@@ -89,7 +89,7 @@ export class Dc {
   nodesChanged(nodes: readonly NodeRecord[]): void {
     if (nodes.length === 0) return;
     this.integration.nodesChanged();
-    this.rechecks.awaitControllers(nodes, this.host.options.pendingPatience, this.host.now);
+    this.rechecks.awaitControllers(nodes, this.host.options.nodePendingTimeout, this.host.now);
     this.recalculate('Node state change');
   }
 
@@ -145,9 +145,9 @@ export class Dc {
     this.fencing.nodeFenced(node.name);
   }
 
-  private fencingEnded({ id }: GraphAction, sequel: Sequel): void {
-    this.execution?.confirm(id, sequel === 'done');
-    if (sequel !== 'done') this.abort('Stonith failed', '', sequel);
+  private fencingEnded({ id }: GraphAction, completion: CompletionAction): void {
+    this.execution?.confirm(id, completion === 'done');
+    if (completion !== 'done') this.abort('Stonith failed', '', completion);
   }
 
   takeReply(reply: DcReply): void {
@@ -178,16 +178,16 @@ export class Dc {
   }
 
   /** Calculate another transition once the running one has finished. @param path of the change in the CIB */
-  recalculate(reason: string, path = '', sequel: Sequel = 'restart'): void {
-    this.story.because(reason, path);
-    if (this.running) this.running.requestSequel(sequel);
+  recalculate(reason: string, path = '', completion: CompletionAction = 'restart'): void {
+    this.transitionLog.because(reason, path);
+    if (this.running) this.running.requestCompletion(completion);
     else this.calculation.markDue();
   }
 
   /** The same, and the running transition begins no further action. */
-  abort(reason: string, path = '', sequel: Sequel = 'restart'): void {
+  abort(reason: string, path = '', completion: CompletionAction = 'restart'): void {
     const { running } = this;
-    this.recalculate(reason, path, sequel);
+    this.recalculate(reason, path, completion);
     if (!running?.abort(reason)) return;
     const where = path === '' ? '' : ` | path=${path}`;
     this.host.log('notice', `Transition ${running.graph.id} aborted: ${reason}${where}`);
@@ -222,7 +222,7 @@ export class Dc {
     const isRecorded = !this.isContested && !isLosing && integration.proceed();
     if (!isRecorded) calculation.supersede();
     const isReady = isRecorded && !this.running;
-    if (isReady && this.execution?.sequel === 'shutdown') {
+    if (isReady && this.execution?.completion === 'shutdown') {
       host.stop(true);
       return;
     }
@@ -253,7 +253,7 @@ export class Dc {
       host.log('info', 'Running the first transition as DC', { kind: 'coordinator', target: host.self.name });
     this.rechecks.cancel('time');
     this.execution = new TransitionExecution(graph, host.options.limits);
-    host.emit(this.story.begin(this.execution, inputFile));
+    host.emit(this.transitionLog.begin(this.execution, inputFile));
     host.enter('S_TRANSITION_ENGINE', 'I_PE_SUCCESS');
   }
 
@@ -268,12 +268,12 @@ export class Dc {
 
   private endTransition(execution: TransitionExecution): void {
     const { host } = this;
-    host.emit(this.story.end(execution));
+    host.emit(this.transitionLog.end(execution));
     // The scheduler's orderings can form a loop, which the state reached by now may no longer have.
-    if (execution.sequel === 'done' && execution.isStuck && execution.hasProgressed)
+    if (execution.completion === 'done' && execution.isStuck && execution.hasProgressed)
       this.abort('Transition terminated');
     execution.release();
-    if (execution.sequel === 'restart') this.calculation.markDue();
+    if (execution.completion === 'restart') this.calculation.markDue();
     const { recheckBy } = execution.graph;
     const untilRecheck = recheckBy > 0 ? Math.max(1, recheckBy - host.time()) * 1000 : 0;
     for (const wait of [host.options.recheckInterval, untilRecheck])
@@ -294,7 +294,7 @@ export class Dc {
         this.integration.proceed();
       }
       this.dispatcher.setMaintenance(action);
-    } else if (task === 'do_shutdown' && node?.id === String(self.id)) execution.requestSequel('shutdown');
+    } else if (task === 'do_shutdown' && node?.id === String(self.id)) execution.requestCompletion('shutdown');
     else {
       const outcome = this.dispatcher.begin(action, this.keyOf(action));
       if (outcome !== 'sent') execution.confirm(action.id, outcome === 'succeeded');

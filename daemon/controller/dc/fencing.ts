@@ -3,7 +3,7 @@ import type { FencingAction, FencingRequest } from '../../clients/fencer/fencer.
 import { isSameName } from '../../clients/membership/registry.js';
 import { invariant } from '../../host/invariant.js';
 import { isPowerOff } from '../fencing/ledger.js';
-import type { Sequel } from '../transition/execution.js';
+import type { CompletionAction } from '../transition/execution.js';
 import type { GraphAction } from '../transition/graph.js';
 import type { DcHost } from './host.js';
 
@@ -31,7 +31,7 @@ export class FencingRequests {
   constructor(
     private readonly host: DcHost,
     private readonly term: string,
-    private readonly ended: (action: GraphAction, sequel: Sequel) => void,
+    private readonly ended: (action: GraphAction, completion: CompletionAction) => void,
   ) {}
 
   /** @param timeout milliseconds */
@@ -135,10 +135,10 @@ export class FencingRequests {
     this.end(id, givesUp ? 'wait' : 'restart');
   }
 
-  private end(id: number, sequel: Sequel): void {
+  private end(id: number, completion: CompletionAction): void {
     const { action } = this.attempts.get(id) as Attempt;
     this.attempts.delete(id);
-    this.ended(action, sequel);
+    this.ended(action, completion);
   }
 
   /** Unless the node has these attributes, the scheduler unfences it in every transition, and restarts what runs there. */

@@ -20,10 +20,10 @@ export class Rechecks {
     this.due.set(cause, Math.min(at, this.due.get(cause) ?? at));
   }
 
-  /** Nodes have come or gone. @param patience milliseconds that a member may be without its controller; 0 is any time */
-  awaitControllers(nodes: readonly NodeRecord[], patience: number, now: number): void {
+  /** Nodes have come or gone. @param timeout milliseconds that a member may be without its controller; 0 is any time */
+  awaitControllers(nodes: readonly NodeRecord[], timeout: number, now: number): void {
     for (const { id, member, online } of nodes) {
-      if (patience > 0 && member > 0 && online === 0) this.plan(id, now + patience);
+      if (timeout > 0 && member > 0 && online === 0) this.plan(id, now + timeout);
       else this.cancel(id);
     }
   }

@@ -32,8 +32,8 @@ export class Departure {
     const { operations, options, log, now } = this.host;
     this.requestedAt = this.host.time();
     operations.isStopping = true;
-    log('notice', `Shutting down cluster resource manager | limit=${options.shutdownPatience}ms`);
-    this.escalateAt = now + options.shutdownPatience;
+    log('notice', `Shutting down cluster resource manager | limit=${options.shutdownEscalation}ms`);
+    this.escalateAt = now + options.shutdownEscalation;
   }
 
   /** Set the attribute, if this node is leaving. Its value never changes, so a repetition starts no transition. */

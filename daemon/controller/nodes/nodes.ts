@@ -152,7 +152,7 @@ export class ClusterNodes {
 }
 
 /** A node has come or gone. */
-export function tellPresence({ name, member, expected }: NodeRecord): LogEffect {
+export function announcePresence({ name, member, expected }: NodeRecord): LogEffect {
   const state = member === 0 ? 'lost' : 'member';
   const kind = state === 'lost' && expected === 'down' ? 'left' : state;
   return { kind: 'log', level: 'notice', text: `Node ${name} state is now ${state}`, event: { kind, target: name } };

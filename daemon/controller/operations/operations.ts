@@ -23,7 +23,7 @@ import {
   resourceElement,
   settle,
 } from './resource-history.js';
-import { readable, tellResult } from './result-log.js';
+import { logResult, readable } from './result-log.js';
 import { type AgentTraits, NO_TRAITS, readTraits } from './traits.js';
 import { activates } from './write-ahead.js';
 
@@ -106,7 +106,7 @@ export class NodeOperations {
         break;
       }
       case 'refused':
-        this.end(this.madeUp(event.action, 'notConnected', event.reason));
+        this.end(this.synthesize(event.action, 'notConnected', event.reason));
         break;
       case 'withdrawn':
         this.withdraw(event.action);
@@ -164,7 +164,7 @@ export class NodeOperations {
     const unbegun = [...this.waiting.values()].flat().map(({ action, key }) => this.requestOf(action, key));
     this.waiting.clear();
     for (const request of [...this.pending.values(), ...unbegun])
-      this.end(this.madeUp(request, 'notConnected', 'Lost connection to remote executor'));
+      this.end(this.synthesize(request, 'notConnected', 'Lost connection to remote executor'));
     for (const request of this.cancelling.values()) this.forgetOperation(request);
   }
 
@@ -235,7 +235,7 @@ export class NodeOperations {
     if (changesState(request)) this.endRecurring(request.resource, history);
     if (!UNRECORDED.has(request.action)) {
       const pending = {
-        ...this.madeUp(request, 'done', ''),
+        ...this.synthesize(request, 'done', ''),
         status: 'pending',
         exitStatus: Exit.unknown,
         call: -1,
@@ -293,8 +293,8 @@ export class NodeOperations {
     return made;
   }
 
-  /** A result that no executor told. */
-  private madeUp(request: ResourceAction, status: ActionResult['status'], exitReason: string): ActionResult {
+  /** A result that the controller synthesises. */
+  private synthesize(request: ResourceAction, status: ActionResult['status'], exitReason: string): ActionResult {
     const now = this.time();
     // It must count as later than what came before
     const call = (this.resources.get(request.resource)?.lastCall ?? 0) + 1;
@@ -311,7 +311,7 @@ export class NodeOperations {
     );
     const result: ActionResult = told.status === 'error' && isState ? { ...told, status: 'done' } : told;
     const isAwaited = this.pending.delete(userData);
-    this.effects.push(...tellResult(result, this.node.name));
+    this.effects.push(...logResult(result, this.node.name));
     if (result.status === 'cancelled') {
       if (interval > 0) this.forgetOperation({ resource, action, interval, key: userData });
       if (interval === 0 || isAwaited)
@@ -389,7 +389,7 @@ export class NodeOperations {
   /** Cancellations that were asked for, by the operation's key. */
   private readonly cancelling = new Map<string, Cancellation>();
 
-  /** An operation recurs no more. Its entry goes if the coordinator wanted that; a stop leaves it. */
+  /** An operation recurs no more. Its entry is erased if the DC cancelled it; a stop leaves it. */
   private forgetOperation({ resource, action, interval }: Cancellation): void {
     const id = `${resource}_${action}_${interval}`;
     const request = this.cancelling.get(id);
@@ -438,11 +438,11 @@ export class NodeOperations {
     this.effects.push({ kind: 'erase', xpath: historyPath(this.node.name, resource, id), ...(answer && { answer }) });
   }
 
-  /** Nobody has seen the failure: it is told as if a monitor had. */
+  /** Record a failure that no monitor has seen. */
   private fail(resource: string, agent: AgentReference, reason: string): void {
     const times = { interval: 0, timeout: 0, startDelay: 0 };
     const request = { resource, agent, action: 'asyncmon', ...times, parameters: {}, userData: '' };
-    this.end(this.madeUp(request, 'done', reason));
+    this.end(this.synthesize(request, 'done', reason));
   }
 
   /**

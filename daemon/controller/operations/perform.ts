@@ -6,9 +6,9 @@ import type { Answer, OperationEvent } from './effects.js';
 import type { NodeOperations } from './operations.js';
 import { activates, WriteAhead } from './write-ahead.js';
 
-/** What a node's operations want done, in the terms of its controller. */
+/** Turns the effects of a cluster or remote node's operations into CIB writes and executor requests, in a safe order. */
 export class OperationEffects {
-  /** What waits until it is in the CIB, by the number of the write. */
+  /** Answers that wait for a CIB write, by its id. */
   private readonly answers = new Map<number, Answer>();
   private readonly writeAhead = new WriteAhead();
   readonly batch = new HistoryBatch((resources) =>
@@ -18,9 +18,9 @@ export class OperationEffects {
   constructor(
     readonly operations: NodeOperations,
     private readonly emit: Emit,
-    /** Takes the ends that the CIB does not tell of. */
+    /** Takes the results that leave no history entry. */
     private readonly answer: (answer: Answer) => void,
-    /** A number for a write that nobody else's has. */
+    /** A write id that is unique in this controller. */
     private readonly nextWrite: () => number,
   ) {}
 

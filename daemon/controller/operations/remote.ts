@@ -127,16 +127,16 @@ export class RemoteNodes {
   private arrive(node: string, isResumed: boolean): void {
     for (const request of removeHistory(node, this.host.options.keepsLocks)) this.host.emit({ kind: 'write', request });
     if (!isResumed) this.host.emit({ kind: 'forget-attributes', node });
-    this.tellPresence(node, true);
+    this.announcePresence(node, true);
   }
 
   /** With `shutdown` among its attributes it would never be connected again. */
   private depart(node: string): void {
     this.host.emit({ kind: 'forget-attributes', node });
-    this.tellPresence(node, false);
+    this.announcePresence(node, false);
   }
 
-  private tellPresence(node: string, isUp: boolean): void {
+  private announcePresence(node: string, isUp: boolean): void {
     this.host.emit({ kind: 'write', request: presence(node, isUp) });
     this.host.emit({ kind: 'send', message: { kind: 'remote-state', node, state: isUp ? 'member' : 'lost' } });
   }

@@ -12,7 +12,7 @@ export const readable = (action: string, interval: number): string =>
   action === 'monitor' && interval === 0 ? 'probe' : action;
 
 /** What the log says of the end of an action, and the event that it is. */
-export function tellResult(result: ActionResult, node: string): LogEffect[] {
+export function logResult(result: ActionResult, node: string): LogEffect[] {
   const { request, status, exitStatus, exitReason, call, output } = result;
   const { resource, action, interval, timeout } = request;
   const outcome =

@@ -3,9 +3,9 @@ import { invariant } from '../../host/invariant.js';
 import type { GraphAction, Synapse, TransitionGraph } from './graph.js';
 import { ReadyQueue } from './ready-queue.js';
 
-/** What follows a transition; of several wishes, the last in this list is granted. */
-const SEQUELS = ['done', 'wait', 'restart', 'shutdown'] as const;
-export type Sequel = (typeof SEQUELS)[number];
+/** A transition's completion action; of several requests, the last in this list wins. */
+const COMPLETION_ACTIONS = ['done', 'wait', 'restart', 'shutdown'] as const;
+export type CompletionAction = (typeof COMPLETION_ACTIONS)[number];
 
 /** How many actions a cluster takes at a time. */
 export interface LoadLimits {
@@ -81,7 +81,7 @@ const laneOf = ({ synapse: { action, isUnconditional }, nodes }: Job): string =>
  * finish, and only pseudo-actions and unconditional notifications still begin.
  */
 export class TransitionExecution {
-  sequel: Sequel = 'done';
+  completion: CompletionAction = 'done';
   abortReason: string | undefined;
   isComplete = false;
   private readonly jobs: Job[];
@@ -132,7 +132,7 @@ export class TransitionExecution {
   }
 
   /**
-   * Actions that begin now, in order, with the points in the transition that are passed. When there
+   * Actions that begin now, in order, with the pseudo-actions that are passed. When there
    * are none, and none runs, the transition is complete.
    */
   advance(now: number): GraphAction[] {
@@ -207,7 +207,7 @@ export class TransitionExecution {
       return;
     }
     this.count(job, 1);
-    // The fencer keeps the time of its actions itself, and always answers
+    // The fencer enforces its own timeouts, and always replies.
     const timeout = action.kind === 'fencing' ? undefined : action.timeout || this.graph.networkDelay;
     if (timeout === undefined) return;
     job.deadline = now + timeout + this.graph.networkDelay;
@@ -269,8 +269,9 @@ export class TransitionExecution {
     return true;
   }
 
-  requestSequel(sequel: Sequel): void {
-    if (!this.isComplete && SEQUELS.indexOf(sequel) > SEQUELS.indexOf(this.sequel)) this.sequel = sequel;
+  requestCompletion(completion: CompletionAction): void {
+    if (!this.isComplete && COMPLETION_ACTIONS.indexOf(completion) > COMPLETION_ACTIONS.indexOf(this.completion))
+      this.completion = completion;
   }
 
   /**
@@ -330,7 +331,7 @@ export class TransitionExecution {
     return counts;
   }
 
-  /** Something waits for what never comes, though nothing failed: the scheduler was wrong. */
+  /** An action waits for an input that cannot end, although nothing failed: the graph has a loop. */
   get isStuck(): boolean {
     const { incomplete } = this.counts;
     return this.isComplete && incomplete > 0 && this.abortReason === undefined;

@@ -8,11 +8,11 @@ export interface TransitionKey {
   readonly transition: number;
   /** Exit status that would be no failure. */
   readonly expected: number;
-  /** Names the coordinator at its time: a UUID. */
+  /** The DC's term: a UUID. */
   readonly coordinator: string;
 }
 
-/** Stands for the coordinator where there was none. */
+/** The term of an operation that no DC ordered. */
 export const NO_COORDINATOR = 'xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx';
 
 export const writeKey = ({ action, transition, expected, coordinator }: TransitionKey): string =>

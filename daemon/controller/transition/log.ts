@@ -1,15 +1,15 @@
 import type { LogEffect } from '../../host/logging/log.js';
 import type { TransitionExecution } from './execution.js';
 
-/** So many reasons are told. */
-const MOST = 5;
+/** Reasons that are logged for one transition. */
+const MAX_REASONS = 5;
 
-/** What is told of transitions afterwards: why there was one, and what became of it. */
-export class TransitionStory {
+/** The log entries of transitions: why each was calculated, and how it ended. */
+export class TransitionLog {
   private readonly reasons = new Set<string>();
   private input = '';
 
-  /** @param coordinator as transition keys name it */
+  /** @param coordinator the DC's term */
   constructor(private readonly coordinator: string) {}
 
   /** Something has happened that the scheduler has to look at. @param path of what changed in the CIB */
@@ -17,7 +17,7 @@ export class TransitionStory {
     const id = path.match(/(?<=@id=')[^']*/g)?.at(-1) ?? '';
     // A node's number says nothing to people
     const subject = /^\d*$/.test(id) ? '' : `: ${id}`;
-    if (this.reasons.size < MOST) this.reasons.add(reason + subject);
+    if (this.reasons.size < MAX_REASONS) this.reasons.add(reason + subject);
   }
 
   private about({ graph }: TransitionExecution) {

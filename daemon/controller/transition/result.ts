@@ -7,7 +7,7 @@ import type { TransitionExecution } from './execution.js';
 import type { GraphAction } from './graph.js';
 import { readKey } from './key.js';
 
-/** What an entry of a resource's history means to the coordinator. */
+/** What an entry of a resource's history means to the DC. */
 export interface ResultVerdict {
   /** Action of the present transition that it ends. */
   readonly ends?: { readonly action: GraphAction; readonly succeeded: boolean } | undefined;
@@ -26,7 +26,7 @@ export interface Failure {
   readonly task: string;
   /** Milliseconds. */
   readonly interval: number;
-  /** It is told of, but does not count. */
+  /** With `on-fail=ignore`: its time is recorded, but the fail count stays. */
   readonly isIgnored: boolean;
 }
 
@@ -35,15 +35,15 @@ const effective = (exit: number): number =>
   exit === Exit.degraded ? Exit.ok : exit === Exit.degradedPromoted ? Exit.runningPromoted : exit;
 
 /**
- * Judge a result that came into the CIB (Pacemaker's process_graph_event). Undefined if it tells
- * nothing: the operation has not ended, or its end is known.
- * @param coordinator as transition keys name it
+ * Judge a result that came into the CIB (Pacemaker's process_graph_event). Undefined if the operation
+ * has not ended, or its end is known.
+ * @param term of this DC
  */
 export function judgeResult(
   entry: Element,
   node: string,
   execution: TransitionExecution | undefined,
-  coordinator: string,
+  term: string,
 ): ResultVerdict | undefined {
   const text = entry.get('transition-key');
   if (text === undefined || int32(entry.get('op-status'), Execution.error) === Execution.pending) return undefined;
@@ -57,7 +57,7 @@ export function judgeResult(
     return { abort: reason, failure, exit, expected, source };
   };
   if (key.transition === -1) return foreign('Unexpected event', 'initiated outside of the cluster', true);
-  if (key.coordinator !== coordinator) return foreign('Foreign event', 'initiated by a different DC');
+  if (key.coordinator !== term) return foreign('Foreign event', 'initiated by a different DC');
   if (!execution || execution.graph.id !== key.transition || execution.isComplete) {
     if (intervalOf(entry) > 0) {
       const cancelled = int32(entry.get('op-status'), 0) === Execution.cancelled;
@@ -86,7 +86,7 @@ export function judgeResult(
 
 /** What failed, if that is a failure which counts: a probe that finds something is none. */
 function failureOf(entry: Element, exit: number, expected: number, always: boolean): Failure | undefined {
-  // What a node tells when it joins was counted when it happened
+  // The history that a node writes at its join was counted when it happened.
   if (exit === expected || entry.get('crm-debug-origin') === 'build_active_RAs') return undefined;
   const interval = intervalOf(entry);
   const task = entry.get('operation') ?? '';

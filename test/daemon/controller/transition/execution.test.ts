@@ -42,7 +42,7 @@ t.test('an action begins when all that it waits for has ended', async (t) => {
   t.notOk(run.isComplete);
   run.confirm(4, true);
   run.advance(0);
-  t.match(run, { isComplete: true, isStuck: false, sequel: 'done' });
+  t.match(run, { isComplete: true, isStuck: false, completion: 'done' });
 });
 
 t.test('an aborted transition finishes what it has begun, and its unconditional notifications', async (t) => {
@@ -53,14 +53,14 @@ t.test('an aborted transition finishes what it has begun, and its unconditional 
     { after: [1], kind: 'pseudo_event' },
   ]);
   run.advance(0);
-  run.requestSequel('restart');
+  run.requestCompletion('restart');
   t.ok(run.abort('Configuration change'));
   t.notOk(run.abort('Another'), 'no news');
   run.confirm(1, true);
   t.equal(ids(run.advance(0)), '3 4');
   run.confirm(3, true);
   run.advance(0);
-  t.match(run, { isComplete: true, sequel: 'restart', abortReason: 'Configuration change' });
+  t.match(run, { isComplete: true, completion: 'restart', abortReason: 'Configuration change' });
   t.same(run.counts, { complete: 3, pending: 0, skipped: 1, incomplete: 0 });
 });
 
