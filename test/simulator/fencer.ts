@@ -34,6 +34,8 @@ export class PowerTwin {
   readonly switched: { readonly target: string; readonly action: string; readonly at: number }[] = [];
   /** Milliseconds between switching and answering, where a scenario sets them. */
   answerDelay: number | undefined;
+  /** Agents that are about to switch. */
+  readonly switching = new Set<{ readonly target: string; readonly fencer: Host }>();
   onUnfenced = (_target: string): void => {};
   /** A request that has timed out takes effect. */
   onLateSwitch = (_target: string): void => {};
@@ -62,8 +64,11 @@ export class PowerTwin {
     }
     const delay = random.between(10, 2000);
     if (random.chance(failing)) return answer(1, delay);
+    const agent = { target, fencer: host };
+    if (fences) this.switching.add(agent);
     // The node is off before the device says so.
     host.after(delay, () => {
+      this.switching.delete(agent);
       if (action === 'on') this.onUnfenced(target);
       if (!fences) return;
       this.switched.push({ target, action, at: host.timeline.now });

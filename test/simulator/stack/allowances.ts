@@ -38,12 +38,14 @@ export class Allowances {
 
   /**
    * A node has failed or was cut off. It may have been the only one to know that the nodes that have not joined run
-   * nothing, and it may have carried the remote node's connection.
+   * nothing, and it may have carried the remote node's connection. Another node repeats the fencing that it was doing.
    */
   nodeLost(name: string): void {
     const { site } = this;
     for (const host of site.hosts) if (host.name !== name && !site.isServing(host.name)) this.grant(host.name);
     if (site.remote.lastHost === name || !site.isServing(REMOTE)) this.grant(REMOTE);
+    const own = site.machineOf(name)?.processes.get('fencer');
+    for (const { target, fencer } of site.power.switching) if (fencer === own) this.grant(target);
   }
 
   /** A boot has joined the cluster. */
