@@ -34,7 +34,7 @@ export class PowerTwin {
   readonly switched: { readonly target: string; readonly action: string; readonly at: number }[] = [];
   /** Milliseconds between switching and answering, where a scenario sets them. */
   answerDelay: number | undefined;
-  /** Agents that are about to switch. */
+  /** Agents that will switch, or have switched and not answered yet. */
   readonly switching = new Set<{ readonly target: string; readonly fencer: Host }>();
   onUnfenced = (_target: string): void => {};
   /** A request that has timed out takes effect. */
@@ -68,14 +68,13 @@ export class PowerTwin {
     if (fences) this.switching.add(agent);
     // The node is off before the device says so.
     host.after(delay, () => {
-      this.switching.delete(agent);
       if (action === 'on') this.onUnfenced(target);
       if (!fences) return;
       this.switched.push({ target, action, at: host.timeline.now });
       this.cut(target, host);
     });
     const lag = slow > 0 && random.chance(slow) ? random.between(1, 15_000) : 1;
-    return answer(0, delay + (this.answerDelay ?? lag));
+    return answer(0, delay + (this.answerDelay ?? lag)).finally(() => this.switching.delete(agent));
   }
 }
 

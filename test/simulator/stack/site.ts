@@ -91,10 +91,10 @@ export class Site {
     this.reality.powerOn(name);
   }
 
-  /** Whether a node is up, has been probed, and is not leaving. */
+  /** Whether a node is up, has been probed, and is neither leaving nor fenced from its disk. */
   isServing(name: string): boolean {
     if (name === REMOTE) return this.remote.isUp && this.remote.host !== undefined && this.reality.of(name).size > 0;
-    const machine = this.machineOf(name);
+    const machine = this.reality.revoked.has(name) ? undefined : this.machineOf(name);
     return machine?.controller?.controller.operations.hasHistory === true && !machine.isShuttingDown;
   }
 
