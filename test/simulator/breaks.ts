@@ -150,6 +150,14 @@ export const BREAKS: readonly Break[] = [
     to: '',
   },
   {
+    name: 'a promotion does not wait for probes',
+    story: 'stack',
+    scenario: 'with priority=1, a probe that finds a primary prevents another promotion',
+    file: 'daemon/scheduler/graph/graph.js',
+    from: 'addProbeGuards(cluster, graph);',
+    to: '',
+  },
+  {
     name: 'on-fail=ignore applies to probes',
     story: 'stack',
     scenario: 'with on-fail=ignore, a probe that finds a primary prevents another promotion',

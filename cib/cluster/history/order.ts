@@ -43,7 +43,7 @@ export function followsMigration(entry: Element, half: Element, cluster: Cluster
   return ours.graph === theirs.graph ? ours.number > theirs.number : theirs.graph !== term;
 }
 
-function currentTerm({ cib }: Cluster): string | undefined {
+export function currentTerm({ cib }: Cluster): string | undefined {
   const states = cib.child('status')?.elements('node_state') ?? [];
   return states.find((state) => state.has(TERM_ATTRIBUTE))?.get(TERM_ATTRIBUTE);
 }

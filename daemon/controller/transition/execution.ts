@@ -57,24 +57,12 @@ function nodesOf(action: GraphAction): string[] {
   return name === undefined ? [] : [name];
 }
 
-const nodeScope = ({ node }: GraphAction): string => `node ${node?.id}`;
-const resourceScope = ({ resource }: GraphAction): string => `resource ${resource?.id.replace(/:\d+$/, '')}`;
-
-/**
- * The scope of the probes that must end before an action, although the scheduler does not order them so. A node that
- * shuts down would leave running what they find; a promotion could be the second.
- */
-function awaitedProbes(action: GraphAction): string | undefined {
-  if (action.task === 'do_shutdown') return nodeScope(action);
-  return action.kind === 'resource' && action.task === 'promote' ? resourceScope(action) : undefined;
-}
-
 /** Milliseconds; 0 unless the action starts a recurring monitor. */
 const recurrenceOf = ({ task, interval }: GraphAction): number => (task === 'monitor' ? interval : 0);
 
 /** All that decides whether a job may begin. */
 const laneOf = ({ synapse: { action, isUnconditional }, nodes }: Job): string =>
-  `${action.kind} ${isUnconditional} ${isMigration(action)} ${recurrenceOf(action)} ${awaitedProbes(action)} ${disconnects(action) && action.id} ${nodes.join(' ')}`;
+  `${action.kind} ${isUnconditional} ${isMigration(action)} ${recurrenceOf(action)} ${disconnects(action) && action.id} ${nodes.join(' ')}`;
 
 /**
  * A running transition: it decides which actions may begin, and receives their results. After an abort, begun actions
@@ -92,8 +80,6 @@ export class TransitionExecution {
   private readonly downing: readonly Job[];
   /** By node id and operation key. */
   private readonly cancellations = new Map<string, GraphAction>();
-  /** Unfinished probes, by scope. */
-  private readonly probes = new Map<string | undefined, number>();
   private running = 0;
   /** On the monotonic clock. */
   private yieldingSince: number | undefined;
@@ -125,7 +111,6 @@ export class TransitionExecution {
       }
       const { action } = job.synapse;
       if (action.task === 'cancel') this.cancellations.set(`${action.node?.id} ${action.key}`, action);
-      this.countProbe(action, 1);
       if (job.missing === 0) this.ready.add(laneOf(job), job);
     }
     this.downing = this.jobs.filter(({ synapse }) => synapse.action.downed.length > 0);
@@ -139,13 +124,9 @@ export class TransitionExecution {
     const begun: GraphAction[] = [];
     if (this.isComplete) return begun;
     const batch = this.limits.total(this.graph.batchLimit);
-    const isDue = (job: Job): boolean => this.mayBegin(job) && !this.awaitsProbes(job);
     while (batch <= 0 || this.running < batch) {
-      // With nothing else to do, the remaining probes can only be waiting for the job that awaits them.
       const job =
-        this.ready.take((next) => isDue(next) && !this.yields(next, now)) ??
-        this.ready.take(isDue) ??
-        (this.running === 0 ? this.ready.take(this.mayBegin) : undefined);
+        this.ready.take((next) => this.mayBegin(next) && !this.yields(next, now)) ?? this.ready.take(this.mayBegin);
       if (!job) break;
       if (job.state !== 'waiting') continue;
       this.begin(job, now);
@@ -171,16 +152,6 @@ export class TransitionExecution {
     if (interval === 0) return false;
     this.yieldingSince ??= now;
     return now < this.yieldingSince + interval;
-  }
-
-  private awaitsProbes({ synapse: { action } }: Job): boolean {
-    return (this.probes.get(awaitedProbes(action)) ?? 0) > 0;
-  }
-
-  private countProbe(action: GraphAction, by: number): void {
-    if (action.task !== 'monitor' || action.interval > 0) return;
-    for (const scope of [nodeScope(action), resourceScope(action)])
-      this.probes.set(scope, (this.probes.get(scope) ?? 0) + by);
   }
 
   /** The scheduler does not order notifications before the stop of the remote connection that carries their results. */
@@ -229,7 +200,6 @@ export class TransitionExecution {
       this.running--;
       if (job.deadline !== undefined) this.count(job, -1);
     }
-    this.countProbe(action, -1);
     job.state = 'confirmed';
     job.hasFailed = !succeeded;
     job.deadline = undefined;

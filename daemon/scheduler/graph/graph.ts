@@ -11,6 +11,7 @@ import { isRemote, type Node } from '../../../cib/cluster/model/node.js';
 import { pseudoAction } from '../actions/cluster-action.js';
 import { kindOf } from '../kinds/kind.js';
 import { belongsInGraph, inputBelongs, mergeInputs } from './inclusion.js';
+import { addProbeGuards } from './probe-guards.js';
 import { breakProbeLoops } from './probe-loops.js';
 
 /**
@@ -30,6 +31,7 @@ export function makeGraph(cluster: Cluster): Graph {
   for (let i = cluster.actions.length - 1; i >= 0; i--) complain(cluster, cluster.actions[i] as Action);
   addAll(cluster.actions);
   if (cluster.haveRemoteNodes) breakProbeLoops(graph);
+  addProbeGuards(cluster, graph);
   return graph;
 }
 

@@ -36,6 +36,8 @@ export interface Small {
   readonly resources?: string;
   /** Entries by node and resource, oldest first. */
   readonly history?: Readonly<Record<string, Readonly<Record<string, readonly Entry[]>>>>;
+  /** The nodes list their pending operations as running. */
+  readonly isInFlight?: boolean;
   readonly defaults?: string;
   readonly quorum?: boolean;
   readonly more?: string;
@@ -67,11 +69,13 @@ function stateXml(small: Small, name: string, id: string): string {
     ([resource, entries]) =>
       `<lrm_resource id="${resource}" class="ocf" provider="pacemaker" type="Dummy">${entries.map((entry) => entryXml(resource, name, entry)).join('')}</lrm_resource>`,
   );
+  const keys = resources.join('').match(/(?<=op-status="-1" on_node="\w+" transition-key=")[^"]*/g);
+  const inFlight = small.isInFlight && keys ? ` in-flight="${keys.join(' ')}"` : '';
   return `<node_state id="${id}" uname="${name}" ${states[name] ?? UP}>${
     attributes
       ? `<transient_attributes id="${id}"><instance_attributes id="status-${id}">${nvpairs(`status-${id}`, attributes)}</instance_attributes></transient_attributes>`
       : ''
-  }<lrm id="${id}"><lrm_resources>${resources.join('')}</lrm_resources></lrm></node_state>`;
+  }<lrm id="${id}"${inFlight}><lrm_resources>${resources.join('')}</lrm_resources></lrm></node_state>`;
 }
 
 /** The cluster that a few words describe: nodes n1 and n2 are up, and nothing is fenced, unless told otherwise. */

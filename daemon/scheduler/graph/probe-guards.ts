@@ -1,0 +1,61 @@
+/**
+ * A shutdown waits for the probes on its node, or the node would leave running what they find. A promotion waits for
+ * the probes of all instances, or it could be the second. Pacemaker has neither ordering, and its CIBs name no DC
+ * term: they get the graph that it would calculate.
+ */
+import { currentTerm } from '../../../cib/cluster/history/order.js';
+import { type Action, OrderingFlag } from '../../../cib/cluster/model/action.js';
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import type { Graph } from '../../../cib/cluster/model/graph.js';
+import { orderActions } from '../orderings/order.js';
+import { isRecurring } from '../orderings/remote.js';
+
+type Inputs = ReadonlyMap<Action, readonly Action[]>;
+
+const nodeScope = ({ node }: Action): string => `node ${node?.id}`;
+const resourceScope = ({ resource }: Action): string => `resource ${resource?.id.replace(/:\d+$/, '')}`;
+
+function guardedScope(action: Action): string | undefined {
+  if (action.task === 'do_shutdown') return nodeScope(action);
+  return action.task === 'promote' && !action.pseudo ? resourceScope(action) : undefined;
+}
+
+export function addProbeGuards(cluster: Cluster, { synapses }: Graph): void {
+  if (currentTerm(cluster) === undefined || !synapses.some(({ action }) => guardedScope(action))) return;
+  const probes = probesByScope(synapses.map(({ action }) => action));
+  const inputs = new Map(synapses.map(({ action, inputs }) => [action, inputs]));
+  for (const synapse of synapses) {
+    const { action } = synapse;
+    const guards = new Set(probes.get(guardedScope(action))?.filter((probe) => canPrecede(probe, action, inputs)));
+    if (guards.size === 0) continue;
+    for (const probe of guards) orderActions(probe, action, OrderingFlag.ordered);
+    for (const relation of action.before) relation.inGraph ||= guards.has(relation.action);
+    const all = [...new Set([...synapse.inputs, ...guards])];
+    inputs.set(action, all);
+    synapses[synapse.id] = { ...synapse, inputs: all };
+  }
+}
+
+function probesByScope(actions: readonly Action[]): ReadonlyMap<string | undefined, readonly Action[]> {
+  const probes = new Map<string, Action[]>();
+  for (const action of actions) {
+    if (action.task !== 'monitor' || action.pseudo || isRecurring(action)) continue;
+    for (const scope of [nodeScope(action), resourceScope(action)]) {
+      const others = probes.get(scope);
+      if (others) others.push(action);
+      else probes.set(scope, [action]);
+    }
+  }
+  return probes;
+}
+
+/** False if the probe waits for the action, or for one that is not in the graph. */
+function canPrecede(probe: Action, action: Action, inputs: Inputs): boolean {
+  const awaited = new Set([probe]);
+  for (const next of awaited) {
+    const before = inputs.get(next);
+    if (next === action || !before) return false;
+    for (const input of before) awaited.add(input);
+  }
+  return true;
+}
