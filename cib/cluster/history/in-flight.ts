@@ -3,7 +3,7 @@ import type { Node } from '../model/node.js';
 import { Role } from '../model/role.js';
 import { findNode } from '../nodes.js';
 import { setActive } from './failure.js';
-import type { HistoryOperation } from './operation.js';
+import { Execution, type HistoryOperation } from './operation.js';
 
 /**
  * Attribute of a cluster node's `lrm`: the transition keys of the operations that its controller was executing when
@@ -17,14 +17,15 @@ function hostOf(cluster: Cluster, key: string | undefined): Node | undefined {
   return findNode(cluster, host?.get('uname'));
 }
 
-/** Take in a pending entry, if its operation is known to be running. */
-export function noteInFlight({ resource, node, xml, task }: HistoryOperation): void {
+/** Take in an entry if its operation is known to be running. @returns whether it is */
+export function noteInFlight({ resource, node, xml, task, execution }: HistoryOperation): boolean {
   const { cluster } = resource;
-  const host = hostOf(cluster, xml.get('transition-key'));
-  if (!host) return;
+  const host = execution === Execution.pending && hostOf(cluster, xml.get('transition-key'));
+  if (!host) return false;
   // The entry has replaced the result that showed the resource's role.
   if (task === 'demote') resource.role = Role.promoted;
   else if (resource.role < Role.started) setActive(resource);
   const target = task === 'migrate_to' ? findNode(cluster, xml.get('migrate_target')) : undefined;
   cluster.inFlight.push({ resource, task, node, host, target });
+  return true;
 }

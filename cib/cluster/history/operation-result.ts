@@ -26,7 +26,8 @@ import { changeTime, exitText, resultText } from './text.js';
 export function applyOperation(resource: Resource, node: Node, xml: Element, progress: HistoryProgress): void {
   const operation = readOperation(resource, node, xml);
   if (!operation) return;
-  const expired = checkExpiry(operation);
+  // An operation can run for longer than `failure-timeout`.
+  const expired = !noteInFlight(operation) && checkExpiry(operation);
   const reported = operation.exit;
   remapResult(operation, progress, expired);
   if (expired && ignoreExpired(operation, reported)) return;
@@ -72,9 +73,7 @@ function maskProbe(operation: HistoryOperation, reported: number, progress: Hist
 /** What a ban goes for: of what is exchangeable, all. */
 const wholeOf = (resource: Resource): Resource => (resource.unique ? resource : topResource(resource));
 
-function applyPending(operation: HistoryOperation, lastFailure: Element | undefined): void {
-  const { resource, node, xml, task, probe } = operation;
-  noteInFlight(operation);
+function applyPending({ resource, node, xml, task, probe }: HistoryOperation, lastFailure: Element | undefined): void {
   if (lastFailure && isNewerFailure(xml, lastFailure)) return;
   if (task === 'start') {
     resource.startPending = true;

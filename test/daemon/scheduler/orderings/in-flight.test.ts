@@ -29,6 +29,11 @@ t.test('only what is ordered after an operation in flight waits for it', async (
     t.same(actionsOf({ history: on({ a: [pending(task)] }) }), ['start other'], task);
 });
 
+t.test('an operation in flight does not expire like a failure', async (t) => {
+  const defaults = meta('defaults', { 'failure-timeout': '10s' });
+  t.same(actionsOf({ defaults, history: on({ a: [pending('stop')] }) }), ['start other']);
+});
+
 t.test('a pending entry that its node does not list blocks nothing', async (t) => {
   const history = on({ a: [pending('start')] });
   t.ok(actionsOf({ history, isInFlight: false }).includes('start b'));
