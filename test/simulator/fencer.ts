@@ -47,6 +47,10 @@ export class PowerTwin {
     private readonly cut: (target: string, fencer: Host) => void,
   ) {}
 
+  isSwitching(target: string): boolean {
+    return [...this.switching].some((agent) => agent.target === target && !agent.fencer.hasCrashed);
+  }
+
   run({ parameters, timeout }: AgentRun, host: Host): Promise<DeviceResult> {
     const { random } = this;
     const { failing, late, slow = 0, hanging = 0 } = this.faults;

@@ -40,7 +40,8 @@ export class Oracle {
       // The device may have switched, but nobody is left to learn the result.
       const [report = '', target = ''] =
         /Peer (\S+) was not terminated .*(?:Fencer of \S+ was lost|earlier fencer process)/.exec(line) ?? [];
-      if (this.fenced.has(target) && !this.orphaned.has(report)) this.allowances.grant(target);
+      const mayHaveSwitched = this.fenced.has(target) || site.power.isSwitching(target);
+      if (mayHaveSwitched && !this.orphaned.has(report)) this.allowances.grant(target);
       this.orphaned.add(report);
       if (site.log.length === MAX_LOG_LINES) this.fail('the cluster is in a busy loop');
       if (/Invariant violated|internal error|did not send .* result/.test(line)) this.fail(line);
