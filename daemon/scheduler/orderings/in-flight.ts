@@ -8,6 +8,8 @@ import type { Cluster, OperationInFlight } from '../../../cib/cluster/model/clus
 import type { Node } from '../../../cib/cluster/model/node.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 
+const STOPPING = new Set(['stop', 'stopped', 'demote', 'demoted', 'notify', 'notified']);
+
 const isUp = ({ online, unclean }: Node): boolean => online && !unclean;
 
 const isFencing = ({ task, pseudo, meta }: Action): boolean =>
@@ -30,11 +32,27 @@ export function awaitOperationsInFlight(cluster: Cluster): void {
   }
 }
 
+/**
+ * The stops of dependants that prepare a stop of the resource. Its state is not final, so they may be needless: during
+ * the stop on a migration's source, it counts as active on both nodes.
+ */
+function stopsLeadingTo({ actions }: Resource): Set<Action> {
+  const isStop = ({ task, optional }: Action): boolean => !optional && STOPPING.has(task);
+  const stops = new Set(actions.filter(isStop));
+  for (const stop of stops)
+    for (const { action, flags } of stop.before) if (flags !== OrderingFlag.none && isStop(action)) stops.add(action);
+  return stops;
+}
+
 function waitingFor({ actions }: Cluster, { resource, target }: OperationInFlight): Set<Action> {
   // The history of a migration's target does not show the resource yet.
   const takesTargetDown = ({ task, node, resource: stopped, optional }: Action): boolean =>
     task === 'do_shutdown' ? node === target : task === 'stop' && !optional && stopped === target?.remote;
-  const waiting = new Set([...resource.actions, ...(target ? actions.filter(takesTargetDown) : [])]);
+  const waiting = new Set([
+    ...resource.actions,
+    ...stopsLeadingTo(resource),
+    ...(target ? actions.filter(takesTargetDown) : []),
+  ]);
   for (const action of waiting)
     for (const { action: next, flags } of action.after) {
       if (flags === OrderingFlag.none) continue;

@@ -310,6 +310,20 @@ const OPERATIONS: Readonly<Record<string, Scenario>> = {
       await run.pass(30_000);
     },
   },
+  "after a DC change, the stop on a migration's source does not restart the target": {
+    features: { hasVm: true },
+    async play(run) {
+      const { site, faults } = run;
+      const [dc, target, source] = rolesOf(site);
+      await place(run, 'vm', source);
+      slowDown(site, 'vm', 'stop');
+      void site.change(site.dc, move('vm', target));
+      await untilPerforming(run, source.name, 'vm', 'stop');
+      faults.crash(dc.name);
+      assert.doesNotMatch(await logOf(run, 50_000), /execution of (?:start|stop) operation for vm/);
+      assert.deepEqual(site.reality.places('vm'), [target.name]);
+    },
+  },
   "after a DC change, a migration is not redirected before it has ended, and the former DC's resources move": {
     features: { hasVm: true },
     async play(run) {

@@ -44,6 +44,11 @@ t.test('a resource stays under a dependant that is still stopping, and so does i
   t.same(actionsOf({ history, transient: { n1: { shutdown: '1' } } }), ['start other']);
 });
 
+t.test('a second copy that is being stopped restarts no dependant of the first', async (t) => {
+  const history = { ...on({ a: [pending('stop')] }), n2: { a: STARTED, b: STARTED, other: STOPPED } };
+  t.same(actionsOf({ history }), ['start other']);
+});
+
 t.test("a migration's target does not shut down", async (t) => {
   const migration = pending('migrate_to', 'migrate_source="n1" migrate_target="n2"');
   const history = on({ a: STARTED, b: STARTED, other: [...STARTED, migration] });
