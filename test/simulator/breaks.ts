@@ -41,7 +41,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'only the DC remembers a fencing result',
-    skipsSeeds: 23,
+    skipsSeeds: 4,
     story: 'stack',
     isQuick: true,
     file: `${CONTROLLER}/core.js`,
@@ -50,7 +50,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'a partition that only one side has seen is not replayed',
-    skipsSeeds: 28,
+    skipsSeeds: 5,
     story: 'stack',
     isQuick: true,
     file: 'daemon/clients/membership/absences.js',
@@ -66,7 +66,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'the loss of a pending node starts no transition',
-    skipsSeeds: 8,
+    scenario: 'resources are recovered when a pending node leaves',
     isQuick: true,
     story: 'stack',
     file: `${CONTROLLER}/dc/dc.js`,
@@ -75,7 +75,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'an unknown name is taken for a remote node',
-    skipsSeeds: 5,
+    skipsSeeds: 12,
     story: 'stack',
     isQuick: true,
     file: `${CONTROLLER}/fencing/ledger.js`,

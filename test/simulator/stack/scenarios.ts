@@ -229,6 +229,22 @@ const FENCING: Readonly<Record<string, Scenario>> = {
       assert(run.oracle.isAsConfigured);
     },
   },
+  'resources are recovered when a pending node leaves': {
+    features: { options: { 'transition-delay': '4s' } },
+    async play(run) {
+      const { site, faults } = run;
+      const [dc, , victim] = rolesOf(site);
+      await place(run, 'a', victim);
+      faults.rebootsFencedNodes = false;
+      faults.fence(victim, 0, dc);
+      await run.until('the node is off', () => !site.machines.has(victim.id));
+      site.boot(victim, false);
+      await run.pass(20_000);
+      assert.deepEqual(site.reality.places('a'), []);
+      faults.crash(victim.name);
+      await run.until('a runs again', () => site.reality.places('a').length === 1, OUTAGE_DEADLINE_MS);
+    },
+  },
   'a service is recovered while a requested reboot of the DC hangs': {
     async play(run) {
       const outage = new Outage(run.site, run.oracle, run.faults);
