@@ -50,7 +50,15 @@ export class Dc {
     continuing: readonly number[],
   ) {
     this.outbox = new Outbox(host.self.id, term, host.emit);
-    this.fencing = new FencingRequests(host, term, (action, completion) => this.fencingEnded(action, completion));
+    this.fencing = new FencingRequests(
+      host,
+      term,
+      (action, completion) => this.fencingEnded(action, completion),
+      (id) => {
+        this.integration.nodeFenced(id);
+        this.recalculate('Node fenced');
+      },
+    );
     const isBeingFenced = ({ name }: NodeRecord) =>
       this.fencing.targets(name) || host.ledger.pendingFor(name).length > 0;
     this.integration = new Integration(host, this.outbox, isBeingFenced, continuing);

@@ -27,11 +27,15 @@ export class FencingRequests {
   /** When each node was last fenced in this term. */
   private readonly fencedAt = new Map<string, number>();
 
-  /** @param ended is called with `done` on success, else with what is to follow the transition */
+  /**
+   * @param ended is called with `done` on success, else with what is to follow the transition
+   * @param recordAgain erases the history that a fenced node has gained since, as another fencing would
+   */
   constructor(
     private readonly host: DcHost,
     private readonly term: string,
     private readonly ended: (action: GraphAction, completion: CompletionAction) => void,
+    private readonly recordAgain: (id: string) => void,
   ) {}
 
   /** @param timeout milliseconds */
@@ -52,6 +56,7 @@ export class FencingRequests {
       this.end(this.lastId, 'wait');
     } else if (this.isRepetition(request)) {
       this.host.log('notice', `Not fencing ${node.name} again: it has not been connected since it was fenced`);
+      this.recordAgain(node.id);
       this.end(this.lastId, 'done');
     } else if (this.isInProgress(request))
       this.host.log('notice', `Waiting for the fencing of ${node.name} that is in progress`);
