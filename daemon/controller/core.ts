@@ -444,7 +444,12 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
       this.reactToOwnFencing(action);
       return;
     }
-    const node = this.ledger.isConclusive(action) && this.ledger.markFenced(action.target);
+    if (!this.ledger.isConclusive(action)) {
+      // The device works, so a DC that has given up may try again.
+      this.dc?.recalculate('External Fencing Operation');
+      return;
+    }
+    const node = this.ledger.markFenced(action.target);
     if (!node) return;
     this.dc?.nodeFenced(node, action);
     this.resources.remotes.fenced(node.name);

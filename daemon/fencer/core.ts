@@ -1,5 +1,11 @@
 import { toSeconds } from '../../cib/cluster/interval.js';
-import { type DeviceResult, type FencingAction, type FencingEvent, mayBeSameBoot } from '../clients/fencer/fencer.js';
+import {
+  type DeviceResult,
+  type FencingAction,
+  type FencingEvent,
+  mayBeSameBoot,
+  UNSEEN_BOOT,
+} from '../clients/fencer/fencer.js';
 import { isSameName } from '../clients/membership/registry.js';
 import { invariant } from '../host/invariant.js';
 import type { ClusterEvent } from '../host/logging/events.js';
@@ -144,7 +150,14 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
   }
 
   private ask({ ticket, client, id, request }: FencerEvent & { kind: 'fence' }): void {
-    const { target, action, timeout, tolerance = 0, delay = 0, boot = this.peers.bootOf(target) } = request;
+    const {
+      target,
+      action,
+      timeout,
+      tolerance = 0,
+      delay = 0,
+      boot = this.peers.bootOf(target) ?? UNSEEN_BOOT,
+    } = request;
     const { node } = this.settings;
     const wish = `Client ${client} wants to fence (${action}) ${target} using any device`;
     this.log('notice', wish, { kind: 'fencing', target, action, client });
@@ -296,7 +309,8 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
         finish: (verdict) => this.conclude(operation, verdict),
         peers: () => this.peers.fencers,
         isTargetPresent: () => this.peers.isPresent(target),
-        hasTargetRebooted: () => !mayBeSameBoot(operation.boot, this.peers.bootOf(target)),
+        hasTargetRebooted: () =>
+          operation.boot !== UNSEEN_BOOT && !mayBeSameBoot(operation.boot, this.peers.bootOf(target)),
         levels: () => this.topology.levelsOf(target, this.configuration.hasAttribute),
         device: (device) => this.local.devices.get(device),
         watchdog: () => this.watchdogOf(target),

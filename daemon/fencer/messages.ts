@@ -8,7 +8,7 @@ export interface Operation {
   readonly id: string;
   readonly target: string;
   readonly action: FencingActionName;
-  /** The boot of the target that is to end, if one is known. */
+  /** The boot of the target that is to end; absent from an older build. */
   readonly boot?: string | undefined;
   /** Node whose fencer was asked, and the client that asked. */
   readonly origin: string;

@@ -133,6 +133,14 @@ export const BREAKS: readonly Break[] = [
     to: 'true',
   },
   {
+    name: 'the fencing of an unseen node counts for any boot',
+    story: 'stack',
+    scenario: 'a late result does not count for a boot that the requesting fencer had never seen',
+    file: 'daemon/fencer/core.js',
+    from: '?? UNSEEN_BOOT',
+    to: '',
+  },
+  {
     name: 'a DC that is being fenced stays in office',
     story: 'stack',
     scenario: 'a service is recovered while a requested reboot of the DC hangs',

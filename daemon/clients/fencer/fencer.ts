@@ -23,7 +23,7 @@ export interface FencingAction {
   readonly id: string;
   readonly target: string;
   readonly action: FencingActionName;
-  /** The boot of the target that it is about. Absent if none was known: then it is about any. */
+  /** The boot of the target that it is about. Absent from a manual confirmation or an older build: then it is about any. */
   readonly boot?: string | undefined;
   readonly state: 'pending' | 'success' | 'failed';
   /** Node whose fencer was asked, and what asked it there. */
@@ -41,7 +41,10 @@ export interface FencingAction {
   readonly merged?: boolean | undefined;
 }
 
-/** Whether two boots may be the same: an unknown one may be any. */
+/** The boot of a target that the fencer has never seen. One that is seen later may have begun after the device switched. */
+export const UNSEEN_BOOT = 'unseen';
+
+/** Whether two boots may be the same: an absent one may be any. */
 export const mayBeSameBoot = (a: string | undefined, b: string | undefined): boolean =>
   a === undefined || b === undefined || a === b;
 

@@ -22,18 +22,21 @@ const watchdog = (nodes: string[]): FencerEvent => ({
 const RETURN = [view('alice', 'bob'), group(['alice', 'bob'], ['bob'], [])];
 
 /** What happens 4 s after the request, and the result with its time in seconds. Bob's fencer has left before. */
-const CASES: Readonly<Record<string, { isMember?: boolean; events: FencerEvent[]; result: string }>> = {
+const CASES: Readonly<
+  Record<string, { isMember?: boolean; isUnseen?: boolean; events: FencerEvent[]; result: string }>
+> = {
   'it stays away': { events: [], result: '10 success' },
   'it is back with the same boot': { events: [...RETURN, hello('first')], result: '10 failed' },
   'it is back with another boot': { events: [...RETURN, hello('second')], result: '10 success' },
   'it is back on a build that names no boot': { events: [...RETURN, hello()], result: '10 failed' },
+  'it appears for the first time': { isUnseen: true, events: [...RETURN, hello('first')], result: '10 failed' },
   'it is back without its fencer': { events: [view('alice', 'bob')], result: '10 failed' },
   'it has withdrawn its promise': { events: [watchdog([])], result: '10 failed' },
   'only its fencer is down': { isMember: true, events: [], result: '10 failed' },
   'it leaves later than its fencer': { isMember: true, events: [view('alice')], result: '14 success' },
 };
 
-for (const [name, { isMember, events, result }] of Object.entries(CASES))
+for (const [name, { isMember, isUnseen, events, result }] of Object.entries(CASES))
   t.test(`watchdog fencing of a node: ${name}`, async (t) => {
     const core = new FencerCore({ node: 'alice', boot: 'own', now: () => 0, random: () => 0 });
     const results: string[] = [];
@@ -44,7 +47,13 @@ for (const [name, { isMember, events, result }] of Object.entries(CASES))
           results.push(`${seconds} ${effect.event.action.state}`);
       }
     };
-    for (const event of [watchdog(['bob']), ...RETURN, hello('first'), group(['alice'], [], ['bob'])]) step(event, 0);
+    for (const event of [
+      watchdog(['bob']),
+      ...RETURN,
+      ...(isUnseen ? [] : [hello('first')]),
+      group(['alice'], [], ['bob']),
+    ])
+      step(event, 0);
     if (!isMember) step(view('alice'), 0);
     const request = { target: 'bob', action: 'reboot', timeout: 60_000 } as const;
     step({ kind: 'fence', ticket: 1, client: 'test', id: 'one', request }, 0);

@@ -229,6 +229,32 @@ const FENCING: Readonly<Record<string, Scenario>> = {
       assert(run.oracle.isAsConfigured);
     },
   },
+  'a late result does not count for a boot that the requesting fencer had never seen': {
+    async play(run) {
+      const { site, faults } = run;
+      const [dc, owner, victim] = rolesOf(site);
+      await place(run, 'a', victim);
+      faults.rebootsFencedNodes = false;
+      for (const { name } of site.nodelist) faults.crash(name);
+      site.boot(owner);
+      await run.pass(5000);
+      site.power.answerDelay = 50_000;
+      faults.fence(victim, 0, owner);
+      await run.pass(3000);
+      // The others form a cluster that knows nothing of the request.
+      faults.cutOff([owner]);
+      site.switchFaults.failing = 1;
+      for (const node of [dc, victim]) site.boot(node);
+      await run.pass(6000);
+      site.cutOff = [];
+      site.rewire();
+      assert.match(
+        await logOf(run, 50_000),
+        new RegExp(`operation for a on ${victim.name}[^]*Peer ${victim.name} was terminated`),
+      );
+      assert(run.oracle.isAsConfigured);
+    },
+  },
   'resources are recovered when a pending node leaves': {
     features: { options: { 'transition-delay': '4s' } },
     async play(run) {
