@@ -303,10 +303,16 @@ export class Faults {
     const machine = this.site.machines.get(origin.id);
     const request = { target: name, action: 'reboot', timeout: 60_000, delay } as const;
     this.allowances.grantRequest(name);
+    // A lone fencer may not know the target's boot, and then its result does not count.
+    const isLone = !this.site.isInMajority(origin.name);
     machine
       ?.connect(machine.system, 'fencer', 'stonith_admin')
       .then((connection) => fencerOver(connection).fence(request))
-      .then(({ state }) => state === 'success' && this.allowances.requestSucceeded(name))
+      .then(({ state }) => {
+        if (state !== 'success') return;
+        this.allowances.requestSucceeded(name);
+        if (isLone) this.allowances.grant(name);
+      })
       .catch(() => {});
   }
 
