@@ -242,16 +242,18 @@ class Reader {
 
   private constraint(element: Element): void {
     const mentions = mentionsOf(element);
-    if (!isChosen(element.id)) {
+    // A schema upgrade splits a location with several rules, and numbers the parts.
+    const [, name = element.id, part = ''] = /^pcmk__3_10_upgrade-(\w+)(-\d)$/.exec(element.id ?? '') ?? [];
+    if (!isChosen(name)) {
       const owner = `constraint on ${mentions[0]}`;
       this.content({ key: 'constraint', owner, kind: element.name }, element);
       return;
     }
-    const owner = identityOf(element.id);
+    const owner = identityOf(name) + part;
     const scope = { key: owner, owner, kind: element.name };
     const detail = element.child('resource_set')?.name ?? element.child('rule')?.name;
     this.add(scope, '', element.name);
-    this.add(scope, 'name', element.id);
+    this.add(scope, 'name', name);
     this.add(scope, 'says', this.text(element), { form: 'whole', mentions, ...(detail && { kind: detail }) });
   }
 
