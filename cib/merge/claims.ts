@@ -1,7 +1,7 @@
 /** Finds and decides the conflicts in which different units claim one name, identity or setting. */
 import type { Element } from '../xml/element.js';
 import { eachVersion } from './alignment.js';
-import { NAME, VALUE } from './aspects.js';
+import { differs, NAME, VALUE } from './aspects.js';
 import type { Party } from './conflict.js';
 import type { Decisions } from './decisions.js';
 import type { Draft } from './draft.js';
@@ -62,6 +62,31 @@ export function checkMovedSettings(decisions: Decisions, draft: Draft): void {
     if (!mover || !base || decisions.isDecided(unit)) continue;
     const sides = { ...eachVersion((version) => unit.element(version)), base };
     decisions.take(unit, decisions.conflict('value', unit, { sides }));
+  }
+}
+
+/** A set with a score and no rule always applies, so a value that one side wrote in it hides the other side's. */
+export function checkHiddenSettings(decisions: Decisions, draft: Draft): void {
+  if (decisions.isRollback) return;
+  const writtenBy = (party: Party): Map<string, Unit[]> =>
+    groupBy([...draft.nodes.keys()], (unit) => {
+      const pair = unit.isUntouched ? undefined : unit.element(party);
+      if (pair?.name !== 'nvpair' || !pair.has('name') || pair.parent?.child('rule')) return undefined;
+      if (decisions.isDecided(unit) || (unit.base && !differs(decisions.alignment, unit, 'base', party)))
+        return undefined;
+      return `${unit[party]?.parent?.[party]?.parent?.key} ${pair.parent?.name} ${pair.get('name')}`;
+    });
+  const ofTheirs = writtenBy('theirs');
+  for (const [setting, ofMine] of ofTheirs.size > 0 ? writtenBy('mine') : []) {
+    const mine = ofMine.find((unit) => !ofTheirs.get(setting)?.includes(unit));
+    const value = mine?.element('mine')?.get('value');
+    const theirs = ofTheirs
+      .get(setting)
+      ?.find((unit) => !ofMine.includes(unit) && unit.element('theirs')?.get('value') !== value);
+    if (!mine || !theirs) continue;
+    const sides = { base: mine.element('base'), mine: mine.element('mine'), theirs: theirs.element('theirs') };
+    const winner = decisions.conflict('value', mine, { sides });
+    decisions.take(winner === 'mine' ? theirs : mine, winner);
   }
 }
 

@@ -2,7 +2,7 @@ import { BOOKKEEPING } from '../patch/rebase.js';
 import { Element } from '../xml/element.js';
 import { checkAccess } from './access.js';
 import { Alignment, eachVersion } from './alignment.js';
-import { checkMovedSettings, separateClaims } from './claims.js';
+import { checkHiddenSettings, checkMovedSettings, separateClaims } from './claims.js';
 import { configurationOf } from './configuration.js';
 import type { Conflict, Party, Versions } from './conflict.js';
 import { Decisions, type Resolver } from './decisions.js';
@@ -30,7 +30,7 @@ export interface MergeOptions {
 }
 
 /** Each may decide conflicts, after which the tree is built again. */
-const CHECKS = [separateClaims, checkMovedSettings, checkContainers, checkReferences, checkAccess];
+const CHECKS = [separateClaims, checkMovedSettings, checkHiddenSettings, checkContainers, checkReferences, checkAccess];
 
 /**
  * Merge two versions of a CIB that have the same ancestor, by the rules of `table.ts`. The status is left out, the

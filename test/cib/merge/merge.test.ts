@@ -90,6 +90,13 @@ const CONFLICTS: readonly (readonly [base: string, mine: string, theirs: string,
     'value',
     '',
   ],
+  [
+    'primitive a lsb:a params 10: x=1',
+    'primitive a lsb:a params 10: x=1 params y=1',
+    'primitive a lsb:a params 10: x=1 y=2',
+    'value',
+    'primitive a: instance_attributes a-instance_attributes: attribute y (created)',
+  ],
   ['order o a b', 'order o c b', 'order o a c', 'value', 'order o (changed)'],
   [
     'location l a rule -inf: x eq 1 or y eq 1',
