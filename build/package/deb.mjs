@@ -83,8 +83,8 @@ Version: ${id}
 Architecture: ${ARCHITECTURES[arch]}
 Maintainer: ${MAINTAINER}
 Installed-Size: ${kibibytes}
-Depends: libc6 (>= 2.28), libstdc++6, libpam0g, libpam-runtime, corosync (>= 3.0), dbus, iproute2, passwd, bzip2, resource-agents | resource-agents-base, pacemaker-resource-agents, pacemaker-common
-Recommends: fence-agents, logrotate, openssh-client, openssh-server, resource-agents-extra | resource-agents
+Depends: libc6 (>= 2.28), libstdc++6, libpam0g, libpam-runtime, corosync (>= 3.0), dbus, iproute2, passwd, bzip2, resource-agents | resource-agents-base, pacemaker-resource-agents
+Recommends: fence-agents, logrotate, openssh-client, openssh-server, pacemaker-common, resource-agents-extra | resource-agents
 Suggests: booth, corosync-qdevice, ipvsadm | nftables, sbd
 Provides: ${PROVIDED}
 Conflicts: ${REPLACED}

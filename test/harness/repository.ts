@@ -13,10 +13,11 @@ export function repository(from: string): string {
   }
 }
 
-const ROOT = repository(dirname(fileURLToPath(import.meta.url)));
-const FETCHED_CASES = join(ROOT, '.conformance', 'cts', 'scheduler');
+function defaultCases(): string {
+  const root = repository(dirname(fileURLToPath(import.meta.url)));
+  const fetched = join(root, '.conformance', 'cts', 'scheduler');
+  return existsSync(fetched) ? fetched : join(root, '..', 'shared', 'conformance', 'scheduler');
+}
 
 /** Where Pacemaker's scheduler cases are, if they are anywhere. `npm run scheduler-cases` fetches them. */
-export const CONFORMANCE =
-  process.env['METRONOME_CONFORMANCE'] ??
-  (existsSync(FETCHED_CASES) ? FETCHED_CASES : join(ROOT, '..', 'shared', 'conformance', 'scheduler'));
+export const CONFORMANCE = process.env['METRONOME_CONFORMANCE'] ?? defaultCases();

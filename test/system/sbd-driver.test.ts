@@ -9,7 +9,8 @@ import { inNamespace } from '../harness/namespace.js';
 const SERVER = `
   import { SbdDriver } from '${new URL('../../daemon/launcher/sbd/driver.js', import.meta.url)}';
   import { systemClock as clock } from '${new URL('../../daemon/host/time/clock.js', import.meta.url)}';
-  const world = { env: {}, clock, node: 'alice', log() {}, post() {}, state: () => 'running', isQuorate: () => true };
+  const env = { SBD_OPTS: '-n bob' };
+  const world = { env, clock, node: 'alice', log() {}, post() {}, state: () => 'running', isQuorate: () => true };
   await new SbdDriver(world).serve();
   console.log('serving');`;
 const NOBODY = 65534;
@@ -38,5 +39,5 @@ if (inNamespace([]))
     t.match(run('other', 0, 'crmadmin', '--pacemakerd'), /not connect/);
     t.match(run('sbd', NOBODY, 'crmadmin', '--pacemakerd'), /not connect/);
     t.match(run('sbd', 0, 'crmadmin', '--pacemakerd'), /Status of pacemakerd: .*running/);
-    t.match(run('sbd', 0, 'crm_mon', '-1', '--exclude=fencing'), /Current DC: NONE.*OFFLINE: \[ alice \]/s);
+    t.match(run('sbd', 0, 'crm_mon', '-1', '--exclude=fencing'), /Current DC: NONE.*OFFLINE: \[ alice bob \]/s);
   });
