@@ -26,7 +26,11 @@ export interface Reverted {
 export function revertChange(before: Element, after: Element, current: Element): Reverted {
   const { cib, discarded } = mergeThreeWay(
     { base: after, mine: before, theirs: current },
-    { resolve: winnerOf, isRollback: true, finish: passOnHolds },
+    {
+      resolve: (conflict) => (wentWithDevice(conflict, current) ? 'mine' : winnerOf(conflict)),
+      isRollback: true,
+      finish: passOnHolds,
+    },
   );
   return { cib, removed: discarded.theirs, kept: discarded.mine.map(asOriginalChange) };
 }
@@ -38,6 +42,13 @@ function winnerOf({ kind, element, mine, theirs, referrer }: Conflict): Party {
   // A setting, a permission or a move that was written again no longer depends on the change that first made it.
   const isRewritable = ruleOf(element).unit === 'whole' && (!isObject(element) || hasDerivedId(element));
   return isRewritable && !referrer ? 'theirs' : 'mine';
+}
+
+/** A fencing level that was deleted along with the change's device is restored with its earlier devices. */
+function wentWithDevice({ base, mine, theirs }: Conflict, current: Element): boolean {
+  if (!(base instanceof Element) || base.name !== 'fencing-level' || !mine || theirs) return false;
+  const exists = (id: string): boolean => current.some((element) => element.name === 'primitive' && element.id === id);
+  return !(base.get('devices') ?? '').split(',').some(exists);
 }
 
 /** The discarded lines describe the reversal, which deletes what the change created. */

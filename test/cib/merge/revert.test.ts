@@ -63,6 +63,13 @@ const CASES: readonly (readonly [
   ['group g a', 'rename g h; modgroup h add b', 'location l h 1: n1', 'group g a; location l g 1: n1'],
   ['order o a b', 'rename o p', 'delete p', '', '', 'order o'],
   ['order o a b', 'delete o', 'delete b', 'no b', '', 'order o'],
+  [
+    'primitive p stonith:p; primitive q stonith:q; fencing_topology n1: p',
+    'fencing_topology n1: q',
+    'xpath delete //fencing-level; delete q',
+    'primitive p stonith:p; fencing_topology n1: p',
+    'fencing-level n1 1 (deleted)',
+  ],
   ['group g a b', 'delete b', 'delete g', '', '', 'primitive b'],
   ['role r read ref:a', 'role r write ref:b read ref:a', 'role r write ref:b deny ref:a', 'role r deny ref:a'],
 ];
