@@ -1,7 +1,7 @@
 import { ownId, referenceAttributes } from '../references/targets.js';
 import { Element, type Node } from '../xml/element.js';
 import { eachVersion } from './alignment.js';
-import { attributeAspect, ELEMENT, GENERATED_ID, isMovable, NAME, PLACE, VALUE } from './aspects.js';
+import { attributeAspect, ELEMENT, GENERATED_ID, isMovable, NAME, PLACE, sequencesOf, VALUE } from './aspects.js';
 import type { Party } from './conflict.js';
 import { type Decisions, ORDER } from './decisions.js';
 import { isObject } from './objects.js';
@@ -92,8 +92,7 @@ export class Draft {
       if (!element.has(attribute) || !referenceAttributes(element).includes(attribute)) continue;
       this.references.push({ unit, aspect: attributeAspect(unit, attribute), side, element, attribute });
     }
-    const orders = eachVersion((version) => unit[version]?.children ?? []);
-    const children = mergeOrder(orders, new Set(this.contents.get(unit)), decisions.chosenSide(unit, ORDER));
+    const children = arrange(unit, new Set(this.contents.get(unit)), decisions.chosenSide(unit, ORDER));
     // Schemas before 2.10 want an alert's recipients last.
     if (element.name === 'alert') children.sort((a, b) => Number(isRecipient(a)) - Number(isRecipient(b)));
     for (const child of children) {
@@ -175,4 +174,19 @@ function prune(member: Element): void {
   const set = member.parent as Element;
   member.remove();
   if (!set.child('resource_ref')) set.remove();
+}
+
+/** Order has a meaning only within a sequence, so moves between kinds of children must not affect it there. */
+function arrange(unit: Unit, wanted: ReadonlySet<Unit>, leader: Party | undefined): Unit[] {
+  const all = eachVersion((version) => unit[version]?.children ?? []);
+  let children = mergeOrder(all, wanted, leader);
+  if (children.length < 3) return children;
+  const sequences = eachVersion((version) => sequencesOf(unit, version));
+  for (const at of sequences.base.keys()) {
+    const orders = eachVersion((version) => sequences[version][at] as Unit[]);
+    const members = new Set(Object.values(orders).flat());
+    const sorted = mergeOrder(orders, new Set(children.filter((child) => members.has(child))), leader).values();
+    children = children.map((child) => (members.has(child) ? (sorted.next().value as Unit) : child));
+  }
+  return children;
 }

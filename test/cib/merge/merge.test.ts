@@ -52,6 +52,12 @@ const CLEAN: readonly (readonly [base: string, mine: string, theirs: string, res
     'fencing_topology n2: q',
     'primitive p stonith:p; primitive q stonith:q; fencing_topology n1: p n2: q',
   ],
+  [
+    'primitive a lsb:a op monitor interval=10s params x=1',
+    'primitive a lsb:a params x=1 op monitor interval=10s',
+    'primitive a lsb:a op monitor interval=10s params rule k eq 1 x=2 params x=1',
+    'primitive a lsb:a params rule k eq 1 x=2 op monitor interval=10s params x=1',
+  ],
   // Renames, recognised by inner ids, by position and by references
   [
     A,
