@@ -32,7 +32,9 @@ export function checkAccess(decisions: Decisions, draft: Draft): void {
       const element = subject.element(version);
       return element !== undefined && account(element) === account(draft.element(subject) as Element);
     };
-    const held = eachVersion((version) => (isSameAccount(version) ? permissionsIn(decisions, subject, version) : []));
+    const held = eachVersion((version) =>
+      isSameAccount(version) ? permissionsIn(decisions, draft, subject, version) : [],
+    );
     const merged = mergedPermissions(decisions, draft, subject);
     if (!mayExceed(merged, held.mine, held.theirs)) continue;
     const sides = eachVersion((version) => subject[version] && held[version].map(({ text }) => text));
@@ -90,8 +92,14 @@ const rolesOf = ({ alignment }: Decisions, assignments: readonly Unit[], version
 const permissionsOfRoles = (decisions: Decisions, roles: readonly Unit[], version: Version): Permission[] =>
   roles.flatMap((role) => role.childrenIn([version])).flatMap((unit) => permissionOf(decisions, unit, version) ?? []);
 
-const permissionsIn = (decisions: Decisions, subject: Unit, version: Version): Permission[] =>
-  permissionsOfRoles(decisions, rolesOf(decisions, subject.childrenIn([version]), version), version);
+/** Those that still apply to something: a restriction is not lifted if it goes with all that it covered. */
+function permissionsIn(decisions: Decisions, draft: Draft, subject: Unit, version: Version): Permission[] {
+  const survives = (unit: Unit): boolean => draft.nodes.has(unit) || unit.members(version).some(survives);
+  return rolesOf(decisions, subject.childrenIn([version]), version)
+    .flatMap((role) => role.childrenIn([version]))
+    .filter((unit) => decisions.alignment.targetsOf(version, unit).every(survives))
+    .flatMap((unit) => permissionOf(decisions, unit, version) ?? []);
+}
 
 const mergedPermissions = (decisions: Decisions, draft: Draft, subject: Unit): Permission[] =>
   draft

@@ -73,13 +73,17 @@ export function sequencesOf(unit: Unit, version: Version): Unit[][] {
   return [unit.members(version), ...sets];
 }
 
-/** Does a unit mean something else in one version than in another? Its place and its members' content aside. */
-export function differs(alignment: Alignment, unit: Unit, a: Version, b: Version): boolean {
+/**
+ * Does a unit mean something else in one version than in another? Its place and its members' content aside.
+ * @param ignored a further aspect that does not count
+ */
+export function differs(alignment: Alignment, unit: Unit, a: Version, b: Version, ignored?: string): boolean {
   if (!unit[a] && !unit[b]) return false;
   if (!unit.isHolder && !(unit[a] && unit[b])) return true;
   const element = unit.element(a);
   if (element && !isContainer(element) && alignment.isIdentical(unit, a, b)) return false;
-  if (aspectsOf(unit).some((aspect) => aspect !== PLACE && !isSameAspect(alignment, unit, aspect, a, b))) return true;
+  const aspects = aspectsOf(unit).filter((aspect) => aspect !== PLACE && aspect !== ignored);
+  if (aspects.some((aspect) => !isSameAspect(alignment, unit, aspect, a, b))) return true;
   if (unit.members(a).length !== unit.members(b).length || unit.members(a).some((each) => each[b]?.parent !== unit)) {
     return true;
   }

@@ -18,6 +18,10 @@ const nameClaim: Claim = (_, unit, side) => {
   return element && `${unit.rule.namespace} ${nameOf(element)}`;
 };
 
+/** All of an object's sets of one element name, as the place where a pair defines a setting. */
+const setsAround = (pair: Unit, side: Version): string =>
+  `${pair[side]?.parent?.[side]?.parent?.key} ${pair.element(side)?.parent?.name}`;
+
 /** A setting has one value in all unconditional sets of its owner together. */
 const identityClaim: Claim = ({ alignment }, unit, side) => {
   const [element, parent] = [unit.element(side), unit[side]?.parent];
@@ -25,8 +29,7 @@ const identityClaim: Claim = ({ alignment }, unit, side) => {
   const reader = alignment.readers[side];
   const claim = unit.rule.claim?.(element, reader);
   if (claim !== undefined || unit.isObject) return claim && `${parent.key} ${claim}`;
-  const set = element.parent as Element;
-  const scope = element.name === 'nvpair' && isHolder(set) ? `${parent[side]?.parent?.key} ${set.name}` : parent.key;
+  const scope = element.name === 'nvpair' && isHolder(element.parent as Element) ? setsAround(unit, side) : parent.key;
   return isHolder(element) ? undefined : `${scope} ${entryIdentity(element, reader)}`;
 };
 
@@ -50,18 +53,21 @@ export function separateClaims(decisions: Decisions, draft: Draft): void {
   }
 }
 
-/** A setting that one side moved to another set is still the one that the other side deleted. */
-export function checkMovedSettings(decisions: Decisions, draft: Draft): void {
-  const { units } = decisions.alignment;
-  const isPair = (unit: Unit, version: Version): boolean => unit.element(version)?.name === 'nvpair';
-  const gone = units.filter((unit) => isPair(unit, 'base') && !unit.mine && !unit.theirs);
+/** An entry that one side repeated, or moved to another set, is still the one that the other side deleted. */
+export function checkRepeatedEntries(decisions: Decisions, draft: Draft): void {
+  const isEntry = (unit: Unit): boolean => !unit.isObject && !unit.isHolder;
+  const gone = decisions.alignment.units.filter((unit) => unit.base && !(unit.mine && unit.theirs) && isEntry(unit));
   const deleted = groupBy(gone, (unit) => identityClaim(decisions, unit, 'base'));
   for (const unit of deleted.size > 0 ? draft.nodes.keys() : []) {
-    const mover = unit.base || (unit.mine && unit.theirs) ? undefined : PARTIES.find((party) => isPair(unit, party));
-    const base = mover && deleted.get(identityClaim(decisions, unit, mover) as string)?.[0]?.element('base');
-    if (!mover || !base || decisions.isDecided(unit)) continue;
-    const sides = { ...eachVersion((version) => unit.element(version)), base };
-    decisions.take(unit, decisions.conflict('value', unit, { sides }));
+    if (unit.base || (unit.mine && unit.theirs) || !isEntry(unit) || decisions.isDecided(unit)) continue;
+    const adder = unit.mine ? 'mine' : 'theirs';
+    const namesakes = deleted.get(identityClaim(decisions, unit, adder) as string);
+    const original = namesakes?.find((each) => !each[otherParty(adder)]);
+    if (!original) continue;
+    const sides = { ...eachVersion((version) => unit.element(version)), base: original.element('base') };
+    const winner = decisions.conflict('value', unit, { sides });
+    decisions.take(unit, winner);
+    if (original[winner]) decisions.take(original, winner);
   }
 }
 
@@ -74,7 +80,7 @@ export function checkHiddenSettings(decisions: Decisions, draft: Draft): void {
       if (pair?.name !== 'nvpair' || !pair.has('name') || pair.parent?.child('rule')) return undefined;
       if (decisions.isDecided(unit) || (unit.base && !differs(decisions.alignment, unit, 'base', party)))
         return undefined;
-      return `${unit[party]?.parent?.[party]?.parent?.key} ${pair.parent?.name} ${pair.get('name')}`;
+      return `${setsAround(unit, party)} ${pair.get('name')}`;
     });
   const ofTheirs = writtenBy('theirs');
   for (const [setting, ofMine] of ofTheirs.size > 0 ? writtenBy('mine') : []) {

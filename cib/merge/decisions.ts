@@ -7,6 +7,12 @@ import { otherParty, PARTIES, type Unit, VERSIONS } from './unit.js';
 
 export type Resolver = (conflict: Conflict) => Party;
 
+/**
+ * - `undo`: my side reverts an earlier change, so its author never saw theirs.
+ * - `rollback`: an undo in which nobody can be asked. It guesses where it is in doubt, and drops what cannot exist.
+ */
+export type Purpose = 'merge' | 'undo' | 'rollback';
+
 /** The order of a unit's children, as an aspect that can be decided. */
 export const ORDER = '#order';
 
@@ -32,12 +38,15 @@ export class Decisions {
   private readonly taken = new Map<Unit, Party>();
   private readonly aspects = new Map<Unit, Map<string, Party>>();
 
-  /** @param isRollback apply both sides' changes wherever possible, and drop what cannot exist then */
   constructor(
     readonly alignment: Alignment,
     private readonly resolver: Resolver,
-    readonly isRollback: boolean,
+    readonly purpose: Purpose,
   ) {}
+
+  get isRollback(): boolean {
+    return this.purpose === 'rollback';
+  }
 
   /** A conflict has settled whether it exists. */
   isDecided(unit: Unit): boolean {

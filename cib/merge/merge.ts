@@ -2,10 +2,10 @@ import { BOOKKEEPING } from '../patch/rebase.js';
 import { Element } from '../xml/element.js';
 import { checkAccess } from './access.js';
 import { Alignment, eachVersion } from './alignment.js';
-import { checkHiddenSettings, checkMovedSettings, separateClaims } from './claims.js';
+import { checkHiddenSettings, checkRepeatedEntries, separateClaims } from './claims.js';
 import { configurationOf } from './configuration.js';
 import type { Conflict, Party, Versions } from './conflict.js';
-import { Decisions, type Resolver } from './decisions.js';
+import { Decisions, type Purpose, type Resolver } from './decisions.js';
 import { discardedChanges } from './discarded.js';
 import { Draft } from './draft.js';
 import { checkContainers, checkReferences } from './integrity.js';
@@ -23,25 +23,31 @@ export interface Merged {
 export interface MergeOptions {
   /** Picks the side that wins a conflict. */
   readonly resolve: Resolver;
-  /** Nobody can be asked: guess where the merge is in doubt, and drop what cannot exist. */
-  readonly isRollback?: boolean;
+  readonly purpose?: Purpose | undefined;
   /** Adjusts the result before it is returned. */
   readonly finish?: (decisions: Decisions, draft: Draft) => void;
 }
 
 /** Each may decide conflicts, after which the tree is built again. */
-const CHECKS = [separateClaims, checkMovedSettings, checkHiddenSettings, checkContainers, checkReferences, checkAccess];
+const CHECKS = [
+  separateClaims,
+  checkRepeatedEntries,
+  checkHiddenSettings,
+  checkContainers,
+  checkReferences,
+  checkAccess,
+];
 
 /**
  * Merge two versions of a CIB that have the same ancestor, by the rules of `table.ts`. The status is left out, the
  * version and last writer are theirs, and none of the trees is changed.
  */
-export function mergeThreeWay(cibs: Versions<Element>, { resolve, isRollback = false, finish }: MergeOptions): Merged {
+export function mergeThreeWay(cibs: Versions<Element>, { resolve, purpose = 'merge', finish }: MergeOptions): Merged {
   const alignment = new Alignment(
     withCommonSchema(eachVersion((version) => configurationOf(cibs[version]))),
-    isRollback,
+    purpose === 'rollback',
   );
-  const decisions = new Decisions(alignment, resolve, isRollback);
+  const decisions = new Decisions(alignment, resolve, purpose);
   decideOverlaps(decisions, BOOKKEEPING);
   const undisputed = decisions.conflicts.length === 0 ? decisions.revision : -1;
   let draft = new Draft(decisions);

@@ -22,6 +22,13 @@ export function mergeOrder<T>({ base, mine, theirs }: Orders<T>, wanted: Readonl
   return [...new Set([...slots.flat(), ...wanted])];
 }
 
+/** Have both sides inserted an item at the same position, so that nothing says which of the two comes first? */
+export function insertAtOnePlace<T>(merged: readonly T[], { mine, theirs }: Orders<T>): boolean {
+  const [inMine, inTheirs] = [new Set(mine), new Set(theirs)];
+  const ownerOf = (item: T): number => Number(inMine.has(item)) - Number(inTheirs.has(item));
+  return merged.some((item, at) => at > 0 && ownerOf(item) * ownerOf(merged[at - 1] as T) < 0);
+}
+
 function isPermuted<T>(before: readonly T[], after: readonly T[]): boolean {
   const [old, kept] = [new Set(before), new Set(after)];
   const common = after.filter((item) => old.has(item));

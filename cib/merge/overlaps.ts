@@ -4,7 +4,7 @@ import { eachVersion, isRenamed } from './alignment.js';
 import { aspectsOf, differs, ELEMENT, isMovable, isSameAspect, NAME, PLACE, sequencesOf, VALUE } from './aspects.js';
 import type { Party, Side, Versions } from './conflict.js';
 import { type Decisions, ORDER } from './decisions.js';
-import { contradicts, mergeOrder } from './order.js';
+import { contradicts, insertAtOnePlace, mergeOrder } from './order.js';
 import { labelOf, nameOf } from './table.js';
 import { otherParty, PARTIES, type Unit } from './unit.js';
 
@@ -74,6 +74,8 @@ function decideWhole(decisions: Decisions, unit: Unit): void {
     decisions.take(unit, decisions.conflict('creation', unit));
     return;
   }
+  // A later rename leaves nothing that a rollback could blend with the earlier content.
+  if (decisions.isRollback && !differs(alignment, unit, 'base', 'theirs', NAME)) return;
   for (const replacer of PARTIES.filter((party) => unit.doubts?.[party])) {
     const editor = otherParty(replacer);
     const isNewName = isRenamed(unit, replacer);
@@ -154,7 +156,10 @@ function decideOrder(decisions: Decisions, unit: Unit): void {
     const stays = (child: Unit): boolean =>
       decisions.isWanted(child) && (!child.isObject || child[decisions.sideOf(child, PLACE)]?.parent === unit);
     const wanted = new Set([...orders.mine, ...orders.theirs].filter(stays));
-    if (!contradicts(mergeOrder(orders, wanted), orders)) continue;
+    const merged = mergeOrder(orders, wanted);
+    // In a merge, either side may have come first. An undo has to know where the later change meant its member to go.
+    const isUndecided = decisions.purpose === 'undo' && unit.rule.members && insertAtOnePlace(merged, orders);
+    if (!isUndecided && !contradicts(merged, orders)) continue;
     decisions.choose(unit, ORDER, decisions.conflict('members', unit, { sides: namesOf(orders) }));
     return;
   }

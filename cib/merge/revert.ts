@@ -28,7 +28,7 @@ export function revertChange(before: Element, after: Element, current: Element):
     { base: after, mine: before, theirs: current },
     {
       resolve: (conflict) => (wentWithDevice(conflict, current) ? 'mine' : winnerOf(conflict)),
-      isRollback: true,
+      purpose: 'rollback',
       finish: passOnHolds,
     },
   );

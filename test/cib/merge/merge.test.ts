@@ -180,6 +180,7 @@ const CONFLICTS: readonly (readonly [base: string, mine: string, theirs: string,
     'primitive a (moved into group g); primitive b (moved into group g); group g (created)',
   ],
   ['group g a b c', 'group g b a c', 'group g a c b', 'members', 'group g (reordered)'],
+  ['tag t a b', 'tag t b a b', 'tag t a', 'value', 'tag t: member b (deleted)'],
   ['group g a b', 'delete a', 'delete b', 'members', 'primitive b (deleted)'],
   ['clone k a', 'clone k b', 'clone k c', 'members', 'primitive c (moved into clone k)'],
   // Neither side lets the group y write.
@@ -219,6 +220,15 @@ for (const [base, mine, theirs, kind, discarded] of CONFLICTS) {
     }
   });
 }
+
+t.test('an undo conflicts where it restores a member in the place of a later one', async (t) => {
+  const conflictsOf = async (later: string) => {
+    const versions = await versionsOf('group g b', 'modgroup g add a before b', later);
+    return mergeThreeWay(versions, { resolve: () => 'mine', purpose: 'undo' }).conflicts.map(({ kind }) => kind);
+  };
+  t.same(await conflictsOf('modgroup g add c before b'), ['members']);
+  t.same(await conflictsOf('modgroup g add c'), []);
+});
 
 /** Small configurations in which ids are unique. */
 const configuration = fc

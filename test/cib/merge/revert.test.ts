@@ -70,6 +70,15 @@ const CASES: readonly (readonly [
     'primitive p stonith:p; fencing_topology n1: p',
     'fencing-level n1 1 (deleted)',
   ],
+  ['group g a; clone k g', 'modgroup g add b; rename g h', 'rename h i', 'group i a; clone k i', '', 'group g'],
+  [
+    'role r read ref:a deny ref:b; acl_target u r',
+    'xpath delete //role; delete r',
+    'delete b',
+    'no b; role r read ref:a; acl_target u r',
+    '',
+    'role r: permission b',
+  ],
   ['group g a b', 'delete b', 'delete g', '', '', 'primitive b'],
   ['role r read ref:a', 'role r write ref:b read ref:a', 'role r write ref:b deny ref:a', 'role r deny ref:a'],
 ];

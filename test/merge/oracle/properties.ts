@@ -78,6 +78,15 @@ async function replayAlike(apply: Apply, state: State, step: Step): Promise<Stat
   return next && !isIgnored && differences(state.facts, next.facts).every(isAlike) ? next : undefined;
 }
 
+/**
+ * Which set a tool writes to depends on the sets that exist. So a later command can leave a hidden second definition
+ * of a setting that it would not have left without the undone change. The undo keeps it, behind the same value.
+ */
+function withLaterDefinitions(alone: Facts, later: Facts): Facts {
+  const hidesOthers = (key: string, value: string): boolean => later.get(key)?.value.startsWith(`${value} & `) ?? false;
+  return new Map([...alone].map(([key, fact]) => [key, (hidesOthers(key, fact.value) && later.get(key)) || fact]));
+}
+
 /** @param versions `base` has the change, `mine` is from before it, and `theirs` has the later changes too */
 export async function checkUndo(
   replayer: Replayer,
@@ -94,7 +103,8 @@ export async function checkUndo(
   let alone = isReplayable(later) && !isUnclear ? start : undefined;
   for (const step of later) alone &&= await replayAlike(replayer.apply, alone, step);
   if (alone) {
-    const details = mismatches((await replayer.normalize(alone)).facts, versions.result.facts);
+    const expected = withLaterDefinitions((await replayer.normalize(alone)).facts, versions.theirs.facts);
+    const details = mismatches(expected, versions.result.facts);
     return [...found, ...violations('undo equals the later commands alone', details)];
   }
   // A change to an object that was deleted later needs no undoing.

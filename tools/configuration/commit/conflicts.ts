@@ -1,4 +1,5 @@
 import type { Conflict, Party } from '../../../cib/merge/conflict.js';
+import type { Purpose } from '../../../cib/merge/decisions.js';
 import type { Merged } from '../../../cib/merge/merge.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../../daemon/clients/cib/client.js';
@@ -11,6 +12,7 @@ export interface Edits {
   readonly cib: Element;
   /** Identifies the state of `cib` for caches, if that element is changed in place. */
   readonly revision?: object;
+  readonly purpose?: Purpose;
 }
 
 /** How a front end deals with conflicts. */
@@ -67,7 +69,7 @@ export class Reconciler {
   private async tryMerge(current: Element): Promise<Merged | MergeConflict> {
     const resolution = this.policy.prefer ?? ((conflict: Conflict) => this.choices.get(conflictText(conflict)));
     try {
-      return await mergeConfigurations(this.edits.base, this.edits.cib, current, resolution);
+      return await mergeConfigurations(this.edits.base, this.edits.cib, current, resolution, this.edits.purpose);
     } catch (error) {
       if (error instanceof MergeConflict) return error;
       throw error;

@@ -14,7 +14,7 @@ import { type Journal, notInHistory, readJournal, revisionOf, versionsAround } f
  */
 export function undoEdits(journal: Journal, revision: string): Edits {
   const { before, after } = versionsAround(journal, undoable(journal, revision));
-  return { base: after, cib: before };
+  return { base: after, cib: before, purpose: 'undo' };
 }
 
 function undoable({ entries }: Journal, revision: string): JournalEntry {

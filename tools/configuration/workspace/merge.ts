@@ -1,5 +1,6 @@
 import { isSameConfiguration } from '../../../cib/merge/configuration.js';
 import type { Conflict, Party } from '../../../cib/merge/conflict.js';
+import type { Purpose } from '../../../cib/merge/decisions.js';
 import type { Merged } from '../../../cib/merge/merge.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { MergeConflict } from './merge-conflict.js';
@@ -17,6 +18,7 @@ export async function mergeConfigurations(
   mine: Element,
   theirs: Element,
   resolution?: Resolution,
+  purpose?: Purpose,
 ): Promise<Merged> {
   if (isSameConfiguration(base, theirs)) return { cib: mine, conflicts: [], discarded: { mine: [], theirs: [] } };
   const { mergeThreeWay } = await import('../../../cib/merge/merge.js');
@@ -26,7 +28,7 @@ export async function mergeConfigurations(
     if (!winner) unresolved.push(conflict);
     return winner ?? 'mine';
   };
-  const merged = mergeThreeWay({ base, mine, theirs }, { resolve });
+  const merged = mergeThreeWay({ base, mine, theirs }, { resolve, purpose });
   if (unresolved.length > 0) throw new MergeConflict(unresolved);
   return merged;
 }
