@@ -263,6 +263,8 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
         this.owned.get(message.id)?.answer(from, message.devices, now);
         break;
       case 'perform':
+        // An order supersedes the earlier ones: the owner may have lost sight of the peer that still delays one.
+        this.local.cancel(message.id);
         if (message.to === this.settings.node) this.perform(message, now);
         break;
       case 'performed':

@@ -141,7 +141,7 @@ export class LocalDevices {
       this.proceed(command, device, { status: 'noFenceDevice', exitStatus: 1, reason, output: '' }, now);
   }
 
-  /** An operation is over: fencing that still waits would hit a node that may be back by then. */
+  /** Drop an operation's fencing that has not begun: it would hit a node that may be back by then. */
   cancel(operation: string): void {
     const isObsolete = (command: Command) => command.operation === operation && command.action !== 'on';
     for (const command of this.commands) if (isObsolete(command)) command.isObsolete = true;
