@@ -58,15 +58,15 @@ export class Timeline {
   }
 
   private next(end: number): boolean {
-    const { first } = this.heap;
+    const { heap } = this;
+    while (heap.first && !heap.first.action) heap.removeFirst();
+    const { first } = heap;
     if (!first || first.at > end) return false;
-    this.heap.removeFirst();
-    if (first.action) {
-      this.still = first.at === this.now ? this.still + 1 : 0;
-      if (this.still > ENDLESS) throw new Error(`time stands still after ${this.now} ms: something never sleeps`);
-      this.now = first.at;
-      first.action();
-    }
+    heap.removeFirst();
+    this.still = first.at === this.now ? this.still + 1 : 0;
+    if (this.still > ENDLESS) throw new Error(`time stands still after ${this.now} ms: something never sleeps`);
+    this.now = first.at;
+    first.action?.();
     return true;
   }
 }

@@ -18,7 +18,7 @@ import { hasFailed, historyEntries, type OperationResult } from './entry.js';
 import {
   callOf,
   dateAfterEarlierResults,
-  isRecoveredByPromotion,
+  outdatesFailure,
   type ResourceHistory,
   resourceElement,
   settle,
@@ -226,8 +226,7 @@ export class NodeOperations {
     const what = readable(request.action, request.interval);
     this.log('notice', `Requesting local execution of ${what} operation for ${request.resource} on ${this.node.name}`);
     if (action.lockedAt > 0 || history.lockedAt) history.lockedAt = action.lockedAt;
-    if (request.action === 'demote' && isRecoveredByPromotion(request.resource, history))
-      this.erase(request.resource, `${request.resource}_last_failure_0`);
+    if (outdatesFailure(request, history)) this.erase(request.resource, `${request.resource}_last_failure_0`);
     // A probe may come before the migration has ended.
     if (changesState(request) || request.interval > 0) history.migrationSource &&= '';
     // It means that the CIB has lost these entries, and a resync must not bring them back.

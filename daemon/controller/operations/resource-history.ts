@@ -2,7 +2,7 @@
 import { MIGRATION_SOURCE } from '../../../cib/cluster/history/order.js';
 import { int } from '../../../cib/number/int.js';
 import { Element } from '../../../cib/xml/element.js';
-import type { AgentReference } from '../../clients/executor/executor.js';
+import type { AgentReference, ResourceAction } from '../../clients/executor/executor.js';
 
 /** The same entries as in the CIB. */
 export interface ResourceHistory {
@@ -60,9 +60,15 @@ export function dateAfterEarlierResults(entry: Element, { entries }: ResourceHis
       entry.set('last-rc-change', String(Math.max(timeOf(entry), timeOf(other) + 1)));
 }
 
-/** A demotion overwrites the entry that shows such a recovery, and the scheduler would recover the resource again. */
-export function isRecoveredByPromotion(resource: string, { entries }: ResourceHistory): boolean {
+/** Whether the last failure has to go when an operation begins, or the scheduler would react to it again. */
+export function outdatesFailure({ resource, action, interval }: ResourceAction, { entries }: ResourceHistory): boolean {
   const failure = entries.get(`${resource}_last_failure_0`);
   const last = entries.get(`${resource}_last_0`);
-  return failure !== undefined && last?.get('operation') === 'promote' && callOf(last) > callOf(failure);
+  if (!failure) return false;
+  const isRecovered = callOf(last) > callOf(failure);
+  // A demotion overwrites the entry that shows the recovery.
+  if (action === 'demote') return isRecovered && last?.get('operation') === 'promote';
+  // A running monitor is replaced when its failure has expired. Without a fail count, nothing else clears that.
+  const id = `${resource}_${action}_${interval}`;
+  return interval > 0 && !isRecovered && failure.get('operation_key') === id && entries.has(id);
 }

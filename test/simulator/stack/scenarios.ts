@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import type { Member } from '../../../daemon/clients/membership/membership.js';
 import { type Features, PLAIN, REMOTE } from './configuration.js';
 import type { Machine } from './machine.js';
-import { move, parameter, refresh, standby, targetRole } from './operator.js';
+import { cleanUp, move, parameter, refresh, standby, targetRole } from './operator.js';
 import { OUTAGE_DEADLINE_MS, Outage } from './outage.js';
 import { Run } from './run.js';
 import type { Site } from './site.js';
@@ -271,6 +271,25 @@ const FENCING: Readonly<Record<string, Scenario>> = {
       await run.until('a runs again', () => site.reality.places('a').length === 1, OUTAGE_DEADLINE_MS);
     },
   },
+  'a delayed order is dropped when its owner has ordered another node': {
+    async play(run) {
+      const { site, faults } = run;
+      const [, , victim] = rolesOf(site);
+      const others = site.nodelist.filter((node) => node !== victim);
+      faults.rebootsFencedNodes = false;
+      site.power.answerDelay = 20_000;
+      // The owner asks the first peer that replies to its query.
+      for (const owner of others) {
+        const switched = site.power.switched.length;
+        faults.fence(victim, 15_000, owner);
+        await run.pass(3000);
+        site.membership.stray(owner.id);
+        await run.pass(40_000);
+        assert.equal(site.power.switched.length, switched + 1);
+        await run.recover();
+      }
+    },
+  },
   'a service is recovered while a requested reboot of the DC hangs': {
     async play(run) {
       const outage = new Outage(run.site, run.oracle, run.faults);
@@ -301,6 +320,21 @@ const OPERATIONS: Readonly<Record<string, Scenario>> = {
       const log = await logOf(run, 10_000);
       assert.match(log, /monitor operation for b on \w+: Cancelled[\s\S]*Result of probe operation for b on \w+: OK/);
       assert(site.isIdle);
+    },
+  },
+  'an expired failure without a fail count restarts its monitor only once': {
+    features: { operationDefaults: { 'on-fail': 'ignore' } },
+    async play(run) {
+      const { site } = run;
+      const { fault } = site;
+      site.fault = (_, { resource, interval }) => resource === 'a' && interval > 0;
+      await run.pass(11_000);
+      site.fault = fault;
+      cleanUp(site);
+      await run.pass(60_000);
+      void site.change(site.dc, parameter('b', 1));
+      await run.pass(10_000);
+      await run.oracle.checkIdle();
     },
   },
   ...Object.fromEntries(
