@@ -134,6 +134,14 @@ export const CLUSTER_OPTIONS: OptionList = {
       long: 'If false, a failed start increments the fail count, and migration-threshold applies.',
     },
     {
+      name: 'start-interlock',
+      type: 'boolean',
+      default: 'true',
+      advanced: true,
+      short: 'Refuse a start or promotion while another node may still hold the resource',
+      long: 'A second check, independent of the resource history, for resources that require fencing.',
+    },
+    {
       name: 'enable-startup-probes',
       type: 'boolean',
       default: 'true',

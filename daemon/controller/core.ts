@@ -1,5 +1,7 @@
 import { FEATURE_SET } from '../../cib/document/empty.js';
+import { describeRefusal, REFUSAL_ATTRIBUTE, refusalValue } from '../../cib/document/refusals.js';
 import type { Request } from '../../cib/operations/request.js';
+import type { ResourceAction } from '../clients/executor/executor.js';
 import type { FencingAction } from '../clients/fencer/fencer.js';
 import type { GroupMember, MembershipView } from '../clients/membership/membership.js';
 import { isSameName } from '../clients/membership/registry.js';
@@ -16,11 +18,13 @@ import { type Candidate, elect } from './election/election.js';
 import { type Authority, isStale } from './election/term.js';
 import { admit, noteServing, survivesFencing } from './fencing/admission.js';
 import { FencingLedger, fencingText, isPowerOff } from './fencing/ledger.js';
+import type { Holder } from './interlock/holdings.js';
+import { Interlock } from './interlock/interlock.js';
 import { Departure } from './nodes/departure.js';
 import { Join } from './nodes/join.js';
 import { announcePresence, ClusterNodes, type NodeRecord } from './nodes/nodes.js';
 import { Standing } from './nodes/standing.js';
-import type { Answer, OperationEvent } from './operations/effects.js';
+import { type Answer, INTERLOCKED, type OperationEvent } from './operations/effects.js';
 import { HostedResources } from './operations/hosted.js';
 import type { NodeOperations } from './operations/operations.js';
 import { ControllerOptions, type ControllerSetup } from './options.js';
@@ -39,6 +43,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
   dcNode: number | undefined;
   readonly nodes: ClusterNodes;
   readonly ledger: FencingLedger;
+  readonly interlock: Interlock;
   readonly self: NodeRecord;
   readonly options: ControllerOptions;
   readonly about: Readonly<Record<string, string>>;
@@ -69,6 +74,16 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     this.nodes.see(this.view);
     this.self = this.nodes.get(self.id) as NodeRecord;
     this.resources = new HostedResources(self, this.options, this.emit, time, (answer) => this.answer(answer));
+    // Its effects need not follow the resource history, so they do not flush that.
+    this.interlock = new Interlock({
+      self: { node: String(self.id), boot: setup.boot },
+      registry: this.nodes.registry,
+      connections: () => this.resources.remotes.connected,
+      send: (entries) => this.effects.push({ kind: 'send', message: { kind: 'interlock', boot: setup.boot, entries } }),
+      perform: (effect) => this.effects.push(effect),
+      isAwaited: ({ userData }) => this.resources.isAwaiting(userData),
+      refuse: (action, obstacles) => this.refuse(action, obstacles),
+    });
   }
 
   get dcName(): string | undefined {
@@ -102,8 +117,13 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
   }
 
   readonly emit = (effect: ControllerEffect): void => {
-    if (followsHistory(effect)) this.resources.local.batch.flush();
-    this.effects.push(effect);
+    if (followsHistory(effect)) {
+      this.interlock.flush();
+      this.resources.local.batch.flush();
+    }
+    if (effect.kind === 'execute' || effect.kind === 'cancel' || effect.kind === 'forget')
+      this.interlock.request(effect);
+    else this.effects.push(effect);
   };
 
   readonly log: Log = (level, text, event) => this.emit({ kind: 'log', level, text, event });
@@ -135,6 +155,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     this.join.proceed();
     this.departure.proceed();
     this.resources.local.batch.proceed(now);
+    this.interlock.proceed();
     this.check();
     return this.effects;
   }
@@ -200,6 +221,8 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
         this.ledger.setPending(event.actions);
         return;
       case 'operation':
+        if (event.event.kind === 'ended') this.interlock.ended(event.event.result);
+        if (event.event.kind === 'refused') this.interlock.withdraw(event.event.action);
         this.operate(event.event, event.node);
         return;
       case 'remote-leaves':
@@ -243,7 +266,12 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     for (const node of left) {
       this.log('info', `Node ${node.name} is no longer a peer`);
       this.requests.lose(node);
+      if (node.expected === 'down') this.interlock.nodeDown({ node: String(node.id), boot: node.boot });
     }
+    this.interlock.controllersChanged(
+      joined.length > 0,
+      left.map(({ id }) => String(id)),
+    );
     this.dc?.controllersChanged(joined, left);
     if (left.length > 0) this.resources.withdrawHeld();
     if (this.state === 'S_STARTING') {
@@ -270,6 +298,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
       hasServed: this.hasServed,
       isLeaving: this.departure.isLeaving,
       isUnfit: this.state === 'S_STOPPING' || this.ledger.pendingFor(this.self.name).length > 0,
+      testimonies: this.interlock.holdings.testimonies,
     };
   }
 
@@ -277,8 +306,16 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     return this.setup.featureSet ?? FEATURE_SET;
   }
 
+  private hear(sender: NodeRecord, group: string, candidate: Candidate): void {
+    sender.boot = candidate.boot;
+    this.interlock.heard(candidate);
+    const candidates = this.candidacy.receive(group, sender.id, candidate);
+    if (candidates) this.finishElection(candidates);
+  }
+
   /** All controllers get here with the same candidates, at the same place in the message order. */
   private finishElection(candidates: readonly Candidate[]): void {
+    this.interlock.elected(candidates);
     const winner = elect(candidates);
     if (!winner || this.state === 'S_STOPPING') return;
     for (const { node, hasServed } of candidates) if (hasServed) noteServing(this.nodes.get(node), this.ledger);
@@ -325,8 +362,10 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     if (!sender?.online) return;
     switch (message.kind) {
       case 'hello':
-        sender.boot = message.candidate.boot;
-        this.finishElection(this.candidacy.receive(message.group, from, message.candidate) ?? []);
+        this.hear(sender, message.group, message.candidate);
+        return;
+      case 'interlock':
+        this.interlock.receive(message.entries, { node: String(from), boot: message.boot });
         return;
       case 'elect':
         this.candidacy.begin();
@@ -432,6 +471,16 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     this.resources.operate(event, remote);
   }
 
+  private refuse(action: ResourceAction, obstacles: readonly Holder[]): void {
+    const { name } = this.self;
+    const holders = obstacles.map(({ node }) => this.nodes.registry.byCibId(node)?.name ?? node);
+    const refusal = { action: action.action, resource: action.resource, target: action.node ?? name, holders };
+    const value = refusalValue(refusal, this.time() * 1000);
+    this.log('error', `Interlock refused the ${describeRefusal(refusal)}`);
+    this.emit({ kind: 'attributes', updates: [{ node: name, name: REFUSAL_ATTRIBUTE, value }] });
+    this.operate({ kind: 'withdrawn', action, reason: INTERLOCKED }, action.node);
+  }
+
   private answer(answer: Answer): void {
     if (this.requests.answered(answer)) return;
     if (this.dc) this.dc.answer(answer);
@@ -451,6 +500,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     }
     const node = this.ledger.markFenced(action.target);
     if (!node) return;
+    this.interlock.nodeDown({ node: node.id, boot: action.boot });
     this.dc?.nodeFenced(node, action);
     this.resources.remotes.fenced(node.name);
   }

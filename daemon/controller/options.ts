@@ -33,6 +33,7 @@ export const CONTROLLER_OPTIONS = [
   'cluster-recheck-interval',
   'dc-deadtime',
   'fence-reaction',
+  'fencing-action',
   'fencing-max-attempts',
   'fencing-reaction',
   'fencing-watchdog-timeout',
@@ -42,6 +43,7 @@ export const CONTROLLER_OPTIONS = [
   'node-pending-timeout',
   'shutdown-escalation',
   'shutdown-lock',
+  'stonith-action',
   'stonith-max-attempts',
   'stonith-watchdog-timeout',
   'transition-delay',
@@ -112,6 +114,10 @@ export class ControllerOptions {
     const text = this.get('fencing-max-attempts') ?? this.get('stonith-max-attempts');
     const count = text === undefined ? undefined : parseScore(text);
     return count !== undefined && count > 0 ? count : 10;
+  }
+
+  get fencingAction(): string {
+    return this.get('fencing-action') ?? this.get('stonith-action') ?? 'reboot';
   }
 
   /** What this node ends with when it is told that it was fenced, and yet runs. */

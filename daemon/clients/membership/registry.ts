@@ -67,6 +67,10 @@ export class NodeRegistry {
     return remote === undefined ? undefined : { id: remote, name: remote, kind: 'remote' };
   }
 
+  byCibId(id: string): NodeIdentity | undefined {
+    return this.resolve(this.nameOf(Number(id)) ?? id);
+  }
+
   private index(): void {
     this.byId.clear();
     this.byName.clear();

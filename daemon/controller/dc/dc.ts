@@ -7,7 +7,7 @@ import type { DcReply } from '../effects.js';
 import type { Candidate } from '../election/election.js';
 import { isRivalClaim } from '../election/term.js';
 import type { NodeRecord } from '../nodes/nodes.js';
-import type { Answer } from '../operations/effects.js';
+import { type Answer, INTERLOCKED } from '../operations/effects.js';
 import { recordLost } from '../operations/lost.js';
 import { type CompletionAction, TransitionExecution } from '../transition/execution.js';
 import type { GraphAction, TransitionGraph } from '../transition/graph.js';
@@ -17,12 +17,13 @@ import { observe } from '../transition/observation.js';
 import { describeLateness } from '../transition/result.js';
 import { Calculation } from './calculation.js';
 import { Dispatcher } from './dispatch.js';
-import { FencingRequests } from './fencing.js';
+import { type FencingOrder, FencingRequests } from './fencing.js';
 import type { DcHost } from './host.js';
 import { Integration } from './integration.js';
 import { CibObserver } from './observer.js';
 import { Outbox } from './outbox.js';
 import { Rechecks } from './rechecks.js';
+import { Refusals } from './refusals.js';
 
 /**
  * The DC role, for one term. Events only record what has changed. `proceed` runs after each of them and derives the
@@ -37,6 +38,7 @@ export class Dc {
   private readonly dispatcher: Dispatcher;
   private readonly fencing: FencingRequests;
   private readonly observer: CibObserver;
+  private readonly refusals: Refusals;
   private readonly transitionLog: TransitionLog;
   private readonly rechecks = new Rechecks();
   /** Controllers have arrived, one of which may win the election: this DC writes and starts nothing meanwhile. */
@@ -59,20 +61,34 @@ export class Dc {
         this.recalculate('Node fenced');
       },
     );
-    const isBeingFenced = ({ name }: NodeRecord) =>
+    const isBeingFenced = ({ name }: { readonly name: string }) =>
       this.fencing.targets(name) || host.ledger.pendingFor(name).length > 0;
     this.integration = new Integration(host, this.outbox, isBeingFenced, continuing);
     this.calculation = new Calculation(host, term);
     this.dispatcher = new Dispatcher(host, this.outbox);
     this.observer = new CibObserver(this, host);
+    this.refusals = new Refusals(host, {
+      probe: (action) => this.dispatcher.begin(action, this.keyOf(action)),
+      fence: (node) => {
+        const order = { id: 0, node, parameters: { CRM_meta_stonith_action: host.options.fencingAction } };
+        if (!isBeingFenced(node)) this.fencing.begin(order, this.execution?.graph.fencingTimeout ?? 0);
+      },
+      recalculate: (reason) => this.recalculate(reason),
+    });
     this.transitionLog = new TransitionLog(term);
     this.transitionLog.because('DC election');
     this.rechecks.awaitControllers(host.nodes.all(), host.options.nodePendingTimeout, host.now);
   }
 
   get deadline(): number | undefined {
-    const { rechecks, execution, integration, calculation } = this;
-    return earliest(rechecks.deadline, execution?.deadline, integration.deadline, calculation.deadline);
+    const { rechecks, execution, integration, calculation, refusals } = this;
+    return earliest(
+      rechecks.deadline,
+      refusals.deadline,
+      execution?.deadline,
+      integration.deadline,
+      calculation.deadline,
+    );
   }
 
   private get running(): TransitionExecution | undefined {
@@ -153,7 +169,7 @@ export class Dc {
     this.fencing.nodeFenced(node.name);
   }
 
-  private fencingEnded({ id }: GraphAction, completion: CompletionAction): void {
+  private fencingEnded({ id }: FencingOrder, completion: CompletionAction): void {
     this.execution?.confirm(id, completion === 'done');
     if (completion !== 'done') this.abort('Stonith failed', '', completion);
   }
@@ -182,7 +198,10 @@ export class Dc {
     const { running } = this;
     if (!parts || parts.coordinator !== this.term || parts.transition !== running?.graph.id) return;
     const succeeded = refused === undefined && exitStatus === parts.expected;
-    if (running.confirm(parts.action, succeeded) && !succeeded) this.abort('Event failed');
+    if (!running.confirm(parts.action, succeeded) || succeeded) return;
+    const isInterlocked = refused === INTERLOCKED;
+    this.abort(isInterlocked ? 'Interlock refusal' : 'Event failed');
+    if (isInterlocked) this.refusals.add(running.action(parts.action) as GraphAction);
   }
 
   /** Calculate another transition once the running one has finished. @param path of the change in the CIB */
@@ -218,6 +237,7 @@ export class Dc {
     const { host, integration, calculation } = this;
     this.handOverIfFenced();
     this.fencing.proceed();
+    this.refusals.proceed();
     const isJoining = this.isContested || integration.isJoining;
     if (isJoining && host.state !== 'S_INTEGRATION') {
       this.abort('Node join');
@@ -304,9 +324,9 @@ export class Dc {
       this.dispatcher.setMaintenance(action);
     } else if (task === 'do_shutdown' && node?.id === String(self.id)) execution.requestCompletion('shutdown');
     else {
-      const outcome = this.dispatcher.begin(action, this.keyOf(action));
+      const outcome = this.refusals.blocks(action) ? 'failed' : this.dispatcher.begin(action, this.keyOf(action));
       if (outcome !== 'sent') execution.confirm(action.id, outcome === 'succeeded');
-      // The node's join or loss starts the next transition; one now would only repeat the action.
+      // The node's join or loss, or the holder's release, starts the next transition; one now would only repeat the action.
       if (outcome === 'failed') this.recalculate('Action failed', '', 'wait');
     }
   }

@@ -10,8 +10,11 @@ import type { DcHost } from './host.js';
 /** How long the fencing of a remote node also answers further requests of the scheduler. */
 const REMOTE_FENCING_VALIDITY_MS = 60_000;
 
+/** A fencing action of a transition, or one with the id 0 that no transition has. */
+export type FencingOrder = Pick<GraphAction, 'id' | 'node' | 'parameters'>;
+
 interface Attempt {
-  readonly action: GraphAction;
+  readonly action: FencingOrder;
   readonly request: FencingRequest;
   /** False while it waits for an equal action that a former DC or an operator requested. */
   isSent: boolean;
@@ -34,12 +37,12 @@ export class FencingRequests {
   constructor(
     private readonly host: DcHost,
     private readonly term: string,
-    private readonly ended: (action: GraphAction, completion: CompletionAction) => void,
+    private readonly ended: (action: FencingOrder, completion: CompletionAction) => void,
     private readonly recordAgain: (id: string) => void,
   ) {}
 
   /** @param timeout milliseconds */
-  begin(action: GraphAction, timeout: number): void {
+  begin(action: FencingOrder, timeout: number): void {
     const { node, parameters } = action;
     invariant(node, 'a fencing action has a target');
     const wanted = parameters['CRM_meta_stonith_action'];

@@ -1,4 +1,5 @@
 import type { GroupMember } from '../../clients/membership/membership.js';
+import type { Testimony } from '../interlock/holdings.js';
 
 /** What a controller says of itself when the group changes. */
 export interface Candidate {
@@ -18,6 +19,8 @@ export interface Candidate {
   readonly isLeaving: boolean;
   /** It is exiting, is being fenced, or has just resigned as DC. */
   readonly isUnfit: boolean;
+  /** Its interlock's state of lost and remote nodes. Absent from builds that have no interlock. */
+  readonly testimonies?: readonly Testimony[] | undefined;
 }
 
 function compareVersions(a: string, b: string): number {

@@ -12,7 +12,7 @@ export type OperationEvent =
   /** The executor did not take an action. */
   | { readonly kind: 'refused'; readonly action: ResourceAction; readonly reason: string }
   /** The action was recorded as pending, but never reached the executor. */
-  | { readonly kind: 'withdrawn'; readonly action: ResourceAction }
+  | { readonly kind: 'withdrawn'; readonly action: ResourceAction; readonly reason: string }
   | { readonly kind: 'ended'; readonly result: ActionResult }
   /** The DC that asked for the waiting actions is gone. */
   | { readonly kind: 'term-ended' }
@@ -54,7 +54,8 @@ interface OnNode {
 
 export type OperationEffect =
   | ({ readonly kind: 'describe'; readonly agent: AgentReference } & OnNode)
-  | { readonly kind: 'execute'; readonly action: ResourceAction }
+  /** `limit`: for the interlock, as in the transition. */
+  | { readonly kind: 'execute'; readonly action: ResourceAction; readonly limit?: number | undefined }
   | ({ readonly kind: 'cancel'; readonly request: Cancellation } & OnNode)
   | ({ readonly kind: 'forget'; readonly resource: string } & OnNode)
   /**
@@ -70,6 +71,9 @@ export type OperationEffect =
   /** Tell the DC of an end that the CIB does not tell of. */
   | { readonly kind: 'answer'; readonly answer: Answer }
   | LogEffect;
+
+/** The reason in the answer to an action that the interlock has refused. */
+export const INTERLOCKED = 'the interlock refused it';
 
 /** The end of an action that leaves no trace in the CIB. */
 export interface Answer {

@@ -62,6 +62,10 @@ export class HostedResources {
     return this.nodes.every(({ operations }) => operations.isQuiet);
   }
 
+  isAwaiting(key: string): boolean {
+    return this.nodes.some(({ operations }) => operations.isAwaiting(key));
+  }
+
   isBusyForOtherTerm(term: string): boolean {
     return this.nodes.some(({ operations }) => operations.isBusyForOtherTerm(term));
   }

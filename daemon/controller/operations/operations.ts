@@ -109,7 +109,7 @@ export class NodeOperations {
         this.end(this.synthesize(event.action, 'notConnected', event.reason));
         break;
       case 'withdrawn':
-        this.withdraw(event.action);
+        this.withdraw(event.action, event.reason);
         break;
       case 'ended':
         this.end(event.result);
@@ -152,6 +152,10 @@ export class NodeOperations {
   /** Transition keys of the running actions that change a resource's state. */
   get inFlight(): string[] {
     return [...this.pending].filter(([, request]) => changesState(request)).map(([key]) => key);
+  }
+
+  isAwaiting(key: string): boolean {
+    return this.pending.has(key);
   }
 
   /** Whether an action of another term is running that takes a resource away from this node. */
@@ -243,7 +247,7 @@ export class NodeOperations {
       this.record(pending, changesState(request) || action.parameters['CRM_meta_record_pending'] !== 'false');
     }
     if (!isPostponed(request)) this.pending.set(key, request);
-    this.effects.push({ kind: 'execute', action: request });
+    this.effects.push({ kind: 'execute', action: request, ...(action.limit !== undefined && { limit: action.limit }) });
     if (isPostponed(request)) {
       const exitStatus = action.expected;
       this.effects.push({ kind: 'answer', answer: { key, exitStatus } });
@@ -455,10 +459,10 @@ export class NodeOperations {
   }
 
   /** The pending entry has replaced the resource's last result, so it has to be probed again. */
-  private withdraw({ resource, action, userData: key }: ResourceAction): void {
-    this.log('notice', `Cancelling ${action} of ${resource} on ${this.node.name}: it could not be recorded in the CIB`);
+  private withdraw({ resource, action, userData: key }: ResourceAction, reason: string): void {
+    this.log('notice', `Cancelling ${action} of ${resource} on ${this.node.name}: ${reason}`);
     this.pending.delete(key);
-    this.forget(resource, { key, exitStatus: Exit.error, refused: 'cancelled' });
+    this.forget(resource, { key, exitStatus: Exit.error, refused: reason });
   }
 
   /** Forget a resource altogether, so that it is probed again. */

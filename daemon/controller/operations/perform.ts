@@ -55,7 +55,7 @@ export class OperationEffects {
   withdrawHeld(): void {
     for (const effect of this.writeAhead.clear())
       if (effect.kind === 'execute' && activates(effect.action))
-        this.step({ kind: 'withdrawn', action: effect.action });
+        this.step({ kind: 'withdrawn', action: effect.action, reason: 'it could not be recorded in the CIB' });
       else this.emit(effect);
   }
 

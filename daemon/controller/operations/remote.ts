@@ -71,6 +71,12 @@ export class RemoteNodes {
     return this.byName.values();
   }
 
+  /** The nodes whose connections work and stay here, each with its launcher if it is a guest. */
+  get connected(): Map<string, string | undefined> {
+    const working = [...this.connections].filter(([, { isUp, isHandedOver }]) => isUp && !isHandedOver);
+    return new Map(working.map(([node, { start }]) => [node, start.parameters['CRM_meta_container']]));
+  }
+
   /** The writes that restore the state and history of the connected nodes. */
   history(): Request[] {
     return [...this.connections].flatMap(([node, { isUp, isHandedOver, isInherited }]) => {

@@ -2,6 +2,7 @@ import type { ControllerRequest } from '../../clients/controller/controller.js';
 import type { FencingAction } from '../../clients/fencer/fencer.js';
 import type { RequestResult } from '../clients/requests.js';
 import type { Candidate } from '../election/election.js';
+import type { Entry } from '../interlock/holdings.js';
 import type { NodeLoad } from '../nodes/load.js';
 import type { Answer, MigrationObsolete } from '../operations/effects.js';
 import type { GraphAction } from '../transition/graph.js';
@@ -52,5 +53,7 @@ export type ControllerMessage =
   /** A client of the sender asks another node's controller. */
   | { readonly kind: 'request'; readonly to: number; readonly id: number; readonly request: ControllerRequest }
   | { readonly kind: 'response'; readonly to: number; readonly id: number; readonly outcome: RequestResult }
+  /** Sent only while all controllers have an interlock, which their candidacies show. */
+  | { readonly kind: 'interlock'; readonly boot?: string | undefined; readonly entries: readonly Entry[] }
   /** How busy the sender's node is. */
   | { readonly kind: 'load'; readonly load: NodeLoad };

@@ -21,6 +21,25 @@ const ACTION = {
   maintenance: maybe([{ node: 'string', isOn: 'boolean' }]),
   lockedAt: 'number',
   inCib: 'boolean',
+  limit: maybe('number'),
+} as const;
+
+const HOLDER = { node: 'string', resource: 'string' } as const;
+const HOLDING = { ...HOLDER, role: 'string', launcher: maybe('string') } as const;
+const ENTRIES = {
+  claim: { ...HOLDING, limit: 'number', source: maybe('string'), key: 'string' },
+  report: HOLDING,
+  migration: HOLDER,
+  down: { node: 'string', boot: maybe('string') },
+} as const;
+
+const TESTIMONY = {
+  node: 'string',
+  boot: maybe('string'),
+  isRemote: 'boolean',
+  launcher: maybe('string'),
+  started: ['string'],
+  promoted: ['string'],
 } as const;
 
 const CANDIDATE = {
@@ -35,6 +54,7 @@ const CANDIDATE = {
   hasServed: 'boolean',
   isLeaving: 'boolean',
   isUnfit: 'boolean',
+  testimonies: maybe([TESTIMONY]),
 } as const;
 
 const node = maybe('string');
@@ -83,6 +103,7 @@ export const CONTROLLER_PROTOCOL: GroupProtocol<ControllerMessage> = {
         id: 'number',
         outcome: { value: 'any', error: maybe({ code: 'string', message: 'string' }) },
       },
+      interlock: { boot: maybe('string'), entries: [{ $kinds: ENTRIES }] },
       load: { load: { strain: 'string', capacity: 'number', limit: maybe('number') } },
     },
   },

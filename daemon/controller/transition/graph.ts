@@ -78,6 +78,8 @@ export interface GraphAction {
   readonly lockedAt: number;
   /** A history to be deleted is that in the CIB, whoever's it was. */
   readonly inCib: boolean;
+  /** How many nodes may hold the role that it enters; the interlock enforces this. */
+  readonly limit?: number | undefined;
 }
 
 const KINDS = { rsc_op: 'resource', crm_event: 'cluster', pseudo_event: 'pseudo' } as const;
@@ -157,6 +159,7 @@ function readAction(element: Element): GraphAction {
       .map((node) => ({ node: node.id ?? '', isOn: isTrue(node.get('node_in_maintenance')) })),
     lockedAt: int(element.get('shutdown-lock'), 0),
     inCib: element.get('mode') === 'cib',
+    limit: int(element.get('interlock-limit'), undefined),
   };
 }
 

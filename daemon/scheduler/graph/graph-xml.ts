@@ -8,6 +8,7 @@ import { Element } from '../../../cib/xml/element.js';
 import { actionAttributes, attributesElement } from './attributes.js';
 import { nodesToMaintain } from './graph.js';
 import { graphKey } from './key.js';
+import { interlockLimits } from './limits.js';
 
 const HEADER = ['cluster-delay', 'fencing-timeout'] as const;
 
@@ -23,13 +24,16 @@ export function graphXml(cluster: Cluster, { synapses }: Graph, transitionId = 1
   root.set('transition_id', String(transitionId));
   if (Number.parseInt(option('migration-limit'), 10) > 0) root.set('migration-limit', option('migration-limit'));
   if (cluster.recheckBy > 0) root.set('recheck-by', String(cluster.recheckBy));
-  for (const synapse of synapses) root.append(synapseXml(cluster, synapse));
+  const limitOf = interlockLimits(cluster);
+  for (const synapse of synapses) root.append(synapseXml(cluster, synapse, limitOf(synapse.action)));
   return root;
 }
 
-function synapseXml(cluster: Cluster, { id, priority, action, inputs }: Synapse): Element {
+function synapseXml(cluster: Cluster, { id, priority, action, inputs }: Synapse, limit: number | undefined): Element {
   const element = new Element('synapse', { id: String(id), ...(priority > 0 && { priority: String(priority) }) });
-  element.append(new Element('action_set', {}, [actionXml(cluster, action)]));
+  const xml = actionXml(cluster, action);
+  if (limit !== undefined) xml.set('interlock-limit', String(limit));
+  element.append(new Element('action_set', {}, [xml]));
   const triggers = inputs.map((input) => new Element('trigger', {}, [eventXml(input)]));
   element.append(new Element('inputs', {}, triggers));
   return element;

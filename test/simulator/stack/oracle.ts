@@ -21,6 +21,8 @@ export class Oracle {
   violation: string | undefined;
   /** Until the cluster has recovered from a failed or lying agent, a dependant may outlive what it depends on. */
   checksDependencies = true;
+  /** The interlock is a second line of defence, so its action shows a fault in the first. */
+  allowsRefusals = false;
   readonly allowances: Allowances;
   /** Fenced since the cluster last recovered. */
   private readonly fenced = new Set<string>();
@@ -45,6 +47,7 @@ export class Oracle {
       this.orphaned.add(report);
       if (site.log.length === MAX_LOG_LINES) this.fail('the cluster is in a busy loop');
       if (/Invariant violated|internal error|did not send .* result/.test(line)) this.fail(line);
+      if (line.includes('Interlock refused') && !this.allowsRefusals) this.fail(line);
     };
   }
 

@@ -1,0 +1,42 @@
+/**
+ * How many nodes may hold a resource's role when an action gives it to one more. The controllers' interlock enforces
+ * this. There is no limit wherever the configuration lets the scheduler start a copy beside one that may be active.
+ */
+import { currentTerm } from '../../../cib/cluster/history/order.js';
+import type { Action } from '../../../cib/cluster/model/action.js';
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { cloneOf, within } from '../../../cib/cluster/model/relations.js';
+import type { Clone } from '../../../cib/cluster/model/resource.js';
+import { isTrue } from '../../../cib/options/boolean.js';
+
+const ACTIVATING = new Set(['start', 'promote', 'migrate_from']);
+
+export type Limits = (action: Action) => number | undefined;
+
+/** A CIB that names no DC term is Pacemaker's, and gets the graph that it would calculate. */
+export function interlockLimits(cluster: Cluster): Limits {
+  const { fencingEnabled, text } = cluster.options;
+  if (!fencingEnabled || !isTrue(text.get('start-interlock')) || currentTerm(cluster) === undefined)
+    return () => undefined;
+  const managed = new Map<Clone, boolean>();
+  const isManaged = (clone: Clone): boolean => {
+    if (!managed.has(clone)) managed.set(clone, isWhollyManaged(clone));
+    return managed.get(clone) === true;
+  };
+  return ({ resource, task, pseudo }) => {
+    if (!resource || pseudo || !ACTIVATING.has(task)) return undefined;
+    if (resource.requires !== 'fencing' && resource.requires !== 'unfencing') return undefined;
+    // The stop of its container counts as its own.
+    if (resource.launcher) return undefined;
+    const clone = cloneOf(resource);
+    if (!clone || (resource.unique && task !== 'promote')) return 1;
+    // An unmanaged instance keeps its role, even beyond the maximum.
+    if (!isManaged(clone)) return undefined;
+    if (task === 'promote') return Math.max(1, clone.promotedMax);
+    // Instances beyond `clone-max` count until they have stopped, and a migrating one is on two nodes.
+    const instances = clone.children.length;
+    return resource.migratable || instances >= cluster.nodes.length ? undefined : instances;
+  };
+}
+
+const isWhollyManaged = (clone: Clone): boolean => [...within(clone)].every(({ managed }) => managed);
