@@ -33,6 +33,10 @@ export type Facts = ReadonlyMap<string, Fact>;
 /** Joins the values of a setting that is defined more than once. */
 const AND_ALSO = ' & ';
 
+/** Whether a setting has this value in a definition that hides further ones. */
+export const hidesOthers = (fact: Fact | undefined, value: string | undefined): boolean =>
+  value !== undefined && fact?.value.startsWith(value + AND_ALSO) === true;
+
 const SETS = new Set(['instance_attributes', 'meta_attributes', 'utilization', 'cluster_property_set']);
 const RESOURCES = new Set(['primitive', 'template', 'group', 'clone', 'master', 'bundle']);
 const AGENT = ['class', 'provider', 'type', 'template'];

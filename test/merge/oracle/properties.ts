@@ -1,6 +1,6 @@
 /** The promises of merge, undo and rollback. Each function returns those that a result breaks. */
 import { gainedAccess } from './access.js';
-import { differences, type Facts, objectsOf } from './facts.js';
+import { differences, type Facts, hidesOthers, objectsOf } from './facts.js';
 import { areUnrelated, kindsEdited } from './related.js';
 import { type Apply, isReplayable, outcomes, replayStep } from './replay.js';
 import { rollbackFaults } from './rollback.js';
@@ -82,9 +82,11 @@ async function replayAlike(apply: Apply, state: State, step: Step): Promise<Stat
  * Which set a tool writes to depends on the sets that exist. So a later command can leave a hidden second definition
  * of a setting that it would not have left without the undone change. The undo keeps it, behind the same value.
  */
-function withLaterDefinitions(alone: Facts, later: Facts): Facts {
-  const hidesOthers = (key: string, value: string): boolean => later.get(key)?.value.startsWith(`${value} & `) ?? false;
-  return new Map([...alone].map(([key, fact]) => [key, (hidesOthers(key, fact.value) && later.get(key)) || fact]));
+function withLaterDefinitions(alone: Facts, { base, theirs }: Versions): Facts {
+  const later = new Map([...theirs.facts].filter(([key, { value }]) => base.facts.get(key)?.value !== value));
+  return new Map(
+    [...alone].map(([key, fact]) => [key, (hidesOthers(later.get(key), fact.value) && later.get(key)) || fact]),
+  );
 }
 
 /** @param versions `base` has the change, `mine` is from before it, and `theirs` has the later changes too */
@@ -103,7 +105,7 @@ export async function checkUndo(
   let alone = isReplayable(later) && !isUnclear ? start : undefined;
   for (const step of later) alone &&= await replayAlike(replayer.apply, alone, step);
   if (alone) {
-    const expected = withLaterDefinitions((await replayer.normalize(alone)).facts, versions.theirs.facts);
+    const expected = withLaterDefinitions((await replayer.normalize(alone)).facts, versions);
     const details = mismatches(expected, versions.result.facts);
     return [...found, ...violations('undo equals the later commands alone', details)];
   }

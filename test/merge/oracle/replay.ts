@@ -9,7 +9,7 @@
  * - Some sides cannot be replayed (`isReplayable`). Their merges are checked fact by fact instead.
  */
 import type { Command } from '../run/command.js';
-import { differences, edits } from './facts.js';
+import { differences, edits, hidesOthers } from './facts.js';
 import { namesIn, translate } from './names.js';
 import type { State, Step } from './state.js';
 
@@ -45,7 +45,11 @@ export async function replayStep(apply: Apply, state: State, step: Step): Promis
   const next = await apply(state, { ...command, line: translate(command.line, names), ...input });
   if (next) return next;
   const effects = differences(before.facts, after.facts).filter((key) => after.facts.get(key)?.form !== 'order');
-  return effects.every((key) => state.facts.get(key)?.value === after.facts.get(key)?.value) ? state : undefined;
+  const isThere = (key: string): boolean => {
+    const [found, wanted] = [state.facts.get(key), after.facts.get(key)?.value];
+    return found?.value === wanted || hidesOthers(found, wanted);
+  };
+  return effects.every(isThere) ? state : undefined;
 }
 
 /** The outcome of every order that can be run, starting with all of `one` before `other`. */

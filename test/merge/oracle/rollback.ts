@@ -93,7 +93,7 @@ export function rollbackFaults(states: Versions): { lost: string[]; dropped: str
     if (lost.has(owner)) return key !== owner || found !== undefined || !existsOnItsOwn(owner, versions.mine, lost);
     if (wanted?.mentions.some((id) => lost.has(id)) || (entry !== undefined && contested.has(entry))) return true;
     if (entry !== undefined && entry !== key && unsure.has(entry)) return true;
-    if (isHeld(key, removed, versions)) return true;
+    if (isHeld(key, removed, versions) || isRedefined(key, versions)) return true;
     // Deleting a member is a later change to a constraint, which may then stay as it is.
     const [trial, later, result] = [states.base, states.theirs, states.result].map(
       ({ facts }) => facts.get(key)?.value,
@@ -108,6 +108,13 @@ export function rollbackFaults(states: Versions): { lost: string[]; dropped: str
     faults[isLost ? 'lost' : later === trial ? 'kept' : 'dropped'].push(explain(key, versions, LABELS));
   }
   return faults;
+}
+
+/** A setting that was defined later in another set of its object does not return: it could hide the later value. */
+function isRedefined(key: string, { base, theirs, result }: Compared): boolean {
+  const setting = (each: string): string => each.replace(/#\S+/, '');
+  const isRival = (other: string): boolean => other !== key && theirs.has(other) && setting(other) === setting(key);
+  return !theirs.has(key) && !result.has(key) && differences(base, theirs).some(isRival);
 }
 
 /** A resource that was stopped or unmanaged through one of the trial's containers stays so without it. */
