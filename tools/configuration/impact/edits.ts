@@ -16,6 +16,25 @@ interface Answer {
 /** By the revision of a workspace, or by a CIB that does not change. */
 const answers = new WeakMap<object, Answer>();
 
+type StatusReply = Awaited<ReturnType<CibClient['call']>>;
+
+/** Gives the current status section. */
+export type StatusReader = () => Promise<StatusReply>;
+
+const queryStatus = (client: CibClient): Promise<StatusReply> => client.call({ operation: 'query', section: 'status' });
+
+/** Request the status now, so that the daemon serialises it while the caller does other work. */
+export function prefetchStatus(client: CibClient): StatusReader {
+  const early = queryStatus(client).catch(() => undefined);
+  return async () => {
+    const [reply, { version }] = await Promise.all([
+      early,
+      client.call({ operation: 'query', options: { noChildren: true } }),
+    ]);
+    return reply && isSame(reply.version, version) ? reply : queryStatus(client);
+  };
+}
+
 /**
  * What edits would set going, given the status as it is.
  * @param at milliseconds since 1970-01-01 UTC
@@ -24,9 +43,10 @@ export async function impactOfEdits(
   { base, cib, revision = cib }: Edits,
   client: CibClient,
   at: number,
+  readStatus: StatusReader = () => queryStatus(client),
 ): Promise<Impact> {
   const { predict } = await import('./predict.js');
-  const { output: status, version } = await client.call({ operation: 'query', section: 'status' });
+  const { output: status, version } = await readStatus();
   const known = answers.get(revision);
   if (known && at - known.at < FRESH && isSame(known.version, version)) return known.impact;
   const impact = await predict(withStatus(base, status), withStatus(cib, status), at);

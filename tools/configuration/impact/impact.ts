@@ -19,7 +19,10 @@ export interface Effect {
   readonly subject: string;
   readonly from?: string;
   readonly to?: string;
+  /** As `crm_simulate` gives it. */
   readonly reason?: string;
+  /** What in the change leads to it. */
+  readonly cause?: string;
   /** It should be done, and cannot. */
   readonly blocked: boolean;
   readonly interrupts: boolean;
@@ -41,10 +44,34 @@ export function impactText({ effects, unknown, stalled }: Impact, isShadow = fal
   if (stalled !== undefined) lines.push(`  * ${stalled}\n`);
   if (lines.length === 0) return 'Nothing will be started, stopped or moved.\n';
   const when = isShadow ? 'Planned actions after `cib commit`' : 'Planned actions';
-  return `${when}:\n${lines.join('')}`;
+  return `${when}:\n${lines.join('')}${countText(effects)}\n`;
 }
 
-function effectText({ what, subject, from, to, reason, blocked }: Effect): string {
+/** By the start of the action's name. The first four are always counted. */
+const OUTCOMES: readonly (readonly [outcome: string, actions: RegExp])[] = [
+  ['started', /^Start/],
+  ['stopped', /^Stop/],
+  ['moved', /^(?:Move|Migrate)/],
+  ['restarted', /^(?:Restart|Recover)/],
+  ['reloaded', /^Reload/],
+  ['promoted', /^(?:Promote|Re-promote)/],
+  ['demoted', /^Demote/],
+  ['fenced', /^Fence \((?!on\))/],
+];
+
+function countText(effects: readonly Effect[]): string {
+  const count = (some: readonly Effect[]): number => new Set(some.map(({ subject }) => subject)).size;
+  const counts = OUTCOMES.map(([outcome, actions]) => ({
+    outcome,
+    count: count(effects.filter(({ what, blocked }) => !blocked && actions.test(what))),
+  }));
+  counts.push({ outcome: 'blocked', count: count(effects.filter(({ blocked }) => blocked)) });
+  const shown = counts.filter((each, at) => at < 4 || each.count > 0);
+  return `Total: ${shown.map((each) => `${each.count} ${each.outcome}`).join(', ')}`;
+}
+
+function effectText({ what, subject, from, to, reason: given, cause, blocked }: Effect): string {
+  const reason = cause ?? given;
   const place = from && to && from !== to ? ` from ${from} to ${to}` : (to ?? from) ? ` on ${to ?? from}` : '';
   return `${what.padEnd(8)} ${subject}${place}${reason ? ` (${reason})` : ''}${blocked ? ' - blocked' : ''}`;
 }

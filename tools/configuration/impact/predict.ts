@@ -6,6 +6,7 @@ import { upgradeConfigured } from '../../../cib/upgrade/configured.js';
 import { type Element, equal } from '../../../cib/xml/element.js';
 import { stallOf } from '../../../daemon/scheduler/graph/stall.js';
 import { schedule } from '../../../daemon/scheduler/schedule.js';
+import { causeOf, type Evidence, type Moment } from './causes.js';
 import type { Effect, Predict } from './impact.js';
 
 /** What runs goes on meanwhile. */
@@ -17,9 +18,14 @@ export const predict: Predict = async (given, changed, now) => {
     const after = await scheduleConfigured(changed, now);
     const [wanted, stall] = [effectsOf(after), stallOf(after)];
     // What would happen anyway is nobody's impact.
-    const before = !stall && areAllEdited(wanted, given, changed) ? undefined : await scheduleConfigured(given, now);
+    const evidence = evidenceOf({ before: given, after: changed }, after, now);
+    const before = !stall && areAllEdited(wanted, evidence) ? undefined : await evidence.traced('before');
     const anyway = new Set((before ? effectsOf(before) : []).map(keyOf));
-    const effects = wanted.filter((effect) => !anyway.has(keyOf(effect)));
+    const effects: Effect[] = [];
+    for (const effect of wanted.filter((each) => !anyway.has(keyOf(each)))) {
+      const cause = await causeOf(effect, evidence);
+      effects.push(cause === undefined ? effect : { ...effect, cause });
+    }
     const interrupts = effects.some((effect) => effect.interrupts && !effect.blocked);
     const isNewStall = stall && before && !stallOf(before);
     return isNewStall ? { effects, interrupts: true, stalled: stall.text } : { effects, interrupts };
@@ -30,25 +36,36 @@ export const predict: Predict = async (given, changed, now) => {
 };
 
 /** The scheduler knows the latest series of schemas, and clusters may have an older one for years. */
-export const scheduleConfigured = async (cib: Element, now: number): Promise<Cluster> =>
-  schedule((await upgradeConfigured(cib)).root, { now });
+export const scheduleConfigured = async (cib: Element, now: number, explain = false): Promise<Cluster> =>
+  schedule((await upgradeConfigured(cib)).root, { now, explain });
+
+function evidenceOf(cibs: Readonly<Record<Moment, Element>>, cluster: Cluster, now: number): Evidence {
+  const primitivesIn = (cib: Element): Map<string | undefined, Element> => {
+    const within = (parent: Element | undefined): Element[] =>
+      parent?.elements().flatMap((each) => (each.name === 'primitive' ? each : within(each))) ?? [];
+    return new Map(within(cib.child('configuration')?.child('resources')).map((each) => [each.id, each]));
+  };
+  const findRenames = async (): Promise<Map<string, string>> => {
+    const { changedObjects } = await import('../changes.js');
+    const changes = changedObjects(cibs.before, cibs.after);
+    return new Map(changes.flatMap(({ id, earlier }) => (earlier && earlier.id !== id ? [[earlier.id, id]] : [])));
+  };
+  const traces: Partial<Record<Moment, Promise<Cluster>>> = {};
+  let renames: Promise<Map<string, string>> | undefined;
+  return {
+    primitives: { before: primitivesIn(cibs.before), after: primitivesIn(cibs.after) },
+    cluster,
+    traced: (moment) => (traces[moment] ??= scheduleConfigured(cibs[moment], now, true)),
+    renames: () => (renames ??= findRenames()),
+  };
+}
 
 /** Is all of it about resources that the change itself creates or redefines? That spares a second scheduler run. */
-function areAllEdited(effects: readonly Effect[], before: Element, after: Element): boolean {
-  const subjects = new Set(effects.map(({ subject }) => withoutInstance(subject)));
-  if (subjects.size === 0) return true;
-  const primitivesIn = (cib: Element): Map<string | undefined, Element> => {
-    const elements = [...(cib.child('configuration')?.child('resources')?.walk() ?? [])];
-    return new Map(
-      elements.filter(({ name, id }) => name === 'primitive' && subjects.has(id ?? '')).map((each) => [each.id, each]),
-    );
-  };
-  const [old, edited] = [primitivesIn(before), primitivesIn(after)];
-  const isEdited = (id: string): boolean => {
-    const [was, is] = [old.get(id), edited.get(id)];
+function areAllEdited(effects: readonly Effect[], { primitives }: Evidence): boolean {
+  return effects.every(({ subject }) => {
+    const [was, is] = [primitives.before, primitives.after].map((each) => each.get(withoutInstance(subject)));
     return is !== undefined && (!was || !equal(was, is));
-  };
-  return [...subjects].every(isEdited);
+  });
 }
 
 const keyOf = ({ what, subject, from, to }: Effect): string => [what, subject, from, to].join('\u0000');

@@ -19,7 +19,7 @@ t.test('impact says what will happen because of the edits', async (t) => {
 t.test('what is new is told without what would happen anyway', async (t) => {
   const { run, output } = configure(t.testdir());
   t.ok(await run('property stonith-enabled=false', 'commit force', 'primitive fresh ocf:pacemaker:Dummy', 'impact'));
-  t.match(output(), /Planned actions:\n {2}\* Start +fresh on \w+\n$/);
+  t.match(output(), /Planned actions:\n {2}\* Start +fresh on \w+ \(created\)\nTotal: 1 started.*\n$/);
 });
 
 t.test('nothing may come of an edit', async (t) => {
@@ -45,9 +45,9 @@ t.test('a shadow copy interrupts nothing until it goes to the cluster', async (t
   t.ok(await run('property stonith-enabled=false', 'commit force', 'cib new trial withstatus'));
   output();
   t.ok(await run('delete vip', 'impact', 'commit'), 'nobody is asked');
-  t.match(output(), /^(Planned actions after `cib commit`:\n {2}\* Stop +vip on alpha.*\n){2}$/);
+  t.match(output(), /^(Planned actions after `cib commit`:\n {2}\* Stop +vip on alpha.*\nTotal: .*\n){2}$/);
   t.notOk(await run('cib commit trial'));
-  t.match(output(), /^Planned actions:\n {2}\* Stop +vip on alpha.*\n.*Do you want to commit/);
+  t.match(output(), /^Planned actions:\n {2}\* Stop +vip on alpha.*\nTotal: .*\n.*Do you want to commit/);
   t.match(saved(), 'primitive id="vip"');
   t.ok(await run('cib commit trial'));
   t.notMatch(saved(), 'primitive id="vip"');

@@ -1,0 +1,84 @@
+import t from 'tap';
+import { runTool } from '../../../../shell/tool.js';
+import { cibWith } from '../../../harness/cib.js';
+import { bench, CONFIGURE } from '../../harness.js';
+
+const directory = t.testdir();
+
+const START = [
+  'property stonith-enabled=false',
+  'node 1: n1',
+  'node 2: n2',
+  'primitive a ocf:test:Dummy params x=1 y=1 meta target-role=Started',
+  'location home a 100: n1',
+];
+const B = 'primitive b ocf:test:Dummy';
+const PROMOTABLE = `${B}; clone k b meta promotable=true; location boss k role=Promoted 100: n1`;
+
+/** The plan for some edits of a cluster that has settled, without its heading. */
+async function planFor(configured: string, edits: string): Promise<string[]> {
+  const { run, output, session, file } = bench(directory, {
+    cib: cibWith({}),
+    now: Date.UTC(2026, 0, 1),
+    options: { force: true },
+  });
+  const must = async (...lines: string[]) => {
+    if (!(await run(...lines))) throw new Error(output());
+  };
+  session.stack.push(CONFIGURE);
+  await must(...START, ...configured.split('; ').filter(Boolean), 'commit');
+  const settled = ['--xml-file', file, '--quorum', 'true', '-u', 'n1', '-u', 'n2', '--simulate', '--save-output'];
+  const { status, complaints } = await runTool(session, 'crm_simulate', [...settled, file]);
+  if (status !== 0) throw new Error(complaints);
+  await session.useShadow(undefined);
+  await must(...edits.split('; '));
+  output();
+  await must('impact');
+  return output().replace(/ +/g, ' ').replaceAll(' * ', '').trimEnd().split('\n').slice(1);
+}
+
+const CASES: readonly (readonly [configured: string, edits: string, ...actions: string[]])[] = [
+  ['', 'delete a', 'Stop a on n1 (deleted)'],
+  ['', B, 'Start b on n2 (created)'],
+  ['', 'rename a z', 'Start z on n1 (renamed from a)', 'Stop a on n1 (renamed to z)'],
+  ['', 'set a.x 2', 'Restart a on n1 (parameter x changed)'],
+  ['', 'set a.target-role Stopped', 'Stop a on n1 (target-role is Stopped)'],
+  [`${B} meta target-role=Stopped`, 'set b.target-role Started', 'Start b on n2 (target-role is no longer Stopped)'],
+  ['', 'property stop-all-resources=true', 'Stop a on n1 (stop-all-resources is set)'],
+  ['', 'node n1 attributes standby=on', 'Move a from n1 to n2 (n1 in standby)'],
+  ['node n1 attributes standby=on', 'node n1 attributes standby=off', 'Move a from n2 to n1 (n1 no longer in standby)'],
+  ['', 'location ban a -inf: n1', 'Move a from n1 to n2 (location constraint ban)'],
+  ['', 'location ban a rule -inf: #uname eq n1', 'Move a from n1 to n2 (location constraint ban)'],
+  ['', 'location better a 200: n2', 'Move a from n1 to n2 (location constraint better)'],
+  ['location ban a -inf: n1', 'delete ban', 'Move a from n2 to n1 (location constraint ban no longer applies)'],
+  [B, 'colocation near inf: b a', 'Move b from n2 to n1 (colocation near with a)'],
+  [
+    `${B}; order after a b`,
+    'set a.x 2',
+    'Restart a on n1 (parameter x changed)',
+    'Restart b on n2 (ordered after the start of a)',
+  ],
+  [
+    `${B}; order after a b`,
+    'set a.target-role Stopped',
+    'Stop a on n1 (target-role is Stopped)',
+    'Stop b on n2 (depends on a, which will not run)',
+  ],
+  [
+    PROMOTABLE,
+    'location better k role=Promoted 200: n2',
+    'Demote b:0 on n1 (promoted on n2 instead)',
+    'Promote b:1 on n2 (location constraint better)',
+  ],
+];
+
+for (const [configured, edits, ...actions] of CASES) {
+  t.test(`the plan for '${edits}' gives its causes`, async (t) => {
+    t.same((await planFor(configured, edits)).slice(0, -1), actions);
+  });
+}
+
+t.test('a plan ends with a count', async (t) => {
+  const edits = 'delete b; location ban a -inf: n1; primitive c ocf:test:Dummy; primitive d ocf:test:Dummy';
+  t.equal((await planFor(B, edits)).at(-1), 'Total: 2 started, 1 stopped, 1 moved, 0 restarted');
+});
