@@ -24,7 +24,7 @@ export const DOWNTIME = object({
 export const AUDIT = command({
   name: 'audit',
   summary: 'Audit the cluster for single points of failure',
-  help: 'Simulates the failure of each node and the permanent local failure of each active resource, one at a time, and lists the resources that would stop, be promoted elsewhere, lose instances or move. For a failed node it also predicts the downtime of each recovered resource. `nodes` or `resources` limits the audit to those. The command fails if any resource would go down, or if the ordering constraints have a cycle. Each failure costs one scheduler run.',
+  help: 'Simulates the failure of each node and the permanent local failure of each active resource, one at a time, gives its verdict, and lists the resources that would stop, be promoted elsewhere, lose instances or move. For a failed node it also predicts the downtime of each recovered resource. `nodes` or `resources` limits the audit to those. The command fails if any resource would go down, or if the ordering constraints have a cycle. Each failure costs one scheduler run.',
   examples: ['audit', 'audit nodes'],
   grammar: flags('nodes', 'resources'),
   output: list(
@@ -52,7 +52,8 @@ export const AUDIT = command({
         import('../../../daemon/simulation/audit.js'),
         import('../../../tools/health/report.js'),
       ]);
-    const streams = session.options.format === 'text';
+    const isText = session.options.format === 'text';
+    const showsProgress = isText && session.isOnTerminal;
     const faults = existingFaults(cib, session.now().getTime());
     for (const fault of faults) session.say('error', fault);
     const consequences: Consequence[] = [];
@@ -60,11 +61,14 @@ export const AUDIT = command({
     const request = { nodes: all || given.has('nodes'), resources: all || given.has('resources') };
     for (const each of audit(cib, { ...request, ...(await localAuditOptions(session, cib)) })) {
       consequences.push(each);
-      // There may be many: show each as it is known
-      if (streams) session.console.out(consequenceText(each));
+      if (showsProgress) session.console.err(`\r${consequences.length} simulated`);
     }
-    if (streams) session.console.out(auditSummary(consequences, faults));
+    if (showsProgress) session.console.err('\r\x1b[K');
+    if (isText) {
+      const harmfulFirst = consequences.toSorted((a, b) => Number(isHarmful(b)) - Number(isHarmful(a)));
+      session.console.out(auditSummary(consequences, faults) + harmfulFirst.map(consequenceText).join(''));
+    }
     const failed = faults.length > 0 || consequences.some(isHarmful);
-    return { failed, ...(streams ? {} : { value: consequences }) };
+    return { failed, ...(isText ? {} : { value: consequences }) };
   },
 });
