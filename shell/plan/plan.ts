@@ -1,4 +1,5 @@
 import { type Element, equal } from '../../cib/xml/element.js';
+import type { ObjectChange } from '../../tools/configuration/changes.js';
 import type { ConfiguredObject } from '../../tools/configuration/objects.js';
 import { objectKey } from '../../tools/configuration/objects.js';
 import { list, maybe, object, oneOf, type Shape, text } from '../answer/shape.js';
@@ -60,9 +61,12 @@ export async function planOf(before: Element, after: Element, secret?: RegExp): 
   const kept = new Set(made.objects.map(objectKey));
   const isRenamePossible =
     old.objects.some((each) => !kept.has(objectKey(each))) && made.objects.some((each) => !known.has(objectKey(each)));
-  const renames = isRenamePossible
-    ? await renamesBetween(before, after, known, kept)
-    : new Map<string, ConfiguredObject>();
+  const changes = isRenamePossible
+    ? (await import('../../tools/configuration/changes.js')).changedObjects(before, after)
+    : [];
+  const renames = renamesAmong(changes, known, kept);
+  // A reference that follows a rename is no change of its own.
+  const meant = renames.size > 0 ? new Set(changes.map(objectKey)) : undefined;
   const renamed = new Set(renames.values());
   const gone = old.sorted(old.objects.filter((object) => !kept.has(objectKey(object)) && !renamed.has(object)));
   const planned = ({ kind, id }: ConfiguredObject, was: string | undefined, is: string | undefined): PlannedChange => ({
@@ -79,7 +83,7 @@ export async function planOf(before: Element, after: Element, secret?: RegExp): 
       const former = renames.get(objectKey(object));
       if (former) return [{ ...planned(object, old.text(former), made.text(object)), renamedFrom: former.id }];
       const was = known.get(objectKey(object));
-      if (was && equal(was.element, object.element)) return [];
+      if (was && (equal(was.element, object.element) || meant?.has(objectKey(object)) === false)) return [];
       const [earlier, text] = [was && old.text(was), made.text(object)];
       return earlier === text ? [] : [planned(object, earlier, text)];
     }),
@@ -87,15 +91,13 @@ export async function planOf(before: Element, after: Element, secret?: RegExp): 
 }
 
 /** By the key of a new object: the vanished one that it was. */
-async function renamesBetween(
-  before: Element,
-  after: Element,
+function renamesAmong(
+  changes: readonly ObjectChange[],
   known: ReadonlyMap<string, ConfiguredObject>,
   kept: ReadonlySet<string>,
-): Promise<Map<string, ConfiguredObject>> {
-  const { changedObjects } = await import('../../tools/configuration/changes.js');
+): Map<string, ConfiguredObject> {
   return new Map(
-    changedObjects(before, after).flatMap(({ earlier, change, ...object }) => {
+    changes.flatMap(({ earlier, change, ...object }) => {
       const former = change === 'update' && earlier && !kept.has(objectKey(earlier)) && known.get(objectKey(earlier));
       return former && !known.has(objectKey(object)) ? [[objectKey(object), former]] : [];
     }),
@@ -105,16 +107,30 @@ async function renamesBetween(
 /** Without the backslash that joins a line to the next: it goes and comes with lines that stay. */
 const linesOf = (text: string | undefined): string[] => text?.split(/ \\\n|\n/) ?? [];
 
-const MARKS = { create: '+', update: '~', delete: '-' } as const;
-
-/** For people: what goes is marked -, what comes +. */
+/** A created or deleted object is its statement, marked + or -. A changed one has a heading above its lines. */
 export function planText(changes: readonly PlannedChange[], { state, id: heading }: Paint = PLAIN): string {
-  const colored = (line: string): string => (line.startsWith('+') ? state.ok(line) : state.error(line));
+  const colored = (line: string): string => (line.trimStart().startsWith('+') ? state.ok(line) : state.error(line));
   return changes
-    .flatMap(({ change, kind, id, renamedFrom, lines }) => [
-      heading(`${MARKS[change]} ${kind} ${id}${renamedFrom === undefined ? '' : ` (renamed from ${renamedFrom})`}`),
-      ...lines.map((line) => `    ${colored(line)}`),
-    ])
+    .flatMap(({ change, kind, id, renamedFrom, lines }) => {
+      if (change !== 'update') return lines.map((line) => colored(line.replace('\t', '    ')));
+      const title = `~ ${kind} ${id}${renamedFrom === undefined ? '' : ` (renamed from ${renamedFrom})`}`;
+      const ids = new Set([id, renamedFrom]);
+      return [heading(title), ...withoutNames(lines, kind, ids).map((line) => colored(`    ${line}`))];
+    })
     .map((line) => `${line}\n`)
     .join('');
+}
+
+/** Without what the heading says, and without the first line if nothing else in it changed. */
+function withoutNames(lines: readonly string[], kind: string, ids: ReadonlySet<string | undefined>): string[] {
+  const parts = lines.map((line) => {
+    const [, keyword, id, rest = ''] = /^. (\S+) (\S+?):?(?: (.*))?$/.exec(line) ?? [];
+    const isFirst = keyword === kind && ids.has(id);
+    return { mark: line[0], text: isFirst ? rest : line.slice(2).trimStart(), isFirst };
+  });
+  const [was, is] = parts.filter(({ isFirst }) => isFirst);
+  const isSame = was !== undefined && was.text === is?.text;
+  return parts
+    .filter(({ text, isFirst }) => text !== '' && !(isFirst && isSame))
+    .map(({ mark, text }) => `${mark} ${text}`);
 }

@@ -249,7 +249,7 @@ export const CONFIGURE_ROWS: LevelRows = {
       { run: ['configure save DIR/x', 'configure apply DIR/x'], prints: 'Nothing to change.\n' },
       {
         run: ['configure save DIR/x', 'configure delete both', 'configure apply DIR/x'],
-        prints: '+ tag both\n    + tag both vip c\n',
+        prints: '+ tag both vip c\n',
         bench: { options: { force: true } },
       },
     ],

@@ -27,8 +27,8 @@ t.test('a file is applied once, and again to no effect', async (t) => {
   t.ok(await run(`configure apply ${file} --plan`));
   t.equal(result().status, 2, 'there is something to do');
   const plan = output();
-  for (const line of ['+ primitive db', '~ primitive vip', '    - \tparams ip=10.0.0.1', '- colocation web-with-vip']) {
-    t.ok(plan.includes(`${line}\n`), line);
+  for (const line of ['+ primitive db ', '~ primitive vip\n    - params ip=10.0.0.1\n', '- colocation web-with-vip ']) {
+    t.ok(plan.includes(line), line);
   }
   t.equal(saved(), before, 'a plan changes nothing');
   t.ok(await run(`configure apply ${file}`));
