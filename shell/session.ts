@@ -1,7 +1,7 @@
 import type { Element } from '../cib/xml/element.js';
 import type { Sleep } from '../daemon/clients/cib/changes.js';
 import type { CibClient, LiveClient } from '../daemon/clients/cib/client.js';
-import { forced } from '../daemon/clients/cib/forced.js';
+import { forced, noting } from '../daemon/clients/cib/forced.js';
 import type { Workspace } from '../tools/configuration/workspace/workspace.js';
 import type { SetupContext, ToolRun } from '../tools/setup/context.js';
 import type { Login, Runner } from '../tools/setup/remote/runner.js';
@@ -131,7 +131,12 @@ export class Session implements SetupContext {
     const { SteadyClient } = await import('../daemon/clients/cib/steady.js');
     const { watchingTrials } = await import('../tools/configuration/trial/watch.js');
     const client = new SteadyClient(first as LiveClient, open as () => Promise<LiveClient>);
-    return watchingTrials(client, this.now, (text) => this.say('warning', text));
+    const subcommand = () => (this.prompter || this.line > 0 ? this.command.replaceAll('.', ' ') : undefined);
+    return watchingTrials(
+      noting(client, () => ({ subcommand: subcommand() })),
+      this.now,
+      (text) => this.say('warning', text),
+    );
   }
 
   /**

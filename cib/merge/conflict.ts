@@ -29,6 +29,8 @@ export interface Conflict extends Versions<Side> {
   readonly path: string;
   /** Id of the element, or of the nearest one around it that has one. */
   readonly id: string | undefined;
+  /** The object that it is in, or else the section, in each version that has that. */
+  readonly owners: Versions<Element | undefined>;
   /** The attribute; the element as a whole, or its place, if absent. */
   readonly attribute?: string;
   /** A new reference, by one side, to the element that the other side deleted or replaced. */

@@ -21,6 +21,12 @@ interface Details extends Pick<Conflict, 'attribute' | 'referrer'> {
   readonly sides?: Versions<Side>;
 }
 
+function ownerOf(unit: Unit): Unit {
+  const { parent } = unit.appearance;
+  const isSection = parent?.element('base')?.name === 'configuration';
+  return unit.isObject || isSection || !parent ? unit : ownerOf(parent);
+}
+
 /** The state of a merge: a unit takes the change of the side that changed it, unless something else was decided. */
 export class Decisions {
   readonly conflicts: Conflict[] = [];
@@ -137,6 +143,7 @@ export class Decisions {
       element,
       path: pathOf(element),
       id: nearestId(element),
+      owners: eachVersion((version) => ownerOf(unit).element(version)),
       ...details,
       ...(sides ?? eachVersion((version) => unit.element(version))),
     };

@@ -19,6 +19,17 @@ export interface Request {
   readonly schema?: string | undefined;
   /** The change is taken back if it is not confirmed in so many milliseconds; the daemon alone does that. */
   readonly confirmWithin?: number | undefined;
+  /** The daemon adds this to the origin. */
+  readonly note?: Note | undefined;
+}
+
+/** What a client says about one change, for the journal. */
+export interface Note {
+  readonly comment?: string | undefined;
+  /** Name of the shadow copy that is committed. */
+  readonly shadow?: string | undefined;
+  /** The command that a shell read from its input, which its own command line does not show. */
+  readonly subcommand?: string | undefined;
 }
 
 export type Operation =
@@ -70,6 +81,8 @@ export interface Origin {
   readonly node?: string;
   /** Command line, for the journal. */
   readonly command?: string;
+  readonly comment?: string;
+  readonly shadow?: string;
 }
 
 /** Superuser of a CIB, beside root. */

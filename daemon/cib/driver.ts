@@ -309,10 +309,10 @@ export class Driver {
   }
 
   private notify(clients: readonly number[], { payload, configuration, isRoutine }: CommittedUpdate, job: Job): void {
-    const { user = 'root', client = '', command } = job.request.origin ?? {};
+    const { user = 'root', client = '', command, comment } = job.request.origin ?? {};
     if (configuration && (job.client !== NOBODY || job.rollback) && !client.startsWith('pacemaker-')) {
       const version = /"to":"([^"]*)"/.exec(payload)?.[1] ?? '';
-      const event = { kind: 'configuration', version, user, client, command: verbOf(command) } as const;
+      const event = { kind: 'configuration', version, user, client, command: verbOf(command), comment } as const;
       this.world.log('debug', `Configuration changed by client ${client} (user ${user})`, event);
     }
     // A tool that waits for its reply gets it first.

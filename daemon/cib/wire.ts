@@ -59,6 +59,8 @@ export const CIB_PROTOCOL: GroupProtocol<ReplicaMessage<Update>> = {
             client: 'string',
             node: maybe('string'),
             command: maybe('string'),
+            comment: maybe('string'),
+            shadow: maybe('string'),
           }),
         },
       },

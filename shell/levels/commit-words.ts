@@ -1,5 +1,6 @@
 /** The options that `configure commit` and `cib commit` share. */
 import type { Party } from '../../cib/merge/conflict.js';
+import type { Note } from '../../cib/operations/request.js';
 import { CibError } from '../../cib/result/error.js';
 import type { CibClient } from '../../daemon/clients/cib/client.js';
 import { free } from '../grammar/expectation.js';
@@ -15,6 +16,7 @@ export interface CommitWords {
   prefer?: Party;
   /** Milliseconds. */
   confirmWithin?: number;
+  note?: Note;
 }
 
 const OPPOSITES: Readonly<Record<string, string>> = {
@@ -34,6 +36,7 @@ export function commitWords(reader: Reader, session: Session, allowed: readonly 
     if (word === 'force') words.force = true;
     else if (word === 'mine' || word === 'theirs') words.prefer = word;
     else if (word === 'merge' || word === 'replace') words.mode = word;
+    else if (word === 'comment') words.note = { comment: reader.any(free('<text>')) };
     else {
       const minutes = Number(reader.take(/\d+(\.\d+)?/, free('<minutes>'))?.[0] ?? '10');
       if (minutes === 0) reader.fail('Expected a number of minutes', reader.at - 1);

@@ -83,14 +83,13 @@ export async function conflictPolicy(
   line: string,
   prefer: Party | undefined,
 ): Promise<ConflictPolicy> {
-  const choose = (description: string): Promise<Party | undefined> => {
-    session.narrate(`${session.console.paint.state.warn('Conflict')} in ${description}\n`);
-    return session.choose('Keep (m)ine, keep (t)heirs, or (a)bort? ', ['mine', 'theirs']);
-  };
+  const secret = await secretNames(session);
+  const shown = () => import('./conflicts.js');
   return {
     prefer,
-    choose: session.canChoose ? choose : undefined,
-    secret: await secretNames(session),
+    chooser: session.canChoose ? (await shown()).chooserFor(session, secret) : undefined,
+    describe: async (conflict) => (await shown()).conflictLines(conflict, secret),
+    secret,
     advice: `resolve with \`${line} mine\` or \`${line} theirs\`, or on a terminal one by one`,
   };
 }
@@ -100,6 +99,7 @@ export async function commitRequest(session: Session, line: string, words: Commi
   return {
     ...(await conflictPolicy(session, line, words.prefer)),
     confirmWithin: words.confirmWithin,
+    note: words.note,
     call: { withoutQuorum: words.force },
     reviewer: await reviewerFor(session, { force: words.force, logsImpact: true }),
   };

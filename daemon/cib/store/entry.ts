@@ -26,6 +26,9 @@ export interface JournalEntry {
   readonly user: string;
   readonly client: string;
   readonly command?: string;
+  readonly comment?: string;
+  /** Name of the shadow copy that was committed. */
+  readonly shadow?: string;
   /** Where it was made. */
   readonly node?: string;
   readonly from: Version;

@@ -70,6 +70,8 @@ export type { HistoryRange, JournalEntry };
 
 /** What decides which CIB is meant. */
 export interface ClientEnvironment extends LocationEnvironment {
+  /** Comment on each change, for the journal. */
+  readonly CIB_comment?: string | undefined;
   readonly CIB_file?: string | undefined;
   readonly CIB_shadow?: string | undefined;
   readonly CIB_shadow_dir?: string | undefined;

@@ -1,3 +1,4 @@
+import type { Note } from '../../../cib/operations/request.js';
 import type { CibClient } from './client.js';
 
 /** The same connection, with another `call`. */
@@ -9,6 +10,16 @@ export const withCall = <Client extends CibClient>(client: Client, call: CibClie
       return typeof value === 'function' ? value.bind(target) : value;
     },
   });
+
+/** The same connection, but the journal gets a note on its changes. What a request says itself goes first. */
+export function noting<Client extends CibClient>(client: Client, note: () => Note): Client {
+  return withCall(client, (request) => {
+    if (request.operation === 'query') return client.call(request);
+    const given = [note(), request.note ?? {}].flatMap((each) => Object.entries(each));
+    const fields = given.filter(([, value]) => value !== undefined);
+    return client.call(fields.length > 0 ? { ...request, note: Object.fromEntries(fields) } : request);
+  });
+}
 
 /** The same connection, but its changes are also accepted in a partition without quorum. */
 export function forced<Client extends CibClient>(client: Client): Client {

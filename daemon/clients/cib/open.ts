@@ -22,7 +22,9 @@ export async function openCib(
   const { openLive } = await import('./live.js');
   const [first, ...rest] = process.argv.slice(2);
   const words = first === program ? rest : [first, ...rest];
-  return openLive(env, program, { command: [program, ...words].join(' ').trim() });
+  const client = await openLive(env, program, { command: [program, ...words].join(' ').trim() });
+  const comment = env.CIB_comment;
+  return comment ? (await import('./forced.js')).noting(client, () => ({ comment })) : client;
 
   async function openFile(backend: 'file' | 'shadow', path: string): Promise<CibClient> {
     const { FileClient } = await import('./file.js');

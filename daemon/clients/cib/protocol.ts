@@ -1,4 +1,4 @@
-import type { CallOptions, Operation, Origin, Request, Version } from '../../../cib/operations/request.js';
+import type { CallOptions, Note, Operation, Origin, Request, Version } from '../../../cib/operations/request.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { serialize } from '../../../cib/xml/serialize.js';
@@ -50,11 +50,12 @@ interface Header {
   readonly schema?: string | undefined;
   readonly options?: CallOptions | undefined;
   readonly confirmWithin?: number | undefined;
+  readonly note?: Note | undefined;
   /** Of a transaction; each carries its input as a text. */
   readonly requests?: readonly (Header & { readonly input?: string | undefined })[] | undefined;
 }
 
-function headerOf({ operation, section, xpath, schema, options, confirmWithin, requests }: Request): Header {
+function headerOf({ operation, section, xpath, schema, options, confirmWithin, note, requests }: Request): Header {
   return {
     operation,
     section,
@@ -62,6 +63,7 @@ function headerOf({ operation, section, xpath, schema, options, confirmWithin, r
     schema,
     options,
     confirmWithin,
+    note,
     requests: requests?.map((item) => ({ ...headerOf(item), input: item.input && serialize(item.input) })),
   };
 }
@@ -95,7 +97,8 @@ export class RequestReader {
     const end = body.indexOf('\n');
     if (end < 0) throw malformed('no header');
     const line = body.slice(0, end + 1);
-    const request = { ...readHeader(parseJson(line), undefined, this.parse, 0), origin: this.origin };
+    const header = parseJson(line);
+    const request = { ...readHeader(header, undefined, this.parse, 0), origin: withNote(this.origin, header) };
     // A copy: engines let a part of a text hold on to the whole.
     if (end < LONGEST_KNOWN) this.known = { line: Buffer.from(line).toString(), request };
     return this.with(request, body, line);
@@ -104,6 +107,27 @@ export class RequestReader {
   private with(request: Request, body: string, { length }: string): Request {
     return body.length > length ? { ...request, input: this.parse(body.slice(length)) } : request;
   }
+}
+
+/** Characters of a change's comment. */
+const LONGEST_COMMENT = 500;
+
+function withNote(origin: Origin, header: unknown): Origin {
+  const note = isRecord(header) ? header['note'] : undefined;
+  if (note === undefined) return origin;
+  if (!isRecord(note)) throw malformed('note');
+  if ((optionalString(note, 'comment')?.length ?? 0) > LONGEST_COMMENT) {
+    throw new CibError('EINVAL', `a comment must not exceed ${LONGEST_COMMENT} characters`);
+  }
+  const comment = told(note, 'comment', LONGEST_COMMENT)?.trim();
+  const shadow = told(note, 'shadow', LONGEST_NAME);
+  const subcommand = told(note, 'subcommand', LONGEST_NAME);
+  return {
+    ...origin,
+    ...(comment && { comment }),
+    ...(shadow && { shadow }),
+    ...(subcommand && { command: `${origin.command ?? origin.client} ${subcommand}` }),
+  };
 }
 
 /** Milliseconds that a change may wait to be confirmed: others cannot make such a change meanwhile. */

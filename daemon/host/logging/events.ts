@@ -77,6 +77,7 @@ export type ClusterEvent =
       readonly client: string;
       /** Its first words. */
       readonly command?: string | undefined;
+      readonly comment?: string | undefined;
     }
   /** The cluster on this node. */
   | { readonly kind: 'started' | 'stopping' | 'stopped' }

@@ -4,17 +4,27 @@ import { CibError } from '../../../cib/result/error.js';
 import type { LiveClient } from '../../../daemon/clients/cib/client.js';
 import { pendingTrial } from '../../../daemon/clients/cib/trial.js';
 import { failedRollbacks } from '../../../tools/configuration/journal/dropped.js';
-import { revisionOf } from '../../../tools/configuration/journal/past.js';
-import { list, maybe, object, text } from '../../answer/shape.js';
-import { optional, word } from '../../grammar/argument.js';
-import { free } from '../../grammar/expectation.js';
+import type { PastChange } from '../../../tools/configuration/journal/objects.js';
+import { readJournal, revisionOf } from '../../../tools/configuration/journal/past.js';
+import { list, maybe, object, oneOf, text } from '../../answer/shape.js';
+import type { Grammar } from '../../grammar/argument.js';
+import { free, fromWorld } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
 import type { Session } from '../../session.js';
-import { loadTables, table } from '../../terminal/table.js';
+import { loadTables } from '../../terminal/table.js';
+import { secretNames } from '../secrets.js';
+import { logText } from './log-text.js';
 
 const DEFAULT_COUNT = 20;
+const OBJECT = fromWorld('<id>', (world) => world.ids());
 
-/** One change, as it is told. */
+export interface LoggedObject {
+  readonly change: 'create' | 'update' | 'delete';
+  readonly kind: string;
+  readonly id: string;
+  readonly renamedFrom?: string;
+}
+
 export interface LoggedChange {
   /** Version it led to, `admin_epoch.epoch.num_updates`. */
   readonly revision: string;
@@ -25,6 +35,11 @@ export interface LoggedChange {
   readonly command?: string;
   /** Where it was made. */
   readonly node?: string;
+  readonly comment?: string;
+  readonly shadow?: string;
+  readonly objects?: readonly LoggedObject[];
+  /** In one object's history: the lines that went and came. */
+  readonly lines?: readonly string[];
   /** Of a `commit confirm` that awaits confirmation: ISO 8601, UTC. */
   readonly deadline?: string;
   /** Why its rollback failed, until that is dismissed. */
@@ -48,30 +63,79 @@ function rollbackOf(
   return failure ? { rollbackFailure: failure.reason } : {};
 }
 
+function logged({ entry, objects }: PastChange): LoggedChange {
+  const { to, time, user, client, command, node, comment, shadow } = entry;
+  const loggedObjects = objects?.map(({ change, kind, id, earlier }) => ({
+    change,
+    kind: kind.name,
+    id,
+    ...(earlier && earlier.id !== id && { renamedFrom: earlier.id }),
+  }));
+  return {
+    revision: revisionOf(to),
+    time: new Date(time).toISOString(),
+    user,
+    client,
+    ...(command === undefined ? {} : { command }),
+    ...(node === undefined ? {} : { node }),
+    ...(comment === undefined ? {} : { comment }),
+    ...(shadow === undefined ? {} : { shadow }),
+    ...(loggedObjects && { objects: loggedObjects }),
+  };
+}
+
+/** What a change did to the objects that it lists, in crm syntax. */
+async function linesOf({ objects = [], versions }: PastChange, session: Session): Promise<string[]> {
+  const { planOf } = await import('../../plan/plan.js');
+  const plan = versions ? await planOf(versions.before, versions.after, await secretNames(session)) : [];
+  return plan.filter(({ id }) => objects.some((each) => each.id === id)).flatMap(({ lines }) => lines);
+}
+
+interface Selection {
+  readonly id: string | undefined;
+  readonly count: number;
+}
+
+const SELECTION: Grammar<Selection> = {
+  usage: '[<id>] [<count>]',
+  read(reader) {
+    const id = reader.take(/[^\d.+-].*/, OBJECT)?.[0];
+    reader.expect(free('<count>'));
+    const given = reader.done ? undefined : reader.any(free('<count>'));
+    const count = given === undefined ? DEFAULT_COUNT : Number(given);
+    if (!Number.isInteger(count) || count < 1) throw new CibError('EINVAL', `invalid number of changes '${given}'`);
+    return { id, count };
+  },
+};
+
+/** Oldest first. @throws CibError if the object is neither configured nor in the history */
+async function selected(session: Session, client: LiveClient, { id, count }: Selection): Promise<LoggedChange[]> {
+  const { pastChanges } = await import('../../../tools/configuration/journal/objects.js');
+  const journal = await readJournal(client, { configuration: true, ...(id === undefined && { last: count }) });
+  const isConfigured = journal.cib.some((element) => element.id === id || element.get('uname') === id);
+  const changes: LoggedChange[] = [];
+  for (const change of pastChanges(journal, id)) {
+    changes.unshift({ ...logged(change), ...(id !== undefined && { lines: await linesOf(change, session) }) });
+    if (changes.length === count) break;
+  }
+  if (id !== undefined && !isConfigured && changes.length === 0) {
+    throw new CibError('ENXIO', `object ${id} is neither configured nor in the history`);
+  }
+  return changes;
+}
+
 export const LOG = command({
   name: 'log',
   summary: 'List the changes of the configuration, newest last',
-  help: `Shows the revision, time, user, client and command of each change. Without a number, the last ${DEFAULT_COUNT} changes. Warns of a commit that awaits confirmation, and of failed rollbacks.`,
-  examples: ['log', 'log 100'],
-  grammar: optional(word(free('<count>'))),
-  async run(count, session) {
-    const last = count === undefined ? DEFAULT_COUNT : Number(count);
-    if (!Number.isInteger(last) || last < 1) throw new CibError('EINVAL', `invalid number of changes '${count}'`);
+  help: `Shows the revision, time, node, user and command of each change, then the objects that it created (+), changed (~) and deleted (-), its shadow copy and its comment. Without a number, the last ${DEFAULT_COUNT} changes.\n\nWith an ID, shows the history of that object, also under its former IDs, and on a terminal the lines that changed.\n\nWarns of a commit that awaits confirmation, and of failed rollbacks.`,
+  examples: ['log', 'log 100', 'log website'],
+  grammar: SELECTION,
+  async run(selection, session) {
     await loadTables(session);
     const journal = await journalOf(session);
-    const entries = await journal.history({ last, configuration: true });
+    const changes = await selected(session, journal, selection);
     const [trial, failures] = await Promise.all([pendingTrial(journal), failedRollbacks(journal)]);
-    const value = entries.map(
-      ({ to, time, user, client, command, node }): LoggedChange => ({
-        revision: revisionOf(to),
-        time: new Date(time).toISOString(),
-        user,
-        client,
-        ...(command === undefined ? {} : { command }),
-        ...(node === undefined ? {} : { node }),
-        ...rollbackOf(revisionOf(to), trial, failures),
-      }),
-    );
+    const value = changes.map((change) => ({ ...change, ...rollbackOf(change.revision, trial, failures) }));
     const warnings = [...failures.map(failureText), ...(trial ? [trialText(trial, session.now().getTime())] : [])];
     return { value, messages: warnings.map((text) => ({ level: 'warning', text })) };
   },
@@ -84,21 +148,24 @@ export const LOG = command({
       client: text(),
       command: maybe(text('Command line of the client')),
       node: maybe(text('Node on which the change was made')),
+      comment: maybe(text()),
+      shadow: maybe(text('Shadow copy that was committed')),
+      objects: maybe(
+        list(
+          'object',
+          object({
+            change: oneOf(['create', 'update', 'delete']),
+            kind: text('Object type'),
+            id: text(),
+            renamedFrom: maybe(text('Former ID')),
+          }),
+          'Absent if the history cannot tell',
+        ),
+      ),
+      lines: maybe(list('line', text(), "In one object's history: removed (-) and added (+) lines")),
       deadline: maybe(text('When this unconfirmed commit is rolled back: ISO 8601, UTC')),
       rollbackFailure: maybe(text('Why the rollback of this commit failed')),
     }),
   ),
-  render: {
-    text: (changes) =>
-      table(
-        ['REVISION', 'TIME (UTC)', 'NODE', 'USER', 'COMMAND'],
-        changes.map(({ revision, time, node, user, client, command }) => [
-          revision,
-          time.slice(0, 19).replace('T', ' '),
-          node ?? '',
-          user,
-          command ?? client,
-        ]),
-      ),
-  },
+  render: { text: logText },
 });

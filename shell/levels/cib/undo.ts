@@ -6,10 +6,10 @@ import { commitRequest } from '../review.js';
 import { journalOf } from './log.js';
 
 export const REVISION_AND_OPTIONS: Grammar<CommitWords & { revision: string }> = {
-  usage: '<revision> [mine|theirs] [force]',
+  usage: '<revision> [mine|theirs] [force] [comment <text>]',
   read: (reader, session) => ({
     revision: reader.any(free('<revision>')),
-    ...commitWords(reader, session, ['mine', 'theirs', 'force']),
+    ...commitWords(reader, session, ['mine', 'theirs', 'force', 'comment']),
   }),
 };
 

@@ -4,8 +4,7 @@ import { command } from '../../level.js';
 import { report } from '../../report.js';
 import type { Session } from '../../session.js';
 import { type CommitWords, checkConfirmable, commitWords, sayDeadline } from '../commit-words.js';
-import { Declined, reviewerFor } from '../review.js';
-import { secretNames } from '../secrets.js';
+import { conflictPolicy, Declined, reviewerFor } from '../review.js';
 
 interface CommitRequest extends CommitWords {
   /** Whatever it interrupts. */
@@ -26,9 +25,10 @@ export async function commitEdits(session: Session, request: CommitRequest): Pro
   const { commitReviewed } = await import('../../../tools/configuration/commit/commit.js');
   try {
     await commitReviewed(await session.cib(), workspace, {
-      prefer: request.prefer,
-      secret: await secretNames(session),
+      ...(await conflictPolicy(session, 'commit', request.prefer)),
+      advice: undefined,
       confirmWithin: request.confirmWithin,
+      note: request.note,
       call: { withoutQuorum: request.force },
       reviewer: await reviewerFor(session, { ...request, isShadow: session.env['CIB_shadow'] !== undefined }),
     });
@@ -59,22 +59,27 @@ async function tell(session: Session, error: CibError): Promise<void> {
   session.say('info', 'resolve with `commit mine` or `commit theirs`; non-conflicting changes are merged');
 }
 
-const WORDS = ['force', 'replace', 'mine', 'theirs', 'confirm'];
+const WORDS = ['force', 'replace', 'mine', 'theirs', 'confirm', 'comment'];
 
 const REQUEST: Grammar<CommitRequest> = {
-  usage: '[force] [replace] [mine|theirs] [confirm [<minutes>]]',
+  usage: '[force] [replace] [mine|theirs] [confirm [<minutes>]] [comment <text>]',
   read: (reader, session) => commitWords(reader, session, WORDS),
 };
 
 export const COMMIT = command({
   name: 'commit',
   summary: 'Commit the staged edits to the CIB',
-  help: 'Merges the edits with concurrent changes and verifies the result: new errors stop the commit unless `force` is given, warnings do not. On a terminal, shows the impact and asks for confirmation if a running resource would be interrupted.\n\nOn a conflict, nothing is written and both versions are shown, with the other author; `mine` or `theirs` selects the version to keep.\n\nWith `confirm`, the cluster rolls the commit back unless `confirm` follows within that many minutes (default: 10), even if this host fails. All edits become one change.',
-  examples: ['commit', 'commit force', 'commit confirm 5', 'commit mine'],
+  help: 'Merges the edits with concurrent changes and verifies the result: new errors stop the commit unless `force` is given, warnings do not. On a terminal, shows the impact and asks for confirmation if a running resource would be interrupted.\n\nA conflict shows the base and both versions, with the other author. On a terminal you keep one of them or edit the object; a script writes nothing. `mine` or `theirs` resolves all conflicts.\n\nWith `confirm`, the cluster rolls the commit back unless `confirm` follows within that many minutes (default: 10), even if this host fails. All edits become one change, which `cib log` shows with its `comment`.',
+  examples: ['commit', 'commit force', 'commit confirm 5', 'commit mine', 'commit comment "longer timeouts"'],
   grammar: REQUEST,
   waits: true,
   async run(request, session) {
-    checkConfirmable(await session.cib(), request);
+    const client = await session.cib();
+    checkConfirmable(client, request);
+    if (request.note && client.backend !== 'live') {
+      const hint = client.backend === 'shadow' ? '; give it to `cib commit`' : '';
+      session.say('warning', `only a running cluster records a comment${hint}`);
+    }
     return (await commitEdits(session, request)) ? undefined : { failed: true };
   },
 });

@@ -37,6 +37,8 @@ t.test('a cluster has a history', async (t) => {
     await run('cib log 1');
     t.match(output(), /^0\.3\.0 +\d{4}-\d\d-\d\d \d\d:\d\d:\d\d +\S+ +\S+ +crm/);
     t.equal(await run('cib log none'), false);
+    t.match(output(), /object none is neither configured nor in the history/);
+    t.equal(await run('cib log 0'), false);
     t.match(output(), /invalid number of changes/);
   });
 

@@ -3,7 +3,7 @@ import { type PatchChange, readPatchset, VERSION_ATTRIBUTES } from '../../../cib
 import { CibError } from '../../../cib/result/error.js';
 import { Element, equal } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
-import type { CibClient, JournalEntry, LiveClient } from '../../../daemon/clients/cib/client.js';
+import type { CibClient, HistoryRange, JournalEntry, LiveClient } from '../../../daemon/clients/cib/client.js';
 
 export const revisionOf = (version: JournalEntry['to']): string => Object.values(version).join('.');
 
@@ -46,10 +46,10 @@ export interface Journal {
   readonly entries: readonly JournalEntry[];
 }
 
-export async function readJournal(client: LiveClient): Promise<Journal> {
+export async function readJournal(client: LiveClient, range: HistoryRange = {}): Promise<Journal> {
   const { output: current } = await client.call({ operation: 'query' });
   if (!current) throw new CibError('ENXIO', 'No CIB!');
-  const entries = await client.history({});
+  const entries = await client.history(range);
   // Changes may have been made between the two requests.
   const last = entries.findLastIndex(({ from }) => revisionOf(from) === revisionIn(current));
   const isNewest = entries.slice(last + 1).every(({ to }) => revisionOf(to) !== revisionIn(current));

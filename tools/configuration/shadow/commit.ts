@@ -21,12 +21,13 @@ export interface Committed {
 /** Merge a copy's edits into the cluster as one change. @throws CibError, with nothing changed */
 export async function commitByMerge(branch: Branch, request: CommitRequest): Promise<Committed> {
   if (!branch.hasEdits) return { revision: undefined, warnings: [] };
-  const version = await commitReviewed(branch.client, branch.edits, branch.naming(request));
+  const note = { ...request.note, shadow: branch.shadow.store.name };
+  const version = await commitReviewed(branch.client, branch.edits, branch.naming({ ...request, note }));
   const revision = version && revisionOf(version);
   return { revision, warnings: await branch.markCommitted(request.confirmWithin ? revision : undefined) };
 }
 
-export interface ReplaceRequest extends Pick<WriteOptions, 'confirmWithin'> {
+export interface ReplaceRequest extends Pick<WriteOptions, 'confirmWithin' | 'note'> {
   /** Replace the status too. */
   readonly whole?: boolean;
 }
@@ -42,6 +43,7 @@ export async function commitByReplace(shadow: Shadow, client: CibClient, request
     section: whole ? undefined : 'configuration',
     input: whole ? shadow.cib : shadow.cib.child('configuration'),
     confirmWithin,
+    note: { ...request.note, shadow: shadow.store.name },
   });
   const revision = String(version.epoch) === current.get('epoch') ? undefined : revisionOf(version);
   const warnings = (await branch?.markCommitted(confirmWithin ? revision : undefined)) ?? [];

@@ -1,5 +1,5 @@
 import { configurationOf } from '../../../cib/merge/configuration.js';
-import type { CallOptions, Request, Version } from '../../../cib/operations/request.js';
+import type { CallOptions, Note, Request, Version } from '../../../cib/operations/request.js';
 import { diff } from '../../../cib/patch/diff.js';
 import { canBeGuarded, guardedPatch } from '../../../cib/patch/guarded.js';
 import { type Patchset, writePatchset } from '../../../cib/patch/patchset.js';
@@ -34,6 +34,7 @@ export interface WriteOptions {
   /** Milliseconds after which the daemon rolls the change back unless it is confirmed. */
   readonly confirmWithin?: number | undefined;
   readonly call?: CallOptions;
+  readonly note?: Note | undefined;
 }
 
 /** The configuration under its root, with an empty status. */
@@ -60,10 +61,10 @@ export async function writeOver(
   client: CibClient,
   { cib, version }: Current,
   wanted: Element,
-  { confirmWithin, call }: WriteOptions,
+  { confirmWithin, call, note }: WriteOptions,
 ): Promise<Version | undefined> {
   const { changes } = diff(configurationOf(cib), withBookkeepingOf(cib, wanted), { exact: true });
-  return changes.length === 0 ? undefined : patchAt(client, version, changes, { confirmWithin, options: call });
+  return changes.length === 0 ? undefined : patchAt(client, version, changes, { confirmWithin, note, options: call });
 }
 
 /**
@@ -91,7 +92,7 @@ async function patchAt(
   client: CibClient,
   { adminEpoch, epoch, numUpdates }: Version,
   changes: Patchset['changes'],
-  terms: Pick<Request, 'confirmWithin' | 'options'>,
+  terms: Pick<Request, 'confirmWithin' | 'note' | 'options'>,
 ): Promise<Version> {
   try {
     const input = writePatchset({

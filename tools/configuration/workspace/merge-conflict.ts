@@ -36,23 +36,27 @@ export interface Author {
   readonly revision: string;
 }
 
-/**
- * A line for each conflict: the object, both values and, if the journal is readable, who changed theirs when.
- * @param secret names of attributes whose values are hidden
- */
-export async function describeConflicts(
+export interface AttributedConflict {
+  readonly conflict: Conflict;
+  /** Who changed their side, if the journal is readable. */
+  readonly author: Author | undefined;
+}
+
+export async function attributeConflicts(
   client: CibClient,
   base: Element,
   conflicts: readonly Conflict[],
-  secret?: RegExp,
-): Promise<string[]> {
+): Promise<AttributedConflict[]> {
   const journal = await changesSince(client, revisionIn(base));
   return conflicts.map((conflict) => {
     const ids = idsInvolved(conflict);
     const entry = journal.findLast((change) => ids.some((id) => changedIds(change).has(id)));
-    return conflictText(conflict, secret) + (entry ? ` (${authorText(authorOf(entry))})` : '');
+    return { conflict, author: entry && authorOf(entry) };
   });
 }
+
+export const withAuthor = (text: string, author: Author | undefined): string =>
+  author ? `${text} (${authorText(author)})` : text;
 
 /** The ids under which the journal may have recorded their side of a conflict. */
 function idsInvolved({ id, attribute, base, theirs, referrer }: Conflict): string[] {
@@ -77,10 +81,7 @@ export const authorText = ({ user, command, time }: Author): string =>
   `${user} by '${command}' on ${time.slice(0, 19).replace('T', ' ')}`;
 
 export function conflictText(conflict: Conflict, secret?: RegExp): string {
-  const { kind, element, id, path, attribute, base, mine, theirs, referrer } = conflict;
-  const object = enclosingObject(element);
-  const part = [object?.element === element ? undefined : (id ?? path), attribute].filter(Boolean).join(' ');
-  const subject = [object && objectName(object), part].filter(Boolean).join(': ');
+  const { element, attribute, base, mine, theirs } = conflict;
   const show = (side: Side): string => {
     if (side === undefined) return base === undefined ? 'not set' : 'deleted';
     if (typeof side === 'string') return attribute === 'value' && isSecret(element, secret) ? HIDDEN : side;
@@ -90,9 +91,28 @@ export function conflictText(conflict: Conflict, secret?: RegExp): string {
     const isRenamed = kindOf(side) && side.id !== element.id;
     return (isRenamed ? `${side.id} ` : '') + summary(side, secret) + container;
   };
+  return `${subjectOf(conflict)}: was ${show(base)}, mine is ${show(mine)}, theirs is ${show(theirs)}${reasonOf(conflict)}`;
+}
+
+/** Stands above the three versions of the object, so it repeats only single values. */
+export function conflictHeadline(conflict: Conflict, secret?: RegExp): string {
+  const { kind, base, mine, theirs } = conflict;
+  const isElement = (side: Side): boolean => typeof side === 'object' && 'kind' in side;
+  if (![base, mine, theirs].some(isElement)) return conflictText(conflict, secret);
+  const deleted = mine ? 'theirs is deleted' : 'mine is deleted';
+  const what = kind === 'creation' ? 'created on both sides' : mine && theirs ? 'changed on both sides' : deleted;
+  return `${subjectOf(conflict)}: ${what}${reasonOf(conflict)}`;
+}
+
+function subjectOf({ element, id, path, attribute }: Conflict): string {
+  const object = enclosingObject(element);
+  const part = [object?.element === element ? undefined : (id ?? path), attribute].filter(Boolean).join(' ');
+  return [object && objectName(object), part].filter(Boolean).join(': ');
+}
+
+function reasonOf({ kind, referrer }: Conflict): string {
   const user = referrer && enclosingObject(referrer);
-  const use = user ? `; ${objectName(user)} now refers to it` : '';
-  return `${subject}: was ${show(base)}, mine is ${show(mine)}, theirs is ${show(theirs)}${use}${REASONS[kind] ?? ''}`;
+  return `${user ? `; ${objectName(user)} now refers to it` : ''}${REASONS[kind] ?? ''}`;
 }
 
 const REASONS: Partial<Record<ConflictKind, string>> = {

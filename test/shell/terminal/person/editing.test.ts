@@ -37,7 +37,7 @@ scene('what is edited takes effect when it is committed', async (t, person) => {
 });
 
 scene('the editor comes back at the line at fault', async (t, person) => {
-  const editor = editorOf(person, change('2s/10.0.0.1/"10/'), change('2s/"10/10.0.0.2/'));
+  const editor = editorOf(person, change('2s/10.0.0.1/"10/'), `cp "$file" "$HOME/seen"; ${change('2s/"10/10.0.0.2/')}`);
   const terminal = await person.begin({ env: { EDITOR: editor } });
   await terminal.dialogue(
     [`configure${ENTER}`, CONFIGURE],
@@ -48,7 +48,10 @@ scene('the editor comes back at the line at fault', async (t, person) => {
   t.same(more, []);
   t.notMatch(first, /^\+/);
   t.match(second, /^\+2 \//);
-  t.match(await terminal.dialogue([`show vip${ENTER}`, /monitor.*configure# $/s]), 'params ip=10.0.0.2');
+  t.match(readFileSync(join(person.home, 'seen'), 'utf8'), /ip="10 \\\n#>> ERROR: \S/, 'with the message below it');
+  const shown = await terminal.dialogue([`show vip${ENTER}`, /monitor.*configure# $/s]);
+  t.match(shown, 'params ip=10.0.0.2');
+  t.notMatch(shown, '>>');
 });
 
 scene('giving up leaves everything as it was', async (t, person) => {
@@ -96,7 +99,9 @@ scene('a conflict is shown and settled', async (t, person) => {
   const conflict = async (mine: string, theirs: string) => {
     await terminal.dialogue([`set vip.ip ${mine}${ENTER}`, CONFIGURE]);
     await meanwhile(person, `configure set vip.ip ${theirs}`);
-    return terminal.dialogue([`commit${ENTER}`, /ERROR.*configure# $/s]);
+    const shown = await terminal.dialogue([`commit${ENTER}`, /Keep .*\? $/]);
+    await terminal.dialogue([`abort${ENTER}`, /ERROR.*configure# $/s]);
+    return shown;
   };
   await terminal.dialogue([`configure${ENTER}`, CONFIGURE]);
   t.match(
@@ -109,6 +114,25 @@ scene('a conflict is shown and settled', async (t, person) => {
   t.match(await conflict('10.0.0.5', '10.0.0.6'), /was 10\.0\.0\.7, mine is 10\.0\.0\.5, theirs is 10\.0\.0\.6/);
   await terminal.dialogue([`commit theirs${ENTER}`, CONFIGURE]);
   t.match(person.saved, 'value="10.0.0.6"');
+});
+
+scene('a conflict is resolved in the editor', async (t, person) => {
+  const editor = editorOf(person, `cp "$file" "$HOME/seen"; ${change('/^#/!s/10.0.0.7/10.0.0.9/')}`);
+  const terminal = await person.begin({ env: { EDITOR: editor }, columns: 120 });
+  await terminal.dialogue([`configure${ENTER}`, CONFIGURE], [`set vip.ip 10.0.0.7${ENTER}`, CONFIGURE]);
+  await meanwhile(person, 'configure set vip.ip 10.0.0.8');
+  await meanwhile(person, 'resource meta vip set priority 3');
+  const shown = await terminal.dialogue([`commit${ENTER}`, /\(e\)dit, or \(a\)bort\? $/]);
+  const versions = ['base', 'mine', 'theirs'].map(
+    (version, at) => `${version} +primitive vip \\S+\\n +params ip=10.0.0.${[1, 7, 8][at]}\\n`,
+  );
+  t.match(shown, new RegExp(versions.join(' +')), 'all three versions, in crm syntax');
+  t.match(shown, /Keeping mine discards: primitive vip: attribute ip.*\nKeeping theirs discards: /);
+  await terminal.dialogue([`e${ENTER}`, CONFIGURE]);
+  t.match(readFileSync(join(person.home, 'seen'), 'utf8'), /^#>> +theirs .*^primitive vip .*ip=10.0.0.7/ms);
+  t.match(person.saved, 'value="10.0.0.9"');
+  t.match(person.saved, 'name="priority" value="3"', 'their other change stays');
+  t.notMatch(person.saved, '<!--');
 });
 
 scene('a change that is not confirmed is taken back, also when its author has gone', async (t, person) => {

@@ -15,14 +15,14 @@ scene('conflicts are resolved one by one, or the commit is aborted', async (t, p
   await terminal.dialogue(
     [`cib list${ENTER}`, /NAME +AGE +AHEAD +BEHIND +NOTE\ns +\d+[sm] +2 +2 +in use.*# $/s],
     [`cib diff${ENTER}`, /~ primitive vip\n.*timeout=40s\n +\+.*timeout=30s.*# $/s],
-    [`cib commit${ENTER}`, /node alpha: .*mine is 5, theirs is 6\nKeep .*\? $/],
-    [`m${ENTER}`, /primitive vip: .*\nKeep .*\? $/],
+    [`cib commit${ENTER}`, /node alpha: .*mine is 5, theirs is 6\n.*Keep .*\? $/s],
+    [`m${ENTER}`, /primitive vip: .*\nKeep .*\? $/s],
     [`a${ENTER}`, /nothing was changed/],
   );
   t.equal(person.saved, theirs);
   const single = person.start({ args: ['cib', 'commit', 's'], columns: 160 });
-  await single.shows(/node alpha: .*\nKeep .*\? $/);
-  await single.dialogue([`mine${ENTER}`, /primitive vip: .*\nKeep .*\? $/], [`t${ENTER}`, /committed 's'/]);
+  await single.shows(/node alpha: .*\nKeep .*\? $/s);
+  await single.dialogue([`mine${ENTER}`, /primitive vip: .*\nKeep .*\? $/s], [`t${ENTER}`, /committed 's'/]);
   t.match(person.saved, /name="rack" value="5".*timeout="40s"/s);
 });
 

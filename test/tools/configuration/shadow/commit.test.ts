@@ -62,18 +62,26 @@ scenario('a commit keeps the changes of others, however often it is repeated', a
 const CONFLICTS: readonly (readonly [mine: string, theirs: string, message: RegExp])[] = [
   ['set a.fake 1', 'set a.fake 2', /primitive a: .*was 0, mine is 1, theirs is 2/],
   ['set a.passwd new1', 'set a.passwd new2', /mine is \*+, theirs is \*+/],
-  ['delete a', 'set a.fake 2', /primitive a: .*mine is deleted, theirs is .*fake=2 passwd=\*/],
-  ['set b.fake 1', 'delete g b c', /group g: .*fake=1.*theirs is deleted/],
+  ['delete a', 'set a.fake 2', /primitive a: mine is deleted.*mine +\(deleted\).*theirs .*fake=2 passwd="\*/s],
+  [
+    'set b.fake 1',
+    'delete g b c',
+    /group g: theirs is deleted.*mine +group g b c\n.*primitive b .*fake=1.*theirs +\(deleted\)/s,
+  ],
   ['location l a 5: alpha', 'delete a', /location l now refers to it/],
   ['delete a', 'order o a d', /order o now refers to it/],
   ['rename a z', 'delete a', /primitive z: .*theirs is deleted/],
-  ['primitive x Dummy params fake=1', 'primitive x Dummy params state=2', /primitive x: was not set/],
-  ['primitive x Dummy', 'group x a', /primitive x: was not set/],
+  [
+    'primitive x Dummy params fake=1',
+    'primitive x Dummy params state=2',
+    /primitive x: created on both sides.*fake=1.*state=2/s,
+  ],
+  ['primitive x Dummy', 'group x a', /mine +primitive x Dummy\n.*theirs +group x a/],
   ['modgroup g add a', 'delete g', /group g: /],
   ['group h a', 'clone k a', /mine is in group h, theirs is in clone k/],
   ['delete b', 'delete c', /group g: was b c, mine is c, theirs is b/],
-  ['property one: batch-limit=1', 'property batch-limit=2', /mine is batch-limit=1, theirs is batch-limit=2/],
-  ['monitor a 10:20', 'monitor a 10s:30', /timeout=20.*timeout=30/],
+  ['property one: batch-limit=1', 'property batch-limit=2', /mine .*batch-limit=1.*theirs .*batch-limit=2/s],
+  ['monitor a 10:20', 'monitor a 10s:30', /timeout=20.*timeout=30/s],
 ];
 
 for (const [mine, theirs, message] of CONFLICTS) {
@@ -230,7 +238,7 @@ scenario('changes during the review and just before the write survive, under con
   });
   t.ok(reviews > 1, 'what is written was reviewed');
   t.match(await show(), /during.*late1.*late2.*late3.*mine/s);
-  t.match(await crm('cib status s'), /copy:\n\+ primitive next\n.*\nChanges in the cluster/);
+  t.match(await crm('cib status s'), /copy:\n\+ primitive next Dummy\nChanges in the cluster/);
 });
 
 for (const step of [1, 2, 3]) {

@@ -1,0 +1,42 @@
+/** `cib log` for people and for scripts. */
+import type { Session } from '../../session.js';
+import { table } from '../../terminal/table.js';
+import type { LoggedChange, LoggedObject } from './log.js';
+
+const MARKS = { create: '+', update: '~', delete: '-' } as const;
+
+/** Objects that are named before the rest is counted. */
+const NAMED_OBJECTS = 8;
+
+const objectText = ({ change, id, renamedFrom }: LoggedObject): string =>
+  `${MARKS[change]}${renamedFrom === undefined ? '' : `${renamedFrom}->`}${id}`;
+
+function objectsText(objects: readonly LoggedObject[] = []): string {
+  const more = objects.length - NAMED_OBJECTS;
+  return [...objects.slice(0, NAMED_OBJECTS).map(objectText), ...(more > 0 ? [`and ${more} more`] : [])].join(' ');
+}
+
+const firstColumns = ({ revision, time, node, user, client, command }: LoggedChange): string[] => [
+  revision,
+  time.slice(0, 19).replace('T', ' '),
+  node ?? '',
+  user,
+  command ?? client,
+];
+
+const shadowText = ({ shadow }: LoggedChange): string => (shadow === undefined ? '' : `(shadow copy ${shadow})`);
+const commentText = ({ comment }: LoggedChange): string => (comment === undefined ? '' : `# ${comment}`);
+
+/** A pipe gets a line for each change. On a terminal, what follows the command goes below its row. */
+export function logText(changes: readonly LoggedChange[], { isOnTerminal, console }: Session): string {
+  const rows = table(['REVISION', 'TIME (UTC)', 'NODE', 'USER', 'COMMAND'], changes.map(firstColumns)).split('\n');
+  const headings = rows.splice(0, rows.length - 1 - changes.length);
+  const { ok, error } = console.paint.state;
+  const lines = changes.flatMap((change, at) => {
+    const summary = [objectsText(change.objects), shadowText(change)].filter(Boolean).join('  ');
+    if (!isOnTerminal) return [rows[at], summary, commentText(change)].filter(Boolean).join('  ');
+    const diff = (change.lines ?? []).map((line) => (line.startsWith('+') ? ok(line) : error(line)));
+    return [rows[at], ...[commentText(change), summary, ...diff].filter(Boolean).map((line) => `    ${line}`)];
+  });
+  return [...headings, ...lines].map((line) => `${line}\n`).join('');
+}

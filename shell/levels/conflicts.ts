@@ -1,0 +1,105 @@
+/** Shows a merge conflict in crm syntax, and lets the user resolve it. */
+import type { Conflict, Party } from '../../cib/merge/conflict.js';
+import type { Element } from '../../cib/xml/element.js';
+import type { Chooser, Question } from '../../tools/configuration/commit/conflicts.js';
+import { kindOf } from '../../tools/configuration/kinds.js';
+import { type ConfiguredObject, enclosingObject, objectKey } from '../../tools/configuration/objects.js';
+import {
+  type AttributedConflict,
+  conflictHeadline,
+  withAuthor,
+} from '../../tools/configuration/workspace/merge-conflict.js';
+import { Workspace } from '../../tools/configuration/workspace/workspace.js';
+import type { Session } from '../session.js';
+import { ConfigurationPrinter } from '../syntax/printer.js';
+import { excerptOf } from './configure/excerpt.js';
+import { editExcerpt } from './external-editor.js';
+
+const VERSIONS = ['base', 'mine', 'theirs'] as const;
+type Version = (typeof VERSIONS)[number];
+
+/** Two creations of one name are different objects, so a side's own element goes before the conflict's owner. */
+function objectIn(conflict: Conflict, version: Version): ConfiguredObject | undefined {
+  const side = conflict[version];
+  const element = typeof side === 'object' && 'kind' in side ? side : conflict.owners[version];
+  return element && enclosingObject(element);
+}
+
+const rootOf = (element: Element): Element => (element.parent ? rootOf(element.parent) : element);
+
+const printers = new WeakMap<Element, ConfigurationPrinter>();
+
+/** Its statement, then those of the resources in it. */
+function statementsOf(object: ConfiguredObject, secret: RegExp | undefined): string[][] {
+  const root = rootOf(object.element);
+  const printer = printers.get(root) ?? new ConfigurationPrinter(root, secret);
+  printers.set(root, printer);
+  const keys = [...object.element.walk()]
+    .flatMap((part) => (kindOf(part) && enclosingObject(part)) ?? [])
+    .map(objectKey);
+  return keys
+    .flatMap((key) => printer.objects.find((each) => objectKey(each) === key) ?? [])
+    .map((each) => printer.text(each).split(/ \\\n|\n/));
+}
+
+/** The object in each version. Apart from its first line, what is the same in all is left out. */
+function versionLines(conflict: Conflict, secret: RegExp | undefined): string[] {
+  const versions = VERSIONS.map((version) => {
+    const object = objectIn(conflict, version);
+    return object && statementsOf(object, secret);
+  });
+  if (versions.every((statements) => statements === undefined)) return [];
+  const isAlone = versions.filter(Boolean).length === 1;
+  const differing = (statement: readonly string[], at: number): string[] => {
+    const counterparts = versions.flatMap((statements) =>
+      statements ? [at === 0 ? statements[0] : statements.find(([first]) => first === statement[0])] : [],
+    );
+    const isCommon = (line: string): boolean => !isAlone && counterparts.every((lines) => lines?.includes(line));
+    if (at > 0 && statement.every(isCommon)) return [];
+    return statement.filter((line, row) => row === 0 || !isCommon(line));
+  };
+  return VERSIONS.flatMap((version, at) => {
+    const lines = versions[at]?.flatMap(differing) ?? [versions[0] ? '(deleted)' : '(absent)'];
+    return lines.map((line, row) => `  ${(row === 0 ? version : '').padEnd(8)}${line.replace('\t', '  ')}`);
+  });
+}
+
+export const conflictLines = ({ conflict, author }: AttributedConflict, secret: RegExp | undefined): string[] => [
+  withAuthor(conflictHeadline(conflict, secret), author),
+  ...versionLines(conflict, secret),
+];
+
+export function chooserFor(session: Session, secret: RegExp | undefined): Chooser {
+  return {
+    choose: (question) => ask(session, question, secret),
+    edit: (merged, conflicts) => edit(session, merged, conflicts, secret),
+  };
+}
+
+function ask(session: Session, question: Question, secret: RegExp | undefined): Promise<Party | 'edit' | undefined> {
+  const discards = (['mine', 'theirs'] as const).flatMap((party) =>
+    question.discards[party].map((line) => `Keeping ${party} discards: ${line}`),
+  );
+  const lines = [...conflictLines(question, secret), ...discards];
+  session.narrate(`${session.console.paint.state.warn('Conflict')} in ${lines.join('\n')}\n`);
+  return session.console.runInTerminal && enclosingObject(question.conflict.element)
+    ? session.choose('Keep (m)ine, keep (t)heirs, (e)dit, or (a)bort? ', ['mine', 'theirs', 'edit'])
+    : session.choose('Keep (m)ine, keep (t)heirs, or (a)bort? ', ['mine', 'theirs']);
+}
+
+async function edit(
+  session: Session,
+  merged: Element,
+  conflicts: readonly Conflict[],
+  secret: RegExp | undefined,
+): Promise<Element | undefined> {
+  const workspace = new Workspace(merged);
+  const keys = new Set(
+    conflicts.flatMap((conflict) => VERSIONS.flatMap((version) => objectIn(conflict, version) ?? [])).map(objectKey),
+  );
+  const ids = workspace.objects.filter((object) => keys.has(objectKey(object))).map(({ id }) => id);
+  if (ids.length === 0) return merged;
+  const versions = new Set(conflicts.map((conflict) => versionLines(conflict, secret).join('\n')));
+  const preface = ['Write the version to commit. It has the changes of both sides that do not conflict.', ...versions];
+  return (await editExcerpt(session, await excerptOf(session, workspace, ids), preface)) ? workspace.cib : undefined;
+}

@@ -1,0 +1,74 @@
+/** Edits a part of the configuration in the user's editor. */
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { CibError } from '../../cib/result/error.js';
+import { decodeText } from '../../cib/xml/decode.js';
+import { readWhole } from '../../daemon/host/fs/read.js';
+import type { Session } from '../session.js';
+import type { Excerpt } from './configure/excerpt.js';
+
+/** Starts a line that we add for the user to read. It is removed again, because a comment would be stored. */
+const HINT = '#>> ';
+
+/**
+ * Reopens the editor until the text is accepted or the user gives up.
+ * @param preface hints above the text
+ * @returns whether the text was accepted, changed or not
+ */
+export async function editExcerpt(
+  session: Session,
+  excerpt: Excerpt,
+  preface: readonly string[] = [],
+): Promise<boolean> {
+  const directory = mkdtempSync(join(tmpdir(), 'crm-'));
+  try {
+    return await editUntilGood(session, excerpt, join(directory, excerpt.xml ? 'edit.xml' : 'edit.crm'), preface);
+  } finally {
+    rmSync(directory, { recursive: true, force: true });
+  }
+}
+
+const asHints = (texts: readonly string[]): string[] =>
+  texts.flatMap((text) => text.split('\n')).map((line) => `${HINT}${line}`.trimEnd());
+
+async function editUntilGood(session: Session, excerpt: Excerpt, file: string, preface: readonly string[]) {
+  const own = new Set(excerpt.text.split('\n'));
+  const isHint = (line: string): boolean => line.startsWith(HINT.trimEnd()) && !own.has(line);
+  const heading = asHints(preface);
+  let lines = excerpt.text.split('\n');
+  let error: CibError | undefined;
+  for (;;) {
+    const line = error?.place.line;
+    const messages = error ? asHints([`ERROR: ${error.message}`, ...error.details]) : [];
+    writeFileSync(file, [...heading, ...lines.toSpliced(line ?? 0, 0, ...messages)].join('\n'), { mode: 0o600 });
+    if (!(await openEditor(session, file, line && line + heading.length))) return false;
+    try {
+      lines = decodeText(readWhole(file))
+        .split('\n')
+        .filter((each) => !isHint(each));
+      if (lines.join('\n') !== excerpt.text) excerpt.take(lines.join('\n'));
+      return true;
+    } catch (thrown) {
+      if (!(thrown instanceof CibError)) throw thrown;
+      error = thrown;
+      for (const text of [error.located, ...error.details]) session.say('error', text);
+      if (session.options.force) return false;
+      if (!(await session.ask('Edit or discard changes (yes to edit, no to discard)?'))) return false;
+    }
+  }
+}
+
+/** Editors that take `+LINE`; others are just given the file. */
+const TAKES_LINE = /(^|\/)(vi|vim|nvim|view|emacs|emacsclient|nano|joe|jed|mg|micro|kak|ed)$/;
+
+async function openEditor(session: Session, file: string, line: number | undefined): Promise<boolean> {
+  const editor = session.env['EDITOR'] || 'vi';
+  const [program = 'vi', ...args] = editor.split(/\s+/);
+  const at = line !== undefined && TAKES_LINE.test(program) ? [`+${line}`] : [];
+  const status = (await session.console.runInTerminal?.(program, [...args, ...at, file])) ?? 127;
+  if (status === 0) return true;
+  const how = status === 127 ? 'cannot be run' : `exited with status ${status}`;
+  session.say('error', `the editor '${editor}' ${how}: nothing was changed`);
+  return false;
+}
