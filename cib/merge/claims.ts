@@ -67,7 +67,8 @@ export function checkRepeatedEntries(decisions: Decisions, draft: Draft): void {
     const sides = { ...eachVersion((version) => unit.element(version)), base: original.element('base') };
     const winner = decisions.conflict('value', unit, { sides });
     decisions.take(unit, winner);
-    if (original[winner]) decisions.take(original, winner);
+    // A rollback still removes the trial's own entry.
+    if (original[winner] && !decisions.isRollback) decisions.take(original, winner);
   }
 }
 

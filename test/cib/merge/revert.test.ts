@@ -79,6 +79,7 @@ const CASES: readonly (readonly [
     '',
     'role r: permission b',
   ],
+  ['tag t a', 'tag t a b', 'tag t a b b', 'tag t a b'],
   ['group g a b', 'delete b', 'delete g', '', '', 'primitive b'],
   ['role r read ref:a', 'role r write ref:b read ref:a', 'role r write ref:b deny ref:a', 'role r deny ref:a'],
 ];
