@@ -28,17 +28,20 @@ const PAGES = [
 /** It comes from the distribution, so it has no command table here. */
 const DISTRIBUTED_AGENT = /^fence_ipmilan /;
 /** These change nothing, so they can be repeated until a failover has finished. */
-const QUERY = /^status$|--dry-run$/;
+const QUERY = /^status$|^history why |--dry-run$/;
+/** An incident's times and durations differ from run to run, and so does the new node. */
+const withoutTimes = (text: string): string =>
+  stable(text).replace(/(?:\d{4}-\d\d-\d\d )?\d\d:\d\d:\d\d|\d+\.\ds|(?<= to node)\d/g, '#');
 
 const { directory, env, lab, sh } = await startLab(t, 3);
 symlinkSync(join(CHECKOUT, 'build'), join(directory, 'build'));
 /** The README kills node1. */
 const run = (script: string): Promise<ShellRun> => sh(script, 'node3');
 
-const runUntilMatch = (script: string, pattern: RegExp): Promise<ShellRun> =>
+const runUntilMatch = (script: string, pattern: RegExp, mask = stable): Promise<ShellRun> =>
   runUntil(
     () => run(script),
-    (output) => pattern.test(stable(output)),
+    (output) => pattern.test(mask(output)),
   );
 
 /** An example as a line for a POSIX shell. */
@@ -50,13 +53,14 @@ async function follow(t: Test, examples: readonly Example[]): Promise<void> {
   let environment = '';
   for (const example of examples) {
     const line = lineOf(example);
-    const pattern = outputPattern(example);
+    const mask = example.command.startsWith('history why ') ? withoutTimes : stable;
+    const pattern = outputPattern(example, mask);
     if (/^(export|unset) /.test(line)) environment += `${line}; `;
     let result: ShellRun;
     if (line.startsWith('crm lab ')) result = await lab(...line.split(' ').slice(2));
-    else if (QUERY.test(example.command)) result = await runUntilMatch(line, pattern);
+    else if (QUERY.test(example.command)) result = await runUntilMatch(line, pattern, mask);
     else result = await run(environment + line);
-    t.match(stable(result.output), pattern, line);
+    t.match(mask(result.output), pattern, line);
     t.equal(result.status !== 0, /ERROR|"errors"/.test(example.output), 'exit status');
     if (line.startsWith('crm lab kill'))
       t.match((await runUntilMatch("stonith_admin --history '*'", /successful/)).output, /successful/);

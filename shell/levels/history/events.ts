@@ -20,13 +20,15 @@ async function tell(explorer: Explorer, kind?: 'node' | 'resource', names: reado
     const lines = await (kind === 'resource' ? explorer.resourceEvents(names) : explorer.events(kind, names));
     return { value: lines, messages: silence(lines, names) };
   }
-  const messages = [...story.clocks].flatMap(([node, error]): Message[] => {
+  return { value: story.events, messages: [...clockWarnings(story.clocks), ...silence(story.events, names)] };
+}
+
+export const clockWarnings = (clocks: ReadonlyMap<string, number>): Message[] =>
+  [...clocks].flatMap(([node, error]): Message[] => {
     if (Math.abs(error) < TOLERABLE) return [];
     const text = `the clock of ${node} is ${(Math.abs(error) / 1000).toFixed(1)} s ${error > 0 ? 'ahead' : 'behind'}`;
     return [{ level: 'warning', text }];
   });
-  return { value: story.events, messages: [...messages, ...silence(story.events, names)] };
-}
 
 /** That there is nothing of what was asked for is worth a word: its name may be wrong. */
 const silence = (found: Told, names: readonly string[]): Message[] =>

@@ -1,5 +1,6 @@
 import { level } from '../define.js';
 import { EVENTS, NODE_EVENTS, RESOURCE_EVENTS } from './events.js';
+import { INCIDENTS, WHY } from './incidents.js';
 import { DIFF, SHOW, WDIFF } from './inputs.js';
 import { DETAIL, EXCLUDE, INFO, LATEST, LIMIT, LOG, REFRESH, SETNODES, SOURCE } from './logs.js';
 import { SESSION } from './session.js';
@@ -18,6 +19,8 @@ export const HISTORY = level({
     LATEST,
     REFRESH,
     SETNODES,
+    INCIDENTS,
+    WHY,
     EVENTS,
     RESOURCE_EVENTS,
     NODE_EVENTS,

@@ -35,7 +35,11 @@ export interface Log {
   readonly lines: readonly string[];
 }
 
-const LOGS = ['ha-log.txt', 'messages', 'ha-log', 'cluster-log.txt', 'journal.log', 'pacemaker.log'];
+/** `crm_report` may put Corosync's log into cluster-log.txt, so its extract of Pacemaker's goes first. */
+const LOGS = [
+  ...['ha-log.txt', 'messages', 'ha-log', 'pacemaker.log.extract.txt'],
+  ...['cluster-log.txt', 'journal.log', 'pacemaker.log'],
+];
 const ARCHIVE = /\.tar\.(bz2|gz|xz)$/;
 const DESCRIPTIONS = ['description.txt', 'report.summary'];
 

@@ -28,6 +28,15 @@ export const HISTORY_ROWS: LevelRows = {
         prints: 'INFO: setting nodes not necessary for existing reports, proceeding anyway\n',
       },
     ],
+    incidents: [{ run: ['history source DIR/report', 'history incidents'], prints: /INFO: no incidents found\n/ }],
+    why: [
+      {
+        run: ['history source DIR/report', 'history why vip'],
+        fails: true,
+        prints: /no stop, move, restart or demotion of vip found/,
+      },
+      { run: ['history source DIR/report', 'history why nope'], fails: true, prints: /resource nope not found/ },
+    ],
     events: [
       {
         run: ['history source DIR/report', 'history events'],

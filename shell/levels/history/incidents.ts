@@ -1,0 +1,133 @@
+import { CibError } from '../../../cib/result/error.js';
+import type { Explorer } from '../../../tools/report/history/explorer.js';
+import { CAUSE_KINDS, CHANGES, type Incident } from '../../../tools/report/incidents/incident.js';
+import { incidentText, interruptionText } from '../../../tools/report/incidents/text.js';
+import { parseMoment } from '../../../tools/report/moment.js';
+import { flag, list, maybe, number, object, oneOf, text } from '../../answer/shape.js';
+import { nothing, optional, sequence, word } from '../../grammar/argument.js';
+import { free } from '../../grammar/expectation.js';
+import { command, type Message } from '../../level.js';
+import { RESOURCE } from '../arguments.js';
+import { clockWarnings } from './events.js';
+import { currentExplorer, renew } from './state.js';
+
+const CAUSE = object(
+  {
+    kind: oneOf(CAUSE_KINDS),
+    time: text('ISO 8601'),
+    text: text(),
+    node: maybe(text()),
+    resource: maybe(text('The resource that failed')),
+    revision: maybe(text('Of a commit or rollback')),
+    user: maybe(text('Author of a commit')),
+    comment: maybe(text('Comment of a commit')),
+  },
+  'The first cause',
+);
+
+const DOWNTIME = object(
+  {
+    seconds: number('From detection, or the beginning of the stop, to the end of the start or promotion'),
+    detection: maybe(number('Upper bound of the seconds before detection; absent if unknown')),
+    fencing: number(),
+    waiting: number(),
+    agents: number(),
+    slowest: object({ text: text(), seconds: number() }),
+  },
+  'Absent until the interruption has ended, and if the service stayed available',
+);
+
+const INTERRUPTION = object({
+  resource: text(),
+  change: oneOf(CHANGES),
+  from: text('Node'),
+  to: maybe(text('Node on which it was started or promoted next')),
+  start: text('ISO 8601'),
+  end: maybe(text('ISO 8601')),
+  partial: flag('Other instances of the clone kept running'),
+  cause: CAUSE,
+  chain: list('link', text(), 'From the cause to this resource'),
+  placement: list('line', text(), 'Why the new node was chosen'),
+  downtime: maybe(DOWNTIME),
+  gaps: list('gap', text(), 'What the evidence does not show'),
+});
+
+const STEP = object({
+  kind: oneOf(['fencing', 'operation']),
+  node: text(),
+  text: text(),
+  start: text('ISO 8601'),
+  end: text('ISO 8601'),
+  failed: flag(),
+});
+
+const INCIDENT = object({
+  start: text('ISO 8601'),
+  end: maybe(text('Absent while a resource is still down')),
+  cause: CAUSE,
+  interruptions: list('interruption', INTERRUPTION),
+  steps: list('step', STEP),
+});
+
+async function analyse({ report }: Explorer) {
+  const [{ readEvidence }, { Analysis }] = await Promise.all([
+    import('../../../tools/report/incidents/read/report.js'),
+    import('../../../tools/report/incidents/analysis.js'),
+  ]);
+  const { evidence, clocks } = await readEvidence(report);
+  const missing = evidence.nodesWithoutLog.join(', ');
+  const messages: Message[] = clockWarnings(clocks);
+  if (missing) messages.push({ level: 'warning', text: `no log of ${missing}: incidents may be missing` });
+  return { analysis: new Analysis(evidence), messages };
+}
+
+export const INCIDENTS = command({
+  name: 'incidents',
+  summary: 'List the interruptions of service, with their causes',
+  help: 'Groups the resources that were down by their first cause, oldest incident first. Downtimes begin at detection; `why` also gives a bound for the time before. `limit` selects another time range.',
+  grammar: nothing,
+  skill: 'administrator',
+  async run(_, session) {
+    const explorer = await currentExplorer(session);
+    const { from = 0, to = Number.POSITIVE_INFINITY } = explorer;
+    const { analysis, messages } = await analyse(explorer);
+    const value = analysis.incidents().filter(({ start, end }) => {
+      return Date.parse(start) / 1000 <= to && (end === undefined || Date.parse(end) / 1000 >= from);
+    });
+    if (value.length === 0) messages.push({ level: 'info', text: 'no incidents found' });
+    return { value, messages };
+  },
+  output: list('incident', INCIDENT),
+  render: { text: (incidents: readonly Incident[]) => incidents.map(incidentText).join('') },
+});
+
+const HOUR_MS = 3_600_000;
+
+/** `10:15` includes all of that minute, and `10:15:30` all of that second. */
+const latestMoment = (time: string, now: Date): number =>
+  parseMoment(time, now) + (/(?:^|[\sT])\d+:\d\d(?![:\d])/.test(time) ? 59_999 : 999);
+
+export const WHY = command({
+  name: 'why',
+  summary: 'Explain the last stop, move, restart or demotion of a resource',
+  help: 'Shows the first cause, the chain from it to the resource, why the new node was chosen, and what the downtime consists of. With a time, explains the last interruption that began by then. For the present placement, see `resource why`.',
+  examples: ['why website', 'why website 03:15', 'why website "2026-08-23 14:00"'],
+  grammar: sequence({ id: word(RESOURCE), time: optional(word(free('<time>'))) }),
+  skill: 'administrator',
+  async run({ id, time }, session) {
+    const given = time === undefined ? undefined : latestMoment(time, session.now());
+    if (given !== undefined) await renew(session, { from: given - HOUR_MS });
+    const explorer = await currentExplorer(session);
+    const { groups, clones, primitives } = explorer.report;
+    const members = groups.get(id) ?? clones.get(id);
+    const { analysis, messages } = await analyse(explorer);
+    const value = analysis.last(members ?? [id], given ?? 1000 * (explorer.to ?? Number.MAX_SAFE_INTEGER));
+    if (value) return { value, messages };
+    for (const { level, text } of messages) session.say(level, text);
+    if (!members && !primitives.includes(id)) throw new CibError('ENXIO', `resource ${id} not found`);
+    const range = time === undefined ? '; give a time to search further back' : ` before ${time}`;
+    throw new CibError('ENXIO', `no stop, move, restart or demotion of ${id} found${range}`);
+  },
+  output: INTERRUPTION,
+  render: { text: interruptionText },
+});

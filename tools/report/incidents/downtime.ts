@@ -1,0 +1,94 @@
+/** Splits an outage into fencing, agents and waiting. */
+import { operationText, pendingFencing } from './causes.js';
+import { beginOf, type Decision, type Evidence, type Operation, ofKind } from './evidence.js';
+import { type Downtime, type Step, timeText } from './incident.js';
+import { isOrdered, type Outage } from './outages.js';
+
+/** A `Step` with its times in milliseconds. */
+export interface Span extends Omit<Step, 'start' | 'end'> {
+  readonly start: number;
+  readonly end: number;
+}
+
+export const stepOf = (span: Span): Step => ({ ...span, start: timeText(span.start), end: timeText(span.end) });
+
+const inSeconds = (milliseconds: number): number => Math.round(milliseconds) / 1000;
+
+export function operationSpan(operation: Operation): Span {
+  const { target: node, at: end, failed } = operation;
+  return { kind: 'operation', node, text: operationText(operation), start: beginOf(operation), end, failed };
+}
+
+export function fencingSpans(evidence: Evidence): Span[] {
+  return ofKind(evidence.facts, 'fenced').flatMap(({ target: node, action, at: end, succeeded }): Span[] => {
+    const start = pendingFencing(evidence, node, end)?.at;
+    if (action === 'on' || start === undefined) return [];
+    return [{ kind: 'fencing', node, text: `fencing of ${node}`, start, end, failed: !succeeded }];
+  });
+}
+
+/** The operations that a resource waits for: its own, those of its dependencies, and the stops of their dependants. */
+export function awaited(resource: string, after: Decision['after'] | undefined): (operation: Operation) => boolean {
+  const dependencies = new Set([resource]);
+  for (const next of dependencies) for (const first of after?.get(next) ?? []) dependencies.add(first);
+  const dependants = new Set(dependencies);
+  for (let size = 0; size < dependants.size; ) {
+    size = dependants.size;
+    for (const [then, firsts] of after ?? []) if (firsts.some((first) => dependants.has(first))) dependants.add(then);
+  }
+  return (operation) =>
+    operation.interval === 0 && (isOrdered(operation) ? dependants : dependencies).has(operation.resource);
+}
+
+/** The longest that an outage can have lasted before it was noticed; undefined if there is no such bound. */
+export function detectionMs(evidence: Evidence, { onset, start }: Outage): number | undefined {
+  if (onset.kind === 'action') {
+    if (isOrdered(onset)) return 0;
+    // The previous monitor succeeded, but may have looked at the service as soon as it began.
+    return onset.interval > 0 && Number.isFinite(onset.interval) ? onset.interval + 2 * onset.took : undefined;
+  }
+  const request = pendingFencing(evidence, onset.target, start);
+  if (request) return start - request.at;
+  return onset.kind === 'lost' ? evidence.detectionMs : undefined;
+}
+
+/** Where fencing and an agent run at the same time, that time counts for the agent. */
+export function downtimeOf(
+  start: number,
+  end: number,
+  spans: readonly Span[],
+  detection: number | undefined,
+): Downtime {
+  const clipped = spans
+    .map((span) => ({ ...span, start: Math.max(start, span.start), end: Math.min(end, span.end) }))
+    .filter((span) => span.end > span.start)
+    .sort((a, b) => a.start - b.start);
+  const idle = gapsBetween(start, end, clipped);
+  const operations = clipped.filter(({ kind }) => kind === 'operation');
+  const agents = end - start - totalOf(gapsBetween(start, end, operations));
+  const waiting = totalOf(idle);
+  const none = { text: 'waiting', start, end: start };
+  const slowest = [...clipped, ...idle].reduce((a, b) => (b.end - b.start > a.end - a.start ? b : a), none);
+  return {
+    seconds: inSeconds(end - start),
+    detection: detection === undefined ? undefined : inSeconds(detection),
+    fencing: inSeconds(end - start - agents - waiting),
+    waiting: inSeconds(waiting),
+    agents: inSeconds(agents),
+    slowest: { text: slowest.text, seconds: inSeconds(slowest.end - slowest.start) },
+  };
+}
+
+type Gap = Pick<Span, 'text' | 'start' | 'end'>;
+
+const totalOf = (gaps: readonly Gap[]): number => gaps.reduce((sum, { start, end }) => sum + end - start, 0);
+
+function gapsBetween(start: number, end: number, spans: readonly Span[]): Gap[] {
+  const gaps: Gap[] = [];
+  let covered = start;
+  for (const span of spans) {
+    if (span.start > covered) gaps.push({ text: `waiting before the ${span.text}`, start: covered, end: span.start });
+    covered = Math.max(covered, span.end);
+  }
+  return end > covered ? [...gaps, { text: 'waiting', start: covered, end }] : gaps;
+}

@@ -1,0 +1,83 @@
+/** The results of the analysis. Times are ISO 8601; durations are seconds. */
+
+export const CAUSE_KINDS = [
+  'node-lost',
+  'failure',
+  'commit',
+  'rollback',
+  'time',
+  'attribute',
+  'join',
+  'shutdown',
+  'fencing',
+  'quorum',
+  'unknown',
+] as const;
+
+export interface Cause {
+  readonly kind: (typeof CAUSE_KINDS)[number];
+  readonly time: string;
+  readonly text: string;
+  readonly node?: string | undefined;
+  readonly resource?: string | undefined;
+  readonly revision?: string | undefined;
+  readonly user?: string | undefined;
+  readonly comment?: string | undefined;
+}
+
+export const CHANGES = ['stop', 'move', 'restart', 'demotion', 'migration'] as const;
+
+/** One resource ceased to run, or to be promoted, on a node. */
+export interface Interruption {
+  readonly resource: string;
+  readonly change: (typeof CHANGES)[number];
+  readonly from: string;
+  /** Where it was started or promoted next. */
+  readonly to?: string | undefined;
+  readonly start: string;
+  readonly end?: string | undefined;
+  /** Other instances of its clone kept serving. */
+  readonly partial: boolean;
+  readonly cause: Cause;
+  /** From the cause to this resource. */
+  readonly chain: readonly string[];
+  /** Why `to` was chosen. */
+  readonly placement: readonly string[];
+  /** Absent until it has ended, and if the service was not interrupted. */
+  readonly downtime?: Downtime | undefined;
+  /** What the evidence does not show. */
+  readonly gaps: readonly string[];
+}
+
+export interface Downtime {
+  /** From detection, or the beginning of the stop, to the end of the start or promotion. */
+  readonly seconds: number;
+  /** Upper bound of the time before that; absent if unknown. */
+  readonly detection?: number | undefined;
+  readonly fencing: number;
+  readonly waiting: number;
+  readonly agents: number;
+  readonly slowest: { readonly text: string; readonly seconds: number };
+}
+
+/** A fencing action, or an operation of an agent. */
+export interface Step {
+  readonly kind: 'fencing' | 'operation';
+  readonly node: string;
+  readonly text: string;
+  readonly start: string;
+  readonly end: string;
+  readonly failed: boolean;
+}
+
+/** The interruptions of service that have one first cause. */
+export interface Incident {
+  readonly start: string;
+  /** Absent while a resource is still down. */
+  readonly end?: string | undefined;
+  readonly cause: Cause;
+  readonly interruptions: readonly Interruption[];
+  readonly steps: readonly Step[];
+}
+
+export const timeText = (milliseconds: number): string => new Date(milliseconds).toISOString();

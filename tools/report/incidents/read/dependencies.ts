@@ -1,0 +1,83 @@
+/** How resources depend on each other in a scheduled cluster. */
+import { OrderingFlag } from '../../../../cib/cluster/model/action.js';
+import type { Cluster } from '../../../../cib/cluster/model/cluster.js';
+import type { Colocation } from '../../../../cib/cluster/model/constraint.js';
+import { groupOf, isPrimitive, within } from '../../../../cib/cluster/model/relations.js';
+import type { Resource } from '../../../../cib/cluster/model/resource.js';
+
+export interface Link {
+  readonly other: Resource;
+  readonly text: string;
+}
+
+/** The name in logs: instances of an anonymous clone share one. */
+export const loggedName = ({ id, unique }: Resource): string => (unique ? id : id.replace(/:\d+$/, ''));
+
+export const primitivesIn = (resource: Resource): Resource[] => [...within(resource)].filter(isPrimitive);
+
+/** A resource and the parents whose constraints apply to it directly, not through an earlier group member. */
+function constrained(resource: Resource): Resource[] {
+  const group = groupOf(resource);
+  const isLater = group?.ordered && group.children[0] !== resource;
+  return resource.parent && !isLater ? [resource, ...constrained(resource.parent)] : [resource];
+}
+
+function lineage(resource: Resource): Resource[] {
+  return resource.parent ? [resource, ...lineage(resource.parent)] : [resource];
+}
+
+const MANDATORY =
+  OrderingFlag.firstImpliesThen | OrderingFlag.firstImpliesSameNodeThen | OrderingFlag.unrunnableFirstBlocks;
+
+export interface Order extends Link {
+  readonly isMandatory: boolean;
+}
+
+/** @returns what a primitive is ordered directly after */
+export function ordersIn({ orderings }: Cluster): (primitive: Resource) => Order[] {
+  const byThen = new Map<Resource, Cluster['orderings']>();
+  for (const ordering of orderings) {
+    const { constraint, thenResource: then, thenTask } = ordering;
+    if (constraint === undefined || !then || (thenTask !== 'start' && thenTask !== 'promote')) continue;
+    if (!byThen.get(then)?.push(ordering)) byThen.set(then, [ordering]);
+  }
+  return (primitive) => {
+    const name = loggedName(primitive);
+    const orders = constrained(primitive)
+      .flatMap((resource) => byThen.get(resource) ?? [])
+      .flatMap(({ firstResource: other, constraint, flags }): Order[] => {
+        if (!other) return [];
+        const text = `${name} is ordered after ${loggedName(other)} (order ${constraint})`;
+        return [{ other, text, isMandatory: (flags & MANDATORY) !== 0 }];
+      });
+    const group = groupOf(primitive);
+    const before = group?.ordered ? group.children[group.children.indexOf(primitive) - 1] : undefined;
+    if (group && before) {
+      const text = `${name} follows ${loggedName(before)} in group ${loggedName(group)}`;
+      orders.unshift({ other: before, text, isMandatory: true });
+    }
+    const connection = (primitive.activeNodes[0] ?? primitive.assigned)?.remote;
+    const host = connection?.launcher ?? connection;
+    if (host) orders.push({ other: host, text: `${name} runs on the node of ${host.id}`, isMandatory: true });
+    return orders;
+  };
+}
+
+function colocationText({ id, dependent, primary, score }: Colocation): string {
+  const group = groupOf(dependent);
+  const source = id.startsWith('#') ? (group ? `group ${loggedName(group)}` : 'implicit') : `colocation ${id}`;
+  return `${loggedName(dependent)} runs ${score > 0 ? 'with' : 'apart from'} ${loggedName(primary)} (${source})`;
+}
+
+/** What a primitive is colocated with. */
+export const primariesOf = (primitive: Resource): (Link & { readonly colocation: Colocation })[] =>
+  lineage(primitive)
+    .flatMap(({ thisWithColocations }) => thisWithColocations)
+    .map((colocation) => ({ other: colocation.primary, text: colocationText(colocation), colocation }));
+
+/** The resources colocated with a primitive whose preferences and failures count for it. */
+export const dependantsOf = (primitive: Resource): Link[] =>
+  lineage(primitive)
+    .flatMap(({ withThisColocations }) => withThisColocations)
+    .filter(({ influence }) => influence)
+    .map((colocation) => ({ other: colocation.dependent, text: colocationText(colocation) }));

@@ -1,0 +1,39 @@
+import { clockText, dateText } from '../history/time.js';
+import type { Incident, Interruption } from './incident.js';
+import { causeText, changeText, longestFirst, secondsText, sectionsOf } from './words.js';
+
+/** Resources that are listed for one incident. */
+const MAX_RESOURCES = 8;
+
+const clockOf = (time: string): string => clockText(Date.parse(time) / 1000);
+const momentOf = (time: string): string => `${dateText(Date.parse(time) / 1000)} ${clockOf(time)}`;
+
+export function interruptionText(interruption: Interruption): string {
+  const { resource, start, partial, cause } = interruption;
+  const sections = {
+    Cause: [cause.kind === 'unknown' ? cause.text : `${clockOf(cause.time)} ${cause.text}`],
+    ...sectionsOf(interruption),
+  };
+  const lines = Object.entries(sections).flatMap(([title, texts]) =>
+    texts.map((text, index) => `${(index === 0 ? `${title}:` : '').padEnd(11)}${text}`),
+  );
+  return printable([
+    `${momentOf(start)} ${partial ? 'an instance of ' : ''}${resource} ${changeText(interruption)}`,
+    ...lines,
+  ]);
+}
+
+export function incidentText({ start, cause, interruptions }: Incident): string {
+  const shown = longestFirst(interruptions).slice(0, MAX_RESOURCES);
+  const width = Math.max(...shown.map(({ resource }) => resource.length));
+  const lines = shown.map((each) => {
+    const down = each.downtime ? `down ${secondsText(each.downtime.seconds)}` : 'still down';
+    return `  ${each.resource.padEnd(width)}  ${down.padEnd(10)}  ${changeText(each)}`;
+  });
+  const more = interruptions.length - shown.length;
+  return printable([`${momentOf(start)} ${causeText(cause)}`, ...lines, ...(more > 0 ? [`  and ${more} more`] : [])]);
+}
+
+/** Comments and exit reasons must not control the terminal. */
+const printable = (lines: readonly string[]): string =>
+  lines.map((line) => `${line.replace(/\p{Cc}+/gu, ' ')}\n`).join('');
