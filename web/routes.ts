@@ -16,6 +16,7 @@ import { agentNames, describeAgent } from './look/agents.js';
 import { configured } from './look/configured.js';
 import { healthOf } from './look/health.js';
 import { historyOf } from './look/history.js';
+import { incidentsOf } from './look/incidents.js';
 import { explained } from './look/why.js';
 import { failure, json } from './reply.js';
 import { hostsKnownTo } from './via.js';
@@ -114,6 +115,11 @@ export const ROUTES: Readonly<Record<string, Route>> = {
   configured: reading((client, query) => configured(client, query.get('id') ?? '')),
   history: reading((client) => historyOf(client)),
   health: reading((_client, _query, { exchange, as }) => healthOf(exchange.host, as, 'cib')),
+  /** Logs and scheduler inputs are not filtered by ACLs. */
+  incidents: reading(async (client, _query, { exchange }) => {
+    if (await isBound(client)) throw new CibError('EACCES', 'Incidents are not available to users whom ACLs restrict.');
+    return incidentsOf(exchange.host);
+  }),
   /** It queries nodes and fence devices with the rights of pcsd. */
   rehearse: {
     method: 'POST',

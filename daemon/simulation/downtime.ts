@@ -95,6 +95,9 @@ export function downtimeOf(resource: string, path: CriticalPath, { detectionMs }
 }
 
 export function downtimeText({ resource, seconds, detection, fencing, recovery, unrecorded }: Downtime): string {
+  if (seconds === 0 && unrecorded.length > 0) {
+    return `${resource} is down for an unknown time (not recorded: ${unrecorded.join(', ')})`;
+  }
   const parts = `detection ${detection}s, fencing ${fencing}s, recovery ${recovery}s`;
   return unrecorded.length === 0
     ? `${resource} is down for about ${seconds}s (${parts})`

@@ -68,9 +68,10 @@ t.test('the page of a cluster', { skip: !CHROMIUM && 'chromium is not installed'
     t.ok(await page.evaluate(() => 'isSamePage' in globalThis), 'without a reload');
   });
 
-  await t.test('a change is taken back', async () => {
+  await t.test('a change is taken back', async (t) => {
     await page.getByRole('link', { name: 'History' }).click();
     const change = page.getByRole('listitem').filter({ hasText: 'pcs resource create website' });
+    t.match(await change.innerText(), /· created primitive website\n/);
     await change.getByRole('button', { name: 'Undo' }).click();
     const dialog = page.getByRole('dialog');
     await dialog.getByText('Stop website').waitFor();

@@ -220,6 +220,19 @@ t.test('who may not look is not shown the cluster at the door', async (t) => {
   t.equal((await logIn('outsider')).body.update.kind, 'lost');
 });
 
+t.test('incidents are shown only to users who may read the whole CIB', async (t) => {
+  const answer = JSON.stringify({
+    result: [{ start: 'old' }, { start: 'new' }],
+    messages: [{ level: 'warning', text: 'w' }],
+  });
+  const runs = t.capture(host, 'run', async () => ({ status: 0, output: '', answer }));
+  const ask = async (user: string) =>
+    fetch(`${origin}/page/incidents`, { headers: { cookie: (await logIn(user)).cookie } });
+  t.equal((await ask('restricted')).status, 403);
+  t.same(runs.args(), []);
+  t.same(await (await ask('admin')).json(), { incidents: [{ start: 'new' }, { start: 'old' }], warnings: ['w'] });
+});
+
 t.test("the health check runs with the user's rights", async (t) => {
   const runs = t.capture(host, 'run', async () => ({ status: 0, output: '', answer: '{"result":[]}' }));
   const health = ['-o', 'json', 'cluster', 'health'];

@@ -1,6 +1,7 @@
-import type { JournalEntry, LiveClient } from '../../daemon/clients/cib/client.js';
+import type { LiveClient } from '../../daemon/clients/cib/client.js';
 import { changedIds } from '../../tools/configuration/journal/changed-ids.js';
-import { revisionOf } from '../../tools/configuration/journal/past.js';
+import { type PastChange as JournalChange, pastChanges } from '../../tools/configuration/journal/objects.js';
+import { readJournal, revisionOf } from '../../tools/configuration/journal/past.js';
 
 /** A change of the configuration, as the page lists it. */
 export interface PastChange {
@@ -12,6 +13,9 @@ export interface PastChange {
   readonly node?: string;
   /** Ids of what was changed, the first of them. */
   readonly ids: readonly string[];
+  /** Such as `created primitive web`. Absent where the history cannot be rewound, and from an older pcsd. */
+  readonly objects?: readonly string[];
+  readonly comment?: string;
   readonly canUndo: boolean;
 }
 
@@ -21,12 +25,18 @@ const MOST_IDS = 6;
 
 /** What was changed last, newest first. */
 export async function historyOf(client: LiveClient): Promise<PastChange[]> {
-  const entries = await client.history({ last: MOST, configuration: true });
-  return entries.map(pastChange).reverse();
+  return [...pastChanges(await readJournal(client, { last: MOST, configuration: true }))].map(pastChange);
 }
 
-function pastChange(entry: JournalEntry): PastChange {
-  const { to, time, user, client, command, node, undo } = entry;
+const VERBS = { create: 'created', update: 'changed', delete: 'deleted' } as const;
+
+function objectTexts(objects: NonNullable<JournalChange['objects']>): string[] {
+  const texts = objects.slice(0, MOST_IDS).map(({ change, kind, id }) => `${VERBS[change]} ${kind.name} ${id}`);
+  return objects.length > MOST_IDS ? [...texts, `and ${objects.length - MOST_IDS} more`] : texts;
+}
+
+function pastChange({ entry, objects }: JournalChange): PastChange {
+  const { to, time, user, client, command, comment, node, undo } = entry;
   return {
     revision: revisionOf(to),
     time,
@@ -34,6 +44,8 @@ function pastChange(entry: JournalEntry): PastChange {
     command: command ?? client,
     ...(node !== undefined && { node }),
     ids: [...changedIds(entry)].slice(0, MOST_IDS),
+    ...(objects && { objects: objectTexts(objects) }),
+    ...(comment !== undefined && { comment }),
     canUndo: undo !== undefined,
   };
 }

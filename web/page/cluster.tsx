@@ -9,6 +9,7 @@ import { CreatePanel } from './create.js';
 import { Grid } from './grid.js';
 import { Health } from './health.js';
 import { History } from './history.js';
+import { Incidents } from './incidents.js';
 import { Constraints, Fencing } from './lists.js';
 import { useLive } from './live.js';
 import { NodePanel } from './node.js';
@@ -104,6 +105,7 @@ function Body({ view, place: { tab, subject }, isOld }: BodyProps) {
       {tab === 'constraints' && <Constraints view={view} />}
       {tab === 'fencing' && <Fencing view={view} />}
       {tab === 'health' && <Health />}
+      {tab === 'incidents' && <Incidents view={view} />}
       {tab === 'history' && <History view={view} />}
       <footer class="keys soft">
         <kbd>:</kbd> run a pcs command · <kbd>/</kbd> search resources · <kbd>Esc</kbd> close

@@ -17,13 +17,15 @@ export function History({ view }: { readonly view: ClusterView }) {
   if (!changes) return <p class="soft">Loading the history …</p>;
   return (
     <ol class="cards history">
-      {changes.map(({ revision: at, time, user, command, node, ids, canUndo }) => (
+      {changes.map(({ revision: at, time, user, command, comment, node, ids, objects = ids, canUndo }) => (
         <li key={at}>
           <div>
             <code>{command}</code>
+            {comment !== undefined && <p>{comment}</p>}
             <p class="soft">
               {new Date(time).toLocaleString()} · {user}
-              {node !== undefined && ` on ${node}`} · {ids.join(', ')}
+              {node !== undefined && ` on ${node}`}
+              {objects.length > 0 && ` · ${objects.join(', ')}`}
             </p>
           </div>
           {canUndo && (

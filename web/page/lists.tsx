@@ -1,12 +1,15 @@
 import type { ClusterView } from '../view/view.js';
 import { useCommands } from './change.js';
+import { ConstraintGraph } from './graph.js';
 import { Pairs } from './node.js';
 
 /** Constraints, tickets and cluster options. */
-export function Constraints({ view: { constraints, tickets, summary } }: { readonly view: ClusterView }) {
+export function Constraints({ view }: { readonly view: ClusterView }) {
+  const { constraints, tickets, summary } = view;
   const run = useCommands();
   return (
     <>
+      <ConstraintGraph view={view} />
       <ul class="cards">
         {constraints.map(({ id, kind, text, temporary }) => (
           <li key={id}>

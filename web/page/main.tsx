@@ -5,6 +5,7 @@ import './style.css';
 import './grid.css';
 import './panel.css';
 import './change.css';
+import './pictures.css';
 
 applyTheme();
 const page = document.getElementById('page') as HTMLElement;

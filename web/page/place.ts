@@ -12,6 +12,7 @@ export const TABS = {
   constraints: 'Constraints',
   fencing: 'Fencing',
   health: 'Health',
+  incidents: 'Incidents',
   history: 'History',
   clusters: 'Clusters',
 } as const;

@@ -7,11 +7,20 @@ import {
 } from '../../tools/pcs/constraint/data.js';
 import { isNegative, withoutSign } from '../../tools/pcs/constraint/show.js';
 import { unjudged } from '../../tools/pcs/rules/data.js';
-import type { ConstraintView } from './view.js';
+import type { ConstraintLink, ConstraintView } from './view.js';
 
 type Kind = ConstraintView['kind'];
 
-const view = (kind: Kind, id: string, text: string, resources: readonly (string | null)[]): ConstraintView => ({
+type Drawn = Pick<ConstraintView, 'links' | 'note'>;
+
+const view = (
+  kind: Kind,
+  id: string,
+  text: string,
+  resources: readonly (string | null)[],
+  drawn: Drawn,
+): ConstraintView => ({
+  ...drawn,
   id,
   kind,
   text,
@@ -24,15 +33,24 @@ export function constraintViews(cib: Element): ConstraintView[] {
   const found = constraintsIn(cib, unjudged);
   return [
     ...found.location.map(location),
-    ...withSets('location', found.location_set, ', '),
+    ...withSets('location', found.location_set, ', ', () => ({ note: 'has a location constraint' })),
     ...found.colocation.map(colocation),
-    ...withSets('colocation', found.colocation_set, ' with '),
+    ...withSets('colocation', found.colocation_set, ' with ', (sets, { score }) => ({
+      // A set depends on the one after it.
+      links: setLinks(sets.toReversed(), colocationLabel(score)),
+    })),
     ...found.order.map(order),
-    ...withSets('order', found.order_set, ', then '),
+    ...withSets('order', found.order_set, ', then ', (sets) => ({ links: setLinks(sets, 'after') })),
     ...found.ticket.map(({ resource_id, role, attributes: { ticket, constraint_id } }) =>
-      view('ticket', constraint_id, `${named(resource_id, role)} needs ticket ${ticket}`, [resource_id]),
+      view('ticket', constraint_id, `${named(resource_id, role)} needs ticket ${ticket}`, [resource_id], needs(ticket)),
     ),
-    ...withSets('ticket', found.ticket_set, ', ', ({ ticket }) => ` need ticket ${ticket}`),
+    ...withSets(
+      'ticket',
+      found.ticket_set,
+      ', ',
+      (_, { ticket }) => needs(ticket),
+      ({ ticket }) => ` need ticket ${ticket}`,
+    ),
   ];
 }
 
@@ -40,7 +58,8 @@ function location({ resource_id, resource_pattern, role, attributes }: Constrain
   const { node, score, rules, constraint_id } = attributes;
   const who = named(resource_id ?? `resources matching ${resource_pattern}`, role);
   const where = rules.length > 0 ? 'is placed by a rule' : `${isNegative(score) ? 'avoids' : 'prefers'} ${node}`;
-  return view('location', constraint_id, `${who} ${where}${strength(score)}`, [resource_id]);
+  const note = where + strength(score);
+  return view('location', constraint_id, `${who} ${note}`, [resource_id], { note });
 }
 
 function colocation(constraint: Constraints['colocation'][number]) {
@@ -48,14 +67,19 @@ function colocation(constraint: Constraints['colocation'][number]) {
   const { score, constraint_id } = attributes;
   const how = isNegative(score) ? 'is anti-colocated with' : 'is colocated with';
   const text = `${named(first, constraint.resource_role)} ${how} ${named(second, constraint.with_resource_role)}`;
-  return view('colocation', constraint_id, text + strength(score), [first, second]);
+  const links = [{ from: second, to: first, label: colocationLabel(score, constraint.with_resource_role) }];
+  return view('colocation', constraint_id, text + strength(score), [first, second], { links });
 }
 
 function order({ attributes, ...constraint }: Constraints['order'][number]) {
   const { first_resource_id: first, then_resource_id: then, first_action: action } = constraint;
   const isOptional = attributes.kind === 'Optional' || attributes.score === '0';
   const text = `${action ?? 'start'} ${first}, then ${constraint.then_action ?? action ?? 'start'} ${then}`;
-  return view('order', attributes.constraint_id, `${text}${isOptional ? ' (optional)' : ''}`, [first, then]);
+  const optional = isOptional ? ' (optional)' : '';
+  const links = [
+    { from: first, to: then, label: `after${action && action !== 'start' ? ` ${action}` : ''}${optional}` },
+  ];
+  return view('order', attributes.constraint_id, text + optional, [first, then], { links });
 }
 
 /** @param between what stands between two sets */
@@ -63,6 +87,7 @@ const withSets = <Attributes extends { readonly constraint_id: string }>(
   kind: Kind,
   constraints: readonly WithSets<Attributes>[],
   between: string,
+  draw: (sets: readonly SetOfResources[], attributes: Attributes) => Drawn,
   more: (attributes: Attributes) => string = () => '',
 ): ConstraintView[] =>
   constraints.map(({ attributes, resource_sets: sets }) => {
@@ -72,8 +97,24 @@ const withSets = <Attributes extends { readonly constraint_id: string }>(
       attributes.constraint_id,
       text,
       sets.flatMap(({ resources_ids }) => resources_ids),
+      draw(sets, attributes),
     );
   });
+
+const needs = (ticket: string): Drawn => ({ note: `needs ticket ${ticket}` });
+
+const colocationLabel = (score: string | null, role: string | null = null): string =>
+  `${isNegative(score) ? 'apart from' : 'with'}${role === null ? '' : ` ${role.toLowerCase()}`}${strength(score)}`;
+
+/** Each member of a sequential set depends on the one before it, and each set on the one before it. */
+function setLinks(sets: readonly SetOfResources[], label: string): ConstraintLink[] {
+  const stages = sets.flatMap(({ resources_ids: ids, sequential }) =>
+    sequential === false ? [ids] : ids.map((id) => [id]),
+  );
+  return stages.flatMap((ids, index) =>
+    (stages[index - 1] ?? []).flatMap((from) => ids.map((to) => ({ from, to, label }))),
+  );
+}
 
 const setText = ({ resources_ids, role }: SetOfResources): string => named(resources_ids.join(' '), role);
 const named = (id: string, role: string | null): string => (role === null ? id : `${id} (${role.toLowerCase()})`);

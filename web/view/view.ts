@@ -115,6 +115,17 @@ export interface ConstraintView extends Entry {
   readonly resources: readonly string[];
   /** A command made it to move or ban something, and it stays until it is cleared. */
   readonly temporary: boolean;
+  /** Of an order or colocation. Like `note`, absent from the view of an older pcsd. */
+  readonly links?: readonly ConstraintLink[];
+  /** Of a location or ticket constraint: what it says about each of its resources. */
+  readonly note?: string;
+}
+
+/** From a resource to one that depends on it. */
+export interface ConstraintLink {
+  readonly from: string;
+  readonly to: string;
+  readonly label: string;
 }
 
 export interface FencingView extends Entry {

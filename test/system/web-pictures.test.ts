@@ -1,0 +1,130 @@
+/** The incident timeline and the constraint graph in a browser. SCREENSHOTS=DIRECTORY keeps a picture of each. */
+import { existsSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { chromium, type Locator, type Page } from 'playwright-core';
+import t, { type Test } from 'tap';
+import { runUntil } from '../docs/polling.js';
+import { startLab } from '../harness/lab-shell.js';
+
+const CHROMIUM = ['/usr/bin/chromium', '/usr/bin/chromium-browser', '/usr/bin/google-chrome'].find(existsSync);
+const TIMEOUT_MS = 120_000;
+
+const FIVE = `
+property stonith-enabled=true
+rsc_defaults resource-stickiness=100
+primitive power stonith:fence_lab
+primitive database ocf:metronome:Stateful op monitor interval=5s role=Promoted op monitor interval=6s role=Unpromoted
+clone databases database meta promotable=true
+primitive address ocf:metronome:Dummy
+primitive website ocf:metronome:Dummy params delay=1
+primitive backup ocf:metronome:Dummy meta target-role=Stopped
+colocation address-with-database inf: address databases:Promoted
+order database-first Mandatory: databases:promote address:start
+colocation website-with-address inf: website address
+order address-first Mandatory: address website
+colocation backup-apart -100: backup databases:Promoted
+location website-home website 50: node2
+`;
+
+/** Chains of five on node3; one cannot start, and four also wait for the website. */
+const MORE = Array.from({ length: 39 }, (_, chain) => {
+  const ids = ['volume', 'mount', 'ip', 'server', 'proxy'].map((name) => `${name}-${chain}`);
+  return [
+    ...ids.map((id) => `primitive ${id} ocf:metronome:Dummy${id === 'ip-21' ? ' meta target-role=Stopped' : ''}`),
+    `order chain-${chain} Mandatory: ${ids.join(' ')}`,
+    `location home-${chain} ${ids[0]} 50: node3`,
+    chain < 4 ? `order late-${chain} Optional: website ${ids[4]}` : '',
+  ].join('\n');
+}).join('\n');
+
+const boxesOf = async (elements: Locator) =>
+  (await Promise.all((await elements.all()).map((each) => each.boundingBox()))).filter((box) => box !== null);
+
+async function overlaps(elements: Locator): Promise<number> {
+  const boxes = await boxesOf(elements);
+  const meet = (a: (typeof boxes)[number], b: typeof a): boolean =>
+    a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
+  return boxes.filter((box, index) => boxes.slice(0, index).some((other) => meet(box, other))).length;
+}
+
+const colourOf = (page: Page, selector: string): Promise<string> =>
+  page.evaluate(`getComputedStyle(document.querySelector('${selector}')).backgroundColor`);
+
+/** @param parts selectors of parts that must all have different colours, in both themes */
+async function inBothThemes(t: Test, page: Page, name: string, parts: readonly string[]): Promise<void> {
+  const colours = new Set<string>();
+  for (const colorScheme of ['light', 'dark'] as const) {
+    await page.emulateMedia({ colorScheme });
+    for (const part of parts) colours.add(await colourOf(page, part));
+    const directory = process.env['SCREENSHOTS'];
+    if (directory) await page.screenshot({ path: join(directory, `${name}-${colorScheme}.png`) });
+  }
+  t.equal(colours.size, 2 * parts.length, `${name}: colours`);
+  t.ok(await page.evaluate('document.documentElement.scrollWidth <= innerWidth'), `${name}: fits the window`);
+}
+
+t.test('pictures', { skip: !CHROMIUM && 'chromium is not installed' }, async (t) => {
+  const { directory, lab, sh } = await startLab(t, 3);
+  const load = async (configuration: string): Promise<void> => {
+    writeFileSync(join(directory, 'cluster.crm'), configuration);
+    t.match(await sh('crm configure load update $T/cluster.crm; crm_resource --wait'), { status: 0 });
+  };
+  const crash = async (resource: string): Promise<string> => {
+    const node = /node\d/.exec((await sh(`crm_resource --locate -r ${resource}`)).output)?.[0] ?? '';
+    const witness = node === 'node1' ? 'node2' : 'node1';
+    await sh("stonith_admin --history '*' --cleanup");
+    await lab('kill', node);
+    const state = () => sh("stonith_admin --history '*'; crm_mon -1", witness);
+    await runUntil(state, (output) => /successful.*Online: \[ node1 node2 node3 \]/s.test(output));
+    await sh('crm_resource --wait', witness);
+    return node;
+  };
+  const browser = await chromium.launch({ executablePath: CHROMIUM as string, args: ['--no-sandbox'] });
+  t.teardown(() => browser.close());
+  const page = await browser.newPage({ viewport: { width: 1280, height: 900 } });
+  page.setDefaultTimeout(TIMEOUT_MS);
+  const errors: string[] = [];
+  page.on('console', (message) => errors.push(message.text()));
+  page.on('pageerror', (error) => errors.push(String(error)));
+  await page.goto(/http:\S+/.exec((await lab('page')).output)?.[0] ?? '');
+
+  for (const [count, configuration, victim] of [
+    [5, FIVE, 'website'],
+    [200, MORE, 'volume-0'],
+  ] as const) {
+    await t.test(`${count} resources`, async (t) => {
+      await load(configuration);
+      const node = await crash(victim);
+
+      await page.getByRole('link', { name: 'Constraints' }).click();
+      // The fence device has no constraint.
+      await page
+        .locator('.vertex')
+        .nth(count - 2)
+        .waitFor();
+      t.equal(await page.locator('.vertex').count(), count - 1);
+      t.equal(await overlaps(page.locator('.vertex')), 0, 'no two resources overlap');
+      await page.locator('.vertex.running', { hasText: /^databasespromoted on node\d/ }).waitFor();
+      t.equal(await page.locator('.edge', { hasText: 'after promote' }).count(), 1, 'two constraints share an arrow');
+      if (count > 5) t.match(await page.locator('.component').first().innerText(), 'server-21', 'trouble comes first');
+      const states = count === 5 ? ['running', 'off'] : ['running', 'off', 'stopped'];
+      await inBothThemes(
+        t,
+        page,
+        `graph-${count}`,
+        states.map((state) => `.vertex.${state}`),
+      );
+
+      await page.getByRole('link', { name: 'Incidents' }).click();
+      const incident = page.locator('.incident[open]');
+      t.match(await incident.locator('summary').innerText(), `${node} was lost`);
+      t.equal(await incident.locator('.lane[data-node]').count(), 3, 'a lane per node');
+      t.equal(await incident.locator(`[data-node="${node}"] :is(.cause, .fencing)`).count(), 2);
+      t.ok((await incident.locator('.lane[data-node] .operation').count()) >= 3, 'operations are drawn');
+      t.match(await incident.locator('.account').innerText(), /Placement.*Downtime.*before detection/s);
+      t.ok(((await boxesOf(incident.locator('.timeline')))[0]?.height ?? 0) < 700, 'the timeline fits a screen');
+      await inBothThemes(t, page, `timeline-${count}`, ['.span.operation', '.span.fencing', '.span.down']);
+    });
+  }
+  t.same(errors, [], 'no errors in the console');
+});

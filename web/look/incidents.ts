@@ -1,0 +1,36 @@
+import { CibError } from '../../cib/result/error.js';
+import type { PcsdHost } from '../../daemon/pcsd/host.js';
+import type { Incident } from '../../tools/report/incidents/incident.js';
+
+export interface IncidentList {
+  /** Newest first. */
+  readonly incidents: readonly Incident[];
+  readonly warnings: readonly string[];
+}
+
+const MAX_INCIDENTS = 50;
+
+const running = new WeakMap<PcsdHost, Promise<IncidentList>>();
+
+/**
+ * The result of `crm history incidents`, with the rights of pcsd. It runs as a process, so that its scheduler runs
+ * do not block pcsd, and one at a time, because all runs share a cache directory.
+ */
+export function incidentsOf(host: PcsdHost): Promise<IncidentList> {
+  const list = running.get(host) ?? collect(host).finally(() => running.delete(host));
+  running.set(host, list);
+  return list;
+}
+
+interface Answer {
+  readonly result?: Incident[];
+  readonly messages?: readonly { readonly level: string; readonly text: string }[];
+}
+
+async function collect(host: PcsdHost): Promise<IncidentList> {
+  const { answer = '', output } = await host.run('crm', ['-o', 'json', 'history', 'incidents']);
+  const { result, messages = [] } = (answer.startsWith('{') ? JSON.parse(answer) : {}) as Answer;
+  if (!result) throw new CibError('EIO', `Could not collect the logs: ${output.trim()}`);
+  const warnings = messages.filter(({ level }) => level === 'warning').map(({ text }) => text);
+  return { incidents: result.slice(-MAX_INCIDENTS).reverse(), warnings };
+}

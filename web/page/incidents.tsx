@@ -1,0 +1,96 @@
+import { useEffect, useState } from 'preact/hooks';
+import type { Incident, Interruption } from '../../tools/report/incidents/incident.js';
+import { causeText, changeText, longestFirst, secondsText, sectionsOf } from '../../tools/report/incidents/words.js';
+import type { IncidentList } from '../look/incidents.js';
+import type { ClusterView } from '../view/view.js';
+import { get } from './request.js';
+import { Timeline } from './timeline.js';
+
+/** The interruptions of service, newest first. */
+export function Incidents({ view }: { readonly view: ClusterView }) {
+  const [list, setList] = useState<IncidentList>();
+  const [problem, setProblem] = useState('');
+  const [isBusy, setBusy] = useState(true);
+  const load = (): void => {
+    setBusy(true);
+    setProblem('');
+    get<IncidentList>('incidents')
+      .then(setList, (error: Error) => setProblem(error.message))
+      .finally(() => setBusy(false));
+  };
+  useEffect(load, []);
+  const nodes = view.nodes.filter(({ kind }) => kind === 'cluster').map(({ id }) => id);
+  return (
+    <>
+      <p>
+        <button type="button" disabled={isBusy} onClick={load}>
+          Refresh
+        </button>{' '}
+        <span class="soft" aria-live="polite">
+          {isBusy ? 'Collecting the logs of all nodes …' : list?.warnings.join('; ')}
+        </span>
+      </p>
+      {problem !== '' && (
+        <p class="problem" role="alert">
+          {problem}
+        </p>
+      )}
+      {list?.incidents.length === 0 && <p class="soft">The recent logs show no interruption of service.</p>}
+      {list?.incidents.map((incident, index) => (
+        <IncidentCard
+          key={incident.start + incident.cause.text}
+          incident={incident}
+          nodes={nodes}
+          isFirst={index === 0}
+        />
+      ))}
+    </>
+  );
+}
+
+interface CardProps {
+  readonly incident: Incident;
+  readonly nodes: readonly string[];
+  readonly isFirst: boolean;
+}
+
+function IncidentCard({ incident, nodes, isFirst }: CardProps) {
+  const { start, end, cause } = incident;
+  const interruptions = longestFirst(incident.interruptions);
+  const [isOpen, setOpen] = useState(isFirst);
+  const [index, select] = useState(0);
+  const selected = interruptions[index];
+  const count = new Set(interruptions.map(({ resource }) => resource)).size;
+  const length = end === undefined ? 'not ended' : secondsText((Date.parse(end) - Date.parse(start)) / 1000);
+  return (
+    <details class="incident" open={isOpen} onToggle={(event) => setOpen(event.currentTarget.open)}>
+      <summary>
+        <b>{causeText(cause)}</b>{' '}
+        <span class="soft">
+          {new Date(start).toLocaleString()} · {count === 1 ? selected?.resource : `${count} resources`} · {length}
+        </span>
+      </summary>
+      {isOpen && <Timeline incident={incident} nodes={nodes} />}
+      {isOpen && selected && (
+        <section class="account" aria-label={`Why ${selected.resource} was down`}>
+          <select aria-label="Resource" value={index} onChange={(event) => select(Number(event.currentTarget.value))}>
+            {interruptions.map((each, at) => (
+              <option key={each.resource + each.start} value={at}>
+                {each.resource} {changeText(each)}
+              </option>
+            ))}
+          </select>
+          <Account interruption={selected} />
+        </section>
+      )}
+    </details>
+  );
+}
+
+const Account = ({ interruption }: { readonly interruption: Interruption }) => (
+  <dl>
+    {Object.entries(sectionsOf(interruption))
+      .filter(([, lines]) => lines.length > 0)
+      .flatMap(([title, lines]) => [<dt key={title}>{title}</dt>, <dd key={`${title} text`}>{lines.join('\n')}</dd>])}
+  </dl>
+);

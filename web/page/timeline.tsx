@@ -1,0 +1,108 @@
+import type { Incident, Interruption, Step } from '../../tools/report/incidents/incident.js';
+import { longestFirst, secondsText } from '../../tools/report/incidents/words.js';
+import { type Axis, axisOf, laneOf } from '../view/timeline.js';
+
+const MAX_RESOURCES = 6;
+
+interface Props {
+  readonly incident: Incident;
+  /** They get a lane even if nothing happened on them. */
+  readonly nodes: readonly string[];
+}
+
+/** An incident over time: a lane per node with its operations, then how long each resource was down. */
+export function Timeline({ incident, nodes }: Props) {
+  const { cause, steps, interruptions } = incident;
+  const axis = axisOf(incident);
+  const involved = [...steps.map(({ node }) => node), ...interruptions.map(({ from }) => from)];
+  const shown = longestFirst(interruptions).slice(0, MAX_RESOURCES);
+  const more = interruptions.length - shown.length;
+  const causeAt = { left: `${axis.percent(Date.parse(cause.time))}%` };
+  return (
+    <figure class="timeline" aria-label="Timeline">
+      <div class="lane axis">
+        <span />
+        <div class="track">
+          {axis.ticks.map(({ time, label }) => (
+            <span key={time} class="tick" style={{ left: `${axis.percent(time)}%` }}>
+              {label}
+            </span>
+          ))}
+        </div>
+      </div>
+      {[...new Set([...nodes, ...involved])].map((node) => {
+        const { rows, hidden } = laneOf(steps.filter((step) => step.node === node));
+        return (
+          <div key={node} class="lane" data-node={node}>
+            <b title={node}>{node}</b>
+            <div class="track">
+              {cause.node === node && <span class="cause" style={causeAt} title={cause.text} />}
+              {rows.map((row) => (
+                <div key={row[0]?.text} class="row">
+                  {row.map((step) => (
+                    <StepBar key={step.text + step.start} step={step} axis={axis} />
+                  ))}
+                </div>
+              ))}
+              {hidden > 0 && <span class="soft more">and {hidden} concurrent operations</span>}
+            </div>
+          </div>
+        );
+      })}
+      {shown.map((each) => (
+        <DowntimeLane key={each.resource + each.start} interruption={each} axis={axis} />
+      ))}
+      <figcaption class="soft">
+        {more > 0 && <span>{more} more resources were down.</span>}
+        {cause.node !== undefined && <span class="key first">first cause</span>}
+        <span class="key operation">operation</span>
+        <span class="key fencing">fencing</span>
+        <span class="key failed">failed</span>
+        <span class="key down">down</span>
+        <span class="key undetected">possibly down before detection</span>
+      </figcaption>
+    </figure>
+  );
+}
+
+function extent(axis: Axis, start: number, end: number) {
+  const left = axis.percent(start);
+  return { left: `${left}%`, width: `${axis.percent(end) - left}%` };
+}
+
+function StepBar({ step, axis }: { readonly step: Step; readonly axis: Axis }) {
+  const { kind, node, text, failed } = step;
+  const [start, end] = [Date.parse(step.start), Date.parse(step.end)];
+  const title = `${text}: ${secondsText((end - start) / 1000)}${failed ? ', failed' : ''}`;
+  const label = kind === 'fencing' ? kind : text.replace(` on ${node}`, '').replace(' of ', ' ');
+  return (
+    <span class={`span ${failed ? 'failed' : kind}`} style={extent(axis, start, end)} title={title}>
+      <span>{label}</span>
+    </span>
+  );
+}
+
+function DowntimeLane({ interruption, axis }: { readonly interruption: Interruption; readonly axis: Axis }) {
+  const { resource, downtime } = interruption;
+  const start = Date.parse(interruption.start);
+  const end = interruption.end === undefined ? Number.POSITIVE_INFINITY : Date.parse(interruption.end);
+  const detection = downtime?.detection ?? 0;
+  const text = downtime ? `down ${secondsText(downtime.seconds)}` : 'still down';
+  return (
+    <div class="lane downtime">
+      <span title={resource}>{resource}</span>
+      <div class="track">
+        <div class="row">
+          {detection > 0 && (
+            <span class="span undetected" style={extent(axis, start - 1000 * detection, start)}>
+              <span>up to {secondsText(detection)}</span>
+            </span>
+          )}
+          <span class="span down" style={extent(axis, start, end)} title={text}>
+            <span>{text}</span>
+          </span>
+        </div>
+      </div>
+    </div>
+  );
+}
