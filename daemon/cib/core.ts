@@ -56,6 +56,11 @@ export class Core {
    */
   private journal: 'complete' | 'interrupted' | 'resumed' = 'complete';
   private checkpointing = false;
+  /**
+   * A ticket change takes effect at once, like all status. Its reply waits for a majority, because booth grants a
+   * ticket to another site as soon as the revocation is acknowledged.
+   */
+  private ticketReplies: Waiting[] = [];
   /** What the checkpoint that is being taken holds. */
   private saving = 0;
   private unsavedBytes = 0;
@@ -238,8 +243,11 @@ export class Core {
       this.unsavedBytes += change.payload.length;
       if (change.configuration) this.unsavedSince ??= now;
       const free = replicated && !change.configuration;
-      const isDoubtful = !free && entry.kind === 'request' && entry.isDoubtful === true;
-      this.waiting.push({ sequence, free, isDoubtful, job, result });
+      const isDoubtful = entry.kind === 'request' && entry.isDoubtful === true;
+      if (free && change.changesTickets && result.kind === 'ok') {
+        this.ticketReplies.push({ sequence, free: false, isDoubtful, job, result: { ...result, change: undefined } });
+        this.waiting.push({ sequence, free, job: { ...job, client: NOBODY }, result });
+      } else this.waiting.push({ sequence, free, isDoubtful: isDoubtful && !free, job, result });
       this.watch(job, sequence, result, effects);
       const kind = free && change.isRoutine ? 'defer' : 'append';
       if (this.journal !== 'interrupted') effects.push({ kind, sequence, payload: change.payload });
@@ -259,13 +267,19 @@ export class Core {
 
   /** Answer, in order, what waits for nothing any more. */
   private settle(effects: Effect[]): void {
+    this.waiting = this.releaseDue(this.waiting, effects);
+    this.ticketReplies = this.releaseDue(this.ticketReplies, effects);
+  }
+
+  /** @returns what still waits */
+  private releaseDue(waiting: Waiting[], effects: Effect[]): Waiting[] {
     let count = 0;
-    for (; count < this.waiting.length; count++) {
-      const item = this.waiting[count] as Waiting;
+    for (; count < waiting.length; count++) {
+      const item = waiting[count] as Waiting;
       if (!item.free && !item.isDoubtful && item.sequence > this.committed) break;
       this.release(item, effects);
     }
-    if (count > 0) this.waiting = count === this.waiting.length ? [] : this.waiting.slice(count);
+    return count === 0 ? waiting : waiting.slice(count);
   }
 
   /**
@@ -276,9 +290,10 @@ export class Core {
     const isDoubtful = (number: number) => number > this.committed && number <= sequence;
     const mark = <Kind extends Entry>(entry: Kind): Kind =>
       entry.kind === 'request' && isDoubtful(entry.sequence ?? 0) ? { ...entry, isDoubtful: true } : entry;
-    this.waiting = this.waiting.map((item) =>
-      item.free || !isDoubtful(item.sequence) ? item : { ...item, isDoubtful: true },
-    );
+    const markReply = (item: Waiting) =>
+      item.free || !isDoubtful(item.sequence) ? item : { ...item, isDoubtful: true };
+    this.waiting = this.waiting.map(markReply);
+    this.ticketReplies = this.ticketReplies.map(markReply);
     if (this.performing) this.performing = mark(this.performing);
     this.queue = this.queue.slice(this.next).map(mark);
     this.next = 0;

@@ -268,10 +268,12 @@ export class LiveDocument {
     const undo = edits.changesConfiguration || origin?.client === ROLLBACK ? this.inverse(edits) : undefined;
     const before = this.rank;
     this.rank = rank ?? before;
+    const isOfDaemon = origin?.client.startsWith('pacemaker-') === true;
     const change: CommittedUpdate = {
       payload: changePayload(this.signatureOf(origin), now, from, version, patch, undo, rank),
       configuration: changesConfiguration(outcome),
-      isRoutine: rank === undefined && origin?.client.startsWith('pacemaker-') === true,
+      isRoutine: rank === undefined && isOfDaemon,
+      changesTickets: !isOfDaemon && /[/<]tickets\b/.test(patch),
       inverse: undo,
       after: confirmWithin === undefined ? undefined : serialize(configurationOf(this.cib.root)),
     };

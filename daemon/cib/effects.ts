@@ -13,6 +13,8 @@ export interface CommittedUpdate {
   readonly configuration: boolean;
   /** A cluster daemon changed only status, which it writes again after a crash. */
   readonly isRoutine?: boolean;
+  /** A tool may have granted or revoked a ticket. */
+  readonly changesTickets?: boolean;
   /** The patchset that takes it back, if it changed the configuration. */
   readonly inverse: string | undefined;
   /** The CIB afterwards, without status, if the change has to be confirmed. */
