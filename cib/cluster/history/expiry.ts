@@ -1,4 +1,5 @@
 import { int } from '../../number/int.js';
+import type { Element } from '../../xml/element.js';
 import { epoch, recheckBy } from '../context.js';
 import { failures } from '../failcounts.js';
 import { toSeconds } from '../interval.js';
@@ -6,6 +7,7 @@ import { note } from '../log.js';
 import { findNode } from '../nodes.js';
 import { compareDigests, needsHostName } from '../operations/digest.js';
 import { Execution, Exit, type HistoryOperation } from './operation.js';
+import { currentTerm } from './order.js';
 
 /** Results of probes that tell a state, and are no failures that could expire. */
 const PROBE_RESULTS = new Set<number>([
@@ -30,8 +32,12 @@ export function checkExpiry(operation: HistoryOperation): boolean {
   let expired = false;
   let unexpiredFailures = 0;
   if (timeout > 0 && changed !== undefined) {
-    expired = epoch(resource.cluster) >= changed + timeout && !waitsForFencing(operation, isLastFailure);
+    expired =
+      epoch(resource.cluster) >= changed + timeout &&
+      !waitsForFencing(operation, isLastFailure) &&
+      !awaitsReconnection(operation);
     unexpiredFailures = countUnexpired(operation, timeout);
+    if (isLastFailure && unexpiredFailures === 0) recheckAtExpiry(operation, changed + timeout);
   }
   let reason: string | undefined;
   if (expired) {
@@ -51,6 +57,22 @@ function countUnexpired({ resource, node, xml }: HistoryOperation, timeout: numb
   const until = lastFailure + timeout + 1;
   if (failCount > 0 && epoch(resource.cluster) < until) recheckBy(resource.cluster, until);
   return failCount;
+}
+
+/** A failure that happened while there was no DC has no fail count. Pacemaker leaves it to the periodic recheck. */
+function recheckAtExpiry({ resource: { cluster }, probe, exit }: HistoryOperation, expiry: number): void {
+  const isFailure = !probe || !PROBE_RESULTS.has(exit);
+  if (isFailure && epoch(cluster) < expiry && currentTerm(cluster) !== undefined) recheckBy(cluster, expiry);
+}
+
+/**
+ * A lost connection does not recover by itself. If its failure expired before its restart, the node would look online,
+ * and every action there would fail. Pacemaker lets it expire, so a CIB that names no DC term keeps that result.
+ */
+function awaitsReconnection({ resource, xml, intervalMs }: HistoryOperation): boolean {
+  if (!resource.isRemoteConnection || intervalMs === 0 || currentTerm(resource.cluster) === undefined) return false;
+  const callOf = (entry: Element): number => int(entry.get('call-id'), -1);
+  return !xml.parent?.elements('lrm_rsc_op').some((entry) => callOf(entry) > callOf(xml));
 }
 
 /** A failed monitor of a remote connection is not forgotten before the remote node was fenced. */
