@@ -1,3 +1,4 @@
+import { currentTerm } from '../../../cib/cluster/history/order.js';
 import { note } from '../../../cib/cluster/log.js';
 import { type Action, OrderingFlag } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
@@ -8,6 +9,7 @@ import { orderActions } from '../orderings/order.js';
 import { fenceAction } from './fence.js';
 import { findActions, latestAction } from './find.js';
 import { notifyAfterFencing } from './notify/create.js';
+import { canProbeOn } from './probe.js';
 
 /** Order the fencing of a node with starts, and with stops and demotes that it implies. */
 export function orderAroundFencing(fencing: Action, cluster: Cluster): void {
@@ -32,13 +34,25 @@ function orderStarts(resource: Resource, fencing: Action, target: Node): void {
   const { actions, candidates } = resource;
   for (let i = actions.length - 1; i >= 0; i--) {
     const action = actions[i] as Action;
-    if (action.needs === 'fencing') orderActions(fencing, action, OrderingFlag.ordered);
-    else if (action.needs === 'quorum' && action.task === 'start' && candidates.has(target)) {
+    if (action.needs === 'fencing') {
+      const blocks = action.task === 'start' && mayRunOnGuest(resource, target);
+      orderActions(fencing, action, OrderingFlag.ordered | (blocks ? OrderingFlag.unrunnableFirstBlocks : 0));
+    } else if (action.needs === 'quorum' && action.task === 'start' && candidates.has(target)) {
       // It may be active there for all that is known
       if (!isKnownOn(resource, target))
         orderActions(fencing, action, OrderingFlag.ordered | OrderingFlag.unrunnableFirstBlocks);
     }
   }
+}
+
+/**
+ * The fencing of a guest is unrunnable if its launcher cannot be stopped. Pacemaker then starts what it has not probed
+ * there, so a CIB that names no DC term keeps that result.
+ */
+function mayRunOnGuest(resource: Resource, node: Node): boolean {
+  if (!isGuest(node) || isKnownOn(resource, node) || !canProbeOn(resource, node)) return false;
+  const candidate = resource.candidates.get(node);
+  return candidate !== undefined && candidate.probe !== 'never' && currentTerm(resource.cluster) !== undefined;
 }
 
 function isKnownOn(resource: Resource, node: Node): boolean {
