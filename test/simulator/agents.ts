@@ -25,6 +25,8 @@ export type Activity = 'started' | 'promoted';
 /** What runs on a remote node that hangs. */
 export const DEAF = 'deaf';
 
+type EndWatcher = (node: string, action: ResourceAction, execution: Execution) => void;
+
 /** What really runs where, whatever the cluster thinks of it. */
 export class Reality {
   private readonly byNode = new Map<string, Map<string, Activity>>();
@@ -44,6 +46,7 @@ export class Reality {
   /** The action that an agent is performing, by `NODE RESOURCE`. */
   readonly performing = new Map<string, string>();
   onBegin = (_node: string, _action: ResourceAction): void => {};
+  private readonly endWatchers: EndWatcher[] = [];
   private readonly off = new Set<string>();
 
   of(node: string): Map<string, Activity> {
@@ -94,6 +97,15 @@ export class Reality {
     return [...this.byNode].filter(([, running]) => running.has(resource)).map(([node]) => node);
   }
 
+  /** Called when an agent exits. */
+  onEnd(watch: EndWatcher): void {
+    this.endWatchers.push(watch);
+  }
+
+  ended(node: string, action: ResourceAction, execution: Execution): void {
+    for (const watch of this.endWatchers) watch(node, action, execution);
+  }
+
   /** Called after each change. */
   onChange(watch: () => void): void {
     this.watchers.push(watch);
@@ -140,7 +152,10 @@ class SimulatedAgents implements Agents {
       if (lasts < action.timeout) this.host.after(lasts, () => resolve(this.perform(action, fault)));
       else this.host.after(action.timeout, () => resolve({ status: 'timeout', exit: Exit.error, reason: 'it hangs' }));
     });
-    void ended.then(() => this.reality.performing.delete(key));
+    void ended.then((execution) => {
+      this.reality.performing.delete(key);
+      this.reality.ended(this.node, action, execution);
+    });
     return { ended, kill };
   }
 

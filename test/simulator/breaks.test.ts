@@ -5,7 +5,7 @@ import { BREAKS, type Break } from './breaks.js';
 import { FIRST_SEED as FIRST } from './seeds.js';
 
 /** Seeds to try before the simulator counts as blind. */
-const PATIENCE = 2000;
+const MAX_SEEDS = 2000;
 const MINUTES = 1;
 
 register('./broken-modules.js', import.meta.url);
@@ -15,14 +15,18 @@ type Checks = typeof import('../daemon/membership/checks.js');
 type Cibs = typeof import('./cib-story.js');
 
 /** Whether a story goes wrong. A crash is as good a sign as any. */
-async function tellers({ story, scenario }: Break, query: string): Promise<(seed: number) => Promise<boolean>> {
+async function tellers({ story, scenario, needs }: Break, query: string): Promise<(seed: number) => Promise<boolean>> {
   if (scenario !== undefined) {
     const { playScenario }: typeof import('./stack/scenarios.js') = await import(`./stack/scenarios.js${query}`);
     return (seed) => playScenario(scenario, seed).then(() => false);
   }
   if (story === 'stack') {
     const { Run }: typeof import('./stack/run.js') = await import(`./stack/run.js${query}`);
-    return (seed) => new Run(seed).play().then(() => false);
+    return async (seed) => {
+      const run = new Run(seed);
+      if (!needs || needs(run.site.configuration)) await run.play();
+      return false;
+    };
   }
   if (story === 'cib') {
     const { CibStory }: Cibs = await import(`./cib-story.js${query}`);
@@ -38,13 +42,14 @@ async function tellers({ story, scenario }: Break, query: string): Promise<(seed
   return async (seed) => judge(new Story(seed), MINUTES).length > 0;
 }
 
-/** @returns how many seeds it took */
-async function find(broken: Break): Promise<number | undefined> {
-  const tell = await tellers(broken, `?break=${BREAKS.indexOf(broken)}`);
+/** @returns the seed that finds it */
+async function find(broken: Break, number: number): Promise<number | undefined> {
+  const tell = await tellers(broken, `?break=${number}`);
   const control = await tellers(broken, '');
-  for (let seed = broken.skipsSeeds ?? 0; seed < PATIENCE; seed++) {
+  const first = FIRST + (broken.scenario === undefined ? (broken.seed ?? 1) - 1 : 0);
+  for (let seed = first; seed < first + MAX_SEEDS; seed++) {
     // The seed must pass without the mutation, or its failure shows nothing.
-    if ((await tell(FIRST + seed).catch(() => true)) && !(await control(FIRST + seed))) return seed + 1;
+    if ((await tell(seed).catch(() => true)) && !(await control(seed))) return seed;
   }
   return undefined;
 }
@@ -61,8 +66,12 @@ const tried = BREAKS.filter(({ name, isQuick }) =>
 );
 for (const broken of tried) {
   t.test(`the simulator finds it when ${broken.name}`, { timeout: 0 }, async (t) => {
-    const seeds = await find(broken);
-    t.ok(seeds, `SEED=${FIRST}`);
-    t.comment(`after ${seeds} seeds`);
+    const { scenario, ...byChance } = broken;
+    const triesSeeds = scenario === undefined || (wanted !== undefined && broken.seed !== undefined);
+    const number = BREAKS.indexOf(broken);
+    if (scenario !== undefined) t.ok(await find(broken, number), 'by its scenario');
+    if (!triesSeeds) return;
+    const seed = await find(byChance, number);
+    t.ok(seed, `by SEED=${seed}`);
   });
 }

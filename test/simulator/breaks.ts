@@ -1,3 +1,5 @@
+import type { Features } from './stack/features.js';
+
 /** A replacement in a compiled file. */
 export interface Edit {
   readonly file: string;
@@ -10,14 +12,19 @@ export interface Break extends Edit {
   readonly name: string;
   /** Which simulation finds it. */
   readonly story: 'engine' | 'cib' | 'stack';
-  /** The scripted scenario that finds it, instead of random seeds. */
+  /** The scripted scenario that finds it. */
   readonly scenario?: string;
   /** Further edits, where a fix has several parts. */
   readonly also?: readonly Edit[];
   /** Found within a few seeds, so that `npm test` tries it. */
   readonly isQuick?: boolean;
-  /** The search starts after so many seeds, which are known to miss it. A stale count only costs time. */
-  readonly skipsSeeds?: number;
+  /**
+   * A random seed that has found it; the search starts there, so a stale one only costs time. With a scenario and no
+   * seed, random seeds are not tried.
+   */
+  readonly seed?: number;
+  /** Seeds that draw other clusters are skipped. */
+  readonly needs?: (features: Features) => boolean;
 }
 
 const CONTROLLER = 'daemon/controller';
@@ -41,7 +48,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'only the DC remembers a fencing result',
-    skipsSeeds: 4,
+    seed: 14,
     story: 'stack',
     isQuick: true,
     file: `${CONTROLLER}/core.js`,
@@ -50,7 +57,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'a partition that only one side has seen is not replayed',
-    skipsSeeds: 5,
+    seed: 2,
     story: 'stack',
     isQuick: true,
     file: 'daemon/clients/membership/absences.js',
@@ -75,7 +82,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'an unknown name is taken for a remote node',
-    skipsSeeds: 12,
+    seed: 4,
     story: 'stack',
     isQuick: true,
     file: `${CONTROLLER}/fencing/ledger.js`,
@@ -92,6 +99,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'a node is unfenced before it has joined',
+    needs: ({ fencing }) => fencing === 'disk',
     story: 'stack',
     scenario: 'a node that is fenced from its disk is not unfenced before it has joined again',
     file: `${CONTROLLER}/dc/fencing.js`,
@@ -101,6 +109,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'a member counts as self-fenced',
+    needs: ({ fencing }) => fencing === 'watchdog',
     story: 'stack',
     scenario: 'watchdog fencing fails if its target has only lost its fencer',
     isQuick: true,
@@ -118,6 +127,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'a new fencer reports that nothing is pending',
+    needs: ({ fencing, oldNodes }) => fencing === 'power' && oldNodes.length > 0,
     story: 'stack',
     scenario: "a rebooted node stays out while the DC's fencer restarts",
     file: 'daemon/fencer/core.js',
@@ -142,6 +152,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'a DC that is being fenced stays in office',
+    needs: ({ fencing }) => fencing === 'power',
     story: 'stack',
     scenario: 'a service is recovered while a requested reboot of the DC hangs',
     file: `${CONTROLLER}/dc/dc.js`,
@@ -150,6 +161,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: "a resource's priority defeats an abort",
+    needs: ({ resourceDefaults }) => resourceDefaults['priority'] === 'INFINITY',
     story: 'stack',
     scenario: 'with priority=INFINITY, a probe that finds a primary prevents another promotion',
     isQuick: true,
@@ -159,6 +171,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'a promotion does not wait for probes',
+    needs: ({ promotionScores }) => promotionScores !== undefined,
     story: 'stack',
     scenario: 'with priority=1, a probe that finds a primary prevents another promotion',
     file: 'daemon/scheduler/graph/graph.js',
@@ -175,6 +188,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'record-pending=false applies to starts',
+    needs: ({ remote, operationDefaults }) => remote === 'pinned' && operationDefaults['record-pending'] === 'false',
     story: 'stack',
     scenario: 'with record-pending=false, a start on a remote node is not repeated elsewhere',
     file: `${CONTROLLER}/operations/operations.js`,
@@ -192,11 +206,60 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'results of two nodes are ordered by their clocks',
+    needs: ({ hasVm, clockOffsets }) => hasVm && clockOffsets.length > 0,
     story: 'stack',
     scenario: "a redirected migration leaves one copy although the source's clock is behind",
     file: 'cib/cluster/history/order.js',
     from: 'term === undefined ||',
     to: 'true ||',
+  },
+  {
+    name: 'a level succeeds with its first device',
+    needs: ({ levels }) => levels.flat().includes('pdu1'),
+    story: 'stack',
+    file: 'daemon/fencer/plan.js',
+    from: 'return this.left.length > 0;',
+    to: 'return false;',
+  },
+  {
+    name: 'two outlets are rebooted one after the other',
+    needs: ({ levels }) => levels.flat().includes('pdu1'),
+    story: 'stack',
+    file: 'daemon/fencer/plan.js',
+    from: 'this.levelDevices.length > 1',
+    to: 'false',
+  },
+  {
+    name: 'a superseded fencing order is still executed',
+    story: 'stack',
+    scenario: 'a delayed order is dropped when its owner has ordered another node',
+    file: 'daemon/fencer/core.js',
+    from: 'this.local.cancel(message.id);',
+    to: '',
+  },
+  {
+    name: 'a change of a ticket starts no transition',
+    needs: ({ lossPolicy }) => lossPolicy !== undefined,
+    story: 'stack',
+    file: `${CONTROLLER}/transition/observation.js`,
+    from: "path.includes('/tickets') ||",
+    to: '',
+  },
+  {
+    name: 'a change of a node attribute starts no transition',
+    needs: ({ promotionScores, agentSetsScores }) => promotionScores !== undefined && agentSetsScores,
+    story: 'stack',
+    file: `${CONTROLLER}/transition/observation.js`,
+    from: "path.includes('/transient_attributes[') ||",
+    to: '',
+  },
+  {
+    name: 'a guest node counts as fenced before its virtual machine has stopped',
+    needs: ({ guest }) => guest !== undefined,
+    story: 'stack',
+    file: 'daemon/scheduler/actions/fence-order.js',
+    from: 'orderActions(stop, fencing, IMPLIED);',
+    to: '',
   },
   {
     ...{ name: 'nothing is sent again', story: 'engine', file: `${TOTEM}/ordering.js` },

@@ -36,7 +36,9 @@ export class PowerTwin {
   answerDelay: number | undefined;
   /** Agents that will switch, or have switched and not answered yet. */
   readonly switching = new Set<{ readonly target: string; readonly fencer: Host }>();
-  onUnfenced = (_target: string): void => {};
+  onSwitchedOn = (_target: string): void => {};
+  /** @returns whether the target loses power */
+  switch = (_device: string, action: string, _target: string): boolean => action !== 'on';
   /** A request that has timed out takes effect. */
   onLateSwitch = (_target: string): void => {};
 
@@ -44,14 +46,14 @@ export class PowerTwin {
     private readonly random: Random,
     private readonly faults: Faults,
     /** What happens to a node that is switched off. */
-    private readonly cut: (target: string, fencer: Host) => void,
+    private readonly cut: (target: string, fencer: Host, device: string) => void,
   ) {}
 
   isSwitching(target: string): boolean {
     return [...this.switching].some((agent) => agent.target === target && !agent.fencer.hasCrashed);
   }
 
-  run({ parameters, timeout }: AgentRun, host: Host): Promise<DeviceResult> {
+  run({ device, parameters, timeout }: AgentRun, host: Host): Promise<DeviceResult> {
     const { random } = this;
     const { failing, late, slow = 0, hanging = 0 } = this.faults;
     const { action = '', nodename: target = '' } = parameters;
@@ -63,7 +65,9 @@ export class PowerTwin {
     if (hanging > 0 && random.chance(hanging)) return answer(1, timeout, 'timeout');
     if (random.chance(late)) {
       if (fences && random.chance(0.5))
-        host.timeline.after(random.between(0, timeout + 10_000), () => this.onLateSwitch(target));
+        host.timeline.after(random.between(0, timeout + 10_000), () => {
+          if (this.faults.late > 0 && this.switch(device, action, target)) this.onLateSwitch(target);
+        });
       return answer(1, timeout, 'timeout');
     }
     const delay = random.between(10, 2000);
@@ -72,10 +76,11 @@ export class PowerTwin {
     if (fences) this.switching.add(agent);
     // The node is off before the device says so.
     host.after(delay, () => {
-      if (action === 'on') this.onUnfenced(target);
-      if (!fences) return;
+      const losesPower = (fences || action === 'on') && this.switch(device, action, target);
+      if (action === 'on') this.onSwitchedOn(target);
+      if (!losesPower) return;
       this.switched.push({ target, action, at: host.timeline.now });
-      this.cut(target, host);
+      this.cut(target, host, device);
     });
     const lag = slow > 0 && random.chance(slow) ? random.between(1, 15_000) : 1;
     return answer(0, delay + (this.answerDelay ?? lag)).finally(() => this.switching.delete(agent));

@@ -3,7 +3,7 @@ import { register } from 'node:module';
 import t from 'tap';
 import { BREAKS } from './breaks.js';
 import { FIRST_SEED, seedsOr } from './seeds.js';
-import { PLAIN } from './stack/configuration.js';
+import { PLAIN } from './stack/features.js';
 
 register('./broken-modules.js', import.meta.url);
 

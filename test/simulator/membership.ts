@@ -217,6 +217,16 @@ export class MembershipTwin {
     node.install({ ...view, sequence: ++this.sequence }, new Set([id]), groups, this.lag);
   }
 
+  /** Votes have changed, but no membership. */
+  recount(): void {
+    for (const node of this.running.values()) {
+      const { view, groups, configuration } = node;
+      const quorate = configuration.isOver ? view.quorate : this.isQuorate(view.members);
+      if (quorate !== view.quorate)
+        node.install({ ...view, quorate }, new Set(view.members.map(({ id }) => id)), groups);
+    }
+  }
+
   /** Whether all that a node has sent has reached the others of its configuration. */
   isDrained(id: number): boolean {
     const { outbox, configuration } = this.running.get(id) as Node;

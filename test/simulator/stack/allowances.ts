@@ -23,6 +23,11 @@ export class Allowances {
     this.open.push({ node, boot: this.site.bootOf(node) });
   }
 
+  /** For a fault that lasts, or recurs until the node is fenced. */
+  grantOnce(node: string): void {
+    if (!this.open.some((other) => other.node === node && other.boot === this.site.bootOf(node))) this.grant(node);
+  }
+
   grantRequest(node: string): void {
     this.requests.set(node, (this.requests.get(node) ?? 0) + 1);
     this.open.push({ node, boot: undefined });
@@ -38,12 +43,18 @@ export class Allowances {
 
   /**
    * A node has failed or was cut off. It may have been the only one to know that the nodes that have not joined run
-   * nothing, and it may have carried the remote node's connection. Another node repeats the fencing that it was doing.
+   * nothing, and it may have carried the remote node's connection.
    */
   nodeLost(name: string): void {
     const { site } = this;
     for (const host of site.hosts) if (host.name !== name && !site.isServing(host.name)) this.grant(host.name);
     if (site.remote.lastHost === name || !site.isServing(REMOTE)) this.grant(REMOTE);
+    this.fencerLost(name);
+  }
+
+  /** Another node repeats the fencing that this one was doing. */
+  fencerLost(name: string): void {
+    const { site } = this;
     const own = site.machineOf(name)?.processes.get('fencer');
     for (const { target, fencer } of site.power.switching) if (fencer === own) this.grant(target);
   }

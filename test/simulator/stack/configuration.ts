@@ -1,84 +1,15 @@
 import { cibWith, meta, pairs, primitive } from '../../harness/cib.js';
-import type { Random } from '../random.js';
+import type { Features } from './features.js';
+import type { Settings } from './options.js';
 
 export const REMOTE = 'far';
+export const GUEST = 'guest';
+/** The guest node's virtual machine. */
+export const LAUNCHER = 'box';
+export const TICKET = 'site';
 /** Of every operation but monitors. */
 export const OPERATION_TIMEOUT_MS = 40_000;
 export const SBD_WATCHDOG_TIMEOUT_MS = 5000;
-
-/** All that varies between simulated clusters. */
-export interface Features {
-  readonly nodes: number;
-  /** `disk` revokes a node's access to shared storage, and needs unfencing; `watchdog` is diskless SBD. */
-  readonly fencing: 'power' | 'disk' | 'watchdog' | 'none';
-  /** `a` and `b` are a group, instead of being ordered and colocated. */
-  readonly isGrouped: boolean;
-  readonly hasClone: boolean;
-  /** `db`, with its promotion score on each node. */
-  readonly promotionScores: readonly number[] | undefined;
-  readonly notifies: boolean;
-  /** `vm` migrates live. */
-  readonly hasVm: boolean;
-  /** `r` prefers the remote node. A pinned connection can run on node1 only. */
-  readonly remote: 'movable' | 'pinned' | undefined;
-  /** Parameters of the fence device. */
-  readonly device: Readonly<Record<string, string>>;
-  readonly options: Readonly<Record<string, string | number>>;
-  readonly resourceDefaults: Readonly<Record<string, string | number>>;
-  readonly operationDefaults: Readonly<Record<string, string>>;
-  /** By node, how many milliseconds its clock is ahead. */
-  readonly clockOffsets: readonly number[];
-}
-
-/** The base of scripted scenarios. */
-export const PLAIN: Features = {
-  nodes: 3,
-  fencing: 'power',
-  isGrouped: false,
-  hasClone: false,
-  promotionScores: undefined,
-  notifies: false,
-  hasVm: false,
-  remote: undefined,
-  device: {},
-  options: {},
-  resourceDefaults: { 'failure-timeout': '45s' },
-  operationDefaults: {},
-  clockOffsets: [],
-};
-
-export function drawFeatures(random: Random, hasFencing: boolean): Features {
-  const fencing = hasFencing ? random.pick(['power', 'power', 'power', 'power', 'disk', 'watchdog'] as const) : 'none';
-  // Without a quorum device, two nodes cannot fence each other by watchdog.
-  const nodes = random.pick(fencing === 'power' || fencing === 'disk' ? [2, 3, 3, 3, 4, 5] : [3, 4, 5]);
-  const perHost = (draw: () => number): number[] => Array.from({ length: nodes + 1 }, draw);
-  const hasRemote = fencing === 'power' && random.chance(0.35);
-  return {
-    nodes,
-    fencing,
-    isGrouped: random.chance(0.5),
-    hasClone: random.chance(0.25),
-    promotionScores: random.chance(0.35) ? perHost(() => 10 + random.below(90)) : undefined,
-    notifies: random.chance(0.7),
-    hasVm: hasFencing && random.chance(0.35),
-    remote: hasRemote ? random.pick(['movable', 'movable', 'pinned'] as const) : undefined,
-    device: random.chance(0.2) ? { pcmk_delay_max: '8s' } : {},
-    options: {
-      'no-quorum-policy': random.pick(['stop', 'stop', 'freeze', 'demote']),
-      // A low limit lets a fault fall between any two actions.
-      'batch-limit': random.pick([0, 0, 0, 1, 2]),
-      'transition-delay': random.pick(['0', '0', '0', '1s']),
-      'priority-fencing-delay': random.pick(['0', '0', '5s']),
-    },
-    resourceDefaults: {
-      'failure-timeout': '45s',
-      'resource-stickiness': random.pick([0, 100]),
-      priority: random.pick([0, 0, 1, 'INFINITY']),
-    },
-    operationDefaults: { 'record-pending': String(random.chance(0.7)) },
-    clockOffsets: random.chance(0.3) ? perHost(() => random.between(-60_000, 60_000)) : [],
-  };
-}
 
 /** A cluster's configuration, and what must hold for its resources. */
 export interface Configuration extends Features {
@@ -91,68 +22,133 @@ export interface Configuration extends Features {
   readonly cloned: readonly string[];
   /** Each is promoted on at most one node. */
   readonly promotable: readonly string[];
+  /** A failure can keep a service down until an operator cleans it up. */
+  readonly needsCleanup: boolean;
 }
 
-const monitor = (id: string, seconds: number, more = ''): string =>
-  `<op id="${id}-${seconds}" name="monitor" interval="${seconds}s" timeout="20s" ${more}/>`;
-const service = (id: string, inside = '', operations = ''): string =>
-  primitive(id, `${inside}<operations>${monitor(id, 10)}${operations}</operations>`);
-const prefers = (id: string, node: string, score: number | string, more = ''): string =>
-  `<rsc_location id="${id}-${node}" rsc="${id}" node="${node}" score="${score}" ${more}/>`;
+function operation(id: string, name: string, seconds: number, attributes: Settings = {}): string {
+  const more = Object.entries(attributes).map(([key, value]) => `${key}="${value}"`);
+  return `<op id="${id}-${name}-${seconds}" name="${name}" interval="${seconds}s" ${more.join(' ')}/>`;
+}
 
-function resourcesOf({ fencing, isGrouped, hasClone, promotionScores, notifies, hasVm, remote }: Features): string[] {
-  const provides = fencing === 'disk' ? meta('fence', { provides: 'unfencing' }) : '';
-  const promotion = meta('db-clone', { promotable: 'true', notify: String(notifies) });
+const monitor = (id: string, seconds: number, attributes?: Settings): string =>
+  operation(id, 'monitor', seconds, { timeout: '20s', ...attributes });
+
+function service({ operations }: Features, id: string, inside = ''): string {
+  const { monitor: recurring, promote, ...once } = operations;
+  const promoted = [
+    monitor(id, 9, { ...recurring, ...promote, role: 'Promoted' }),
+    operation(id, 'promote', 0, promote),
+  ];
+  const all = [
+    monitor(id, 10, recurring),
+    ...Object.entries(once).map(([name, attributes]) => operation(id, name, 0, attributes)),
+    ...(id === 'db' ? promoted : []),
+  ];
+  return primitive(id, `${inside}<operations>${all.join('')}</operations>`);
+}
+
+const hostsOf = ({ nodes }: Features): string[] => Array.from({ length: nodes + 1 }, (_, at) => `node${at + 1}`);
+
+function devicesOf(features: Features): string[] {
+  const { fencing, levels, device } = features;
+  const ids = levels.length > 0 || fencing === 'watchdog' ? levels.flat().filter((id) => id !== 'watchdog') : ['fence'];
+  const targets = { pcmk_host_list: [...hostsOf(features), REMOTE].join(' ') };
+  return ids.map((id) => {
+    const parameters = pairs('instance_attributes', `${id}-parameters`, { ...targets, ...(id === 'fence' && device) });
+    const provides = fencing === 'disk' ? meta(id, { provides: 'unfencing' }) : '';
+    return `<primitive id="${id}" class="stonith" type="fence_simulated">${parameters}${provides}</primitive>`;
+  });
+}
+
+function topologyOf({ levels }: Features): string {
+  const elements = levels.map(
+    (devices, at) =>
+      `<fencing-level id="l${at}" target-pattern=".*" index="${at + 1}" devices="${devices.join(',')}"/>`,
+  );
+  return `<fencing-topology>${elements.join('')}</fencing-topology>`;
+}
+
+const needsTicket = ({ lossPolicy }: Features): boolean => lossPolicy !== undefined && lossPolicy !== 'demote';
+
+function servicesOf(features: Features): string[] {
+  const { isGrouped, clone, promotionScores, promotableMeta, hasVm, remote, guest } = features;
+  const one = (id: string, settings?: Settings) => service(features, id, settings && meta(id, settings));
+  const promotion = meta('db-clone', { promotable: 'true', ...promotableMeta });
   const connection = `<operations>${monitor(REMOTE, 10)}</operations>`;
   return [
-    fencing !== 'watchdog' && `<primitive id="fence" class="stonith" type="fence_simulated">${provides}</primitive>`,
-    isGrouped ? `<group id="g">${service('a')}${service('b')}</group>` : service('a') + service('b'),
-    hasClone && `<clone id="c-clone">${service('c')}</clone>`,
-    promotionScores &&
-      `<clone id="db-clone">${promotion}${service('db', '', monitor('db', 9, 'role="Promoted"'))}</clone>`,
-    hasVm && service('vm', meta('vm', { 'allow-migrate': 'true' })),
+    isGrouped ? `<group id="g">${one('a')}${one('b')}</group>` : one('a') + one('b'),
+    clone && `<clone id="c-clone">${meta('c-clone', clone)}${one('c')}</clone>`,
+    promotionScores && `<clone id="db-clone">${promotion}${one('db')}</clone>`,
+    hasVm && one('vm', { 'allow-migrate': 'true' }),
     remote && `<primitive id="${REMOTE}" class="ocf" provider="pacemaker" type="remote">${connection}</primitive>`,
-    remote && service('r'),
+    remote && one('r'),
+    guest && one(LAUNCHER, { 'remote-node': GUEST, ...guest }) + one('w'),
+    needsTicket(features) && one('t'),
   ].filter((xml) => typeof xml === 'string');
 }
 
-function constraintsOf({ nodes, isGrouped, promotionScores = [], remote }: Features): string[] {
-  const others = Array.from({ length: nodes }, (_, at) => `node${at + 2}`);
+const prefers = (id: string, node: string, score: number | string, more = ''): string =>
+  `<rsc_location id="${id}-${node}" rsc="${id}" node="${node}" score="${score}" ${more}/>`;
+
+function constraintsOf(features: Features): string[] {
+  const { isGrouped, promotionScores = [], agentSetsScores, remote, guest, lossPolicy } = features;
+  const scores = agentSetsScores ? [] : promotionScores;
+  const holder = needsTicket(features) ? 'rsc="t"' : 'rsc="db-clone" rsc-role="Promoted"';
+  const others = hostsOf(features).slice(1);
   return [
     ...(isGrouped ? [] : ['<rsc_order id="after" first="a" then="b"/>']),
     ...(isGrouped ? [] : ['<rsc_colocation id="with" rsc="b" with-rsc="a" score="INFINITY"/>']),
-    ...promotionScores.map((score, at) => prefers('db-clone', `node${at + 1}`, score, 'role="Promoted"')),
+    ...scores.map((score, at) => prefers('db-clone', `node${at + 1}`, score, 'role="Promoted"')),
     ...(remote ? [prefers('r', REMOTE, 1000)] : []),
     ...(remote === 'pinned' ? others.map((node) => prefers(REMOTE, node, '-INFINITY')) : []),
+    ...(guest ? [prefers('w', GUEST, 1000)] : []),
+    ...(lossPolicy ? [`<rsc_ticket id="ticket" ${holder} ticket="${TICKET}" loss-policy="${lossPolicy}"/>`] : []),
+    ...(needsTicket(features) ? [REMOTE, GUEST].map((node) => prefers('t', node, '-INFINITY')) : []),
   ];
 }
 
-export function configure(features: Features): Configuration {
-  const { fencing, hasClone, promotionScores, hasVm, remote } = features;
+function cibOf(features: Features): string {
+  const { fencing } = features;
   const options = {
-    'stonith-enabled': String(fencing !== 'none'),
-    'stonith-max-attempts': 1000,
-    'dc-deadtime': '15s',
-    ...(fencing === 'watchdog' && { 'stonith-watchdog-timeout': `${(3 * SBD_WATCHDOG_TIMEOUT_MS) / 1000}s` }),
+    'fencing-enabled': String(fencing !== 'none'),
+    ...(fencing === 'watchdog' && { 'fencing-watchdog-timeout': `${(3 * SBD_WATCHDOG_TIMEOUT_MS) / 1000}s` }),
     ...features.options,
   };
   const operations = meta('operations', { timeout: `${OPERATION_TIMEOUT_MS / 1000}s`, ...features.operationDefaults });
   const defaults = `<rsc_defaults>${meta('defaults', features.resourceDefaults)}</rsc_defaults><op_defaults>${operations}</op_defaults>`;
-  const cib = cibWith({
-    crm_config: pairs('cluster_property_set', 'o', options),
-    resources: resourcesOf(features).join(''),
-    constraints: constraintsOf(features).join(''),
-  })
-    .replace('</configuration>', `${defaults}$&`)
-    // Loading a schema takes real time, which would make runs irreproducible.
-    .replace(/validate-with="[^"]*"/, 'validate-with="none"');
+  return (
+    cibWith({
+      crm_config: pairs('cluster_property_set', 'o', options),
+      resources: [...devicesOf(features), ...servicesOf(features)].join(''),
+      constraints: constraintsOf(features).join(''),
+    })
+      .replace('</configuration>', `${topologyOf(features)}${defaults}$&`)
+      // Loading a schema takes real time, which would make runs irreproducible.
+      .replace(/validate-with="[^"]*"/, 'validate-with="none"')
+  );
+}
+
+export function configure(features: Features): Configuration {
+  const { clone, promotionScores, hasVm, remote, guest, resourceDefaults, operations } = features;
   const promotable = promotionScores ? ['db'] : [];
+  const exclusive = [
+    'a',
+    'b',
+    hasVm && 'vm',
+    remote && 'r',
+    guest && LAUNCHER,
+    guest && 'w',
+    needsTicket(features) && 't',
+  ];
+  const persists = Object.values(operations).some((attributes) => /block|ignore/.test(`${attributes['on-fail']}`));
   return {
     ...features,
-    cib,
-    exclusive: ['a', 'b', ...(hasVm ? ['vm'] : []), ...(remote ? ['r'] : [])],
+    cib: cibOf(features),
+    exclusive: exclusive.filter((id) => typeof id === 'string'),
     dependencies: [['a', 'b']],
-    cloned: [...(hasClone ? ['c'] : []), ...promotable],
+    cloned: [...(clone ? ['c'] : []), ...promotable],
     promotable,
+    needsCleanup: resourceDefaults['failure-timeout'] === '0' || persists,
   };
 }

@@ -4,8 +4,18 @@ import type { Member } from '../../../daemon/clients/membership/membership.js';
 import type { Fault } from '../agents.js';
 import type { Allowances } from './allowances.js';
 import { REMOTE } from './configuration.js';
+import { featureFaults } from './feature-faults.js';
 import { DAEMONS, type Daemon } from './machine.js';
-import { eraseHistory, maintenance, move, parameter, refresh, standby, targetRole } from './operator.js';
+import {
+  clusterOption,
+  eraseHistory,
+  metaAttributes,
+  move,
+  parameter,
+  refresh,
+  standby,
+  targetRole,
+} from './operator.js';
 import type { Oracle } from './oracle.js';
 import { races } from './races.js';
 import type { Site } from './site.js';
@@ -39,10 +49,15 @@ export class Faults {
     site.fault = (node, action) => this.faultOf(node, action);
     site.onFenced = (name, isUnwitnessed) => this.fenced(name, isUnwitnessed);
     site.onReset = (name) => this.reset(name);
-    site.power.onUnfenced = (name) => site.reality.unfence(name);
-    site.power.onLateSwitch = (name) => {
-      if (site.switchFaults.late > 0) this.reset(name);
+    site.power.onSwitchedOn = (name) => {
+      if (site.configuration.fencing === 'disk') site.reality.unfence(name);
+      else if (this.rebootsFencedNodes) this.bootSoon(name);
     };
+    site.power.onLateSwitch = (name) => this.reset(name);
+    if (site.qdevice)
+      site.qdevice.onOutvoted = (names) => {
+        for (const name of names) this.blame(name);
+      };
   }
 
   private fenced(name: string, isUnwitnessed: boolean): void {
@@ -79,13 +94,15 @@ export class Faults {
   }
 
   /** Often sooner than the token timeout. */
-  private bootSoon(name: string): void {
+  bootSoon(name: string): void {
     const { site } = this;
     const node = site.hosts.find((host) => host.name === name);
-    site.timeline.after(site.random.between(100, 2500), () => (node ? site.boot(node) : site.remote.boot()));
+    site.timeline.after(site.random.between(100, 2500), () =>
+      node ? site.boot(node) : site.remotes.get(name)?.boot(),
+    );
   }
 
-  private faultOf(node: string, { action, interval }: ResourceAction): ReturnType<Fault> {
+  private faultOf(node: string, { agent, action, interval }: ResourceAction): ReturnType<Fault> {
     const isFailingStop = action === 'stop' && this.failingStops.delete(node);
     if (!isFailingStop && (this.onSlowOperation || this.agentFault === 'is slow')) {
       if (action === 'monitor' || action === 'notify' || !this.site.random.chance(0.4)) return false;
@@ -97,7 +114,8 @@ export class Faults {
     // No cluster is safe from a stop, a demotion or a probe that lies.
     if (!fault || (fault === 'lies' && action !== 'start' && interval === 0)) return false;
     this.oracle.checksDependencies = false;
-    if (action !== 'stop') return fault;
+    const blocks = agent.standard === 'ocf' && this.site.configuration.operations['stop']?.['on-fail'] === 'block';
+    if (action !== 'stop' || blocks) return fault;
     this.allowances.grant(node);
     // The remote node goes with the host of its connection, if no other node can take that over.
     if (this.site.remote.lastHost === node) this.allowances.grant(REMOTE);
@@ -114,8 +132,11 @@ export class Faults {
     const isAgain = site.random.chance(0.2) && site.nodelist.find((node) => node === this.lastVictim);
     const node = isAgain || (site.random.chance(0.35) && site.dc?.node) || site.random.pick(site.nodelist);
     this.lastVictim = node;
-    const choices = site.random.chance(0.15) ? races(site, this, node) : this.choices(node);
-    const [what, act] = site.random.pick(Object.entries(choices));
+    const special = Object.entries(
+      site.random.chance(0.5) ? races(site, this, node) : featureFaults(site, this.oracle, this, node),
+    );
+    const isSpecial = special.length > 0 && site.random.chance(0.3);
+    const [what, act] = site.random.pick(isSpecial ? special : Object.entries(this.choices(node)));
     site.note(`*** ${node.name}: ${what}`);
     act();
   }
@@ -164,22 +185,20 @@ export class Faults {
       'agents become slow': () => (this.agentFault = 'is slow'),
       'agents change': () => (this.agentFault = random.pick([false, true, 'hangs', 'lies'] as const)),
       'switches misbehave': () => Object.assign(site.switchFaults, { failing: 0.3, late: 0.05, slow: 0.5 }),
-      ...(this.usesMaintenance
-        ? { 'maintenance mode on or off': () => site.change(machine, maintenance(random.chance(0.5))) }
-        : { shutdown: () => this.shutDown(node) }),
-      ...(resource === 'vm' && {
-        'migrate vm here, and lose its source': () => {
-          site.reality.onMigrated = (source) => this.loseSource(source);
-          return site.change(machine, move(resource, node));
-        },
-      }),
-      ...(configuration.remote && {
-        'the remote node reboots': () => {
-          this.allowances.grant(REMOTE);
-          site.powerOff(REMOTE);
-          this.bootSoon(REMOTE);
-        },
-      }),
+      ...(this.usesMaintenance ? this.maintenanceChoices(node) : { shutdown: () => this.shutDown(node) }),
+    };
+  }
+
+  private maintenanceChoices({ id }: Member): Record<string, () => unknown> {
+    const { site } = this;
+    const { random, configuration } = site;
+    const machine = site.machines.get(id);
+    const resource = random.pick(configuration.exclusive);
+    const name = random.pick(['is-managed', 'maintenance']);
+    const isOn = random.chance(0.5);
+    return {
+      [`maintenance-mode=${isOn}`]: () => site.change(machine, clusterOption('maintenance-mode', isOn)),
+      [`${name}=${isOn} for ${resource}`]: () => site.change(machine, metaAttributes(resource, { [name]: `${isOn}` })),
     };
   }
 
@@ -196,6 +215,8 @@ export class Faults {
       [`change a parameter of ${any}`]: () => site.change(machine, parameter(any, random.below(100))),
       [`refresh ${any} here`]: () => refresh(site, any, node),
       [`refresh ${any} everywhere`]: () => refresh(site, any),
+      'stop-all-resources on or off': () =>
+        site.change(machine, clusterOption('stop-all-resources', random.chance(0.3))),
       'erase its history': () => site.change(site.dc, eraseHistory(node)),
       [`kill the processes of ${any}`]: () => {
         this.oracle.checksDependencies = false;
@@ -206,7 +227,7 @@ export class Faults {
   }
 
   /** Between the two halves of a migration, only the source's history shows where the resource is. */
-  private loseSource(name: string): void {
+  loseSource(name: string): void {
     const { site } = this;
     const node = site.hosts.find((host) => host.name === name);
     site.reality.onMigrated = undefined;
@@ -250,10 +271,11 @@ export class Faults {
     this.allowances.nodeLost(name);
   }
 
-  /** Each of two nodes takes the other for lost. */
+  /** Each of two nodes takes the other for lost, unless a quorum device decides. */
   private blameSplit(name: string): void {
-    const { nodelist } = this.site;
-    for (const node of nodelist) if (node.name === name || nodelist.length === 2) this.blame(node.name);
+    const { nodelist, qdevice } = this.site;
+    const isEven = nodelist.length === 2 && !qdevice;
+    for (const node of nodelist) if (node.name === name || isEven) this.blame(node.name);
   }
 
   private freeze({ id, name }: Member): void {
@@ -272,13 +294,15 @@ export class Faults {
     const { site } = this;
     const { nodelist, random } = site;
     const side = [...new Set([node, ...(nodelist.length > 3 && random.chance(0.5) ? [random.pick(nodelist)] : [])])];
+    if (site.qdevice) site.qdevice.reachesCutOff = random.chance(0.5);
     this.cutOff(side);
     if (random.chance(0.5)) site.timeline.after(random.between(100, 8000), () => this.heal());
   }
 
   cutOff(side: readonly Member[]): void {
     const { site } = this;
-    for (const { name } of side.length * 2 === site.nodelist.length ? site.nodelist : side) this.blame(name);
+    const tied = site.qdevice ? [] : site.nodelist;
+    for (const { name } of side.length * 2 === site.nodelist.length ? tied : side) this.blame(name);
     site.cutOff = side.map(({ id }) => id);
     site.rewire();
   }
@@ -303,6 +327,7 @@ export class Faults {
     const machine = this.site.machines.get(origin.id);
     const request = { target: name, action: 'reboot', timeout: 60_000, delay } as const;
     this.allowances.grantRequest(name);
+    if (this.site.configuration.options['fencing-action'] === 'off') this.allowances.grant(name);
     // A lone fencer may not know the target's boot, and then its result does not count.
     const isLone = !this.site.isInMajority(origin.name);
     machine
@@ -323,6 +348,7 @@ export class Faults {
     this.failingStops.clear();
     this.site.reality.onMigrated = undefined;
     Object.assign(this.site.switchFaults, { failing: 0, late: 0, slow: 0 });
+    this.site.switchQdevice(true);
     this.heal();
   }
 }

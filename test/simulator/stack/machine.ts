@@ -1,4 +1,3 @@
-import { WATCHDOG_AGENT, WATCHDOG_ID } from '../../../cib/options/watchdog.js';
 import { CibError } from '../../../cib/result/error.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { serialize } from '../../../cib/xml/serialize.js';
@@ -14,7 +13,8 @@ import type { Member, Membership } from '../../../daemon/clients/membership/memb
 import { reconnecting, untilThere } from '../../../daemon/clients/patience.js';
 import type { SchedulingRequest } from '../../../daemon/clients/scheduler/scheduler.js';
 import { ControllerDriver } from '../../../daemon/controller/driver.js';
-import { FATAL } from '../../../daemon/host/processes/panic.js';
+import { readConfiguration } from '../../../daemon/fencer/configuration.js';
+import { FATAL, PANIC } from '../../../daemon/host/processes/panic.js';
 import type { Service } from '../../../daemon/ipc/service.js';
 import { graphXml } from '../../../daemon/scheduler/graph/graph-xml.js';
 import { schedule } from '../../../daemon/scheduler/schedule.js';
@@ -23,8 +23,10 @@ import { executorDriver } from '../agents.js';
 import { FencerTwin, TRAITS } from '../fencer.js';
 import { startCib } from '../replicated-cib.js';
 import { cibClient } from './cib-client.js';
-import { REMOTE, SBD_WATCHDOG_TIMEOUT_MS } from './configuration.js';
+import { SBD_WATCHDOG_TIMEOUT_MS } from './configuration.js';
+import { speakProtocol1 } from './old-build.js';
 import { connect, Process, Socket } from './process.js';
+import type { RemoteHost } from './remote.js';
 import type { Site } from './site.js';
 
 export const DAEMONS = ['cib', 'fencer', 'executor', 'attributes', 'scheduler', 'controller'] as const;
@@ -39,6 +41,7 @@ export function calculate({ cib, now, transition }: SchedulingRequest): string {
 export class Machine {
   /** Corosync, the launcher and operators' tools. */
   readonly system: Process;
+  readonly bootId: string;
   readonly processes = new Map<Daemon, Process>();
   controller: ControllerDriver | undefined;
   isShuttingDown = false;
@@ -48,7 +51,7 @@ export class Machine {
   private cib: Driver | undefined;
   private lastPid = 0;
   private lastClient = 0;
-  private readonly bootId: string;
+  private readonly isOld: boolean;
 
   constructor(
     readonly node: Member,
@@ -57,7 +60,7 @@ export class Machine {
   ) {
     this.system = this.newProcess();
     this.bootId = `boot-${site.bootOf(node.name)}`;
-    site.membership.start(node.id, this.system);
+    this.isOld = site.oldNodes.has(node.name);
   }
 
   private newProcess(): Process {
@@ -130,7 +133,7 @@ export class Machine {
   private membership(process: Process, pid: number): Membership {
     const membership = this.site.membership.connect(this.node.id, pid, process);
     process.onExit(() => membership.close());
-    return membership;
+    return this.isOld ? speakProtocol1(membership) : membership;
   }
 
   private async run(daemon: Daemon, process: Process, isRespawned: boolean): Promise<Service | undefined> {
@@ -147,7 +150,9 @@ export class Machine {
       case 'fencer':
         return this.runFencer(process, pid);
       case 'executor':
-        return executorDriver(node.name, process, site, () => site.remote.connect(process, node.name));
+        return executorDriver(node.name, process, site, (_address, _port, name) =>
+          (site.remotes.get(name) as RemoteHost).connect(process, node.name),
+        );
       case 'attributes': {
         const cib = await this.requireCib(process, 'pacemaker-attrd');
         return AttributesDriver.start({
@@ -157,7 +162,7 @@ export class Machine {
           log() {},
           isRespawned,
           standAlone: false,
-          findRemote: async (name) => (name === REMOTE ? name : undefined),
+          findRemote: async (name) => (site.remotes.has(name) ? name : undefined),
           write: async (write) => void (await cib.call(writeRequest(write))),
         });
       }
@@ -177,29 +182,34 @@ export class Machine {
 
   private async runFencer(process: Process, pid: number): Promise<Service> {
     const { site, node } = this;
-    const { fencing, device } = site.configuration;
+    const { fencing, cib } = site.configuration;
     await this.requireCib(process, 'pacemaker-fenced');
     const fencer = await FencerTwin.start(process, this.membership(process, pid), site.random, site.power, {
       describe: async () => (fencing === 'disk' ? { ...TRAITS, unfences: true, onTarget: ['on'] } : TRAITS),
-      boot: this.bootId,
+      boot: this.isOld ? undefined : this.bootId,
       panic: () => this.panic(),
+      log(level, text) {
+        if (level !== 'info' && !process.hasCrashed) site.note(`${node.name} fencer ${level}: ${text}`);
+      },
     });
-    const nodes = site.hosts.map(({ name }) => name);
-    if (fencing === 'watchdog') {
-      const watchdog = { id: WATCHDOG_ID, agent: WATCHDOG_AGENT, parameters: { pcmk_host_list: node.name } };
-      await fencer.configure([watchdog], [], { timeout: 3 * SBD_WATCHDOG_TIMEOUT_MS, nodes });
-    } else {
-      const parameters = { ...device, pcmk_host_list: [...nodes, REMOTE].join(' ') };
-      await fencer.configure([{ id: 'fence', agent: 'fence_simulated', parameters }], []);
-    }
+    fencer.driver.onEvent((event) => event.kind === 'fenced' && site.onFencingResult(event.action));
+    // Operators change nothing that concerns the fencer, so it reads the initial CIB.
+    const nodes = site.hosts.map(({ id, name }) => `<node id="${id}" uname="${name}"/>`);
+    const reader = { node: node.name, now: process.clock.now(), watchdogSeconds: this.watchdogSeconds };
+    await fencer.driver.configure(readConfiguration(parseXml(cib.replace('<nodes>', `$&${nodes.join('')}`)), reader));
     return fencer.driver;
   }
 
-  /** The launcher stops feeding sbd, and exits with all daemons. */
+  private get watchdogSeconds(): number | undefined {
+    return this.site.configuration.fencing === 'watchdog' ? SBD_WATCHDOG_TIMEOUT_MS / 1000 : undefined;
+  }
+
+  /** The launcher exits with all daemons. It leaves the reset to sbd, if that runs. */
   private panic(): void {
     this.site.note(`${this.node.name} panics`);
     this.hasPanicked = true;
     for (const process of this.processes.values()) process.crash();
+    if (!this.watchdogSeconds) this.system.after(1, () => this.site.onReset(this.node.name));
   }
 
   private async runController(process: Process, pid: number, isRespawned: boolean): Promise<ControllerDriver> {
@@ -214,8 +224,8 @@ export class Machine {
       cib,
       executor,
       isRespawned,
-      boot: this.bootId,
-      watchdog: site.configuration.fencing === 'watchdog' ? SBD_WATCHDOG_TIMEOUT_MS / 1000 : undefined,
+      ...(!this.isOld && { boot: this.bootId }),
+      watchdog: this.watchdogSeconds,
       membership: this.membership(process, pid),
       log(level, text) {
         if (!process.hasCrashed) site.note(`${node.name} ${level}: ${text}`);
@@ -230,6 +240,7 @@ export class Machine {
       exit: (status) => {
         if (process.hasCrashed) return;
         site.note(`${node.name} controller exits with ${status}`);
+        if (status === PANIC) this.panic();
         this.isShuttingDown ||= status === 0 || status >= FATAL;
         process.crash();
       },

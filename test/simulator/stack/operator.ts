@@ -4,7 +4,8 @@ import { parseXml } from '../../../cib/xml/parse.js';
 import { attributesOver } from '../../../daemon/clients/attributes/live.js';
 import type { Member } from '../../../daemon/clients/membership/membership.js';
 import { meta, pairs } from '../../harness/cib.js';
-import { REMOTE } from './configuration.js';
+import { TICKET } from './configuration.js';
+import type { Settings } from './options.js';
 import type { Site } from './site.js';
 
 function merge(section: string, xml: string): Request {
@@ -17,8 +18,11 @@ export const standby = ({ id, name }: Member, isOn: boolean): Request =>
     `<node id="${id}" uname="${name}">${pairs('instance_attributes', `n${id}`, { standby: `${isOn}` })}</node>`,
   );
 
-export const maintenance = (isOn: boolean): Request =>
-  merge('crm_config', pairs('cluster_property_set', 'o', { 'maintenance-mode': `${isOn}` }));
+export const clusterOption = (name: string, isOn: boolean): Request =>
+  merge('crm_config', pairs('cluster_property_set', 'o', { [name]: `${isOn}` }));
+
+export const ticket = (isGranted: boolean): Request =>
+  merge('status', `<status><tickets><ticket_state id="${TICKET}" granted="${isGranted}"/></tickets></status>`);
 
 export const move = (resource: string, { name }: Member): Request =>
   merge('constraints', `<rsc_location id="move-${resource}" rsc="${resource}" node="${name}" score="5000"/>`);
@@ -26,8 +30,10 @@ export const move = (resource: string, { name }: Member): Request =>
 const changeResource = (id: string, inside: string): Request =>
   merge('resources', `<primitive id="${id}">${inside}</primitive>`);
 
-export const targetRole = (id: string, role: string): Request =>
-  changeResource(id, meta(`${id}-role`, { 'target-role': role }));
+export const metaAttributes = (id: string, values: Settings): Request =>
+  changeResource(id, meta(`${id}-operator`, values));
+
+export const targetRole = (id: string, role: string): Request => metaAttributes(id, { 'target-role': role });
 
 /** The simulated agent needs a restart for a new `state`, and reloads nothing else. */
 export const parameter = (id: string, value: number): Request =>
@@ -39,17 +45,29 @@ export const eraseHistory = ({ id }: Member): Request => ({
   xpath: `/cib/status/node_state[@id='${id}']/lrm`,
 });
 
-/** Clear all fail counts. */
-export function cleanUp({ dc }: Site): void {
-  void dc?.connect(dc.system, 'attributes').then((connection) => attributesOver(connection).clearFailures({}));
+/** Clear all fail counts, but no history. */
+export function clearFailCounts({ dc }: Site): void {
+  dc?.connect(dc.system, 'attributes')
+    .then((connection) => attributesOver(connection).clearFailures({}))
+    .catch(() => {});
+}
+
+/** As `crm_resource --cleanup`. */
+export async function cleanUp(site: Site): Promise<void> {
+  const cib = await site.query(site.dc);
+  if (cib === undefined || !/_last_failure_0|fail-count-/.test(cib)) return;
+  site.note('*** cleanup');
+  clearFailCounts(site);
+  const failed = [...cib.matchAll(/id="([^"]*)_last_failure_0"/g)].map(([, resource]) => resource as string);
+  for (const resource of new Set(failed)) refresh(site, resource);
 }
 
 /** As `crm_resource --refresh`, on one node or on all. */
 export function refresh(site: Site, resource: string, only?: Member): void {
   for (const { node, controller, processes } of site.machines.values()) {
     if (only && node !== only) continue;
-    const isHost = site.remote.host === node.name;
-    for (const remote of isHost ? [undefined, REMOTE] : [undefined])
+    const remotes = [...site.remotes.values()].filter(({ host }) => host === node.name).map(({ name }) => name);
+    for (const remote of [undefined, ...remotes])
       processes
         .get('controller')
         ?.after(0, () => void controller?.request({ kind: 'forget', resource, remote }).catch(() => {}));

@@ -1,11 +1,15 @@
 import { parseXml } from '../../../cib/xml/parse.js';
+import type { Execution } from '../../../daemon/agents/execute.js';
 import type { ResourceAction } from '../../../daemon/clients/executor/executor.js';
+import type { FencingAction } from '../../../daemon/clients/fencer/fencer.js';
 import type { Member } from '../../../daemon/clients/membership/membership.js';
 import { type GraphAction, readGraph } from '../../../daemon/controller/transition/graph.js';
+import { readKey } from '../../../daemon/controller/transition/key.js';
 import { Allowances } from './allowances.js';
 import { REMOTE } from './configuration.js';
 import { calculate } from './machine.js';
 import type { Site } from './site.js';
+import { TicketRules } from './ticket.js';
 
 /** How long an idle DC may take to notice work: a slow notification, or a timer that counts whole seconds. */
 const NOTICE_TIMEOUT_MS = 3000;
@@ -24,21 +28,31 @@ export class Oracle {
   /** The interlock is a second line of defence, so its action shows a fault in the first. */
   allowsRefusals = false;
   readonly allowances: Allowances;
+  readonly ticket: TicketRules;
+  /** A DC has reached `fencing-max-attempts` since the cluster last recovered. */
+  hasGivenUp = false;
   /** Fenced since the cluster last recovered. */
   private readonly fenced = new Set<string>();
   /** Reports of fencing whose fencer was lost or has restarted; every node logs each. */
   private readonly orphaned = new Set<string>();
-  /** By `NODE RESOURCE`, while restarts are forbidden. */
+  /** By `NODE BOOT RESOURCE`, while restarts are forbidden. */
   private readonly stopped = new Set<string>();
   private isHealthy = (_node: string, _resource: string): boolean => false;
   private stateChanges = 0;
 
   constructor(private readonly site: Site) {
     this.allowances = new Allowances(site);
+    this.ticket = new TicketRules(site, this.allowances);
+    site.onStopped = (name) => this.allowances.fencerLost(name);
+    site.onFencingResult = (action) => this.checkFencingResult(action);
+    site.reality.onEnd((node, action, execution) => this.actionEnded(node, action, execution));
     site.reality.onBegin = (node, action) => this.checkAction(node, action);
     if (site.configuration.fencing !== 'none') site.reality.onChange(() => this.checkResources());
     site.onLogged = (line) => {
       if (line.includes('State transition')) this.stateChanges++;
+      this.hasGivenUp ||= line.includes('Too many failures');
+      const [, outvoted] = /^(\S+) notice: Quorum lost/.exec(line) ?? [];
+      if (outvoted && site.configuration.options['no-quorum-policy'] === 'fence') this.allowances.grant(outvoted);
       // The device may have switched, but nobody is left to learn the result.
       const [report = '', target = ''] =
         /Peer (\S+) was not terminated .*(?:Fencer of \S+ was lost|earlier fencer process)/.exec(line) ?? [];
@@ -63,11 +77,28 @@ export class Oracle {
     this.fenced.add(name);
   }
 
+  /** Whatever the devices and levels, a success means that the boot it names can do no more harm. */
+  private checkFencingResult({ state, action, target, boot }: FencingAction): void {
+    const isUp = boot !== undefined && this.site.machineOf(target)?.bootId === boot;
+    if (state === 'success' && action !== 'on' && isUp && !this.site.reality.revoked.has(target))
+      this.fail(`${target} counts as fenced, but runs`);
+  }
+
+  private actionEnded(node: string, { action, interval, userData }: ResourceAction, end: Execution): void {
+    const { configuration } = this.site;
+    const isProbe = action === 'monitor' && interval === 0;
+    const hasFailed = end.status !== 'cancelled' && end.exit !== readKey(userData)?.expected;
+    if (hasFailed && !isProbe && configuration.operations[action]?.['on-fail'] === 'fence')
+      this.allowances.grantOnce(node);
+  }
+
   /** The cluster has recovered from all faults so far. */
   recovered(): void {
     this.allowances.clear();
     this.fenced.clear();
     this.orphaned.clear();
+    this.ticket.recovered();
+    this.hasGivenUp = false;
     this.checksDependencies = true;
   }
 
@@ -76,9 +107,12 @@ export class Oracle {
     this.isHealthy = isHealthy;
   }
 
-  private checkAction(node: string, { resource, action }: ResourceAction): void {
+  private checkAction(node: string, request: ResourceAction): void {
     const { reality, configuration } = this.site;
-    const key = `${node} ${resource}`;
+    const { resource, action } = request;
+    const key = `${node} ${this.site.bootOf(node)} ${resource}`;
+    const violation = this.ticket.checkAction(node, request);
+    if (violation) this.fail(violation);
     if (action === 'start' && this.site.isInMajority(node)) this.allowances.joined(node);
     if (action === 'stop' && this.isHealthy(node, resource)) this.stopped.add(key);
     if (action !== 'start') return;
@@ -120,11 +154,18 @@ export class Oracle {
   runsAsConfigured(nodes: readonly Member[]): boolean {
     const { exclusive, dependencies, cloned, promotable } = this.site.configuration;
     return (
-      exclusive.every((resource) => this.places(resource).length === 1) &&
+      exclusive.every((resource) => this.ticket.isExpected(resource, this.places(resource).length)) &&
       dependencies.every(([first, then]) => this.places(first)[0] === this.places(then)[0]) &&
       cloned.every((resource) => nodes.every(({ name }) => this.places(resource).includes(name))) &&
-      promotable.every((resource) => this.promoted(resource).length === 1)
+      promotable.every((resource) => this.ticket.isExpected(resource, this.promoted(resource).length)) &&
+      this.isBestPromoted
     );
+  }
+
+  private get isBestPromoted(): boolean {
+    const { scores, configuration } = this.site;
+    const best = Math.max(...this.places('db').map((node) => scores.of(node)));
+    return !configuration.agentSetsScores || this.promoted('db').every((node) => scores.of(node) === best);
   }
 
   get isAsConfigured(): boolean {
@@ -140,12 +181,7 @@ export class Oracle {
     const before = this.stateChanges;
     const now = dc.system.clock.now();
     let cib: string | undefined;
-    dc.openCib(dc.system, 'crm_simulate')
-      .then((client) => client.queryText({ operation: 'query' }))
-      .then(
-        (text) => (cib = text),
-        () => {},
-      );
+    void this.site.query(dc).then((text) => (cib = text));
     await timeline.play(NOTICE_TIMEOUT_MS);
     if (cib === undefined || this.stateChanges !== before || !isIdle()) return;
     const { synapses } = readGraph(parseXml(calculate({ cib, now, transition: 0 })));
@@ -158,7 +194,7 @@ export class Oracle {
       .map(({ action }) => action)
       .filter((action) => action.kind !== 'pseudo' && !NO_WORK.has(action.task))
       .filter((action) => !isInMaintenance || !isMoot(action));
-    if (work.length === 0) return;
+    if (work.length === 0 || (this.hasGivenUp && work.some(({ kind }) => kind === 'fencing'))) return;
     // Probes behind a failed remote connection wait for a restart that is not in the graph.
     const isBehindConnection = work.every(({ task, node }) => task === 'monitor' && node?.name === REMOTE);
     if (isInMaintenance && isBehindConnection && cib.includes(`${REMOTE}_last_failure_0`)) return;

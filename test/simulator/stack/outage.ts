@@ -2,6 +2,7 @@ import { fencerOver } from '../../../daemon/clients/fencer/live.js';
 import type { Member } from '../../../daemon/clients/membership/membership.js';
 import { REMOTE } from './configuration.js';
 import type { Faults } from './faults.js';
+import { ticket } from './operator.js';
 import type { Oracle } from './oracle.js';
 import type { Site } from './site.js';
 
@@ -13,6 +14,7 @@ export class Outage {
   private readonly lost = new Set<string>();
   /** Nodes and resources whose restart is in order. */
   private readonly disturbed = new Set<string>();
+  private isRevoking = false;
 
   constructor(
     private readonly site: Site,
@@ -30,17 +32,38 @@ export class Outage {
   }
 
   begin(): void {
-    const { random, configuration, nodelist } = this.site;
+    const { random, configuration, nodelist, qdevice } = this.site;
     this.faults.rebootsFencedNodes = false;
     this.oracle.forbidRestarts((...names) => !names.some((name) => this.lost.has(name) || this.disturbed.has(name)));
-    if (configuration.fencing === 'power' && random.chance(0.25)) this.hangFencing(this.pickVictim());
-    else if (nodelist.length > 2 && random.chance(0.4)) this.cut(this.pickVictim());
+    const restartsFailed = (configuration.operations['monitor']?.['on-fail'] ?? 'restart') === 'restart';
+    if (configuration.lossPolicy && random.chance(0.7)) this.revokeTicket();
+    else if (configuration.fencing === 'power' && restartsFailed && random.chance(0.25))
+      this.hangFencing(this.pickVictim());
+    else if ((nodelist.length > 2 || qdevice) && random.chance(0.4)) this.cut(this.pickVictim());
     else this.powerOff(this.pickVictim());
+  }
+
+  /** The loss policy must take effect, also if a node fails meanwhile. */
+  private revokeTicket(): void {
+    const { site, oracle } = this;
+    const fences = site.configuration.lossPolicy === 'fence';
+    site.note('*** the ticket is revoked for good');
+    if (fences) for (const node of site.reality.places('t')) this.lost.add(node);
+    oracle.ticket.revoking();
+    this.isRevoking = true;
+    void site.change(site.dc, ticket(false)).then((isMade) => {
+      this.isRevoking = false;
+      if (!isMade) return;
+      oracle.ticket.lose();
+      if (!fences && site.random.chance(0.6)) this.powerOff(this.pickVictim());
+    });
   }
 
   /** A second loss, if the cluster is large enough for it. */
   worsen(): void {
-    if (this.lost.size > 0 && (this.survivors.length - 1) * 2 > this.site.nodelist.length)
+    const { nodelist, qdevice } = this.site;
+    const votes = this.survivors.length - 1 + (qdevice ? 1 : 0);
+    if (this.lost.size > 0 && !this.isRevoking && votes * 2 > nodelist.length + (qdevice ? 1 : 0))
       this.powerOff(this.pickVictim());
   }
 
@@ -55,6 +78,7 @@ export class Outage {
     this.lost.add(node.name);
     // Without quorum it may stop the remote node's resources before another node connects.
     if (this.site.remote.host === node.name) this.disturbed.add(REMOTE);
+    if (this.site.qdevice) this.site.qdevice.reachesCutOff = false;
     this.faults.cutOff([node]);
   }
 
@@ -77,6 +101,11 @@ export class Outage {
   get isOver(): boolean {
     const { dc, reality } = this.site;
     const isAbandoned = [...this.lost].every((name) => reality.of(name).size === 0);
-    return isAbandoned && dc?.controller?.controller.state === 'S_IDLE' && this.oracle.runsAsConfigured(this.survivors);
+    return (
+      !this.isRevoking &&
+      isAbandoned &&
+      dc?.controller?.controller.state === 'S_IDLE' &&
+      this.oracle.runsAsConfigured(this.survivors)
+    );
   }
 }

@@ -3,7 +3,6 @@ import { executorOver, type RemoteGreeting } from '../../../daemon/clients/execu
 import type { RemoteExecutor } from '../../../daemon/clients/executor/remote.js';
 import { RemoteService } from '../../../daemon/executor/remote.js';
 import { executorDriver } from '../agents.js';
-import { REMOTE } from './configuration.js';
 import { connect, Process } from './process.js';
 import type { Site } from './site.js';
 
@@ -15,7 +14,12 @@ export class RemoteHost {
   /** The cluster node that has connected last to this boot, whether it still runs or not. */
   lastHost: string | undefined;
 
-  constructor(private readonly site: Site) {}
+  /** @param hasPower a guest node has it while its virtual machine runs */
+  constructor(
+    readonly name: string,
+    private readonly site: Site,
+    private readonly hasPower: () => boolean,
+  ) {}
 
   get isUp(): boolean {
     return this.running !== undefined;
@@ -28,17 +32,17 @@ export class RemoteHost {
   }
 
   boot(): void {
-    if (this.running) return;
+    if (this.running || !this.hasPower()) return;
     const process = new Process(this.site.timeline);
-    this.site.powerOn(REMOTE);
+    this.site.powerOn(this.name);
     this.lastHost = undefined;
-    this.running = { process, service: new RemoteService(executorDriver(REMOTE, process, this.site), () => {}) };
+    this.running = { process, service: new RemoteService(executorDriver(this.name, process, this.site), () => {}) };
   }
 
   powerOff(): void {
     this.running?.process.crash();
     this.running = undefined;
-    this.site.reality.powerOff(REMOTE);
+    this.site.reality.powerOff(this.name);
   }
 
   async connect(client: Process, host: string): Promise<RemoteExecutor> {

@@ -3,10 +3,10 @@ import { loadEngine } from '../../../cib/xpath/select.js';
 import { fencerOver } from '../../../daemon/clients/fencer/live.js';
 import type { Member } from '../../../daemon/clients/membership/membership.js';
 import { Random } from '../random.js';
-import { drawFeatures, type Features } from './configuration.js';
 import { Faults } from './faults.js';
+import { drawFeatures, type Features } from './features.js';
 import type { Machine } from './machine.js';
-import { cleanUp, maintenance, standby, targetRole } from './operator.js';
+import { cleanUp, clearFailCounts, clusterOption, metaAttributes, standby, ticket } from './operator.js';
 import { Oracle } from './oracle.js';
 import { OUTAGE_DEADLINE_MS, Outage } from './outage.js';
 import { Site } from './site.js';
@@ -14,10 +14,13 @@ import { Site } from './site.js';
 const RECOVERY_TIMEOUT_MS = 400_000;
 /** Longer than any injected fault lasts by itself, and than a monitor interval. */
 const QUIET_PERIOD_MS = 15_000;
+const CLEANUP_INTERVAL_MS = 45_000;
 const POLL_INTERVAL_MS = 500;
 const STEP_TIMEOUT_MS = 8000;
 /** Log lines that begin or end a step of the cluster's reaction to a fault. */
 const STEP = /Request|Result of|Asking|State transition|terminated|is fenced|state is now/;
+
+const MANAGED = { 'target-role': 'Started', 'is-managed': 'true', maintenance: 'false' };
 
 /** One simulation run of the whole stack. */
 export class Run {
@@ -71,6 +74,10 @@ export class Run {
       site.boot(node);
       await this.pass(site.random.between(0, 500));
     }
+    if (site.configuration.lossPolicy) {
+      await this.until('there is a DC', () => site.isIdle);
+      void site.change(site.dc, ticket(true));
+    }
     await this.until('the cluster has started', () => this.oracle.isAsConfigured);
   }
 
@@ -79,7 +86,7 @@ export class Run {
     const { site, oracle, faults } = this;
     const { random } = site;
     for (let burst = 0; burst < 2; burst++) {
-      if (site.nodelist.length > 2 && random.chance(0.15)) await this.changeNodelist();
+      if (site.nodelist.length > 2 && !site.qdevice && random.chance(0.15)) await this.changeNodelist();
       // Without a pause, each fault follows some step of the reaction to the last one.
       const pause = random.pick([0, 0, 0, 1000, 5000, 25_000]);
       for (let count = 1 + random.below(7); count > 0; count--) {
@@ -99,15 +106,21 @@ export class Run {
   private async sufferOutage(): Promise<void> {
     const { site, oracle } = this;
     const outage = new Outage(site, oracle, this.faults);
-    // A fail count would ban its resource from a node that may be the last.
-    cleanUp(site);
-    await this.pass(QUIET_PERIOD_MS);
-    await this.until('the cluster has settled', () => oracle.isAsConfigured);
+    await this.clearFailures();
     outage.begin();
     await this.passSteps(1 + site.random.below(12));
     if (site.random.chance(0.5)) outage.worsen();
     await this.until('the remaining nodes run all resources', () => outage.isOver, OUTAGE_DEADLINE_MS);
     await oracle.checkIdle();
+  }
+
+  /** A fail count may ban its resource from the last node, and a blocked resource holds up a shutdown. */
+  private async clearFailures(): Promise<void> {
+    const { site, oracle } = this;
+    if (site.configuration.needsCleanup) void cleanUp(site);
+    else clearFailCounts(site);
+    await this.pass(QUIET_PERIOD_MS);
+    await this.until('the cluster has settled', () => oracle.isAsConfigured);
   }
 
   private async passSteps(count: number): Promise<void> {
@@ -124,23 +137,30 @@ export class Run {
   async recover(): Promise<void> {
     const { site, oracle } = this;
     const requests = [
-      maintenance(false),
+      clusterOption('maintenance-mode', false),
+      clusterOption('stop-all-resources', false),
       ...site.nodelist.map((node) => standby(node, false)),
-      ...site.configuration.exclusive.map((resource) => targetRole(resource, 'Started')),
+      ...site.configuration.exclusive.map((resource) => metaAttributes(resource, MANAGED)),
+      ...(site.configuration.lossPolicy ? [ticket(true)] : []),
     ];
     let isReleased = false;
     let unsettledAt = site.timeline.now;
     // An operator's change may still be in flight, and must not overtake the release.
     const releaseAt = site.timeline.now + QUIET_PERIOD_MS;
+    let cleanupAt = releaseAt + QUIET_PERIOD_MS;
     site.note('*** repair');
     await this.until('all nodes are online and all resources run', () => {
-      for (const node of site.nodelist) site.boot(node);
-      site.remote.boot();
+      site.bootAll();
       if (!isReleased && site.isIdle && site.timeline.now > releaseAt)
         void site.change(site.dc, { operation: 'transaction', requests }).then((isMade) => (isReleased ||= isMade));
       const ledger = site.dc?.controller?.controller.ledger;
       const isFencing = site.nodelist.some(({ name }) => ledger?.pendingFor(name).length);
       if (!isReleased || isFencing || !oracle.isAsConfigured) unsettledAt = site.timeline.now;
+      const needsOperator = site.configuration.needsCleanup || oracle.hasGivenUp;
+      if (needsOperator && site.timeline.now > cleanupAt && unsettledAt === site.timeline.now) {
+        cleanupAt = site.timeline.now + CLEANUP_INTERVAL_MS;
+        void cleanUp(site);
+      }
       return site.timeline.now - unsettledAt > QUIET_PERIOD_MS;
     });
     await oracle.checkIdle();
@@ -168,6 +188,7 @@ export class Run {
 
   private async remove(node: Member): Promise<void> {
     const { site } = this;
+    if (site.configuration.needsCleanup) await this.clearFailures();
     site.note(`*** remove ${node.name}`);
     site.machines.get(node.id)?.shutDown();
     await this.until(`${node.name} has shut down`, () => !site.machines.has(node.id));

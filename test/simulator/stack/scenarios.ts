@@ -1,9 +1,10 @@
 /** Faults at moments that random seeds rarely hit. They run under the oracle, and throw if the cluster is wrong. */
 import assert from 'node:assert/strict';
 import type { Member } from '../../../daemon/clients/membership/membership.js';
-import { type Features, PLAIN, REMOTE } from './configuration.js';
+import { GUEST, LAUNCHER, REMOTE } from './configuration.js';
+import { type Features, PLAIN } from './features.js';
 import type { Machine } from './machine.js';
-import { cleanUp, move, parameter, refresh, standby, targetRole } from './operator.js';
+import { clearFailCounts, move, parameter, refresh, standby, targetRole, ticket } from './operator.js';
 import { OUTAGE_DEADLINE_MS, Outage } from './outage.js';
 import { Run } from './run.js';
 import type { Site } from './site.js';
@@ -110,6 +111,32 @@ const REMOTE_NODES: Readonly<Record<string, Scenario>> = {
       assert.deepEqual(site.reality.places('r'), [REMOTE]);
     },
   },
+  'a remote node is reconnected although its fencing took longer than failure-timeout': {
+    features: { remote: 'movable' },
+    async play(run) {
+      const { site, faults } = run;
+      await run.pass(1000);
+      site.power.answerDelay = 55_000;
+      faults.crash(REMOTE);
+      // The transition that would restart the connection is aborted meanwhile.
+      await run.pass(20_000);
+      void site.change(site.dc, parameter('b', 1));
+      site.remote.boot();
+      assert.doesNotMatch(await logOf(run, 50_000), /no connection to remote node/);
+      assert(run.oracle.isAsConfigured);
+    },
+  },
+  'a resource that may run on a guest node does not start elsewhere if its virtual machine cannot be stopped': {
+    features: { guest: {}, operations: { stop: { 'on-fail': 'block' } }, options: { 'transition-delay': '2s' } },
+    async play(run) {
+      const { site } = run;
+      site.fault = (_, { resource, action }) => resource === LAUNCHER && action === 'stop';
+      refresh(site, 'w');
+      void site.change(site.dc, standby(nodeOf(site, site.guest.host), true));
+      assert.match(await logOf(run, 20_000), /Result of stop operation for box on \w+: Error/);
+      assert.deepEqual(site.reality.places('w'), [GUEST]);
+    },
+  },
   'a start on a remote node waits until the cluster has recorded it': {
     features: { remote: 'movable' },
     async play(run) {
@@ -132,7 +159,7 @@ const REMOTE_NODES: Readonly<Record<string, Scenario>> = {
     },
   },
   'actions fail at once if a remote node is lost after its connection was handed over': {
-    features: { remote: 'movable', promotionScores: [30, 20, 10], notifies: true },
+    features: { remote: 'movable', promotionScores: [30, 20, 10], promotableMeta: { notify: 'true' } },
     async play(run) {
       const { site } = run;
       site.fault = (node, { action }) => node === REMOTE && action === 'notify' && 'hangs';
@@ -330,11 +357,38 @@ const OPERATIONS: Readonly<Record<string, Scenario>> = {
       site.fault = (_, { resource, interval }) => resource === 'a' && interval > 0;
       await run.pass(11_000);
       site.fault = fault;
-      cleanUp(site);
+      clearFailCounts(site);
       await run.pass(60_000);
       void site.change(site.dc, parameter('b', 1));
       await run.pass(10_000);
       await run.oracle.checkIdle();
+    },
+  },
+  'a failure without a fail count expires on time': {
+    features: { operations: { monitor: { 'on-fail': 'stop' } } },
+    async play(run) {
+      const { site } = run;
+      site.fault = (_, { resource, interval }) => resource === 'b' && interval > 0;
+      await run.until('b has stopped', () => site.reality.places('b').length === 0);
+      site.fault = () => false;
+      clearFailCounts(site);
+      await run.until('b runs again', () => run.oracle.isAsConfigured, OUTAGE_DEADLINE_MS);
+    },
+  },
+  'the revocation of a ticket takes effect at once, and is acknowledged when a majority has it': {
+    features: { lossPolicy: 'stop' },
+    async play(run) {
+      const { site } = run;
+      const [, ...others] = rolesOf(site).map(({ id }) => site.machines.get(id)?.processes.get('cib'));
+      let isAcknowledged = false;
+      for (const cib of others) cib?.freeze();
+      void site.change(site.dc, ticket(false)).then((isMade) => (isAcknowledged = isMade));
+      assert.match(await logOf(run, 3000), /Processing graph/);
+      assert(!isAcknowledged);
+      for (const cib of others) cib?.thaw();
+      await run.pass(3000);
+      assert(isAcknowledged);
+      assert.deepEqual(site.reality.places('t'), []);
     },
   },
   ...Object.fromEntries(

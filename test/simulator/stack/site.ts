@@ -1,4 +1,5 @@
 import type { Request } from '../../../cib/operations/request.js';
+import type { FencingAction } from '../../../daemon/clients/fencer/fencer.js';
 import type { Member } from '../../../daemon/clients/membership/membership.js';
 import { Disk } from '../../daemon/cib/disk.js';
 import { type Fault, Reality } from '../agents.js';
@@ -6,10 +7,18 @@ import { PowerTwin } from '../fencer.js';
 import { MembershipTwin } from '../membership.js';
 import type { Random } from '../random.js';
 import { Timeline } from '../timeline.js';
-import { type Configuration, configure, type Features, REMOTE } from './configuration.js';
+import { type Configuration, configure, GUEST, LAUNCHER, REMOTE } from './configuration.js';
+import type { Features } from './features.js';
 import { Machine } from './machine.js';
+import { OUTLETS, Outlets } from './outlets.js';
+import { Qdevice } from './qdevice.js';
 import { RemoteHost } from './remote.js';
 import { watchBySbd } from './sbd.js';
+import { AgentScores } from './scores.js';
+
+const GUEST_BOOT_MS = 3000;
+/** Until Corosync has the quorum device's new vote. */
+const VOTE_DELAY_MS = 5000;
 
 /** The hardware of a simulated cluster: hosts, disks, network and power switches. */
 export class Site {
@@ -22,7 +31,16 @@ export class Site {
   readonly membership: MembershipTwin;
   readonly machines = new Map<number, Machine>();
   readonly reality = new Reality();
-  readonly remote = new RemoteHost(this);
+  readonly outlets = new Outlets();
+  readonly remote = new RemoteHost(REMOTE, this, () => !this.outlets.isDark(REMOTE));
+  readonly guest = new RemoteHost(GUEST, this, () => this.reality.places(LAUNCHER).length > 0);
+  readonly remotes: ReadonlyMap<string, RemoteHost> = new Map(
+    [this.remote, this.guest].map((host) => [host.name, host]),
+  );
+  readonly qdevice: Qdevice | undefined;
+  readonly scores: AgentScores;
+  /** The nodes that speak only protocol 1 from their next boot on. */
+  readonly oldNodes: Set<string>;
   readonly switchFaults = { failing: 0, late: 0, slow: 0, hanging: 0 };
   readonly power: PowerTwin;
   readonly log: string[] = [];
@@ -34,7 +52,13 @@ export class Site {
   onFenced = (_name: string, _isUnwitnessed: boolean): void => {};
   /** A node's watchdog has expired. */
   onReset = (_name: string): void => {};
+  /** A node's daemons are about to exit in order. */
+  onStopped = (_name: string): void => {};
+  /** A fencer reports a result. */
+  onFencingResult = (_action: FencingAction): void => {};
   onLogged = (_line: string): void => {};
+  private isLauncherRunning = false;
+  private cancelGuestBoot = (): void => {};
   private readonly boots = new Map<string, number>();
   private readonly disks = new Map<number, Disk>();
   /** With two nodes, those that have seen the other since they booted (`wait_for_all`). */
@@ -51,23 +75,43 @@ export class Site {
     }));
     this.nodelist = this.hosts.slice(0, -1);
     for (const [at, offset] of features.clockOffsets.entries()) this.clockOffsets.set(`node${at + 1}`, offset);
+    this.qdevice = features.hasQdevice ? new Qdevice(this) : undefined;
+    this.scores = new AgentScores(this);
+    this.oldNodes = new Set(features.oldNodes);
     this.membership = new MembershipTwin(this.timeline, this.random, this.nodelist, {
       detection: this.random.pick([500, 1500, 3500]),
       synchronisation: this.random.pick([5, 100, 1500]),
       isQuorate: (members) => this.isQuorate(members),
     });
-    this.power = new PowerTwin(this.random, this.switchFaults, (name, fencer) => {
+    this.power = new PowerTwin(this.random, this.switchFaults, (name, fencer, device) => {
       const by = [...this.machines.values()].find(({ processes }) => processes.get('fencer') === fencer);
-      this.onFenced(name, !by || by.node.name === name || !this.isInMajority(by.node.name));
+      // If the second outlet was off already, the level can still fail.
+      const isEarly = device === OUTLETS[0];
+      this.onFenced(name, isEarly || !by || by.node.name === name || !this.isInMajority(by.node.name));
     });
+    this.power.switch = (device, action, target) => this.outlets.switch(device, action, target);
+    this.reality.onChange(() => this.followLauncher());
     this.reality.reaches = (from, to) => this.isCutOff(from) === this.isCutOff(to) && !this.isBooting(to);
+  }
+
+  /** The guest node runs as long as its virtual machine. */
+  private followLauncher(): void {
+    const isRunning = this.reality.places(LAUNCHER).length > 0;
+    if (isRunning === this.isLauncherRunning) return;
+    this.isLauncherRunning = isRunning;
+    this.cancelGuestBoot();
+    if (isRunning)
+      this.cancelGuestBoot = this.timeline.after(this.random.between(0, GUEST_BOOT_MS), () => this.guest.boot());
+    else this.guest.powerOff();
   }
 
   /** Whether the quorate partition learns what a node does. Of two nodes, each is a quorate partition. */
   isInMajority(node: string): boolean {
-    if (node === REMOTE) return this.remote.host !== undefined && this.isInMajority(this.remote.host);
+    const remote = this.remotes.get(node);
+    if (remote) return remote.host !== undefined && this.isInMajority(remote.host);
     const side = this.nodelist.filter(({ name }) => this.isCutOff(name) === this.isCutOff(node));
-    const isLargeEnough = this.nodelist.length === 2 || side.length * 2 > this.nodelist.length;
+    const winsTie = this.qdevice ? this.qdevice.votesFor(node) : this.nodelist.length === 2;
+    const isLargeEnough = winsTie || side.length * 2 > this.nodelist.length;
     return isLargeEnough && this.machineOf(node)?.controller?.controller.isQuorate() === true;
   }
 
@@ -93,7 +137,8 @@ export class Site {
 
   /** Whether a node is up, has been probed, and is neither leaving nor fenced from its disk. */
   isServing(name: string): boolean {
-    if (name === REMOTE) return this.remote.isUp && this.remote.host !== undefined && this.reality.of(name).size > 0;
+    const remote = this.remotes.get(name);
+    if (remote) return remote.isUp && remote.host !== undefined && this.reality.of(name).size > 0;
     const machine = this.reality.revoked.has(name) ? undefined : this.machineOf(name);
     return machine?.controller?.controller.operations.hasHistory === true && !machine.isShuttingDown;
   }
@@ -108,9 +153,22 @@ export class Site {
   }
 
   private isQuorate(members: readonly Member[]): boolean {
+    if (this.qdevice) return this.qdevice.isQuorate(members);
     if (this.nodelist.length > 2) return members.length > this.nodelist.length / 2;
     if (members.length === 2) for (const { id } of members) this.hasMetPeer.add(id);
     return members.some(({ id }) => this.hasMetPeer.has(id));
+  }
+
+  switchQdevice(isUp: boolean): void {
+    if (this.qdevice) this.qdevice.isUp = isUp;
+    this.recountSoon();
+  }
+
+  /** A half that no longer reaches the quorum device loses its vote before the other can get it. */
+  private recountSoon(): void {
+    if (!this.qdevice) return;
+    this.membership.recount();
+    this.timeline.after(VOTE_DELAY_MS, () => this.membership.recount());
   }
 
   note(text: string): void {
@@ -120,7 +178,7 @@ export class Site {
 
   /** @param withDaemons false starts only Corosync */
   boot(node: Member, withDaemons = true): void {
-    if (!this.nodelist.includes(node)) return;
+    if (!this.nodelist.includes(node) || this.outlets.isDark(node.name)) return;
     let machine = this.machines.get(node.id);
     if (!machine) {
       this.note(`${node.name} boots`);
@@ -131,15 +189,24 @@ export class Site {
       this.powerOn(node.name);
       machine = new Machine(node, this, disk);
       this.machines.set(node.id, machine);
+      this.membership.start(node.id, machine.system);
       this.rewire();
       if (this.configuration.fencing === 'watchdog') watchBySbd(this, machine);
     }
     if (withDaemons && machine.system.isRunning) machine.startDaemons();
   }
 
+  /** An operator switches on whatever is off. */
+  bootAll(): void {
+    for (const { name } of [...this.nodelist, this.remote]) this.outlets.restore(name);
+    for (const node of this.nodelist) this.boot(node);
+    this.remote.boot();
+  }
+
   powerOff(name: string): void {
-    if (name === REMOTE) this.remote.powerOff();
+    this.remotes.get(name)?.powerOff();
     this.reality.powerOff(name);
+    this.followLauncher();
     for (const machine of this.machines.values()) if (machine.node.name === name) this.halt(machine);
   }
 
@@ -147,8 +214,9 @@ export class Site {
   stopCluster(machine: Machine): void {
     // Corosync leaves in order: it first delivers what the daemons have sent.
     machine.system.after(this.random.between(100, 1500), () => {
-      if (this.membership.isDrained(machine.node.id)) this.halt(machine);
-      else this.stopCluster(machine);
+      if (!this.membership.isDrained(machine.node.id)) return this.stopCluster(machine);
+      this.onStopped(machine.node.name);
+      this.halt(machine);
     });
   }
 
@@ -158,6 +226,7 @@ export class Site {
     this.machines.delete(id);
     this.hasMetPeer.delete(id);
     this.membership.stop(id);
+    this.recountSoon();
     const disk = this.disks.get(id) as Disk;
     this.disks.set(
       id,
@@ -173,6 +242,7 @@ export class Site {
       awake.filter(isCutOff),
       awake.filter((id) => !isCutOff(id)),
     );
+    this.recountSoon();
   }
 
   /** An operator's tool changes the CIB. @returns whether the change was acknowledged */
@@ -182,6 +252,14 @@ export class Site {
       .then((cib) => cib.call(request))
       .catch(() => undefined);
     return reply !== undefined;
+  }
+
+  /** @returns the CIB as text; undefined if the node does not answer */
+  async query(machine: Machine | undefined): Promise<string | undefined> {
+    return machine
+      ?.openCib(machine.system, 'cibadmin')
+      .then((cib) => cib.queryText({ operation: 'query' }))
+      .catch(() => undefined);
   }
 
   get dc(): Machine | undefined {

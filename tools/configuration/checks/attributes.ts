@@ -14,7 +14,7 @@ const OF_RESOURCES = [
   ...['description', 'interval-origin', 'provides', 'requires', 'restart-type', 'container-attribute-target'],
   ...['remote-node', 'remote-port', 'remote-addr', 'remote-connect-timeout', 'remote-allow-migrate'],
 ];
-const OF_CLONES = [
+export const CLONE_META = [
   ...['clone-max', 'clone-node-max', 'clone-min', 'notify', 'globally-unique', 'ordered', 'interleave', 'promotable'],
   ...['promoted-max', 'promoted-node-max', 'master-max', 'master-node-max', 'clone-state'],
 ];
@@ -22,8 +22,8 @@ const META: Readonly<Record<string, ReadonlySet<string>>> = {
   primitive: new Set(OF_RESOURCES),
   template: new Set(OF_RESOURCES),
   group: new Set([...OF_RESOURCES, 'ordered', 'collocated', 'container']),
-  clone: new Set([...OF_RESOURCES, ...OF_CLONES]),
-  master: new Set([...OF_RESOURCES, ...OF_CLONES]),
+  clone: new Set([...OF_RESOURCES, ...CLONE_META]),
+  master: new Set([...OF_RESOURCES, ...CLONE_META]),
   bundle: new Set(OF_RESOURCES),
 };
 /** Other sets of options hold what resource agents keep there. */

@@ -1,0 +1,46 @@
+import t from 'tap';
+import { CLUSTER_OPTIONS } from '../../cib/options/cluster.js';
+import { PRIMITIVE_META } from '../../cib/options/primitive.js';
+import { vocabularyOf } from '../../shell/syntax/vocabulary.js';
+import { CLONE_META } from '../../tools/configuration/checks/attributes.js';
+import { Random } from './random.js';
+import { configure } from './stack/configuration.js';
+import { drawFeatures } from './stack/features.js';
+import { EXCLUDED, isExcluded, SWITCHED } from './stack/options.js';
+
+const SEEDS = 1000;
+
+const cibs = Array.from({ length: SEEDS }, (_, seed) => configure(drawFeatures(new Random(seed), true)).cib).join('');
+const drawn = new Set([
+  ...[...cibs.matchAll(/<nvpair id="[^"]*" name="([^"]*)" value="([^"]*)"/g)].flatMap(([, name, value]) => [
+    name,
+    `${name}=${value}`,
+  ]),
+  ...[...cibs.matchAll(/<op ([^>]*)>/g)].flatMap(([, attributes]) => attributes?.match(/[\w-]+(?==)/g) ?? []),
+]);
+
+/** Every option, and every value of those that are drawn from a list. */
+const known = [
+  ...[...CLUSTER_OPTIONS.options, ...PRIMITIVE_META.options].flatMap(({ name, values = [] }) => [
+    name,
+    ...(drawn.has(name) ? values.map((value) => `${name}=${value}`) : []),
+  ]),
+  ...CLONE_META,
+  ...vocabularyOf(undefined).opAttributes,
+];
+
+t.test('every option is drawn, or excluded with a reason in stack/options.ts', async (t) => {
+  t.same(
+    known.filter((setting) => !drawn.has(setting) && !SWITCHED.includes(setting) && !isExcluded(setting)),
+    [],
+  );
+});
+
+t.test('no exclusion is stale', async (t) => {
+  t.same(
+    Object.values(EXCLUDED)
+      .flat()
+      .filter((setting) => drawn.has(setting) || !known.includes(setting)),
+    [],
+  );
+});

@@ -1,0 +1,52 @@
+import type { Member } from '../../../daemon/clients/membership/membership.js';
+import { GUEST, REMOTE } from './configuration.js';
+import type { Faults } from './faults.js';
+import { move, ticket } from './operator.js';
+import type { Oracle } from './oracle.js';
+import type { Site } from './site.js';
+
+/** The faults that need some feature of the cluster. */
+export function featureFaults(site: Site, oracle: Oracle, faults: Faults, node: Member): Record<string, () => unknown> {
+  const { random, configuration } = site;
+  const { hasVm, remote, guest, lossPolicy, promotionScores, agentSetsScores, oldNodes } = configuration;
+  const machine = site.machines.get(node.id);
+  return {
+    ...(hasVm && {
+      'migrate vm here, and lose its source': () => {
+        site.reality.onMigrated = (source) => faults.loseSource(source);
+        return site.change(machine, move('vm', node));
+      },
+    }),
+    ...(remote && {
+      'the remote node reboots': () => {
+        oracle.allowances.grant(REMOTE);
+        site.powerOff(REMOTE);
+        faults.bootSoon(REMOTE);
+      },
+    }),
+    ...(guest && {
+      'the guest node reboots': () => {
+        site.powerOff(GUEST);
+        faults.bootSoon(GUEST);
+      },
+      'move the guest node here': () => site.change(machine, move('box', node)),
+    }),
+    ...(lossPolicy && {
+      'revoke the ticket': () => {
+        oracle.ticket.revoking();
+        return site.change(machine, ticket(false));
+      },
+      'grant the ticket': () => site.change(machine, ticket(true)),
+    }),
+    ...(promotionScores &&
+      agentSetsScores && { 'its promotion score changes': () => site.scores.set(node.name, 10 + random.below(200)) }),
+    ...(site.qdevice && { 'the quorum device fails or returns': () => site.switchQdevice(!site.qdevice?.isUp) }),
+    ...(oldNodes.length > 0 && {
+      'reboot into the other build': () => {
+        if (!site.oldNodes.delete(node.name)) site.oldNodes.add(node.name);
+        faults.crash(node.name);
+        faults.bootSoon(node.name);
+      },
+    }),
+  };
+}

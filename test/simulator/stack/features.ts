@@ -1,0 +1,127 @@
+import type { Random } from '../random.js';
+import {
+  CLONE_CHOICES,
+  CLUSTER_CHOICES,
+  DEVICE_CHOICES,
+  drawSettings,
+  GUEST_CHOICES,
+  OPERATION_CHOICES,
+  RESOURCE_CHOICES,
+  type Settings,
+  SHARED_CLONE_CHOICES,
+} from './options.js';
+import { OUTLETS } from './outlets.js';
+
+/** All that varies between simulated clusters. */
+export interface Features {
+  readonly nodes: number;
+  /** `disk` revokes a node's access to shared storage, and needs unfencing; `watchdog` is diskless SBD. */
+  readonly fencing: 'power' | 'disk' | 'watchdog' | 'none';
+  /** The devices of each fencing level. */
+  readonly levels: readonly (readonly string[])[];
+  /** Parameters of the device `fence`. */
+  readonly device: Settings;
+  readonly hasQdevice: boolean;
+  /** The nodes that speak only protocol 1 at first. */
+  readonly oldNodes: readonly string[];
+  /** By node, how many milliseconds its clock is ahead. */
+  readonly clockOffsets: readonly number[];
+  /** `a` and `b` are a group, instead of being ordered and colocated. */
+  readonly isGrouped: boolean;
+  /** Meta attributes of the clone of `c`, if there is one. */
+  readonly clone: Settings | undefined;
+  /** `db`, with its promotion score on each node. */
+  readonly promotionScores: readonly number[] | undefined;
+  /** Its agent sets these scores as node attributes. Otherwise they are constraints. */
+  readonly agentSetsScores: boolean;
+  readonly promotableMeta: Settings;
+  /** `vm` migrates live. */
+  readonly hasVm: boolean;
+  /** `r` prefers the remote node. A pinned connection can run on node1 only. */
+  readonly remote: 'movable' | 'pinned' | undefined;
+  /** Meta attributes of `box`, if there is that guest node's virtual machine. `w` prefers the guest node. */
+  readonly guest: Settings | undefined;
+  /** There is a ticket with this loss policy. With `demote` the promotion of `db` needs it, otherwise `t`. */
+  readonly lossPolicy: 'stop' | 'fence' | 'freeze' | 'demote' | undefined;
+  readonly options: Settings;
+  readonly resourceDefaults: Settings;
+  readonly operationDefaults: Settings;
+  /** By action, the attributes of every service's `op`. */
+  readonly operations: Readonly<Record<string, Settings>>;
+}
+
+/** The base of scripted scenarios. */
+export const PLAIN: Features = {
+  nodes: 3,
+  fencing: 'power',
+  levels: [],
+  device: {},
+  hasQdevice: false,
+  oldNodes: [],
+  clockOffsets: [],
+  isGrouped: false,
+  clone: undefined,
+  promotionScores: undefined,
+  agentSetsScores: false,
+  promotableMeta: {},
+  hasVm: false,
+  remote: undefined,
+  guest: undefined,
+  lossPolicy: undefined,
+  options: { 'dc-deadtime': '15s' },
+  resourceDefaults: { 'failure-timeout': '45s' },
+  operationDefaults: {},
+  operations: {},
+};
+
+const TOPOLOGIES: Readonly<Record<Features['fencing'], readonly Features['levels'][]>> = {
+  power: [[], [], [], [], [], [OUTLETS], [['fence'], OUTLETS], [OUTLETS, ['fence']]],
+  watchdog: [[], [], [['fence'], ['watchdog']]],
+  disk: [[]],
+  none: [[]],
+};
+
+type Hardware = Pick<Features, 'nodes' | 'fencing' | 'levels' | 'device' | 'hasQdevice' | 'oldNodes' | 'clockOffsets'>;
+
+function drawHardware(random: Random, hasFencing: boolean): Hardware {
+  const fencing = hasFencing ? random.pick(['power', 'power', 'power', 'power', 'disk', 'watchdog'] as const) : 'none';
+  const nodes = random.pick(hasFencing ? [2, 2, 3, 3, 3, 3, 4, 5] : [3, 4, 5]);
+  const hosts = Array.from({ length: nodes + 1 }, (_, at) => `node${at + 1}`);
+  // Without a quorum device, two nodes cannot fence each other by watchdog.
+  const needsQdevice = fencing === 'watchdog' && nodes === 2;
+  return {
+    nodes,
+    fencing,
+    levels: random.pick(TOPOLOGIES[fencing]),
+    device: drawSettings(random, DEVICE_CHOICES),
+    hasQdevice: needsQdevice || (hasFencing && nodes % 2 === 0 && random.chance(0.4)),
+    oldNodes: random.chance(0.15) ? hosts.filter(() => random.chance(0.5)) : [],
+    clockOffsets: random.chance(0.3) ? hosts.map(() => random.between(-60_000, 60_000)) : [],
+  };
+}
+
+export function drawFeatures(random: Random, hasFencing: boolean): Features {
+  const hardware = drawHardware(random, hasFencing);
+  const { fencing, nodes } = hardware;
+  const draw = (choices: Parameters<typeof drawSettings>[1]) => drawSettings(random, choices);
+  const isPromotable = random.chance(0.35);
+  const hasRemote = fencing === 'power' && random.chance(0.3);
+  const hasGuest = (fencing === 'power' || fencing === 'watchdog') && !hasRemote && random.chance(0.2);
+  const policies = ['stop', 'fence', 'freeze', isPromotable ? 'demote' : 'stop'] as const;
+  return {
+    ...hardware,
+    isGrouped: random.chance(0.5),
+    clone: random.chance(0.2) ? draw({ ...CLONE_CHOICES, ...SHARED_CLONE_CHOICES }) : undefined,
+    promotionScores: isPromotable ? Array.from({ length: nodes + 1 }, () => 10 + random.below(90)) : undefined,
+    agentSetsScores: random.chance(0.5),
+    promotableMeta: { ...draw(CLONE_CHOICES), notify: String(random.chance(0.6)) },
+    hasVm: hasFencing && random.chance(0.3),
+    remote: hasRemote ? random.pick(['movable', 'movable', 'pinned'] as const) : undefined,
+    guest: hasGuest ? { ...draw(GUEST_CHOICES), 'allow-migrate': String(random.chance(0.3)) } : undefined,
+    lossPolicy: hasFencing && random.chance(0.15) ? random.pick(policies) : undefined,
+    options: draw(CLUSTER_CHOICES),
+    resourceDefaults: { ...draw(RESOURCE_CHOICES), 'failure-timeout': random.pick(['45s', '0']) },
+    operationDefaults: { 'record-pending': String(random.chance(0.7)) },
+    operations: Object.fromEntries(Object.entries(OPERATION_CHOICES).map(([name, choices]) => [name, draw(choices)])),
+  };
+}
