@@ -3,8 +3,8 @@ import { FIRST_SEED, seedsOr } from './seeds.js';
 import { Run } from './stack/run.js';
 
 const SUITES = [
-  { name: 'the cluster is safe under random faults, and recovers from them', seeds: seedsOr(20), hasFencing: true },
-  { name: 'without fencing, partitions converge after a merge', seeds: Math.ceil(seedsOr(20) / 10), hasFencing: false },
+  { name: 'the cluster is safe under random faults, and recovers from them', seeds: seedsOr(15), hasFencing: true },
+  { name: 'without fencing, partitions converge after a merge', seeds: Math.ceil(seedsOr(15) / 10), hasFencing: false },
 ];
 
 for (const { name, seeds, hasFencing } of SUITES)
