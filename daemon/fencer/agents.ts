@@ -14,7 +14,7 @@ import { startProgram } from '../host/processes/program.js';
 import { type AgentTraits, traitsOf } from './device.js';
 import type { AgentRun } from './local.js';
 
-/** Runs the plugins of cluster-glue, which are no fence agents: `external/ssh`, `ibmhmc` … */
+/** The wrapper for cluster-glue's STONITH plugins: `external/ssh`, `ibmhmc` … */
 const LEGACY = 'fence_legacy';
 
 const MAX_LOGGED_LINES = 500;
@@ -24,7 +24,7 @@ const fileOf = (agent: string, env: Environment): string | undefined =>
 
 /** Fence agents of this host. */
 export function hostFenceAgents(env: Environment, log: Log) {
-  const surroundings = daemonEnvironment(env, 'pacemaker-fenced');
+  const agentEnvironment = daemonEnvironment(env, 'pacemaker-fenced');
   return {
     async run({ device, agent, parameters, timeout }: AgentRun): Promise<DeviceResult> {
       const file = fileOf(agent, env);
@@ -35,8 +35,8 @@ export function hostFenceAgents(env: Environment, log: Log) {
       const unreadable = revealSecrets(known, device, parameters['action'] ?? '', env);
       if (unreadable) return { status: 'noSecrets', exitStatus: 1, reason: 'Failed to get CIB secrets', output: '' };
       if (!agent.startsWith('fence_')) known.set('plugin', agent);
-      // Parameters go by standard input, where lists of processes do not show them.
-      const options = { env: surroundings, timeout, input: fenceInput(known), limits: agentLimits(env) };
+      // Parameters go to standard input, so that `ps` does not show passwords.
+      const options = { env: agentEnvironment, timeout, input: fenceInput(known), limits: agentLimits(env) };
       const ended = await startProgram(file, [], options).ended;
       for (const line of ended.stderr.split('\n').filter(Boolean).slice(-MAX_LOGGED_LINES))
         log('warning', `${agent} stderr: [ ${line} ]`);
@@ -57,7 +57,7 @@ export function hostFenceAgents(env: Environment, log: Log) {
       if (agent === WATCHDOG_AGENT) return { ...LEGACY_TRAITS, actions: ['off', 'reboot', 'monitor'] };
       if (!agent.startsWith('fence_')) return LEGACY_TRAITS;
       try {
-        const metadata = await readMetadata({ standard: 'stonith', type: agent }, surroundings);
+        const metadata = await readMetadata({ standard: 'stonith', type: agent }, agentEnvironment);
         return traitsOf(parseXml(withoutDoctype(metadata)));
       } catch (error) {
         log('error', `Could not retrieve metadata for fencing agent ${agent}: ${(error as Error).message}`);
@@ -72,5 +72,5 @@ const LEGACY_TRAITS: AgentTraits = {
   ...{ unfences: false, onTarget: [], targetParameter: undefined },
 };
 
-/** What an agent said last of why it failed. */
+/** The exit reason: the last line of the agent's stderr. */
 const reasonIn = (stderr: string): string => stderr.trim().split('\n').at(-1)?.trim().slice(0, 200) ?? '';

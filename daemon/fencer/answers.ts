@@ -23,11 +23,11 @@ export interface Need {
   /** In this phase. */
   readonly action: FencingActionName;
   readonly phase: Phase;
-  /** As it was asked for. */
+  /** The client's action, before a reboot is remapped. */
   readonly requested: FencingActionName;
   /** Seconds per device, unless the device has its own timeout. */
   readonly timeout: number;
-  /** Seconds asked for; -1: none at all. */
+  /** Requested delay in seconds; -1 disables all delays. */
   readonly delay: number;
 }
 
@@ -58,7 +58,7 @@ export const countUsable = (answer: Answer, need: Need, verifiedOnly: boolean): 
 
 export const isTarget = ({ node }: Answer, { target }: Need): boolean => node.toLowerCase() === target.toLowerCase();
 
-/** Seconds that a device may take on a node, waiting included if asked for. */
+/** A device's timeout on a peer, in seconds. @param withDelay includes the device's longest delay */
 export function deviceTimeout(answer: Answer | undefined, id: string, need: Need, withDelay: boolean): number {
   const device = answer?.devices.get(id);
   const terms = device && termsOf(device, need);
@@ -67,7 +67,7 @@ export function deviceTimeout(answer: Answer | undefined, id: string, need: Need
   return timeout + (terms.max > 0 ? terms.max : terms.base);
 }
 
-/** Seconds that a node may take that uses its devices one after the other. */
+/** The timeout of a peer that tries all its devices in turn, in seconds. */
 export function nodeTimeout(answer: Answer, need: Need): number {
   const sum = [...answer.devices.keys()]
     .filter((id) => usable(answer, id, need, false))
@@ -75,7 +75,7 @@ export function nodeTimeout(answer: Answer, need: Need): number {
   return sum || need.timeout;
 }
 
-/** Seconds for all of these devices, each on the first node that has it; `missing` says what others count. */
+/** The summed timeouts of these devices, in seconds. @param missing the timeout of one that no peer has */
 export function devicesTimeout(
   answers: readonly Answer[],
   devices: readonly string[],

@@ -16,7 +16,7 @@ import type { FencingDevice, FencingLevel, LevelTarget } from '../clients/fencer
 import { isSameName } from '../clients/membership/registry.js';
 import { schedule } from '../scheduler/schedule.js';
 
-/** What the CIB says of fencing, as far as it concerns one node. */
+/** The fencing configuration in the CIB, as it applies to one node. */
 export interface Configuration {
   /** Devices that this node may use. */
   readonly devices: readonly FencingDevice[];
@@ -31,16 +31,16 @@ export interface Reader {
   readonly node: string;
   /** Milliseconds since 1970. */
   readonly now: number;
-  /** Seconds until the watchdog of this host ends it, if one runs (`SBD_WATCHDOG_TIMEOUT`). */
+  /** `SBD_WATCHDOG_TIMEOUT` of this host, if sbd runs. */
   readonly watchdogSeconds: number | undefined;
 }
 
-/** Which changes can make another `Configuration`: to read one takes the work of the scheduler. */
+/** The CIB changes that can affect a `Configuration`. Reading one is costly, because it runs the scheduler. */
 export const FENCING: Interest = {
   parts: ['nodes', 'resources', 'constraints', 'fencing-topology', 'tags', 'rsc_defaults'].map(
     (section) => `configuration/${section}`,
   ),
-  // They say where devices may be used, and of watchdogs.
+  // These affect where devices may be used, and watchdog fencing.
   options: [
     ...['fencing-watchdog-timeout', 'stonith-watchdog-timeout', 'symmetric-cluster', 'node-health-strategy'],
     ...['base', 'green', 'yellow', 'red'].map((name) => `node-health-${name}`),

@@ -17,7 +17,7 @@ import type { FencerEffect, FencerEvent, FencerSettings } from './events.js';
 import { type Entry, FencingHistory, pendingAction } from './history.js';
 import { LocalDevices } from './local.js';
 import type { Message, Operation, Order } from './messages.js';
-import { OwnedOperation, type Verdict } from './operation.js';
+import { type Outcome, OwnedOperation } from './operation.js';
 import { Peers } from './peers.js';
 import { findDevices } from './search.js';
 import { endEvent, endText, HUMAN } from './texts.js';
@@ -222,8 +222,8 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     for (const operation of [...this.owned.values()]) operation.lost(left, now);
     if (joined.length > 0) {
       // One member sends the finished operations. All send the pending ones, in case that member fails first.
-      const speaker = nodes.find((peer) => !joined.includes(peer)) ?? nodes[0];
-      const entries = speaker === node || joined.includes(node) ? this.history.export() : this.history.pending;
+      const reporter = nodes.find((peer) => !joined.includes(peer)) ?? nodes[0];
+      const entries = reporter === node || joined.includes(node) ? this.history.export() : this.history.pending;
       this.send({ kind: 'history', entries, boot });
     }
     this.concludeAbandoned();
@@ -234,7 +234,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     const { node } = this.settings;
     for (const entry of this.history.pending) {
       const { operation, owner, mergedInto } = entry;
-      const fail = (reason: string) => this.conclude(operation, { isGood: false, status: 'invalid', reason }, true);
+      const fail = (reason: string) => this.conclude(operation, { isSuccess: false, status: 'invalid', reason }, true);
       if (!this.peers.fencers.includes(owner)) {
         if (this.peers.fencers[0] === node) fail(`Fencer of ${owner} was lost`);
       } else if (owner !== node) continue;
@@ -308,7 +308,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
       const own = new OwnedOperation(operation, {
         log: this.log,
         order: (order) => this.send({ kind: 'perform', ...order }),
-        finish: (verdict) => this.conclude(operation, verdict),
+        finish: (outcome) => this.conclude(operation, outcome),
         peers: () => this.peers.fencers,
         isTargetPresent: () => this.peers.isPresent(target),
         hasTargetRebooted: () =>
@@ -346,8 +346,8 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     const missing = (reason: string) => done({ status: 'noFenceDevice', exitStatus: 1, reason, output: '' }, undefined);
     const client = this.history.get(id)?.operation.client ?? 'unknown';
     const begin = (ids: readonly string[]) => {
-      const isOver = (this.history.get(id)?.action.state ?? 'pending') !== 'pending';
-      if (!isOver || action === 'on')
+      const isFinished = (this.history.get(id)?.action.state ?? 'pending') !== 'pending';
+      if (!isFinished || action === 'on')
         this.local.start({ target, action, timeout, delay, client, operation: id }, ids, done, this.now);
     };
     if (device !== undefined) {
@@ -362,10 +362,10 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     });
   }
 
-  private conclude(operation: Operation, { isGood, status, reason, delegate }: Verdict, orphaned = false): void {
+  private conclude(operation: Operation, { isSuccess, status, reason, delegate }: Outcome, orphaned = false): void {
     this.owned.delete(operation.id);
     const end = { status, completedAt: this.settings.now(), ...(reason && { reason }), ...(delegate && { delegate }) };
-    const action: FencingAction = { ...pendingAction(operation), state: isGood ? 'success' : 'failed', ...end };
+    const action: FencingAction = { ...pendingAction(operation), state: isSuccess ? 'success' : 'failed', ...end };
     this.send({ kind: 'finished', action, ...(orphaned && { orphaned }) });
   }
 

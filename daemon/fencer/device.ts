@@ -6,18 +6,18 @@ import type { Element } from '../../cib/xml/element.js';
 import type { FencingActionName, FencingDevice } from '../clients/fencer/fencer.js';
 import { isSameName } from '../clients/membership/registry.js';
 
-/** What the metadata of an agent says that matters to who uses it. */
+/** The parts of a fence agent's metadata that the fencer uses. */
 export interface AgentTraits {
   readonly actions: readonly string[];
-  /** A node is unfenced by it whenever it joins. */
+  /** Automatic unfencing: the agent runs `on` for every node that joins. */
   readonly unfences: boolean;
   /** Actions that only the target itself can run. */
   readonly onTarget: readonly string[];
-  /** Parameter that names what to fence. */
+  /** The parameter that names the target: `plug` or `port`. */
   readonly targetParameter: string | undefined;
 }
 
-/** An agent that has not told anything (yet). */
+/** An agent whose metadata has not been read. */
 export const UNKNOWN_AGENT: AgentTraits = { actions: [], unfences: false, onTarget: [], targetParameter: undefined };
 
 /** @param metadata the agent's own description */
@@ -41,9 +41,9 @@ export interface Device extends FencingDevice {
   readonly aliases: ReadonlyMap<string, string>;
   /** A monitor, list or status has succeeded on this node. */
   isVerified: boolean;
-  /** Targets that it has listed itself, and when (monotonic milliseconds). */
+  /** The cached output of `list`, and its time (monotonic milliseconds). */
   listed: { readonly targets: readonly string[]; readonly at: number } | undefined;
-  /** `list` is of no use: ask for the status of each target. */
+  /** `list` has failed: run `status` for each target instead. */
   asksStatus: boolean;
   inCib: boolean;
   byClient: boolean;
@@ -69,7 +69,7 @@ function readAliases(map = ''): ReadonlyMap<string, string> {
   return new Map(pairs);
 }
 
-/** Names in a list, as people and agents write them; some agents add how each is. */
+/** The names in `pcmk_host_list` or the output of `list`, without the power states that some agents add. */
 export function readTargets(text: string): string[] {
   return text
     .split(/\n|\\n/)
@@ -83,7 +83,7 @@ export const includesName = (names: readonly string[], name: string): boolean =>
 
 export const supports = ({ traits }: Device, action: string): boolean => traits.actions.includes(action);
 
-/** Has a node to be unfenced by it whenever it joins? */
+/** Whether this device must unfence every node that joins. */
 export const unfences = ({ traits, parameters }: Device): boolean =>
   traits.unfences || parameters['provides']?.toLowerCase() === 'unfencing';
 

@@ -99,13 +99,13 @@ export class FencerDriver implements Service {
    * change, which must not use the old devices.
    */
   awaitConfiguration(reading: Promise<unknown>): void {
-    const goOn = () => {
+    const resume = () => {
       cancel();
       if (this.readings.delete(reading)) for (const event of this.held.splice(0)) this.running.post(event);
     };
-    const cancel = this.host.clock.after(CONFIGURATION_TIMEOUT_MS, goOn);
+    const cancel = this.host.clock.after(CONFIGURATION_TIMEOUT_MS, resume);
     this.readings.add(reading);
-    void reading.finally(goOn);
+    void reading.finally(resume);
   }
 
   private namesOf(members: readonly GroupMember[]): string[] {
@@ -165,7 +165,7 @@ export class FencerDriver implements Service {
     this.listeners.add(listener);
   }
 
-  /** @returns what the method of the client's interface does */
+  /** @returns the reply to the client, or its promise */
   ask(request: Exclude<FencerRequest, { kind: 'listen' }>, client: string): unknown {
     const { core } = this;
     const answered = (event: (ticket: number) => FencerEvent): Promise<unknown> =>
@@ -208,11 +208,11 @@ export class FencerDriver implements Service {
 
   private register(device: FencingDevice, traits: AgentTraits | undefined, from: 'client' | 'cib'): void {
     this.running.post({ kind: 'register', device, traits: traits ?? UNKNOWN_AGENT, from });
-    if (!traits) this.askAgain(device.agent, METADATA_RETRY_MS);
+    if (!traits) this.retryMetadata(device.agent, METADATA_RETRY_MS);
   }
 
-  /** Without knowing what an agent can do, a reboot would only be an off. */
-  private askAgain(agent: string, delay: number): void {
+  /** Without the agent's metadata, `reboot` would be remapped to `off`. */
+  private retryMetadata(agent: string, delay: number): void {
     if (this.undescribed.has(agent)) return;
     this.undescribed.add(agent);
     this.host.clock.after(delay, async () => {
@@ -220,7 +220,7 @@ export class FencerDriver implements Service {
       if (![...this.core.local.devices.values()].some((device) => device.agent === agent)) return;
       const traits = await this.host.describe(agent);
       if (traits) this.running.post({ kind: 'learnt', agent, traits });
-      else this.askAgain(agent, Math.min(2 * delay, MAX_METADATA_RETRY_MS));
+      else this.retryMetadata(agent, Math.min(2 * delay, MAX_METADATA_RETRY_MS));
     });
   }
 

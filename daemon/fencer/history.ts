@@ -13,7 +13,7 @@ export interface Entry {
 }
 
 /** Beyond this many entries, the older half of the finished ones is dropped. */
-const LIMIT = 500;
+const MAX_ENTRIES = 500;
 
 const isPending = ({ action }: Entry): boolean => action.state === 'pending';
 
@@ -33,9 +33,9 @@ export class FencingHistory {
 
   add(entry: Entry): void {
     this.entries.set(entry.operation.id, entry);
-    if (this.entries.size <= LIMIT) return;
+    if (this.entries.size <= MAX_ENTRIES) return;
     const over = this.sorted().filter((one) => !isPending(one));
-    for (const { operation } of over.slice(LIMIT / 2)) this.entries.delete(operation.id);
+    for (const { operation } of over.slice(MAX_ENTRIES / 2)) this.entries.delete(operation.id);
   }
 
   get pending(): readonly Entry[] {
@@ -94,7 +94,7 @@ export class FencingHistory {
     const learnt: FencingAction[] = [];
     for (const entry of others) {
       const known = this.entries.get(entry.operation.id);
-      if (known && !isBetterKnown(entry.action, known.action)) continue;
+      if (known && !supersedes(entry.action, known.action)) continue;
       this.add(entry);
       learnt.push(entry.action);
     }
@@ -105,5 +105,5 @@ export class FencingHistory {
 const CERTAINTY = { pending: 0, failed: 1, success: 2 } as const;
 
 /** One partition may have presumed a failure where another has seen the success. */
-const isBetterKnown = (a: FencingAction, b: FencingAction): boolean =>
+const supersedes = (a: FencingAction, b: FencingAction): boolean =>
   CERTAINTY[a.state] > CERTAINTY[b.state] || (a.state === b.state && (a.completedAt ?? 0) > (b.completedAt ?? 0));

@@ -21,7 +21,7 @@ import {
 } from './device.js';
 import { resultText } from './texts.js';
 
-/** An agent is to be run; the answer goes by the number. */
+/** Run a fence agent. Its result arrives as a `ran` event with the same `run`. */
 export interface AgentRun {
   readonly kind: 'run';
   readonly run: number;
@@ -37,13 +37,13 @@ export interface Panic {
   readonly kind: 'panic';
 }
 
-/** What is asked of a device. */
+/** An action for a local device. */
 export interface DeviceRequest {
   readonly action: string;
   readonly target?: string | undefined;
   /** Seconds, unless the device has its own timeout. */
   readonly timeout: number;
-  /** Seconds to wait first; -1: not even what the device is configured with. */
+  /** Requested delay in seconds; -1 also disables the device's own delays. */
   readonly delay: number;
   /** For the log. */
   readonly client: string;
@@ -57,18 +57,18 @@ export type Done = (result: DeviceResult, device: string) => void;
 interface Command extends DeviceRequest {
   device: string;
   delay: number;
-  /** Others that can be tried. */
+  /** Fallback devices. */
   readonly others: string[];
   readonly done: Done;
   /** Seconds. */
   deviceTimeout: number;
-  /** Monotonic milliseconds: not before, and since when it has been tried. */
+  /** Monotonic milliseconds: when its delay ends. `startedAt` is when its first attempt began. */
   readyAt: number;
   isReady: boolean;
   startedAt: number;
   tries: number;
   run: number | undefined;
-  /** Its operation is over: it is not tried again. */
+  /** Its operation has finished or was ordered elsewhere: it is not retried. */
   isObsolete?: boolean;
 }
 
@@ -79,13 +79,12 @@ export interface LocalOutput {
   random(): number;
 }
 
-/** Milliseconds between two attempts. */
-const PAUSE = 1000;
-/** A failed action is tried again if that much of its time is left. */
-const WORTH_TRYING = 0.3;
-const PROOFS: ReadonlySet<string> = new Set(['list', 'monitor', 'status']);
+const RETRY_DELAY_MS = 1000;
+/** A failed action is retried only if this share of its timeout is left. */
+const MIN_TIME_LEFT_FOR_RETRY = 0.3;
+const VERIFYING_ACTIONS: ReadonlySet<string> = new Set(['list', 'monitor', 'status']);
 
-/** The devices that are registered on this node, and what they are doing. */
+/** The devices that are registered on this node, and their queued and running actions. */
 export class LocalDevices {
   readonly devices = new Map<string, Device>();
   private commands: Command[] = [];
@@ -96,7 +95,7 @@ export class LocalDevices {
     private readonly output: LocalOutput,
   ) {}
 
-  /** @param from who knows of it: a client, or the CIB */
+  /** @param from the source of the registration */
   register(given: FencingDevice, described: AgentTraits, from: 'client' | 'cib'): void {
     const old = this.devices.get(given.id);
     const traits = described === UNKNOWN_AGENT && old?.agent === given.agent ? old.traits : described;
@@ -148,7 +147,7 @@ export class LocalDevices {
     this.commands = this.commands.filter((command) => !command.isObsolete || command.run !== undefined);
   }
 
-  /** Use the first of these devices; others are tried if it fails, and those that must be used all are. */
+  /** Use the first device. The others are fallbacks, except those with automatic unfencing, which all run `on`. */
   start(request: DeviceRequest, [first, ...others]: readonly string[], done: Done, now: number): void {
     const command: Command = {
       ...{ ...request, device: '', others, done, deviceTimeout: 0, startedAt: 0, tries: 0, run: undefined },
@@ -188,7 +187,7 @@ export class LocalDevices {
     return base + Math.floor(this.output.random() * (max - base + 1));
   }
 
-  /** Run what can run now. */
+  /** Run the actions whose delay has ended, up to each device's `pcmk_action_limit`. */
   dispatch(now: number): void {
     for (const command of [...this.commands]) {
       if (command.run !== undefined || command.readyAt > now || !this.commands.includes(command)) continue;
@@ -222,7 +221,7 @@ export class LocalDevices {
       this.output.log('notice', `Remapping ${what} because agent '${device.agent}' does not support reboot`);
     }
     const parameters = agentParameters(device, remapped ? 'off' : action, target);
-    if (PROOFS.has(action) && /^\s*(off|reboot)\s*$/i.test(parameters['action'] ?? '')) {
+    if (VERIFYING_ACTIONS.has(action) && /^\s*(off|reboot)\s*$/i.test(parameters['action'] ?? '')) {
       const reason = `Refusing to run '${action}' as '${parameters['action']}': a query must not fence a node`;
       this.ended(run, { status: 'error', exitStatus: 1, reason, output: '' }, now);
       return;
@@ -239,23 +238,23 @@ export class LocalDevices {
     const command = this.commands.find((one) => one.run === run);
     invariant(command, 'a command is kept until its agent has exited');
     command.run = undefined;
-    const isGood = succeeded(result);
+    const isSuccess = succeeded(result);
     const device = this.devices.get(command.device);
-    if (!isGood && device && !command.isObsolete && this.triesAgain(command, device, result, now)) {
-      command.readyAt = now + PAUSE;
+    if (!isSuccess && device && !command.isObsolete && this.triesAgain(command, device, result, now)) {
+      command.readyAt = now + RETRY_DELAY_MS;
       command.isReady = false;
       this.dispatch(now);
       return;
     }
-    if (isGood && device && PROOFS.has(command.action)) device.isVerified = true;
+    if (isSuccess && device && VERIFYING_ACTIONS.has(command.action)) device.isVerified = true;
     this.proceed(command, device, result, now);
   }
 
   /** Go on to the next device, or report the result. */
   private proceed(command: Command, device: Device | undefined, result: DeviceResult, now: number): void {
-    const isGood = succeeded(result);
-    const next = command.isObsolete ? undefined : this.nextDevice(command, device, isGood);
-    this.output.log(levelOf(command, isGood), resultText(command, result, next));
+    const isSuccess = succeeded(result);
+    const next = command.isObsolete ? undefined : this.nextDevice(command, device, isSuccess);
+    this.output.log(levelOf(command, isSuccess), resultText(command, result, next));
     if (next !== undefined) {
       this.prepare(command, next, now);
       return;
@@ -273,21 +272,23 @@ export class LocalDevices {
       return false;
     }
     const used = (now - command.startedAt) / 1000;
-    return status !== 'timeout' && status !== 'notInstalled' && used < command.deviceTimeout * (1 - WORTH_TRYING);
+    return (
+      status !== 'timeout' && status !== 'notInstalled' && used < command.deviceTimeout * (1 - MIN_TIME_LEFT_FOR_RETRY)
+    );
   }
 
-  /** After a success only devices that have to be used are left to do; after a failure any other will do. */
-  private nextDevice(command: Command, device: Device | undefined, isGood: boolean): string | undefined {
+  /** After a success, the next device with automatic unfencing; after a failure, any fallback. */
+  private nextDevice(command: Command, device: Device | undefined, isSuccess: boolean): string | undefined {
     const isRequired = (id: string) => {
       const known = this.devices.get(id);
       return command.action === 'on' && known !== undefined && unfences(known);
     };
-    if (!isGood && device && isRequired(device.id)) return undefined;
-    const at = command.others.findIndex((id) => this.devices.has(id) && (!isGood || isRequired(id)));
+    if (!isSuccess && device && isRequired(device.id)) return undefined;
+    const at = command.others.findIndex((id) => this.devices.has(id) && (!isSuccess || isRequired(id)));
     return at < 0 ? undefined : command.others.splice(0, at + 1).at(-1);
   }
 
-  /** When something that waits is to begin. */
+  /** When the next delay ends. */
   get deadline(): number | undefined {
     const times = this.commands.filter((one) => one.run === undefined && !one.isReady).map(({ readyAt }) => readyAt);
     return earliest(...times);
@@ -324,8 +325,8 @@ export const limited = ({ base, max }: { base: number; max: number }): { base: n
   return { base: Math.min(base, most), max: most };
 };
 
-function levelOf({ target }: DeviceRequest, isGood: boolean): LogLevel {
-  if (isGood) return target === undefined ? 'debug' : 'notice';
+function levelOf({ target }: DeviceRequest, isSuccess: boolean): LogLevel {
+  if (isSuccess) return target === undefined ? 'debug' : 'notice';
   return target === undefined ? 'notice' : 'error';
 }
 

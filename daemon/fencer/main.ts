@@ -22,7 +22,7 @@ import { equivalentRequests } from './permission.js';
 
 const NAME = 'pacemaker-fenced';
 
-/** Run the fencer until it is told to stop. @returns the exit status */
+/** Run the fencer until it shuts down. @returns the exit status */
 export const runFencer = (args: readonly string[]): Promise<number> =>
   runDaemon(NAME, args, async ({ log, standAlone }, lifetime) => {
     const { env } = process;
@@ -45,7 +45,7 @@ export const runFencer = (args: readonly string[]): Promise<number> =>
     });
     log('notice', 'Pacemaker fencer successfully started and accepting connections');
     membership.onClosed(() => lifetime.lose('cluster layer'));
-    // A new process reads the CIB anew; but first what has been begun comes to its end.
+    // Without the CIB manager the fencer exits and respawns, but first finishes the operations that it owns.
     if (!standAlone)
       void followCib(driver, membership.self.name, log).then(() =>
         driver.idle().then(() => lifetime.lose('the CIB manager')),
@@ -57,18 +57,18 @@ export const runFencer = (args: readonly string[]): Promise<number> =>
     };
   });
 
-/** Milliseconds in which further changes of the configuration come together. */
-const SETTLING = 50;
+/** Configuration changes within this time are read together. */
+const CONFIGURATION_DEBOUNCE_MS = 50;
 const RETRY_INTERVAL_MS = 2000;
 
 const pause = (milliseconds: number) => new Promise<void>((resolve) => clock.after(milliseconds, resolve));
 
-/** Keep to what the CIB says. Settles when its daemon has ended. */
+/** Apply the CIB's fencing configuration and its changes. Resolves when the CIB manager exits. */
 async function followCib(driver: FencerDriver, node: string, log: Log): Promise<void> {
-  // It brings the scheduler along, which would hold up the start.
+  // It imports the scheduler, which would delay start-up.
   const { FENCING, readConfiguration } = await import('./configuration.js');
   const sbd = watchdogSeconds(process.env['SBD_WATCHDOG_TIMEOUT']);
-  const client = await openWhenThere();
+  const client = await connectToCib();
   const closed = new Promise<void>((resolve) => client.onClosed(resolve));
   let isPlanned = false;
   let lastTimeout: number | undefined;
@@ -96,7 +96,7 @@ async function followCib(driver: FencerDriver, node: string, log: Log): Promise<
   };
   try {
     await client.subscribe(({ patch }) => {
-      if (!isPlanned && concerns(patch, FENCING)) driver.awaitConfiguration(read(SETTLING));
+      if (!isPlanned && concerns(patch, FENCING)) driver.awaitConfiguration(read(CONFIGURATION_DEBOUNCE_MS));
     }, FENCING);
   } catch {
     // The caller exits, and the next process subscribes anew.
@@ -116,8 +116,8 @@ async function queryWithoutStatus(client: LiveClient): Promise<Element | undefin
   return root;
 }
 
-/** Fencing works without the CIB: it may take its time. */
-async function openWhenThere(): Promise<LiveClient> {
+/** Retries without limit, because fencing works without the CIB. */
+async function connectToCib(): Promise<LiveClient> {
   for (;;) {
     try {
       return await untilThere(() => openLive(process.env, NAME, { command: NAME }), clock);

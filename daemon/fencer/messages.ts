@@ -15,7 +15,7 @@ export interface Operation {
   readonly client: string;
   /** Seconds per device. */
   readonly timeout: number;
-  /** Seconds to wait first; -1: not even what devices are configured with. */
+  /** Requested delay in seconds; -1 also disables the devices' own delays. */
   readonly delay: number;
 }
 

@@ -24,8 +24,8 @@ import { Plan } from './plan.js';
 import { HUMAN, statusText } from './texts.js';
 import type { Levels } from './topology.js';
 
-export interface Verdict {
-  readonly isGood: boolean;
+export interface Outcome {
+  readonly isSuccess: boolean;
   readonly status: ExecutionStatus;
   readonly reason?: string | undefined;
   readonly delegate?: string | undefined;
@@ -35,7 +35,7 @@ export interface Verdict {
 export interface OperationHost {
   log(level: LogLevel, text: string): void;
   order(order: Order): void;
-  finish(verdict: Verdict): void;
+  finish(outcome: Outcome): void;
   /** Nodes whose fencers are in the process group. */
   peers(): readonly string[];
   /** Whether the target is a member of the cluster layer, with or without its fencer. */
@@ -49,7 +49,7 @@ export interface OperationHost {
 }
 
 /** Timeouts get a margin of 20 % for the network and the peer. */
-const allowance = (seconds: number): number => Math.trunc(seconds * 1.2);
+const withMargin = (seconds: number): number => Math.trunc(seconds * 1.2);
 
 /**
  * A fencing operation on its owner: query the peers' devices, then try them level by level until the target is
@@ -93,7 +93,7 @@ export class OwnedOperation {
     }
     const what = `Requesting peer fencing (${this.plan.action}) targeting ${target}`;
     this.log('notice', `${what} state=querying base_timeout=${timeout}s`);
-    this.queryEnds = now + allowance(timeout) * 1000;
+    this.queryEnds = now + withMargin(timeout) * 1000;
     this.queried = this.host.peers();
     return true;
   }
@@ -185,7 +185,7 @@ export class OwnedOperation {
     }
     let answer = preferred ?? (this.plan.hasLevels ? undefined : this.choose());
     if (this.totalEnds === undefined) {
-      const total = allowance(this.total(answer));
+      const total = withMargin(this.total(answer));
       this.totalEnds = now + total * 1000;
       const text = `Total timeout set to ${total}s for peer's fencing targeting ${target} for ${client}`;
       this.log('info', text);
@@ -195,7 +195,7 @@ export class OwnedOperation {
     else this.handleNoPeer(now);
   }
 
-  /** Some devices are not to turn a node on again. */
+  /** Whether a device skips the `on` of a remapped reboot. */
   private staysOff(id: string): boolean {
     const device = this.host.device(id);
     const isMeant = device?.parameters['pcmk_reboot_action'] === 'off';
@@ -256,7 +256,7 @@ export class OwnedOperation {
     const { target, client, id, timeout: base } = this.operation;
     const { need, delay } = this;
     const { action } = need;
-    const extra = delay > 0 ? allowance(delay) : 0;
+    const extra = delay > 0 ? withMargin(delay) : 0;
     const own = device === undefined ? nodeTimeout(answer, need) : deviceTimeout(answer, device, need, true);
     const one = Math.trunc(extra + own * 1.2);
     const using = device === undefined ? '' : ` using ${device}`;
@@ -412,17 +412,17 @@ export class OwnedOperation {
   }
 
   private finish(): void {
-    this.conclude({ isGood: true, status: 'done' });
+    this.conclude({ isSuccess: true, status: 'done' });
   }
 
   private fail(status: ExecutionStatus, reason: string | undefined): void {
-    this.conclude({ isGood: false, status, ...(reason && { reason }) });
+    this.conclude({ isSuccess: false, status, ...(reason && { reason }) });
   }
 
-  private conclude(verdict: Verdict): void {
+  private conclude(outcome: Outcome): void {
     invariant(this.state !== 'over', 'an operation has one result');
     this.state = 'over';
     this.plan.undoRemap();
-    this.host.finish({ ...verdict, delegate: this.delegate });
+    this.host.finish({ ...outcome, delegate: this.delegate });
   }
 }

@@ -2,15 +2,15 @@ import type { FencingActionName } from '../clients/fencer/fencer.js';
 import type { Phase } from './answers.js';
 import type { Levels } from './topology.js';
 
-/** What of an operation matters here. */
-interface Asked {
+/** The parts of an operation that the plan needs. */
+interface PlannedOperation {
   readonly target: string;
   readonly action: FencingActionName;
   readonly client: string;
   readonly origin: string;
 }
 
-/** Which devices are to be used next: level by level, and for a reboot by several of them first off, then on. */
+/** An operation's position in the topology. A reboot by several devices is remapped to all `off`, then all `on`. */
 export class Plan {
   phase: Phase = 'requested';
   action: FencingActionName;
@@ -23,14 +23,14 @@ export class Plan {
   required: readonly string[] = [];
 
   constructor(
-    private readonly asked: Asked,
+    private readonly asked: PlannedOperation,
     private readonly levels: () => Levels | undefined,
     private readonly log: (text: string) => void,
   ) {
     this.action = asked.action;
   }
 
-  /** The next device; undefined if there are no levels, and so any will do. */
+  /** The next device; undefined without a topology, where any capable device may be used. */
   get device(): string | undefined {
     return this.left[0];
   }
@@ -61,7 +61,7 @@ export class Plan {
     return true;
   }
 
-  /** The device has done its part, or need not. @returns whether there is more to do */
+  /** The current device has succeeded or is skipped. @returns whether the level has another */
   advance(): boolean {
     const [device, ...left] = this.left;
     this.left = left;
@@ -78,7 +78,7 @@ export class Plan {
     this.log(`Remapped 'off' targeting ${target} complete, remapping to 'on' for ${client}`);
     this.phase = 'on';
     this.action = 'on';
-    // Devices that unfence nodes that join will do so then.
+    // Devices with automatic unfencing run `on` when the node joins.
     this.left = this.levelDevices.filter((device) => !this.required.includes(device));
   }
 

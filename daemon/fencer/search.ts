@@ -2,56 +2,62 @@ import { WATCHDOG_AGENT } from '../../cib/options/watchdog.js';
 import { type Device, hostCheck, includesName, listsStatically, readTargets, supports } from './device.js';
 import { isEligible, type LocalDevices, type LocalOutput } from './local.js';
 
-/** Milliseconds that what a device has listed is believed. */
-const LIST_AGE = 60_000;
-/** Exit statuses of an agent's `status` that mean that it knows the target: it is on, or off. */
+/** How long the output of a device's `list` is cached. */
+const TARGET_LIST_LIFETIME_MS = 60_000;
+/** Exit statuses of `status` for a known target: powered on, or off. */
 const KNOWN_TARGET: ReadonlySet<number> = new Set([0, 2]);
 
-export interface Wanted {
+export interface DeviceQuery {
   readonly target: string;
   readonly action: string;
-  /** Seconds that a device may take to say whom it can fence. */
+  /** Timeout of a device's `list` or `status`, in seconds. */
   readonly timeout: number;
 }
 
-/** Whether a device can fence a target, or what it has to be asked to find out. */
-type Finding =
+/** Whether a device can fence a target, or the agent action that decides it. */
+type Eligibility =
   | { readonly kind: 'known'; readonly can: boolean; readonly why: string }
   | { readonly kind: 'question'; readonly action: 'list' | 'status'; readonly target?: string };
 
 /**
- * Find the local devices that can fence a target. Some have to be asked, so the answer may come later.
+ * Find the local devices that can fence a target. That may take a `list` or `status`, so the result is asynchronous.
  * @param found ids of devices, in the order in which they were registered
  */
 export function findDevices(
   local: LocalDevices,
   node: string,
-  wanted: Wanted,
+  query: DeviceQuery,
   log: LocalOutput['log'],
   now: number,
   found: (devices: readonly string[]) => void,
 ): void {
-  const { target, action, timeout } = wanted;
+  const { target, action, timeout } = query;
   const devices = [...local.devices.values()];
   const able = new Set<string>();
   let missing = devices.length;
-  const settle = (id: string, can: boolean, why: string) => {
+  const record = (id: string, can: boolean, why: string) => {
     log('info', `${id} is${can ? '' : ' not'} eligible to fence (${action}) ${target}: ${why}`);
     if (can) able.add(id);
     if (--missing === 0) found([...local.devices.keys()].filter((one) => able.has(one)));
   };
   if (devices.length === 0) found([]);
   for (const device of devices) {
-    const finding = judge(device, node, wanted, now);
-    if (finding.kind === 'known') {
-      settle(device.id, finding.can, finding.why);
+    const eligibility = checkEligibility(device, node, query, now);
+    if (eligibility.kind === 'known') {
+      record(device.id, eligibility.can, eligibility.why);
       continue;
     }
-    const question = { action: finding.action, target: finding.target, timeout, delay: 0, client: 'pacemaker-fenced' };
+    const question = {
+      action: eligibility.action,
+      target: eligibility.target,
+      timeout,
+      delay: 0,
+      client: 'pacemaker-fenced',
+    };
     const answered = (exit: number, output: string) =>
-      settle(
+      record(
         device.id,
-        finding.action === 'status' ? KNOWN_TARGET.has(exit) : heed(device, wanted, exit, output, now),
+        eligibility.action === 'status' ? KNOWN_TARGET.has(exit) : takeTargetList(device, query, exit, output, now),
         hostCheck(device),
       );
     local.start(
@@ -66,8 +72,8 @@ export function findDevices(
 const lists = (device: Device, target: string): boolean =>
   includesName(device.listed?.targets ?? [], device.aliases.get(target.toLowerCase()) ?? target);
 
-function judge(device: Device, node: string, { target, action }: Wanted, now: number): Finding {
-  const known = (can: boolean, why: string): Finding => ({ kind: 'known', can, why });
+function checkEligibility(device: Device, node: string, { target, action }: DeviceQuery, now: number): Eligibility {
+  const known = (can: boolean, why: string): Eligibility => ({ kind: 'known', can, why });
   const isSelf = target.toLowerCase() === node.toLowerCase();
   if (device.agent === WATCHDOG_AGENT) return known(isSelf && device.inCib && action !== 'on', 'self-fencing');
   if (action === 'on' && !supports(device, 'on')) return known(false, "Agent does not support 'on'");
@@ -84,17 +90,17 @@ function judge(device: Device, node: string, { target, action }: Wanted, now: nu
     case 'status':
       return { kind: 'question', action: 'status', target };
     case 'dynamic-list':
-      if (device.listed && now < device.listed.at + LIST_AGE) return known(lists(device, target), check);
+      if (device.listed && now < device.listed.at + TARGET_LIST_LIFETIME_MS) return known(lists(device, target), check);
       return { kind: 'question', action: 'list' };
     default:
       return known(false, `Invalid pcmk_host_check: ${check}`);
   }
 }
 
-/** What a device has answered to `list`. @returns whether it can fence the target */
-function heed(device: Device, { target }: Wanted, exit: number, output: string, now: number): boolean {
+/** Cache the output of `list`. @returns whether it can fence the target */
+function takeTargetList(device: Device, { target }: DeviceQuery, exit: number, output: string, now: number): boolean {
   if (exit === 0) device.listed = { targets: readTargets(output), at: now };
-  // A device that cannot list may still know the one that is meant.
+  // A device that cannot list its targets may still support `status`.
   else if (!device.listed && device.parameters['pcmk_host_check'] === undefined) device.asksStatus = true;
   return lists(device, target);
 }

@@ -2,7 +2,7 @@ import type { ExecutionStatus } from '../clients/executor/executor.js';
 import type { DeviceResult, FencingAction } from '../clients/fencer/fencer.js';
 import type { ClusterEvent } from '../host/logging/events.js';
 
-/** Who vouches for a node that no device has fenced. */
+/** The delegate of a manual confirmation. */
 export const HUMAN = 'a human';
 
 const STATUS: Readonly<Record<ExecutionStatus, string>> = {
@@ -29,7 +29,7 @@ interface Executed {
   readonly client: string;
 }
 
-/** How an agent has ended: the line by which people follow devices. */
+/** The log line for an agent's result. */
 export function resultText(what: Executed, { status, exitStatus, reason }: DeviceResult, next?: string): string {
   const target = what.target === undefined ? '' : `targeting ${what.target} `;
   const how = status === 'done' ? `returned ${exitStatus}` : `could not be executed: ${statusText(status)}`;
@@ -38,7 +38,7 @@ export function resultText(what: Executed, { status, exitStatus, reason }: Devic
   return `Operation '${what.action}' ${target}using ${what.device} ${how}${why}${then} | call from ${what.client}`;
 }
 
-/** How fencing has ended: the line that people and scripts wait for. */
+/** The log line for an operation's result. Scripts match it. */
 export function endText({ action, target, client, origin, state, status = 'done', ...rest }: FencingAction): string {
   const { delegate = 'unknown node', merged, reason, id } = rest;
   const exit = state === 'success' ? 'OK' : 'Error occurred';
@@ -47,7 +47,7 @@ export function endText({ action, target, client, origin, state, status = 'done'
   return `Operation '${action}' targeting ${target} by ${delegate} for ${whose}: ${exit} (${why}) | id=${id.slice(0, 8)}`;
 }
 
-/** The same as data. */
+/** The same, for the event log. */
 export function endEvent({ target, action, client, origin, state, delegate, reason, id }: FencingAction): ClusterEvent {
   return {
     ...{ kind: 'fenced', target, action, succeeded: state === 'success' },

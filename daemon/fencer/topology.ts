@@ -6,7 +6,7 @@ export type Levels = ReadonlyMap<number, readonly string[]>;
 
 export const HIGHEST_LEVEL = 9;
 
-/** As people name a target: `node1`, `@node.*`, `rack=1`. */
+/** A level's target as configured: `node1`, `@node.*`, `rack=1`. */
 export function targetText(target: LevelTarget): string {
   switch (target.kind) {
     case 'name':
@@ -28,7 +28,7 @@ export class Topology {
     { readonly target: LevelTarget; readonly levels: Map<number, string[]> }
   >();
 
-  /** Devices of a level that is there already are added to it. */
+  /** An existing level is extended. @returns the target's number of levels */
   add({ target, index, devices }: FencingLevel): number {
     const key = keyOf(target);
     const entry = this.entries.get(key) ?? { target, levels: new Map<number, string[]>() };
@@ -49,8 +49,8 @@ export class Topology {
   }
 
   /**
-   * Levels of a node, lowest first; undefined if it has none: then any device will do.
-   * @param hasAttribute tells of the permanent attributes of nodes
+   * Levels of a node, lowest first; undefined if it has no topology.
+   * @param hasAttribute tests a node's permanent attribute
    */
   levelsOf(node: string, hasAttribute: (node: string, name: string, value: string) => boolean): Levels | undefined {
     const matches = (target: LevelTarget): boolean => {
