@@ -99,6 +99,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'a node is unfenced before it has joined',
+    seed: 17,
     needs: ({ fencing }) => fencing === 'disk',
     story: 'stack',
     scenario: 'a node that is fenced from its disk is not unfenced before it has joined again',
@@ -109,6 +110,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'a member counts as self-fenced',
+    seed: 67,
     needs: ({ fencing }) => fencing === 'watchdog',
     story: 'stack',
     scenario: 'watchdog fencing fails if its target has only lost its fencer',
@@ -152,6 +154,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'a DC that is being fenced stays in office',
+    seed: 28,
     needs: ({ fencing }) => fencing === 'power',
     story: 'stack',
     scenario: 'a service is recovered while a requested reboot of the DC hangs',

@@ -72,7 +72,7 @@ export class Faults {
     }
     site.powerOff(name);
     const lingering = site.hosts.find((node) => node.name === name && this.lingering.has(name));
-    if (lingering) site.boot(lingering, false);
+    if (lingering) this.bootCorosync(lingering);
     else if (this.rebootsFencedNodes && site.random.chance(0.7)) this.bootSoon(name);
   }
 
@@ -91,6 +91,11 @@ export class Faults {
     this.site.note(`*** ${name} is reset`);
     this.crash(name);
     if (this.rebootsFencedNodes) this.bootSoon(name);
+  }
+
+  private bootCorosync(node: Member): void {
+    this.site.boot(node, false);
+    if (this.site.configuration.options['node-pending-timeout']) this.allowances.grant(node.name);
   }
 
   /** Often sooner than the token timeout. */
@@ -156,7 +161,7 @@ export class Faults {
       },
       'reboot into Corosync alone': () => {
         this.crash(node.name);
-        site.timeline.after(random.between(100, 12_000), () => site.boot(node, false));
+        site.timeline.after(random.between(100, 12_000), () => this.bootCorosync(node));
       },
       'fenced, but Corosync runs on for a while': () => this.lingerAsPending(node),
       freeze: () => this.freeze(node),
