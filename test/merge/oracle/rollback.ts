@@ -133,7 +133,11 @@ function existsOnItsOwn(object: string, before: Facts, lost: ReadonlySet<string>
 
 /** When both rearranged the members of an object, no order may satisfy both. */
 function isOrderContested(object: string, { base, mine, theirs }: Compared): boolean {
-  return [mine, theirs].every((side) =>
-    differences(base, side).some((key) => side.get(key)?.form === 'order' && side.get(key)?.owner === object),
-  );
+  const rearranges = (side: Facts): boolean =>
+    [...side].some(([key, { owner, form, value, definitions }]) => {
+      // A member that is inserted a second time has a place too, but no facts about its order.
+      const isRepeated = key.startsWith(`${object} has `) && definitions !== base.get(key)?.definitions;
+      return isRepeated || (owner === object && form === 'order' && value !== base.get(key)?.value);
+    });
+  return rearranges(mine) && rearranges(theirs);
 }
