@@ -1,6 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { RESOURCES } from '../../../tools/configuration/elements.js';
+import { isPromotable } from '../../../tools/configuration/workspace/meta.js';
 import type { Workspace } from '../../../tools/configuration/workspace/workspace.js';
 import { canTry, tryOperation } from '../../agents/trial.js';
 import { many, word } from '../../grammar/argument.js';
@@ -93,7 +94,7 @@ class Trier {
     let ok = true;
     for (const resource of this.resources) {
       const actions =
-        resource.get('class') === 'stonith' ? ['monitor'] : isPromotable(resource) ? ['start', 'promote'] : ['start'];
+        resource.get('class') === 'stonith' ? ['monitor'] : isInPromotable(resource) ? ['start', 'promote'] : ['start'];
       for (const action of actions) {
         const { state, status, stdout, stderr } = await this.attempt(node, resource, action);
         if (action === 'start') started.unshift(resource);
@@ -109,7 +110,7 @@ class Trier {
   }
 
   private async stop(node: string, resource: Element): Promise<boolean> {
-    if (isPromotable(resource)) await this.attempt(node, resource, 'demote');
+    if (isInPromotable(resource)) await this.attempt(node, resource, 'demote');
     const { state, stdout, stderr } = await this.attempt(node, resource, 'stop');
     if (state === 'ok') return true;
     this.complain(node, resource, 'resource failed to stop, clean it up!', stdout + stderr);
@@ -117,13 +118,7 @@ class Trier {
   }
 }
 
-/** Instances of it can be promoted. */
-function isPromotable({ parent }: Element): boolean {
+function isInPromotable({ parent }: Element): boolean {
   const clone = parent?.name === 'group' ? parent.parent : parent;
-  if (clone?.name === 'master') return true;
-  return [...(clone?.elements('meta_attributes') ?? [])].some((set) =>
-    [...set.elements('nvpair')].some(
-      (pair) => pair.get('name') === 'promotable' && /^(yes|true|on|1)$/i.test(pair.get('value') ?? ''),
-    ),
-  );
+  return !!clone && isPromotable(clone);
 }

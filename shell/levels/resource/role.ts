@@ -1,5 +1,5 @@
 import { CibError } from '../../../cib/result/error.js';
-import type { Element } from '../../../cib/xml/element.js';
+import { isPromotable } from '../../../tools/configuration/workspace/meta.js';
 import { SETTINGS_OUTPUT } from '../../answer/tools.js';
 import { many, word } from '../../grammar/argument.js';
 import { fromWorld } from '../../grammar/expectation.js';
@@ -83,14 +83,6 @@ async function restart(session: Session, ids: readonly string[]): Promise<Comman
   }
   return problems.length > 0 ? failure(...problems) : undefined;
 }
-
-const isPromotable = (element: Element): boolean =>
-  element.name === 'master' ||
-  [...element.elements('meta_attributes')].some((set) =>
-    [...set.elements('nvpair')].some(
-      (pair) => pair.get('name') === 'promotable' && /^(yes|true|on|1)$/i.test(pair.get('value') ?? ''),
-    ),
-  );
 
 async function setRole(session: Session, id: string, role: string) {
   const workspace = await session.workspace();

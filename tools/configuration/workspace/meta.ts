@@ -1,3 +1,4 @@
+import { isTrue } from '../../../cib/options/boolean.js';
 import { Element } from '../../../cib/xml/element.js';
 import { ATTRIBUTE_SETS } from '../elements.js';
 import { makeId, type TakenIds } from '../identity.js';
@@ -81,3 +82,7 @@ function freeId(wanted: string, used: TakenIds): string {
   used.add(id);
   return id;
 }
+
+/** Whether a resource is a promotable clone, by its own settings. */
+export const isPromotable = (resource: Element): boolean =>
+  resource.name === 'master' || isTrue(ownPairs(resource, 'promotable')[0]?.get('value'));

@@ -1,13 +1,12 @@
-import { isTrue } from '../../../cib/options/boolean.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
+import { isPromotable } from '../../configuration/workspace/meta.js';
 import { banLines, lifetimeLines } from '../../resources/locations/text.js';
 import type { PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { prepareWait, rolesAmong, settle } from '../cli/wait.js';
 import { findElement, notOfType, notThere, RESOURCES } from '../editing/elements.js';
-import { valueIn } from '../editing/nvset.js';
 import { containerOf, isClone } from './find.js';
 import { knownNodes } from './remote.js';
 
@@ -77,9 +76,6 @@ function problemsOf(resource: Element, action: Action, promoted: boolean): strin
   }
   return problems;
 }
-
-const isPromotable = (clone: Element): boolean =>
-  clone.name === 'master' || isTrue(valueIn(clone, 'meta_attributes', 'promotable'));
 
 const BAN_WORDING = { creating: 'Warning: Creating location constraint', removed: 'removed' };
 
