@@ -2,12 +2,13 @@ import { CibError } from '../cib/result/error.js';
 import { parseInterval } from '../cib/time/interval.js';
 import { xpathLiteral } from '../cib/xpath/literal.js';
 import type { CibClient } from '../daemon/clients/cib/client.js';
+import { findElements } from '../daemon/clients/cib/find.js';
 import { isSameName } from '../daemon/clients/membership/registry.js';
 import { flag, value } from '../daemon/host/options/option.js';
 import { parseArgs, UsageError } from '../daemon/host/options/parse.js';
 import { attributeXml } from './attributes/attribute.js';
 import { connect, Failure } from './attributes/client.js';
-import { query, targetNode } from './attributes/node.js';
+import { targetNode } from './attributes/node.js';
 import { performAttribute } from './attributes/perform.js';
 import { type CommandResult, command } from './command/command.js';
 import type { Context } from './command/context.js';
@@ -145,11 +146,13 @@ function intervalOf(text: string): number | undefined {
 
 /** Sum of the fail counts whose names begin with a prefix; those that are no scores are not counted. */
 async function sum(client: CibClient, node: string, prefix: string): Promise<string> {
-  const names = (await query(client, '/cib/status/node_state', true)).flatMap((state) => state.get('uname') ?? []);
+  const names = (await findElements(client, '/cib/status/node_state', true)).flatMap(
+    (state) => state.get('uname') ?? [],
+  );
   const name = names.find((known) => isSameName(known, node)) ?? node;
   const path = `/cib/status/node_state[@uname=${xpathLiteral(name)}]/transient_attributes/instance_attributes/nvpair`;
   let total = 0;
-  for (const pair of await query(client, path)) {
+  for (const pair of await findElements(client, path)) {
     const value = pair.get('value') ?? '';
     if (!pair.get('name')?.startsWith(prefix)) continue;
     if (value === 'INFINITY') return value;

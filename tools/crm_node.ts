@@ -3,6 +3,7 @@ import { CibError } from '../cib/result/error.js';
 import { Element } from '../cib/xml/element.js';
 import { xpathLiteral } from '../cib/xpath/literal.js';
 import { connectAttributes } from '../daemon/clients/attributes/live.js';
+import { findElements } from '../daemon/clients/cib/find.js';
 import {
   type ControllerClient,
   connectController,
@@ -11,7 +12,6 @@ import {
 } from '../daemon/clients/controller/controller.js';
 import { isSameName } from '../daemon/clients/membership/registry.js';
 import { flag, value } from '../daemon/host/options/option.js';
-import { query } from './attributes/node.js';
 import { type CommandResult, command } from './command/command.js';
 import type { Context } from './command/context.js';
 import { helpText } from './command/help.js';
@@ -131,7 +131,7 @@ function nodeElement(node: ListedNode): Element {
 /** The cluster nodes of the CIB; none if the caller may not read them. */
 async function configuredNodes(context: Context): Promise<ListedNode[]> {
   try {
-    const entries = await query(await context.cib(), '/cib/configuration/nodes/node', true);
+    const entries = await findElements(await context.cib(), '/cib/configuration/nodes/node', true);
     return entries
       .filter((entry) => entry.get('type') !== 'remote' && /^\d+$/.test(entry.id ?? ''))
       .map((entry) => ({ id: Number(entry.id), name: entry.get('uname') ?? '' }));
@@ -173,8 +173,8 @@ async function remove(which: string, controller: ControllerClient, context: Cont
   const client = await context.cib();
   // The controller does not know remote nodes, nor those that left before it started.
   const entries = [
-    ...(await query(client, '/cib/configuration/nodes/node', true)),
-    ...(await query(client, '/cib/status/node_state', true)),
+    ...(await findElements(client, '/cib/configuration/nodes/node', true)),
+    ...(await findElements(client, '/cib/status/node_state', true)),
   ];
   const entry = entries.find((each) => each.id === which || isSameName(each.get('uname') ?? '', which));
   const name = entry?.get('uname') ?? node?.name ?? which;

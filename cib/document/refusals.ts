@@ -1,8 +1,8 @@
 /** The interlock's last refusal on each node, kept in a transient node attribute for the status displays. */
 import type { Element } from '../xml/element.js';
-import { noticeTime } from './notices.js';
 
 export const REFUSAL_ATTRIBUTE = '#interlock-refusal';
+export const REFUSAL_PATH = `/cib/status/node_state/transient_attributes/instance_attributes/nvpair[@name='${REFUSAL_ATTRIBUTE}']`;
 
 export interface Refusal {
   readonly action: string;
@@ -12,22 +12,37 @@ export interface Refusal {
   readonly holders: readonly string[];
 }
 
+export interface RefusalNotice extends Refusal {
+  /** ISO 8601. */
+  readonly time: string;
+  /** The node that has the attribute: the target, or the host of its remote connection. */
+  readonly node: string;
+}
+
 export function describeRefusal({ action, resource, target, holders }: Refusal): string {
   const role = action === 'promote' ? 'promoted' : 'active';
-  return `${action} of ${resource} on ${target}: it may still be ${role} on ${holders.join(', ')}`;
+  return `${action} of ${resource} on ${target}: the resource may still be ${role} on ${holders.join(', ')}`;
 }
 
-/** @param now milliseconds since 1970 */
-export const refusalValue = (refusal: Refusal, now: number): string => `${noticeTime(now)} ${describeRefusal(refusal)}`;
+export const refusalValue = ({ time, node, action, resource, target, holders }: RefusalNotice): string =>
+  [time, node, action, resource, target, ...holders].join(' ');
 
-/** @param states `node_state` elements */
-export function refusalWarnings(states: readonly Element[]): string[] {
-  return states.flatMap((state) => {
-    const pairs = [...(state.child('transient_attributes')?.walk() ?? [])];
-    const value = pairs.find((pair) => pair.get('name') === REFUSAL_ATTRIBUTE)?.get('value');
-    if (!value) return [];
-    const [time, ...words] = value.split(' ');
-    const command = `attrd_updater --node ${state.get('uname')} --name '${REFUSAL_ATTRIBUTE}' --delete`;
-    return [`At ${time} the interlock refused the ${words.join(' ')}`, `To clear this notice, run: ${command}`];
+/** @param pairs `nvpair` elements; other attributes are ignored */
+export function readRefusals(pairs: Iterable<Element>): RefusalNotice[] {
+  return [...pairs].flatMap((pair) => {
+    const words = pair.get('name') === REFUSAL_ATTRIBUTE ? (pair.get('value')?.split(' ') ?? []) : [];
+    const [time = '', node = '', action = '', resource = '', target = '', ...holders] = words;
+    return holders.length > 0 ? [{ time, node, action, resource, target, holders }] : [];
   });
 }
+
+export const refusalsIn = (cib: Element): RefusalNotice[] =>
+  (cib.child('status')?.elements('node_state') ?? []).flatMap((state) =>
+    readRefusals(state.child('transient_attributes')?.walk() ?? []),
+  );
+
+export const refusalWarnings = (notices: readonly RefusalNotice[]): string[] =>
+  notices.flatMap((notice) => [
+    `At ${notice.time} the interlock refused the ${describeRefusal(notice)}`,
+    `To clear this notice, run: attrd_updater --node ${notice.node} --name '${REFUSAL_ATTRIBUTE}' --delete`,
+  ]);

@@ -1,9 +1,9 @@
 import type { Request } from '../../cib/operations/request.js';
-import { CibError } from '../../cib/result/error.js';
 import { Element } from '../../cib/xml/element.js';
 import { sanitizeId } from '../../cib/xml/name.js';
 import { xpathLiteral } from '../../cib/xpath/literal.js';
 import type { ClientEnvironment, LiveClient } from '../clients/cib/client.js';
+import { findElements } from '../clients/cib/find.js';
 import { openLive } from '../clients/cib/live.js';
 import { isOfDaemons, touches } from '../clients/cib/touches.js';
 import { isSameName } from '../clients/membership/registry.js';
@@ -117,14 +117,9 @@ export class StatusSection {
   async findRemote(node: string): Promise<string | undefined> {
     const client = await this.client();
     for (const [xpath, attribute] of REMOTE_NAMES) {
-      try {
-        const { output } = await client.call({ operation: 'query', xpath, options: { noChildren: true } });
-        const found = output?.name === 'xpath-query' ? output.elements() : [output];
-        const name = found.map((element) => element?.get(attribute) ?? '').find((name) => isSameName(name, node));
-        if (name !== undefined) return name;
-      } catch (error) {
-        if (!(error instanceof CibError) || error.code !== 'ENXIO') throw error;
-      }
+      const found = await findElements(client, xpath, true);
+      const name = found.map((element) => element.get(attribute) ?? '').find((name) => isSameName(name, node));
+      if (name !== undefined) return name;
     }
     return undefined;
   }

@@ -1,4 +1,5 @@
 import { FEATURE_SET } from '../../cib/document/empty.js';
+import { noticeTime } from '../../cib/document/notices.js';
 import { describeRefusal, REFUSAL_ATTRIBUTE, refusalValue } from '../../cib/document/refusals.js';
 import type { Request } from '../../cib/operations/request.js';
 import type { ResourceAction } from '../clients/executor/executor.js';
@@ -475,8 +476,8 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     const { name } = this.self;
     const holders = obstacles.map(({ node }) => this.nodes.registry.byCibId(node)?.name ?? node);
     const refusal = { action: action.action, resource: action.resource, target: action.node ?? name, holders };
-    const value = refusalValue(refusal, this.time() * 1000);
-    this.log('error', `Interlock refused the ${describeRefusal(refusal)}`);
+    const value = refusalValue({ ...refusal, node: name, time: noticeTime(this.time() * 1000) });
+    this.log('error', `Interlock refused the ${describeRefusal(refusal)}`, { kind: 'refusal', ...refusal });
     this.emit({ kind: 'attributes', updates: [{ node: name, name: REFUSAL_ATTRIBUTE, value }] });
     this.operate({ kind: 'withdrawn', action, reason: INTERLOCKED }, action.node);
   }

@@ -81,6 +81,7 @@ export const STATUS_OUTPUT: Shape = elements({
   ...SECTIONS,
   unconfirmed_commit: element('revision user deadline seconds_left'),
   failed_rollback: element('id revision user time reason'),
+  interlock_refusal: element('time node action resource target holders'),
 });
 
 const PLACES = { ...element('resource', { node: element('text state?') }), about: 'Where a resource runs' };

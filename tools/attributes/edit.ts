@@ -2,7 +2,7 @@ import type { CallOptions } from '../../cib/operations/request.js';
 import { CibError } from '../../cib/result/error.js';
 import { Element } from '../../cib/xml/element.js';
 import type { CibClient } from '../../daemon/clients/cib/client.js';
-import { query } from './node.js';
+import { findElements } from '../../daemon/clients/cib/find.js';
 import { type AttributeLocation, attributesPath, newAttribute, type Selection, sectionOf } from './place.js';
 
 /** Where a change of attributes tells what it did. */
@@ -21,7 +21,7 @@ export async function findAttributes(
   place: AttributeLocation,
   selection: Selection,
 ): Promise<Element[]> {
-  const found = await query(client, attributesPath(place, selection));
+  const found = await findElements(client, attributesPath(place, selection));
   if (found.length === 0) throw new CibError('ENXIO');
   return found;
 }
@@ -36,7 +36,7 @@ export async function updateAttribute(
   pair: Selection & { readonly value: string },
   log: Log,
 ): Promise<void> {
-  const found = await query(client, attributesPath(place, pair));
+  const found = await findElements(client, attributesPath(place, pair));
   if (found.length > 1) {
     noteMatches(found, pair, log);
     throw new CibError('ENOTUNIQ');

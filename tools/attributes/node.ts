@@ -3,6 +3,7 @@ import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import { xpathLiteral } from '../../cib/xpath/literal.js';
 import type { CibClient } from '../../daemon/clients/cib/client.js';
+import { findElements } from '../../daemon/clients/cib/find.js';
 import type { Context } from '../command/context.js';
 
 export interface NodeId {
@@ -48,7 +49,7 @@ export async function targetNode(name: string | undefined, context: Context): Pr
  * @throws CibError `ENXIO`
  */
 export async function findNode(client: CibClient, name: string): Promise<NodeId> {
-  const exact = await query(client, `/cib/configuration/nodes/node[@uname=${xpathLiteral(name)}]`, true);
+  const exact = await findElements(client, `/cib/configuration/nodes/node[@uname=${xpathLiteral(name)}]`, true);
   const found = identify(exact[0]) ?? identify(await search(client, name.toLowerCase()));
   if (!found) throw new CibError('ENXIO');
   return found;
@@ -57,15 +58,15 @@ export async function findNode(client: CibClient, name: string): Promise<NodeId>
 async function search(client: CibClient, name: string): Promise<Element | undefined> {
   const named = (attribute: string) => (element: Element) => element.get(attribute)?.toLowerCase() === name;
   return (
-    (await query(client, '/cib/configuration/nodes/node', true)).find(named('uname')) ??
+    (await findElements(client, '/cib/configuration/nodes/node', true)).find(named('uname')) ??
     (await remoteNode(client, name)) ??
-    (await query(client, "/cib/status/node_state[@remote_node='true']", true)).find(named('id'))
+    (await findElements(client, "/cib/status/node_state[@remote_node='true']", true)).find(named('id'))
   );
 }
 
 /** Remote nodes are resources, guest nodes meta-attributes of them; in document order, as they are all names. */
 async function remoteNode(client: CibClient, name: string): Promise<Element | undefined> {
-  for (const resource of await query(client, '/cib/configuration/resources/primitive')) {
+  for (const resource of await findElements(client, '/cib/configuration/resources/primitive')) {
     const agent = ['class', 'provider', 'type'].map((part) => resource.get(part)).join(':');
     if (agent === 'ocf:pacemaker:remote' && resource.id?.toLowerCase() === name) return resource;
     for (const set of resource.elements('meta_attributes')) {
@@ -94,17 +95,5 @@ function identity(element: Element): [attribute: string, remote: boolean] {
       return ['uname', true];
     default:
       return ['id', true];
-  }
-}
-
-/** What an XPath selects; nothing is no error. */
-export async function query(client: CibClient, xpath: string, noChildren = false): Promise<Element[]> {
-  try {
-    const { output } = await client.call({ operation: 'query', xpath, options: { noChildren } });
-    if (!output) return [];
-    return output.name === 'xpath-query' ? [...output.elements()] : [output];
-  } catch (error) {
-    if (error instanceof CibError && error.code === 'ENXIO') return [];
-    throw error;
   }
 }

@@ -1,6 +1,6 @@
 import type { Element } from '../../cib/xml/element.js';
 import type { CibClient } from '../../daemon/clients/cib/client.js';
-import { query } from '../attributes/node.js';
+import { findElements } from '../../daemon/clients/cib/find.js';
 
 export interface NodeEntry {
   readonly type: 'cluster' | 'guest' | 'remote';
@@ -18,17 +18,17 @@ export async function listNodes(client: CibClient, types: readonly string[]): Pr
   };
   const nodes: NodeEntry[] = [];
   if (wanted('cluster')) {
-    const found = await query(client, '/cib/configuration/nodes/node', true);
+    const found = await findElements(client, '/cib/configuration/nodes/node', true);
     const members = found.filter((node) => (node.get('type') ?? 'member') === 'member');
     nodes.push(...members.map(entry('cluster', 'id')));
   }
   if (wanted('guest')) {
     const path = "/cib/configuration//primitive//meta_attributes//nvpair[@name='remote-node']";
-    nodes.push(...(await query(client, path, true)).map(entry('guest', 'value')));
+    nodes.push(...(await findElements(client, path, true)).map(entry('guest', 'value')));
   }
   if (wanted('remote')) {
     const path = "/cib/configuration//primitive[@type='remote'][@provider='pacemaker']";
-    nodes.push(...(await query(client, path, true)).map(entry('remote', 'id')));
+    nodes.push(...(await findElements(client, path, true)).map(entry('remote', 'id')));
   }
   return nodes;
 }

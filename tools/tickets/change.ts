@@ -4,7 +4,7 @@ import { CibError } from '../../cib/result/error.js';
 import { Element } from '../../cib/xml/element.js';
 import { xpathLiteral } from '../../cib/xpath/literal.js';
 import type { CibClient } from '../../daemon/clients/cib/client.js';
-import { query } from '../attributes/node.js';
+import { findElements } from '../../daemon/clients/cib/find.js';
 import type { Ticket } from './ticket.js';
 
 /** The change needs --force. */
@@ -12,7 +12,7 @@ export class Unsafe extends Error {}
 
 /** States of a ticket (more than one if the CIB is not valid). */
 export const statesOf = (client: CibClient, id: string): Promise<Element[]> =>
-  query(client, `/cib/status/tickets/ticket_state[@id=${xpathLiteral(id)}]`);
+  findElements(client, `/cib/status/tickets/ticket_state[@id=${xpathLiteral(id)}]`);
 
 /**
  * Set attributes of a ticket's state, which is created if there is none.

@@ -2,7 +2,7 @@ import { CibError, fromSystemError } from '../../cib/result/error.js';
 import { compareSchemas, firstOfLatestSeries } from '../../cib/schema/versions.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { CibClient } from '../../daemon/clients/cib/client.js';
-import { query } from '../attributes/node.js';
+import { findElements } from '../../daemon/clients/cib/find.js';
 import { type Ticket, ticketsOf } from './ticket.js';
 
 /**
@@ -20,8 +20,8 @@ export async function loadTickets(
     const { output: cib } = await client.call({ operation: 'query' });
     return upgradedTickets(cib, warn);
   }
-  const states = await query(client, '/cib/status/tickets/ticket_state');
-  const constraints = await query(client, '/cib/configuration/constraints/rsc_ticket');
+  const states = await findElements(client, '/cib/status/tickets/ticket_state');
+  const constraints = await findElements(client, '/cib/configuration/constraints/rsc_ticket');
   return ticketsOf(states, constraints);
 }
 

@@ -4,8 +4,8 @@ import { CibError } from '../../cib/result/error.js';
 import { Element } from '../../cib/xml/element.js';
 import { xpathLiteral } from '../../cib/xpath/literal.js';
 import type { CibClient } from '../../daemon/clients/cib/client.js';
+import { findElements } from '../../daemon/clients/cib/find.js';
 import { Failure } from '../attributes/client.js';
-import { query } from '../attributes/node.js';
 import type { CommandResult } from '../command/command.js';
 import type { Context } from '../command/context.js';
 import { cleanUpTicket, setTicket, statesOf, Unsafe, unsetTicket } from './change.js';
@@ -117,7 +117,8 @@ function list({ request, tickets, fail }: Job, style: TicketStyle): CommandResul
 }
 
 async function showStates({ request: { ticket }, client, fail }: Job): Promise<CommandResult<Shown>> {
-  const found = ticket === undefined ? await query(client, '/cib/status/tickets') : await statesOf(client, ticket);
+  const found =
+    ticket === undefined ? await findElements(client, '/cib/status/tickets') : await statesOf(client, ticket);
   const [state, ...more] = found;
   if (!state) throw fail('NOSUCH', 'Could not query ticket XML: No such device or address');
   if (more.length === 0) return { value: { shows: 'states', state } };
@@ -127,7 +128,7 @@ async function showStates({ request: { ticket }, client, fail }: Job): Promise<C
 
 async function showConstraints({ request: { ticket }, client, fail }: Job): Promise<CommandResult<Shown>> {
   const which = ticket === undefined ? '' : `[@ticket=${xpathLiteral(ticket)}]`;
-  const constraints = await query(client, `/cib/configuration/constraints/rsc_ticket${which}`);
+  const constraints = await findElements(client, `/cib/configuration/constraints/rsc_ticket${which}`);
   if (constraints.length > 0) return { value: { shows: 'constraints', constraints } };
   throw fail('NOSUCH', 'Could not show ticket constraints: No such device or address');
 }

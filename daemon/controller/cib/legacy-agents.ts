@@ -4,7 +4,7 @@
  */
 import type { Element } from '../../../cib/xml/element.js';
 import type { LiveClient } from '../../clients/cib/client.js';
-import { findElements } from './query.js';
+import { findElements } from '../../clients/cib/find.js';
 
 const LEGACY_AGENTS: readonly string[] = ['drbd', 'rabbitmq-cluster'];
 
@@ -14,5 +14,5 @@ export const mentionsLegacyAgent = (patch: Element): boolean =>
 /** @throws CibError */
 export async function usesLegacyAgent(cib: LiveClient): Promise<boolean> {
   const isLegacy = LEGACY_AGENTS.map((type) => `@type='${type}'`).join(' or ');
-  return (await findElements(cib, `/cib/configuration/resources//primitive[${isLegacy}]`)).length > 0;
+  return (await findElements(cib, `/cib/configuration/resources//primitive[${isLegacy}]`, true)).length > 0;
 }

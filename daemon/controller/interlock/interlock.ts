@@ -172,6 +172,9 @@ export class Interlock {
   heard({ testimonies }: Candidate): void {
     if (testimonies) return;
     this.isActive = false;
+    // What is not sent from now on would be missing, even if that controller leaves before the election ends.
+    this.holdings.clear();
+    this.holdings.beginMerge();
     for (const entry of this.outbox.splice(0)) if (entry.kind === 'claim') this.verdicts.set(entry.key, []);
     this.drain();
   }

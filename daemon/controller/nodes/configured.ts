@@ -1,8 +1,8 @@
 import type { Element } from '../../../cib/xml/element.js';
 import type { LiveClient } from '../../clients/cib/client.js';
+import { findElements } from '../../clients/cib/find.js';
 import { touches } from '../../clients/cib/touches.js';
 import type { Membership } from '../../clients/membership/membership.js';
-import { findElements } from '../cib/query.js';
 import type { ConfiguredNodes } from '../effects.js';
 
 /** The new version in the root, and changes inside a node's attribute sets. */
@@ -17,8 +17,8 @@ export const changesNodeList = (patch: Element): boolean =>
 export async function readConfiguredNodes(membership: Membership, cib: LiveClient): Promise<ConfiguredNodes> {
   const [nodelist, entries, remotes] = await Promise.all([
     membership.nodes(),
-    findElements(cib, '/cib/configuration/nodes/node'),
-    findElements(cib, "/cib/status/node_state[@remote_node='true']"),
+    findElements(cib, '/cib/configuration/nodes/node', true),
+    findElements(cib, "/cib/status/node_state[@remote_node='true']", true),
   ]);
   return {
     nodelist,

@@ -1,3 +1,4 @@
+import type { Refusal } from '../../../cib/document/refusals.js';
 import { LogFile } from './log-file.js';
 
 /**
@@ -66,6 +67,8 @@ export type ClusterEvent =
       /** Of the operation, in the fencing history. */
       readonly id: string;
     }
+  /** The interlock has refused a start or promotion. */
+  | (Refusal & { readonly kind: 'refusal' })
   /** A transient attribute of a node was changed from this node; fail counts are such. */
   | { readonly kind: 'attribute'; readonly name: string; readonly target: string; readonly value: string | undefined }
   /** Somebody has changed the configuration. */

@@ -1,11 +1,12 @@
 import { droppedWarnings } from '../../../cib/document/dropped.js';
 import { noticeTime } from '../../../cib/document/notices.js';
+import { REFUSAL_PATH, readRefusals, refusalWarnings } from '../../../cib/document/refusals.js';
 import { failureNotice, type Trial, trialWarnings } from '../../../cib/document/trial.js';
 import { secondsLeft } from '../../../cib/time/left.js';
 import { Element } from '../../../cib/xml/element.js';
 import { readCompatibility } from '../../../daemon/clients/cib/compatibility.js';
 import { pendingTrial } from '../../../daemon/clients/cib/trial.js';
-import { droppedChanges, failedRollbacks } from '../../../tools/configuration/journal/dropped.js';
+import { droppedChanges, failedRollbacks, visibleElements } from '../../../tools/configuration/journal/dropped.js';
 import { SIMULATION_OUTPUT, STATUS_OUTPUT } from '../../answer/tools.js';
 import { many, word } from '../../grammar/argument.js';
 import { oneOf } from '../../grammar/expectation.js';
@@ -39,17 +40,18 @@ const wordsOf = (text: string): readonly string[] => (Object.hasOwn(WORDS, text)
 const FOR_PROGRAMS = ['html', 'xml', 'simple'];
 
 /**
- * Report dropped changes, a pending `commit confirm` and failed rollbacks: as a section of the text, or else as a
- * warning.
+ * Report dropped changes, a pending `commit confirm`, failed rollbacks and the interlock's refusals: as a section of
+ * the text, or else as a warning.
  */
 async function showNotices(session: Session, isText: boolean): Promise<void> {
   // crm_mon has already reported a CIB that cannot be opened.
   const client = await session.cib().catch(() => undefined);
   if (client?.backend !== 'live') return;
-  const [dropped, trial, failures] = await Promise.all([
+  const [dropped, trial, failures, refusals] = await Promise.all([
     droppedChanges(client),
     pendingTrial(client),
     failedRollbacks(client),
+    visibleElements(client, REFUSAL_PATH).then(readRefusals),
   ]);
   const now = session.now().getTime();
   const { answer } = session;
@@ -58,9 +60,12 @@ async function showNotices(session: Session, isText: boolean): Promise<void> {
       ...answer.elements,
       ...(trial ? [trialElement(trial, now)] : []),
       ...failures.map(failureNotice),
+      ...refusals.map((notice) => new Element('interlock_refusal', { ...notice, holders: notice.holders.join(' ') })),
     ];
   }
-  const text = [...droppedWarnings(dropped), ...trialWarnings(trial, failures, now)].join('\n');
+  const text = [...droppedWarnings(dropped), ...trialWarnings(trial, failures, now), ...refusalWarnings(refusals)].join(
+    '\n',
+  );
   if (text === '') return;
   if (isText) session.console.out(`\n${text}\n`);
   else session.say('warning', text);

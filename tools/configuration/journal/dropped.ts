@@ -14,18 +14,19 @@ import {
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../../daemon/clients/cib/client.js';
+import { findElements } from '../../../daemon/clients/cib/find.js';
 
 /** As far as this user may see them. */
-async function notices(client: CibClient, name: string): Promise<Element[]> {
+export async function visibleElements(client: CibClient, xpath: string): Promise<Element[]> {
   try {
-    const { output } = await client.call({ operation: 'query', xpath: `/cib/status/${name}` });
-    if (!output) return [];
-    return output.name === 'xpath-query' ? output.elements() : [output];
+    return await findElements(client, xpath);
   } catch (error) {
-    if (error instanceof CibError && (error.code === 'ENXIO' || error.code === 'EACCES')) return [];
+    if (error instanceof CibError && error.code === 'EACCES') return [];
     throw error;
   }
 }
+
+const notices = (client: CibClient, name: string): Promise<Element[]> => visibleElements(client, `/cib/status/${name}`);
 
 /** Changes that merges have dropped and that are neither redone nor dismissed. */
 export const droppedChanges = async (client: CibClient): Promise<DroppedChange[]> =>

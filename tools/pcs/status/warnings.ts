@@ -1,4 +1,5 @@
 import { droppedWarnings, noticesIn, unresolvedChanges } from '../../../cib/document/dropped.js';
+import { refusalsIn, refusalWarnings } from '../../../cib/document/refusals.js';
 import { failedRollbacksIn, type Trial, trialWarnings } from '../../../cib/document/trial.js';
 import { evaluateRule } from '../../../cib/rules/rule.js';
 import { fromEpoch } from '../../../cib/time/arithmetic.js';
@@ -11,6 +12,7 @@ export const warningsOf = (cib: Element, now: Date, trial?: Trial): string[] => 
   ...movedWarnings(cib, now),
   ...droppedWarnings(unresolvedChanges(noticesIn(cib))),
   ...trialWarnings(trial, failedRollbacksIn(cib), now.getTime()),
+  ...refusalWarnings(refusalsIn(cib)),
 ];
 
 /** Agents for which nothing else makes sense. */

@@ -23,7 +23,8 @@ const TOGETHER = 10_000;
 /** Of what happens at the same time, causes come first. */
 const ORDER: readonly ClusterEvent['kind'][] = [
   ...(['started', 'stopping', 'daemon', 'lost', 'left', 'member', 'quorum', 'coordinator', 'configuration'] as const),
-  ...(['transition', 'fencing', 'fenced', 'action', 'problem', 'attribute', 'transition-end', 'stopped'] as const),
+  ...(['transition', 'fencing', 'fenced', 'refusal', 'action', 'problem', 'attribute'] as const),
+  ...(['transition-end', 'stopped'] as const),
 ];
 
 /** The events of all nodes in one order: by time, with the errors of clocks made up for. */

@@ -1,3 +1,4 @@
+import { describeRefusal } from '../../../cib/document/refusals.js';
 import type { ClusterEvent } from '../../../daemon/host/logging/events.js';
 
 /** What an event is to people who look for what went wrong. */
@@ -40,6 +41,8 @@ export function eventText(event: ClusterEvent): string {
       const by = delegate === undefined ? '' : ` by ${delegate}`;
       return `${target} ${how} (${action})${by} for ${client} on ${origin}${because(reason)}`;
     }
+    case 'refusal':
+      return `the interlock refused the ${describeRefusal(event)}`;
     case 'attribute':
       return event.value === undefined
         ? `${event.name} of ${event.target} was deleted`
@@ -95,7 +98,7 @@ const OF_ITS_NODE: ReadonlySet<ClusterEvent['kind']> = new Set([
 
 /** What it is about: a node, a resource, or neither. */
 export function subjectsOf(event: ClusterEvent, node: string): { readonly node?: string; readonly resource?: string } {
-  if (event.kind === 'action') return { resource: event.resource };
+  if (event.kind === 'action' || event.kind === 'refusal') return { resource: event.resource };
   if (event.kind === 'attribute') {
     const resource = /^(?:fail-count|last-failure)-(.*?)(?:#.*)?$/.exec(event.name)?.[1];
     return resource === undefined ? { node: event.target } : { resource };

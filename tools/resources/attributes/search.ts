@@ -1,7 +1,7 @@
 import type { Element } from '../../../cib/xml/element.js';
 import { xpathLiteral } from '../../../cib/xpath/literal.js';
 import type { CibClient } from '../../../daemon/clients/cib/client.js';
-import { query } from '../../attributes/node.js';
+import { findElements } from '../../../daemon/clients/cib/find.js';
 import type { Report } from '../report.js';
 import type { Attribute } from '../request.js';
 
@@ -23,7 +23,7 @@ export async function search({ client, report }: Searcher, id: string, wanted: W
   ];
   const which = terms.length > 0 ? `[${terms.join(' and ')}]` : '';
   const base = `/cib/configuration/resources//*[@id=${xpathLiteral(id)}]`;
-  const found = await query(client, `${base}${block}//nvpair${which}`);
+  const found = await findElements(client, `${base}${block}//nvpair${which}`);
   if (found.length > 1) {
     report.note(`Multiple attributes match name=${name}`);
     for (const pair of found) report.note(`  Value: ${pair.get('value') ?? '(null)'} \t(id=${pair.id ?? '<none>'})`);

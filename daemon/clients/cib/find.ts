@@ -1,0 +1,19 @@
+import { CibError } from '../../../cib/result/error.js';
+import type { Element } from '../../../cib/xml/element.js';
+import type { CibClient } from './client.js';
+
+/** The elements that match an XPath, with or without their children. No match is no error. @throws CibError */
+export async function findElements(
+  cib: Pick<CibClient, 'call'>,
+  xpath: string,
+  noChildren = false,
+): Promise<Element[]> {
+  try {
+    const { output } = await cib.call({ operation: 'query', xpath, options: { noChildren } });
+    if (!output) return [];
+    return output.name === 'xpath-query' ? [...output.elements()] : [output];
+  } catch (error) {
+    if (error instanceof CibError && error.code === 'ENXIO') return [];
+    throw error;
+  }
+}
