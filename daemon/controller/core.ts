@@ -1,6 +1,4 @@
 import { FEATURE_SET } from '../../cib/document/empty.js';
-import { noticeTime } from '../../cib/document/notices.js';
-import { describeRefusal, REFUSAL_ATTRIBUTE, refusalValue } from '../../cib/document/refusals.js';
 import type { Request } from '../../cib/operations/request.js';
 import type { ResourceAction } from '../clients/executor/executor.js';
 import type { FencingAction } from '../clients/fencer/fencer.js';
@@ -21,6 +19,7 @@ import { admit, noteServing, survivesFencing } from './fencing/admission.js';
 import { FencingLedger, fencingText, isPowerOff } from './fencing/ledger.js';
 import type { Holder } from './interlock/holdings.js';
 import { Interlock } from './interlock/interlock.js';
+import { announceRefusal } from './interlock/refusal.js';
 import { Departure } from './nodes/departure.js';
 import { Join } from './nodes/join.js';
 import { announcePresence, ClusterNodes, type NodeRecord } from './nodes/nodes.js';
@@ -267,7 +266,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     for (const node of left) {
       this.log('info', `Node ${node.name} is no longer a peer`);
       this.requests.lose(node);
-      if (node.expected === 'down') this.interlock.nodeDown({ node: String(node.id), boot: node.boot });
+      if (node.expected === 'down') this.interlock.repeatDown(String(node.id));
     }
     this.interlock.controllersChanged(
       joined.length > 0,
@@ -380,9 +379,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
         this.dc?.resync(from);
         return;
       case 'exiting':
-        sender.controller = 'exiting';
-        if (message.isClean) sender.expected = 'down';
-        this.dc?.nodesChanged([sender]);
+        this.noteExit(sender, message.isClean);
         return;
       case 'answer':
         this.dc?.answer(message.answer);
@@ -408,6 +405,15 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
       default:
         this.obey(message, message.term);
     }
+  }
+
+  private noteExit(node: NodeRecord, isClean: boolean): void {
+    node.controller = 'exiting';
+    if (isClean) {
+      node.expected = 'down';
+      this.interlock.nodeDown({ node: String(node.id), boot: node.boot });
+    }
+    this.dc?.nodesChanged([node]);
   }
 
   private obey(order: DcOrder, term: string): void {
@@ -473,12 +479,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
   }
 
   private refuse(action: ResourceAction, obstacles: readonly Holder[]): void {
-    const { name } = this.self;
-    const holders = obstacles.map(({ node }) => this.nodes.registry.byCibId(node)?.name ?? node);
-    const refusal = { action: action.action, resource: action.resource, target: action.node ?? name, holders };
-    const value = refusalValue({ ...refusal, node: name, time: noticeTime(this.time() * 1000) });
-    this.log('error', `Interlock refused the ${describeRefusal(refusal)}`, { kind: 'refusal', ...refusal });
-    this.emit({ kind: 'attributes', updates: [{ node: name, name: REFUSAL_ATTRIBUTE, value }] });
+    announceRefusal(this, action, obstacles);
     this.operate({ kind: 'withdrawn', action, reason: INTERLOCKED }, action.node);
   }
 

@@ -9,7 +9,7 @@ register('./broken-modules.js', import.meta.url);
 
 /**
  * Mutants that run a resource twice in their scenarios. Not among them are those that report a fencing which has not
- * happened, or undo one: the interlock has to believe the fencer.
+ * happened, report one without its boot, or undo one: the interlock has to believe the fencer.
  */
 const MUTANTS = [
   "a resource's priority defeats an abort",
@@ -17,6 +17,7 @@ const MUTANTS = [
   'on-fail=ignore applies to probes',
   'record-pending=false applies to starts',
   'results of two nodes are ordered by their clocks',
+  'a late fencing result hits a later boot',
 ];
 const RECOVERY_MS = 60_000;
 
@@ -30,6 +31,13 @@ async function play(name: string, seed: number, hasInterlock: boolean) {
   const run = new Run(seed, { ...PLAIN, ...scenario.features, options });
   const { oracle, site } = run;
   oracle.allowsRefusals = true;
+  const { onLogged } = site;
+  site.onLogged = (line) => {
+    onLogged(line);
+    // The mutant has lost track of a node that runs the resource, so only another fencing can stop that.
+    const [, holder] = /Node (\S+) will be fenced: the interlock/.exec(line) ?? [];
+    if (holder !== undefined && site.reality.of(holder).size > 0) oracle.allowances.grant(holder);
+  };
   const script = async () => {
     // A scenario's own assertions are about the fix. Only the oracle counts here.
     await scenario.play(run).catch(() => {});

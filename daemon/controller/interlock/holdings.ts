@@ -57,6 +57,8 @@ interface NodeHoldings {
   readonly roles: Map<string, Role>;
 }
 
+const MAX_REMEMBERED_BOOTS = 8;
+
 const isOtherBoot = (a: string | undefined, b: string | undefined): boolean =>
   a !== undefined && b !== undefined && a !== b;
 
@@ -65,6 +67,8 @@ const cloneOf = (resource: string): string => resource.replace(/:\d+$/, '');
 
 export class Holdings {
   private readonly nodes = new Map<string, NodeHoldings>();
+  /** By node, its last boots whose controllers were in the group. */
+  private readonly boots = new Map<string, readonly (string | undefined)[]>();
   /** Entries since controllers arrived. The testimonies of the election were taken before them. */
   private recent: { readonly entry: Entry; readonly sender: Boot }[] | undefined;
 
@@ -109,9 +113,11 @@ export class Holdings {
     this.recent?.push({ entry, sender });
     if (entry.kind === 'claim' || entry.kind === 'report') this.set(entry, sender);
     if (entry.kind !== 'down') return;
-    // A late result must not hit a later boot that is at work.
-    const held = this.nodes.get(entry.node);
-    if (held?.kind !== 'member' || !isOtherBoot(held.boot, entry.boot)) this.release(entry.node);
+    const { node, boot } = entry;
+    const held = this.nodes.get(node);
+    // A lost node may have been fenced in a later boot, which no controller has seen. Any other boot is an earlier one.
+    const mayBeLater = held?.kind === 'lost' && !this.boots.get(node)?.includes(boot);
+    if (mayBeLater || !isOtherBoot(held?.boot, boot)) this.release(node);
   }
 
   private set({ node, resource, role, launcher }: Holding, sender: Boot): void {
@@ -130,6 +136,8 @@ export class Holdings {
 
   /** Nothing of an earlier boot is still running. The same boot keeps what its former controller held. */
   private booted({ node, boot }: Boot): void {
+    const boots = this.boots.get(node) ?? [];
+    if (!boots.includes(boot)) this.boots.set(node, [boot, ...boots].slice(0, MAX_REMEMBERED_BOOTS));
     const held = this.nodes.get(node);
     if (!held) return;
     if (held.kind === 'remote' || isOtherBoot(held.boot, boot)) this.release(node);

@@ -46,6 +46,8 @@ export class Interlock {
   /** The obstacles to each claim of a held request, by transition key; undefined until it is delivered. */
   private readonly verdicts = new Map<string, readonly Holder[] | undefined>();
   private claimsInTransit = 0;
+  /** By node, the boot that this controller has last declared down. */
+  private readonly downBoots = new Map<string, string | undefined>();
 
   constructor(private readonly host: InterlockHost) {}
 
@@ -143,7 +145,13 @@ export class Interlock {
 
   /** A node was fenced, or has shut down cleanly. */
   nodeDown({ node, boot }: Boot): void {
+    this.downBoots.set(node, boot);
     this.announce({ kind: 'down', node, boot });
+  }
+
+  /** The controller of such a node has left. It may have reported more since the node was declared down. */
+  repeatDown(node: string): void {
+    if (this.downBoots.has(node)) this.nodeDown({ node, boot: this.downBoots.get(node) });
   }
 
   receive(entries: readonly Entry[], sender: Boot): void {

@@ -14,11 +14,16 @@ function report(holdings: Holdings, sender: typeof ONE, resource: string, role: 
 
 t.test('a late fencing result does not release a later boot', async (t) => {
   const holdings = new Holdings();
+  const heldAfterFencing = (boot: string): string[] => {
+    holdings.apply({ kind: 'down', node: '1', boot }, TWO);
+    return holdings.nodesOf('a');
+  };
+  report(holdings, { node: '1', boot: 'earlier' }, 'a', 'started');
   report(holdings, ONE, 'a', 'started');
-  holdings.apply({ kind: 'down', node: '1', boot: 'earlier' }, TWO);
-  t.same(holdings.nodesOf('a'), ['1']);
-  holdings.apply({ kind: 'down', ...ONE }, TWO);
-  t.same(holdings.nodesOf('a'), []);
+  t.same([heldAfterFencing('earlier'), heldAfterFencing('unknown')], [['1'], ['1']]);
+  holdings.lose('1');
+  t.same(heldAfterFencing('earlier'), ['1']);
+  t.same(heldAfterFencing('unknown'), [], 'a lost node may have rebooted unseen');
 });
 
 t.test(
