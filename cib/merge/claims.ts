@@ -85,11 +85,13 @@ export function checkHiddenSettings(decisions: Decisions, draft: Draft): void {
     });
   const ofTheirs = writtenBy('theirs');
   for (const [setting, ofMine] of ofTheirs.size > 0 ? writtenBy('mine') : []) {
-    const mine = ofMine.find((unit) => !ofTheirs.get(setting)?.includes(unit));
-    const value = mine?.element('mine')?.get('value');
-    const theirs = ofTheirs
-      .get(setting)
-      ?.find((unit) => !ofMine.includes(unit) && unit.element('theirs')?.get('value') !== value);
+    const rivals = ofTheirs.get(setting) ?? [];
+    const isShared = (unit: Unit): boolean => ofMine.includes(unit) && rivals.includes(unit);
+    const hides = (mine: Unit, theirs: Unit): boolean =>
+      !(isShared(mine) && isShared(theirs)) &&
+      mine.element('mine')?.get('value') !== theirs.element('theirs')?.get('value');
+    const mine = ofMine.find((unit) => rivals.some((rival) => hides(unit, rival)));
+    const theirs = mine && rivals.find((rival) => hides(mine, rival));
     if (!mine || !theirs) continue;
     const sides = { base: mine.element('base'), mine: mine.element('mine'), theirs: theirs.element('theirs') };
     const winner = decisions.conflict('value', mine, { sides });

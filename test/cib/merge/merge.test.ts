@@ -221,6 +221,19 @@ for (const [base, mine, theirs, kind, discarded] of CONFLICTS) {
   });
 }
 
+t.test('a value that both sides wrote conflicts with another that one side put before it', async (t) => {
+  const versions = await versionsOf('', 'property two: x=2', 'property one: x=1; property two: x=2');
+  const results = [];
+  for (const winner of ['mine', 'theirs'] as const) {
+    const { cib, conflicts } = mergeThreeWay(versions, { resolve: () => winner });
+    results.push([conflicts.length, await shown(directory, cib)]);
+  }
+  t.same(results, [
+    [1, 'property two: x=2'],
+    [1, 'property one: x=1; property two: x=2'],
+  ]);
+});
+
 t.test('an undo conflicts where it restores a member in the place of a later one', async (t) => {
   const conflictsOf = async (later: string) => {
     const versions = await versionsOf('group g b', 'modgroup g add a before b', later);
