@@ -1,11 +1,13 @@
 import { Graph, layout } from '@dagrejs/dagre';
-import { useMemo } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { type Component, componentsOf, type Edge, type Vertex } from '../view/graph.js';
 import type { ClusterView } from '../view/view.js';
 import { linkTo } from './place.js';
 
 /** Pixels. A box's size does not depend on its state, so a failover moves nothing. */
 const BOX = { minWidth: 150, maxWidth: 260, padding: 10, title: 22, line: 16, character: 8.5 };
+/** A graph that is too wide even then scrolls. */
+const MIN_ZOOM = 0.75;
 const LABEL = { line: 13, character: 6.2 };
 
 interface Point {
@@ -28,12 +30,20 @@ interface Layout {
 /** The resources that constraints name, coloured by state. */
 export function ConstraintGraph({ view }: { readonly view: ClusterView }) {
   const components = useMemo(() => componentsOf(view), [view.resources, view.constraints]);
+  const frame = useRef<HTMLDivElement>(null);
+  const [room, setRoom] = useState(Number.POSITIVE_INFINITY);
+  useLayoutEffect(() => {
+    const measure = (): void => setRoom(frame.current?.clientWidth ?? Number.POSITIVE_INFINITY);
+    measure();
+    addEventListener('resize', measure);
+    return () => removeEventListener('resize', measure);
+  }, [components]);
   if (components.length === 0) return null;
   return (
     <figure class="graph" aria-label="Constraint graph">
-      <div class="components">
+      <div class="components" ref={frame}>
         {components.map((component) => (
-          <Drawing key={component.vertices[0]?.id} component={component} />
+          <Drawing key={component.vertices[0]?.id} component={component} room={room} />
         ))}
       </div>
       <figcaption class="soft">
@@ -91,13 +101,15 @@ function layOut({ vertices, edges }: Component): Layout {
   return { width, height, boxes: vertices.map(({ id }) => graph.node(key(id))), routes };
 }
 
-function Drawing({ component }: { readonly component: Component }) {
+/** @param room the available width */
+function Drawing({ component, room }: { readonly component: Component; readonly room: number }) {
   const { vertices, edges } = component;
   const shape = JSON.stringify([vertices.map((vertex) => [vertex.id, sizeOf(vertex)]), edges]);
   const { width, height, boxes, routes } = useMemo(() => layOut(component), [shape]);
+  const zoom = Math.max(MIN_ZOOM, Math.min(1, (room - 1) / width));
   return (
     <div class="component">
-      <div style={{ width: `${width}px`, height: `${height}px` }}>
+      <div style={{ width: `${width}px`, height: `${height}px`, zoom }}>
         <svg width={width} height={height} role="img" aria-label={edges.map(({ title }) => title).join('; ')}>
           {edges.map((edge, index) => (
             <Arrow key={`${edge.from} ${edge.to}`} edge={edge} route={routes[index] as Layout['routes'][number]} />

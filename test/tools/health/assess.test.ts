@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import t from 'tap';
 import { parseXml } from '../../../cib/xml/parse.js';
+import { downtimeText } from '../../../daemon/simulation/downtime.js';
 import { assess } from '../../../tools/health/assess.js';
 import { CODES } from '../../../tools/health/codes.js';
 import { meta, primitive } from '../../harness/cib.js';
@@ -78,6 +79,8 @@ t.test('downtime', async (t) => {
     unrecorded: ['fencing'],
   };
   t.same(web, expected, 'parallel starts count once, and a random delay by its mean');
+  const unmeasured = { ...expected, seconds: 0, detection: 0, fencing: 0, recovery: 0 };
+  t.equal(downtimeText(unmeasured), 'web is down for an unknown time (not recorded: fencing)');
   t.match(predicted(disk(10, 20)), [{ fencing: 20, unrecorded: ['web start'] }], 'msgwait');
   t.match(predicted(diskless('15s')), [{ fencing: 15 }], 'self-fencing');
   t.match(predicted({ facts: { durations: [took('n1', 'stonith', 7000)] } }), [{ fencing: 7 }], 'recorded fencing');

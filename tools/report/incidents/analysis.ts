@@ -1,7 +1,16 @@
 /** From evidence to interruptions and incidents. No I/O. */
 import { Causes, failureText } from './causes.js';
-import { awaited, detectionMs, downtimeOf, fencingSpans, operationSpan, type Span, stepOf } from './downtime.js';
-import { beginOf, type Evidence, type Operation, ofKind } from './evidence.js';
+import {
+  detectionMs,
+  downtimeOf,
+  fencingSpans,
+  type Neighbourhood,
+  neighbourhoods,
+  operationSpan,
+  type Span,
+  stepOf,
+} from './downtime.js';
+import { beginOf, type Decision, type Evidence, type Operation, ofKind } from './evidence.js';
 import { type Incident, type Interruption, timeText } from './incident.js';
 import { isOrdered, type Outage, outagesIn } from './outages.js';
 import { Transitions } from './transitions.js';
@@ -22,6 +31,9 @@ export class Analysis {
   private readonly causes: Causes;
   private readonly fencing: readonly Span[];
   private readonly operations: ReadonlyMap<Operation, Span>;
+  /** Without recurring operations. */
+  private readonly byResource = new Map<string, Operation[]>();
+  private readonly neighbourhoods = new Map<Decision | undefined, (resource: string) => Neighbourhood>();
 
   constructor(private readonly evidence: Evidence) {
     this.outages = outagesIn(evidence);
@@ -29,6 +41,10 @@ export class Analysis {
     this.causes = new Causes(evidence, this.transitions, this.outages);
     this.fencing = fencingSpans(evidence);
     this.operations = new Map(ofKind(evidence.facts, 'action').map((each) => [each, operationSpan(each)]));
+    for (const operation of this.operations.keys()) {
+      const { resource, interval } = operation;
+      if (interval === 0 && !this.byResource.get(resource)?.push(operation)) this.byResource.set(resource, [operation]);
+    }
   }
 
   /** Oldest first. */
@@ -133,12 +149,19 @@ export class Analysis {
 
   /** Of an outage without an end, only the resource's own operations are known to belong to it. */
   private operationsOf({ resource, start, end }: Outage): Operation[] {
-    const isAwaited = awaited(resource, this.decisionOf(end)?.after);
+    const decision = this.decisionOf(end);
+    const around = this.neighbourhoods.get(decision) ?? neighbourhoods(decision?.after ?? new Map());
+    this.neighbourhoods.set(decision, around);
+    const { dependencies, dependants } = around(resource);
     const limit = end?.at ?? Number.POSITIVE_INFINITY;
-    return [...this.operations.keys()].filter((operation) => {
-      const isLaterProbe = !end && operation.action === 'monitor';
-      return operation.at > start && beginOf(operation) < limit && isAwaited(operation) && !isLaterProbe;
-    });
+    return [...dependants]
+      .flatMap((each) => this.byResource.get(each) ?? [])
+      .filter((operation) => {
+        const isAwaited = isOrdered(operation) || dependencies.has(operation.resource);
+        const isLaterProbe = !end && operation.action === 'monitor';
+        return operation.at > start && beginOf(operation) < limit && isAwaited && !isLaterProbe;
+      })
+      .sort((a, b) => a.at - b.at);
   }
 
   /** Of an outage without an end, the attempts to fence its node up to the first success. */

@@ -2,6 +2,7 @@
 import {
   type Decision,
   type Evidence,
+  type Fact,
   type FactOf,
   type Operation,
   ofKind,
@@ -40,7 +41,7 @@ function failure(operation: Operation): Trace {
 }
 
 /** The request to fence a node that was pending at a time. */
-export function pendingFencing({ facts }: Evidence, node: string, time: number): FactOf<'fencing'> | undefined {
+export function pendingFencing(facts: readonly Fact[], node: string, time: number): FactOf<'fencing'> | undefined {
   const finished = ofKind(facts, 'fenced').findLast(({ target, at }) => target === node && at < time);
   return ofKind(facts, 'fencing').find(({ target, action, at }) => {
     return target === node && action !== 'on' && at <= time && at > (finished?.at ?? 0);
@@ -49,12 +50,16 @@ export function pendingFencing({ facts }: Evidence, node: string, time: number):
 
 export class Causes {
   private readonly traces = new Map<Outage, Trace>();
+  /** The facts other than operations, which are the great majority. */
+  private readonly events: readonly Fact[];
 
   constructor(
     private readonly evidence: Evidence,
     private readonly transitions: Transitions,
     private readonly outages: readonly Outage[],
-  ) {}
+  ) {
+    this.events = evidence.facts.filter(({ kind }) => kind !== 'action');
+  }
 
   of(outage: Outage): Trace {
     const trace = this.traces.get(outage) ?? this.trace(outage);
@@ -75,7 +80,7 @@ export class Causes {
 
   private nodeDown(onset: FactOf<'lost'> | FactOf<'fenced'>): Trace {
     const { target: node, at } = onset;
-    const request = pendingFencing(this.evidence, node, at);
+    const request = pendingFencing(this.events, node, at);
     const client = request?.client ?? (onset.kind === 'fenced' ? onset.client : undefined);
     if (client === undefined) return origin({ kind: 'node-lost', time: timeText(at), text: `${node} was lost`, node });
     const isScheduled = request !== undefined && client.startsWith('pacemaker-controld');
@@ -131,7 +136,7 @@ export class Causes {
   }
 
   private ownReason(transition: Transition, decision: Decision, change: PlannedChange, start: number): Trace {
-    const { facts } = this.evidence;
+    const facts = this.events;
     const { resource, origin: node = '', reason } = change;
     const time = Math.min(transition.at + SAME_MEMBERSHIP_MS, start);
     switch (reason?.kind) {
@@ -159,12 +164,12 @@ export class Causes {
   }
 
   private shutdown(node: string, time: number): Trace {
-    const request = ofKind(this.evidence.facts, 'stopping').findLast((fact) => fact.node === node && fact.at <= time);
+    const request = ofKind(this.events, 'stopping').findLast((fact) => fact.node === node && fact.at <= time);
     return origin({ kind: 'shutdown', time: timeText(request?.at ?? time), text: `${node} was shut down`, node });
   }
 
   private quorum(transition: Transition): Trace {
-    const { facts } = this.evidence;
+    const facts = this.events;
     const lost = ofKind(facts, 'quorum').findLast(({ node, at }) => node === transition.node && at <= transition.at);
     const time = lost?.at ?? transition.at;
     const isNear = ({ at }: { readonly at: number }): boolean => Math.abs(at - time) <= SAME_MEMBERSHIP_MS;

@@ -21,24 +21,31 @@ export function operationSpan(operation: Operation): Span {
 
 export function fencingSpans(evidence: Evidence): Span[] {
   return ofKind(evidence.facts, 'fenced').flatMap(({ target: node, action, at: end, succeeded }): Span[] => {
-    const start = pendingFencing(evidence, node, end)?.at;
+    const start = pendingFencing(evidence.facts, node, end)?.at;
     if (action === 'on' || start === undefined) return [];
     return [{ kind: 'fencing', node, text: `fencing of ${node}`, start, end, failed: !succeeded }];
   });
 }
 
-/** The operations that a resource waits for: its own, those of its dependencies, and the stops of their dependants. */
-export function awaited(resource: string, after: Decision['after'] | undefined): (operation: Operation) => boolean {
-  const dependencies = new Set([resource]);
-  for (const next of dependencies) for (const first of after?.get(next) ?? []) dependencies.add(first);
-  const dependants = new Set(dependencies);
-  for (let size = 0; size < dependants.size; ) {
-    size = dependants.size;
-    for (const [then, firsts] of after ?? []) if (firsts.some((first) => dependants.has(first))) dependants.add(then);
+/** Follows orderings from a resource. Both sets include the resource itself. */
+export function neighbourhoods(after: Decision['after']): (resource: string) => Neighbourhood {
+  const before = new Map<string, string[]>();
+  for (const [then, firsts] of after) {
+    for (const first of firsts) if (!before.get(first)?.push(then)) before.set(first, [then]);
   }
-  return (operation) =>
-    operation.interval === 0 && (isOrdered(operation) ? dependants : dependencies).has(operation.resource);
+  const closure = (start: Iterable<string>, edges: Decision['after']): Set<string> => {
+    const found = new Set(start);
+    for (const next of found) for (const other of edges.get(next) ?? []) found.add(other);
+    return found;
+  };
+  return (resource) => {
+    const dependencies = closure([resource], after);
+    return { dependencies, dependants: closure(dependencies, before) };
+  };
 }
+
+/** A resource waits for all operations of its dependencies, and for the stops of their dependants. */
+export type Neighbourhood = Readonly<Record<'dependencies' | 'dependants', ReadonlySet<string>>>;
 
 /** The longest that an outage can have lasted before it was noticed; undefined if there is no such bound. */
 export function detectionMs(evidence: Evidence, { onset, start }: Outage): number | undefined {
@@ -47,7 +54,7 @@ export function detectionMs(evidence: Evidence, { onset, start }: Outage): numbe
     // The previous monitor succeeded, but may have looked at the service as soon as it began.
     return onset.interval > 0 && Number.isFinite(onset.interval) ? onset.interval + 2 * onset.took : undefined;
   }
-  const request = pendingFencing(evidence, onset.target, start);
+  const request = pendingFencing(evidence.facts, onset.target, start);
   if (request) return start - request.at;
   return onset.kind === 'lost' ? evidence.detectionMs : undefined;
 }

@@ -1,4 +1,5 @@
 /** Why the scheduler chose a node, in a few lines. */
+import { groupOf } from '../../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../../cib/cluster/model/resource.js';
 import { Role } from '../../../../cib/cluster/model/role.js';
 import { INFINITY_SCORE, scoreText } from '../../../../cib/number/score.js';
@@ -28,8 +29,9 @@ export function placementOf(primitive: Resource, node: string): string[] {
     const link = links.find(({ colocation }) => colocation.explicit) ?? links[0];
     const next = link && primitivesIn(link.other).find(({ assigned }) => assigned?.name === node);
     if (!link || !next || seen.has(next)) break;
-    const isWithinGroup = next.parent === leader.parent && !link.colocation.explicit;
-    if (!isWithinGroup || next === next.parent?.children[0]) lines.push(link.text);
+    const group = link.colocation.explicit || next.parent !== leader.parent ? undefined : groupOf(next);
+    if (!group) lines.push(link.text);
+    else if (next === group.children[0]) lines.push(`group ${loggedName(group)} runs with its first member`);
     seen.add(next);
     [leader, isPromoted] = [next, link.colocation.primaryRole === Role.promoted];
   }
