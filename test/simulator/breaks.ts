@@ -200,6 +200,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'a node does not list its operations in flight',
+    seed: 20,
     story: 'stack',
     scenario: 'after a DC change, dependants wait for a slow stop, and fencing does not',
     isQuick: true,
@@ -218,6 +219,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'a level succeeds with its first device',
+    seed: 6,
     needs: ({ levels }) => levels.flat().includes('pdu1'),
     story: 'stack',
     file: 'daemon/fencer/plan.js',
@@ -226,6 +228,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'two outlets are rebooted one after the other',
+    seed: 35,
     needs: ({ levels }) => levels.flat().includes('pdu1'),
     story: 'stack',
     file: 'daemon/fencer/plan.js',
@@ -242,6 +245,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'a change of a ticket starts no transition',
+    seed: 13,
     needs: ({ lossPolicy }) => lossPolicy !== undefined,
     story: 'stack',
     file: `${CONTROLLER}/transition/observation.js`,
@@ -250,6 +254,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'a change of a node attribute starts no transition',
+    seed: 24,
     needs: ({ promotionScores, agentSetsScores }) => promotionScores !== undefined && agentSetsScores,
     story: 'stack',
     file: `${CONTROLLER}/transition/observation.js`,
@@ -257,12 +262,13 @@ export const BREAKS: readonly Break[] = [
     to: '',
   },
   {
-    name: 'a guest node counts as fenced before its virtual machine has stopped',
-    needs: ({ guest }) => guest !== undefined,
+    name: 'a resource that was not probed on an unfenceable guest starts elsewhere',
     story: 'stack',
+    scenario:
+      'a resource that may run on a guest node does not start elsewhere if its virtual machine cannot be stopped',
     file: 'daemon/scheduler/actions/fence-order.js',
-    from: 'orderActions(stop, fencing, IMPLIED);',
-    to: '',
+    from: '&& mayRunOnGuest(resource, target)',
+    to: '&& false',
   },
   {
     ...{ name: 'nothing is sent again', story: 'engine', file: `${TOTEM}/ordering.js` },
