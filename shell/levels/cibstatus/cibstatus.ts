@@ -17,7 +17,7 @@ import type { Session } from '../../session.js';
 import { showTool } from '../../tool.js';
 import { node, resource } from '../arguments.js';
 import { level } from '../define.js';
-import { draftOf, inject, load, pathOf, readCib } from './draft.js';
+import { draftOf, inject, load, pathOf, QUORUM_CHANGE, readCib, setQuorum } from './draft.js';
 
 const SOURCE: Expectation = {
   title: '<file>|shadow:<cib>|live',
@@ -62,6 +62,7 @@ const SAVE = command({
     if (cib !== changed) {
       cib.child('status')?.remove();
       cib.append(changed.child('status') as Element);
+      if (changes.has(QUORUM_CHANGE)) cib.set('have-quorum', changed.get('have-quorum') ?? '');
     }
     if (cib === changed && target.startsWith('shadow:')) {
       await new ShadowStore(target.slice('shadow:'.length), session.env).write(serializePretty(cib), undefined);
@@ -121,8 +122,7 @@ const QUORUM = command({
   skill: 'administrator',
   async run(text, session) {
     if (!isBoolean(text)) throw new CibError('EINVAL', `${text}: bad boolean option`);
-    const value = isYes(text) ? 'true' : 'false';
-    await inject(session, [`--quorum=${value}`], 'quorum:', value);
+    await setQuorum(session, isYes(text));
     return undefined;
   },
 });

@@ -84,3 +84,13 @@ export async function inject(session: Session, args: readonly string[], what: st
   }
   changes.set(what, change);
 }
+
+export const QUORUM_CHANGE = 'quorum:';
+
+/** Not by `inject`: like Pacemaker's, crm_simulate ignores `--quorum` unless it has another event to inject. */
+export async function setQuorum(session: Session, isQuorate: boolean): Promise<void> {
+  const { file, changes } = await draftOf(session);
+  const cib = await readCib(file);
+  writeFileSync(file, serializePretty(cib.set('have-quorum', isQuorate ? '1' : '0')));
+  changes.set(QUORUM_CHANGE, String(isQuorate));
+}

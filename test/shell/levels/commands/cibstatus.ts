@@ -1,4 +1,11 @@
+import { CLUSTER } from '../cluster.js';
 import { holds, type LevelRows } from './row.js';
+
+/** With fencing on and no device, the scheduler manages nothing. */
+const WITHOUT_FENCING = CLUSTER.replace(
+  '<crm_config/>',
+  '<crm_config><cluster_property_set id="o"><nvpair id="f" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>',
+);
 
 export const CIBSTATUS_ROWS: LevelRows = {
   level: 'cibstatus',
@@ -43,7 +50,14 @@ export const CIBSTATUS_ROWS: LevelRows = {
         prints: "ERROR: cibstatus.op: Invalid exit code 'nonsense'\n",
       },
     ],
-    run: [{ run: 'cibstatus run nograph', prints: /Online: \[ alpha \][\s\S]*Transition Summary:/ }],
+    run: [
+      {
+        run: ['cibstatus quorum false', 'cibstatus run'],
+        bench: { cib: WITHOUT_FENCING },
+        prints: /Stop +vip .*no quorum/,
+      },
+      { run: 'cibstatus run nograph', prints: /Online: \[ alpha \][\s\S]*Transition Summary:/ },
+    ],
     simulate: [{ run: 'cibstatus simulate nograph', prints: /Executing Cluster Transition:/ }],
   },
 };
