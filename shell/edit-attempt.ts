@@ -16,7 +16,9 @@ export async function noteEditAttempt(
 ): Promise<void> {
   if (!env['CIB_shadow'] || !level.edits) return;
   const args = words.slice(1).map(({ text }) => text);
-  if (command?.edits?.(args) ?? (!command?.output || args.some((word) => EDITING_WORDS.has(word)))) {
-    (await import('../daemon/clients/cib/shadow.js')).markEditAttempt(env);
-  }
+  if (meansToEdit(command, args)) (await import('../daemon/clients/cib/shadow.js')).markEditAttempt(env);
 }
+
+/** For the commands of a level that `edits`. */
+export const meansToEdit = (command: Command | undefined, args: readonly string[]): boolean =>
+  command?.edits?.(args) ?? (!command?.output || args.some((word) => EDITING_WORDS.has(word)));

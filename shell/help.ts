@@ -1,12 +1,13 @@
+import type { OptionList } from '../cib/options/option.js';
 import { type Command, type Entry, isLevel, type Level } from './level.js';
-import { findEntry } from './lookup.js';
+import { allEntries, entryOf, isNamed, type Placed } from './lookup.js';
 import type { Paint } from './syntax/paint.js';
 import { TOPICS, type Topic } from './topics.js';
 
 const WIDTH = 78;
 
 /** What there is to say about a subject. */
-export type Help = CommandHelp | LevelHelp | (Topic & { readonly kind: 'topic' }) | TopicList;
+export type Help = CommandHelp | LevelHelp | (Topic & { readonly kind: 'topic' }) | TopicList | Matches;
 
 interface Named {
   readonly name: string;
@@ -34,9 +35,15 @@ interface TopicList {
   readonly topics: readonly Named[];
 }
 
+/** What a search of all levels found; each name is a whole command. */
+interface Matches {
+  readonly kind: 'matches';
+  readonly matches: readonly Named[];
+}
+
 /**
  * Help about a subject: a command here, a level, a level and its command, a topic. With no subject,
- * about the level at hand. Undefined if there is nothing of that name.
+ * about the level at hand. Anything else is searched for in all levels; undefined if that finds nothing.
  */
 export async function helpAbout(stack: readonly Level[], subject: readonly string[]): Promise<Help | undefined> {
   if (subject.length === 0) return levelHelp(stack.at(-1) as Level);
@@ -46,7 +53,33 @@ export async function helpAbout(stack: readonly Level[], subject: readonly strin
   const topic = TOPICS.find(({ name }) => name.toLowerCase() === subject.join(' ').toLowerCase());
   if (topic) return { kind: 'topic', ...topic };
   const found = await resolve(stack, subject);
-  return found && ('level' in found ? levelHelp(found.level) : commandHelp(found.command));
+  if (found) return 'level' in found ? levelHelp(found.level) : commandHelp(found.command);
+  return search(stack[0] as Level, subject);
+}
+
+/** The commands of a name; or else the commands and options whose name or summary has all the words. */
+async function search(root: Level, words: readonly string[]): Promise<Help | undefined> {
+  const all = await allEntries(root);
+  const named = all.filter(({ entry }) => isNamed(entry, words.join(' ')));
+  const [only] = named;
+  if (only && named.length === 1 && !isLevel(only.entry)) {
+    const help = commandHelp(only.entry);
+    return { ...help, usage: [...only.path.slice(0, -1), help.usage].join(' ') };
+  }
+  const row = ({ path, entry }: Placed): Named => ({ name: path.join(' '), summary: entry.summary });
+  if (named.length > 0) return { kind: 'matches', matches: named.map(row) };
+  const [{ CLUSTER_OPTIONS }, { PRIMITIVE_META }] = await Promise.all([
+    import('../cib/options/cluster.js'),
+    import('../cib/options/primitive.js'),
+  ]);
+  const rowsOf = (keyword: string, { options }: OptionList): Named[] =>
+    options.flatMap(({ name, alias = [], short }) =>
+      [name, alias].flat().map((each) => ({ name: `${keyword} ${each}`, summary: short })),
+    );
+  const matches = [...all.map(row), ...rowsOf('property', CLUSTER_OPTIONS), ...rowsOf('meta', PRIMITIVE_META)].filter(
+    ({ name, summary }) => words.every((word) => `${name} ${summary}`.toLowerCase().includes(word.toLowerCase())),
+  );
+  return matches.length > 0 ? { kind: 'matches', matches } : undefined;
 }
 
 /** A level or a command, and the names that lead there from where it was looked for. */
@@ -57,7 +90,7 @@ export async function resolve(stack: readonly Level[], subject: readonly string[
   let level = stack.at(-1) as Level;
   const path: string[] = [];
   for (const [at, name] of subject.entries()) {
-    const here = find(level, name);
+    const here = entryOf(level, name);
     const entries = here ? [here] : at === 0 ? await findAnywhere(stack[0] as Level, name) : [];
     const entry = entries.at(-1);
     if (!entry) return undefined;
@@ -70,21 +103,13 @@ export async function resolve(stack: readonly Level[], subject: readonly string[
 
 /** From the uppermost level: a command or level of its own, or a level below one of its levels, after that. */
 async function findAnywhere(root: Level, name: string): Promise<Entry[]> {
-  const own = find(root, name);
+  const own = entryOf(root, name);
   if (own) return [own];
   for (const entry of root.entries.filter(isLevel)) {
     const below = (await entry.load()).entries.filter(isLevel).find((each) => each.name === name);
     if (below) return [entry, below];
   }
   return [];
-}
-
-function find(level: Level, name: string): Entry | undefined {
-  try {
-    return findEntry(level, name);
-  } catch {
-    return undefined;
-  }
 }
 
 export const commandHelp = (command: Command): CommandHelp => ({
@@ -116,6 +141,8 @@ export function helpText(help: Help, paint: Paint): string {
       return `${paint.help.topic(help.summary)}\n\n${wrap(help.text)}\n`;
     case 'topics':
       return `${rows(help.topics, '', paint)}\n`;
+    case 'matches':
+      return matchesText(help, paint);
   }
 }
 
@@ -139,6 +166,15 @@ function levelText({ summary, help, levels, commands }: LevelHelp, paint: Paint)
   return `${parts.join('\n\n')}\n`;
 }
 
+function matchesText({ matches }: Matches, paint: Paint): string {
+  const column = Math.max(...matches.map(({ name }) => name.length)) + 2;
+  const lines = matches.map(({ name, summary }) => {
+    const folded = fold(summary, WIDTH - column - 2).replaceAll('\n', `\n  ${' '.repeat(column)}`);
+    return `  ${paint.help.keyword(name)}${' '.repeat(column - name.length)}${folded}\n`;
+  });
+  return lines.join('');
+}
+
 const rows = (named: readonly Named[], mark: string, paint: Paint): string =>
   named.map(({ name, summary }) => row(`${name}${mark}`, summary, paint)).join('\n');
 
@@ -159,11 +195,11 @@ function wrap(text: string): string {
     .join('\n');
 }
 
-function fold(line: string): string {
+function fold(line: string, width = WIDTH): string {
   const lines: string[] = [''];
   for (const word of line.split(' ')) {
     const last = lines.at(-1) as string;
-    if (last !== '' && last.length + 1 + word.length > WIDTH) lines.push(word);
+    if (last !== '' && last.length + 1 + word.length > width) lines.push(word);
     else lines[lines.length - 1] = last === '' ? word : `${last} ${word}`;
   }
   return lines.join('\n');

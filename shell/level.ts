@@ -63,6 +63,10 @@ export interface Command<Input = any, Value = any> {
    */
   edits?(words: readonly string[]): boolean;
   readonly hidden?: boolean;
+  /** A command of the top level that also runs at any other, because it takes a command line of that level. */
+  readonly everywhere?: true;
+  /** It stages one statement, which is checked at once and can be typed again if it is refused. */
+  readonly isStatement?: boolean;
   /** What its arguments name: commands with the levels they are in, or topics, too. */
   readonly explains?: 'commands' | 'topics';
   /** What its value is made of; a command without has none, and does not print. */

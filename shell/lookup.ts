@@ -2,20 +2,30 @@ import { CibError } from '../cib/result/error.js';
 import { nearest } from '../tools/command/suggest.js';
 import { type Entry, isLevel, type Level } from './level.js';
 
+export const isNamed = (entry: Entry, name: string): boolean =>
+  entry.name === name || entry.aliases?.includes(name) === true;
+
+const visibleIn = ({ entries }: Level): Entry[] => entries.filter((entry) => !('hidden' in entry && entry.hidden));
+
 /**
  * The entry of a name, an alias, a beginning that only one has, or a few letters that only one has
  * in that order: `cfg` is configure.
- * @throws CibError if there is none, naming the likeliest
  */
-export function findEntry(level: Level, name: string): Entry {
-  const { entries } = level;
-  const exact = entries.find((entry) => entry.name === name || entry.aliases?.includes(name));
+export function entryOf(level: Level, name: string): Entry | undefined {
+  const exact = level.entries.find((entry) => isNamed(entry, name));
   if (exact) return exact;
-  const visible = entries.filter((entry) => !('hidden' in entry && entry.hidden));
+  const visible = visibleIn(level);
   const begun = visible.filter((entry) => entry.name.startsWith(name.toLowerCase()));
-  if (begun.length === 1) return begun[0] as Entry;
-  const short = begun.length === 0 ? visible.filter((entry) => isShortFor(name, entry.name)) : [];
-  if (short.length === 1) return short[0] as Entry;
+  const found = begun.length > 0 ? begun : visible.filter((entry) => isShortFor(name, entry.name));
+  return found.length === 1 ? found[0] : undefined;
+}
+
+/** As `entryOf`. @throws CibError if there is none, naming the likeliest */
+export function findEntry(level: Level, name: string): Entry {
+  const found = entryOf(level, name);
+  if (found) return found;
+  const visible = visibleIn(level);
+  const begun = visible.filter((entry) => entry.name.startsWith(name.toLowerCase()));
   const near = nearest(
     name,
     visible.flatMap((entry) => [entry.name, ...(entry.aliases ?? [])]),
@@ -35,15 +45,33 @@ function isShortFor(letters: string, name: string): boolean {
   return new RegExp(`^${[...letters].join('.*')}`, 'i').test(name);
 }
 
-/** Where a command or level of that name stands, if not here; undefined if nowhere. */
-export async function placeOf(root: Level, here: Level, name: string): Promise<string | undefined> {
-  const named = (entry: Entry): boolean => entry.name === name || entry.aliases?.includes(name) === true;
-  const own = new Set(here.entries);
-  if (here !== root && root.entries.some((entry) => named(entry) && !own.has(entry))) return `crm ${name}`;
-  for (const entry of root.entries) {
-    if (!isLevel(entry)) continue;
-    const level = await entry.load();
-    if (level !== here && level.entries.some(named)) return `crm ${entry.name} ${name}`;
+/** A command or level, and the names that lead to it from the top level, its own included. */
+export interface Placed {
+  readonly path: readonly string[];
+  readonly entry: Entry;
+}
+
+/** Everything in all levels, each once and by its shortest path. It loads them all. */
+export async function allEntries(root: Level): Promise<Placed[]> {
+  const all: Placed[] = [];
+  const levels = new Map<Level, readonly string[]>([[root, []]]);
+  const seen = new Set<Entry>();
+  for (const [level, above] of levels) {
+    for (const entry of visibleIn(level)) {
+      const below = isLevel(entry) ? await entry.load() : undefined;
+      if (seen.has(entry) || (below && levels.has(below))) continue;
+      const path = [...above, entry.name];
+      seen.add(entry);
+      all.push({ path, entry });
+      if (below) levels.set(below, path);
+    }
   }
-  return undefined;
+  return all;
+}
+
+/** What a name means outside the current level: the top level's entry, or else all of that name. */
+export async function placesOf(root: Level, name: string): Promise<Placed[]> {
+  const entry = root.entries.find((each) => isNamed(each, name));
+  if (entry) return [{ path: [entry.name], entry }];
+  return (await allEntries(root)).filter((each) => isNamed(each.entry, name));
 }

@@ -5,8 +5,8 @@ import { noteEditAttempt } from './edit-attempt.js';
 import { Reader } from './grammar/reader.js';
 import { splitWords, typographicQuote, type Word } from './grammar/words.js';
 import { throwIfInterrupted } from './interruption.js';
-import { type Command, type CommandResult, isLevel, type Level } from './level.js';
-import { findEntry, placeOf } from './lookup.js';
+import { type Command, type CommandResult, type Entry, isLevel } from './level.js';
+import { entryOf, findEntry, placesOf } from './lookup.js';
 import { goDown, goUp } from './navigate.js';
 import { report } from './report.js';
 import type { Session } from './session.js';
@@ -70,9 +70,12 @@ export async function answer(
 
 /** Run one line, not empty, and say what comes of it as it comes. */
 async function perform(session: Session, text: string): Promise<LineResult> {
+  const { level, isConfiguring } = session;
   const depth = session.stack.length;
   session.command = '';
+  session.errors = [];
   session.dropStaleWorkspace();
+  let command: Command | undefined;
   let result: CommandResult | undefined;
   try {
     let words = splitWords(text);
@@ -83,6 +86,7 @@ async function perform(session: Session, text: string): Promise<LineResult> {
       if (isHere(session, first)) continue;
       const entry = await findEntryFor(session, first);
       if (!isLevel(entry)) {
+        command = entry;
         result = await runCommand(session, entry, [{ ...first, text: entry.name }, ...argumentsOf(entry, words, text)]);
         break;
       }
@@ -93,7 +97,14 @@ async function perform(session: Session, text: string): Promise<LineResult> {
     report(session, fromFileError(error));
     result = { failed: true };
   }
-  session.openWorkspace?.checkpoint(text);
+  if (result?.failed && session.isOnTerminal)
+    await (await import('./complete/correct.js')).correct(session, level, text);
+  const staged = session.openWorkspace?.checkpoint(text);
+  // A single command is committed next, which checks it.
+  if (staged && isConfiguring) {
+    const { acceptStaged } = await import('./levels/configure/mistakes.js');
+    if (!(await acceptStaged(session, staged, command?.isStatement === true))) result = { failed: true };
+  }
   if (session.openWorkspace && isCommit(session, text) && result?.failed) session.commitFailed = true;
   if (!result) return DONE;
   const { status, moved, quits, agreed } = result;
@@ -143,14 +154,12 @@ async function findEntryFor(session: Session, word: Word) {
 }
 
 /** @throws CibError that says where there is such a command, if not here */
-async function entryOrPlace(session: Session, name: string) {
-  try {
-    return findEntry(session.level, name);
-  } catch (error) {
-    const place = error instanceof CibError ? await placeOf(session.stack[0] as Level, session.level, name) : undefined;
-    if (place === undefined || !(error instanceof CibError)) throw error;
-    throw new CibError(error.code, `No such command at this level (use \`${place}\`)`);
-  }
+async function entryOrPlace({ level, stack: [root = level] }: Session, name: string): Promise<Entry> {
+  const entry = entryOf(level, name) ?? root.entries.find((each) => each.name === name && 'everywhere' in each);
+  if (entry) return entry;
+  const places = (await placesOf(root, name)).map(({ path }) => `\`crm ${path.join(' ')}\``);
+  if (places.length === 0) return findEntry(level, name);
+  throw new CibError('EINVAL', `No such command at this level (use ${places.join(' or ')})`);
 }
 
 function argumentsOf(command: Command, words: readonly Word[], line: string): Word[] {
@@ -175,6 +184,8 @@ async function runCommand(session: Session, command: Command, words: readonly Wo
     throw new CibError('ENOTCONN', 'this command needs a running cluster');
   }
   if (command.skill) await checkSkill(session, command.skill);
+  // A statement is read by the schema of the configuration, which a commit has closed.
+  if (command.isStatement) await session.workspace();
   let input: unknown;
   try {
     input = understood(session, command, words);
@@ -208,7 +219,7 @@ function understood(session: Session, command: Command, words: readonly Word[]):
 
 const SKILLS = ['operator', 'administrator', 'expert'];
 
-async function checkSkill(session: Session, needed: 'administrator' | 'expert'): Promise<void> {
+export async function checkSkill(session: Session, needed: 'administrator' | 'expert'): Promise<void> {
   const has = (await session.preferences()).get('core.skill_level');
   if (SKILLS.indexOf(has) < SKILLS.indexOf(needed)) throw new CibError('EACCES', `ACL ${needed} skill level required`);
 }

@@ -1,3 +1,4 @@
+import { AsyncLocalStorage } from 'node:async_hooks';
 import type { Element } from '../cib/xml/element.js';
 import type { Sleep } from '../daemon/clients/cib/changes.js';
 import type { CibClient, LiveClient } from '../daemon/clients/cib/client.js';
@@ -12,17 +13,20 @@ import type { Preferences } from './preferences/preferences.js';
 import type { ParseContext } from './syntax/kind.js';
 import type { Paint } from './syntax/paint.js';
 import { isYesOrNo, yesOrNo } from './terminal/answers.js';
+import type { Editor } from './terminal/editor/editor.js';
 
 /** The other end of the conversation. */
 export interface Console {
   out(text: string): void;
   err(text: string): void;
+  /** Takes remarks for the user while `out` goes to a program. */
+  aside?(text: string): void;
   /** Wait for yes or no. Absent if there is nobody to ask. */
   ask?(question: string): Promise<boolean>;
   /** Read a line; undefined at the end of input. Absent without a terminal. */
   prompt?(question: string): Promise<string | undefined>;
-  /** Let another program have the terminal; its exit status. Absent if there is none. */
-  runInTerminal?(program: string, args: readonly string[]): Promise<number>;
+  /** Let another program have the terminal, and read `input` instead of keys; its exit status. Absent if there is none. */
+  runInTerminal?(program: string, args: readonly string[], input?: string): Promise<number>;
   /** Lines of the screen, if there is one. */
   readonly rows?: number;
   /** Show a text by a pager. @returns false if that does not work */
@@ -66,6 +70,11 @@ export interface Outside {
 
 export type Environment = Record<string, string | undefined>;
 
+const redirection = new AsyncLocalStorage<Console>();
+
+/** Run something with another console. A command that Ctrl-C has left keeps it, and the next one does not get it. */
+export const redirected = <T>(console: Console, act: () => T): T => redirection.run(console, act);
+
 /** One run of the shell: where it is, on which CIB, and with whom it talks. */
 export class Session implements SetupContext {
   readonly stack: Level[] = [];
@@ -75,6 +84,10 @@ export class Session implements SetupContext {
   temporaryShadow = false;
   /** Asks in the line editor, while that has the terminal. */
   prompter: ((question: string, isAnswer: (line: string) => boolean) => Promise<string>) | undefined;
+  /** The line editor of an interactive shell. */
+  editor: Editor | undefined;
+  /** The errors reported for the line being run. */
+  errors: string[] = [];
   /** A `commit` of the staged edits has failed, so only another `commit` or the user's answer may write them. */
   commitFailed = false;
   /** Where what is said about a line goes, if a program reads it. */
@@ -90,13 +103,28 @@ export class Session implements SetupContext {
 
   constructor(
     readonly env: Environment,
-    readonly console: Console,
+    private readonly streams: Console,
     private readonly given: ShellOptions,
     readonly host: string,
     readonly now: () => Date,
     readonly outside: Outside = {},
   ) {
     this.options = given;
+  }
+
+  get console(): Console {
+    return redirection.getStore() ?? this.streams;
+  }
+
+  /** A session at the top level that shares the user and the CIB, but not the staged edits. Disconnect it afterwards. */
+  apart(): Session {
+    const other = new Session({ ...this.env }, this.streams, this.given, this.host, this.now, this.outside);
+    other.stack.push(...this.stack.slice(0, 1));
+    other.options = this.options;
+    other.chosen = this.chosen;
+    other.prompter = this.prompter;
+    other.editor = this.editor;
+    return other;
   }
 
   get level(): Level {
@@ -235,9 +263,13 @@ export class Session implements SetupContext {
     return this.space;
   }
 
+  get isConfiguring(): boolean {
+    return this.stack.some(({ name }) => name === 'configure');
+  }
+
   /** Outside `configure`, every command sees the CIB as it is now. */
   dropStaleWorkspace(): void {
-    if (!this.stack.some(({ name }) => name === 'configure') && !this.space?.isChanged) this.dropWorkspace();
+    if (!this.isConfiguring && !this.space?.isChanged) this.dropWorkspace();
   }
 
   dropWorkspace(): void {
@@ -283,6 +315,7 @@ export class Session implements SetupContext {
   }
 
   say(level: Message['level'], text: string): void {
+    if (level === 'error') this.errors.push(text);
     if (this.answer) {
       this.answer.messages.push({ level, text });
       return;
@@ -292,8 +325,8 @@ export class Session implements SetupContext {
     const label = this.console.color ? `\u001b[${color}m${name}\u001b[0m` : name;
     const line = this.line > 0 ? `${this.line}: ` : '';
     // Remarks belong to what a person reads; where a program reads, they must not get in between.
-    const told = level === 'info' && this.options.format === 'text' ? this.console.out : this.console.err;
-    told(`${label}: ${line}${text}\n`);
+    if (level === 'info') this.narrate(`${label}: ${line}${text}\n`);
+    else this.console.err(`${label}: ${line}${text}\n`);
   }
 
   /** Tell what is done, to who wants to know. */
@@ -303,8 +336,8 @@ export class Session implements SetupContext {
 
   /** Show a person something while a command is at work; it is no part of the answer that a program reads. */
   narrate(text: string): void {
-    if (this.options.format === 'text') this.console.out(text);
-    else this.console.err(text);
+    const { out, err, aside = out } = this.console;
+    (this.options.format === 'text' ? aside : err)(text);
   }
 
   /** Yes or no; --force and --no answer by themselves, and without a terminal it is no. */

@@ -83,6 +83,7 @@ export async function showTool(
     const reason = reasons[status];
     if (reason !== undefined) session.say('error', reason);
     else if (complaints !== '') session.console.err(complaints);
+    if (status !== 0) session.errors.push(complaints);
     if (output !== '') session.console.out(output);
     return status === 0;
   }

@@ -14,7 +14,9 @@ export const TOPICS: readonly Topic[] = [
     summary: 'Using the shell',
     text: `Commands are grouped in levels. Typing the name of a level enters it; \`up\` leaves it, \`cd\` changes to any level, and \`ls\` and \`help\` list its commands. A full path such as \`configure show\` runs the command without changing the level. The same words work as arguments of \`crm\` in a script.
 
-Names can be shortened to a unique prefix or abbreviation: cfg is configure, rsc is resource. Tab completes names, ids, attributes and values.
+Names can be shortened to a unique prefix or abbreviation: cfg is configure, rsc is resource. Tab completes names, ids, attributes and values, or opens a menu of them; ? explains what may follow.
+
+At the prompt, a command of another level runs if its name is unambiguous, \`crm COMMAND\` runs one from the top level, and \`COMMAND | PROGRAM\` pipes output to a program.
 
 A line that ends in a backslash continues on the next line. Lines that begin with # are comments.`,
   },

@@ -9,6 +9,10 @@ export interface AgentFinding {
   readonly level: 'error' | 'warning';
   /** Whole line, in the form of crmsh. */
   readonly text: string;
+  /** A required parameter is missing. */
+  readonly isIncomplete?: boolean;
+  /** A name that the agent does not know, and those that it knows. */
+  readonly unknown?: { readonly name: string; readonly known: ReadonlySet<string> };
 }
 
 const finding = (level: AgentFinding['level'], text: string): AgentFinding => ({ level, text });
@@ -37,10 +41,13 @@ export function checkParameters(
     ({ name, required }) => required && !names.has(name) && !(fencing && FENCE_GIVEN.includes(name)),
   );
   return [
-    ...(complete ? needed : []).map(({ name }) => finding('error', `${id}: required parameter "${name}" not defined`)),
+    ...(complete ? needed : []).map(({ name }) => ({
+      ...finding('error', `${id}: required parameter "${name}" not defined`),
+      isIncomplete: true,
+    })),
     ...[...names]
       .filter((name) => !name.startsWith('$') && !known.has(name))
-      .map((name) => finding('error', `${id}: parameter "${name}" is not known`)),
+      .map((name) => ({ ...finding('error', `${id}: parameter "${name}" is not known`), unknown: { name, known } })),
   ];
 }
 
@@ -62,8 +69,10 @@ export function checkOperations(resource: Element, metadata: AgentMetadata, time
     ...operations.flatMap((op) => {
       const name = op.get('name') ?? '';
       if (fencing && NEEDED.includes(name)) return [];
-      if (!known.has(name))
-        return [finding('error', `${context.id}: Action '${name}' not found in Resource Agent meta-data`)];
+      if (!known.has(name)) {
+        const text = `${context.id}: Action '${name}' not found in Resource Agent meta-data`;
+        return [{ ...finding('error', text), unknown: { name, known } }];
+      }
       return [...checkInterval(context, name, op), ...checkTimeout(context, name, op)];
     }),
     ...missing.flatMap((name) => (known.has(name) ? checkTimeout(context, name, undefined) : [])),

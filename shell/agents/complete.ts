@@ -57,7 +57,8 @@ async function metadataOf(primitive: Element, session: Session): Promise<AgentMe
     return await readAgent(agent, session.env);
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
-    if (!(await session.preferences()).isOn('core.ignore_missing_metadata')) {
+    // At the prompt, the check of the statement or its commit reports this, with a suggestion.
+    if (!session.prompter && !(await session.preferences()).isOn('core.ignore_missing_metadata')) {
       session.say('error', `${agentText(agent)}: got no meta-data, does this RA exist?`);
     }
     return undefined;

@@ -24,4 +24,5 @@ export const HELP_OUTPUT: Shape = either(
   }),
   object({ kind: oneOf(['topic']), name: text(), summary: text('One line'), text: text('Paragraphs') }),
   object({ kind: oneOf(['topics']), topics: list('topic', NAMED) }),
+  object({ kind: oneOf(['matches']), matches: list('match', NAMED) }),
 );

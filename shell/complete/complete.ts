@@ -2,9 +2,9 @@ import { CibError } from '../../cib/result/error.js';
 import type { Candidate } from '../grammar/expectation.js';
 import { Reader } from '../grammar/reader.js';
 import { scanWords, type Word } from '../grammar/words.js';
-import { isLevel, type Level } from '../level.js';
+import { type Command, isLevel, type Level } from '../level.js';
 import { CD } from '../levels/common.js';
-import { findEntry } from '../lookup.js';
+import { entryOf } from '../lookup.js';
 import type { Session } from '../session.js';
 import { completionSources } from './sources.js';
 
@@ -13,64 +13,70 @@ export interface Completion {
   readonly candidates: readonly Candidate[];
   /** That word, as far as it is typed. */
   readonly word: string;
+  /** The command whose arguments are being typed. */
+  readonly command?: Command | undefined;
+  /** What its grammar takes at the cursor, by the names in its usage. */
+  readonly expected: readonly string[];
 }
+
+/** What may follow some words, whatever is typed of the next one. */
+export type Offer = Omit<Completion, 'word'>;
 
 /**
  * What can follow a line. The grammar of the command is run over the words before the cursor; what
  * it would accept next are the candidates.
  */
-export async function complete(session: Session, line: string): Promise<Completion> {
-  const words = await wordsOf(session, line);
+export async function complete(session: Session, line: string, level = session.level): Promise<Completion> {
+  const words = await wordsOf(level, line);
   const last = words.at(-1);
   const typing = last !== undefined && last.end === line.length;
   const word = typing ? last.text : '';
-  const before = typing ? words.slice(0, -1) : words;
-  const candidates = await candidatesAfter(session, before, word);
+  const offer = await offerAfter(session, level, typing ? words.slice(0, -1) : words, word);
   // What cannot be typed would only steer the terminal.
-  const fitting = unique(candidates.filter(({ text }) => text.startsWith(word) && !/\p{C}/u.test(text)));
-  return { candidates: fitting, word };
+  const candidates = unique(offer.candidates.filter(({ text }) => text.startsWith(word) && !/\p{C}/u.test(text)));
+  return { ...offer, candidates, word };
 }
 
 /** The words of a line, as its command splits them. */
-async function wordsOf(session: Session, line: string): Promise<readonly Word[]> {
+export async function wordsOf(from: Level, line: string): Promise<readonly Word[]> {
   const words = scanWords(line);
-  let level = session.level;
+  let level = from;
   for (const [at, { text }] of words.slice(0, -1).entries()) {
-    const entry = find(level, text);
+    const entry = entryOf(level, text);
     if (entry && isLevel(entry)) level = await entry.load();
     else return entry?.split ? [...words.slice(0, at + 1), ...entry.split(words.slice(at + 1), line)] : words;
   }
   return words;
 }
 
-async function candidatesAfter(session: Session, before: readonly Word[], partial: string): Promise<Candidate[]> {
-  let level = session.level;
+export async function offerAfter(
+  session: Session,
+  from: Level,
+  before: readonly Word[],
+  partial: string,
+): Promise<Offer> {
+  let level = from;
   for (const [at, word] of before.entries()) {
-    const entry = find(level, word.text);
-    if (!entry) return [];
-    if (!isLevel(entry)) return argumentsAfter(session, level, before.slice(at), entry, partial);
+    const entry = entryOf(level, word.text);
+    if (!entry) return { candidates: [], expected: [] };
+    if (!isLevel(entry)) {
+      const words = [{ ...word, text: entry.name }, ...before.slice(at + 1)];
+      return { ...(await argumentsAfter(session, level, words, entry, partial)), command: entry };
+    }
     level = await entry.load();
   }
-  return namesAt(level, partial);
+  return { candidates: namesAt(level, partial), expected: ['<command>'] };
 }
 
 /** Names of what is in a level, or in one below it that words lead to. */
 async function namesBelow(level: Level, words: readonly Word[], partial: string): Promise<Candidate[]> {
   let place = level;
   for (const { text } of words) {
-    const entry = find(place, text);
+    const entry = entryOf(place, text);
     if (!entry || !isLevel(entry)) return [];
     place = await entry.load();
   }
   return namesAt(place, partial);
-}
-
-function find(level: Level, name: string) {
-  try {
-    return findEntry(level, name);
-  } catch {
-    return undefined;
-  }
 }
 
 /** Names of commands; internal ones and aliases only if their beginning is typed. */
@@ -92,7 +98,7 @@ async function placesFrom(stack: readonly Level[], partial: string): Promise<Can
   const way = partial.startsWith('/') ? stack.slice(0, 1) : [...stack];
   for (const step of steps) {
     if (step === '..') way.pop();
-    const entry = step === '' || step.startsWith('.') ? undefined : find(way.at(-1) as Level, step);
+    const entry = step === '' || step.startsWith('.') ? undefined : entryOf(way.at(-1) as Level, step);
     if (entry && isLevel(entry)) way.push(await entry.load());
     if (way.length === 0) return [];
   }
@@ -110,14 +116,17 @@ async function argumentsAfter(
   session: Session,
   level: Level,
   words: readonly Word[],
-  entry: Exclude<Level['entries'][number], { load: unknown }>,
+  entry: Command,
   partial: string,
-): Promise<Candidate[]> {
+): Promise<Offer> {
   if (entry.explains) {
     const topical = entry.explains === 'topics' && words.length === 1;
-    return [...(await namesBelow(level, words.slice(1), partial)), ...(topical ? await topics() : [])];
+    const candidates = [...(await namesBelow(level, words.slice(1), partial)), ...(topical ? await topics() : [])];
+    return { candidates, expected: ['<subject>'] };
   }
-  if (entry === CD) return words.length === 1 ? placesFrom(session.stack, partial) : [];
+  if (entry === CD && words.length === 1) {
+    return { candidates: await placesFrom(session.stack, partial), expected: ['<path>'] };
+  }
   const world = await completionSources(session, words);
   const reader = new Reader(words);
   reader.any({ title: entry.name });
@@ -126,12 +135,15 @@ async function argumentsAfter(
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
   }
-  const found = await Promise.all(reader.expected.map(({ find }) => find?.(world, partial).catch(noCandidates) ?? []));
-  const candidates = [...reader.expected.flatMap(({ complete }) => complete?.(world, partial) ?? []), ...found.flat()];
+  // A grammar may try the same thing several times.
+  const expectations = [...new Set(reader.expected)];
+  const found = await Promise.all(expectations.map(({ find }) => find?.(world, partial).catch(noCandidates) ?? []));
+  const all = [...expectations.flatMap(({ complete }) => complete?.(world, partial) ?? []), ...found.flat()];
   // `--all` stands for every node, once.
-  return words.some(({ text }) => text === '--all')
-    ? candidates.filter(({ text }) => text.startsWith('-') && text !== '--all')
-    : candidates;
+  const candidates = words.some(({ text }) => text === '--all')
+    ? all.filter(({ text }) => text.startsWith('-') && text !== '--all')
+    : all;
+  return { candidates, expected: [...new Set(expectations.map(({ title }) => title))].filter(Boolean) };
 }
 
 function noCandidates(error: unknown): Candidate[] {

@@ -33,6 +33,7 @@ const NODE: readonly Option[] = [
   own('standby', 'standby mode', ['on', 'off']),
   own('maintenance', 'maintenance mode', ['true', 'false']),
 ];
+const CLONE_KINDS: readonly (string | undefined)[] = ['clone', 'ms', 'master'];
 const CLONE: readonly Option[] = [
   own('clone-max', 'maximum number of instances'),
   own('clone-node-max', 'maximum instances per node'),
@@ -44,6 +45,11 @@ const CLONE: readonly Option[] = [
   own('promotable', 'instances can be promoted', ['true', 'false']),
   own('promoted-max', 'maximum number of promoted instances'),
   own('promoted-node-max', 'maximum promoted instances per node'),
+];
+const ALERT: readonly Option[] = [
+  own('enabled', 'whether the alert is sent', ['true', 'false']),
+  own('timeout', 'timeout of the alert agent'),
+  own('timestamp-format', 'format of the time that the agent gets'),
 ];
 
 const CONTAINER: readonly Option[] = [
@@ -79,8 +85,9 @@ const STORAGE_MAPPING: readonly Option[] = [
 /**
  * Options that a set of attributes may hold, as far as they are known.
  * @param words of the command, which say what the set belongs to
+ * @param kind of the object that has the set
  */
-export function optionsFor(set: string, words: readonly Word[]): readonly Option[] {
+export function optionsFor(set: string, words: readonly Word[], kind: string | undefined): readonly Option[] {
   switch (set) {
     case 'property':
       return CLUSTER_OPTIONS.options.filter(({ generated }) => !generated);
@@ -90,7 +97,9 @@ export function optionsFor(set: string, words: readonly Word[]): readonly Option
     case 'rsc_defaults':
       return PRIMITIVE_META.options;
     case 'meta_attributes':
-      return [...PRIMITIVE_META.options, ...CLONE];
+      if (words.findLast(({ text }) => text === 'meta' || text === 'op_meta')?.text === 'op_meta') return OPERATION;
+      if (kind === 'alert') return ALERT;
+      return CLONE_KINDS.includes(kind) ? [...PRIMITIVE_META.options, ...CLONE] : PRIMITIVE_META.options;
     case 'instance_attributes':
       if (words[0]?.text === 'node') return NODE;
       return words.some(({ text }) => /^(stonith:|fence_)/.test(text)) ? FENCING_PARAMETERS.options : [];

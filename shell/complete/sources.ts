@@ -10,6 +10,7 @@ import type { Candidate } from '../grammar/expectation.js';
 import type { Word } from '../grammar/words.js';
 import type { Session } from '../session.js';
 import { agentsFor } from './agents.js';
+import { OPERATIONS } from './descriptions.js';
 import { optionsFor } from './options.js';
 import { shadowNames } from './shadows.js';
 
@@ -22,6 +23,9 @@ export async function completionSources(session: Session, words: readonly Word[]
   const { subjectOf } = await import('./subject.js');
   const subject = await subjectOf(session, workspace, words);
   const objects = workspace?.objects ?? [];
+  const [command, id = ''] = words.map(({ text }) => text);
+  // `resource meta` names a resource; the statements of `configure` begin with their kind.
+  const kind = command === 'meta' ? workspace?.findResource(id)?.kind.name : command;
   return {
     session,
     ids: (...kinds) => idsOf(objects, (object) => kinds.length === 0 || kinds.includes(object.kind.name)),
@@ -34,15 +38,20 @@ export async function completionSources(session: Session, words: readonly Word[]
     tickets: () => [...new Set(objects.flatMap(({ element }) => element.get('ticket') ?? []))],
     attributes: (set) => {
       if (set === 'utilization') return plain(named(workspace, ['nodes', 'resources'], set));
-      if (set !== 'instance_attributes' || !subject) return optionsFor(set, words).flatMap(namesOf);
+      if (set !== 'instance_attributes' || !subject) return optionsFor(set, words, kind).flatMap(namesOf);
+      if (subject.operation !== undefined)
+        return [{ text: 'OCF_CHECK_LEVEL', about: 'depth of the check', rank: 'rare' }];
       return [...subject.parameters, ...(subject.fencing ? FENCING_PARAMETERS.options.flatMap(namesOf) : [])];
     },
     values: (set, name) => {
-      const known = valuesOf(optionsFor(set, words).find((option) => option.name === name || option.alias === name));
+      const known = valuesOf(
+        optionsFor(set, words, kind).find((option) => option.name === name || option.alias === name),
+      );
       if (set === 'instance_attributes' && subject)
         return [...subject.valuesOf(name), ...(subject.fencing ? known : [])];
       return set === 'op' && subject ? [...subject.advice(name), ...known] : known;
     },
+    operations: () => OPERATIONS.filter(({ text }) => subject?.supports(text) ?? true),
     agents: (partial) => agentsFor(partial, session.env),
     shadows: () => shadowNames(session.env),
     files: filesFor,
@@ -78,12 +87,17 @@ const plain = (texts: readonly string[]): Candidate[] => texts.map((text) => ({ 
 const isInside = (element: ConfiguredObject['element']): boolean => CONTAINERS.has(element.parent?.name ?? '');
 
 /** Both names, where an option has an older one that configurations still use. */
-const namesOf = ({ name, alias, short }: Option): Candidate[] =>
-  [name, ...(alias === undefined ? [] : [alias])].map((text) => ({ text, about: short }));
+const namesOf = ({ name, alias, short, long, advanced, deprecated, default: initial }: Option): Candidate[] =>
+  [name, ...(alias === undefined ? [] : [alias])].map((text) => ({
+    text,
+    about: short,
+    detail: [initial && `Default: ${initial}.`, long].filter(Boolean).join(' '),
+    ...((advanced || deprecated) && { rank: 'rare' }),
+  }));
 
 function valuesOf(option: Option | undefined): Candidate[] {
   const values = option?.values ?? (option?.type === 'boolean' ? ['true', 'false'] : []);
-  return values.map((text) => ({ text }));
+  return values.map((text) => (text === option?.default ? { text, about: 'default' } : { text }));
 }
 
 function filesFor(partial: string): string[] {

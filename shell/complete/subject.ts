@@ -16,15 +16,21 @@ export class Subject {
     /** It fences nodes, and has the parameters of all that do. */
     readonly fencing: boolean,
     /** Operation whose attributes are being typed, if any. */
-    private readonly operation: string | undefined,
+    readonly operation: string | undefined,
   ) {}
 
   get parameters(): Candidate[] {
     const known = this.metadata.parameters.filter(({ deprecated }) => !deprecated);
-    return known.map(({ name, required, short }) => ({
+    return known.map(({ name, required, advanced, short, long, default: initial }) => ({
       text: name,
-      about: `${short.replace(/\s+/g, ' ')}${required ? ' (required)' : ''}`,
+      about: `${required ? '(required) ' : ''}${short}`,
+      detail: [initial && `Default: ${initial}.`, long !== short && long].filter(Boolean).join(' '),
+      ...(required ? { rank: 'required' } : advanced && { rank: 'rare' }),
     }));
+  }
+
+  supports(operation: string): boolean {
+    return operation === 'monitor' || this.metadata.actions.some(({ name }) => name === operation);
   }
 
   /** Values of a parameter, if they can be listed: the default, or what it may be. */
@@ -85,6 +91,7 @@ function agentIn(workspace: Workspace | undefined, id: string): AgentName | unde
 function operationIn(words: readonly Word[]): string | undefined {
   const texts = words.map(({ text }) => text);
   const at = texts.lastIndexOf('op');
-  const rest = at < 0 ? [] : texts.slice(at + 2);
+  if (at < 0) return undefined;
+  const rest = texts.slice(at + 2);
   return rest.some((text) => ['params', 'meta', 'utilization'].includes(text)) ? undefined : texts[at + 1];
 }

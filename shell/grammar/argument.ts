@@ -1,5 +1,5 @@
 import type { Session } from '../session.js';
-import type { Expectation } from './expectation.js';
+import { type Expectation, except } from './expectation.js';
 import type { Reader } from './reader.js';
 
 /**
@@ -46,8 +46,11 @@ export const many = <T>(grammar: Grammar<T>, least: 0 | 1 = 0): Grammar<T[]> => 
   usage: least === 0 ? `[${grammar.usage} ...]` : `${grammar.usage} [${grammar.usage} ...]`,
   read(reader, session) {
     const values: T[] = [];
+    const { at, expected } = reader;
     while (!reader.done || values.length < least) values.push(grammar.read(reader, session));
+    const [known, given] = [expected.length, reader.words.slice(at).map(({ text }) => text)];
     hint(grammar, reader, session);
+    expected.push(...expected.splice(known).map((expectation) => except(expectation, given)));
     return values;
   },
 });

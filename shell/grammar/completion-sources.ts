@@ -23,6 +23,8 @@ export interface CompletionSources {
   attributes(set: string): readonly Candidate[];
   /** Values an attribute may take, if they can be listed. */
   values(set: string, name: string): readonly Candidate[];
+  /** Operations of the agent that the line is about. */
+  operations(): readonly Candidate[];
   /** Resource agents, `class:provider:type`. */
   agents(partial: string): readonly string[];
   shadows(): readonly string[];

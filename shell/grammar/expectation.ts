@@ -7,6 +7,10 @@ export interface Candidate {
   readonly about?: string;
   /** More belongs to the same word (`name=`): no blank after it. */
   readonly open?: boolean;
+  /** The rest of its description. */
+  readonly detail?: string;
+  /** Where a menu lists it: before the ordinary candidates, or after them. */
+  readonly rank?: 'required' | 'rare' | 'keyword';
 }
 
 /** What a reader would accept at a position: named in usage and errors, listed by completion. */
@@ -21,7 +25,14 @@ export interface Expectation {
 
 export const literal = (text: string, about?: string): Expectation => ({
   title: text,
-  complete: () => [about === undefined ? { text } : { text, about }],
+  complete: () => [{ text, rank: 'keyword', ...(about !== undefined && { about }) }],
+});
+
+/** The same, without the words that the line already has. */
+export const except = (expectation: Expectation, given: readonly string[]): Expectation => ({
+  ...expectation,
+  complete: (world, partial) =>
+    expectation.complete?.(world, partial).filter(({ text }) => !given.includes(text)) ?? [],
 });
 
 export const oneOf = (title: string, texts: readonly string[]): Expectation => ({

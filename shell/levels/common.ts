@@ -14,8 +14,8 @@ const HELP = command({
   summary: 'Show help for a command, level or topic',
   help:
     'Without an argument, lists the commands of the current level. The argument can be a command, a level, a level ' +
-    'and its command, or a topic. `help topics` lists the topics.',
-  examples: ['help', 'help primitive', 'help configure show', 'help topics'],
+    'and its command, or a topic. `help topics` lists the topics. Any other word is searched for in all levels.',
+  examples: ['help', 'help primitive', 'help configure show', 'help why', 'help topics'],
   grammar: many(word(free('<subject>'))),
   explains: 'topics',
   output: HELP_OUTPUT,

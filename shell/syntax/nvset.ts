@@ -89,8 +89,8 @@ export interface PairOptions {
 /** Any number of `name=value`, `name`, `@id`, `@id:name`, `$id:name=value`, as nvpair elements. */
 export function readPairs(reader: Reader, reading: ParseContext, set: string, options: PairOptions = {}): Element[] {
   const until = options.until ?? SET_WORDS;
-  const expectation = attributeOf(set);
   const pairs: Element[] = [];
+  const expectation = attributeOf(set, pairs);
   for (;;) {
     reader.expect(expectation);
     const { next } = reader;
@@ -132,15 +132,19 @@ function readPair(reader: Reader, reading: ParseContext, filled: boolean, bare: 
   return match && nvpair({ name: match[1] });
 }
 
-/** `name=value`: completes names, and behind the `=` the values. */
-export const attributeOf = (set: string): Expectation => ({
+/**
+ * `name=value`: completes names, and behind the `=` the values.
+ * @param given the pairs that the set already has
+ */
+export const attributeOf = (set: string, given: readonly Element[] = []): Expectation => ({
   title: '<attribute>=<value>',
   complete(world, partial) {
     const equals = partial.indexOf('=');
     if (equals < 0)
       return world
         .attributes(set)
-        .map(({ text, about }) => ({ text: `${text}=`, open: true, ...(about ? { about } : {}) }));
+        .filter(({ text }) => !given.some((pair) => pair.get('name') === text))
+        .map((name) => ({ ...name, text: `${name.text}=`, open: true }));
     const name = partial.slice(0, equals);
     return world.values(set, name).map((value) => ({ ...value, text: `${name}=${value.text}` }));
   },

@@ -1,5 +1,5 @@
 import { Element } from '../../cib/xml/element.js';
-import { type Expectation, free, oneOf } from '../grammar/expectation.js';
+import { type Expectation, free } from '../grammar/expectation.js';
 import type { Reader } from '../grammar/reader.js';
 import type { ParseContext } from './kind.js';
 import { OPERATION_SETS, readPairs, readSets, writeSets } from './nvset.js';
@@ -29,8 +29,7 @@ function writeOperation(op: Element, writing: PrintOptions): string[] {
   return [words.join(' '), ...description(op, paint), ...writeSets(op, OPERATION_SETS, writing)];
 }
 
-const NAMES = ['monitor', 'start', 'stop', 'migrate_to', 'migrate_from', 'promote', 'demote', 'notify', 'reload'];
-export const OPERATION_NAME: Expectation = oneOf('<operation>', NAMES);
+const OPERATION_NAME: Expectation = { title: '<operation>', complete: (world) => world.operations() };
 
 /** `operations $id=…`, then any number of `op …`; an `operations` element is appended. */
 export function readOperations(reader: Reader, reading: ParseContext, into: Element): void {

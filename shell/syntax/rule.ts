@@ -97,6 +97,7 @@ function readRule(reader: Reader, reading: ParseContext): Element {
   const role = reader.take(ROLE, { title: '$role=<role>', complete: () => rolesOf(reading) });
   if (role) rule.set('role', roleName(role[1] as string, reading.vocabulary));
   if (rule.has('id-ref')) return rule;
+  if (!OPERATORS.includes(reader.words[reader.at + 1]?.text ?? '')) refuseBareScore(reader);
   const score = reader.take(SCORE, { title: '<score>:', complete: () => [{ text: 'inf:' }, { text: '-inf:' }] });
   if (score) rule.set(...scoreAttribute(score[1] as string));
   else rule.set('score', 'INFINITY');
@@ -125,6 +126,14 @@ export function scoreAttribute(score: string): [name: string, value: string] {
 export function numericScore(score: string): [name: 'score', value: string] | undefined {
   if (!/^[+-]?(inf(inity)?|INF(INITY)?|[0-9]+)$/.test(score)) return undefined;
   return ['score', score.replace(/inf(inity)?|INF(INITY)?/, 'INFINITY')];
+}
+
+/** Where a score may stand, say so if the next word is one that lacks its colon, or the space after that. */
+export function refuseBareScore(reader: Reader): void {
+  const [score = '', ...rest] = reader.next?.split(':') ?? [];
+  if (!numericScore(score) || rest[0] === '') return;
+  if (rest.length === 0) reader.fail(`Expected a colon after the score (did you mean '${score}:'?)`);
+  reader.fail(`Expected a space after the score (did you mean '${score}: ${rest.join(':')}'?)`);
 }
 
 const operatorPatterns = new Map<string, RegExp>();

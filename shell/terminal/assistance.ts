@@ -1,79 +1,96 @@
-import { complete } from '../complete/complete.js';
+/** Tab and the question mark: what may follow a line, as a menu for the editor. */
+import { printable } from '../../daemon/host/logging/printable.js';
+import { type Completion, complete } from '../complete/complete.js';
+import { described } from '../complete/descriptions.js';
 import type { Candidate } from '../grammar/expectation.js';
 import { scanWords } from '../grammar/words.js';
 import type { Session } from '../session.js';
 import type { Assistance } from './editor/editor.js';
-import { clipped, width } from './editor/width.js';
+import type { Choice, Menu } from './editor/menu.js';
+import { pipelineOf } from './pipeline.js';
 
-/**
- * Help with a command line: the first Tab completes as far as all candidates agree, the second lists
- * them with what they mean; so does a question mark where a word begins.
- * @param before what was typed on the lines that this one goes on from
- * @param columns of the terminal
- */
-export function assist(
-  session: Session,
-  before: string,
-  history: readonly string[],
-  columns: () => number,
-): Assistance {
+/** @param before what was typed on the lines that this one goes on from */
+export function assist(session: Session, before: string, history: readonly string[]): Assistance {
   return {
     history,
-    async complete(line, again) {
-      const { candidates, word } = await complete(session, before + line);
-      const [only, ...more] = candidates;
-      if (only && more.length === 0) return only.text.slice(word.length) + (only.open ? '' : ' ');
-      const common = commonPrefix(candidates).slice(word.length);
-      if (common !== '' || candidates.length === 0) return common;
-      return again ? { list: listed(candidates, columns()) } : '';
+    paint: session.console.paint,
+    async complete(line) {
+      const choices = choicesOf(session, before + line, await completionOf(session, before + line));
+      const [only, ...more] = choices;
+      if (!only) return { common: '' };
+      if (more.length === 0) return { common: only.rest + (only.open ? '' : ' ') };
+      const common = commonPrefix(choices);
+      const rests = choices.map((choice) => ({ ...choice, rest: choice.rest.slice(common.length) }));
+      return { common, menu: { heading: [], choices: rests } };
     },
-    explain(line) {
+    explain(line, isPasted) {
       const whole = before + line;
-      if (!/(^|\s)$/.test(whole) || scanWords(whole).at(-1)?.open) return undefined;
-      return complete(session, whole).then(({ candidates }) => ({ list: listed(candidates, columns()) }));
+      const asks = /(^|\s)$/.test(whole) || (!isPasted && /(^|\s)[\w-]+=$/.test(whole));
+      return asks && !scanWords(whole).at(-1)?.open ? explanation(session, whole) : undefined;
     },
   };
 }
 
-/** So many fit on a screen; those who want more type more. */
-const MOST = 200;
-
-/** One a line if they are explained, else in columns. */
-export function listed(candidates: readonly Candidate[], columns: number): string {
-  const shown = candidates.slice(0, MOST);
-  const more = candidates.length - shown.length;
-  const text = shown.some(({ about }) => about !== undefined)
-    ? explained(shown, columns)
-    : inColumns(
-        shown.map((candidate) => candidate.text),
-        columns,
-      );
-  return more > 0 ? `${text}  … and ${more} more\n` : text;
-}
-
-const padded = (text: string, to: number): string => text + ' '.repeat(Math.max(0, to - width(text)));
-
-function explained(candidates: readonly Candidate[], columns: number): string {
-  const most = Math.max(...candidates.map(({ text }) => width(text)));
-  const name = Math.min(most, Math.max(24, Math.floor(columns / 2))) + 1;
-  const line = ({ text, about }: Candidate): string =>
-    clipped(about === undefined ? `  ${text}` : `  ${padded(text, name)} ${about}`, columns - 1);
-  return candidates.map((candidate) => `${line(candidate)}\n`).join('');
-}
-
-function inColumns(texts: readonly string[], columns: number): string {
-  const one = Math.max(0, ...texts.map(width)) + 2;
-  const count = Math.max(1, Math.floor(columns / one));
-  let text = '';
-  for (let at = 0; at < texts.length; at += count) {
-    const row = texts.slice(at, at + count).map((each) => padded(each, one));
-    text += `${row.join('').trimEnd()}\n`;
+/** Completion as the line would be run: after `watch` or `crm`, and for a command of another level. */
+async function completionOf(session: Session, typed: string): Promise<Completion> {
+  const line = typed.replace(/^\s*watch\s+/, '');
+  const top = session.stack[0];
+  if (/^\s*crm\s+\S*$/.test(line)) return complete(session, line.replace(/^\s*crm\s+/, ''), top);
+  if (/^\s*\S*$/.test(line)) {
+    const here = await complete(session, line);
+    return here.candidates.length > 0 ? here : complete(session, line, top);
   }
-  return text;
+  // The placeholder stands for the word being typed, so that the line does not seem to end before it.
+  const { route, program } = await pipelineOf(session.stack, `${line}_`);
+  if (program !== undefined) return { candidates: [], word: '', expected: ['<program>'] };
+  return complete(session, route.line.slice(0, -1), route.level);
 }
 
-function commonPrefix(candidates: readonly Candidate[]): string {
-  let prefix = candidates[0]?.text ?? '';
-  for (const { text } of candidates) while (!text.startsWith(prefix)) prefix = prefix.slice(0, -1);
+const GROUPS = ['required', undefined, 'rare', 'keyword'];
+
+function choicesOf(session: Session, line: string, { candidates, word, command }: Completion): Choice[] {
+  const quote = scanWords(line).at(-1)?.open;
+  const choiceOf = (candidate: Candidate): Choice => {
+    const { text, open = false, about = '', detail = '', rank } = described(candidate, session.openWorkspace);
+    const rest = text.slice(word.length);
+    return {
+      label: text,
+      // A command that splits its own arguments also quotes its own candidates.
+      rest: command?.split ? rest : escaped(rest, quote) + (quote && !open ? quote : ''),
+      open,
+      about: printable(about).trim(),
+      detail: printable(detail).trim(),
+      group: GROUPS.indexOf(rank),
+    };
+  };
+  return candidates.map(choiceOf).sort((a, b) => a.group - b.group);
+}
+
+/** Names are chosen by others, and must stay one word: a bar in one would start a program. */
+function escaped(text: string, quote: string | undefined): string {
+  if (quote === "'") return text.replaceAll("'", "'\\''");
+  return text.replace(quote ? /["\\]/g : /[\s"'\\|]/g, '\\$&');
+}
+
+function commonPrefix(choices: readonly Choice[]): string {
+  let prefix = choices[0]?.rest ?? '';
+  for (const { rest } of choices) while (!rest.startsWith(prefix)) prefix = prefix.slice(0, -1);
   return prefix;
+}
+
+/** The menu, under what is expected at this position: the attribute being set, or else the usage of the command. */
+async function explanation(session: Session, line: string): Promise<Menu> {
+  const completion = await completionOf(session, line);
+  const { command, expected, word } = completion;
+  const choices = choicesOf(session, line, completion);
+  if (word !== '') {
+    const { candidates } = await completionOf(session, line.slice(0, -1));
+    const { about = 'no description', detail = '' } = candidates.find(({ text }) => text === word) ?? {};
+    return { heading: [`${word} ${about}`, detail].filter(Boolean).map((text) => printable(text)), choices };
+  }
+  const values = expected.filter((title) => !choices.some(({ label }) => label === title));
+  const heading = values.length > 0 ? [`Expected here: ${values.join(' or ')}`] : [];
+  if (expected.length === 0) heading.push(command ? 'Nothing more is expected here' : 'No such command');
+  if (command) heading.push(...`Usage: ${command.name} ${command.grammar.usage}`.split('\n'));
+  return { heading, choices };
 }

@@ -26,7 +26,7 @@ export function processConsole(env: Environment, display: Display | undefined): 
     ...base,
     ask,
     prompt: (question) => prompt(question, (line) => line.trim() !== ''),
-    runInTerminal,
+    runInTerminal: run,
     page,
     get rows() {
       return process.stdout.rows;
@@ -53,21 +53,23 @@ async function prompt(question: string, isAnswer: (line: string) => boolean): Pr
   }
 }
 
-const runInTerminal = (program: string, args: readonly string[]): Promise<number> => run(program, args, undefined);
-
 async function page(pager: string, text: string): Promise<boolean> {
   const [program, ...args] = pager.split(/\s+/).filter(Boolean);
-  return program !== undefined && (await run(program, args, harmless(text))) === 0;
+  return program !== undefined && (await run(program, args, text)) === 0;
 }
 
 /** Give the terminal to a program. @param text what it reads in place of keys @returns its exit status */
-async function run(program: string, args: readonly string[], text: string | undefined): Promise<number> {
+async function run(program: string, args: readonly string[], text?: string): Promise<number> {
   const { spawnSync } = await import('node:child_process');
   return uninterrupted(() => {
     const { status } =
       text === undefined
         ? spawnSync(program, args, { stdio: 'inherit' })
-        : spawnSync(program, args, { input: text, stdio: ['pipe', 'inherit', 'inherit'], env: pagerEnvironment() });
+        : spawnSync(program, args, {
+            input: harmless(text),
+            stdio: ['pipe', 'inherit', 'inherit'],
+            env: pagerEnvironment(),
+          });
     return status ?? 1;
   });
 }

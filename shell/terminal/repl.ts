@@ -1,9 +1,16 @@
+import { CibError } from '../../cib/result/error.js';
+import { printable } from '../../daemon/host/logging/printable.js';
 import { Interrupted, interruptible, throwIfInterrupted } from '../interruption.js';
-import { type LineResult, runLine } from '../run.js';
+import type { LineResult } from '../run.js';
 import type { Session } from '../session.js';
 import { assist } from './assistance.js';
-import { type Answer, Editor, type Input, type Output } from './editor/editor.js';
+import { type Answer, Editor, type Output } from './editor/editor.js';
+import type { Input } from './editor/keyboard.js';
 import type { HistoryFile } from './history.js';
+import { Observer } from './observer.js';
+import { outputFor, pipelineOf } from './pipeline.js';
+import { clockText, promptText } from './prompt.js';
+import { runRouted } from './route.js';
 
 export interface Streams {
   readonly input: Input;
@@ -25,7 +32,12 @@ const HUNG_UP = 129;
  */
 export async function converse(session: Session, { input, output }: Streams, history: HistoryFile): Promise<number> {
   const editor = new Editor(input, output);
-  const columns = () => output.columns || 80;
+  const observer = new Observer(session, {
+    changed: () => editor.refresh(),
+    announce: (text) =>
+      editor.announce(`${clockText(session.now())} ${session.console.paint.state.warn('NOTICE')}: ${printable(text)}`),
+  });
+  session.editor = editor;
   const lines = [...history.lines];
   session.prompter = async (question, isAnswer) => {
     throwIfInterrupted();
@@ -37,8 +49,10 @@ export async function converse(session: Session, { input, output }: Streams, his
   for (const signal of LOSSES) process.on(signal, lost);
   try {
     for (let before = ''; !last.quits; ) {
-      const help = assist(session, before, lines, columns);
-      const answer = await editor.read(before === '' ? session.prompt : CONTINUED, help);
+      if (before === '') await observer.beforePrompt();
+      const prompt = before === '' ? promptOf(session, observer, editor) : CONTINUED;
+      const answer = await editor.read(prompt, assist(session, before, lines));
+      observer.afterPrompt();
       if (answer === 'end' && editor.ended) return await abandon(session);
       if (answer === 'interrupted') before = '';
       else if (answer === 'end') last = await uninterrupted(session, editor, output, 'quit');
@@ -59,8 +73,32 @@ export async function converse(session: Session, { input, output }: Streams, his
     await abandon(session);
     throw error;
   } finally {
+    observer.close();
     editor.close();
     for (const signal of LOSSES) process.off(signal, lost);
+  }
+}
+
+function promptOf(session: Session, observer: Observer, editor: Editor): () => string {
+  const { prompt: place, cibName, openWorkspace, console, now } = session;
+  const own = { place, isShadow: cibName !== 'live', stagedEdits: openWorkspace?.isChanged ? openWorkspace.steps : 0 };
+  return () => promptText({ ...own, ...observer.facts, now: now().getTime() }, editor.size.columns, console.paint);
+}
+
+/** What only the prompt accepts: a command of another level, and a pipe. */
+async function runTyped(session: Session, line: string): Promise<LineResult> {
+  const { route, program } = await pipelineOf(session.stack, line);
+  if (route.inferred) session.say('info', `running "${route.inferred}"`);
+  if (program === undefined) return runRouted(session, route);
+  try {
+    const { result, text } = await outputFor(session, program, () => runRouted(session, route));
+    throwIfInterrupted();
+    if (result.ok || text !== '') await session.console.runInTerminal?.('/bin/sh', ['-c', program], text);
+    return result;
+  } catch (error) {
+    if (!(error instanceof CibError)) throw error;
+    session.say('error', error.located);
+    return { ok: false, status: 1 };
   }
 }
 
@@ -93,7 +131,7 @@ function answered(answer: Answer): string {
 /** Run a line; Ctrl-C leaves it, and what is edited stays as it is. */
 async function uninterrupted(session: Session, editor: Editor, output: Output, line: string): Promise<LineResult> {
   const stack = [...session.stack];
-  const { result, leave } = interruptible(() => runLine(session, line).catch(interruption));
+  const { result, leave } = interruptible(() => runTyped(session, line).catch(interruption));
   let interrupt = () => {};
   const left = new Promise<'left'>((resolve) => {
     interrupt = () => {

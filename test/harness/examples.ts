@@ -14,7 +14,7 @@ export interface Example {
 }
 
 /** A root prompt, unlike the heading of an XPath match, is not followed by a path. */
-const PROMPT = /^(\$|#(?! \/)|crm\(\S+#) ((?:.*\\\n)*.*)\n/gm;
+const PROMPT = /^(?:\[[^\]\n]+\] )?(\$|#(?! \/)|crm\(\S+#) ((?:.*\\\n)*.*)\n/gm;
 
 export const readPage = (path: string): string => readFileSync(join(CHECKOUT, path), 'utf8');
 

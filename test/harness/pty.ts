@@ -148,6 +148,7 @@ export class Terminal {
   /** Wait until the screen shows this. @throws with the screen, if it does not in time */
   async shows(wanted: string | RegExp): Promise<string> {
     const found = () =>
+      !this.screen.modes.synchronizedOutputMode &&
       (!this.below || this.shown.includes('\n')) &&
       (typeof wanted === 'string' ? this.shown.includes(wanted) : wanted.test(this.shown));
     const late = setTimeout(() => this.waiting?.(), PATIENCE);

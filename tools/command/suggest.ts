@@ -8,15 +8,25 @@ export function suggest(message: string, table: OptionTable): string {
   return near ? ` (did you mean --${near}?)` : '';
 }
 
-/** The candidate closest to a word, if any is close enough to be what was meant. */
+/** The candidate closest to a word, if any is close enough to be what was meant. Case counts for nothing. */
 export function nearest(word: string, candidates: readonly string[]): string | undefined {
   let best: string | undefined;
-  let least = Math.max(1, Math.floor(word.length / 3)) + 1;
+  // Replacing every letter is no correction.
+  let least = Math.min(word.length, Math.max(1, Math.floor(word.length / 3)) + 1);
   for (const candidate of candidates) {
-    const distance = editDistance(word, candidate);
+    if (Math.abs(candidate.length - word.length) >= least) continue;
+    const distance = editDistance(word.toLowerCase(), candidate.toLowerCase());
     if (distance < least) [best, least] = [candidate, distance];
   }
   return best;
+}
+
+/** The same for names such as `ocf:heartbeat:IPaddr2`, where a long shared prefix must not make any two look alike. */
+export function nearestQualified(word: string, candidates: readonly string[]): string | undefined {
+  const prefix = word.slice(0, word.lastIndexOf(':') + 1);
+  const names = candidates.filter((each) => each.startsWith(prefix)).map((each) => each.slice(prefix.length));
+  const near = nearest(word.slice(prefix.length), names);
+  return near === undefined ? undefined : prefix + near;
 }
 
 /** Optimal string alignment: insertions, deletions, substitutions and swaps of neighbours. */

@@ -26,7 +26,7 @@ const OPERATION_ROLES = words(
   'Master',
 );
 
-const REFUSED_META: readonly Refusal[] = [
+export const REFUSED_META: readonly Refusal[] = [
   ...refuse({ from: '3.0', to: '3.10' }, 'requires'),
   ...REFUSED_OPERATION_META,
 ];

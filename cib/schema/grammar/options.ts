@@ -9,7 +9,7 @@ const DEFAULTS: BlockContext = {
   pairReferences: '3.0',
 };
 
-const REFUSED_PROPERTIES: readonly Refusal[] = [
+export const REFUSED_PROPERTIES: readonly Refusal[] = [
   {
     name: 'cluster-infrastructure',
     values: ['heartbeat', 'openais', 'classic openais', 'classic openais (with plugin)', 'cman'],

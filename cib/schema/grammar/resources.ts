@@ -23,7 +23,7 @@ import {
   words,
 } from './pattern.js';
 
-const REFUSED_PRIMITIVE_META: readonly Refusal[] = [
+export const REFUSED_PRIMITIVE_META: readonly Refusal[] = [
   ...refuse({ from: '3.0', to: '3.10' }, 'isolation', 'isolation-host', 'isolation-instance', 'isolation-wrapper'),
   ...REFUSED_RESOURCE_META,
 ];

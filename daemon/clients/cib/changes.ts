@@ -21,22 +21,24 @@ export class Changes {
   /** @param client heard until the end; of changes to a file nobody tells */
   static async of(client: CibClient, sleep: Sleep = realSleep): Promise<Changes> {
     const changes = new Changes(sleep);
-    if (client.backend === 'live')
-      changes.end = await (client as LiveClient).subscribe(() => {
-        changes.heard = true;
-        changes.tell();
-      });
+    if (client.backend === 'live') changes.end = await (client as LiveClient).subscribe(() => changes.wake());
     return changes;
   }
 
+  /** End the current or next wait, as a change does. */
+  wake(): void {
+    this.heard = true;
+    this.tell();
+  }
+
   /** Wait for a change, unless one came since the last call. */
-  async next(): Promise<void> {
+  async next(timeoutMs = LOOK): Promise<void> {
     if (!this.heard) {
       const pause = new AbortController();
       const change = new Promise<void>((resolve) => {
         this.tell = resolve;
       });
-      await Promise.race([change, this.sleep(LOOK, pause.signal)]);
+      await Promise.race([change, this.sleep(timeoutMs, pause.signal)]);
       pause.abort();
     }
     this.heard = false;

@@ -15,6 +15,7 @@ export const MONITOR = command({
   summary: 'Add a monitor operation to a resource',
   examples: ['monitor vip 10s:20s', 'monitor drbd:Promoted 9s'],
   grammar: MONITORED,
+  isStatement: true,
   async run(monitor, session) {
     const { resource } = monitor;
     const workspace = await session.workspace();

@@ -78,6 +78,7 @@ const OBJECT_COMMANDS: readonly Command[] = SYNTAXES.map((syntax) => {
     ...(aliases ? { aliases } : {}),
     ...about,
     grammar: drafted(syntax, usage),
+    isStatement: true,
     async run(draft: Typed, session: Session) {
       if (kind === MASTER) session.say('warning', `"ms" is deprecated. Please use "clone ${asClone(draft.words)}"`);
       const { completeObject } = await import('../../agents/complete.js');
@@ -96,7 +97,9 @@ async function putDraft(typed: DraftObject, session: Session): Promise<undefined
     import('../../../tools/configuration/workspace/put.js'),
     import('../../../tools/configuration/workspace/modern.js'),
   ]);
-  const drafts = modernized(typed, workspace.cib.get('validate-with'));
+  const drafts = modernized(typed, workspace.cib.get('validate-with'), (text) => {
+    if (!session.options.regression) session.say('warning', text);
+  });
   for (const draft of drafts) await checkSupport(draft, workspace);
   const cleared = await overridden(typed, session, workspace);
   const createAll = (editor: ConfigurationEditor) =>
@@ -137,6 +140,7 @@ const XML = command({
   help: 'For elements that crm syntax cannot express. The element is placed in its section of the configuration.',
   examples: ['xml <rsc_location id="l1" rsc="vip" node="a" score="10"/>'],
   raw: true,
+  isStatement: true,
   grammar: {
     usage: '<xml>',
     read: (reader, session) =>

@@ -37,6 +37,7 @@ export const SET = command({
     'name, specify the interval.',
   examples: ['set vip.ip 192.168.1.20', 'set vip.monitor.timeout 30s', 'set vip.monitor.10s.timeout 30s'],
   grammar: sequence({ path: word(PATH), value: word(free('<value>')) }),
+  isStatement: true,
   skill: 'administrator',
   async run({ path, value }, session) {
     const [id = '', ...rest] = path.split('.');

@@ -4,6 +4,7 @@ import { AUDIT } from './audit.js';
 import { REPORT } from './report.js';
 import { SCHEMA } from './schema.js';
 import { STATUS, VERIFY } from './status.js';
+import { WATCH } from './watch.js';
 
 const LEVELS: readonly Sublevel[] = [
   {
@@ -89,5 +90,5 @@ export const ROOT = level({
   help:
     'Configure and manage a cluster. Enter a level by its name, or put a whole command on one line, as in ' +
     '`configure show`.',
-  entries: [...LEVELS, STATUS, VERIFY, AUDIT, REPORT, SCHEMA],
+  entries: [...LEVELS, STATUS, WATCH, VERIFY, AUDIT, REPORT, SCHEMA],
 });

@@ -6,7 +6,7 @@ import type { Reader } from '../../grammar/reader.js';
 import type { ObjectSyntax, ParseContext } from '../kind.js';
 import { NAME, SCORE } from '../patterns.js';
 import { type Qualifier, readResourceSets, writeResourceSets } from '../resource_set.js';
-import { numericScore, scoreAttribute } from '../rule.js';
+import { numericScore, refuseBareScore, scoreAttribute } from '../rule.js';
 import { description, type PrintOptions, scoreOf } from '../text.js';
 import { canonical, roleName } from '../vocabulary.js';
 
@@ -137,6 +137,7 @@ export const COLOCATION_SYNTAX: ObjectSyntax = {
   },
   read(reader, reading) {
     const constraint = start(reader, 'rsc_colocation');
+    refuseBareScore(reader);
     constraint.set(...scoreAttribute(reader.need(SCORE, 'Expected <score>:', SCORES)[1] as string));
     const attribute = reader.takeLast(/node-attribute=(.+)/);
     if (attribute) constraint.set('node-attribute', (attribute[1] as string).toLowerCase());
@@ -157,6 +158,8 @@ export const ORDER_SYNTAX: ObjectSyntax = {
   read(reader, reading) {
     const constraint = start(reader, 'rsc_order');
     const { kinds } = reading.vocabulary;
+    // A resource may be named inf.
+    if (!/^[a-z]/i.test(reader.next ?? '')) refuseBareScore(reader);
     const kind = reader.take(
       SCORE,
       oneOf(

@@ -1,7 +1,7 @@
 import { Element } from '../../../cib/xml/element.js';
 import { CLONE, GROUP, MASTER } from '../../../tools/configuration/kinds.js';
 import { REFERENCE } from '../../../tools/configuration/objects.js';
-import { free, fromWorld } from '../../grammar/expectation.js';
+import { except, free, fromWorld } from '../../grammar/expectation.js';
 import type { Reader } from '../../grammar/reader.js';
 import { readArguments } from '../arguments.js';
 import type { ObjectSyntax, ParseContext } from '../kind.js';
@@ -41,8 +41,8 @@ export const GROUP_SYNTAX: ObjectSyntax = {
     const id = reader.need(NAME, 'Expected identifier', free('<id>'))[0];
     const children = new Set<string>();
     for (;;) {
-      reader.expect(MEMBER);
       const { next } = reader;
+      if (next === undefined) reader.expect(except(MEMBER, [...children]));
       if (!next || next.includes('=') || next.toLowerCase() === 'params' || next.toLowerCase() === 'meta') break;
       reader.any(MEMBER);
       if (children.has(next)) reader.fail(`child ${next} listed more than once in group ${id}`);

@@ -6,7 +6,7 @@ import type { Word } from '../../grammar/words.js';
 import type { ObjectSyntax } from '../kind.js';
 import { NAME, RESOURCE, SCORE } from '../patterns.js';
 import { readResourceSets, separateBrackets, writeResourceSets } from '../resource_set.js';
-import { readRules, scoreAttribute, writeRule } from '../rule.js';
+import { readRules, refuseBareScore, scoreAttribute, writeRule } from '../rule.js';
 import { description, type PrintOptions, scoreOf } from '../text.js';
 import { roleName } from '../vocabulary.js';
 
@@ -78,6 +78,7 @@ export const LOCATION_SYNTAX: ObjectSyntax = {
       const [, name = '', value = ''] = option;
       location.set(name, name === 'role' ? roleName(value, reading.vocabulary) : value);
     }
+    refuseBareScore(reader);
     const score = reader.take(SCORE, SCORE_WORD);
     if (score) {
       location.set(...scoreAttribute(score[1] as string));

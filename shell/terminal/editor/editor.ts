@@ -1,133 +1,161 @@
-import { type Key, KeyDecoder } from './keys.js';
-import { BLANK, changed, type Editing, edited, insert, type Line, lineOf } from './line.js';
+import { type Paint, PLAIN } from '../../syntax/paint.js';
+import { type Input, Keyboard } from './keyboard.js';
+import type { Key } from './keys.js';
+import { BLANK, changed, type Editing, EMPTY, edited, insert, type Line, lineOf } from './line.js';
+import { type Menu, menuRows, moved, narrowed, type Size } from './menu.js';
 import { PastedLines } from './pasted.js';
 import { Recall, Search } from './recall.js';
 import { View } from './view.js';
-
-export interface Input extends NodeJS.ReadableStream {
-  readonly isTTY?: boolean;
-  setRawMode?(raw: boolean): unknown;
-}
+import { drawable, placeAfter } from './width.js';
 
 export interface Output extends NodeJS.WritableStream {
   readonly columns?: number;
+  readonly rows?: number;
 }
 
 /** What helps at a line while it is typed. */
 export interface Assistance {
   /** Lines typed before, newest first. */
   readonly history: readonly string[];
-  /** Tab: what to enter in the place of nothing. @param again the line is as it was at the last Tab */
-  complete(before: string, again: boolean): Promise<string | Listing>;
-  /** A question mark where a word begins; undefined if it is a character like any other there. */
-  explain(before: string): Promise<Listing> | undefined;
-}
-
-/** Text to be shown below the line, which is then drawn again. */
-export interface Listing {
-  readonly list: string;
+  readonly paint: Paint;
+  /** Tab: the text that all candidates add, and their menu if there are several. */
+  complete(before: string): Promise<{ readonly common: string; readonly menu?: Menu }>;
+  /**
+   * A question mark; undefined if it is a character like any other there.
+   * @param isPasted more input has arrived with it
+   */
+  explain(before: string, isPasted: boolean): Promise<Menu> | undefined;
 }
 
 /** A line; or Ctrl-C, or the end of input (also Ctrl-D where nothing is typed). */
 export type Answer = { readonly line: string } | 'interrupted' | 'end';
 
-const PASTE_ON = '\u001b[?2004h';
-const PASTE_OFF = '\u001b[?2004l';
+/** What is on the screen: a prompt, a line with the cursor in it, and rows below them. */
+type Frame = readonly [prompt: string, line: Line, below?: readonly string[]];
 
-/**
- * Reads lines from a terminal, with the keys that people know from readline. Between lines the
- * terminal is given back, so that Ctrl-C ends what runs; what is typed meanwhile is kept.
- */
+/** Reads lines from a terminal, with the keys that people know from readline. Between lines it gives the terminal back. */
 export class Editor {
-  private readonly decoder = new KeyDecoder();
-  private readonly keys: Key[] = [];
+  private readonly keyboard: Keyboard;
   private readonly pasted = new PastedLines();
-  private wake: (() => void) | undefined;
-  private closed = false;
-  private reading = false;
-  private editing: Editing = BLANK;
-  private prompt = '';
   private readonly view: View;
-  /** Ctrl-C while no line is read. */
-  onInterrupt: (() => void) | undefined;
+  private editing: Editing = BLANK;
+  private prompt = (): string => '';
+  private paint = PLAIN;
+  private menu: Menu | undefined;
+  /** Shown instead of the line being edited. */
+  private overlay: (() => Frame) | undefined;
+  private drawn: Frame = ['', EMPTY];
+  private readonly announcements: string[] = [];
 
   constructor(
-    private readonly input: Input,
+    input: Input,
     private readonly output: Output,
   ) {
-    this.view = new View(
-      (text) => this.write(text),
-      () => output.columns || 80,
-    );
-    input.on('data', this.take);
-    input.on('end', this.end);
-    input.on('error', this.end);
-    output.on('resize', this.resized);
-    output.on('error', this.end);
+    const write = (text: string): void => {
+      if (!this.ended) output.write(text);
+    };
+    this.keyboard = new Keyboard(input, write);
+    this.view = new View(write, () => this.size.columns);
+    output.on('resize', this.resized).on('error', this.keyboard.end);
     process.on('SIGCONT', this.resumed);
-    input.pause();
+  }
+
+  get size(): Size {
+    return { columns: this.output.columns || 80, rows: this.output.rows || 24 };
   }
 
   /** Nobody is there any more. */
   get ended(): boolean {
-    return this.closed && this.keys.length === 0 && this.pasted.isEmpty;
+    return this.keyboard.closed && this.keyboard.keys.length === 0 && this.pasted.isEmpty;
+  }
+
+  /** Ctrl-C while no line is read. */
+  set onInterrupt(listener: (() => void) | undefined) {
+    this.keyboard.onInterrupt = listener;
   }
 
   close(): void {
-    this.input.off('data', this.take).off('end', this.end).off('error', this.end).pause();
-    this.output.off('resize', this.resized).off('error', this.end);
+    this.keyboard.close();
+    this.output.off('resize', this.resized).off('error', this.keyboard.end);
     process.off('SIGCONT', this.resumed);
   }
 
-  private readonly take = (chunk: Buffer | string): void => {
-    for (const key of this.decoder.decode(chunk)) {
-      if (key.name === 'ctrl-c' && !this.reading) this.onInterrupt?.();
-      else this.keys.push(key);
-    }
-    this.wake?.();
-  };
-
   /** The terminal has gone. */
   hangUp(): void {
-    this.keys.length = 0;
+    this.keyboard.keys.length = 0;
     this.pasted.clear();
-    this.end();
-    this.onInterrupt?.();
+    this.keyboard.end();
+    this.keyboard.onInterrupt?.();
   }
 
-  private readonly end = (): void => {
-    this.closed = true;
-    this.wake?.();
-  };
-
   private readonly resized = (): void => {
-    if (!this.reading) return;
-    this.view.rewrapped(this.prompt, this.editing.line);
+    if (!this.keyboard.isHeld) return;
+    const [prompt, line] = this.drawn;
+    this.view.rewrapped(prompt, line);
     this.draw();
   };
 
   /** After Ctrl-Z, the user's shell has had the terminal. */
   private readonly resumed = (): void => {
-    if (!this.reading) return;
-    this.hold();
-    this.view.begin();
-    this.draw();
+    if (this.keyboard.isHeld) this.begin();
   };
 
-  /** Read one line. @param help without it, keys only edit: for answers to questions */
-  async read(prompt: string, help?: Assistance): Promise<Answer> {
-    this.prompt = prompt;
-    this.editing = { ...BLANK, killed: this.editing.killed };
-    this.reading = true;
-    this.hold();
+  private begin(): void {
+    this.keyboard.hold();
     this.view.begin();
     this.draw();
+  }
+
+  /**
+   * Read one line.
+   * @param prompt a function if it changes meanwhile; `refresh` then shows it
+   * @param help without it, keys only edit: for answers to questions
+   */
+  async read(prompt: string | (() => string), help?: Assistance): Promise<Answer> {
+    this.prompt = typeof prompt === 'string' ? () => prompt : prompt;
+    this.paint = help?.paint ?? PLAIN;
+    this.editing = { ...BLANK, killed: this.editing.killed };
+    this.begin();
     try {
       return await this.answer(help);
     } finally {
-      this.reading = false;
-      this.release();
+      this.menu = undefined;
+      this.keyboard.release();
     }
+  }
+
+  /** Show rows that fit the screen until q or Ctrl-C is pressed, and leave the last ones there. */
+  async display(rows: () => readonly string[]): Promise<void> {
+    this.overlay = () => {
+      const [first = '', ...below] = rows();
+      return [first, EMPTY, below];
+    };
+    this.begin();
+    try {
+      for (let key = await this.keyboard.next(); key; key = await this.keyboard.next()) {
+        if (key.text === 'q' || key.name === 'ctrl-c' || key.name === 'ctrl-d') break;
+      }
+      this.view.insertAbove(rows());
+    } finally {
+      this.overlay = undefined;
+      this.keyboard.release();
+    }
+  }
+
+  /** End `display` without a key, if it has not ended. */
+  endDisplay(): void {
+    if (this.overlay) this.keyboard.press({ name: 'ctrl-c', text: '' });
+  }
+
+  /** Draw again if the prompt, or what is displayed, has changed. */
+  refresh(): void {
+    if (this.keyboard.isHeld && (this.overlay || this.prompt() !== this.drawn[0])) this.draw();
+  }
+
+  /** Show a message above the line being typed; while a command has the terminal, above the next one. */
+  announce(message: string): void {
+    this.announcements.push(message);
+    if (this.keyboard.isHeld) this.draw();
   }
 
   /**
@@ -135,12 +163,13 @@ export class Editor {
    * prompt. Not every terminal marks what is pasted.
    */
   holdBack(isAnswer: (line: string) => boolean): void {
+    const { keys } = this.keyboard;
     for (;;) {
-      const end = this.keys.findIndex(({ name }) => name !== 'text' && name !== 'tab');
-      if (this.keys[end]?.name !== 'enter') return;
-      const line = this.keys.slice(0, end).reduce((typed, { text }) => typed + (text || ' '), '');
+      const end = keys.findIndex(({ name }) => name !== 'text' && name !== 'tab');
+      if (keys[end]?.name !== 'enter') return;
+      const line = keys.slice(0, end).reduce((typed, { text }) => typed + (text || ' '), '');
       if (line.trim() !== '' && isAnswer(line)) return;
-      this.keys.splice(0, end + 1);
+      keys.splice(0, end + 1);
       this.pasted.add([line, '']);
     }
   }
@@ -150,76 +179,41 @@ export class Editor {
     return this.pasted.clear();
   }
 
-  private hold(): void {
-    this.raw(true);
-    if (this.input.isTTY) this.write(PASTE_ON);
-    this.input.resume();
-  }
-
-  private raw(wanted: boolean): void {
-    try {
-      this.input.setRawMode?.(wanted);
-    } catch {
-      // The terminal has gone.
-      this.end();
-    }
-  }
-
-  private write(text: string): void {
-    if (!this.ended) this.output.write(text);
-  }
-
-  private release(): void {
-    if (this.input.isTTY) this.write(PASTE_OFF);
-    this.raw(false);
-    if (this.input.isTTY) this.input.pause();
-  }
-
-  private async next(): Promise<Key | undefined> {
-    while (this.keys.length === 0 && !this.closed) {
-      await new Promise<void>((resolve) => {
-        this.wake = resolve;
-      });
-    }
-    return this.keys.shift();
-  }
-
   private async answer(help: Assistance | undefined): Promise<Answer> {
     const recall = new Recall(help?.history ?? []);
-    let tabbed: string | undefined;
     if (help && !this.pasted.isEmpty) {
       const { text, isWhole } = this.pasted.take();
       this.put(lineOf(text));
       if (isWhole) return this.finished({ line: text });
     }
     for (;;) {
-      const key = await this.next();
+      const key = await this.keyboard.next();
       if (!key) return this.finished('end');
+      if (this.menu && this.handledByMenu(this.menu, key)) continue;
       const { text } = this.editing.line;
       switch (key.name) {
         case 'enter':
           return this.finished({ line: text });
         case 'ctrl-c':
-          this.view.finish(this.prompt, lineOf(`${text}\u0003`));
+          this.view.finish(this.prompt(), lineOf(`${text}\u0003`));
           return 'interrupted';
         case 'ctrl-d':
           if (text === '') return this.finished('end');
           break;
         case 'tab':
-          if (help) tabbed = await this.completed(help, tabbed);
+          if (help) await this.completed(help);
           continue;
         case 'ctrl-r':
           if (help) await this.searched(help.history);
           continue;
       }
-      tabbed = undefined;
       if (key.name === 'paste') this.paste(key.text, help === undefined);
       else if (!this.recalled(recall, key.name) && !(await this.explained(help, key))) this.press(key);
     }
   }
 
   private finished(answer: Answer): Answer {
-    this.view.finish(this.prompt, this.editing.line);
+    this.view.finish(this.prompt(), this.editing.line);
     return answer;
   }
 
@@ -243,18 +237,30 @@ export class Editor {
     this.put(insert(this.editing.line, first));
     if (isQuestion || more.length === 0) return;
     this.pasted.add(more);
-    this.keys.unshift({ name: 'enter', text: '' });
+    this.keyboard.keys.unshift({ name: 'enter', text: '' });
   }
 
   private suspend(): void {
-    this.release();
+    this.keyboard.release();
     process.kill(0, 'SIGTSTP');
     // Who leads a session of their own is not stopped.
-    this.resumed();
+    this.begin();
   }
 
   private draw(): void {
-    this.view.draw(this.prompt, this.editing.line);
+    if (this.announcements.length > 0) this.view.insertAbove(this.announcements.splice(0));
+    this.keyboard.wantsEscape = this.menu !== undefined;
+    this.drawn = this.overlay?.() ?? this.frame();
+    this.view.draw(...this.drawn);
+  }
+
+  private frame(): Frame {
+    const { menu, size } = this;
+    const prompt = this.prompt();
+    if (!menu) return [prompt, this.editing.line];
+    const line = insert(this.editing.line, menu.choices[menu.selected ?? -1]?.rest ?? '');
+    const room = size.rows - 1 - placeAfter(prompt + drawable(line.text), size.columns).row;
+    return [prompt, line, menuRows(menu, size, Math.max(0, room), this.paint)];
   }
 
   private put(line: Line): void {
@@ -266,8 +272,10 @@ export class Editor {
     const { text, cursor } = this.editing.line;
     const beginning = text.slice(0, cursor);
     let found: string | undefined;
-    if (key === 'up' || key === 'ctrl-p') found = recall.older(text);
-    else if (key === 'down' || key === 'ctrl-n') found = recall.newer(text);
+    if (key === 'up') found = recall.older(text, recall.prefix(text));
+    else if (key === 'down') found = recall.newer(text, recall.prefix(text));
+    else if (key === 'ctrl-p') found = recall.older(text);
+    else if (key === 'ctrl-n') found = recall.newer(text);
     else if (key === 'page-up') found = recall.older(text, beginning);
     else if (key === 'page-down') found = recall.newer(text, beginning);
     else if (key === 'alt-<') found = recall.oldest(text);
@@ -285,48 +293,67 @@ export class Editor {
     return true;
   }
 
-  /** @returns the line, if Tab again is to list what there is */
-  private async completed(help: Assistance, tabbed: string | undefined): Promise<string> {
+  private get beforeCursor(): string {
     const { text, cursor } = this.editing.line;
-    const before = text.slice(0, cursor);
-    const more = await help.complete(before, tabbed === before);
-    if (typeof more === 'string') this.put(insert(this.editing.line, more));
-    else this.list(more);
-    return this.editing.line.text.slice(0, this.editing.line.cursor);
+    return text.slice(0, cursor);
+  }
+
+  private async completed(help: Assistance): Promise<void> {
+    // Indentation, pasted into a terminal that does not mark pastes.
+    if (this.beforeCursor.trim() === '' && this.keyboard.keys.length > 0) return;
+    const { common, menu } = await help.complete(this.beforeCursor);
+    this.menu = menu;
+    this.put(insert(this.editing.line, common));
   }
 
   private async explained(help: Assistance | undefined, key: Key): Promise<boolean> {
     if (key.name !== 'text' || key.text !== '?') return false;
-    const { text, cursor } = this.editing.line;
-    const listing = await help?.explain(text.slice(0, cursor));
-    if (!listing) return false;
-    this.list(listing);
-    return true;
+    this.menu = await help?.explain(this.beforeCursor, this.keyboard.keys.length > 0);
+    if (this.menu) this.draw();
+    return this.menu !== undefined;
   }
 
-  private list({ list }: Listing): void {
-    if (list === '') return;
-    this.view.finish(this.prompt, this.editing.line);
-    this.write(list.replaceAll('\n', '\r\n'));
-    this.draw();
+  /** A key that is not for the menu accepts the selection and closes it. @returns false if the key has more to do */
+  private handledByMenu(menu: Menu, key: Key): boolean {
+    const choice = menu.choices[menu.selected ?? -1];
+    // A second question mark enters one.
+    const isLiteral = !choice && key.text === '?' && menu.heading.length > 0;
+    const isTyped = !choice && key.name === 'text' && key.text !== '?';
+    this.menu = isTyped ? narrowed(menu, key.text) : moved(menu, key.name, this.size.columns);
+    // With one choice left, Tab completes it.
+    if (key.name === 'tab' && !choice && menu.choices.length === 1) this.menu = undefined;
+    if (isTyped || isLiteral) this.press(key);
+    else if (this.menu || key.name === 'escape' || key.name === 'ctrl-g') this.draw();
+    else if (choice && key.name === 'enter')
+      this.put(insert(this.editing.line, choice.rest + (choice.open ? '' : ' ')));
+    else {
+      if (choice) this.put(insert(this.editing.line, choice.rest));
+      else this.draw();
+      return false;
+    }
+    return true;
   }
 
   /** Ctrl-R: any key that does not belong to the search takes what was found, and does what it does. */
   private async searched(history: readonly string[]): Promise<void> {
     const search = new Search(history);
-    for (;;) {
+    this.overlay = () => {
       const found = search.found ?? '';
-      this.view.draw(search.prompt, { text: found, cursor: Math.max(0, found.indexOf(search.text)) });
-      const key = await this.next();
+      return [search.prompt, { text: found, cursor: Math.max(0, found.indexOf(search.text)) }];
+    };
+    for (;;) {
+      this.draw();
+      const key = await this.keyboard.next();
       if (key?.name === 'ctrl-r') search.older();
       else if (key?.name === 'ctrl-s') search.newer();
       else if (key?.name === 'text' || key?.name === 'paste') search.seek(search.text + key.text);
       else if (key?.name === 'backspace' || key?.name === 'ctrl-h') search.seek(search.text.slice(0, -1));
       else {
+        this.overlay = undefined;
         const given = key?.name === 'ctrl-g' || key?.name === 'ctrl-c' || search.found === undefined;
         if (given) this.draw();
         else this.put(lineOf(search.found));
-        if (key && key.name !== 'ctrl-g' && key.name !== 'ctrl-c') this.keys.unshift(key);
+        if (key && key.name !== 'ctrl-g' && key.name !== 'ctrl-c') this.keyboard.keys.unshift(key);
         return;
       }
     }

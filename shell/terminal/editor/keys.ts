@@ -7,11 +7,19 @@ export interface Key {
   readonly text: string;
 }
 
-const ESCAPE = '\u001b';
+export const ESCAPE = '\u001b';
 const PASTE_END = `${ESCAPE}[201~`;
 
 /** Final letters of sequences, and numbers of those that end in a tilde. */
-const LETTERS: Record<string, string> = { A: 'up', B: 'down', C: 'right', D: 'left', H: 'home', F: 'end' };
+const LETTERS: Record<string, string> = {
+  A: 'up',
+  B: 'down',
+  C: 'right',
+  D: 'left',
+  H: 'home',
+  F: 'end',
+  Z: 'shift-tab',
+};
 const NUMBERS: Record<string, string> = {
   1: 'home',
   3: 'delete',

@@ -9,6 +9,12 @@ export class Recall {
   /** @param lines newest first */
   constructor(private readonly lines: readonly string[]) {}
 
+  /** What the user typed, as opposed to recalled. Editing a recalled line starts a new search. */
+  prefix(current: string): string {
+    if (current !== this.lines[this.at]) [this.at, this.typed] = [-1, current];
+    return this.typed;
+  }
+
   /** An older line, or one that begins as the line typed does; undefined if there is none. */
   older(current: string, beginning = ''): string | undefined {
     if (this.at < 0) this.typed = current;

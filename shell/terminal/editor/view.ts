@@ -1,6 +1,10 @@
 import type { Line } from './line.js';
 import { drawable, placeAfter } from './width.js';
 
+/** Synchronized output: a terminal that knows it shows many rows at once, without flicker. */
+const FRAME_START = '\u001b[?2026h';
+const FRAME_END = '\u001b[?2026l';
+
 /** A prompt and a line, drawn on a terminal, over as many of its lines as they need. */
 export class View {
   /** Line of the terminal that the cursor is on, counted from that of the prompt. */
@@ -18,24 +22,27 @@ export class View {
     this.shown = '';
   }
 
-  draw(prompt: string, { text, cursor }: Line): void {
+  /** @param below rows under the line, each narrower than the terminal */
+  draw(prompt: string, { text, cursor }: Line, below: readonly string[] = []): void {
     const whole = prompt + drawable(text);
     const ahead = prompt + drawable(text.slice(0, cursor));
     const columns = this.columns();
     const [end, at] = [placeAfter(whole, columns), placeAfter(ahead, columns)];
     const typed = whole.slice(this.shown.length);
-    const appended = whole === ahead && this.shown !== '' && whole.startsWith(this.shown);
+    const isPlain = whole === ahead && below.length === 0;
+    const appended = isPlain && this.shown !== '' && whole.startsWith(this.shown);
     if (appended && end.row === this.row && end.column > 0) this.write(typed);
     else {
       // A line that ends at the margin leaves the cursor there: a blank takes it to the next line.
       const turn = end.column === 0 && whole !== '' ? ' \r' : '';
-      this.write(
-        `${this.home()}${whole}${turn}${up(end.row - at.row)}\r${at.column > 0 ? `\u001b[${at.column}C` : ''}`,
-      );
+      const drawn = [whole + turn, ...below].join('\n').replaceAll('\n', '\r\n');
+      const back = `${up(end.row + below.length - at.row)}\r${at.column > 0 ? `\u001b[${at.column}C` : ''}`;
+      const frame = this.home() + drawn + back;
+      this.write(below.length > 0 ? FRAME_START + frame + FRAME_END : frame);
     }
     this.row = at.row;
     // What stands after the cursor must be drawn anew when something is typed before it.
-    this.shown = whole === ahead ? whole : '';
+    this.shown = isPlain ? whole : '';
   }
 
   /** Leave the line as it is drawn, and go on below it. */
@@ -49,6 +56,12 @@ export class View {
   rewrapped(prompt: string, { text, cursor }: Line): void {
     this.row = placeAfter(prompt + drawable(text.slice(0, cursor)), this.columns()).row;
     this.shown = '';
+  }
+
+  /** Write lines where the prompt was; it is drawn below them next. */
+  insertAbove(lines: readonly string[]): void {
+    this.write(this.home() + lines.map((line) => `${line}\r\n`).join(''));
+    this.begin();
   }
 
   clearScreen(): void {

@@ -29,8 +29,18 @@ const CONTROLS = /[\x00-\x1f\x7f]/g;
 export const drawable = (text: string): string =>
   text.replace(CONTROLS, (control) => `^${String.fromCharCode(control.charCodeAt(0) ^ 64)}`);
 
-/** Where the cursor is after a text has been written from the first column, lines being wrapped. */
+const COLOR = /\u001b\[[\d;]*m/g;
+
+/** Where the cursor is after a text has been written from the first column. It may have colours and line breaks. */
 export function placeAfter(text: string, columns: number): { row: number; column: number } {
+  const places = text.split('\n').map((line) => placeAfterLine(line.replace(COLOR, ''), columns));
+  const { row, column } = places.pop() ?? { row: 0, column: 0 };
+  // After a line that ends at the margin, the break adds no row.
+  const above = places.reduce((sum, end) => sum + end.row + (end.column === 0 && end.row > 0 ? 0 : 1), 0);
+  return { row: above + row, column };
+}
+
+function placeAfterLine(text: string, columns: number): { row: number; column: number } {
   let [row, column] = [0, 0];
   if (ASCII.test(text)) return { row: Math.floor(text.length / columns), column: text.length % columns };
   for (const character of characters(text)) {
@@ -53,4 +63,36 @@ export function clipped(text: string, columns: number): string {
     clip += character;
   }
   return `${clip}…`;
+}
+
+export const padded = (text: string, columns: number): string => text + ' '.repeat(Math.max(0, columns - width(text)));
+
+/** A line broken at spaces, each part with its indentation. */
+export function wrapped(line: string, columns: number): string[] {
+  const indent = line.slice(0, line.length - line.trimStart().length);
+  const [first, ...words] = line.trim().split(' ');
+  const lines = [indent + first];
+  for (const word of words) {
+    const longer = `${lines.at(-1)} ${word}`;
+    if (width(longer) <= columns) lines[lines.length - 1] = longer;
+    else lines.push(indent + word);
+  }
+  return lines.map((each) => clipped(each, columns));
+}
+
+const TAB_COLUMNS = 8;
+
+/** A line that may have colours and tabs, as rows of at most this width. A longer one loses its colours. */
+export function folded(line: string, columns: number): string[] {
+  const spaced = line
+    .split('\t')
+    .reduce((text, part) => text + ' '.repeat(TAB_COLUMNS - (width(text.replace(COLOR, '')) % TAB_COLUMNS)) + part);
+  const plain = spaced.replace(COLOR, '');
+  if (width(plain) <= columns) return [spaced];
+  const rows = [''];
+  for (const character of characters(plain)) {
+    if (width(rows.at(-1) + character) > columns) rows.push(character);
+    else rows[rows.length - 1] += character;
+  }
+  return rows;
 }

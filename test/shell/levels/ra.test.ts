@@ -166,5 +166,5 @@ t.test('completion knows the parameters and operations of agents', async (t) => 
     );
   }
   const { candidates } = await complete(session, 'configure primitive x Thing params i');
-  t.match(candidates, [{ text: 'ip=', about: 'Address (required)' }]);
+  t.match(candidates, [{ text: 'ip=', about: '(required) Address' }]);
 });

@@ -268,3 +268,20 @@ t.test('a configuration that is not valid can be looked at and mended', async (t
   t.ok(await run('configure delete vip-on-alpha'), output());
   t.notMatch(saved(), /nonsense/);
 });
+
+t.test('help searches all levels', async (t) => {
+  const { run, output } = bench(t.testdir());
+  t.ok(await run('help why'));
+  t.match(output(), 'Usage:\n\n  resource why <rsc>');
+  t.ok(await run('help stop'));
+  t.match(output(), /^ {2}cluster stop +\S.*^ {2}resource stop +Stop resources$/ms);
+  t.ok(await run('help stickiness'));
+  t.match(output(), /^ {2}meta resource-stickiness +\S/);
+  t.equal(await run('help nonsense'), false);
+});
+
+t.test('the first statement after a commit finds the provider of its agent', async (t) => {
+  const { run, output } = bench(t.testdir({ ocf: { 'resource.d': { own: { Mine: '' } } } }));
+  await run('configure', 'property batch-limit=1', 'commit', 'primitive m Mine', 'show m');
+  t.equal(output(), 'primitive m ocf:own:Mine\n');
+});

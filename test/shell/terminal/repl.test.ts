@@ -86,10 +86,10 @@ t.test('Tab lists what there is', async (t) => {
   const on = bench(t.testdir());
   const { screen } = await person(on, [
     ['# ', `configure show v${TAB}${TAB}`],
-    [/vip-on-alpha.*# /s, `${CTRL_C}`],
+    ['> vip', `${CTRL_C}`],
     [/\^C.*# /s, `quit${ENTER}`],
   ]);
-  t.match(screen, /vip\s+vip-on-alpha/);
+  t.match(screen, /vip +ocf:heartbeat:IPaddr2 +vip-on-alpha +location/);
 });
 
 t.test('the prompt names the shadow copy', async (t) => {
@@ -103,11 +103,11 @@ t.test('the prompt names the shadow copy', async (t) => {
 t.test('a question mark tells what could stand there', async (t) => {
   const { screen, typed } = await person(bench(t.testdir()), [
     ['(live/host)# ', '?'],
-    [/configure +Cluster configuration[\s\S]*host\)# /, 'configure show ?'],
-    [/vip-on-alpha[\s\S]*host\)# /, `vi?${ENTER}`],
-    ['(live/host)# ', `quit${ENTER}`],
+    [/configure +Cluster configuration/, 'configure show ?'],
+    ['vip-on-alpha', `vi?${ENTER}`],
+    [/\r\n.*host\)# \r\u001b\[\d+C$/s, `quit${ENTER}`],
   ]);
-  t.match(screen, /status +\S/);
+  t.match(screen, 'Usage: show ');
   t.same(typed, ['configure show vi?', 'quit'], 'within a word it is what was typed');
 });
 

@@ -1,41 +1,80 @@
 import { isTrue } from '../../../cib/options/boolean.js';
 import { FENCING_PARAMETERS } from '../../../cib/options/fencing.js';
+import { PRIMITIVE_META } from '../../../cib/options/primitive.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { checkOperations, checkParameters } from '../../../daemon/agents/check.js';
-import { agentFile } from '../../../daemon/agents/list.js';
+import { type AgentFinding, checkOperations, checkParameters } from '../../../daemon/agents/check.js';
+import { agentFile, providers, standards, types } from '../../../daemon/agents/list.js';
 import type { AgentMetadata } from '../../../daemon/agents/metadata.js';
-import { agentName, agentText, type Environment } from '../../../daemon/agents/name.js';
+import { type AgentName, agentName, agentText, type Environment } from '../../../daemon/agents/name.js';
 import { readAgent } from '../../../daemon/agents/read.js';
+import { nearest } from '../../command/suggest.js';
 import type { ConfiguredObject } from '../objects.js';
 import { withTemplate } from '../workspace/template.js';
 import type { Workspace } from '../workspace/workspace.js';
-import { type CheckFinding, error, warning } from './finding.js';
+import type { CheckOptions } from './check.js';
+import { type CheckFinding, didYouMean, error, warning } from './finding.js';
 
 /** What an agent is asked to say to a primitive or template. */
 export async function checkAgent(
   workspace: Workspace,
   { element }: ConfiguredObject,
-  env: Environment,
-  ignoreMissing: boolean,
+  { env, ignoreMissing, isLocal }: CheckOptions,
 ): Promise<CheckFinding[]> {
   const resource = withTemplate(workspace, element);
-  if (!resource) return [error(`${element.get('template')}: no such resource template`)];
+  if (!resource) return [missingTemplate(workspace, element.get('template') ?? '')];
   const agent = agentOf(resource);
   const metadata = await metadataOf(agent, env);
   if (!metadata) {
     // In an asymmetric cluster, the agent may well be on other hosts only.
-    const missing = ignoreMissing || !isSymmetric(workspace);
-    const problem = agentFile(agent, env) === undefined ? 'no such resource agent' : 'returned no valid meta-data';
-    return missing ? [] : [error(`${agentText(agent)}: ${problem}`)];
+    if (ignoreMissing || !isSymmetric(workspace)) return [];
+    if (agentFile(agent, env) !== undefined) return [error(`${agentText(agent)}: returned no valid meta-data`)];
+    return [{ ...error(`${agentText(agent)}: no such resource agent`), hint: didYouMean(nearestAgent(agent, env)) }];
   }
   const common = agent.standard === 'stonith' ? FENCING_PARAMETERS.options : [];
   return [
-    ...checkOperations(resource, metadata, defaultTimeout(workspace)),
-    ...checkParameters(resource, metadata, common).filter(
-      ({ text }) => element.name === 'primitive' || !text.includes('required parameter'),
-    ),
+    ...checkOperations(resource, metadata, isLocal ? undefined : defaultTimeout(workspace)).map(hinted),
+    ...checkParameters(resource, metadata, common)
+      .filter(({ isIncomplete }) => element.name === 'primitive' || !isIncomplete)
+      .map(hintedParameter),
   ];
+}
+
+function missingTemplate(workspace: Workspace, name: string): CheckFinding {
+  const ids = workspace.ofKind('rsc_template').map(({ id }) => id);
+  return { ...error(`${name}: no such resource template`), hint: didYouMean(nearest(name, ids)), isIncomplete: true };
+}
+
+const hinted = ({ unknown, ...finding }: AgentFinding): CheckFinding =>
+  unknown ? { ...finding, hint: didYouMean(nearest(unknown.name, [...unknown.known])) } : finding;
+
+/** A mistyped keyword of crm syntax is read as a parameter. */
+const KEYWORDS = ['params', 'meta', 'op', 'utilization'];
+
+function hintedParameter({ unknown, ...finding }: AgentFinding): CheckFinding {
+  if (!unknown) return finding;
+  if (PRIMITIVE_META.options.some(({ name }) => name === unknown.name)) {
+    return { ...finding, hint: 'it is a meta attribute: put it after `meta`' };
+  }
+  return { ...finding, hint: didYouMean(nearest(unknown.name, [...unknown.known, ...KEYWORDS])) };
+}
+
+/** The installed agent with the most similar type; among equals, that of the same class and provider. */
+function nearestAgent(agent: AgentName, env: Environment): string | undefined {
+  const installed = standards(env).flatMap((standard) =>
+    (standard === 'ocf' ? providers(env) : [undefined]).flatMap((provider) =>
+      types(standard, provider, env).map((type) => agentName(standard, provider, type)),
+    ),
+  );
+  const likeness = ({ standard, provider }: AgentName): number =>
+    Number(standard === agent.standard) + Number(provider === agent.provider);
+  installed.sort((a, b) => likeness(b) - likeness(a));
+  const type = nearest(
+    agent.type,
+    installed.map((each) => each.type),
+  );
+  const alike = installed.filter((each) => each.type === type).map(agentText);
+  return nearest(agentText(agent), alike) ?? alike[0];
 }
 
 export const agentOf = (resource: Element) =>

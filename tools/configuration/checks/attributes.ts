@@ -1,9 +1,11 @@
 import { CLUSTER_OPTIONS } from '../../../cib/options/cluster.js';
 import { PRIMITIVE_META } from '../../../cib/options/primitive.js';
 import type { Element } from '../../../cib/xml/element.js';
+import { nearest } from '../../command/suggest.js';
 import { isInterval } from '../interval.js';
 import type { ConfiguredObject } from '../objects.js';
-import { type CheckFinding, error, warning } from './finding.js';
+import { type CheckFinding, didYouMean, error, warning } from './finding.js';
+import { isRefused, replacementOf } from './retired.js';
 
 const OPTIONS = new Set([
   ...CLUSTER_OPTIONS.options.flatMap(({ name, alias }) => [name, alias ?? name]),
@@ -45,7 +47,8 @@ export function checkDurations({ id, element }: ConfiguredObject): CheckFinding[
     DURATIONS.flatMap((name) => {
       const value = op.get(name);
       if (value === undefined || isInterval(value)) return [];
-      return [error(`${id}: ${name} of ${op.get('name')} is not a valid duration: ${value}`)];
+      const text = `${id}: ${name} of ${op.get('name')} is not a valid duration: ${value}`;
+      return [{ ...error(text), hint: 'expected a time such as 30s, 5min or 1h' }];
     }),
   );
 }
@@ -53,5 +56,15 @@ export function checkDurations({ id, element }: ConfiguredObject): CheckFinding[
 const unknown = (id: string, set: Element, known: ReadonlySet<string>): CheckFinding[] =>
   [...set.elements('nvpair')].flatMap((pair) => {
     const name = pair.get('name');
-    return name === undefined || known.has(name) ? [] : [warning(`${id}: unknown attribute '${name}'`)];
+    // The validation reports what the schema refuses.
+    if (name === undefined || known.has(name) || isRefused(pair)) return [];
+    return [{ ...warning(`${id}: unknown attribute '${name}'`), hint: hintFor(pair, name, known) }];
   });
+
+function hintFor(pair: Element, name: string, known: ReadonlySet<string>): string | undefined {
+  const replacement = replacementOf(pair);
+  if (replacement) return `it is retired; ${replacement}`;
+  if (known !== OPTIONS && CLONE_META.includes(name)) return 'only a clone has it';
+  if (known === OPTIONS && OF_RESOURCES.includes(name)) return 'it is a meta attribute: set it in `rsc_defaults`';
+  return didYouMean(nearest(name, [...known]));
+}

@@ -11,22 +11,26 @@ export interface CheckOptions {
   readonly agents: boolean;
   /** It is fine if an agent is not there to be asked. */
   readonly ignoreMissing: boolean;
+  /** Leave out the checks that cost a pass over all objects. */
+  readonly isLocal?: boolean;
 }
 
 /** Look at objects for what the schema does not forbid, in the order of their ids. */
 export async function check(
   workspace: Workspace,
   objects: readonly ConfiguredObject[],
-  { env, agents, ignoreMissing }: CheckOptions,
+  options: CheckOptions,
 ): Promise<CheckFinding[]> {
+  const { env, agents, isLocal } = options;
   const findings: CheckFinding[] = [];
   const byAgents = agents ? await import('./agents.js') : undefined;
   const ids = new Set(objects.filter(({ kind }) => kind.name === 'primitive').map(({ id }) => id));
-  if (byAgents && ids.size > 0) findings.push(...(await byAgents.checkUnique(workspace, ids, env)));
+  if (byAgents && !isLocal && ids.size > 0) findings.push(...(await byAgents.checkUnique(workspace, ids, env)));
   for (const object of [...objects].sort((a, b) => (a.id < b.id ? -1 : a.id > b.id ? 1 : 0))) {
-    findings.push(...checkNames(object), ...checkDurations(object), ...checkReferences(workspace, object));
+    findings.push(...checkNames(object), ...checkDurations(object));
+    if (!isLocal) findings.push(...checkReferences(workspace, object));
     if (byAgents && ['primitive', 'rsc_template'].includes(object.kind.name)) {
-      findings.push(...(await byAgents.checkAgent(workspace, object, env, ignoreMissing)));
+      findings.push(...(await byAgents.checkAgent(workspace, object, options)));
     }
   }
   return findings;

@@ -2,6 +2,10 @@
 export interface CheckFinding {
   readonly level: 'error' | 'warning';
   readonly text: string;
+  /** What was probably meant, or what to use instead. */
+  readonly hint?: string | undefined;
+  /** A later statement may supply what is missing. */
+  readonly isIncomplete?: boolean;
   /** It stops a commit, however it is called. */
   readonly serious?: boolean;
   /** The resources that it is about, if it stays the same problem as long as no other one joins them. */
@@ -10,3 +14,7 @@ export interface CheckFinding {
 
 export const error = (text: string): CheckFinding => ({ level: 'error', text });
 export const warning = (text: string): CheckFinding => ({ level: 'warning', text });
+
+export const didYouMean = (name: string | undefined): string | undefined => name && `did you mean ${name}?`;
+
+export const withHint = ({ text, hint }: CheckFinding): string => (hint ? `${text} (${hint})` : text);

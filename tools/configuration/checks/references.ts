@@ -1,9 +1,10 @@
 import type { Element } from '../../../cib/xml/element.js';
+import { nearest } from '../../command/suggest.js';
 import type { ConfiguredObject } from '../objects.js';
 import { isConstraint, resourcesOf } from '../workspace/constraints.js';
 import { withTemplate } from '../workspace/template.js';
 import type { Workspace } from '../workspace/workspace.js';
-import { type CheckFinding, warning } from './finding.js';
+import { type CheckFinding, didYouMean, warning } from './finding.js';
 
 /** References to what is not there, or not what it should be. */
 export function checkReferences(workspace: Workspace, { id, element }: ConfiguredObject): CheckFinding[] {
@@ -16,17 +17,26 @@ export function checkReferences(workspace: Workspace, { id, element }: Configure
   ];
 }
 
+const missing = (subject: string, name: string, known: readonly string[]): CheckFinding => ({
+  ...warning(`${subject} does not exist`),
+  hint: didYouMean(nearest(name, known)),
+  isIncomplete: true,
+});
+
+const idsIn = ({ objects }: Workspace): string[] => objects.map(({ id }) => id);
+
 /** A tag may stand for anything that has an id. */
 const checkTag = (workspace: Workspace, id: string, tag: Element): CheckFinding[] =>
   tag.elements('obj_ref').flatMap((reference) => {
     const named = reference.get('id') ?? '';
-    return workspace.find(named) ? [] : [warning(`${id}: object ${named} does not exist`)];
+    return workspace.find(named) ? [] : [missing(`${id}: object ${named}`, named, idsIn(workspace))];
   });
 
 function checkLocation(workspace: Workspace, id: string, location: Element): CheckFinding[] {
   const findings: CheckFinding[] = [];
   const mention = (node: string | undefined) => {
-    if (node && !workspace.isNode(node)) findings.push(warning(`${id}: referenced node ${node} does not exist`));
+    if (node && !workspace.isNode(node))
+      findings.push(missing(`${id}: referenced node ${node}`, node, workspace.allNodes));
   };
   mention(location.get('node'));
   const pattern = location.get('rsc-pattern');
@@ -54,7 +64,7 @@ const CONTAINERS = new Set(['clone', 'master', 'bundle']);
 
 function checkSubject(workspace: Workspace, id: string, constraint: Element, resource: string): CheckFinding[] {
   const parent = workspace.findResource(resource)?.element.parent?.name ?? '';
-  if (!workspace.findResource(resource)) return [warning(`${id}: resource ${resource} does not exist`)];
+  if (!workspace.findResource(resource)) return [missing(`${id}: resource ${resource}`, resource, idsIn(workspace))];
   if (parent === 'group' && constraint.name === 'rsc_colocation') {
     return [warning(`${id}: resource ${resource} is grouped, constraints should apply to the group`)];
   }
@@ -73,7 +83,7 @@ function checkTopology(workspace: Workspace, id: string, topology: Element): Che
       .map((target) => warning(`${id}: target ${target} not a node`)),
     ...devices.flatMap((device) => {
       const found = workspace.findResource(device)?.element;
-      if (!found) return [warning(`${id}: resource ${device} does not exist`)];
+      if (!found) return [missing(`${id}: resource ${device}`, device, idsIn(workspace))];
       const fences = found.name === 'primitive' && withTemplate(workspace, found)?.get('class') === 'stonith';
       return fences ? [] : [warning(`${id}: ${device} not a stonith resource`)];
     }),

@@ -27,8 +27,8 @@ const valuesBy = (roles: readonly string[]): Readonly<Record<string, Values>> =>
   acl_permission: { kind: ['read', 'write', 'deny'] },
 });
 
-/** A line for each attribute that has a value which it cannot have. */
-export function impossibleValues(cib: Element): string[] {
+/** A line for each attribute that has a value which it cannot have. @param part of the CIB, if not all of it */
+export function impossibleValues(cib: Element, part = cib.child('configuration')): string[] {
   const schema = cib.get('validate-with');
   const promoted = !isKnown(schema) || schema === 'none' || compareSchemas(schema, 'pacemaker-3.7') >= 0;
   const table = valuesBy(promoted || schema === LATEST_SCHEMA ? ROLES : OLD_ROLES);
@@ -43,7 +43,6 @@ export function impossibleValues(cib: Element): string[] {
     }
     for (const child of element.elements()) visit(child, id);
   };
-  const configuration = cib.child('configuration');
-  if (configuration) visit(configuration, '');
+  if (part) visit(part, '');
   return faults;
 }

@@ -3,6 +3,7 @@ import { isGoneOption, renewOption } from '../../../cib/upgrade/from-3.10/option
 import { Element } from '../../../cib/xml/element.js';
 import { CLONE, LOCATION, MASTER, PROPERTY } from '../kinds.js';
 import type { DraftObject } from '../objects.js';
+import type { Remark } from './remove.js';
 
 /** The first schema without some of what people have written for years. */
 const WITHOUT_LEGACY = 'pacemaker-4.0';
@@ -17,20 +18,29 @@ const RENAMED: Readonly<Record<string, string>> = {
  * An object as the schema of its CIB has it, where guides say it as older ones did. It can become
  * several: a location constraint has one rule now.
  * @param schema value of `validate-with`
+ * @param warn takes a line for each retired property
  */
-export function modernized<Draft extends DraftObject>(draft: Draft, schema: string | undefined): Draft[] {
+export function modernized<Draft extends DraftObject>(
+  draft: Draft,
+  schema: string | undefined,
+  warn?: Remark,
+): Draft[] {
   if (!isKnown(schema) || schema === 'none' || compareSchemas(schema, WITHOUT_LEGACY) < 0) return [draft];
   const { kind, element } = draft;
   if (kind === MASTER) return [{ ...draft, kind: CLONE, element: promotableClone(element) }];
   if (kind === LOCATION) return oneRuleEach(element).map((part) => ({ ...draft, element: part }));
-  if (kind === PROPERTY) renewOptions(element);
+  if (kind === PROPERTY) renewOptions(element, warn);
   return [draft];
 }
 
-function renewOptions(set: Element): void {
+function renewOptions(set: Element, warn?: Remark): void {
   for (const pair of [...set.elements('nvpair')]) {
-    if (isGoneOption(pair.get('name'))) pair.remove();
-    else renewOption(pair);
+    const setting = (): string => `${pair.get('name')}=${pair.get('value')}`;
+    const written = setting();
+    if (isGoneOption(pair.get('name'))) {
+      pair.remove();
+      warn?.(`${written} is retired and has no replacement; it is left out`);
+    } else if (renewOption(pair)) warn?.(`${written} is retired; using ${setting()}`);
   }
 }
 

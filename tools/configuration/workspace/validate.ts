@@ -14,9 +14,11 @@ export async function validate(workspace: Pick<Workspace, 'cib'>): Promise<strin
   const { validateConfigured } = await import('../../../cib/schema/validate.js');
   const findings = await validateConfigured(workspace.cib);
   if (findings.length === 0) return [];
+  const { retiredOptions } = await import('../checks/retired.js');
   const told = [
     ...(await idsTakenTwice(workspace.cib)),
     ...impossibleValues(workspace.cib),
+    ...retiredOptions(workspace.cib),
     ...missingTargets(workspace.cib),
   ];
   return told.length > 0 ? told : findings.map(({ path, message }) => `${path}: ${message}`);

@@ -3,7 +3,7 @@ import type { Element } from '../../../cib/xml/element.js';
 import type { Environment } from '../../../daemon/agents/name.js';
 import type { CibClient } from '../../../daemon/clients/cib/client.js';
 import { changedObjects } from '../changes.js';
-import { type CheckFinding, warning } from '../checks/finding.js';
+import { type CheckFinding, warning, withHint } from '../checks/finding.js';
 import { KnownProblems } from '../checks/known.js';
 import { removalFindings } from '../checks/removals.js';
 import { stallFindings } from '../checks/stall.js';
@@ -139,6 +139,8 @@ const blocks = ({ level, serious }: CheckFinding, { strict }: CheckSettings): bo
   serious === true || (strict && level === 'error');
 
 function verdictOn(errors: readonly string[], all: readonly CheckFinding[], settings: CheckSettings): Verdict {
-  const findings = settings.isRegression ? all.filter(({ text }) => !text.includes('is deprecated')) : all;
+  const findings = settings.isRegression
+    ? all.filter(({ text }) => !text.includes('is deprecated'))
+    : all.map((finding) => ({ ...finding, text: withHint(finding) }));
   return { errors, findings, accepted: errors.length === 0 && !findings.some((finding) => blocks(finding, settings)) };
 }

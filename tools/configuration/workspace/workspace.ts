@@ -44,6 +44,7 @@ export class Workspace extends Configuration {
   private pending: Reversal[] = [];
   private checkpointed: Report | undefined;
   private readonly checkpoints: Checkpoint[] = [];
+  private expiredSteps = 0;
   private readonly undone: Checkpoint[] = [];
 
   /** @param base the CIB as it was read, without status; never changed */
@@ -95,6 +96,11 @@ export class Workspace extends Configuration {
     return this.touched;
   }
 
+  /** Ids of objects that were removed or renamed. */
+  get removed(): string[] {
+    return [...this.reported().removed].filter((id) => !this.find(id));
+  }
+
   /**
    * Change the configuration in any way. If `change` throws, everything is as it was: it works on a
    * copy, so the cost is that of the whole configuration.
@@ -132,20 +138,34 @@ export class Workspace extends Configuration {
     this.touched = undefined;
   }
 
-  /** Make the edits since the last checkpoint, if there are any, one step for `undo`. */
-  checkpoint(label: string): void {
+  /**
+   * Make the edits since the last checkpoint, if there are any, one step for `undo`.
+   * @returns the ids of the objects that this step made or changed
+   */
+  checkpoint(label: string): ReadonlySet<string> | undefined {
     const [first] = this.pending;
-    if (!first) return;
+    if (!first) return undefined;
+    let changed: ReadonlySet<string> | undefined;
     if (first instanceof Element && equal(first, this.cib)) {
       // The logged steps of other checkpoints refer to the elements of that tree.
       this.lookup = new Lookup(first);
     } else {
       const checkpoint = { label, reversals: this.pending, report: this.checkpointed };
-      if (this.checkpoints.push(checkpoint) > MAX_UNDO_STEPS) this.checkpoints.shift();
+      if (this.checkpoints.push(checkpoint) > MAX_UNDO_STEPS) {
+        this.checkpoints.shift();
+        this.expiredSteps++;
+      }
+      changed = this.reported(this.checkpointed).changed;
       this.undone.length = 0;
     }
     this.pending = [];
     this.checkpointed = this.report;
+    return changed;
+  }
+
+  /** The number of steps that are staged, including those too old for `undo`. */
+  get steps(): number {
+    return this.expiredSteps + this.checkpoints.length;
   }
 
   /** @returns the label of the step; undefined if there is none */
@@ -179,10 +199,10 @@ export class Workspace extends Configuration {
     });
   }
 
-  /** What all edits together have reported. */
-  private reported(): { readonly changed: ReadonlySet<string>; readonly removed: ReadonlySet<string> } {
+  /** What all edits together have reported, or those after one. */
+  private reported(since?: Report): { readonly changed: ReadonlySet<string>; readonly removed: ReadonlySet<string> } {
     const reports: Report[] = [];
-    for (let report = this.report; report; report = report.earlier) reports.push(report);
+    for (let report = this.report; report && report !== since; report = report.earlier) reports.push(report);
     const [changed, removed] = [new Set<string>(), new Set<string>()];
     for (const report of reports.reverse()) {
       for (const id of report.removed) {

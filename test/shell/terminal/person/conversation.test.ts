@@ -147,6 +147,9 @@ scene('history goes on from one session to the next', async (t, person) => {
     [`node server${ENTER}`, /beta\n.*# $/],
     [`${UP}${UP}`, /# resource locate vip$/],
     [`${ctrl('c')}res${ESC}[5~`, /# resource locate vip$/],
+    [`${ctrl('c')}res${UP}`, /# resource locate vip$/],
+    [`${UP}${ESC}[B`, /# res$/],
+    [`${ctrl('u')}n${UP}`, /# node server$/],
     [`${ctrl('c')}quit${ENTER}`, /bye$/],
   );
   t.equal(

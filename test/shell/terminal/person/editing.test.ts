@@ -142,7 +142,7 @@ scene('a change that is not confirmed is taken back, also when its author has go
   t.teardown(() => daemon.kill('SIGTERM'));
   const env = { CIB_file: '', METRONOME_DIR: directory };
   const value = async (on: Terminal): Promise<string> =>
-    on.dialogue([`configure get_property batch-limit${ENTER}`, /\n\d+\n.*# $/]);
+    on.dialogue([`configure get_property batch-limit${ENTER}`, /\n\d+\n.*# $/s]);
 
   const first = await person.begin({ env });
   await first.dialogue(

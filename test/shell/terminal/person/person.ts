@@ -14,6 +14,12 @@ export const [ENTER, TAB, ESC] = ['\r', '\t', '\u001b'];
 /** The control key with a letter. */
 export const ctrl = (letter: string): string => String.fromCharCode(letter.toUpperCase().charCodeAt(0) & 31);
 
+/** A console, and a large window. */
+export const SIZES = [
+  { columns: 80, rows: 24 },
+  { columns: 200, rows: 50 },
+] as const;
+
 export interface StartOptions extends Partial<TerminalOptions> {
   readonly args?: readonly string[];
 }

@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { writeReport } from '../../levels/commands/fixtures.js';
-import { CONFIGURE, ctrl, ENTER, PROMPT, scene, TAB } from './person.js';
+import { CONFIGURE, ctrl, ENTER, ESC, PROMPT, SIZES, scene, TAB } from './person.js';
 
 /** What is typed, and what Tab makes of it: the line, if all candidates agree on more of it. */
 const COMPLETED: [typed: string, line: string][] = [
@@ -50,6 +50,10 @@ const COMPLETED: [typed: string, line: string][] = [
   ['configure template lo', 'configure template load '],
   ['cib use te', 'cib use test '],
   ['history source rep', 'history source report/'],
+  ['watch resource locate v', 'watch resource locate vip '],
+  ['locate v', 'locate vip '],
+  ['crm resource stop v', 'crm resource stop vip '],
+  ['configure show | grep v', 'configure show | grep v'],
   ['configure show nosuch', 'configure show nosuch'],
 ];
 
@@ -66,35 +70,83 @@ scene('Tab completes', async (t, person) => {
   }
 });
 
-/** What is typed, and what two Tabs list below it. */
-const LISTED: [typed: string, list: RegExp][] = [
-  ['', /^ {2}configure +Cluster configuration$/m],
-  ['configure delete ', /^a +alpha +b +beta +both +c +d +e +g +p +vip$/m],
-  ['configure primitive x Thing params ', /^ {2}ip= +Address \(required\)\n(.*\n)* {2}speed= +Speed$/m],
-  ['configure primitive x Thing op ', /^demote .*monitor .*\nstart +stop$/ms],
-  ['configure primitive x Thing op monitor ', /^ {2}interval= +interval of a recurring operation/m],
-  ['configure location l vip ', /^-inf: +advisory: +inf: +resource-discovery=\nrole= +rule$/m],
-  ['configure location l vip rule ', /^ {2}#uname +name of the node$/m],
-  ['configure property ', /^ {2}batch-limit= +\S/m],
-  ['configure commit ', /^confirm +force +mine +replace +theirs$/m],
-  ['resource ', /^ {2}ban +\S.*$/m],
-  ['help ', /^ {2}RuleExpressions +\S/m],
-  ['cd ', /^ {2}configure +Cluster configuration$/m],
+/** What is typed, what the menu then begins with or has, and what it must not have. */
+const LISTED: [typed: string, menu: RegExp, absent?: RegExp][] = [
+  ['', / configure +Cluster configuration/],
+  ['configure delete a ', /^ {2}alpha +node.* vip +ocf:heartbeat:Thing$/s, / a +ocf/],
+  [
+    'configure primitive x Thing params ',
+    /^ {2}ip= +\(required\) Address\n {2}speed= +Speed\n {2}meta +options/,
+    /mode=/,
+  ],
+  ['configure primitive x Thing params ip=1 ', /^ {2}speed=/, /ip=/],
+  ['configure primitive x Thing op ', / monitor +check/, /notify|migrate_to/],
+  ['configure primitive x Thing op monitor ', / interval= +interval of a recurring operation/, /speed=/],
+  ['configure primitive x Thing meta ', / critical= +\S/, /clone-max/],
+  ['configure clone x vip meta ', / clone-max= +maximum/],
+  ['configure location l vip ', / inf: +mandatory.* rule +a condition/s],
+  ['configure location l vip rule ', / #uname +name of the node/],
+  ['configure property ', /^ {2}batch-limit= +\S/],
+  ['configure commit ', / confirm +roll back unless/],
+  ['resource ', /^ {2}ban +\S/],
+  ['help ', / RuleExpressions +\S/],
+  ['cd ', / configure +Cluster configuration/],
 ];
 
-scene('Tab twice lists, with what is known of each; so does a question mark', async (t, person) => {
-  const terminal = await person.begin({ columns: 100, rows: 60 });
-  for (const [typed, list] of LISTED) {
-    const prompt = (await terminal.shows(PROMPT)).split('\n').at(-1) as string;
-    for (const keys of [`${typed}${TAB}${TAB}`, `${typed}?`]) {
-      const again = `\n${prompt}${typed}`;
-      await terminal.dialogue([`${keys}~`, /\n(.*\n)*.*~$/]);
-      t.match(terminal.shown, list, `${typed} ${keys.endsWith('?') ? '?' : 'Tab'}`);
-      t.ok(terminal.shown.endsWith(`${again}~`), 'the line is there again below it');
-      t.ok(terminal.drawn.every((line) => line.length <= 100));
-      await terminal.dialogue([ctrl('c'), PROMPT]);
+for (const size of SIZES) {
+  const { columns, rows } = size;
+
+  scene(`Tab opens a menu that fits ${columns}x${rows}`, async (t, person) => {
+    const terminal = await person.begin(size);
+    for (const [typed, menu, absent = /$^/] of LISTED) {
+      if (typed !== '') await terminal.dialogue([typed, new RegExp(`# ${typed}$`)]);
+      const [line, ...below] = (await terminal.dialogue([TAB, /\n {2}\S/])).split('\n');
+      t.match(below.join('\n'), menu, typed);
+      t.notMatch(below.join('\n'), absent, typed);
+      t.equal(terminal.drawn[terminal.cursor[1]], line?.trimEnd(), 'the line stays on the screen, with the cursor');
+      t.ok(below.length < rows && below.every((row) => row.length < columns));
+      t.notMatch(await terminal.dialogue([ctrl('c'), PROMPT]), menu, 'it leaves nothing behind');
     }
-  }
+  });
+
+  scene(`keys select, page and narrow at ${columns}x${rows}`, async (t, person) => {
+    const terminal = await person.begin(size);
+    await terminal.dialogue(
+      [`configure${ENTER}`, CONFIGURE],
+      [`property ${TAB}`, /\n1-\d+ of \d+: /],
+      [TAB, /property batch-limit=\n> batch-limit=/],
+      [`${ESC}[Z`, /\n> .*\n\d+-(\d+) of \1: /s],
+      [ESC, /# property $/],
+      [`${TAB}no`, /property no\n {2}no-quorum-policy=/],
+      [`${ESC}[B`, /property no-quorum-policy=\n> .*Default: stop/s],
+      // Enter, as a line feed: it does not leave the line here.
+      ['\n', /property no-quorum-policy=$/],
+      [`${TAB}f`, /=f\n {2}no-quorum-policy=fence\s+no-quorum-policy=freeze$/],
+      [`${TAB}${TAB}\n`, /=freeze $/],
+      [ENTER, /\[1 staged\] .*configure# $/],
+    );
+    t.notMatch(terminal.everything, 'batch-limit', 'no menu has reached the scrollback');
+  });
+
+  scene(`a question mark explains the position at ${columns}x${rows}`, async (t, person) => {
+    const terminal = await person.begin(size);
+    await terminal.dialogue(
+      ['configure primitive ?', /primitive \nExpected here: <id>\nUsage: primitive <id> /],
+      ['x Thing ?', /Thing \nExpected here: .*\nUsage: .*\n {2}ip= +\(required\) Address/s],
+      ['speed=', /speed=$/],
+      ['?', /speed=\nspeed= Speed\nDefault: 3\. How fast\.\n {2}speed=3 +default$/],
+      ['?', /speed=\?$/],
+      [`${ctrl('u')}ls ?`, /\nNothing more is expected here\n/],
+    );
+    t.ok(terminal.drawn.includes('Usage: ls'));
+  });
+}
+
+scene('a completed name stays one word, whatever is in it', async (t, person) => {
+  writeFileSync(person.cib, person.saved.replace('name="rack"', `name="rack | touch 'x'"`));
+  const terminal = await person.begin();
+  const shown = await terminal.dialogue([`node attribute alpha show r${TAB}${ENTER}`, /value=4\n.*# $/]);
+  t.match(shown, String.raw`show rack\ \|\ touch\ \'x\'`);
 });
 
 scene('a line that goes on is completed with what was before', async (t, person) => {

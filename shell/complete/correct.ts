@@ -1,0 +1,29 @@
+/** "Did you mean" for the arguments of any command: its grammar knows what could have stood at each word. */
+import { nearestQualified } from '../../tools/command/suggest.js';
+import type { Level } from '../level.js';
+import type { Session } from '../session.js';
+import { offerAfter, wordsOf } from './complete.js';
+
+/** Each word costs a pass over the configuration. */
+const MAX_WORDS = 40;
+
+/** After a line has failed: suggest a correction for the first word that an error names and that is nearly valid. */
+export async function correct(session: Session, level: Level, line: string): Promise<void> {
+  const said = session.errors.join('\n');
+  if (/did you mean|No such command/.test(said)) return;
+  const named = new Set(said.split(/[\s'"<>,()=]+/).flatMap((word) => [word.replace(/[.:]$/, ''), ...word.split(':')]));
+  const words = (await wordsOf(level, line)).slice(0, MAX_WORDS);
+  for (const [at, { text }] of words.entries()) {
+    // A name may have a value, a role or a path after it.
+    const names = [text.replace(/=.*/s, ''), text.replace(/[=:.].*/s, '')].filter((name) => named.has(name));
+    for (const name of new Set(names)) {
+      const { candidates, command } = await offerAfter(session, level, words.slice(0, at), name);
+      const valid = candidates.map((candidate) => candidate.text.replace(/[=.]$/, ''));
+      const exists = session.openWorkspace?.find(name) !== undefined;
+      if (!command || exists || valid.includes(name) || valid.includes(text)) break;
+      const isScore = /^inf(inity)?$/i.test(name) && valid.includes('Mandatory:');
+      const near = isScore ? `${name}:` : nearestQualified(name, valid);
+      if (near !== undefined) return session.say('info', `did you mean '${near}' instead of '${name}'?`);
+    }
+  }
+}

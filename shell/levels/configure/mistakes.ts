@@ -1,0 +1,68 @@
+/** Checks the objects that a line has just staged, so that a mistake is reported there and not only by `commit`. */
+import { check } from '../../../tools/configuration/checks/check.js';
+import { type CheckFinding, error, withHint } from '../../../tools/configuration/checks/finding.js';
+import { retiredOptions } from '../../../tools/configuration/checks/retired.js';
+import { checkTypos } from '../../../tools/configuration/checks/typos.js';
+import { impossibleValues } from '../../../tools/configuration/checks/values.js';
+import { NODE } from '../../../tools/configuration/kinds.js';
+import type { ConfiguredObject } from '../../../tools/configuration/objects.js';
+import type { Workspace } from '../../../tools/configuration/workspace/workspace.js';
+import type { Session } from '../../session.js';
+import { checkSettings } from '../review.js';
+
+/** It is wrong whatever follows. */
+const isMistake = ({ level, hint, isIncomplete }: CheckFinding): boolean =>
+  !isIncomplete && (level === 'error' || hint !== undefined);
+
+/**
+ * Report what the last step of the workspace has broken. At the prompt, a statement with a mistake is undone, so that
+ * it can be corrected and entered again. A script only gets warnings: its exit status is up to `commit`.
+ * @returns false if the step was undone
+ */
+export async function acceptStaged(session: Session, ids: ReadonlySet<string>, isStatement: boolean): Promise<boolean> {
+  const { openWorkspace: workspace, options } = session;
+  const isTyped = session.prompter !== undefined;
+  if (!workspace || options.regression || !(isTyped || (session.line > 0 && isStatement))) return true;
+  const after = await findingsOn(session, workspace, ids);
+  if (after.length === 0) return true;
+  workspace.undo();
+  const before = await findingsOn(session, workspace, ids).finally(() => workspace.redo());
+  const known = new Set(before.map(({ text }) => text));
+  const found = [...new Map(after.map((each) => [each.text, each])).values()].filter(({ text }) => !known.has(text));
+  const mistakes = found.filter(isMistake);
+  const { strict } = await checkSettings(session);
+  if (!isTyped || !isStatement || mistakes.length === 0 || options.force || !strict) {
+    for (const finding of isTyped ? found : mistakes) session.say('warning', withHint(finding));
+    return true;
+  }
+  workspace.undo();
+  for (const finding of mistakes) session.say('error', withHint(finding));
+  session.say('info', 'the line was not staged; `redo` stages it anyway');
+  return false;
+}
+
+async function findingsOn(session: Session, workspace: Workspace, ids: ReadonlySet<string>): Promise<CheckFinding[]> {
+  const { env, frequency, ignoreMissing } = await checkSettings(session);
+  if (frequency !== 'always') return [];
+  const objects = [...ids].flatMap((id) => workspace.named(id));
+  const invalid = objects.flatMap(({ element }) => [
+    ...retiredOptions(element),
+    ...impossibleValues(workspace.cib, element),
+  ]);
+  const isLocal = session.prompter === undefined;
+  return [
+    ...invalid.map(error),
+    ...(await check(workspace, objects, { env, agents: true, ignoreMissing, isLocal })),
+    ...objects.flatMap(checkTypos),
+    ...(isLocal ? [] : await Promise.all(objects.map(commandTakenForNode))).flat(),
+  ];
+}
+
+/** In `configure`, `node standby n1` defines a node named standby. */
+async function commandTakenForNode({ kind, element }: ConfiguredObject): Promise<CheckFinding[]> {
+  if (kind !== NODE) return [];
+  const name = element.get('uname');
+  const { NODE: level } = await import('../node/node.js');
+  if (element.id !== name || !level.entries.some((entry) => entry.name === name)) return [];
+  return [{ ...error(`this defines a node named ${name}`), hint: `for the command, type \`crm node ${name}\`` }];
+}

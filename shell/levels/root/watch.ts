@@ -1,0 +1,22 @@
+import { CibError } from '../../../cib/result/error.js';
+import { word } from '../../grammar/argument.js';
+import { free } from '../../grammar/expectation.js';
+import { command } from '../../level.js';
+
+export const WATCH = command({
+  name: 'watch',
+  summary: 'Redraw the output of a command when the cluster changes',
+  help:
+    'Runs at any level, until q or Ctrl-C is pressed. The command must be one that only reports, and may be followed ' +
+    'by `| PROGRAM`. On a file or shadow copy it runs every two seconds.',
+  examples: ['watch status', 'watch resource why vip', 'watch status | grep Stopped'],
+  grammar: word(free('<command>')),
+  raw: true,
+  everywhere: true,
+  edits: () => false,
+  async run(line, session) {
+    if (!session.isOnTerminal) throw new CibError('ENOTSUP', 'this command needs a terminal');
+    await (await import('../../terminal/watch.js')).watch(session, line);
+    return undefined;
+  },
+});

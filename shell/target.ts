@@ -1,0 +1,44 @@
+/** Which command a line names, without running it. */
+import { scanWords, type Word } from './grammar/words.js';
+import { type Command, isLevel, type Level } from './level.js';
+import { entryOf } from './lookup.js';
+
+export interface Target {
+  /** The levels that the line passes through, one for each of its first words. */
+  readonly levels: readonly Level[];
+  /** Absent if the line ends at a level, or goes on with an unknown word. */
+  readonly command?: Command;
+  /** The words after the levels. */
+  readonly words: readonly Word[];
+}
+
+export async function targetOf(from: Level, line: string): Promise<Target> {
+  const all = scanWords(line);
+  const levels: Level[] = [];
+  for (;;) {
+    const words = all.slice(levels.length);
+    const entry = words[0] && entryOf(levels.at(-1) ?? from, words[0].text);
+    if (!entry) return { levels, words };
+    if (!isLevel(entry)) return { levels, command: entry, words };
+    levels.push(await entry.load());
+  }
+}
+
+export const argumentsIn = ({ words }: Target): string[] => words.slice(1).map(({ text }) => text);
+
+/** In every level that has a command of one of these names with an output, it only reports. */
+const REPORTS = new Set([
+  ...['status', 'audit', 'health', 'show', 'get', 'get_property', 'list', 'info', 'origin', 'server', 'classes'],
+  ...['diff', 'wdiff', 'impact', 'ptest', 'blame', 'locate', 'why', 'operations', 'constraints', 'scores'],
+  ...['log', 'logs', 'events', 'incidents', 'resource', 'node', 'transitions', 'peinputs'],
+]);
+
+/** Whether a line is known to change nothing. */
+export function isReadOnly(target: Target): boolean {
+  const { command } = target;
+  const args = argumentsIn(target);
+  if (command?.name === 'verify') return true;
+  if (!command?.output || args.includes('--fix')) return false;
+  if (command.name === 'xpath') return args[0] === 'show';
+  return REPORTS.has(command.name) || (command.grammar.usage.includes('show') && args[1] === 'show');
+}

@@ -1,0 +1,87 @@
+import { ESCAPE, type Key, KeyDecoder } from './keys.js';
+
+export interface Input extends NodeJS.ReadableStream {
+  readonly isTTY?: boolean;
+  setRawMode?(raw: boolean): unknown;
+}
+
+const PASTE_ON = '\u001b[?2004h';
+const PASTE_OFF = '\u001b[?2004l';
+
+/** The keys of a terminal, in order. While it is not held, Ctrl-C ends what runs, and other keys are kept. */
+export class Keyboard {
+  /** Pressed, but not yet handled. */
+  readonly keys: Key[] = [];
+  /** No more keys will come. */
+  closed = false;
+  isHeld = false;
+  /** Escape by itself is a key, instead of the Alt of the next one. */
+  wantsEscape = false;
+  /** Ctrl-C while it is not held. */
+  onInterrupt: (() => void) | undefined;
+  private readonly decoder = new KeyDecoder();
+  private wake: (() => void) | undefined;
+
+  constructor(
+    private readonly input: Input,
+    private readonly write: (text: string) => void,
+  ) {
+    input.on('data', this.take).on('end', this.end).on('error', this.end).pause();
+  }
+
+  close(): void {
+    this.input.off('data', this.take).off('end', this.end).off('error', this.end).pause();
+  }
+
+  private readonly take = (chunk: Buffer | string): void => {
+    const isEscape = this.wantsEscape && String(chunk) === ESCAPE;
+    for (const key of isEscape ? [{ name: 'escape', text: '' }] : this.decoder.decode(chunk)) {
+      if (key.name === 'ctrl-c' && !this.isHeld) this.onInterrupt?.();
+      else this.keys.push(key);
+    }
+    this.wake?.();
+  };
+
+  press(key: Key): void {
+    this.keys.push(key);
+    this.wake?.();
+  }
+
+  readonly end = (): void => {
+    this.closed = true;
+    this.wake?.();
+  };
+
+  hold(): void {
+    this.isHeld = true;
+    this.raw(true);
+    if (this.input.isTTY) this.write(PASTE_ON);
+    this.input.resume();
+  }
+
+  release(): void {
+    this.isHeld = false;
+    if (this.input.isTTY) this.write(PASTE_OFF);
+    this.raw(false);
+    if (this.input.isTTY) this.input.pause();
+  }
+
+  /** @returns undefined at the end of input */
+  async next(): Promise<Key | undefined> {
+    while (this.keys.length === 0 && !this.closed) {
+      await new Promise<void>((resolve) => {
+        this.wake = resolve;
+      });
+    }
+    return this.keys.shift();
+  }
+
+  private raw(wanted: boolean): void {
+    try {
+      this.input.setRawMode?.(wanted);
+    } catch {
+      // The terminal has gone.
+      this.end();
+    }
+  }
+}

@@ -1,0 +1,71 @@
+/** Which objects others have changed since the staged edits began, from the patchsets of the CIB alone. */
+import type { Patchset, VersionTriple } from '../../cib/patch/patchset.js';
+import { parsePath } from '../../cib/patch/path.js';
+import type { Element } from '../../cib/xml/element.js';
+import { RESOURCES_AND_TEMPLATES } from '../../tools/configuration/elements.js';
+import { Configuration } from '../../tools/configuration/workspace/configuration.js';
+import type { Workspace } from '../../tools/configuration/workspace/workspace.js';
+
+interface Change {
+  readonly author: string;
+  readonly verb: 'created' | 'changed' | 'deleted';
+  readonly version: VersionTriple;
+}
+
+const MAX_NAMED = 5;
+
+export class ForeignChanges {
+  /** The last change of each id. */
+  private readonly changes = new Map<string, Change>();
+  private readonly announced = new Map<string, Change>();
+  /** The configuration that the edits began with, indexed once. */
+  private read: Configuration | undefined;
+
+  note({ changes, target: version }: Patchset, author: string): void {
+    if (!version) return;
+    const set = (id: string | undefined, verb: Change['verb']) => id && this.changes.set(id, { author, verb, version });
+    for (const change of changes) {
+      if (change.operation === 'move' || !change.path.startsWith('/cib/configuration')) continue;
+      const steps = parsePath(change.path);
+      // A change inside a member is not one of its group.
+      const innermost = steps.findLastIndex(({ name }) => RESOURCES_AND_TEMPLATES.has(name));
+      for (const { id } of steps.slice(Math.max(0, innermost))) set(id, 'changed');
+      if (change.operation === 'delete') set(steps.at(-1)?.id, 'deleted');
+      if (change.operation !== 'create' || change.node.kind !== 'element') continue;
+      for (const { id } of change.node.walk()) set(id, 'created');
+    }
+  }
+
+  /** A line for each author who has changed staged objects. Each change is returned once. */
+  take(workspace: Workspace | undefined): string[] {
+    const base = workspace?.base;
+    for (const [id, { version }] of this.changes) if (!base || !isLater(version, base)) this.changes.delete(id);
+    if (!workspace || this.changes.size === 0) return [];
+    if (this.read?.cib !== workspace.base) this.read = new Configuration(workspace.base);
+    const groups = new Map<string, string[]>();
+    for (const id of [...workspace.changed, ...workspace.removed]) {
+      const before = this.read.find(id);
+      const change = this.changes.get(id) ?? this.deletionAround(before?.element);
+      if (!change || this.announced.get(id) === change) continue;
+      this.announced.set(id, change);
+      const what = `${change.author} ${before && change.verb === 'created' ? 'changed' : change.verb}`;
+      groups.set(what, [...(groups.get(what) ?? []), before?.element.get('uname') ?? id]);
+    }
+    return [...groups].map(([what, ids]) => {
+      const more = ids.length > MAX_NAMED ? ` and ${ids.length - MAX_NAMED} more` : '';
+      return `${what} ${ids.slice(0, MAX_NAMED).join(', ')}${more}, which you have staged`;
+    });
+  }
+
+  private deletionAround(element: Element | undefined): Change | undefined {
+    for (let above = element?.parent; above; above = above.parent) {
+      const change = this.changes.get(above.id ?? '');
+      if (change?.verb === 'deleted') return change;
+    }
+    return undefined;
+  }
+}
+
+function isLater([adminEpoch, epoch]: VersionTriple, cib: Element): boolean {
+  return (adminEpoch - Number(cib.get('admin_epoch')) || epoch - Number(cib.get('epoch'))) > 0;
+}

@@ -1,0 +1,205 @@
+/**
+ * Keeps the facts of the prompt current, and announces events. It listens to the CIB daemon and the fencer on
+ * connections of its own, and never reads more of the CIB than its root and its cluster options.
+ */
+import { FAILED_ROLLBACK, failureText, type Trial } from '../../cib/document/trial.js';
+import { isTrue } from '../../cib/options/boolean.js';
+import { configuredOptions } from '../../cib/options/read.js';
+import { readPatchset } from '../../cib/patch/patchset.js';
+import { CibError } from '../../cib/result/error.js';
+import { Element } from '../../cib/xml/element.js';
+import { ROLLBACK } from '../../daemon/cib/pending-confirmation.js';
+import type { LiveClient, Notification } from '../../daemon/clients/cib/client.js';
+import { openLive } from '../../daemon/clients/cib/live.js';
+import { isOfDaemons } from '../../daemon/clients/cib/touches.js';
+import { pendingTrial } from '../../daemon/clients/cib/trial.js';
+import type { Fencer } from '../../daemon/clients/fencer/fencer.js';
+import { connectFencer } from '../../daemon/clients/fencer/live.js';
+import { failedRollbacks } from '../../tools/configuration/journal/dropped.js';
+import type { Session } from '../session.js';
+import { ForeignChanges } from './foreign-changes.js';
+import { type ClusterFacts, fencingText, rollbackText } from './prompt.js';
+
+export interface Listener {
+  /** The facts may differ, or a second of a countdown has passed. */
+  changed(): void;
+  announce(text: string): void;
+}
+
+/** The countdown of a trial; its confirmation changes no CIB, so this also asks whether it is still pending. */
+const TICK_MS = 1000;
+const RECONNECT_MS = 3000;
+/** A daemon that hangs must not hold up the prompt. */
+const PROMPT_WAIT_MS = 150;
+
+export class Observer {
+  facts: ClusterFacts = {};
+  private wasRolledBack = false;
+  /** While a command runs, a change to the staged objects may be their own commit. */
+  private isAtPrompt = false;
+  private client: LiveClient | undefined;
+  private wasConnected = false;
+  private fencer: Fencer | undefined;
+  /** ACLs let only unrestricted users subscribe. */
+  private isSubscribed = false;
+  private readonly foreign = new ForeignChanges();
+  private lastTrial: Trial | undefined;
+  private timer: NodeJS.Timeout | undefined;
+  private updating = Promise.resolve();
+  private isQueued = false;
+  private isClosed = false;
+
+  constructor(
+    private readonly session: Session,
+    private readonly listener: Listener,
+  ) {}
+
+  /** Before a prompt: the last command may have changed the facts, or staged an object that others have changed. */
+  async beforePrompt(): Promise<void> {
+    if (this.session.env['CIB_file']) return;
+    const isStuck = this.isQueued;
+    let timer: NodeJS.Timeout | undefined;
+    const late = new Promise((resolve) => {
+      timer = setTimeout(resolve, isStuck ? 0 : PROMPT_WAIT_MS);
+    });
+    await Promise.race([this.update(), late]);
+    clearTimeout(timer);
+    this.isAtPrompt = true;
+    this.announceForeign();
+  }
+
+  /** Before a command: `show` must not go on showing what was rolled back. */
+  afterPrompt(): void {
+    if (this.wasRolledBack && !this.session.openWorkspace?.isChanged) this.session.dropWorkspace();
+    this.wasRolledBack = false;
+    this.isAtPrompt = false;
+  }
+
+  close(): void {
+    this.isClosed = true;
+    clearTimeout(this.timer);
+    this.fencer?.close();
+    void this.client?.close();
+  }
+
+  /** One at a time; all requests that arrive during one share the next. */
+  private update(): Promise<void> {
+    if (this.isQueued) return this.updating;
+    this.isQueued = true;
+    this.updating = this.updating.then(async () => {
+      this.isQueued = false;
+      if (!this.isClosed) this.take(await this.read());
+      // The connections may have been opened meanwhile.
+      if (this.isClosed) this.close();
+    });
+    return this.updating;
+  }
+
+  private async read(): Promise<ClusterFacts> {
+    const { now } = this.session;
+    const client = this.client ?? (await permitted(this.connect()));
+    if (!client) return { isLost: this.wasConnected };
+    if (!this.fencer) void permitted(this.listenToFencer());
+    const [root, options, trial, failed] = await Promise.all([
+      permitted(client.call({ operation: 'query', options: { noChildren: true } })),
+      permitted(client.call({ operation: 'query', section: 'crm_config' })),
+      permitted(pendingTrial(client)),
+      permitted(failedRollbacks(client)),
+    ]);
+    const cib = new Element('cib', {}, [new Element('configuration', {}, options?.output ? [options.output] : [])]);
+    const quorum = root?.output?.get('have-quorum');
+    return {
+      isLost: this.client === undefined,
+      lacksQuorum: quorum !== undefined && !isTrue(quorum),
+      isInMaintenance: isTrue(configuredOptions(cib, now().getTime()).get('maintenance-mode')),
+      trial,
+      failedRollbacks: failed ?? [],
+    };
+  }
+
+  private take(facts: ClusterFacts): void {
+    const before = this.facts;
+    this.facts = facts;
+    this.lastTrial = facts.trial ?? this.lastTrial;
+    for (const failure of facts.failedRollbacks ?? []) {
+      if (before.failedRollbacks?.every(({ id }) => id !== failure.id)) this.listener.announce(failureText(failure));
+    }
+    if (before.trial && !facts.trial && !facts.isLost && !this.isSubscribed && this.isOverdue(before.trial)) {
+      this.listener.announce(`the deadline of commit ${before.trial.revision} has passed`);
+    }
+    clearTimeout(this.timer);
+    const left = facts.trial && facts.trial.deadline - this.session.now().getTime();
+    const delay = left === undefined ? facts.isLost && RECONNECT_MS : (left > 0 && left % TICK_MS) || TICK_MS;
+    if (delay) this.timer = setTimeout(() => void this.update(), delay).unref();
+    this.listener.changed();
+  }
+
+  private isOverdue = ({ deadline }: Trial): boolean => this.session.now().getTime() >= deadline;
+
+  private async connect(): Promise<LiveClient> {
+    const client = await openLive(this.session.env, 'crm');
+    this.client = client;
+    this.wasConnected = true;
+    client.onClosed(() => {
+      this.client = undefined;
+      void this.update();
+    });
+    // Quorum is an attribute of the root, for which no narrower interest exists.
+    this.isSubscribed = (await permitted(client.subscribe((change) => this.notified(change)))) !== undefined;
+    return client;
+  }
+
+  private async listenToFencer(): Promise<void> {
+    const fencer = await connectFencer(this.session.env, 'crm');
+    if (this.fencer || this.isClosed) return fencer.close();
+    this.fencer = fencer;
+    fencer.onClosed(() => {
+      this.fencer = undefined;
+      setTimeout(() => void this.update(), RECONNECT_MS).unref();
+    });
+    fencer.onEvent((event) => {
+      if (event.kind !== 'fenced' || event.action.merged || event.action.action === 'on') return;
+      this.listener.announce(fencingText(event.action));
+    });
+  }
+
+  private notified(change: Notification): void {
+    const { patch, user, client, isTakeover } = change;
+    if (!isTakeover && !patch.elements('change').some(concernsPrompt)) return;
+    const isRollback = client === ROLLBACK && user === 'root';
+    if (isRollback) {
+      this.wasRolledBack = true;
+      this.listener.announce(rollbackText(this.lastTrial));
+    }
+    if (!isOfDaemons(change)) {
+      const author = isRollback ? 'the rollback' : isTakeover ? 'another partition' : `${user} (${client})`;
+      this.foreign.note(readPatchset(patch), author);
+      if (this.isAtPrompt) this.announceForeign();
+    }
+    void this.update();
+  }
+
+  private announceForeign(): void {
+    const { cibName, openWorkspace } = this.session;
+    for (const text of this.foreign.take(cibName === 'live' ? openWorkspace : undefined)) this.listener.announce(text);
+  }
+}
+
+/** Most changes are operation results. Every change modifies the root, which has the version. */
+function concernsPrompt(change: Element): boolean {
+  const path = change.get('path') ?? '';
+  if (path.startsWith('/cib/configuration') || path.includes(FAILED_ROLLBACK)) return true;
+  if (path === '/cib/status') return change.child(FAILED_ROLLBACK) !== undefined;
+  const attributes = path === '/cib' ? change.child('change-list')?.elements() : [];
+  return attributes?.some((each) => ['have-quorum', 'epoch'].includes(each.get('name') ?? '')) ?? true;
+}
+
+/** A daemon that is gone, or that refuses this user, leaves the fact unknown. */
+async function permitted<T>(request: Promise<T>): Promise<T | undefined> {
+  try {
+    return await request;
+  } catch (error) {
+    if (error instanceof CibError) return undefined;
+    throw error;
+  }
+}

@@ -1,0 +1,57 @@
+/** `COMMAND | PROGRAM`, at the prompt and in `watch`. */
+
+import { CibError } from '../../cib/result/error.js';
+import { tokenize } from '../../cib/xpath/diagnose.js';
+import type { Level } from '../level.js';
+import { checkSkill, type LineResult } from '../run.js';
+import { type Console, redirected, type Session } from '../session.js';
+import { PLAIN } from '../syntax/paint.js';
+import { targetOf } from '../target.js';
+import { type Route, routeOf } from './route.js';
+
+export interface Pipeline {
+  readonly route: Route;
+  /** A command line for /bin/sh. */
+  readonly program?: string;
+}
+
+/** Escaped characters, quoted text, and the bars outside them. */
+const BARS = /\\.|'[^']*'?|"(?:\\.|[^"\\])*"?|\|/gs;
+/** How the next operand of an XPath union begins, as opposed to a program such as /bin/grep. */
+const XPATH_OPERAND = /^\s*(\.?\/\/|\(|id\(|(\.?\/)?(cib\b|\*|[\w-]+::))/;
+
+/**
+ * A bar is a pipe if it is unquoted, follows a command that prints, and has a space beside it or follows the name of
+ * the command. So the bars of patterns (`a|b`), of statements and of XPath expressions are text.
+ */
+export async function pipelineOf(stack: readonly Level[], line: string): Promise<Pipeline> {
+  for (const { 0: token, index } of line.matchAll(BARS)) {
+    if (token !== '|') continue;
+    const [before, after] = [line.slice(0, index), line.slice(index + 1)];
+    const route = await routeOf(stack, before);
+    const { command, words } = await targetOf(route.level, route.line);
+    if (!command?.output || command.raw || (command.isStatement && words.length > 1)) continue;
+    if (words.length > 1 && !/\s$/.test(before) && !/^(\s|$)/.test(after)) continue;
+    if (command.split && (XPATH_OPERAND.test(after) || tokenize(`${before}#`).at(-1)?.depth)) continue;
+    return { route, program: after.trim() };
+  }
+  return { route: await routeOf(stack, line) };
+}
+
+/**
+ * Run a command whose output is for a program: as in a pipe, it has no colours, no pager and no table headings.
+ * @throws CibError if there is no program, or the user may not run one
+ */
+export async function outputFor(
+  session: Session,
+  program: string,
+  run: () => Promise<LineResult>,
+): Promise<{ readonly result: LineResult; readonly text: string }> {
+  if (program === '') throw new CibError('EINVAL', 'Expected a program after |');
+  await checkSkill(session, 'administrator');
+  let text = '';
+  const { out, err, color } = session.console;
+  const console: Console = { out: (more) => (text += more), aside: out, err, color, paint: PLAIN };
+  const result = await redirected(console, run);
+  return { result, text };
+}

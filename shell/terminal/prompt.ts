@@ -1,0 +1,62 @@
+/** What the prompt and the announcements above it say. */
+import type { FailedRollback, Trial } from '../../cib/document/trial.js';
+import { secondsLeft } from '../../cib/time/left.js';
+import type { FencingAction } from '../../daemon/clients/fencer/fencer.js';
+import type { Paint } from '../syntax/paint.js';
+import { placeAfter } from './editor/width.js';
+
+/** What is known of the running cluster. */
+export interface ClusterFacts {
+  /** The CIB daemon was there, and is not any more. */
+  readonly isLost?: boolean;
+  readonly lacksQuorum?: boolean;
+  readonly isInMaintenance?: boolean;
+  readonly trial?: Trial | undefined;
+  readonly failedRollbacks?: readonly FailedRollback[];
+}
+
+export interface PromptState extends ClusterFacts {
+  /** `crm(live/node1)# ` */
+  readonly place: string;
+  readonly stagedEdits: number;
+  readonly isShadow: boolean;
+  /** Milliseconds since 1970-01-01 UTC. */
+  readonly now: number;
+}
+
+/** With less room for typing, the marks get a row of their own. */
+const MIN_TYPING_COLUMNS = 24;
+
+export function promptText(state: PromptState, columns: number, { state: { info, warn, error } }: Paint): string {
+  const { place, stagedEdits, trial, now } = state;
+  const marks = [
+    state.isShadow && info('shadow'),
+    stagedEdits > 0 && info(`${stagedEdits} staged`),
+    trial && warn(`rollback in ${countdown(secondsLeft(trial.deadline, now))}`),
+    state.failedRollbacks?.length && error('rollback failed'),
+    state.isLost && error('disconnected'),
+    state.lacksQuorum && error('no quorum'),
+    state.isInMaintenance && warn('maintenance mode'),
+  ].filter(Boolean);
+  if (marks.length === 0) return place;
+  const head = `[${marks.join(', ')}]`;
+  const { row, column } = placeAfter(`${head} ${place}`, columns);
+  return `${head}${row > 0 || columns - column < MIN_TYPING_COLUMNS ? '\n' : ' '}${place}`;
+}
+
+const twoDigits = (value: number): string => String(value).padStart(2, '0');
+
+/** `4:09`: it keeps its width from one second to the next, so the line does not jump. */
+const countdown = (seconds: number): string => `${Math.floor(seconds / 60)}:${twoDigits(seconds % 60)}`;
+
+/** Local time of day. */
+export const clockText = (time: Date): string =>
+  [time.getHours(), time.getMinutes(), time.getSeconds()].map(twoDigits).join(':');
+
+export function fencingText({ target, action, state, delegate, reason }: FencingAction): string {
+  if (state === 'success') return `${target} was fenced (${action})${delegate ? ` by ${delegate}` : ''}`;
+  return `fencing (${action}) of ${target} failed${reason ? `: ${reason}` : ''}`;
+}
+
+export const rollbackText = (trial: Trial | undefined): string =>
+  `${trial ? `commit ${trial.revision} by ${trial.user}` : 'a commit'} was not confirmed, and was rolled back`;

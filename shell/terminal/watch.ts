@@ -1,0 +1,131 @@
+/** Runs a command again whenever the cluster changes, and shows its latest output. */
+import { spawnSync } from 'node:child_process';
+import { CibError } from '../../cib/result/error.js';
+import { Changes } from '../../daemon/clients/cib/changes.js';
+import type { LiveClient } from '../../daemon/clients/cib/client.js';
+import { openCib } from '../../daemon/clients/cib/open.js';
+import { pendingTrial } from '../../daemon/clients/cib/trial.js';
+import { MAX_INPUT_BYTES } from '../../daemon/host/fs/read.js';
+import { harmless, printable } from '../../daemon/host/logging/printable.js';
+import { type Console, redirected, type Session } from '../session.js';
+import { isReadOnly, targetOf } from '../target.js';
+import { Editor } from './editor/editor.js';
+import type { Size } from './editor/menu.js';
+import { clipped, folded } from './editor/width.js';
+import { outputFor, type Pipeline, pipelineOf } from './pipeline.js';
+import { clockText } from './prompt.js';
+import { runRouted } from './route.js';
+
+/** A burst of changes costs one run in this time. */
+const MIN_PAUSE_MS = 250;
+/** Without events: on a file, for a user whom ACLs restrict, or while a countdown is shown. */
+const POLL_MS = 2000;
+/** With events, for what depends on the time alone. */
+const IDLE_MS = 30_000;
+
+/** @throws CibError if the line is not one to repeat */
+export async function watch(session: Session, line: string): Promise<void> {
+  const pipeline = await pipelineOf(session.stack, line);
+  const target = await targetOf(pipeline.route.level, pipeline.route.line);
+  if (!target.command) {
+    if (target.words.length === 0) throw new CibError('EINVAL', `${line} is a level: expected a command`);
+    throw new CibError('EINVAL', `unknown or ambiguous command '${target.words[0]?.text}'`);
+  }
+  if (!isReadOnly(target))
+    throw new CibError('EINVAL', `cannot repeat '${line}': expected a command that only reports`);
+  const editor = session.editor ?? new Editor(process.stdin, process.stdout);
+  const events = new Events(session);
+  try {
+    await events.connect();
+    let [text, time] = [await outputOf(session, pipeline), session.now()];
+    const stopped = editor.display(() => screenOf(line, text, time, editor.size)).then(() => events.stop());
+    try {
+      while (await events.next()) {
+        [text, time] = [await outputOf(session, pipeline), session.now()];
+        editor.refresh();
+      }
+    } finally {
+      editor.endDisplay();
+      await stopped;
+    }
+  } finally {
+    await events.close();
+    if (editor !== session.editor) editor.close();
+  }
+}
+
+/** Everything that one run prints. */
+async function outputOf(session: Session, { route, program }: Pipeline): Promise<string> {
+  let text = '';
+  const take = (more: string): string => (text += more);
+  const { paint, color, rows = 0 } = session.console;
+  const console: Console = { out: take, err: take, paint, color, rows };
+  const run = () => runRouted(session, route);
+  if (!session.openWorkspace?.isChanged) session.dropWorkspace();
+  if (program === undefined) await redirected(console, run);
+  else {
+    const { text: input } = await redirected(console, () => outputFor(session, program, run));
+    const { stdout, stderr } = spawnSync('/bin/sh', ['-c', program], { input, maxBuffer: MAX_INPUT_BYTES });
+    take(`${stdout}${stderr}`);
+  }
+  return text;
+}
+
+/** A heading and as much of a text as fits, with a row to spare. */
+export function screenOf(line: string, text: string, time: Date, { columns, rows }: Size): string[] {
+  const lines = harmless(text).trimEnd().split('\n');
+  const body = lines.slice(0, rows).flatMap((each) => folded(each, columns - 1));
+  const heading = clipped(`${clockText(time)}  q quits  watch ${printable(line)}`, columns - 1);
+  if (body.length < rows - 1) return [heading, ...body];
+  return [heading, ...body.slice(0, Math.max(0, rows - 3)), clipped(`… ${lines.length} lines in all`, columns - 1)];
+}
+
+/** The changes of a cluster, on a connection of their own that is opened again when it is lost. */
+class Events {
+  private source: { readonly client: LiveClient; readonly changes: Changes } | undefined;
+  private readonly stopping = new AbortController();
+
+  constructor(private readonly session: Session) {}
+
+  async connect(): Promise<void> {
+    const { env } = this.session;
+    if (this.source || env['CIB_shadow'] || env['CIB_file']) return;
+    let client: LiveClient | undefined;
+    try {
+      client = (await openCib(env, 'crm')) as LiveClient;
+      const changes = await Changes.of(client);
+      client.onClosed(() => {
+        this.source = undefined;
+        changes.wake();
+      });
+      this.source = { client, changes };
+    } catch (error) {
+      await client?.close();
+      if (!(error instanceof CibError)) throw error;
+    }
+  }
+
+  /** @returns false once it is stopped */
+  async next(): Promise<boolean> {
+    const { signal } = this.stopping;
+    const pause = this.source ? MIN_PAUSE_MS : POLL_MS;
+    await this.session.sleep(pause, signal).catch((error) => {
+      if (!signal.aborted) throw error;
+    });
+    const { source } = this;
+    if (signal.aborted) return false;
+    if (!source) await this.connect();
+    else await source.changes.next((await pendingTrial(source.client).catch(() => true)) ? POLL_MS : IDLE_MS);
+    return !signal.aborted;
+  }
+
+  stop(): void {
+    this.stopping.abort();
+    this.source?.changes.wake();
+  }
+
+  async close(): Promise<void> {
+    this.source?.changes.end();
+    await this.source?.client.close();
+  }
+}
