@@ -409,10 +409,8 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
 
   private noteExit(node: NodeRecord, isClean: boolean): void {
     node.controller = 'exiting';
-    if (isClean) {
-      node.expected = 'down';
-      this.interlock.nodeDown({ node: String(node.id), boot: node.boot });
-    }
+    if (isClean) node.expected = 'down';
+    if (isClean && node !== this.self) this.interlock.nodeDown({ node: String(node.id), boot: node.boot });
     this.dc?.nodesChanged([node]);
   }
 
