@@ -39,6 +39,8 @@ export class Allowances {
     this.requests.set(node, left);
     const spare = this.open.filter((allowance) => allowance.node === node && allowance.boot === undefined).slice(left);
     this.open = this.open.filter((allowance) => !spare.includes(allowance));
+    // The reboot has used the allowance for the DC's `off`, which may still be on its way.
+    if (spare.length > 0 && this.site.configuration.options['fencing-action'] === 'off') this.grant(node);
   }
 
   /**
