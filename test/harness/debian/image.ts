@@ -7,14 +7,17 @@ import { cachedDirectory } from './cache.js';
 const BASE_PACKAGES = `systemd systemd-sysv dbus openssh-server iproute2 iputils-ping curl procps psmisc logrotate
   corosync resource-agents pacemaker-resource-agents`.split(/\s+/);
 
-/** Installs the release that this machine runs, from this machine's mirrors. */
+/** Installs a release, by default the one that this machine runs, from this machine's mirrors. */
 const BOOTSTRAP = `. /etc/os-release
 unset TMPDIR
+release=$1
+[ -n "$release" ] || release=$VERSION_CODENAME
+shift
 apt-get indextargets --no-release-info --format 'deb $(REPO_URI) $(RELEASE) main' 'Component: main' |
-  grep -E " $VERSION_CODENAME(-security|-updates)? " | sort -u > sources.list
+  grep -E " $VERSION_CODENAME(-security|-updates)? " | sort -u | sed "s/ $VERSION_CODENAME/ $release/" > sources.list
 apt-config dump Acquire::http Acquire::https > apt.conf
 unshare --mount mmdebstrap --mode=root --variant=apt --include="$*" --aptopt="$PWD/apt.conf" \
-  --dpkgopt=force-unsafe-io "$VERSION_CODENAME" root sources.list
+  --dpkgopt=force-unsafe-io "$release" root sources.list
 rm -f root/var/lib/dbus/machine-id root/etc/systemd/system/timers.target.wants/*
 : > root/etc/machine-id
 : > root/etc/resolv.conf`;
@@ -40,11 +43,11 @@ function layer(script: string, args: readonly string[]): string {
 }
 
 /**
- * A Debian root file system that never had Pacemaker. The first call needs the package mirror.
+ * A Debian root file system that never had Pacemaker, of the release in `DEBIAN_RELEASE`. The first call needs the package mirror.
  * @returns the layers, as `lowerdir` of an overlay mount takes them
  */
 export function debianImage(packages: readonly string[] = []): string {
-  const base = layer(BOOTSTRAP, BASE_PACKAGES);
+  const base = layer(BOOTSTRAP, [process.env['DEBIAN_RELEASE'] ?? '', ...BASE_PACKAGES]);
   return packages.length === 0 ? base : `${layer(ADD_LAYER, [base, ...[...packages].sort()])}:${base}`;
 }
 
