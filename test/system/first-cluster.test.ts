@@ -45,7 +45,7 @@ const STAGES: Record<string, Stage> = {
     await hosts.run('node2', INSTALL_FAKE_DLM);
     await hosts.each((host) => hosts.run(host, 'test /usr/sbin/dlm_stonith -ef /usr/sbin/crm'));
     t.match(output, /^metronome \d+\.\d+\.\d+(-dev)? \(commit \w+\)$/m);
-    t.match(output, ' 0 to remove');
+    t.match(output, / 0 to remove|Removing: 0,/);
     t.notMatch(await hosts.run('node1', 'corosync -v'), 'metronome');
   },
 

@@ -1,0 +1,2 @@
+import './release.js';
+import '../first-cluster.test.js';
