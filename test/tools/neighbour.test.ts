@@ -1,7 +1,7 @@
 /** The executable's effect on its caller and its host. */
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { closeSync, constants, copyFileSync, existsSync, openSync, readdirSync, readFileSync } from 'node:fs';
+import { closeSync, constants, copyFileSync, existsSync, openSync, readdirSync, readFileSync, watch } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import t from 'tap';
@@ -60,6 +60,14 @@ t.test("commands leave the caller's descriptors blocking", { skip }, async (t) =
     await exited;
     t.same(changed(stdio), [], signal);
   }
+  const stdio = descriptors();
+  const monitor = spawn(join(BIN, 'crm_mon'), ['--output-as=console'], { env: { ...env, CIB_file: '' }, stdio });
+  const watcher = watch(join(directory, 'output'));
+  await once(watcher, 'change');
+  watcher.close();
+  monitor.kill('SIGKILL');
+  await once(monitor, 'exit');
+  t.same(changed(stdio), [], 'the console in a file');
   const script = '(crm --version; seq 1 200000) | (read -r first; wc -l)';
   t.equal(spawnSync('sh', ['-c', script], { env, encoding: 'utf8' }).stdout, '200000\n');
 });

@@ -1,4 +1,5 @@
 import { harmless } from '../../daemon/host/logging/printable.js';
+import { isTerminal, writeAll } from '../../daemon/host/stdio.js';
 
 /** The terminal, as far as the console needs it. */
 export interface Terminal {
@@ -28,28 +29,30 @@ function expanded(line: string): string {
   return out;
 }
 
-/** This process's terminal. */
+/** This process's terminal. A pipe or file gets the same output, but no stream, which would make it non-blocking. */
 export function processTerminal(): Terminal {
-  const { stdin, stdout } = process;
+  const stdin = isTerminal(0) ? process.stdin : undefined;
+  const stdout = isTerminal(1) ? process.stdout : undefined;
+  const write = (text: string): unknown => (stdout ? stdout.write(text) : writeAll(1, text));
   let shown = '';
   const draw = (): void => {
     // A terminal that does not know its size says 0
-    const lines = fitted(shown, stdout.rows || 24, stdout.columns || 80);
-    stdout.write(`${HOME}${lines.map((line) => `${line}${CLEAR_LINE}`).join('\r\n')}${CLEAR_BELOW}`);
+    const lines = fitted(shown, stdout?.rows || 24, stdout?.columns || 80);
+    write(`${HOME}${lines.map((line) => `${line}${CLEAR_LINE}`).join('\r\n')}${CLEAR_BELOW}`);
   };
   return {
     enter(onKey, onResize) {
-      stdout.write(SAVE);
-      stdin.setRawMode?.(true);
-      stdin.setEncoding('utf8');
-      stdin.on('data', (text) => {
+      write(SAVE);
+      stdin?.setRawMode(true);
+      stdin?.setEncoding('utf8');
+      stdin?.on('data', (text) => {
         for (const key of String(text)) onKey(key === CTRL_C ? 'quit' : key);
       });
       // A terminal that has gone must not leave the process behind
-      stdin.on('end', () => onKey('quit'));
-      for (const stream of [stdin, stdout]) stream.on('error', () => onKey('quit'));
-      stdin.resume();
-      stdout.on('resize', () => {
+      stdin?.on('end', () => onKey('quit'));
+      for (const stream of [stdin, stdout]) stream?.on('error', () => onKey('quit'));
+      stdin?.resume();
+      stdout?.on('resize', () => {
         draw();
         onResize();
       });
@@ -59,9 +62,9 @@ export function processTerminal(): Terminal {
       draw();
     },
     leave() {
-      stdin.setRawMode?.(false);
-      stdin.pause();
-      stdout.write(RESTORE);
+      stdin?.setRawMode(false);
+      stdin?.pause();
+      write(RESTORE);
     },
   };
 }
