@@ -13,7 +13,7 @@ import { Session } from './session.js';
 import { processConsole } from './terminal/console.js';
 
 /** The crmsh whose interface this is. */
-const VERSION = 'crm 4.4.0 (metronome)';
+const VERSION = 'crm 5.0.0 (metronome)';
 
 /**
  * `crm`: run one command, the commands of a file or of standard input, or talk with a person.

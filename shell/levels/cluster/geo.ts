@@ -14,7 +14,10 @@ const CLUSTERS = {
   summary: 'the sites: name=address, separated by commas or spaces',
 } as const;
 const NODE = { flags: ['-c', '--cluster-node'], value: 'HOST', summary: 'a node of the existing geo cluster' } as const;
-const AGENT = { flags: ['--use-ssh-agent'], summary: 'use the keys of the ssh agent', old: true } as const;
+const AGENT = {
+  agent: { flags: ['--use-ssh-agent'], summary: 'use the keys of the ssh agent', old: true },
+  noAgent: { flags: ['--no-use-ssh-agent'], summary: 'do not use the ssh agent', old: true },
+} as const;
 
 const INIT = {
   ...MANNER,
@@ -47,7 +50,7 @@ export const GEO_INIT = command({
   },
 });
 
-const JOIN = { ...MANNER, node: NODE, clusters: CLUSTERS, agent: AGENT } as const satisfies OptionTable;
+const JOIN = { ...MANNER, node: NODE, clusters: CLUSTERS, ...AGENT } as const satisfies OptionTable;
 
 export const GEO_JOIN = command({
   name: 'geo_join',
@@ -68,7 +71,7 @@ export const GEO_JOIN = command({
   },
 });
 
-const ARBITRATOR = { ...MANNER, node: NODE, agent: AGENT } as const satisfies OptionTable;
+const ARBITRATOR = { ...MANNER, node: NODE, ...AGENT } as const satisfies OptionTable;
 
 export const GEO_INIT_ARBITRATOR = command({
   name: 'geo_init_arbitrator',

@@ -101,7 +101,7 @@ const INIT = {
   mountPoint: { flags: ['-m', '--mount-point'], value: 'DIR', summary: 'mount point: not supported' },
   force: { flags: ['-F', '--force'], summary: 'the same as --yes', old: true },
   keepKeys: { flags: ['--no-overwrite-sshkey'], summary: 'ignored: keys are never overwritten', old: true },
-  noCsync2: { flags: ['--skip-csync2-sync'], summary: 'ignored: csync2 is not used', old: true },
+  noCsync2: { flags: ['-x', '--skip-csync2-sync'], summary: 'ignored: csync2 is not used', old: true },
   ...AGENT,
 } as const satisfies OptionTable;
 
