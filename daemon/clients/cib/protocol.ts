@@ -112,6 +112,12 @@ export class RequestReader {
 /** Characters of a change's comment. */
 const LONGEST_COMMENT = 500;
 
+/** `crm configure` and `configure commit` make `crm configure commit`. */
+function continued(command: string, subcommand: string): string {
+  const [words, more] = [command.split(' '), subcommand.split(' ')];
+  return [...words, ...more.slice(words.at(-1) === more[0] ? 1 : 0)].join(' ');
+}
+
 function withNote(origin: Origin, header: unknown): Origin {
   const note = isRecord(header) ? header['note'] : undefined;
   if (note === undefined) return origin;
@@ -126,7 +132,7 @@ function withNote(origin: Origin, header: unknown): Origin {
     ...origin,
     ...(comment && { comment }),
     ...(shadow && { shadow }),
-    ...(subcommand && { command: `${origin.command ?? origin.client} ${subcommand}` }),
+    ...(subcommand && { command: continued(origin.command ?? origin.client, subcommand) }),
   };
 }
 

@@ -90,3 +90,15 @@ t.test('errors and versions', async (t) => {
   putVersion(bytes, 1, version);
   t.same(getVersion(bytes.subarray(1)), version);
 });
+
+t.test("a note becomes part of the request's origin", (t) => {
+  const reader = new RequestReader(parse, { ...ORIGIN, command: 'crm configure' });
+  const originWith = (note: Request['note']) => reader.read(writeRequest({ operation: 'bump', note })).origin;
+  t.match(originWith({ subcommand: 'configure commit', comment: 'a\nb\x1b' }), {
+    command: 'crm configure commit',
+    comment: 'a b?',
+  });
+  t.equal(originWith({ subcommand: 'cib commit' })?.command, 'crm configure cib commit');
+  t.same(originWith({ user: 'other' } as Request['note'])?.user, 'root', 'and changes nothing else in it');
+  t.end();
+});
