@@ -60,6 +60,15 @@ function isKnownOn(resource: Resource, node: Node): boolean {
   return probed.has(node) || (isPrimitive(resource) && isAnonymousClone(parent) && parent.probed.has(node));
 }
 
+/**
+ * What a guest's fencing implies is blocked with it. In Pacemaker it stays in the graph, which then cannot complete,
+ * so a CIB that names no DC term keeps that result.
+ */
+function afterFencingOf(target: Node, cluster: Cluster): number {
+  const blocks = isGuest(target) && currentTerm(cluster) !== undefined;
+  return OrderingFlag.guestAllowed | (blocks ? OrderingFlag.unrunnableFirstBlocks : 0);
+}
+
 function implyStops(resource: Resource, fencing: Action, target: Node, waits: boolean): void {
   const stops = findActions(resource, 'stop', target);
   if (stops.length === 0) return;
@@ -69,7 +78,7 @@ function implyStops(resource: Resource, fencing: Action, target: Node, waits: bo
     stop.runnable = true;
     if (waits) {
       // In a bundle the stop of the whole sees to that; this one would close a loop
-      if (!bundleOf(resource)) orderActions(fencing, stop, OrderingFlag.guestAllowed);
+      if (!bundleOf(resource)) orderActions(fencing, stop, afterFencingOf(target, resource.cluster));
       orderActions(fencing, whole, OrderingFlag.guestAllowed);
     }
     logImplied(resource, stop, target, waits ? 'after' : 'because');
@@ -91,7 +100,8 @@ function implyDemotes(resource: Resource, fencing: Action, target: Node, waits: 
     note(cluster, 'info', 'order_stop_vs_fencing', `${what} is implicit after ${target.name} is fenced`);
     demote.pseudo = true;
     demote.runnable = true;
-    if (waits && !bundleOf(resource)) orderActions(fencing, demote, OrderingFlag.guestAllowed | OrderingFlag.ordered);
+    if (waits && !bundleOf(resource))
+      orderActions(fencing, demote, afterFencingOf(target, cluster) | OrderingFlag.ordered);
   }
 }
 

@@ -137,6 +137,18 @@ const REMOTE_NODES: Readonly<Record<string, Scenario>> = {
       assert.deepEqual(site.reality.places('w'), [GUEST]);
     },
   },
+  'a transition completes although a migrated virtual machine cannot be stopped on its source': {
+    features: { guest: { 'allow-migrate': 'true' }, operations: { stop: { 'on-fail': 'block' } } },
+    async play(run) {
+      const { site } = run;
+      site.fault = (_, { resource, action }) => resource === LAUNCHER && action === 'stop';
+      void site.change(site.dc, standby(nodeOf(site, site.guest.host), true));
+      const log = await logOf(run, 20_000);
+      assert.match(log, /Result of stop operation for box on \w+: Error/);
+      assert.doesNotMatch(log, /Terminated/);
+      assert.deepEqual(site.reality.places('w'), [GUEST]);
+    },
+  },
   'a start on a remote node waits until the cluster has recorded it': {
     features: { remote: 'movable' },
     async play(run) {
