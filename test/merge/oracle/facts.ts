@@ -31,7 +31,7 @@ export interface Fact {
 export type Facts = ReadonlyMap<string, Fact>;
 
 /** Joins the values of a setting that is defined more than once. */
-const AND_ALSO = ' & ';
+export const AND_ALSO = ' & ';
 
 /** Whether a setting has this value in a definition that hides further ones. */
 export const hidesOthers = (fact: Fact | undefined, value: string | undefined): boolean =>

@@ -33,9 +33,13 @@ function appendsAfter({ command, before }: Step): boolean {
   );
 }
 
+/** An upgrade splits a constraint into several with ids of its own, which a replay cannot follow through a rename. */
+const namesUpgradedPart = ({ command }: Step): boolean => command.line.includes('pcmk__');
+
 /** A replaced statement means only its differences, but running it would also revert the other side's edits. */
 export const isReplayable = (steps: readonly Step[]): boolean =>
-  !steps.some((step) => step.command.replaces || appendsAfter(step)) && !revertsItself(steps);
+  !steps.some((step) => step.command.replaces || appendsAfter(step) || namesUpgradedPart(step)) &&
+  !revertsItself(steps);
 
 export async function replayStep(apply: Apply, state: State, step: Step): Promise<State | undefined> {
   const { command, before, after } = step;

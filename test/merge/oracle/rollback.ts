@@ -2,7 +2,7 @@
  * What a rollback must leave. In the terms of a merge, `base` is the configuration with the trial, `mine` the one
  * before the trial, and `theirs` the one after the later changes. There are no conflicts: the later change stays.
  */
-import { differences, type Fact, type Facts, objectsOf } from './facts.js';
+import { AND_ALSO, differences, type Fact, type Facts, objectsOf } from './facts.js';
 import {
   allFacts,
   type Compared,
@@ -98,6 +98,8 @@ export function rollbackFaults(states: Versions): { lost: string[]; dropped: str
     const [trial, later, result] = [states.base, states.theirs, states.result].map(
       ({ facts }) => facts.get(key)?.value,
     );
+    // A later value hides the trial's definition, which goes if the trial had moved it to another set.
+    if (later === [result, trial].join(AND_ALSO)) return true;
     return wanted?.value === found?.value || (later !== trial && result === later) || isAmbiguous(key, versions);
   };
   const faults = { lost: [] as string[], dropped: [] as string[], kept: [] as string[] };
@@ -131,13 +133,14 @@ function existsOnItsOwn(object: string, before: Facts, lost: ReadonlySet<string>
   return before.get(`${object} says`)?.mentions.every((id) => !lost.has(id)) ?? false;
 }
 
-/** When both rearranged the members of an object, no order may satisfy both. */
+/**
+ * When both rearranged the members of an object, no order may satisfy both. Where a tag names a member twice, the facts
+ * know only its first place, so they cannot tell who rearranged what.
+ */
 function isOrderContested(object: string, { base, mine, theirs }: Compared): boolean {
+  const repeatsMember = (facts: Facts): boolean =>
+    [...facts].some(([key, { definitions }]) => key.startsWith(`${object} has `) && definitions !== undefined);
   const rearranges = (side: Facts): boolean =>
-    [...side].some(([key, { owner, form, value, definitions }]) => {
-      // A member that is inserted a second time has a place too, but no facts about its order.
-      const isRepeated = key.startsWith(`${object} has `) && definitions !== base.get(key)?.definitions;
-      return isRepeated || (owner === object && form === 'order' && value !== base.get(key)?.value);
-    });
-  return rearranges(mine) && rearranges(theirs);
+    differences(base, side).some((key) => side.get(key)?.form === 'order' && side.get(key)?.owner === object);
+  return [base, mine, theirs].some(repeatsMember) || [mine, theirs].every(rearranges);
 }

@@ -59,14 +59,21 @@ scenario('a commit keeps the changes of others, however often it is repeated', a
   }
 });
 
-const CONFLICTS: readonly (readonly [mine: string, theirs: string, message: RegExp])[] = [
+/** `crm_shadow` has no crm syntax, so it describes elements on one line. */
+const CONFLICTS: readonly (readonly [mine: string, theirs: string, message: RegExp, oneLine?: RegExp])[] = [
   ['set a.fake 1', 'set a.fake 2', /primitive a: .*was 0, mine is 1, theirs is 2/],
   ['set a.passwd new1', 'set a.passwd new2', /mine is \*+, theirs is \*+/],
-  ['delete a', 'set a.fake 2', /primitive a: mine is deleted.*mine +\(deleted\).*theirs .*fake=2 passwd="\*/s],
+  [
+    'delete a',
+    'set a.fake 2',
+    /primitive a: mine is deleted.*mine +\(deleted\).*theirs .*fake=2 passwd="\*/s,
+    /primitive a: .*mine is deleted, theirs is .*fake=2 passwd=\*/,
+  ],
   [
     'set b.fake 1',
     'delete g b c',
     /group g: theirs is deleted.*mine +group g b c\n.*primitive b .*fake=1.*theirs +\(deleted\)/s,
+    /group g: .*fake=1.*theirs is deleted/,
   ],
   ['location l a 5: alpha', 'delete a', /location l now refers to it/],
   ['delete a', 'order o a d', /order o now refers to it/],
@@ -75,8 +82,9 @@ const CONFLICTS: readonly (readonly [mine: string, theirs: string, message: RegE
     'primitive x Dummy params fake=1',
     'primitive x Dummy params state=2',
     /primitive x: created on both sides.*fake=1.*state=2/s,
+    /primitive x: was not set/,
   ],
-  ['primitive x Dummy', 'group x a', /mine +primitive x Dummy\n.*theirs +group x a/],
+  ['primitive x Dummy', 'group x a', /mine +primitive x Dummy\n.*theirs +group x a/, /primitive x: was not set/],
   ['modgroup g add a', 'delete g', /group g: /],
   ['group h a', 'clone k a', /mine is in group h, theirs is in clone k/],
   ['delete b', 'delete c', /group g: was b c, mine is c, theirs is b/],
@@ -84,7 +92,7 @@ const CONFLICTS: readonly (readonly [mine: string, theirs: string, message: RegE
   ['monitor a 10:20', 'monitor a 10s:30', /timeout=20.*timeout=30/s],
 ];
 
-for (const [mine, theirs, message] of CONFLICTS) {
+for (const [mine, theirs, message, oneLine = message] of CONFLICTS) {
   scenario(`'${mine}' conflicts with '${theirs}'`, async (t) => {
     await copy(`configure ${mine}`);
     await crm(`configure ${theirs}`);
@@ -93,7 +101,7 @@ for (const [mine, theirs, message] of CONFLICTS) {
     t.match(output, message);
     t.match(output, /\(\S+ by 'crm.*' on \d{4}-/);
     t.match(await refused('cib rebase s'), message);
-    t.match(await shadowTool('--commit s --merge --force'), { code: 103, stderr: message });
+    t.match(await shadowTool('--commit s --merge --force'), { code: 103, stderr: oneLine });
     t.same([await copy('configure show'), await show()], [myText, theirText], 'nothing changed');
     for (const prefix of ['shadow', '.base']) copyFileSync(file(`${prefix}.s`), file(`${prefix}.twin`));
     await crm('cib rebase twin theirs');
