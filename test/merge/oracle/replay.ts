@@ -21,7 +21,11 @@ export function revertsItself(steps: readonly Step[]): boolean {
   const [first, last] = [steps[0], steps.at(-1)];
   if (!first || !last) return false;
   const net = new Set(edits(first.before.facts, last.after.facts));
-  return steps.some(({ before, after }) => edits(before.facts, after.facts).some((key) => !net.has(key)));
+  // A second definition makes a net edit of a setting whose first one was deleted and then restored.
+  const isUndone = ({ after }: Step, key: string): boolean =>
+    !net.has(key) ||
+    (!after.facts.has(key) && hidesOthers(last.after.facts.get(key), first.before.facts.get(key)?.value));
+  return steps.some((step) => edits(step.before.facts, step.after.facts).some((key) => isUndone(step, key)));
 }
 
 /** Adding a member after the last one leaves the same group as appending it, but not in a replay. */

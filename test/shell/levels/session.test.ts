@@ -271,8 +271,10 @@ t.test('a configuration that is not valid can be looked at and mended', async (t
 
 t.test('help searches all levels', async (t) => {
   const { run, output } = bench(t.testdir());
+  t.ok(await run('help locate'));
+  t.match(output(), 'Usage:\n\n  resource locate ');
   t.ok(await run('help why'));
-  t.match(output(), 'Usage:\n\n  resource why <rsc>');
+  t.match(output(), /^ {2}history why +\S.*^ {2}resource why +\S/ms);
   t.ok(await run('help stop'));
   t.match(output(), /^ {2}cluster stop +\S.*^ {2}resource stop +Stop resources$/ms);
   t.ok(await run('help stickiness'));

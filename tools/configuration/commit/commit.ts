@@ -21,6 +21,7 @@ export function commitReviewed(client: CibClient, edits: Edits, request: CommitR
   const review = new Review(client, request.reviewer);
   return retrying(async () => {
     const current = await readCurrent(client);
+    review.prepare();
     const merged = await reconciler.merge(current.cib);
     const warnings = discardWarnings(merged);
     if (warnings.length === 0 && isSameConfiguration(current.cib, merged.cib)) return undefined;

@@ -1,7 +1,7 @@
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../../daemon/clients/cib/client.js';
 import { warning } from '../checks/finding.js';
-import { impactOfEdits, prefetchStatus } from '../impact/edits.js';
+import { impactOfEdits, prefetchStatus, type StatusReader } from '../impact/edits.js';
 import { type Impact, impactText } from '../impact/impact.js';
 import { type CheckSettings, type Verdict, verifyChange } from '../workspace/verify.js';
 import type { Edits } from './conflicts.js';
@@ -21,24 +21,29 @@ export interface Reviewer {
 /** Verifies edits of the current configuration and calculates their impact. A repeat reports only what is new. */
 export class Review {
   private readonly seen = new Set<string>();
+  private status: StatusReader | undefined;
 
   constructor(
     private readonly client: CibClient,
     private readonly reviewer: Reviewer,
   ) {}
 
+  /** Request what the impact needs, while the caller merges. */
+  prepare(): void {
+    if (this.reviewer.planned && this.client.backend === 'live') this.status = prefetchStatus(this.client);
+  }
+
   /** @param warnings shown before the findings */
   async run(edits: Edits, warnings: readonly string[] = []): Promise<void> {
     const { client, reviewer } = this;
     const now = reviewer.now();
-    const status = reviewer.planned && client.backend === 'live' ? prefetchStatus(client) : undefined;
     reviewer.merged?.(edits);
     const verdict = await verifyChange(edits, client, reviewer.checks, now);
     const findings = [...warnings.map(warning), ...verdict.findings];
     const texts = [...verdict.errors, ...findings.map(({ text }) => text)];
     if (this.isNew(texts)) await reviewer.verified({ ...verdict, findings });
     if (!reviewer.planned) return;
-    const impact = await impactOfEdits(edits, client, now.getTime(), status);
+    const impact = await impactOfEdits(edits, client, now.getTime(), this.status);
     const hasImpact = impact.effects.length > 0 || impact.stalled !== undefined;
     if (hasImpact && this.isNew([impactText(impact)])) await reviewer.planned(impact);
   }
