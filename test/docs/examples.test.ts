@@ -97,7 +97,13 @@ t.test('listings are tables on a terminal', { skip: !haveTerminals() && NO_TERMI
   }
 });
 
-t.test('README.md', (t) => follow(t, examplesOf('README.md')));
+t.test('README.md', async (t) => {
+  // The first instance that sets its score is promoted. In the README, that was node1's.
+  const move = 'crm_resource --resource databases --promoted';
+  await run(`${move} --move --node node1; crm_resource --wait; ${move} --clear; crm_resource --wait`);
+  t.equal((await run('crm_resource --locate --quiet --resource website')).output, 'node1\n');
+  await follow(t, examplesOf('README.md'));
+});
 
 t.test('commands for real hosts, and those in the text, match the command tables', async (t) => {
   const { session } = bench(t.testdir());
