@@ -151,9 +151,21 @@ export class Causes {
       default: {
         const previous = this.transitions.before(transition);
         const trigger = triggerOf({ facts, transition, previous, decision, change });
+        const loss = trigger.cause.kind === 'unknown' ? this.lossBetween(previous, transition) : undefined;
+        if (loss) return extend(this.nodeDown(loss), reason?.text ?? `${resource} was placed anew without that node`);
         return { ...trigger, chain: reason ? [reason.text] : [] };
       }
     }
+  }
+
+  /** A node that was lost or fenced between two transitions changes the balance of the others too. */
+  private lossBetween(previous: Transition | undefined, transition: Transition): FactOf<'lost'> | undefined {
+    const { facts } = this.evidence;
+    const isRecent = ({ at }: { readonly at: number }): boolean => at > (previous?.at ?? 0) && at <= transition.at;
+    const fenced = ofKind(facts, 'fenced').findLast((fact) => fact.succeeded && fact.action !== 'on' && isRecent(fact));
+    return ofKind(facts, 'lost').findLast(
+      (fact) => isRecent(fact) || (fact.target === fenced?.target && fact.at <= fenced.at),
+    );
   }
 
   private unclean(resource: string, node: string, transition: Transition): Trace {

@@ -54,6 +54,19 @@ t.test('of two quorate partitions, the one that is fenced was lost', async (t) =
   t.same([incidents.length, incidents[0]?.interruptions.length], [1, 1]);
 });
 
+t.test('a move that rebalances the survivors belongs to the loss of the node', async (t) => {
+  const order = { coordinator: 'term', transition: 1 };
+  const transition = fact(13, 'b', { kind: 'transition', ...order, input: 'pe-input-1', reasons: [], actions: 2 });
+  const move = { resource: 'mail', origin: 'b', destination: 'c', interrupts: true, follows: [], placement: [] };
+  const decision = { configuration: { revision: '0.1' }, previousRevision: '0.1', changes: [move] };
+  const facts = [
+    ...[operation(2, 'b', 'start', 'mail'), lost(10, 'b', 'a'), ...fencing(11, 12, 'b', 'a'), transition],
+    ...[operation(15, 'b', 'stop', 'mail', order), operation(16, 'c', 'start', 'mail', order)],
+  ];
+  const found = why(analyse(facts, { decisions: new Map([[transition, decision]]) as never }), 'mail');
+  t.same([found?.cause.text, found?.chain], ['a was lost', ['mail was placed anew without that node']]);
+});
+
 t.test('failed fencing explains why a resource is still down', async (t) => {
   const found = why(analyse([lost(10, 'b', 'a'), ...fencing(11, 71, 'b', 'a', false)]));
   t.same(
