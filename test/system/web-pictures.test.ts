@@ -121,7 +121,9 @@ t.test('pictures', { skip: !CHROMIUM && 'chromium is not installed' }, async (t)
       t.equal(await incident.locator('.lane[data-node]').count(), 3, 'a lane per node');
       t.equal(await incident.locator(`[data-node="${node}"] :is(.cause, .fencing)`).count(), 2);
       t.ok((await incident.locator('.lane[data-node] .operation').count()) >= 3, 'operations are drawn');
-      t.match(await incident.locator('.account').innerText(), /Placement.*Downtime.*before detection/s);
+      // Of 200 resources, the first may be started only when its node is back, and then needs no placement.
+      const account = count === 5 ? /Placement.*Downtime.*before detection/s : /Chain.*Downtime.*before detection/s;
+      t.match(await incident.locator('.account').innerText(), account);
       t.ok(((await boxesOf(incident.locator('.timeline')))[0]?.height ?? 0) < 700, 'the timeline fits a screen');
       await inBothThemes(t, page, `timeline-${count}`, ['.span.operation', '.span.fencing', '.span.down']);
     });
