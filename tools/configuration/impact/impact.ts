@@ -60,12 +60,11 @@ const OUTCOMES: readonly (readonly [outcome: string, actions: RegExp])[] = [
 ];
 
 function countText(effects: readonly Effect[]): string {
-  const count = (some: readonly Effect[]): number => new Set(some.map(({ subject }) => subject)).size;
   const counts = OUTCOMES.map(([outcome, actions]) => ({
     outcome,
-    count: count(effects.filter(({ what, blocked }) => !blocked && actions.test(what))),
+    count: effects.filter(({ what, blocked }) => !blocked && actions.test(what)).length,
   }));
-  counts.push({ outcome: 'blocked', count: count(effects.filter(({ blocked }) => blocked)) });
+  counts.push({ outcome: 'blocked', count: effects.filter(({ blocked }) => blocked).length });
   const shown = counts.filter((each, at) => at < 4 || each.count > 0);
   return `Total: ${shown.map((each) => `${each.count} ${each.outcome}`).join(', ')}`;
 }

@@ -81,4 +81,6 @@ for (const [configured, edits, ...actions] of CASES) {
 t.test('a plan ends with a count', async (t) => {
   const edits = 'delete b; location ban a -inf: n1; primitive c ocf:test:Dummy; primitive d ocf:test:Dummy';
   t.equal((await planFor(B, edits)).at(-1), 'Total: 2 started, 1 stopped, 1 moved, 0 restarted');
+  const clone = await planFor(`${B}; clone k b`, 'delete k b');
+  t.equal(clone.at(-1), 'Total: 0 started, 2 stopped, 0 moved, 0 restarted', 'each instance counts');
 });
