@@ -36,7 +36,7 @@ const STAGES: Record<string, Stage> = {
     hosts.heal();
     await hosts.boot('node3');
     await hosts.run('node3', 'crm cluster start');
-    await hosts.until('node3', `crm resource move web node3 >/dev/null; ${RUNS}`);
+    await hosts.until('node3', RUNS);
   },
 
   async 'without the schemas, sbd cannot watch a node, which then runs nothing'(t, hosts) {
