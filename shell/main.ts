@@ -53,7 +53,7 @@ export async function runShell(args: readonly string[]): Promise<number> {
   const startup = startupFile(env);
   try {
     if (!(await prepare(session))) return 1;
-    if (startup !== undefined) await (await import('./script.js')).runStartup(session, startup);
+    if (startup !== undefined) await (await import('./batch.js')).runStartup(session, startup);
     const done = () => run(session, line);
     return line.profile === undefined
       ? await done()
@@ -115,7 +115,7 @@ async function run(session: Session, { words, file, cib }: CommandLine): Promise
     ]);
     return converse(session, { input: process.stdin, output: process.stdout }, openHistory(session.env));
   }
-  const { runScript } = await import('./script.js');
+  const { runScript } = await import('./batch.js');
   return runScript(session, file);
 }
 

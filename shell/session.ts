@@ -198,7 +198,7 @@ export class Session implements SetupContext {
   async runner(login?: Login): Promise<Runner> {
     throwIfInterrupted();
     if (this.outside.runner) return this.outside.runner;
-    const [{ runnerFor }, preferences] = await Promise.all([import('./runner.js'), this.preferences()]);
+    const [{ runnerFor }, preferences] = await Promise.all([import('./ssh.js'), this.preferences()]);
     return runnerFor(this, preferences, login);
   }
 

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
-import { runScript } from '../../shell/script.js';
+import { runScript } from '../../shell/batch.js';
 import { type BenchOptions, bench, SMALL } from './harness.js';
 
 async function script(directory: string, lines: readonly string[], options?: BenchOptions) {

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import t from 'tap';
 import { checkXmlLimits } from '../../cib/xml/limits.js';
-import { runScript } from '../../shell/script.js';
+import { runScript } from '../../shell/batch.js';
 import { bench } from './harness.js';
 
 const MIB = 1024 * 1024;

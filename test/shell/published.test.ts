@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
-import { runScript } from '../../shell/script.js';
+import { runScript } from '../../shell/batch.js';
 import { bench, SMALL } from './harness.js';
 import { PUBLISHED } from './published.js';
 

@@ -1,5 +1,5 @@
 import { CHANGED, cibReply, pingReply } from '../../clients/sbd/messages.js';
-import { cibOf } from '../../clients/sbd/standing.js';
+import { cibOf } from '../../clients/sbd/minimal-cib.js';
 import type { Log } from '../../host/logging/log.js';
 import { isSbdWatcher } from '../../host/processes/panic.js';
 import type { Clock } from '../../host/time/clock.js';

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { unpack } from '../../../cib/cluster/unpack.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { LiveClient } from '../../clients/cib/client.js';
-import { mustSelfFence, type Standing, standingIn, UNKNOWN } from '../../clients/sbd/standing.js';
+import { mustSelfFence, type Standing, standingIn, UNKNOWN } from '../../clients/sbd/minimal-cib.js';
 import type { Clock } from '../../host/time/clock.js';
 
 /** Milliseconds between two readings of a CIB that keeps changing: at least, and at most. */

@@ -1,6 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
 import { commandFolder, installPrefix } from '../../../daemon/host/processes/subdaemon.js';
-import { standing } from '../../../tools/setup/migration/standing.js';
+import { standing } from '../../../tools/setup/migration/status.js';
 import { switchStacks } from '../../../tools/setup/migration/switch.js';
 import { optionsHelp, withOptions } from '../../grammar/options.js';
 import { type CommandResult, command } from '../../level.js';

@@ -1,7 +1,7 @@
+import type { Step } from '../../cluster-scripts/model.js';
+import { COMMON } from '../../cluster-scripts/parameters.js';
 import { type Grammar, many, word } from '../../grammar/argument.js';
 import type { Expectation } from '../../grammar/expectation.js';
-import type { Step } from '../../scripts/model.js';
-import { COMMON } from '../../scripts/parameters.js';
 import { catalogOf } from './catalog.js';
 
 export const SCRIPT_NAME: Expectation = {

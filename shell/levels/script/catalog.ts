@@ -2,9 +2,9 @@ import { join } from 'node:path';
 import { CibError } from '../../../cib/result/error.js';
 import { readMetadata } from '../../../daemon/agents/read.js';
 import { resolveAgent } from '../../agents/names.js';
+import { Catalog } from '../../cluster-scripts/catalog.js';
+import { WIZARDS } from '../../cluster-scripts/wizards.js';
 import type { Preferences } from '../../preferences/preferences.js';
-import { Catalog } from '../../scripts/catalog.js';
-import { WIZARDS } from '../../scripts/wizards.js';
 import type { Session } from '../../session.js';
 
 /** Catalogs are kept while a session lasts: agents need to be asked once only. */

@@ -1,7 +1,7 @@
 import { flag, list, maybe, named, object, type Shape, text } from '../../answer/shape.js';
-import { isTemplate, type Parameter, type Script, type Step } from '../../scripts/model.js';
-import { COMMON } from '../../scripts/parameters.js';
-import { prose } from '../../scripts/prose.js';
+import { isTemplate, type Parameter, type Script, type Step } from '../../cluster-scripts/model.js';
+import { COMMON } from '../../cluster-scripts/parameters.js';
+import { prose } from '../../cluster-scripts/prose.js';
 
 /** What is told of a script: the members are those of crmsh's JSON. */
 export interface DescribedParameter {

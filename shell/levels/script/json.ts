@@ -1,12 +1,12 @@
 import { CibError } from '../../../cib/result/error.js';
 import { anything, list } from '../../answer/shape.js';
+import { json } from '../../cluster-scripts/json.js';
+import { type Given, isRecord } from '../../cluster-scripts/model.js';
+import { toProgram } from '../../cluster-scripts/progress.js';
+import { runScript } from '../../cluster-scripts/run.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { free } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
-import { json } from '../../scripts/json.js';
-import { type Given, isRecord } from '../../scripts/model.js';
-import { toProgram } from '../../scripts/progress.js';
-import { runScript } from '../../scripts/run.js';
 import type { Session } from '../../session.js';
 import { catalogOf } from './catalog.js';
 import { describe } from './describe.js';

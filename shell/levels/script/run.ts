@@ -1,10 +1,10 @@
 import { join } from 'node:path';
 import { flag, list, maybe, object, text } from '../../answer/shape.js';
+import { givenBy } from '../../cluster-scripts/parameters.js';
+import { type ScriptRun, toPerson, toRecord } from '../../cluster-scripts/progress.js';
+import { runScript, type ScriptHost } from '../../cluster-scripts/run.js';
 import { type CommandResult, command } from '../../level.js';
 import { succeeded } from '../../result.js';
-import { givenBy } from '../../scripts/parameters.js';
-import { type ScriptRun, toPerson, toRecord } from '../../scripts/progress.js';
-import { runScript, type ScriptHost } from '../../scripts/run.js';
 import { Session } from '../../session.js';
 import { SCRIPT_ARGUMENTS } from './arguments.js';
 import { catalogOf } from './catalog.js';
@@ -50,7 +50,7 @@ export async function worldOf(session: Session): Promise<ScriptHost> {
 async function inOtherSession(session: Session, how: 'run' | 'load', file: string, force: boolean) {
   const [{ runLine }, { runScript: runCommands }, { ROOT }] = await Promise.all([
     import('../../run.js'),
-    import('../../script.js'),
+    import('../../batch.js'),
     import('../root/root.js'),
   ]);
   let said = '';

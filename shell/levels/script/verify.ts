@@ -1,9 +1,9 @@
 import { CibError } from '../../../cib/result/error.js';
 import { list, object, text } from '../../answer/shape.js';
+import { type Action, actionsOf, commandsOf } from '../../cluster-scripts/actions.js';
+import type { Given, Script } from '../../cluster-scripts/model.js';
+import { givenBy, resolve } from '../../cluster-scripts/parameters.js';
 import { command } from '../../level.js';
-import { type Action, actionsOf, commandsOf } from '../../scripts/actions.js';
-import type { Given, Script } from '../../scripts/model.js';
-import { givenBy, resolve } from '../../scripts/parameters.js';
 import type { Session } from '../../session.js';
 import { checkSettings } from '../review.js';
 import { SCRIPT_ARGUMENTS } from './arguments.js';

@@ -3,8 +3,8 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
 import { parseXml } from '../../../cib/xml/parse.js';
+import { runScript, runStartup } from '../../../shell/batch.js';
 import { runLine } from '../../../shell/run.js';
-import { runScript, runStartup } from '../../../shell/script.js';
 import { bench } from '../harness.js';
 
 const JSON_FORMAT = { options: { format: 'json' } } as const;

@@ -1,10 +1,10 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
+import { runStartup } from '../../../shell/batch.js';
 import { isLevel, type Level } from '../../../shell/level.js';
 import { ROOT } from '../../../shell/levels/root/root.js';
 import { startupFile } from '../../../shell/preferences/startup.js';
-import { runStartup } from '../../../shell/script.js';
 import { clusterBench, found, installAgent } from './cluster.js';
 import { COROSYNC } from './commands/fixtures.js';
 

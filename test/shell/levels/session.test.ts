@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
-import { runScript } from '../../../shell/script.js';
+import { runScript } from '../../../shell/batch.js';
 import { bench, CIB_LEVEL, CONFIGURE, ROOT, SMALL } from '../harness.js';
 
 t.test('levels are entered and left', async (t) => {

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import t from 'tap';
 import { parseCommandLine } from '../../../shell/options.js';
 import { PREFERENCES } from '../../../shell/preferences/table.js';
-import { runnerFor } from '../../../shell/runner.js';
+import { runnerFor } from '../../../shell/ssh.js';
 import { paintFor } from '../../../shell/terminal/colors.js';
 import { type Bench, type BenchOptions, bench, SMALL } from '../harness.js';
 

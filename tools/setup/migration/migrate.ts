@@ -7,7 +7,7 @@ import { MARK, PATIENCE, PAUSE, putInCharge, withoutRestarted } from './charge.j
 import { featureSetOf, replaceDaemons } from './daemons.js';
 import { begin, cibAtHand, cibOnDisk, end, MAINTENANCE, type MigrationRecord, recordIn } from './record.js';
 import { type ClusterState, memberNames, type Stack, StackTools, transientAttributes } from './stack.js';
-import { standing } from './standing.js';
+import { standing } from './status.js';
 
 /**
  * Another stack takes over a running cluster, and its services go on meanwhile: the cluster lets them

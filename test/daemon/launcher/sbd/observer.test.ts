@@ -2,7 +2,7 @@ import { setImmediate as turn } from 'node:timers/promises';
 import t from 'tap';
 import { CibError } from '../../../../cib/result/error.js';
 import type { Reply } from '../../../../daemon/clients/cib/client.js';
-import { cibOf, type Standing, UNKNOWN } from '../../../../daemon/clients/sbd/standing.js';
+import { cibOf, type Standing, UNKNOWN } from '../../../../daemon/clients/sbd/minimal-cib.js';
 import { type ObservedCib, Observer } from '../../../../daemon/launcher/sbd/observer.js';
 
 const WELL: Standing = { hasCoordinator: true, quorate: true, state: 'online' };

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
-import { runScript } from '../../../../shell/script.js';
+import { runScript } from '../../../../shell/batch.js';
 import type { BenchOptions } from '../../harness.js';
 import { CLUSTER, clusterBench, installAgent } from '../cluster.js';
 

@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
-import { runScript } from '../../../../shell/script.js';
+import { runScript } from '../../../../shell/batch.js';
 import { bench, SMALL } from '../../harness.js';
 
 t.test('edits go with who goes over to another CIB', async (t) => {

@@ -10,7 +10,7 @@ import type { CibError } from '../../../../cib/result/error.js';
 import { cibadmin } from '../../../../tools/cibadmin.js';
 import { crmAttribute } from '../../../../tools/crm_attribute.js';
 import { migrate } from '../../../../tools/setup/migration/migrate.js';
-import { standing } from '../../../../tools/setup/migration/standing.js';
+import { standing } from '../../../../tools/setup/migration/status.js';
 import { repository } from '../../../harness/repository.js';
 import { ClusterTwin, Interrupted, isExpected, METRONOME, PACEMAKER } from './twin.js';
 

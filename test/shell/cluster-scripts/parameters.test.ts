@@ -1,8 +1,8 @@
 import t from 'tap';
-import { actionsOf } from '../../../shell/scripts/actions.js';
-import { assemble, type Parts } from '../../../shell/scripts/assemble.js';
-import { givenBy, resolve } from '../../../shell/scripts/parameters.js';
-import type { Source } from '../../../shell/scripts/source.js';
+import { actionsOf } from '../../../shell/cluster-scripts/actions.js';
+import { assemble, type Parts } from '../../../shell/cluster-scripts/assemble.js';
+import { givenBy, resolve } from '../../../shell/cluster-scripts/parameters.js';
+import type { Source } from '../../../shell/cluster-scripts/source.js';
 
 const AGENT = `<?xml version="1.0"?><!DOCTYPE resource-agent SYSTEM "ra-api-1.dtd">
 <resource-agent name="Thing"><shortdesc lang="en">Does things</shortdesc><longdesc lang="en">At length.</longdesc>

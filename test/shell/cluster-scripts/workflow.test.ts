@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import t from 'tap';
-import { actionsOf } from '../../../shell/scripts/actions.js';
-import { Catalog } from '../../../shell/scripts/catalog.js';
-import { givenBy, resolve } from '../../../shell/scripts/parameters.js';
-import { WIZARDS } from '../../../shell/scripts/wizards.js';
+import { actionsOf } from '../../../shell/cluster-scripts/actions.js';
+import { Catalog } from '../../../shell/cluster-scripts/catalog.js';
+import { givenBy, resolve } from '../../../shell/cluster-scripts/parameters.js';
+import { WIZARDS } from '../../../shell/cluster-scripts/wizards.js';
 
 const WORKFLOW = `<workflow name="web">
 <shortdesc>Web</shortdesc><longdesc>A server.</longdesc>

@@ -1,8 +1,8 @@
 import t from 'tap';
-import { evaluate, isTruthy } from '../../../shell/scripts/condition.js';
-import type { Item, Values } from '../../../shell/scripts/model.js';
-import { joinedLines, prose, spacedCib, tidyCib } from '../../../shell/scripts/prose.js';
-import { fill } from '../../../shell/scripts/template.js';
+import { evaluate, isTruthy } from '../../../shell/cluster-scripts/condition.js';
+import type { Item, Values } from '../../../shell/cluster-scripts/model.js';
+import { joinedLines, prose, spacedCib, tidyCib } from '../../../shell/cluster-scripts/prose.js';
+import { fill } from '../../../shell/cluster-scripts/template.js';
 
 const scope = { name: 'a' };
 const values: Values = new Map<string, Item>([
