@@ -1,8 +1,8 @@
 import { hostname } from 'node:os';
+import { parseKnownHosts } from '../daemon/clients/pcsd/known-hosts.js';
+import { ask, problemOf } from '../daemon/clients/pcsd/request.js';
 import { startCluster } from '../daemon/pcsd/cluster.js';
 import { PATHS, type PcsdHost, type Ran } from '../daemon/pcsd/host.js';
-import { parseKnownHosts } from '../daemon/pcsd/known-hosts.js';
-import { ask, problemOf } from '../tools/pcs/hosts/client.js';
 
 /** Seconds that another host may take to start its cluster. */
 const PATIENCE = 60;

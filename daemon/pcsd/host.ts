@@ -1,3 +1,4 @@
+import { KNOWN_HOSTS_PATH } from '../clients/pcsd/known-hosts-file.js';
 import type { Log } from '../host/logging/log.js';
 
 /**
@@ -60,7 +61,7 @@ export const PATHS = {
   booth: '/etc/booth',
   certificate: '/var/lib/pcsd/pcsd.crt',
   key: '/var/lib/pcsd/pcsd.key',
-  knownHosts: '/var/lib/pcsd/known-hosts',
+  knownHosts: KNOWN_HOSTS_PATH,
   tokens: '/var/lib/pcsd/pcs_users.conf',
   settings: '/var/lib/pcsd/pcs_settings.conf',
   recovery: '/var/lib/pcsd/disaster-recovery',

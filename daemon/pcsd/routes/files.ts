@@ -1,7 +1,13 @@
+import {
+  changedHosts,
+  isKnownHost,
+  type KnownHost,
+  knownHostsText,
+  parseKnownHosts,
+} from '../../clients/pcsd/known-hosts.js';
 import type { Answer } from '../exchange.js';
 import { BadRequest, putFiles, removeFiles, settleFiles, stageFiles } from '../files.js';
 import { PATHS, type PcsdHost } from '../host.js';
-import { changedHosts, isKnownHost, type KnownHost, knownHostsText, parseKnownHosts } from '../known-hosts.js';
 import { dataOf, type Form, itemsOf, json, ok, type Routes, refused, results } from './route.js';
 
 /** Files that hosts of a cluster give each other: keys, configurations, certificates, and whom they know. */

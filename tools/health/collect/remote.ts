@@ -1,7 +1,7 @@
 /** Fetches the facts of another node: through pcsd if `pcs host auth` has authenticated it, otherwise through ssh. */
 import { CibError } from '../../../cib/result/error.js';
-import { ask, problemOf } from '../../pcs/hosts/client.js';
-import { readKnownHosts } from '../../pcs/hosts/known.js';
+import { readKnownHosts } from '../../../daemon/clients/pcsd/known-hosts-file.js';
+import { ask, problemOf } from '../../../daemon/clients/pcsd/request.js';
 import type { SetupContext } from '../../setup/context.js';
 import { type NodeFacts, parseFacts } from '../facts.js';
 

@@ -1,4 +1,5 @@
 import { randomBytes } from 'node:crypto';
+import { readKnownHosts } from '../../../daemon/clients/pcsd/known-hosts-file.js';
 import { readWhole } from '../../../daemon/host/fs/read.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
@@ -6,7 +7,6 @@ import { readCorosync, reasonOf } from '../corosync/file.js';
 import { nodeNames, reload } from '../corosync/save.js';
 import { demand } from '../hosts/client.js';
 import { sendFiles } from '../hosts/files.js';
-import { readKnownHosts } from '../hosts/known.js';
 import { listed, plural } from '../output/text.js';
 import { untilStarted } from './operate.js';
 

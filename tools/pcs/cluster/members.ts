@@ -1,4 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
+import { readKnownHosts } from '../../../daemon/clients/pcsd/known-hosts-file.js';
+import { problemOf } from '../../../daemon/clients/pcsd/request.js';
 import { valueIn } from '../../../daemon/corosync/document.js';
 import { PATHS } from '../../../daemon/pcsd/host.js';
 import { deleteNodes, insertNode, nodeSections } from '../../setup/corosync/edit.js';
@@ -10,9 +12,8 @@ import { prune, settleTwoNode } from '../corosync/edit.js';
 import { deviceOf, membersOf, optionOf, transportOf } from '../corosync/facts.js';
 import { readCorosync } from '../corosync/file.js';
 import { nodeNames, saveCorosync } from '../corosync/save.js';
-import { askApi, askHosts, demand, problemOf } from '../hosts/client.js';
+import { askApi, askHosts, demand } from '../hosts/client.js';
 import { type SentFiles, sendFiles } from '../hosts/files.js';
-import { readKnownHosts } from '../hosts/known.js';
 import { listed } from '../output/text.js';
 import { setUpCertificates } from '../quorum/certificates.js';
 import { enableSbdOn, isSbdWord, planSbd } from '../stonith/sbd-new-node.js';

@@ -1,4 +1,5 @@
 import { hostname, networkInterfaces } from 'node:os';
+import { problemOf, type Reply } from '../../../daemon/clients/pcsd/request.js';
 import { PATHS } from '../../../daemon/pcsd/host.js';
 import { killPrograms } from '../../lab/processes.js';
 import type { Answer } from '../cli/command.js';
@@ -7,7 +8,7 @@ import { CommandLineError, Refused } from '../cli/errors.js';
 import { membersOf } from '../corosync/facts.js';
 import { pathOf, readCorosync, textOf } from '../corosync/file.js';
 import { nodeNames } from '../corosync/save.js';
-import { askHosts, demand, problemOf, type Reply } from '../hosts/client.js';
+import { askHosts, demand } from '../hosts/client.js';
 import { isKnown } from '../hosts/known.js';
 import { labOf } from '../hosts/lab.js';
 import { askThisHost } from '../hosts/local.js';

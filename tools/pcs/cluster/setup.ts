@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs';
+import { readKnownHosts } from '../../../daemon/clients/pcsd/known-hosts-file.js';
 import { writeDurably } from '../../../daemon/host/fs/write.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import type { OptionName } from '../cli/options.js';
 import { layout, pathOf, reasonOf } from '../corosync/file.js';
-import { readKnownHosts } from '../hosts/known.js';
 import { labOf } from '../hosts/lab.js';
 import { quoted } from '../output/text.js';
 import { checkNewCluster } from './check.js';

@@ -1,8 +1,10 @@
 import { createInterface } from 'node:readline/promises';
 import { Writable } from 'node:stream';
+import { changedHosts, type KnownHost } from '../../../daemon/clients/pcsd/known-hosts.js';
+import { readKnownHosts } from '../../../daemon/clients/pcsd/known-hosts-file.js';
+import { ask, type Destination, problemOf } from '../../../daemon/clients/pcsd/request.js';
 import { readWhole } from '../../../daemon/host/fs/read.js';
 import { isTerminal, writeAll } from '../../../daemon/host/stdio.js';
-import { changedHosts, type KnownHost } from '../../../daemon/pcsd/known-hosts.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { pair } from '../cli/words.js';
@@ -10,8 +12,8 @@ import { membersOf } from '../corosync/facts.js';
 import { hasConfiguration, readCorosync } from '../corosync/file.js';
 import { listed } from '../output/text.js';
 import { isPort } from '../validation/values.js';
-import { ask, askHosts, type Destination, demand, patienceOf, problemOf } from './client.js';
-import { readKnownHosts, writeKnownHosts } from './known.js';
+import { askHosts, demand, patienceOf } from './client.js';
+import { writeKnownHosts } from './known.js';
 import { labOf } from './lab.js';
 
 const PORT = 2224;

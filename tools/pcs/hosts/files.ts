@@ -1,6 +1,7 @@
+import { problemOf } from '../../../daemon/clients/pcsd/request.js';
 import type { PcsContext } from '../cli/context.js';
 import { listed } from '../output/text.js';
-import { askHosts, demand, problemOf } from './client.js';
+import { askHosts, demand } from './client.js';
 
 /**
  * Files go to hosts in two steps: all store them beside those that they use, and only when all have done so do

@@ -1,11 +1,11 @@
 import { isUtf8 } from 'node:buffer';
+import type { Form, Reply } from '../../../daemon/clients/pcsd/request.js';
 import { isLab } from '../../../daemon/host/lab.js';
 import { SUPERUSER } from '../../../daemon/pcsd/access.js';
 import { LabLayout } from '../../lab/layout.js';
 import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';
 import { listed, plural } from '../output/text.js';
-import type { Form, Reply } from './client.js';
 
 /**
  * The nodes of a lab on loopback need neither pcsd nor a log-in: what is asked of them is done in this process. Who can

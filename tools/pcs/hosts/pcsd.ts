@@ -2,12 +2,13 @@ import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { dirname } from 'node:path';
+import { changedHosts, type KnownHost } from '../../../daemon/clients/pcsd/known-hosts.js';
+import { readKnownHosts } from '../../../daemon/clients/pcsd/known-hosts-file.js';
+import { fingerprintOf } from '../../../daemon/clients/pcsd/pinning.js';
 import { writeDurably } from '../../../daemon/host/fs/write.js';
 import { newToken, parseTokens, type Token } from '../../../daemon/pcsd/access.js';
 import { selfSigned } from '../../../daemon/pcsd/certificate.js';
 import { PATHS } from '../../../daemon/pcsd/host.js';
-import { changedHosts, type KnownHost } from '../../../daemon/pcsd/known-hosts.js';
-import { fingerprintOf } from '../../../daemon/pcsd/pinning.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { readCorosync, reasonOf } from '../corosync/file.js';
@@ -16,7 +17,7 @@ import { listed } from '../output/text.js';
 import { placeOf } from '../system/settings.js';
 import { tellMembers } from './auth.js';
 import { demand } from './client.js';
-import { readKnownHosts, writeKnownHosts } from './known.js';
+import { writeKnownHosts } from './known.js';
 
 /** What pcsd of this host keeps: its certificate and key, and the tokens of those who have logged in. */
 const filesOf = ({ env }: PcsContext) => ({

@@ -1,11 +1,12 @@
 import { X509Certificate } from 'node:crypto';
+import type { Form } from '../../../daemon/clients/pcsd/request.js';
 import type { Section } from '../../../daemon/corosync/document.js';
 import { systemHost } from '../../../daemon/pcsd/system.js';
 import type { Answer, PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { deviceModel, deviceOf, optionOf } from '../corosync/facts.js';
-import { demand, type Form } from '../hosts/client.js';
+import { demand } from '../hosts/client.js';
 import { onThisHost } from '../hosts/local.js';
 
 /** A cluster and its quorum device know each other by certificates, which the device signs. */

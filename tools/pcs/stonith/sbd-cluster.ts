@@ -1,4 +1,5 @@
 import { isAbsolute } from 'node:path';
+import { type Form, problemOf } from '../../../daemon/clients/pcsd/request.js';
 import { DEFAULTS } from '../../setup/sbd/disk.js';
 import { effectiveLines, settingOf } from '../../setup/sbd/sysconfig.js';
 import type { Answer, Noun } from '../cli/command.js';
@@ -9,7 +10,7 @@ import { setQuorumOptions } from '../corosync/edit.js';
 import { deviceModel, optionOf } from '../corosync/facts.js';
 import { readCorosync } from '../corosync/file.js';
 import { nodeNames, saveCorosync } from '../corosync/save.js';
-import { askHosts, demand, type Form, problemOf } from '../hosts/client.js';
+import { askHosts, demand } from '../hosts/client.js';
 import { listed } from '../output/text.js';
 import { localRunner } from '../system/services.js';
 import { COUNT, checkNames, checkValue, type Options, oneOf } from '../validation/checks.js';

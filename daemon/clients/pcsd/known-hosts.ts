@@ -1,4 +1,4 @@
-import { checkStoreFormat } from '../host/versions.js';
+import { checkStoreFormat } from '../../host/versions.js';
 
 /** `known-hosts`: whose pcsd this host may speak to, with the tokens for it. */
 export interface KnownHost {
