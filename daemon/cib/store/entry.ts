@@ -42,6 +42,12 @@ export interface JournalEntry {
   readonly lineage?: Lineage;
 }
 
+/** Only known options are skipped: the word after an unknown one may be its value, and a secret. */
+const CRM_OPTIONS =
+  /(?<=^crm)(?: (?:-[FwndR]+|--(?:force|wait|no|debug)|(?:-[cDo] ?|--(?:cib|display|opt)[ =])[\w.=-]+)(?= ))+/;
+
 /** `crm configure load`: what follows may hold secrets, which go into no log. The journal has the whole line. */
 export const verbOf = (command = ''): string =>
-  /^\S*(?: [a-z][a-z_-]*){0,2}(?= |$)/.exec(command.replace(/ (?:-F|--force)(?= )/, ''))?.[0] ?? '';
+  /^\S*(?: [a-z][a-z_-]*){0,2}(?= |$)/.exec(
+    command.replace(CRM_OPTIONS, '').replace(/ (?:-F|--force)(?= )/, ''),
+  )?.[0] ?? '';
