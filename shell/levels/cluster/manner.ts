@@ -26,7 +26,7 @@ export async function setupFor(session: Session, { quiet, yes, inLab }: Manner):
   if (!inLab && isLab(session.env)) {
     throw new CibError(
       'ENOTSUP',
-      "not available in this lab: add a node with 'crm lab add', or use a lab started with 'crm lab up --netns'",
+      "not available in this lab: use 'crm lab add' or 'pcs cluster node remove', or start the lab with 'crm lab up --netns'",
     );
   }
   const [runner, preferences] = await Promise.all([session.runner(), session.preferences()]);
