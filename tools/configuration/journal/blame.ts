@@ -5,6 +5,7 @@ import type { JournalEntry } from '../../../daemon/clients/cib/client.js';
 import { alignmentOf } from '../changes.js';
 import { enclosingObject } from '../objects.js';
 import { type Author, authorOf } from '../workspace/merge-conflict.js';
+import { patchsetWords } from './changed-ids.js';
 import { type Journal, rewind } from './past.js';
 
 /** A part of an object, and who changed it last. */
@@ -64,7 +65,7 @@ function lineOf(part: Element): Blamed {
 /** A patchset names every object that it changes, in a path or in a created element. */
 function mayTouch({ patch }: JournalEntry, parts: Iterable<Element>): boolean {
   const objects = new Set([...parts].map((part) => enclosingObject(part)?.element));
-  const words = new Set(patch.split(/["'<>/[\]\s]|&\w+;/));
+  const words = patchsetWords(patch);
   return [...objects].some((object) => !object || words.has(object.id ?? object.name));
 }
 

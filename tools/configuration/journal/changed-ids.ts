@@ -14,6 +14,9 @@ export function changedIds(entry: JournalEntry): ReadonlySet<string> {
   return ids;
 }
 
+/** A superset of the ids and element names in a patchset's text, found without parsing it. */
+export const patchsetWords = (patch: string): ReadonlySet<string> => new Set(patch.split(/["'<>/[\]\s]|&\w+;/));
+
 function* idsIn({ patch }: JournalEntry): Iterable<string> {
   for (const change of readPatchset(parseXml(patch)).changes) {
     if (change.path.startsWith('/cib/status')) continue;

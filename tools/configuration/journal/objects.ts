@@ -1,8 +1,10 @@
 /** Which objects each change in the journal created, changed or deleted. */
+
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { JournalEntry } from '../../../daemon/clients/cib/client.js';
 import { changedObjects, type ObjectChange } from '../changes.js';
+import { patchsetWords } from './changed-ids.js';
 import { type Journal, rewind } from './past.js';
 
 export interface PastChange {
@@ -24,7 +26,7 @@ export function* pastChanges({ cib, entries }: Journal, id?: string): Generator<
   // Changes that were made after the CIB was read are not in it.
   const newest = entries.findLastIndex(({ to }) => epochOf(to) === `${cib.get('admin_epoch')}.${cib.get('epoch')}`);
   for (const entry of entries.slice(0, newest < 0 ? undefined : newest + 1).reverse()) {
-    const words = new Set(`${entry.patch} ${entry.undo ?? ''}`.split(/["'<>/[\]\s]|&\w+;/));
+    const words = patchsetWords(`${entry.patch} ${entry.undo ?? ''}`);
     const isMentioned = name === undefined || words.has(name);
     const after: Element | undefined = isKnown && isMentioned ? excerpt(cib, words) : undefined;
     isKnown &&= tryRewind(cib, entry);
