@@ -1,4 +1,5 @@
 /** Why a change of the configuration leads to each action. The scheduler's own reasons name only the last link. */
+import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { Role } from '../../../cib/cluster/model/role.js';
@@ -40,7 +41,7 @@ export async function causeOf(effect: Effect, evidence: Evidence): Promise<strin
 
 /** The resource itself was created, deleted, renamed or redefined. */
 async function editOf(effect: Effect, { xml }: Resource, evidence: Evidence): Promise<string | undefined> {
-  const id = (xml.id ?? '').replace(/:\d+$/, '');
+  const id = withoutInstance(xml.id ?? '');
   const [was, is] = [evidence.primitives.before.get(id), evidence.primitives.after.get(id)];
   if (was && is) return effect.reason === 'resource definition change' ? redefinition(was, is) : undefined;
   if (!was && !is) return undefined;
