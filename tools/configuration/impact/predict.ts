@@ -15,7 +15,8 @@ const HARMLESS: ReadonlySet<Verb> = new Set(['Start', 'Promote', 'Migrate', 'Rel
 /** Ask the scheduler about both configurations: what only the new one leads to is the impact. */
 export const predict: Predict = async (given, changed, now) => {
   try {
-    const after = await scheduleConfigured(changed, now);
+    // An edit of a resource usually explains itself. Other causes need the scores, so trace them in the first run.
+    const after = await scheduleConfigured(changed, now, haveSameResources(given, changed));
     const [wanted, stall] = [effectsOf(after), stallOf(after)];
     // What would happen anyway is nobody's impact.
     const evidence = evidenceOf({ before: given, after: changed }, after, now);
@@ -39,6 +40,11 @@ export const predict: Predict = async (given, changed, now) => {
 export const scheduleConfigured = async (cib: Element, now: number, explain = false): Promise<Cluster> =>
   schedule((await upgradeConfigured(cib)).root, { now, explain });
 
+function haveSameResources(...cibs: readonly [Element, Element]): boolean {
+  const [before, after] = cibs.map((cib) => cib.child('configuration')?.child('resources'));
+  return before !== undefined && after !== undefined && equal(before, after);
+}
+
 function evidenceOf(cibs: Readonly<Record<Moment, Element>>, cluster: Cluster, now: number): Evidence {
   const primitivesIn = (cib: Element): Map<string | undefined, Element> => {
     const within = (parent: Element | undefined): Element[] =>
@@ -50,7 +56,9 @@ function evidenceOf(cibs: Readonly<Record<Moment, Element>>, cluster: Cluster, n
     const changes = changedObjects(cibs.before, cibs.after);
     return new Map(changes.flatMap(({ id, earlier }) => (earlier && earlier.id !== id ? [[earlier.id, id]] : [])));
   };
-  const traces: Partial<Record<Moment, Promise<Cluster>>> = {};
+  const traces: Partial<Record<Moment, Promise<Cluster>>> = cluster.scoreTrace
+    ? { after: Promise.resolve(cluster) }
+    : {};
   let renames: Promise<Map<string, string>> | undefined;
   return {
     primitives: { before: primitivesIn(cibs.before), after: primitivesIn(cibs.after) },
