@@ -1,6 +1,6 @@
 import type { Version } from '../../../cib/operations/request.js';
 import type { Element } from '../../../cib/xml/element.js';
-import type { CibClient } from '../../../daemon/clients/cib/client.js';
+import type { CibClient, Reply } from '../../../daemon/clients/cib/client.js';
 import type { Edits } from '../commit/conflicts.js';
 import type { Impact } from './impact.js';
 
@@ -16,12 +16,10 @@ interface Answer {
 /** By the revision of a workspace, or by a CIB that does not change. */
 const answers = new WeakMap<object, Answer>();
 
-type StatusReply = Awaited<ReturnType<CibClient['call']>>;
-
 /** Gives the current status section. */
-export type StatusReader = () => Promise<StatusReply>;
+export type StatusReader = () => Promise<Reply>;
 
-const queryStatus = (client: CibClient): Promise<StatusReply> => client.call({ operation: 'query', section: 'status' });
+const queryStatus = (client: CibClient): Promise<Reply> => client.call({ operation: 'query', section: 'status' });
 
 /** Request the status now, so that the daemon serialises it while the caller does other work. */
 export function prefetchStatus(client: CibClient): StatusReader {
