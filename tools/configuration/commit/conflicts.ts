@@ -8,6 +8,7 @@ import { mergeConfigurations, type Resolution } from '../workspace/merge.js';
 import {
   type AttributedConflict,
   attributeConflicts,
+  CONFLICT_MESSAGE,
   Conflicting,
   conflictText,
   MergeConflict,
@@ -87,7 +88,7 @@ export class Reconciler {
   }
 
   private aborted(): Conflicting {
-    return new Conflicting(this.policy.problem ?? 'conflict with a concurrent CIB change');
+    return new Conflicting(this.policy.problem ?? CONFLICT_MESSAGE);
   }
 
   /** An object that the user will edit starts from my version, if I have one. */

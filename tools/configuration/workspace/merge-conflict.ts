@@ -18,10 +18,12 @@ export class Conflicting extends CibError {
   }
 }
 
+export const CONFLICT_MESSAGE: string = 'conflict with a concurrent CIB change';
+
 export class MergeConflict extends Conflicting {
   constructor(readonly conflicts: readonly Conflict[]) {
     super(
-      'conflict with a concurrent CIB change',
+      CONFLICT_MESSAGE,
       conflicts.map((at) => conflictText(at)),
     );
   }
