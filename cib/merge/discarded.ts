@@ -5,14 +5,30 @@ import type { Draft } from './draft.js';
 import { nameOf } from './table.js';
 import { otherParty, type Unit } from './unit.js';
 
-/** The changes of one side that the merged tree lacks, a line each: `location l (created)`. No line shows a value. */
-export function discardedChanges(decisions: Decisions, draft: Draft, party: Party): string[] {
-  const lines = decisions.alignment.units.flatMap((unit) => {
-    const changes = decisions.duplicates.has(unit) ? [] : lostChanges(decisions, draft, unit, party);
-    return changes.length > 0 ? [`${unit.describe(party) || 'cib'} (${changes.join(', ')})`] : [];
-  });
-  return [...new Set(lines)];
+/** A change of one side that the merged tree lacks. No field shows a value. */
+export interface Discarded {
+  /** The object that it is part of: `primitive a`. */
+  readonly object: string | undefined;
+  /** `primitive a: meta attribute target-role` */
+  readonly subject: string;
+  /** `primitive a: meta attribute target-role (created)` */
+  readonly text: string;
 }
+
+export function discardedChanges(decisions: Decisions, draft: Draft, party: Party): Discarded[] {
+  const byText = new Map<string, Discarded>();
+  for (const unit of decisions.alignment.units) {
+    const changes = decisions.duplicates.has(unit) ? [] : lostChanges(decisions, draft, unit, party);
+    if (changes.length === 0) continue;
+    const subject = unit.describe(party) || 'cib';
+    const text = `${subject} (${changes.join(', ')})`;
+    byText.set(text, { object: objectOf(unit, party)?.describe(party), subject, text });
+  }
+  return [...byText.values()];
+}
+
+const objectOf = (unit: Unit | undefined, party: Party): Unit | undefined =>
+  !unit || unit.isObject ? unit : objectOf((unit[party] ?? unit.appearance).parent, party);
 
 function lostChanges(decisions: Decisions, draft: Draft, unit: Unit, party: Party): string[] {
   const isKept = draft.nodes.has(unit);

@@ -6,7 +6,7 @@ import { checkHiddenSettings, checkRepeatedEntries, separateClaims } from './cla
 import { configurationOf } from './configuration.js';
 import type { Conflict, Party, Versions } from './conflict.js';
 import { Decisions, type Purpose, type Resolver } from './decisions.js';
-import { discardedChanges } from './discarded.js';
+import { type Discarded, discardedChanges } from './discarded.js';
 import { Draft } from './draft.js';
 import { checkContainers, checkReferences } from './integrity.js';
 import { decideOverlaps } from './overlaps.js';
@@ -16,8 +16,8 @@ export interface Merged {
   /** Both sides' changes and an empty status; where they conflict, those of the side that won. */
   readonly cib: Element;
   readonly conflicts: readonly Conflict[];
-  /** Each side's changes that the result lacks, a line each. */
-  readonly discarded: Readonly<Record<Party, readonly string[]>>;
+  /** Each side's changes that the result lacks. */
+  readonly discarded: Readonly<Record<Party, readonly Discarded[]>>;
 }
 
 export interface MergeOptions {
@@ -52,7 +52,7 @@ export function mergeThreeWay(cibs: Versions<Element>, { resolve, purpose = 'mer
   const undisputed = decisions.conflicts.length === 0 ? decisions.revision : -1;
   let draft = new Draft(decisions);
   while (repair(decisions, draft)) draft = new Draft(decisions);
-  const discardedOf = (party: Party): string[] =>
+  const discardedOf = (party: Party): Discarded[] =>
     decisions.revision === undisputed ? [] : discardedChanges(decisions, draft, party);
   const discarded = { mine: discardedOf('mine'), theirs: discardedOf('theirs') };
   finish?.(decisions, draft);

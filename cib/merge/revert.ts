@@ -32,7 +32,8 @@ export function revertChange(before: Element, after: Element, current: Element):
       finish: passOnHolds,
     },
   );
-  return { cib, removed: discarded.theirs, kept: discarded.mine.map(asOriginalChange) };
+  // The text of my changes describes the reversal, which deletes what the change created.
+  return { cib, removed: discarded.theirs.map(({ text }) => text), kept: discarded.mine.map(({ subject }) => subject) };
 }
 
 /** Mine is the reversal, theirs are the later changes. */
@@ -50,9 +51,6 @@ function wentWithDevice({ base, mine, theirs }: Conflict, current: Element): boo
   const exists = (id: string): boolean => current.some((element) => element.name === 'primitive' && element.id === id);
   return !(base.get('devices') ?? '').split(',').some(exists);
 }
-
-/** The discarded lines describe the reversal, which deletes what the change created. */
-const asOriginalChange = (line: string): string => line.replace(/ \([^()]*\)$/, '');
 
 /** Meta attributes of a container that hold back its members, with the values that do so. */
 const HOLDS: Readonly<Record<string, (value: string) => boolean>> = {

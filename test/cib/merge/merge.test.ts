@@ -215,7 +215,7 @@ for (const [base, mine, theirs, kind, discarded] of CONFLICTS) {
       const merged = mergeThreeWay(versions, { resolve: () => winner });
       t.equal(merged.conflicts[0]?.kind, kind);
       t.same(merged.discarded[winner], []);
-      if (winner === 'mine') t.equal(merged.discarded.theirs.join('; '), discarded);
+      if (winner === 'mine') t.equal(merged.discarded.theirs.map(({ text }) => text).join('; '), discarded);
       t.equal(await shown(directory, merged.cib), await shown(directory, versions[winner]), winner);
     }
   });

@@ -1,5 +1,6 @@
 import type { Conflict, Party } from '../../../cib/merge/conflict.js';
 import type { Purpose } from '../../../cib/merge/decisions.js';
+import type { Discarded } from '../../../cib/merge/discarded.js';
 import type { Merged } from '../../../cib/merge/merge.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../../daemon/clients/cib/client.js';
@@ -98,12 +99,13 @@ export class Reconciler {
   }
 
   private async questionOn(conflict: Conflict, current: Element): Promise<Question> {
-    const lostWith = async (winner: Party): Promise<Merged['discarded']> => {
+    const lostWith = async (winner: Party): Promise<Record<Party, string[]>> => {
       const isAsked = (each: Conflict): boolean => conflictText(each) === conflictText(conflict);
       const merged = await this.mergeWith(current, (each) =>
         isAsked(each) ? winner : (this.choiceOn(each) ?? 'mine'),
       );
-      return merged.discarded;
+      const { mine, theirs } = merged.discarded;
+      return { mine: mine.map(({ text }) => text), theirs: theirs.map(({ text }) => text) };
     };
     const [mine, theirs] = [await lostWith('mine'), await lostWith('theirs')];
     const discards = {
@@ -119,7 +121,7 @@ export class Reconciler {
     if (conflicts.length === 0) return merged;
     const cib = await chooser.edit(merged.cib, conflicts);
     if (!cib) throw this.aborted();
-    const isElsewhere = (line: string): boolean => !this.edited.has(line.replace(/(?::| \().*/, ''));
+    const isElsewhere = ({ object }: Discarded): boolean => object === undefined || !this.edited.has(object);
     const { mine, theirs } = merged.discarded;
     return { ...merged, cib, discarded: { mine: mine.filter(isElsewhere), theirs: theirs.filter(isElsewhere) } };
   }
@@ -153,6 +155,6 @@ function ownerName({ element, path }: Conflict): string {
 
 /** What the resolution of conflicts discards, a warning each. */
 export const discardWarnings = ({ discarded }: Merged): string[] => [
-  ...discarded.mine.map((change) => `discarding your change: ${change}`),
-  ...discarded.theirs.map((change) => `discarding a change in the cluster: ${change}`),
+  ...discarded.mine.map(({ text }) => `discarding your change: ${text}`),
+  ...discarded.theirs.map(({ text }) => `discarding a change in the cluster: ${text}`),
 ];
