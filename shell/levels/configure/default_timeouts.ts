@@ -5,6 +5,7 @@ import { agentText } from '../../../daemon/agents/name.js';
 import { agentOf, metadataOf } from '../../../tools/configuration/checks/agents.js';
 import { makeId } from '../../../tools/configuration/identity.js';
 import type { ConfigurationEditor } from '../../../tools/configuration/workspace/configuration.js';
+import { isPromotable } from '../../../tools/configuration/workspace/meta.js';
 import { withTemplate } from '../../../tools/configuration/workspace/template.js';
 import { many, word } from '../../grammar/argument.js';
 import { fromWorld } from '../../grammar/expectation.js';
@@ -84,7 +85,7 @@ const metaOf = (resource: Element, name: string): string | undefined =>
 
 function neededOperations(primitive: Element): string[] {
   const { parent } = primitive;
-  const promotable = parent?.name === 'master' || (parent?.name === 'clone' && metaOf(parent, 'promotable') === 'true');
+  const promotable = parent !== null && isPromotable(parent);
   const migratable = metaOf(primitive, 'allow-migrate') === 'true';
   return [...ALWAYS, ...(promotable ? PROMOTABLE : []), ...(migratable ? MIGRATABLE : [])];
 }

@@ -3,6 +3,7 @@ import { Element } from '../../../cib/xml/element.js';
 import { assignIds } from '../../../tools/configuration/identity.js';
 import { isInterval, sameInterval } from '../../../tools/configuration/interval.js';
 import type { ConfigurationEditor } from '../../../tools/configuration/workspace/configuration.js';
+import { isPromotable } from '../../../tools/configuration/workspace/meta.js';
 import type { Workspace } from '../../../tools/configuration/workspace/workspace.js';
 import { many, optional, sequence, word } from '../../grammar/argument.js';
 import { type Expectation, free, oneOf } from '../../grammar/expectation.js';
@@ -127,15 +128,10 @@ function traceIn(editor: ConfigurationEditor, resource: Element, which: Which, d
 /** Operations that are to be traced but are not configured. */
 function missingFrom(resource: Element, which: Which): string[] {
   if (which.name !== undefined) return operationsOf(resource, which).length > 0 ? [] : [which.name];
-  const promotable = resource.parent?.name === 'master' || hasMeta(resource, 'promotable');
+  const promotable = isPromotable(resource) || (resource.parent !== null && isPromotable(resource.parent));
   const names = ['start', 'stop', ...(promotable ? ['promote', 'demote'] : [])];
   return names.filter((name) => operationsOf(resource, { name, interval: undefined }).length === 0);
 }
-
-const hasMeta = (resource: Element, name: string): boolean =>
-  [...resource.elements('meta_attributes')].some((set) =>
-    [...set.elements('nvpair')].some((pair) => pair.get('name') === name && pair.get('value') === 'true'),
-  );
 
 function setPair(set: Element, name: string, value: string): void {
   const pair = [...set.elements('nvpair')].find((each) => each.get('name') === name);

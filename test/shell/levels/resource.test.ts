@@ -153,6 +153,13 @@ t.test('operations are traced, and no longer', async (t) => {
   t.equal(found(saved(), 'op').length, 1, 'the monitor was there before');
 });
 
+t.test('a member of a promotable clone is also traced when it is promoted or demoted', async (t) => {
+  const { run, saved } = clusterBench(t.testdir());
+  t.ok(await run('resource trace e'));
+  const traced = found(saved(), 'nvpair', { name: 'trace_ra' }).map((pair) => pair.parent?.parent?.get('name'));
+  t.same(traced.filter((name) => name !== 'monitor').sort(), ['demote', 'promote', 'start', 'stop']);
+});
+
 t.test('what is edited meanwhile is not written', async (t) => {
   const { run, saved, output } = clusterBench(t.testdir());
   const before = saved();
