@@ -53,5 +53,6 @@ export function checkConfirmable({ backend }: CibClient, { confirmWithin }: Comm
 
 export function sayDeadline(session: Session, { confirmWithin }: CommitWords): void {
   if (confirmWithin === undefined) return;
-  session.say('info', `will be rolled back in ${confirmWithin / MINUTE_MS} minutes unless you \`confirm\``);
+  const unit = confirmWithin === MINUTE_MS ? 'minute' : 'minutes';
+  session.say('info', `will be rolled back in ${confirmWithin / MINUTE_MS} ${unit} unless you \`confirm\``);
 }
