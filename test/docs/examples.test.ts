@@ -50,16 +50,14 @@ const lineOf = ({ prompt, command }: Example): string =>
 
 async function follow(t: Test, examples: readonly Example[]): Promise<void> {
   t.ok(examples.length > 0, 'the page has examples');
-  let environment = '';
   for (const example of examples) {
     const line = lineOf(example);
     const mask = example.command.startsWith('history why ') ? withoutTimes : stable;
     const pattern = outputPattern(example, mask);
-    if (/^(export|unset) /.test(line)) environment += `${line}; `;
     let result: ShellRun;
     if (line.startsWith('crm lab ')) result = await lab(...line.split(' ').slice(2));
     else if (QUERY.test(example.command)) result = await runUntilMatch(line, pattern, mask);
-    else result = await run(environment + line);
+    else result = await run(line);
     t.match(mask(result.output), pattern, line);
     t.equal(result.status !== 0, /ERROR|"errors"/.test(example.output), 'exit status');
     if (line.startsWith('crm lab kill'))

@@ -2,7 +2,7 @@
 import { chmodSync, cpSync } from 'node:fs';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
-import { CHECKOUT, type Example, examplesOf, outputPattern, stable } from '../harness/examples.js';
+import { CHECKOUT, type Example, examplesOf, outputPattern } from '../harness/examples.js';
 import { startLab } from '../harness/lab-shell.js';
 import { runUntil } from './polling.js';
 
@@ -10,16 +10,12 @@ import { runUntil } from './polling.js';
 const QUERY = /^crm (resource (why|status|failcount)|history) |^cat /;
 const WAIT_FOR_IDLE = 'crm_resource --wait --timeout=60';
 
-/** Masks what a timeline and an alert show differently in each run. Other node names are part of the lesson. */
+/** Masks what an incident and an alert show differently in each run. Other node names are part of the lesson. */
 const mask = (text: string): string =>
   text
     .replace(/^ERROR: lab: .*\n/m, '')
     .replace(/^resource node\d:/gm, 'resource NODE:')
-    .replace(/^[\d-]+ [\d:.]+ \S+: (.*)/gm, (_, event: string) =>
-      stable(event)
-        .replace(/ by node\d for .*/, '')
-        .replace(/\d+ ms/, 'TIME'),
-    );
+    .replace(/\d\d:\d\d:\d\d/g, 'TIME');
 
 /** Joins the lines that a page types in one crm shell. */
 function shellCommands(examples: readonly Example[]): Example[] {
