@@ -17,7 +17,7 @@ interface AlertHost {
   readonly executor: Executor;
 }
 
-/** Has people told of what happens, as the `alerts` section of the CIB wants it. Each node's controller does so. */
+/** Runs the alerts of the CIB's `alerts` section. Every node's controller does. */
 export class AlertSender {
   private recipients: readonly Recipient[] = [];
   private members: readonly Member[];
@@ -40,31 +40,31 @@ export class AlertSender {
   }
 
   membersChanged(members: readonly Member[]): void {
-    const tell = (changed: readonly Member[], state: string) => {
-      for (const { id, name } of changed) this.tell({ kind: 'node', node: name, nodeId: id, state });
+    const announce = (changed: readonly Member[], state: string) => {
+      for (const { id, name } of changed) this.raise({ kind: 'node', node: name, nodeId: id, state });
     };
     const without = (all: readonly Member[], known: readonly Member[]) =>
       all.filter(({ id }) => !known.some((other) => other.id === id));
-    tell(without(this.members, members), 'lost');
-    tell(without(members, this.members), 'member');
+    announce(without(this.members, members), 'lost');
+    announce(without(members, this.members), 'member');
     this.members = members;
   }
 
   remoteChanged(node: string, state: string): void {
-    this.tell({ kind: 'node', node, nodeId: 0, state });
+    this.raise({ kind: 'node', node, nodeId: 0, state });
   }
 
   operationEnded(result: ActionResult): void {
     const expected = readKey(result.request.userData)?.expected;
     if (expected === undefined || result.status === 'cancelled') return;
-    this.tell({ kind: 'resource', node: result.request.node ?? this.world.membership.self.name, result, expected });
+    this.raise({ kind: 'resource', node: result.request.node ?? this.world.membership.self.name, result, expected });
   }
 
   nodeFenced(action: FencingAction): void {
-    if (action.state !== 'pending') this.tell({ kind: 'fencing', action });
+    if (action.state !== 'pending') this.raise({ kind: 'fencing', action });
   }
 
-  private tell(event: AlertEvent): void {
+  private raise(event: AlertEvent): void {
     const { clock, executor, log } = this.world;
     for (const alert of alertsFor(event, this.recipients, new Date(clock.now())))
       executor

@@ -13,10 +13,12 @@ import { Dc } from './dc/dc.js';
 import type { DcHost } from './dc/host.js';
 import { type ControllerEffect, type ControllerEvent, followsHistory } from './effects.js';
 import { Candidacy } from './election/candidacy.js';
-import { type Candidate, elect } from './election/election.js';
+import type { Candidate } from './election/election.js';
+import { Office } from './election/office.js';
 import { type Authority, isStale } from './election/term.js';
-import { admit, noteServing, survivesFencing } from './fencing/admission.js';
-import { FencingLedger, fencingText, isPowerOff } from './fencing/ledger.js';
+import { admit } from './fencing/admission.js';
+import { FencingLedger, fencingText } from './fencing/ledger.js';
+import { takeFencingResult } from './fencing/results.js';
 import type { Holder } from './interlock/holdings.js';
 import { Interlock } from './interlock/interlock.js';
 import { announceRefusal } from './interlock/refusal.js';
@@ -40,7 +42,10 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
   state: ControllerState = 'S_STARTING';
   now = 0;
   startedAt = Number.POSITIVE_INFINITY;
-  dcNode: number | undefined;
+  /** This node may be running resources, or has executed an action for a quorate partition. */
+  hasServed: boolean;
+  quorumChangedAt = 0;
+  readonly boot: string | undefined;
   readonly nodes: ClusterNodes;
   readonly ledger: FencingLedger;
   readonly interlock: Interlock;
@@ -48,22 +53,20 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
   readonly options: ControllerOptions;
   readonly about: Readonly<Record<string, string>>;
   readonly time: () => number;
+  readonly resources: HostedResources;
+  readonly standing: Standing;
+  readonly candidacy = new Candidacy(this);
+  readonly join = new Join(this);
   private effects: ControllerEffect[] = [];
   private view: MembershipView;
-  private dc: Dc | undefined;
-  private readonly resources: HostedResources;
-  private readonly standing: Standing;
-  private readonly candidacy = new Candidacy(this);
+  private readonly office: Office = new Office(this, (continuing) => new Dc(this.setup.uuid(), this, continuing));
   private readonly requests = new ClientRequests(this);
-  private readonly join = new Join(this);
   private readonly departure = new Departure(this);
-  /** This node may be running resources, or has executed an action for a quorate partition. */
-  private hasServed: boolean;
-  private quorumChangedAt = 0;
 
   constructor(private readonly setup: ControllerSetup) {
     const { self, time, loads, configured } = setup;
     this.time = time;
+    this.boot = setup.boot;
     this.about = setup.about ?? {};
     this.hasServed = setup.isRespawned ?? false;
     this.options = new ControllerOptions(loads);
@@ -84,6 +87,14 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
       isAwaited: ({ userData }) => this.resources.isAwaiting(userData),
       refuse: (action, obstacles) => this.refuse(action, obstacles),
     });
+  }
+
+  get dc(): Dc | undefined {
+    return this.office.dc;
+  }
+
+  get dcNode(): number | undefined {
+    return this.office.dcNode;
   }
 
   get dcName(): string | undefined {
@@ -280,7 +291,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     }
     if (left.some(({ id }) => id === this.dcNode)) {
       this.log('notice', `Our peer on the DC (${this.dcName}) is dead`);
-      this.endTerm('S_ELECTION', 'I_ELECTION');
+      this.office.endTerm('S_ELECTION', 'I_ELECTION');
     }
     this.candidacy.begin(members);
   }
@@ -289,7 +300,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     return {
       node: this.self.id,
       name: this.self.name,
-      boot: this.setup.boot,
+      boot: this.boot,
       featureSet: this.featureSet,
       uptime: this.now - this.startedAt,
       term: this.ownTerm ?? this.join.lastTerm,
@@ -310,51 +321,13 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     sender.boot = candidate.boot;
     this.interlock.heard(candidate);
     const candidates = this.candidacy.receive(group, sender.id, candidate);
-    if (candidates) this.finishElection(candidates);
-  }
-
-  /** All controllers get here with the same candidates, at the same place in the message order. */
-  private finishElection(candidates: readonly Candidate[]): void {
+    if (!candidates) return;
     this.interlock.elected(candidates);
-    const winner = elect(candidates);
-    if (!winner || this.state === 'S_STOPPING') return;
-    for (const { node, hasServed } of candidates) if (hasServed) noteServing(this.nodes.get(node), this.ledger);
-    if (winner.node === this.self.id) {
-      if (this.dc) this.dc.reelected(candidates);
-      else this.takeOver(candidates);
-    } else if (winner.node !== this.dcNode) {
-      if (this.dc) this.log('notice', `Another DC detected: ${winner.name}`);
-      this.log('info', `Set DC to ${winner.name} (${winner.featureSet})`);
-      this.endTerm('S_PENDING', 'I_JOIN_OFFER');
-      this.dcNode = winner.node;
-    }
-  }
-
-  private takeOver(candidates: readonly Candidate[]): void {
-    this.endTerm('S_ELECTION', 'I_ELECTION');
-    const continuing = this.candidacy.continuing(candidates, this.join.lastTerm);
-    this.dcNode = this.self.id;
-    this.emit({ kind: 'watch-status', isOn: true });
-    this.dc = new Dc(this.setup.uuid(), this, continuing);
-    this.enter('S_INTEGRATION', 'I_ELECTION_DC');
-    this.log('info', 'Taking over DC status for this partition');
-    if (!this.standing.isEstablished && this.isQuorate()) this.dc.quorumChanged(this.quorumChangedAt);
-  }
-
-  /** Stop acting for the current DC, be it this node or another. */
-  private endTerm(state: ControllerState, input: string): void {
-    if (this.dc) this.emit({ kind: 'watch-status', isOn: false });
-    this.dc = undefined;
-    this.dcNode = undefined;
-    this.join.abandon();
-    this.resources.dropUnbegun();
-    if (this.state !== 'S_STOPPING') this.enter(state, input);
+    this.office.finishElection(candidates);
   }
 
   resign(reason: string): void {
-    this.log('error', `Resigning as DC: ${reason}`);
-    this.endTerm('S_ELECTION', 'I_ELECTION');
-    this.candidacy.resigned();
+    this.office.resign(reason);
   }
 
   private receive(message: ControllerMessage, from: number): void {
@@ -400,7 +373,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
         if (message.to === this.self.id) this.requests.responded(message.id, message.outcome);
         return;
       case 'load':
-        this.setup.loads?.tell(sender.name, message.load);
+        this.setup.loads?.update(sender.name, message.load);
         return;
       default:
         this.obey(message, message.term);
@@ -488,32 +461,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
   }
 
   noteFencing(action: FencingAction): void {
-    if (!this.ledger.end(action.id) || !isPowerOff(action)) return;
-    if (isSameName(action.target, this.self.name)) {
-      this.reactToOwnFencing(action);
-      return;
-    }
-    if (!this.ledger.isConclusive(action)) {
-      // The device works, so a DC that has given up may try again.
-      this.dc?.recalculate('External Fencing Operation');
-      return;
-    }
-    const node = this.ledger.markFenced(action.target);
-    if (!node) return;
-    this.interlock.nodeDown({ node: node.id, boot: action.boot });
-    this.dc?.nodeFenced(node, action);
-    this.resources.remotes.fenced(node.name);
-  }
-
-  private reactToOwnFencing(action: FencingAction): void {
-    const { delegate, origin } = action;
-    if (survivesFencing(action, this.setup.boot, this.hasServed)) {
-      this.log('notice', 'This node has restarted since it was fenced; joining the cluster');
-      this.send({ kind: 'rejoin' });
-      return;
-    }
-    this.log('error', `We were allegedly just fenced by ${delegate ?? 'the cluster'} for ${origin}!`);
-    this.emit({ kind: 'exit', status: this.options.statusOfFenced });
+    takeFencingResult(this, action);
   }
 
   /** Shut down, after the DC has moved this node's resources away. */
@@ -521,14 +469,14 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     this.departure.begin();
     const hasJoined = this.join.lastTerm !== undefined;
     // Without quorum a new cluster's CIB lists no nodes, so the scheduler would shut none down.
-    const needsDc = this.hasServed || this.operations.hasHistory || (hasJoined && this.isQuorate());
+    const needsDc = this.hasServed || !this.operations.history.isEmpty || (hasJoined && this.isQuorate());
     if (needsDc) this.departure.request();
     else this.stop(hasJoined);
   }
 
   stop(isClean: boolean): void {
     if (this.state === 'S_STOPPING') return;
-    this.endTerm('S_STOPPING', 'I_STOP');
+    this.office.endTerm('S_STOPPING', 'I_STOP');
     this.departure.stop(isClean);
   }
 }

@@ -354,9 +354,9 @@ export class ControllerDriver implements Service {
       case 'cancel': {
         const { node, request } = effect;
         const { resource, action, interval } = request;
-        const told = (found: boolean) =>
+        const reply = (found: boolean) =>
           machine.post({ kind: 'operation', event: { kind: 'cancelled', request, found }, node });
-        executor.cancel(resource, action, interval, node).then(told, () => told(false));
+        executor.cancel(resource, action, interval, node).then(reply, () => reply(false));
         return;
       }
       case 'forget':
@@ -366,9 +366,9 @@ export class ControllerDriver implements Service {
         return;
       case 'describe': {
         const { agent, node } = effect;
-        const told = (metadata: string | undefined) =>
+        const reply = (metadata: string | undefined) =>
           machine.post({ kind: 'operation', event: { kind: 'described', agent, metadata }, node });
-        executor.metadata(agent, node).then(told, () => told(undefined));
+        executor.metadata(agent, node).then(reply, () => reply(undefined));
         return;
       }
     }
@@ -407,7 +407,7 @@ export class ControllerDriver implements Service {
     try {
       await Promise.all(this.writes);
       const text = this.markLostQuorum(await cib.queryText({ operation: 'query' }));
-      // What was told before this answer has its turn first; what was told after it is still to be decided about.
+      // Notifications from before this reply are processed first; later ones start another calculation.
       await new Promise<void>((resolve) => clock.after(0, resolve));
       if (this.progress.isIn(text)) this.machine.post({ kind: 'queried', ...ticket });
       const scheduler = await this.world.scheduler();

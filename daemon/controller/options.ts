@@ -24,7 +24,7 @@ export interface ControllerSetup {
   /** An earlier controller of this node failed: resources may be running that this one does not know. */
   readonly isRespawned?: boolean | undefined;
   readonly loads?: NodeLoads;
-  /** Options that tell of the cluster, by name: the DC writes them to the CIB. */
+  /** Options that describe the cluster, by name: the DC writes them to the CIB. */
   readonly about?: Readonly<Record<string, string>>;
 }
 
@@ -120,7 +120,7 @@ export class ControllerOptions {
     return this.get('fencing-action') ?? this.get('stonith-action') ?? 'reboot';
   }
 
-  /** What this node ends with when it is told that it was fenced, and yet runs. */
+  /** The exit status of a controller that learns of its own fencing. */
   get statusOfFenced(): number {
     const reaction = this.get('fencing-reaction') ?? this.get('fence-reaction');
     return reaction === 'panic' ? PANIC : FATAL;

@@ -159,25 +159,25 @@ export function attempts({ parameters }: Device, action: string): number {
 /** Parameters that only the fencer heeds, beside those that begin with `pcmk_`. */
 const OWN_PARAMETERS: ReadonlySet<string> = new Set(['action', 'provides', 'stonith-timeout', 'crm_feature_set']);
 
-/** What the agent is told, in order. */
+/** The agent's arguments, in order. */
 export function agentParameters(device: Device, action: string, target?: string): Record<string, string> {
   const { agent, parameters, traits, aliases } = device;
-  const told: Record<string, string> = { action: parameters[`pcmk_${action}_action`] ?? action };
+  const values: Record<string, string> = { action: parameters[`pcmk_${action}_action`] ?? action };
   if (target !== undefined) {
-    told['nodename'] = target;
+    values['nodename'] = target;
     const name = parameters['pcmk_host_argument'] ?? traits.targetParameter;
     const isNamed = name !== undefined && name.toLowerCase() !== 'none' && agent !== 'fence_legacy';
     if (isNamed && /^(?:dynamic)?$/i.test(parameters[name] ?? ''))
-      told[name] = aliases.get(target.toLowerCase()) ?? target;
+      values[name] = aliases.get(target.toLowerCase()) ?? target;
   }
   for (const [name, value] of Object.entries(parameters)) {
     if (/^(?:pcmk_|CRM_meta_)/.test(name) || OWN_PARAMETERS.has(name) || /^dynamic$/i.test(value)) continue;
-    told[name] ??= value;
+    values[name] ??= value;
   }
-  return told;
+  return values;
 }
 
-/** What a device tells of itself to who looks for one that can fence a target. */
+/** A device as a reply to a device query describes it. */
 export interface CapableDevice {
   readonly id: string;
   readonly isVerified: boolean;

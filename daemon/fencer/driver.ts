@@ -147,18 +147,18 @@ export class FencerDriver implements Service {
       throw new CibError('EACCES', 'Unprivileged users must configure fencing by the CIB');
     }
     if (request.kind === 'listen') {
-      const tell = (event: FencingEvent) => caller.send(event);
-      this.callers.set(caller, tell);
-      this.listeners.add(tell);
+      const listener = (event: FencingEvent) => caller.send(event);
+      this.callers.set(caller, listener);
+      this.listeners.add(listener);
       return undefined;
     }
     return this.ask(request, `${caller.program || 'unknown'}.${caller.pid}`);
   }
 
   gone(caller: Caller): void {
-    const tell = this.callers.get(caller);
+    const listener = this.callers.get(caller);
     this.callers.delete(caller);
-    if (tell) this.listeners.delete(tell);
+    if (listener) this.listeners.delete(listener);
   }
 
   onEvent(listener: (event: FencingEvent) => void): void {

@@ -51,9 +51,9 @@ export const BREAKS: readonly Break[] = [
     seed: 14,
     story: 'stack',
     isQuick: true,
-    file: `${CONTROLLER}/core.js`,
-    from: 'this.ledger.markFenced(action.target)',
-    to: 'this.dc && this.ledger.markFenced(action.target)',
+    file: `${CONTROLLER}/fencing/results.js`,
+    from: 'ledger.markFenced(action.target)',
+    to: 'dc && ledger.markFenced(action.target)',
   },
   {
     name: 'a partition that only one side has seen is not replayed',

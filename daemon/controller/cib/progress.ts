@@ -2,22 +2,22 @@ import { VERSION_ATTRIBUTES } from '../../../cib/patch/patchset.js';
 import type { Element } from '../../../cib/xml/element.js';
 
 /**
- * How far this controller has been told of the CIB's changes. An answer and what is told right after it
- * arrive together where the machine is busy or the CIB large: only versions say what is in the answer.
+ * The CIB version of the last change notification. On a busy machine a reply and the next notification arrive
+ * together, so only the versions show which changes the reply contains.
  */
 export class CibProgress {
-  private told: string | undefined;
+  private notified: string | undefined;
 
-  /** @param patch the change that was told of last */
+  /** @param patch of the latest notification */
   note(patch: Element): void {
     const target = patch.child('version')?.child('target');
-    this.told = target && VERSION_ATTRIBUTES.map((name) => target.get(name)).join('.');
+    this.notified = target && VERSION_ATTRIBUTES.map((name) => target.get(name)).join('.');
   }
 
-  /** Is all that was told of in this text of a CIB? */
+  /** Whether a serialised CIB contains all notified changes. */
   isIn(text: string): boolean {
     const tag = text.slice(0, text.indexOf('>'));
     const version = VERSION_ATTRIBUTES.map((name) => new RegExp(` ${name}="(\\d+)"`).exec(tag)?.[1]);
-    return this.told === undefined || this.told === version.join('.');
+    return this.notified === undefined || this.notified === version.join('.');
   }
 }

@@ -196,7 +196,7 @@ export class Dc {
   answer({ key, exitStatus, refused }: Answer): void {
     const parts = readKey(key);
     const { running } = this;
-    if (!parts || parts.coordinator !== this.term || parts.transition !== running?.graph.id) return;
+    if (!parts || parts.term !== this.term || parts.transition !== running?.graph.id) return;
     const succeeded = refused === undefined && exitStatus === parts.expected;
     if (!running.confirm(parts.action, succeeded) || succeeded) return;
     const isInterlocked = refused === INTERLOCKED;
@@ -332,6 +332,6 @@ export class Dc {
   }
 
   private keyOf({ id, expected }: GraphAction): string {
-    return writeKey({ action: id, transition: this.execution?.graph.id ?? -1, expected, coordinator: this.term });
+    return writeKey({ action: id, transition: this.execution?.graph.id ?? -1, expected, term: this.term });
   }
 }

@@ -30,11 +30,11 @@ export function loadOf(average: number, cores: number, threshold: number): NodeL
   return { strain: strain ?? 'none', capacity: 2 * cores };
 }
 
-/** What the nodes have told of their loads. */
+/** The loads that the nodes have reported. */
 export class NodeLoads {
   private readonly byName = new Map<string, NodeLoad>();
 
-  tell(node: string, load: NodeLoad): void {
+  update(node: string, load: NodeLoad): void {
     this.byName.set(node, load);
   }
 

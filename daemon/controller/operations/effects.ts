@@ -7,7 +7,7 @@ import type { GraphAction } from '../transition/graph.js';
 export type OperationEvent =
   /** The DC asks for an action; the key pairs its result with it. */
   | { readonly kind: 'asked'; readonly action: GraphAction; readonly key: string }
-  /** What an agent says of itself; undefined if it says nothing. */
+  /** An agent's metadata; undefined if it has none. */
   | { readonly kind: 'described'; readonly agent: AgentReference; readonly metadata: string | undefined }
   /** The executor did not take an action. */
   | { readonly kind: 'refused'; readonly action: ResourceAction; readonly reason: string }
@@ -17,20 +17,20 @@ export type OperationEvent =
   /** The DC that asked for the waiting actions is gone. */
   | { readonly kind: 'term-ended' }
   | MigrationObsolete
-  /** The executor of a remote node is lost: it tells no more results. */
+  /** The executor of a remote node is lost: no more results will come. */
   | { readonly kind: 'disconnected' }
-  /** A client wants a resource to be looked for anew; the key is for the answer. */
+  /** A client wants a resource probed again; the key is for the answer. */
   | { readonly kind: 'forget'; readonly resource: string; readonly key: string }
   /** A client cleans up a resource whose state must stay known. */
   | { readonly kind: 'clear-failure'; readonly resource: string; readonly key: string }
   /** The remote daemon in a guest's container or virtual machine has exited without being asked to. */
   | { readonly kind: 'guest-exited'; readonly launcher: string }
-  /** A client takes a resource for failed. */
+  /** A client declares a resource failed. */
   | { readonly kind: 'fail'; readonly resource: string; readonly agent: AgentReference }
   /** An operation that does not recur any more; false if there was none. */
   | { readonly kind: 'cancelled'; readonly request: Cancellation; readonly found: boolean };
 
-/** Earlier migrations of a resource to `target` no longer tell where it is. */
+/** Earlier migrations of a resource to `target` no longer show where it is. */
 export interface MigrationObsolete {
   readonly kind: 'migration-obsolete';
   readonly resource: string;
@@ -63,12 +63,10 @@ export type OperationEffect =
    * before the executor gets anything else.
    */
   | { readonly kind: 'record'; readonly resource: Element; readonly isUrgent: boolean; readonly isAwaited?: boolean }
-  /**
-   * Delete from the CIB, then tell the DC: what is asked for may depend on its being gone.
-   */
+  /** Delete from the CIB, and answer the DC only afterwards: its next action may depend on the deletion. */
   | { readonly kind: 'erase'; readonly xpath: string; readonly answer?: Answer }
   | MigrationObsolete
-  /** Tell the DC of an end that the CIB does not tell of. */
+  /** Report a result to the DC that leaves no history entry. */
   | { readonly kind: 'answer'; readonly answer: Answer }
   | LogEffect;
 
@@ -79,6 +77,6 @@ export const INTERLOCKED = 'the interlock refused it';
 export interface Answer {
   readonly key: string;
   readonly exitStatus: number;
-  /** It was not even tried: this is why. */
+  /** Why it was not executed. */
   readonly refused?: string | undefined;
 }

@@ -4,7 +4,7 @@ import { FEATURE_SET } from '../../../cib/document/empty.js';
 import { toXmlText } from '../../../cib/xml/characters.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { ActionResult, ExecutionStatus } from '../../clients/executor/executor.js';
-import { NO_COORDINATOR, readKey, writeKey } from '../transition/key.js';
+import { NO_TERM, readKey, writeKey } from '../transition/key.js';
 import type { AgentTraits } from './traits.js';
 
 /** How an operation ended, or that it has not. */
@@ -15,13 +15,13 @@ export interface OperationResult extends Omit<ActionResult, 'status' | 'output'>
   readonly status: RecordedStatus;
 }
 
-/** Not what was wanted of it: the exit status does not count where the agent did not get to say one. */
+/** The exit status counts only if the agent ran to its end. */
 export function hasFailed({ status, exitStatus }: OperationResult, expected: number): boolean {
   if (status === 'pending' || status === 'cancelled') return false;
   return exitStatus !== expected || !['done', 'errorHard', 'errorFatal', 'notInstalled'].includes(status);
 }
 
-/** A reload that worked leaves a resource as a start does; one that failed tells of it as a monitor does. */
+/** A successful reload is recorded as a start, and a failed one as a monitor. */
 const recordedTask = ({ status, request: { action } }: OperationResult): string =>
   action === 'reload' || action === 'reload-agent' ? (status === 'done' ? 'start' : 'monitor') : action;
 
@@ -31,7 +31,7 @@ const isMigration = (task: string): boolean => task === 'migrate_to' || task ===
  * The entries that a result adds to a resource's history (`lrm_rsc_op`), as Pacemaker writes them.
  * @param node name of the node where it ran
  * @param traits of the agent; undefined if they do not matter to this operation
- * @param origin what made the entry: a name for who looks for a mistake
+ * @param origin the value of `crm-debug-origin`
  */
 export function historyEntries(
   given: OperationResult,
@@ -40,13 +40,13 @@ export function historyEntries(
   origin: string,
 ): Element[] {
   const notification = given.request.action === 'notify' && given.status !== 'pending';
-  // Nobody can do anything about a notification that failed
+  // A failed notification causes no recovery.
   const result: OperationResult = notification ? { ...given, status: 'done', exitStatus: Exit.ok } : given;
   const { request, status, exitStatus, call } = result;
   const { resource, interval } = request;
   const attributes = new Map(Object.entries(request.parameters));
   const expected = readKey(request.userData)?.expected ?? Exit.ok;
-  const key = request.userData || writeKey({ action: call, transition: -1, expected, coordinator: NO_COORDINATOR });
+  const key = request.userData || writeKey({ action: call, transition: -1, expected, term: NO_TERM });
   const failed = hasFailed(result, expected);
   const task = recordedTask(result);
   const migration = isMigration(request.action);
@@ -91,7 +91,7 @@ function recentDigestOf(parameters: ReadonlyMap<string, string>): string {
   return digest;
 }
 
-/** What tells a changed parameter that takes a restart, or that is a secret, from others. */
+/** The digests that show whether a changed parameter needs a restart, or is a secret. */
 function traitDigests(
   parameters: ReadonlyMap<string, string>,
   interval: number,

@@ -7,43 +7,44 @@ import type { ControllerOptions } from '../options.js';
 import { replaceHistory } from './cib-requests.js';
 import type { Answer, MigrationObsolete, OperationEvent } from './effects.js';
 import { NodeOperations } from './operations.js';
-import { OperationEffects } from './perform.js';
-import { RemoteNodes } from './remote.js';
+import { isAboutConnection, RemoteNodes } from './remote.js';
+import { OperationSequencer } from './sequencer.js';
 
-/** The resources that one controller manages: those of its node, and those of the remote nodes connected to it. */
+/**
+ * The resources that one controller manages: those of its node, and those of the remote nodes connected to it. This
+ * class routes each event to its node. There, `NodeOperations` turns an order into an executor request and a result
+ * into `NodeHistory` entries, and `OperationSequencer` emits the requests and CIB writes in a safe order.
+ */
 export class HostedResources {
-  readonly local: OperationEffects;
+  readonly local: OperationSequencer;
   readonly remotes: RemoteNodes;
 
   constructor(
     { id, name }: Member,
-    readonly options: ControllerOptions,
-    readonly emit: Emit,
+    private readonly options: ControllerOptions,
+    emit: Emit,
     time: () => number,
     answer: (answer: Answer) => void,
   ) {
     let writes = 0;
     const nextWrite = () => ++writes;
-    this.local = new OperationEffects(
-      new NodeOperations({ id: String(id), name }, false, time),
+    this.local = new OperationSequencer(
+      new NodeOperations({ id: String(id), name }, 'cluster', time),
       emit,
       answer,
       nextWrite,
     );
-    this.remotes = new RemoteNodes(this, time, answer, nextWrite);
+    this.remotes = new RemoteNodes({ options, emit, local: this.local }, time, answer, nextWrite);
   }
 
-  private get nodes(): OperationEffects[] {
+  private get nodes(): OperationSequencer[] {
     return [this.local, ...this.remotes.nodes];
   }
 
   operate(event: OperationEvent, remote?: string): void {
-    if (remote !== undefined) {
-      this.remotes.step(remote, event);
-      return;
-    }
-    this.remotes.watch(event);
-    this.local.step(event);
+    if (remote !== undefined) this.remotes.step(remote, event);
+    else if (isAboutConnection(event)) this.remotes.stepConnection(event);
+    else this.local.step(event);
   }
 
   written(id: number, error: CibError | undefined): void {
@@ -52,7 +53,7 @@ export class HostedResources {
 
   /** The writes that put all that is known here into the CIB. */
   history(): Request[] {
-    const state = this.local.operations.history();
+    const state = this.local.operations.history.state();
     const inFlight = this.nodes.flatMap(({ operations }) => operations.inFlight);
     if (inFlight.length > 0) state.child('lrm')?.set(IN_FLIGHT, inFlight.join(' '));
     return [...replaceHistory(state, this.options.keepsLocks), ...this.remotes.history()];

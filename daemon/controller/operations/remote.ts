@@ -4,23 +4,23 @@ import { type ActionResult, ConnectionOutput, isRemoteNode } from '../../clients
 import type { Emit } from '../effects.js';
 import type { ControllerOptions } from '../options.js';
 import type { GraphAction } from '../transition/graph.js';
-import { NO_COORDINATOR, writeKey } from '../transition/key.js';
+import { NO_TERM, writeKey } from '../transition/key.js';
 import { addHistory, remoteState, removeHistory, replaceHistory } from './cib-requests.js';
 import type { Answer, OperationEvent } from './effects.js';
 import { NodeOperations } from './operations.js';
-import { OperationEffects } from './perform.js';
+import { OperationSequencer } from './sequencer.js';
 
 interface RemoteHost {
   readonly options: ControllerOptions;
   readonly emit: Emit;
-  /** Something happens to a resource of this node. */
-  operate(event: OperationEvent): void;
+  /** The cluster node's own resources, which include the connections. */
+  readonly local: Pick<OperationSequencer, 'step'>;
 }
 
 /** A connection that this node has, or is making. */
 interface RemoteConnection {
   readonly start: GraphAction;
-  /** What its monitor has told last, if that was that all is well. */
+  /** The last result of its monitor, if that was a success. */
   health?: ActionResult | undefined;
   /** Another node takes it over: its end here is not that of the remote node. */
   isHandedOver?: boolean;
@@ -40,9 +40,14 @@ const presence = (node: string, isUp: boolean): Request =>
     ...(isUp && { node_fenced: '0' }),
   });
 
-/** The remote nodes that this node is connected to: their resources are looked after as its own are. */
+export function isAboutConnection(event: OperationEvent): boolean {
+  if (event.kind === 'ended') return isRemoteNode(event.result.request.agent);
+  return event.kind === 'asked' && event.action.resource !== undefined && isRemoteNode(event.action.resource.agent);
+}
+
+/** The remote nodes that this node is connected to, and their resources. */
 export class RemoteNodes {
-  private readonly byName = new Map<string, OperationEffects>();
+  private readonly byName = new Map<string, OperationSequencer>();
   private readonly connections = new Map<string, RemoteConnection>();
   private readonly inMaintenance = new Set<string>();
 
@@ -57,17 +62,20 @@ export class RemoteNodes {
     this.operationsOn(node).step(event);
   }
 
-  private operationsOn(node: string): OperationEffects {
+  private operationsOn(node: string): OperationSequencer {
     let effects = this.byName.get(node);
     if (!effects) {
-      const operations = new NodeOperations({ id: node, name: node }, true, this.time);
-      operations.isHistoryPartial = this.connections.get(node)?.isInherited === true;
-      this.byName.set(node, (effects = new OperationEffects(operations, this.host.emit, this.answer, this.nextWrite)));
+      const kind = this.connections.get(node)?.isInherited ? 'inherited' : 'remote';
+      const operations = new NodeOperations({ id: node, name: node }, kind, this.time);
+      this.byName.set(
+        node,
+        (effects = new OperationSequencer(operations, this.host.emit, this.answer, this.nextWrite)),
+      );
     }
     return effects;
   }
 
-  get nodes(): Iterable<OperationEffects> {
+  get nodes(): Iterable<OperationSequencer> {
     return this.byName.values();
   }
 
@@ -81,7 +89,7 @@ export class RemoteNodes {
   history(): Request[] {
     return [...this.connections].flatMap(([node, { isUp, isHandedOver, isInherited }]) => {
       if (!isUp || isHandedOver) return [];
-      const state = this.operationsOn(node).operations.history();
+      const state = this.operationsOn(node).operations.history.state();
       return [
         presence(node, true),
         ...(isInherited ? [addHistory(state)] : replaceHistory(state, this.host.options.keepsLocks)),
@@ -89,14 +97,17 @@ export class RemoteNodes {
     });
   }
 
-  /** A connection is a resource of this node: what becomes of it says the same of the remote node. */
-  watch(event: OperationEvent): void {
-    if (event.kind === 'ended' && isRemoteNode(event.result.request.agent)) this.takeResult(event.result);
-    if (event.kind !== 'asked') return;
-    const { resource, task } = event.action;
-    if (!resource || !isRemoteNode(resource.agent) || !isOpening(task)) return;
-    this.connections.set(resource.id, { start: event.action });
-    this.host.emit({ kind: 'send', message: { kind: 'remote-state', node: resource.id, state: 'connecting' } });
+  /** A connection is a resource of this node, and its state is that of the remote node. */
+  stepConnection(event: OperationEvent): void {
+    if (event.kind === 'ended') this.takeResult(event.result);
+    else if (event.kind === 'asked' && isOpening(event.action.task)) this.connect(event.action);
+    this.host.local.step(event);
+  }
+
+  private connect(start: GraphAction): void {
+    const node = start.resource?.id ?? '';
+    this.connections.set(node, { start });
+    this.host.emit({ kind: 'send', message: { kind: 'remote-state', node, state: 'connecting' } });
   }
 
   private takeResult(result: ActionResult): void {
@@ -118,7 +129,7 @@ export class RemoteNodes {
     else if (isOpening(action) && !isInherited) this.arrive(node, result.output === ConnectionOutput.resumed);
     else if (action === 'stop') {
       const launcher = connection?.isLeaving && connection.start.parameters['CRM_meta_container'];
-      if (launcher) this.host.operate({ kind: 'guest-exited', launcher });
+      if (launcher) this.host.local.step({ kind: 'guest-exited', launcher });
       if (!connection?.isHandedOver) this.depart(node);
       this.connections.delete(node);
     }
@@ -161,7 +172,7 @@ export class RemoteNodes {
     connection.isUp = false;
     if (!health) return;
     const failure = { exitStatus: Exit.error, exitReason: 'Remote node was fenced', changedAt: this.time() };
-    this.host.operate({ kind: 'ended', result: { ...health, ...failure, status: 'error' } });
+    this.stepConnection({ kind: 'ended', result: { ...health, ...failure, status: 'error' } });
   }
 
   maintain(node: string, isOn: boolean): void {
@@ -180,8 +191,8 @@ export class RemoteNodes {
     if (connection) connection.isLeaving = true;
     const start = connection?.start;
     if (start && this.inMaintenance.has(node)) {
-      const key = writeKey({ action: start.id, transition: -1, expected: Exit.ok, coordinator: NO_COORDINATOR });
-      this.host.operate({ kind: 'asked', action: { ...start, task: 'stop' }, key });
+      const key = writeKey({ action: start.id, transition: -1, expected: Exit.ok, term: NO_TERM });
+      this.stepConnection({ kind: 'asked', action: { ...start, task: 'stop' }, key });
       return;
     }
     this.host.emit({

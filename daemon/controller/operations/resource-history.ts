@@ -17,7 +17,7 @@ export interface ResourceHistory {
   /** Id of the node that is migrating the resource here; empty once an operation here has followed. */
   migrationSource?: string;
   container: string | undefined;
-  /** Seconds since 1970-01-01 UTC; 0 once the lock is lifted, which the CIB has to be told. */
+  /** Seconds since 1970-01-01 UTC; 0 once the lock is lifted, which must be written to the CIB too. */
   lockedAt: number | undefined;
 }
 

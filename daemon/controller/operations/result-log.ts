@@ -7,7 +7,7 @@ import type { LogEffect } from '../../host/logging/log.js';
 import { readKey } from '../transition/key.js';
 import { hasFailed } from './entry.js';
 
-/** A monitor that does not recur looks whether the resource runs at all. */
+/** A monitor without an interval is a probe. */
 export const readable = (action: string, interval: number): string =>
   action === 'monitor' && interval === 0 ? 'probe' : action;
 
@@ -37,7 +37,7 @@ export function logResult(result: ActionResult, node: string): LogEffect[] {
 function eventOf(result: ActionResult, target: string, outcome: string): ClusterEvent {
   const { request, exitReason, output, executionTime: took } = result;
   const { resource, action, interval, userData } = request;
-  const { transition = -1, coordinator, expected = Exit.ok } = readKey(userData) ?? {};
+  const { transition = -1, term: coordinator, expected = Exit.ok } = readKey(userData) ?? {};
   const failed = hasFailed(result, expected);
   return {
     ...{ kind: 'action', resource, action, interval, target, result: outcome, failed, took },

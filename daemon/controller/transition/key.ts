@@ -9,19 +9,19 @@ export interface TransitionKey {
   /** Exit status that would be no failure. */
   readonly expected: number;
   /** The DC's term: a UUID. */
-  readonly coordinator: string;
+  readonly term: string;
 }
 
 /** The term of an operation that no DC ordered. */
-export const NO_COORDINATOR = 'xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx';
+export const NO_TERM = 'xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx';
 
-export const writeKey = ({ action, transition, expected, coordinator }: TransitionKey): string =>
-  `${action}:${transition}:${expected}:${coordinator}`;
+export const writeKey = ({ action, transition, expected, term }: TransitionKey): string =>
+  `${action}:${transition}:${expected}:${term}`;
 
 /** Undefined if the text is no such key. */
 export function readKey(text: string): TransitionKey | undefined {
   const parts = /^(-?\d+):(-?\d+):(-?\d+):(\S{1,36})\s*$/.exec(text);
   if (!parts) return undefined;
   const [action, transition, expected] = parts.slice(1, 4).map((part) => int32(part, -1)) as [number, number, number];
-  return { action, transition, expected, coordinator: parts[4] as string };
+  return { action, transition, expected, term: parts[4] as string };
 }

@@ -9,8 +9,7 @@ export class TransitionLog {
   private readonly reasons = new Set<string>();
   private input = '';
 
-  /** @param coordinator the DC's term */
-  constructor(private readonly coordinator: string) {}
+  constructor(private readonly term: string) {}
 
   /** Something has happened that the scheduler has to look at. @param path of what changed in the CIB */
   because(reason: string, path = ''): void {
@@ -22,7 +21,7 @@ export class TransitionLog {
 
   private about({ graph }: TransitionExecution) {
     const actions = graph.synapses.filter(({ action }) => action.kind !== 'pseudo').length;
-    return { transition: graph.id, coordinator: this.coordinator, actions };
+    return { transition: graph.id, coordinator: this.term, actions };
   }
 
   /** @param input where the scheduler's input is saved */

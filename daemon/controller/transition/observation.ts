@@ -1,6 +1,6 @@
 import type { Element } from '../../../cib/xml/element.js';
 
-/** What a change of the CIB tells whoever carries out a transition. */
+/** What a change of the CIB means for the DC. */
 export type Observation =
   /** The scheduler must look again. */
   | { readonly kind: 'changed'; readonly reason: string; readonly path: string }
@@ -8,7 +8,7 @@ export type Observation =
   | { readonly kind: 'removed'; readonly reason: string; readonly path: string; readonly node: string }
   /** An entry of a resource's history. */
   | { readonly kind: 'result'; readonly entry: Element; readonly node: string }
-  /** Histories of several resources at once: a node has told all that it knows. */
+  /** Histories of several resources at once: a node has rewritten its history. */
   | { readonly kind: 'refreshed'; readonly results: readonly { readonly entry: Element; readonly node: string }[] }
   /** An entry is gone: that is how a cancelled operation ends. */
   | { readonly kind: 'forgotten'; readonly entry: string; readonly node: string; readonly path: string };

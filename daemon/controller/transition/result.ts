@@ -57,7 +57,7 @@ export function judgeResult(
     return { abort: reason, failure, exit, expected, source };
   };
   if (key.transition === -1) return foreign('Unexpected event', 'initiated outside of the cluster', true);
-  if (key.coordinator !== term) return foreign('Foreign event', 'initiated by a different DC');
+  if (key.term !== term) return foreign('Foreign event', 'initiated by a different DC');
   if (!execution || execution.graph.id !== key.transition || execution.isComplete) {
     if (intervalOf(entry) > 0) {
       const cancelled = int32(entry.get('op-status'), 0) === Execution.cancelled;

@@ -31,7 +31,7 @@ t.test('a failure that has expired does not come back with the next coordinator'
   });
   t.match(scene.text, 'a_last_failure_0');
   await scene.pass();
-  const told = [...(scene.running.get(1)?.driver?.controller.operations.history().walk() ?? [])];
+  const told = [...(scene.running.get(1)?.driver?.controller.operations.history.state().walk() ?? [])];
   t.same(
     told.filter(({ id }) => id?.startsWith('a_last')).map(({ id }) => id),
     ['a_last_0'],

@@ -18,14 +18,14 @@ t.test('load beyond the threshold strains a node', async (t) => {
 t.test('busy nodes take less at a time, but always something', async (t) => {
   const loads = new NodeLoads();
   for (const [at, strain] of (['none', 'low', 'medium'] as const).entries())
-    loads.tell(`node${at}`, { strain, capacity: 8 });
+    loads.update(`node${at}`, { strain, capacity: 8 });
   const perNode = (limit: number) => [0, 1, 2, 3].map((at) => loads.limits(limit).perNode(`node${at}`));
   t.same(perNode(0), [8, 4, 2, Number.POSITIVE_INFINITY]);
   t.same(perNode(2), [2, 1, 1, 2]);
-  loads.tell('node0', { strain: 'none', capacity: 8, limit: 5 });
+  loads.update('node0', { strain: 'none', capacity: 8, limit: 5 });
   t.same(perNode(2), [5, 1, 1, 2], "a node's own limit comes first");
   t.equal(loads.limits(0).total(0), 0, 'any number');
-  loads.tell('node3', { strain: 'high', capacity: 8 });
+  loads.update('node3', { strain: 'high', capacity: 8 });
   t.equal(loads.limits(0).perNode('node3'), 1);
   t.same([loads.limits(0).total(0), loads.limits(0).total(1)], [2, 1]);
 });

@@ -249,9 +249,7 @@ export class Faults {
   private shutDown({ id, name }: Member): void {
     const { machines } = this.site;
     machines.get(id)?.shutDown();
-    const isWitnessed = [...machines.values()].some(
-      (other) => !other.isShuttingDown && other.controller?.controller.operations.hasHistory,
-    );
+    const isWitnessed = [...machines.values()].some((other) => !other.isShuttingDown && other.hasHistory);
     if (!isWitnessed) this.allowances.grant(name);
   }
 

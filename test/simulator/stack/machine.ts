@@ -73,6 +73,11 @@ export class Machine {
     return [this.system, ...this.processes.values()];
   }
 
+  /** Its controller has executed an action. */
+  get hasHistory(): boolean {
+    return this.controller?.controller.operations.history.isEmpty === false;
+  }
+
   startDaemons(): void {
     if (this.processes.size === 0) for (const daemon of DAEMONS) this.launch(daemon, false);
   }

@@ -118,7 +118,7 @@ export class Site {
   /** Hosts boot at once here. A real one takes too long to accept a migration that was ordered before it went down. */
   private isBooting(name: string): boolean {
     const machine = this.machineOf(name);
-    return machine !== undefined && !machine.controller?.controller.operations.hasHistory;
+    return machine !== undefined && !machine.hasHistory;
   }
 
   machineOf(name: string): Machine | undefined {
@@ -140,7 +140,7 @@ export class Site {
     const remote = this.remotes.get(name);
     if (remote) return remote.isUp && remote.host !== undefined && this.reality.of(name).size > 0;
     const machine = this.reality.revoked.has(name) ? undefined : this.machineOf(name);
-    return machine?.controller?.controller.operations.hasHistory === true && !machine.isShuttingDown;
+    return machine?.hasHistory === true && !machine.isShuttingDown;
   }
 
   stepClock(name: string, milliseconds: number): void {

@@ -27,7 +27,7 @@ const NODE = '<node_state id="1" uname="n1" in_ccm="1600000000" crmd="1600000000
 /** A cluster of one node: its scheduler, its transition and its resources, without any daemon. */
 class OneNode {
   readonly cib: Cib;
-  readonly operations = new NodeOperations({ id: '1', name: 'n1' }, false, () => NOW);
+  readonly operations = new NodeOperations({ id: '1', name: 'n1' }, 'cluster', () => NOW);
   readonly done: string[] = [];
   private call = 0;
 
@@ -54,7 +54,7 @@ class OneNode {
           this.change({
             operation: 'modify',
             section: 'status',
-            input: this.operations.stateOf([effect.resource]),
+            input: this.operations.history.stateOf([effect.resource]),
             options: { canCreate: true },
           });
         else if (effect.kind === 'answer') answer(effect.answer);
@@ -160,7 +160,10 @@ t.test('a failed start is kept beside what was last done', async (t) => {
 t.test('what a node tells when it joins is what the CIB has of it', async (t) => {
   const node = new OneNode(dummy(STATE));
   node.run();
-  const told = serialize(node.operations.history()).replaceAll('build_active_RAs', 'controld_update_resource_history');
+  const told = serialize(node.operations.history.state()).replaceAll(
+    'build_active_RAs',
+    'controld_update_resource_history',
+  );
   for (const entry of node.history()) t.ok(told.includes(entry), entry);
 });
 
@@ -171,7 +174,7 @@ t.test('what may have been started, or not, is stopped first', async (t) => {
 });
 
 t.test('a stop does not overtake the start that was asked for before it', (t) => {
-  const operations = new NodeOperations({ id: '1', name: 'n1' }, false, () => NOW);
+  const operations = new NodeOperations({ id: '1', name: 'n1' }, 'cluster', () => NOW);
   const agent = { standard: 'ocf', provider: 'pacemaker', type: 'Dummy' };
   const executed: string[] = [];
   const tell = (event: OperationEvent): void => {

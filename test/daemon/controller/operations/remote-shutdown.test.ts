@@ -13,7 +13,7 @@ t.test('an unmanaged remote node may shut down, whichever is learned first', asy
     const host = {
       options: new ControllerOptions(),
       emit() {},
-      operate: (event: OperationEvent) => events.push(event),
+      local: { step: (event: OperationEvent) => events.push(event) },
     };
     const remotes = new RemoteNodes(
       host,
@@ -21,13 +21,13 @@ t.test('an unmanaged remote node may shut down, whichever is learned first', asy
       () => {},
       () => 1,
     );
-    remotes.watch({ kind: 'asked', action: START, key: '' });
+    remotes.stepConnection({ kind: 'asked', action: START, key: '' });
     if (isLeavingFirst) remotes.leave('far');
     remotes.maintain('far', true);
     if (!isLeavingFirst) remotes.leave('far');
     t.same(
       events.map((event) => event.kind === 'asked' && event.action.task),
-      ['stop'],
+      ['start', 'stop'],
     );
   }
 });

@@ -7,12 +7,12 @@ import type { NodeOperations } from './operations.js';
 import { activates, WriteAhead } from './write-ahead.js';
 
 /** Turns the effects of a cluster or remote node's operations into CIB writes and executor requests, in a safe order. */
-export class OperationEffects {
+export class OperationSequencer {
   /** Answers that wait for a CIB write, by its id. */
   private readonly answers = new Map<number, Answer>();
   private readonly writeAhead = new WriteAhead();
   readonly batch = new HistoryBatch((resources) =>
-    this.emit({ kind: 'write', request: addHistory(this.operations.stateOf(resources)) }),
+    this.emit({ kind: 'write', request: addHistory(this.operations.history.stateOf(resources)) }),
   );
 
   constructor(
@@ -34,7 +34,7 @@ export class OperationEffects {
       else if (effect.kind === 'record' && effect.isAwaited) {
         const id = this.nextWrite();
         this.writeAhead.awaitWrite(id);
-        this.emit({ kind: 'write', request: addHistory(this.operations.stateOf([effect.resource])), id });
+        this.emit({ kind: 'write', request: addHistory(this.operations.history.stateOf([effect.resource])), id });
       } else if (effect.kind === 'record') {
         this.batch.add(effect.resource);
         if (effect.isUrgent) this.batch.flush();

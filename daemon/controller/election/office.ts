@@ -1,0 +1,78 @@
+import type { Dc } from '../dc/dc.js';
+import type { DcHost } from '../dc/host.js';
+import { noteServing } from '../fencing/admission.js';
+import type { Join } from '../nodes/join.js';
+import type { Standing } from '../nodes/standing.js';
+import type { HostedResources } from '../operations/hosted.js';
+import type { ControllerState } from '../states.js';
+import type { Candidacy } from './candidacy.js';
+import { type Candidate, elect } from './election.js';
+
+interface OfficeHost extends DcHost {
+  readonly candidacy: Candidacy;
+  readonly join: Join;
+  readonly standing: Standing;
+  readonly resources: HostedResources;
+  /** Monotonic milliseconds. */
+  readonly quorumChangedAt: number;
+}
+
+/** Who the DC is, as one controller sees it. Terms begin and end only here. */
+export class Office {
+  /** Id of the node that was elected last. */
+  dcNode: number | undefined;
+  /** The DC role, while this node has it. */
+  dc: Dc | undefined;
+
+  /** @param newTerm takes the nodes whose history is in the CIB from the previous term */
+  constructor(
+    private readonly host: OfficeHost,
+    private readonly newTerm: (continuing: readonly number[]) => Dc,
+  ) {}
+
+  /** All controllers get here with the same candidates, at the same place in the message order. */
+  finishElection(candidates: readonly Candidate[]): void {
+    const { nodes, ledger, self, state, log } = this.host;
+    const winner = elect(candidates);
+    if (!winner || state === 'S_STOPPING') return;
+    for (const { node, hasServed } of candidates) if (hasServed) noteServing(nodes.get(node), ledger);
+    if (winner.node === self.id) {
+      if (this.dc) this.dc.reelected(candidates);
+      else this.takeOver(candidates);
+    } else if (winner.node !== this.dcNode) {
+      if (this.dc) log('notice', `Another DC detected: ${winner.name}`);
+      log('info', `Set DC to ${winner.name} (${winner.featureSet})`);
+      this.endTerm('S_PENDING', 'I_JOIN_OFFER');
+      this.dcNode = winner.node;
+    }
+  }
+
+  private takeOver(candidates: readonly Candidate[]): void {
+    const { host } = this;
+    this.endTerm('S_ELECTION', 'I_ELECTION');
+    const continuing = host.candidacy.continuing(candidates, host.join.lastTerm);
+    this.dcNode = host.self.id;
+    host.emit({ kind: 'watch-status', isOn: true });
+    this.dc = this.newTerm(continuing);
+    host.enter('S_INTEGRATION', 'I_ELECTION_DC');
+    host.log('info', 'Taking over DC status for this partition');
+    if (!host.standing.isEstablished && host.isQuorate()) this.dc.quorumChanged(host.quorumChangedAt);
+  }
+
+  /** Stop acting for the current DC, be it this node or another. */
+  endTerm(state: ControllerState, input: string): void {
+    const { host } = this;
+    if (this.dc) host.emit({ kind: 'watch-status', isOn: false });
+    this.dc = undefined;
+    this.dcNode = undefined;
+    host.join.abandon();
+    host.resources.dropUnbegun();
+    if (host.state !== 'S_STOPPING') host.enter(state, input);
+  }
+
+  resign(reason: string): void {
+    this.host.log('error', `Resigning as DC: ${reason}`);
+    this.endTerm('S_ELECTION', 'I_ELECTION');
+    this.host.candidacy.resigned();
+  }
+}

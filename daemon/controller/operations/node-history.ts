@@ -1,0 +1,194 @@
+/**
+ * One node's resource history, in memory and in the CIB. The scheduler sees nothing else of the node, so two
+ * invariants hold after every change:
+ *
+ * - A resource that may be active here has an entry that says so, or no history at all, which gets it probed.
+ * - No entry outlives the state that it describes. The scheduler pairs the halves of a migration by node names, and
+ *   a failure with its recovery by call ids, so a stale entry would be paired with a later operation.
+ */
+import { Exit } from '../../../cib/cluster/history/operation.js';
+import { int } from '../../../cib/number/int.js';
+import { Element } from '../../../cib/xml/element.js';
+import { isRemoteNode, type ResourceAction } from '../../clients/executor/executor.js';
+import { isSameName } from '../../clients/membership/registry.js';
+import type { GraphAction, GraphNode } from '../transition/graph.js';
+import { readKey } from '../transition/key.js';
+import { historyPath, migrationTargetsPath, pendingMigrationsPath } from './cib-requests.js';
+import type { Answer, MigrationObsolete, OperationEffect } from './effects.js';
+import { hasFailed, historyEntries, type OperationResult } from './entry.js';
+import { agentName } from './metadata.js';
+import {
+  callOf,
+  dateAfterEarlierResults,
+  outdatesFailure,
+  type ResourceHistory,
+  resourceElement,
+  settle,
+} from './resource-history.js';
+import type { AgentTraits } from './traits.js';
+import { activates } from './write-ahead.js';
+
+export const changesState = ({ action, interval }: ResourceAction): boolean =>
+  interval === 0 && action !== 'monitor' && action !== 'notify';
+
+/** Only a resource that is not running stays locked to its node. */
+const keepsLock = ({ request: { action }, exitStatus }: OperationResult): boolean =>
+  (action === 'stop' && exitStatus === Exit.ok) || (action === 'monitor' && exitStatus === Exit.notRunning);
+
+/** `inherited`: a remote node whose connection was handed over, so the earlier entries are only in the CIB. */
+export type NodeKind = 'cluster' | 'remote' | 'inherited';
+
+export class NodeHistory {
+  private readonly resources = new Map<string, ResourceHistory>();
+
+  constructor(
+    private readonly node: GraphNode,
+    private readonly kind: NodeKind,
+    private readonly emit: (effect: OperationEffect) => void,
+  ) {}
+
+  get isEmpty(): boolean {
+    return this.resources.size === 0;
+  }
+
+  of(resource: string): Readonly<ResourceHistory> | undefined {
+    return this.resources.get(resource);
+  }
+
+  /** A change of agent begins a new history. */
+  private open({ resource, agent }: ResourceAction, action?: GraphAction): ResourceHistory {
+    const known = this.resources.get(resource);
+    if (known && agentName(known.agent) === agentName(agent)) return known;
+    const container = action?.parameters['CRM_meta_container'];
+    const made = { agent, entries: new Map(), parameters: undefined, lastCall: 0, container, lockedAt: undefined };
+    this.resources.set(resource, made);
+    return made;
+  }
+
+  /** Drop what an operation outdates by beginning. */
+  begin(request: ResourceAction, action: GraphAction): void {
+    const history = this.open(request, action);
+    if (action.lockedAt > 0 || history.lockedAt) history.lockedAt = action.lockedAt;
+    if (outdatesFailure(request, history)) this.erase(request.resource, `${request.resource}_last_failure_0`);
+    // A probe may come before the migration has ended.
+    if (changesState(request) || request.interval > 0) history.migrationSource &&= '';
+    // It means that the CIB has lost these entries, and a resync must not bring them back.
+    else if (request.action === 'monitor' && history.migrationSource) history.entries.clear();
+  }
+
+  /** The recurring operations that have entries. */
+  recurring(resource: string): { readonly action: string; readonly interval: number }[] {
+    return [...(this.resources.get(resource)?.entries ?? [])]
+      .filter(([id]) => !id.endsWith('_last_failure_0'))
+      .map(([, entry]) => ({ action: entry.get('operation') ?? '', interval: int(entry.get('interval'), 0) }))
+      .filter(({ interval }) => interval !== 0);
+  }
+
+  record(result: OperationResult, traits: AgentTraits | undefined, writesCib = true): void {
+    const { request, call, status } = result;
+    const { resource, action, interval, parameters } = request;
+    const history = this.open(request);
+    const entries = historyEntries(result, this.node.name, traits, 'controld_update_resource_history');
+    if (status !== 'pending') {
+      history.lastCall = Math.max(history.lastCall, call);
+      const expected = readKey(request.userData)?.expected ?? Exit.ok;
+      if (!hasFailed(result, expected) && interval === 0) settle(history, action, parameters);
+      if (interval > 0) for (const entry of entries) dateAfterEarlierResults(entry, history);
+      if (!keepsLock(result)) history.lockedAt &&= 0;
+    }
+    for (const entry of entries) history.entries.set(entry.id as string, entry);
+    const isRemote = this.kind !== 'cluster';
+    // Fencing this node makes up for a lost record, unless the operation concerns another node.
+    const isUrgent = isRemote || action.startsWith('migrate_') || isRemoteNode(request.agent);
+    const isAwaited = isRemote && status === 'pending' && activates(request);
+    if (writesCib)
+      this.emit({ kind: 'record', resource: resourceElement(resource, history, entries), isUrgent, isAwaited });
+    // A result may have been lost with the former host, and its pending entry would count as the newest for ever.
+    if (this.kind === 'inherited' && (action === 'start' || action === 'stop') && status !== 'pending')
+      this.emit({ kind: 'erase', xpath: pendingMigrationsPath(this.node.name, resource) });
+    if (action === 'stop' && status === 'done' && result.exitStatus === Exit.ok) this.endMigrations(resource, history);
+  }
+
+  /** The `node_state` that holds these `lrm_resource` elements. */
+  stateOf(resources: readonly Element[]): Element {
+    const { id, name } = this.node;
+    const lrm = new Element('lrm', { id }, [new Element('lrm_resources', {}, resources)]);
+    const remote = this.kind === 'cluster' ? {} : { remote_node: 'true' };
+    return new Element('node_state', { ...remote, id, uname: name }, [lrm]);
+  }
+
+  /** The `node_state` with the whole history. */
+  state(): Element {
+    // A migration may have started a resource here, and its source may have lost its history since.
+    const known = [...this.resources].filter(([, { migrationSource }]) => !migrationSource);
+    const resources = known.map(([id, history]) => {
+      const entries = [...history.entries.values()].map((entry) => {
+        return entry.clone().set('crm-debug-origin', 'build_active_RAs');
+      });
+      return resourceElement(id, history, entries);
+    });
+    return this.stateOf(resources);
+  }
+
+  /**
+   * The executor reports only changes, so a monitor that still fails would look healthy from now on. Without its
+   * entry the scheduler starts it again, and it reports anew. The caller erases the failure from the CIB.
+   */
+  clearFailure(resource: string): void {
+    const entries = this.resources.get(resource)?.entries;
+    const failure = entries?.get(`${resource}_last_failure_0`);
+    if (!entries || !failure) return;
+    entries.delete(failure.id as string);
+    const id = failure.get('operation_key') ?? '';
+    if (entries.get(id)?.get('transition-key') !== failure.get('transition-key')) return;
+    this.erase(resource, id);
+  }
+
+  supersedeMigration({ resource, target, source }: MigrationObsolete): void {
+    this.dropMigration(resource, target);
+    const history = this.resources.get(resource);
+    if (!history || source === undefined || !isSameName(target, this.node.name)) return;
+    history.migrationSource = source;
+    this.emit({ kind: 'record', resource: resourceElement(resource, history, []), isUrgent: true });
+  }
+
+  /** Neither half of a migration may outlive the other. */
+  private dropMigration(resource: string, target: string): void {
+    const isTarget = isSameName(target, this.node.name);
+    const id = `${resource}_${isTarget ? 'migrate_from' : 'migrate_to'}_0`;
+    const history = this.resources.get(resource);
+    const half = history?.entries.get(id);
+    if (isTarget && history) history.wasMigrationTarget = true;
+    // What was recorded through an earlier connection is only in the CIB.
+    if (!half && isTarget && this.kind !== 'cluster') this.erase(resource, id);
+    if (!history || !half || callOf(half) < 0 || !isSameName(half.get('migrate_target') ?? '', target)) return;
+    // Until a later result has superseded it, the entry is what says that the resource is active here.
+    if (callOf(history.entries.get(`${resource}_last_0`)) > callOf(half)) this.erase(resource, id);
+    else history.obsoleteMigration = half;
+  }
+
+  /** A migration is over once both ends have stopped. */
+  private endMigrations(resource: string, { entries, obsoleteMigration, wasMigrationTarget }: ResourceHistory): void {
+    if (wasMigrationTarget) this.emit({ kind: 'migration-obsolete', resource, target: this.node.name });
+    const id = obsoleteMigration?.id;
+    if (id !== undefined && entries.get(id) === obsoleteMigration) this.erase(resource, id);
+  }
+
+  /** @param answer is sent once the CIB has lost the entry */
+  erase(resource: string, id: string, answer?: Answer): void {
+    this.resources.get(resource)?.entries.delete(id);
+    this.emit({ kind: 'erase', xpath: historyPath(this.node.name, resource, id), ...(answer && { answer }) });
+  }
+
+  /** Forget a resource, also in the executor, so that it is probed again. */
+  forget(resource: string, answer: Answer): void {
+    const { id, name } = this.node;
+    const history = this.resources.get(resource);
+    if (history) this.emit({ kind: 'migration-obsolete', resource, target: name });
+    if (history?.entries.has(`${resource}_migrate_to_0`))
+      this.emit({ kind: 'erase', xpath: migrationTargetsPath(id, resource) });
+    this.resources.delete(resource);
+    this.emit({ kind: 'forget', resource, node: this.kind === 'cluster' ? undefined : name });
+    this.emit({ kind: 'erase', xpath: historyPath(name, resource), answer });
+  }
+}
