@@ -26,6 +26,9 @@ export function unpackStatus(cluster: Cluster, status: Element | undefined): voi
       for (const ticket of section.elements('ticket_state')) unpackTicketState(cluster, ticket);
     } else if (section.name === 'node_state') unpackNodeState(cluster, section);
   }
+  // Locks make a remote node's history count while its connection is down, but that must be known first.
+  const isRemote = (state: Element): number => Number(isTrue(state.get('remote_node')));
+  if (cluster.options.shutdownLock) states.sort((a, b) => isRemote(a) - isRemote(b));
   const stopNeeded: Resource[] = [];
   // The state of a guest or remote node is known only when that of its connection is.
   while (unpackHistories(cluster, states, false, stopNeeded));

@@ -81,6 +81,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     this.interlock = new Interlock({
       self: { node: String(self.id), boot: setup.boot },
       registry: this.nodes.registry,
+      now: () => this.now,
       connections: () => this.resources.remotes.connected,
       send: (entries) => this.effects.push({ kind: 'send', message: { kind: 'interlock', boot: setup.boot, entries } }),
       perform: (effect) => this.effects.push(effect),
@@ -319,6 +320,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
 
   private hear(sender: NodeRecord, group: string, candidate: Candidate): void {
     sender.boot = candidate.boot;
+    if (!candidate.hasServed) sender.fencedBoot = undefined;
     this.interlock.heard(candidate);
     const candidates = this.candidacy.receive(group, sender.id, candidate);
     if (!candidates) return;
@@ -349,6 +351,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
         return;
       case 'rejoin':
         if (sender.controller === 'expelled') sender.controller = 'joining';
+        sender.fencedBoot = undefined;
         this.dc?.resync(from);
         return;
       case 'exiting':

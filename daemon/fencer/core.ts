@@ -249,8 +249,8 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
    */
   private concludeMerged({ operation }: Entry, other: FencingAction | undefined): void {
     if (other?.state === 'pending') return;
-    const { state, status, reason, completedAt, delegate } = other ?? LOST;
-    const end = { ...{ state, status, reason, completedAt, delegate }, merged: true };
+    const { state, status, reason, completedAt, delegate, assumed } = other ?? LOST;
+    const end = { ...{ state, status, reason, completedAt, delegate, assumed }, merged: true };
     this.send({ kind: 'finished', action: { ...pendingAction(operation), ...end } });
   }
 
@@ -274,7 +274,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
         this.finished(message.action, message.orphaned === true, now);
         break;
       case 'history':
-        this.peers.historyReceived(from, message.boot);
+        this.peers.historyReceived(from, message.boot, now);
         this.learn(message.entries, now);
         break;
       case 'forget-history':
@@ -362,9 +362,16 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     });
   }
 
-  private conclude(operation: Operation, { isSuccess, status, reason, delegate }: Outcome, orphaned = false): void {
+  private conclude(operation: Operation, outcome: Outcome, orphaned = false): void {
+    const { isSuccess, status, reason, delegate, assumed } = outcome;
     this.owned.delete(operation.id);
-    const end = { status, completedAt: this.settings.now(), ...(reason && { reason }), ...(delegate && { delegate }) };
+    const end = {
+      status,
+      completedAt: this.settings.now(),
+      ...(reason && { reason }),
+      ...(delegate && { delegate }),
+      ...(assumed && { assumed }),
+    };
     const action: FencingAction = { ...pendingAction(operation), state: isSuccess ? 'success' : 'failed', ...end };
     this.send({ kind: 'finished', action, ...(orphaned && { orphaned }) });
   }

@@ -29,6 +29,7 @@ export interface Outcome {
   readonly status: ExecutionStatus;
   readonly reason?: string | undefined;
   readonly delegate?: string | undefined;
+  readonly assumed?: boolean;
 }
 
 /** What an operation uses of its owner's fencer. */
@@ -396,7 +397,7 @@ export class OwnedOperation {
       return;
     }
     this.log('notice', `Self-fencing (${this.plan.action}) by ${target} for ${client} assumed complete`);
-    this.finish();
+    this.conclude({ isSuccess: true, status: 'done', assumed: true });
   }
 
   /** An operator has confirmed that the target is down. */

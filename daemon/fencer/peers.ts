@@ -1,8 +1,11 @@
 import { isSameName } from '../clients/membership/registry.js';
+import { earliest } from '../host/machine.js';
 import { includesName } from './device.js';
 
-/** A fencer of protocol 1 may have nothing to send, and a hung one must not keep nodes from joining for ever. */
+/** A hung fencer must not keep nodes from joining for ever. */
 const HISTORY_TIMEOUT_MS = 30_000;
+/** In protocol 1 one fencer sends its history, which is empty after a boot. The others send only pending actions. */
+const OLD_BUILD_TIMEOUT_MS = 5000;
 
 /** What a fencer knows of the other nodes. */
 export class Peers {
@@ -25,11 +28,12 @@ export class Peers {
     this.expect((this.awaited ?? fencers).filter((peer) => peer !== this.node && fencers.includes(peer)));
   }
 
-  /** @param boot undefined from a build that sends none. One such peer answers for all, with the whole history. */
-  historyReceived(from: string, boot: string | undefined): void {
+  /** @param boot undefined from a build that sends none */
+  historyReceived(from: string, boot: string | undefined, now: number): void {
     this.boots.set(from.toLowerCase(), boot);
     if (!this.awaited || from === this.node) return;
-    this.expect(boot === undefined ? [] : this.awaited.filter((peer) => !isSameName(peer, from)));
+    if (boot === undefined) this.deadline = earliest(this.deadline, now + OLD_BUILD_TIMEOUT_MS);
+    this.expect(this.awaited.filter((peer) => !isSameName(peer, from)));
   }
 
   tick(now: number): void {

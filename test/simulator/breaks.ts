@@ -52,8 +52,8 @@ export const BREAKS: readonly Break[] = [
     story: 'stack',
     isQuick: true,
     file: `${CONTROLLER}/fencing/results.js`,
-    from: 'ledger.markFenced(action.target)',
-    to: 'dc && ledger.markFenced(action.target)',
+    from: 'ledger.markFenced(action.target, action.boot)',
+    to: 'dc && ledger.markFenced(action.target, action.boot)',
   },
   {
     name: 'a partition that only one side has seen is not replayed',

@@ -39,6 +39,8 @@ export interface FencingAction {
   readonly reason?: string | undefined;
   /** It waited for an equal one that was under way, and ended with it. */
   readonly merged?: boolean | undefined;
+  /** No device has confirmed it: the target's watchdog is taken to have expired. */
+  readonly assumed?: boolean | undefined;
 }
 
 /** The boot of a target that the fencer has never seen. One that is seen later may have begun after the device switched. */

@@ -15,4 +15,5 @@ export const FENCING_ACTION: Schema<FencingAction> = {
   status: maybe('string'),
   reason: maybe('string'),
   merged: maybe('boolean'),
+  assumed: maybe('boolean'),
 };

@@ -2,6 +2,7 @@ import { CibError } from '../../../cib/result/error.js';
 import type { FencingAction, FencingRequest } from '../../clients/fencer/fencer.js';
 import { isSameName } from '../../clients/membership/registry.js';
 import { invariant } from '../../host/invariant.js';
+import { hasMissedFencing } from '../fencing/admission.js';
 import { isPowerOff } from '../fencing/ledger.js';
 import type { CompletionAction } from '../transition/execution.js';
 import type { GraphAction } from '../transition/graph.js';
@@ -45,13 +46,18 @@ export class FencingRequests {
   begin(action: FencingOrder, timeout: number): void {
     const { node, parameters } = action;
     invariant(node, 'a fencing action has a target');
-    const wanted = parameters['CRM_meta_stonith_action'];
+    const record = this.host.nodes.byName(node.name);
+    let wanted = parameters['CRM_meta_stonith_action'];
+    if (wanted === 'on' && record?.controller === 'joined' && hasMissedFencing(record)) {
+      this.host.log('warning', `Node ${node.name} will be fenced again: it has kept running since it was fenced`);
+      wanted = this.host.options.fencingAction;
+    }
     const request: FencingRequest = {
       target: node.name,
       action: wanted === 'off' || wanted === 'on' ? wanted : 'reboot',
       timeout,
       delay: Number(parameters['CRM_meta_priority_fencing_delay'] ?? 0) * 1000 || 0,
-      boot: this.host.nodes.byName(node.name)?.servingBoot,
+      boot: record?.servingBoot,
     };
     this.attempts.set(++this.lastId, { action, request, isSent: false });
     if (this.isPrematureUnfencing(request)) {
@@ -129,7 +135,8 @@ export class FencingRequests {
       if (isPowerOff(result)) this.host.noteFencing(result);
       else this.markUnfenced(request.target, action.parameters);
       this.failures.delete(request.target);
-      this.end(id, this.host.ledger.isConclusive(result) ? 'done' : 'restart');
+      const wasUnfencing = isPowerOff(result) && action.parameters['CRM_meta_stonith_action'] === 'on';
+      this.end(id, !wasUnfencing && this.host.ledger.isConclusive(result) ? 'done' : 'restart');
     }
   }
 

@@ -38,6 +38,10 @@ function expectMember(node: NodeRecord, ledger: FencingLedger): void {
 export const survivesFencing = (action: FencingAction, boot: string | undefined, hasServed: boolean): boolean =>
   !mayBeSameBoot(action.boot, boot) || (action.action === 'reboot' && !hasServed);
 
+/** A node that was fenced from its disk, and did not hear the result, joins with its resources still running. */
+export const hasMissedFencing = ({ boot, fencedBoot }: NodeRecord): boolean =>
+  boot !== undefined && boot === fencedBoot;
+
 /**
  * Whether the DC must wait for a fencing result before it calculates a transition:
  *

@@ -77,11 +77,11 @@ export class FencingLedger {
   }
 
   /** @returns the node; undefined if the name is not one of this cluster */
-  markFenced(name: string): NodeIdentity | undefined {
+  markFenced(name: string, boot?: string): NodeIdentity | undefined {
     const identity = this.nodes.registry.resolve(name);
     if (identity) this.fenced.set(identity.id, identity);
     const node = this.nodes.byName(name);
-    if (node) node.expected = 'down';
+    if (node) Object.assign(node, { expected: 'down', servingBoot: undefined, fencedBoot: boot });
     if (node?.controller === 'joined') node.controller = 'expelled';
     return identity;
   }

@@ -26,9 +26,9 @@ export function takeFencingResult(host: ResultHost, action: FencingAction): void
     dc?.recalculate('External Fencing Operation');
     return;
   }
-  const node = ledger.markFenced(action.target);
+  const node = ledger.markFenced(action.target, action.boot);
   if (!node) return;
-  host.interlock.nodeDown({ node: node.id, boot: action.boot });
+  host.interlock.fenced({ node: node.id, boot: action.boot }, action.assumed === true);
   dc?.nodeFenced(node, action);
   host.resources.remotes.fenced(node.name);
 }

@@ -84,6 +84,11 @@ export class Holdings {
     return [...this.nodes].filter(([, { roles }]) => roles.has(resource)).map(([node]) => node);
   }
 
+  isMember({ node, boot }: Boot): boolean {
+    const held = this.nodes.get(node);
+    return held?.kind === 'member' && !isOtherBoot(held.boot, boot);
+  }
+
   isGuest(node: string): boolean {
     return this.nodes.get(node)?.launcher !== undefined;
   }

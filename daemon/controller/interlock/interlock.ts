@@ -10,6 +10,8 @@ import { Reporter } from './reporter.js';
 export interface InterlockHost {
   readonly self: Boot;
   readonly registry: Pick<NodeRegistry, 'resolve'>;
+  /** Monotonic milliseconds. */
+  now(): number;
   /** The remote nodes that are connected here, and the launcher of each that is a guest. */
   connections(): ReadonlyMap<string, string | undefined>;
   send(entries: readonly Entry[]): void;
@@ -19,6 +21,9 @@ export interface InterlockHost {
   isAwaited(action: ResourceAction): boolean;
   refuse(action: ResourceAction, obstacles: readonly Holder[]): void;
 }
+
+/** A node that its watchdog has reset left the group a whole watchdog timeout ago, which is longer than this. */
+const MIN_SILENCE_MS = 2000;
 
 /** What a claim needs of an action. */
 export interface Activation {
@@ -48,6 +53,8 @@ export class Interlock {
   private claimsInTransit = 0;
   /** By node, the boot that this controller has last declared down. */
   private readonly downBoots = new Map<string, string | undefined>();
+  /** By node, when its controller last left the group. */
+  private readonly leftAt = new Map<string, number>();
 
   constructor(private readonly host: InterlockHost) {}
 
@@ -143,6 +150,12 @@ export class Interlock {
     this.reporter.forget(resource);
   }
 
+  /** @param isAssumed only a timer says so, which is not believed of a boot that has just been in the group */
+  fenced(target: Boot, isAssumed: boolean): void {
+    const hasJustLeft = this.host.now() < (this.leftAt.get(target.node) ?? -Infinity) + MIN_SILENCE_MS;
+    if (!isAssumed || (!hasJustLeft && !this.holdings.isMember(target))) this.nodeDown(target);
+  }
+
   /** A node was fenced, or has shut down cleanly. */
   nodeDown({ node, boot }: Boot): void {
     this.downBoots.set(node, boot);
@@ -172,7 +185,10 @@ export class Interlock {
   }
 
   controllersChanged(hasArrivals: boolean, left: readonly string[]): void {
-    for (const node of left) this.holdings.lose(node);
+    for (const node of left) {
+      this.holdings.lose(node);
+      this.leftAt.set(node, this.host.now());
+    }
     if (hasArrivals || !this.isActive) this.holdings.beginMerge();
   }
 

@@ -18,8 +18,10 @@ export interface NodeRecord {
   expected: 'member' | 'down' | undefined;
   /** The boot that its controller announced last. Undefined, like the next, if unknown or on a build that has none. */
   boot?: string | undefined;
-  /** The last boot that may have run resources. */
+  /** The last boot that may have run resources, unless it has been fenced since. */
   servingBoot?: string | undefined;
+  /** The boot that was fenced last, until the node has shown that it runs nothing from before. */
+  fencedBoot?: string | undefined;
   /** It has been a member since this controller started. */
   wasSeen: boolean;
 }

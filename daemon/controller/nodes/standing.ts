@@ -34,6 +34,7 @@ export class Standing {
   private forgetAbsentNodes(): void {
     for (const { id } of this.ledger.fencedNodes) this.ledger.clear(id);
     for (const node of this.nodes.all())
-      if (node.online === 0) Object.assign(node, { expected: undefined, servingBoot: undefined });
+      if (node.online === 0)
+        Object.assign(node, { expected: undefined, servingBoot: undefined, fencedBoot: undefined });
   }
 }

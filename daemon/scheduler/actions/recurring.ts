@@ -1,3 +1,4 @@
+import { currentTerm } from '../../../cib/cluster/history/order.js';
 import { configError, note } from '../../../cib/cluster/log.js';
 import { type Action, ActionFlag, OrderingFlag } from '../../../cib/cluster/model/action.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
@@ -129,8 +130,11 @@ function orderMonitor(resource: Resource, monitor: Action): void {
   addOrdering(cluster, { resource, task: 'start' }, monitor, binding);
   addOrdering(cluster, { resource, task: 'reload-agent' }, monitor, binding);
   const task = nextRole === Role.promoted ? 'promote' : role === Role.promoted ? 'demote' : undefined;
-  if (task)
-    addOrdering(cluster, { resource, task }, monitor, OrderingFlag.ordered | OrderingFlag.unrunnableFirstBlocks);
+  if (!task) return;
+  // The demotion of `on-fail=demote` cancels the monitor. Pacemaker starts it again only in a later transition.
+  const isRenewed = resource.failed && role === nextRole && currentTerm(cluster) !== undefined;
+  const order = OrderingFlag.ordered | OrderingFlag.unrunnableFirstBlocks;
+  addOrdering(cluster, { resource, task }, monitor, isRenewed ? binding : order);
 }
 
 /** The resource goes on in another role: what was to be monitored in this one ends before. */

@@ -1,5 +1,6 @@
 import { REMOTE } from './configuration.js';
 import type { Site } from './site.js';
+import { Witnesses } from './witnesses.js';
 
 /** The right to fence a node once. */
 interface Allowance {
@@ -17,7 +18,13 @@ export class Allowances {
   /** By node, the operators' requests that have not succeeded yet. */
   private readonly requests = new Map<string, number>();
 
-  constructor(private readonly site: Site) {}
+  /** By operation id, the fencing whose result no fencer has announced yet. */
+  private readonly unreported = new Map<string, { readonly target: string; readonly fencers: ReadonlySet<string> }>();
+  readonly witnesses: Witnesses;
+
+  constructor(private readonly site: Site) {
+    this.witnesses = new Witnesses(site);
+  }
 
   grant(node: string): void {
     this.open.push({ node, boot: this.site.bootOf(node) });
@@ -43,22 +50,36 @@ export class Allowances {
     if (spare.length > 0 && this.site.configuration.options['fencing-action'] === 'off') this.grant(node);
   }
 
-  /**
-   * A node has failed or was cut off. It may have been the only one to know that the nodes that have not joined run
-   * nothing, and it may have carried the remote node's connection.
-   */
+  /** A node has failed or was cut off. It may have carried the remote node's connection. */
   nodeLost(name: string): void {
     const { site } = this;
-    for (const host of site.hosts) if (host.name !== name && !site.isServing(host.name)) this.grant(host.name);
-    if (site.remote.lastHost === name || !site.isServing(REMOTE)) this.grant(REMOTE);
+    this.witnesses.lose(name);
+    if (site.remote.lastHost === name) this.grant(REMOTE);
     this.fencerLost(name);
   }
 
-  /** Another node repeats the fencing that this one was doing. */
+  /** Another node repeats the fencing that this one was doing, or has not reported yet. */
   fencerLost(name: string): void {
-    const { site } = this;
-    const own = site.machineOf(name)?.processes.get('fencer');
-    for (const { target, fencer } of site.power.switching) if (fencer === own) this.grant(target);
+    for (const [id, { target, fencers }] of this.unreported) if (fencers.has(name)) this.repeat(id, target);
+  }
+
+  /** In a one-sided partition, every fencer loses the others for a moment. */
+  fencersLost(): void {
+    for (const [id, { target }] of this.unreported) this.repeat(id, target);
+  }
+
+  private repeat(id: string, target: string): void {
+    this.unreported.delete(id);
+    this.grant(target);
+  }
+
+  /** The owner of a fencing operation has asked a node to run the device. */
+  ordered(id: string, target: string, owner: string, delegate: string): void {
+    this.unreported.set(id, { target, fencers: new Set([owner, delegate]) });
+  }
+
+  reported(id: string): void {
+    this.unreported.delete(id);
   }
 
   /** A boot has joined the cluster. */
@@ -72,11 +93,13 @@ export class Allowances {
     const own = this.open.filter((allowance) => allowance.node === node);
     const taken = own.find(({ boot }) => boot !== undefined) ?? own[0];
     this.open = this.open.filter((allowance) => allowance !== taken);
-    return taken !== undefined;
+    const isUnaccounted = !this.site.isServing(node) && !this.witnesses.knowOf(node);
+    return taken !== undefined || isUnaccounted;
   }
 
   clear(): void {
     this.open = [];
     this.requests.clear();
+    this.unreported.clear();
   }
 }

@@ -23,16 +23,12 @@ import type { Site } from './site.js';
 /** The loss of these takes the controller with it, for which a node may be fenced. */
 const VITAL: readonly Daemon[] = ['cib', 'executor', 'controller'];
 
-/** Until the fencers have replayed a one-sided partition, and the devices that it interrupted have switched. */
-const SPLIT_REPLAY_MS = 6000;
-
 /** Injects faults and operator actions, and tells the oracle which fencing each one justifies. */
 export class Faults {
   /** Most fenced nodes boot again by themselves. */
   rebootsFencedNodes = true;
   private agentFault: ReturnType<Fault> = false;
-  private onSlowOperation: (() => void) | undefined;
-  private splitUntil = 0;
+  private onSlowOperation: ((node: string) => void) | undefined;
   private lastVictim: Member | undefined;
   private readonly lingering = new Set<string>();
   private readonly failingStops = new Set<string>();
@@ -65,7 +61,7 @@ export class Faults {
     site.note(`*** ${name} is fenced`);
     this.oracle.switchedOff(name);
     // The node fenced itself, or another partition did it: the DC cannot learn the result.
-    if (isUnwitnessed || site.timeline.now < this.splitUntil) this.allowances.grant(name);
+    if (isUnwitnessed) this.allowances.grant(name);
     if (site.configuration.fencing === 'disk') {
       this.revoke(name);
       return;
@@ -111,7 +107,7 @@ export class Faults {
     const isFailingStop = action === 'stop' && this.failingStops.delete(node);
     if (!isFailingStop && (this.onSlowOperation || this.agentFault === 'is slow')) {
       if (action === 'monitor' || action === 'notify' || !this.site.random.chance(0.4)) return false;
-      this.onSlowOperation?.();
+      this.onSlowOperation?.(node);
       this.onSlowOperation = undefined;
       return 'is slow';
     }
@@ -128,7 +124,7 @@ export class Faults {
   }
 
   /** One of the next operations takes most of its timeout. */
-  slowDownOne(onBegin: () => void): void {
+  slowDownOne(onBegin: (node: string) => void): void {
     this.onSlowOperation = onBegin;
   }
 
@@ -168,7 +164,6 @@ export class Faults {
       cut: () => this.cut(node),
       'a partition that only this node sees': () => {
         this.blameSplit(node.name);
-        this.splitUntil = site.timeline.now + SPLIT_REPLAY_MS;
         site.membership.stray(node.id);
       },
       heal: () => this.heal(),
@@ -190,7 +185,7 @@ export class Faults {
       'agents become slow': () => (this.agentFault = 'is slow'),
       'agents change': () => (this.agentFault = random.pick([false, true, 'hangs', 'lies'] as const)),
       'switches misbehave': () => Object.assign(site.switchFaults, { failing: 0.3, late: 0.05, slow: 0.5 }),
-      ...(this.usesMaintenance ? this.maintenanceChoices(node) : { shutdown: () => this.shutDown(node) }),
+      ...(this.usesMaintenance ? this.maintenanceChoices(node) : { shutdown: () => machine?.shutDown() }),
     };
   }
 
@@ -243,14 +238,6 @@ export class Faults {
       if (site.random.chance(0.5)) this.fence(node);
       else this.bootSoon(name);
     });
-  }
-
-  /** If no joined node stays to witness it, start-up fencing applies to the node. */
-  private shutDown({ id, name }: Member): void {
-    const { machines } = this.site;
-    machines.get(id)?.shutDown();
-    const isWitnessed = [...machines.values()].some((other) => !other.isShuttingDown && other.hasHistory);
-    if (!isWitnessed) this.allowances.grant(name);
   }
 
   crash(name: string): void {
@@ -320,7 +307,7 @@ export class Faults {
     process?.freeze();
     this.site.timeline.after(hangsFor, () => {
       if (VITAL.includes(daemon)) this.blame(name);
-      else if (daemon === 'fencer') this.allowances.nodeLost(name);
+      else if (daemon === 'fencer') this.allowances.fencerLost(name);
       process?.crash();
     });
   }

@@ -43,26 +43,68 @@ export class Oracle {
   constructor(private readonly site: Site) {
     this.allowances = new Allowances(site);
     this.ticket = new TicketRules(site, this.allowances);
-    site.onStopped = (name) => this.allowances.fencerLost(name);
+    site.onStopped = (name) => {
+      this.allowances.fencerLost(name);
+      this.allowances.witnesses.noteDown(name);
+    };
     site.onFencingResult = (action) => this.checkFencingResult(action);
     site.reality.onEnd((node, action, execution) => this.actionEnded(node, action, execution));
     site.reality.onBegin = (node, action) => this.checkAction(node, action);
     if (site.configuration.fencing !== 'none') site.reality.onChange(() => this.checkResources());
-    site.onLogged = (line) => {
-      if (line.includes('State transition')) this.stateChanges++;
-      this.hasGivenUp ||= line.includes('Too many failures');
-      const [, outvoted] = /^(\S+) notice: Quorum lost/.exec(line) ?? [];
-      if (outvoted && site.configuration.options['no-quorum-policy'] === 'fence') this.allowances.grant(outvoted);
-      // The device may have switched, but nobody is left to learn the result.
-      const [report = '', target = ''] =
-        /Peer (\S+) was not terminated .*(?:Fencer of \S+ was lost|earlier fencer process)/.exec(line) ?? [];
-      const mayHaveSwitched = this.fenced.has(target) || site.power.isSwitching(target);
-      if (mayHaveSwitched && !this.orphaned.has(report)) this.allowances.grant(target);
-      this.orphaned.add(report);
-      if (site.log.length === MAX_LOG_LINES) this.fail('the cluster is in a busy loop');
-      if (/Invariant violated|internal error|did not send .* result/.test(line)) this.fail(line);
-      if (line.includes('Interlock refused') && !this.allowsRefusals) this.fail(line);
-    };
+    site.onLogged = (line) => this.read(line);
+  }
+
+  private read(line: string): void {
+    if (line.includes('State transition')) this.stateChanged(line);
+    if (line.includes('Quorum lost')) this.quorumLost(line.slice(0, line.indexOf(' ')));
+    if (line.includes(' fencer ')) this.followFencer(line);
+    if (line.includes('was not terminated')) this.fencingFailed(line);
+    if (line.includes('will be fenced again')) this.missedFencing(line);
+    // The loss of a node can redirect a resource that has stopped for a move.
+    if (line.includes('is no longer a peer')) this.stopped.clear();
+    this.hasGivenUp ||= line.includes('Too many failures');
+    if (this.site.log.length === MAX_LOG_LINES) this.fail('the cluster is in a busy loop');
+    if (/Invariant violated|internal error|did not send .* result/.test(line)) this.fail(line);
+    if (line.includes('Interlock refused') && !this.allowsRefusals) this.fail(line);
+  }
+
+  private stateChanged(line: string): void {
+    const [, joined] = /^(\S+) .*-> S_(?:NOT_DC|POLICY_ENGINE)/.exec(line) ?? [];
+    this.stateChanges++;
+    if (joined) this.allowances.witnesses.join(joined);
+  }
+
+  private quorumLost(name: string): void {
+    const { options } = this.site.configuration;
+    this.allowances.witnesses.lose(name);
+    if (options['no-quorum-policy'] === 'fence') this.allowances.grant(name);
+    if (options['fence-remote-without-quorum'] === 'true') this.allowances.grant(REMOTE);
+  }
+
+  /** It has rejoined although it has no disk. */
+  private missedFencing(line: string): void {
+    const [, name = ''] = /Node (\S+) will be/.exec(line) ?? [];
+    if (this.site.reality.revoked.has(name)) this.allowances.grantOnce(name);
+  }
+
+  private followFencer(line: string): void {
+    const order = /^(\S+) .*Requesting that (\S+) perform '(?:off|reboot)' action targeting (\S+) .*id=(\w+)/.exec(
+      line,
+    );
+    const [, owner = '', delegate = '', target = '', id] = order ?? [];
+    if (id) this.allowances.ordered(id, target, owner, delegate);
+    const [, reported] = /Operation '\w+' targeting \S+ (?:by|for) .*id=(\w+)/.exec(line) ?? [];
+    if (reported) this.allowances.reported(reported);
+    if (line.includes('was in another partition')) this.allowances.fencersLost();
+  }
+
+  /** The device may have switched, but nobody is left to learn the result. */
+  private fencingFailed(line: string): void {
+    const [report = '', target = ''] =
+      /Peer (\S+) was not terminated .*(?:Fencer of \S+ was lost|earlier fencer process)/.exec(line) ?? [];
+    const mayHaveSwitched = this.fenced.has(target) || this.site.power.isSwitching(target);
+    if (mayHaveSwitched && !this.orphaned.has(report)) this.allowances.grant(target);
+    this.orphaned.add(report);
   }
 
   fail(what: string): void {
@@ -74,6 +116,7 @@ export class Oracle {
     if (!this.allowances.take(name))
       this.fail(this.fenced.has(name) ? `${name} was fenced twice for one fault` : `healthy ${name} was fenced`);
     if (name !== REMOTE && this.site.isServing(name)) this.allowances.nodeLost(name);
+    this.allowances.witnesses.noteDown(name);
     this.fenced.add(name);
   }
 

@@ -8,6 +8,7 @@ import type { Site } from './site.js';
 
 /** Detection, an election, a delayed or watchdog fencing, a monitor interval and the recovery itself. */
 export const OUTAGE_DEADLINE_MS = 60_000;
+const RETRY_INTERVAL_MS = 5000;
 
 /** A fault that nobody repairs. The nodes that are left have quorum and can fence, so they must restore all services. */
 export class Outage {
@@ -51,12 +52,16 @@ export class Outage {
     if (fences) for (const node of site.reality.places('t')) this.lost.add(node);
     oracle.ticket.revoking();
     this.isRevoking = true;
-    void site.change(site.dc, ticket(false)).then((isMade) => {
+    const revoke = async () => {
+      if (!this.isRevoking) return;
+      // The command may die with its node.
+      site.timeline.after(RETRY_INTERVAL_MS, revoke);
+      if (!(await site.change(site.dc, ticket(false))) || !this.isRevoking) return;
       this.isRevoking = false;
-      if (!isMade) return;
       oracle.ticket.lose();
       if (!fences && site.random.chance(0.6)) this.powerOff(this.pickVictim());
-    });
+    };
+    void revoke();
   }
 
   /** A second loss, if the cluster is large enough for it. */

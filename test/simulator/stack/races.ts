@@ -36,6 +36,24 @@ export function races(site: Site, faults: Faults, node: Member): Record<string, 
       });
       return site.change(site.dc, change);
     },
+    'a resource is refreshed where it runs, and that node goes to standby': () => {
+      const places = site.reality.places(any);
+      const place = places.find((name) => site.reality.of(name).get(any) === 'promoted') ?? places[0];
+      const host = site.nodelist.find(({ name }) => name === place) ?? node;
+      // Both changes reach one transition if they are made during another.
+      faults.slowDownOne(() => {
+        refresh(site, any, host);
+        void site.change(site.dc, standby(host, true));
+      });
+      return site.change(site.dc, parameter(resource, random.below(100)));
+    },
+    'a node fails during an operation on it, or on its remote node': () => {
+      faults.slowDownOne((place) => {
+        const name = site.remotes.get(place)?.host ?? place;
+        soon(() => faults.crash(name));
+      });
+      return site.change(site.dc, parameter(any, random.below(100)));
+    },
     'a daemon dies during its delayed reboot': () => {
       faults.fence(node, 10_000);
       soon(() => faults.kill(node, random.pick(['fencer', random.pick(DAEMONS)]), 0), 10_000);

@@ -8,6 +8,7 @@ const [SELF, OLD] = [{ node: 1, testimonies: [] }, { node: 2 }] as unknown as [C
 t.test('it is silent beside an older build, and knows what has started meanwhile once that has left', async (t) => {
   const done: string[] = [];
   const interlock = new Interlock({
+    now: () => 0,
     self: { node: '1' },
     registry: { resolve: () => undefined },
     connections: () => new Map(),

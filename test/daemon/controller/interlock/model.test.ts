@@ -51,6 +51,7 @@ class World {
     const self = { node: String(host.id), boot: `${host.id}.${host.boot}` };
     host.isEstablished = false;
     host.interlock = new Interlock({
+      now: () => 0,
       self,
       registry: { resolve: () => undefined },
       connections: () => new Map(),
