@@ -25,8 +25,8 @@ export type OperationEvent =
   | { readonly kind: 'clear-failure'; readonly resource: string; readonly key: string }
   /** The remote daemon in a guest's container or virtual machine has exited without being asked to. */
   | { readonly kind: 'guest-exited'; readonly launcher: string }
-  /** A client declares a resource failed. */
-  | { readonly kind: 'fail'; readonly resource: string; readonly agent: AgentReference }
+  /** A failure that no monitor has seen. */
+  | { readonly kind: 'fail'; readonly resource: string; readonly agent: AgentReference; readonly reason?: string }
   /** An operation that does not recur any more; false if there was none. */
   | { readonly kind: 'cancelled'; readonly request: Cancellation; readonly found: boolean };
 

@@ -84,7 +84,7 @@ export class NodeOperations {
         history.erase(event.resource, `${event.resource}_last_failure_0`, { key: event.key, exitStatus: Exit.ok });
         break;
       case 'fail':
-        this.fail(event.resource, event.agent, 'Simulated failure');
+        this.fail(event.resource, event.agent, event.reason ?? 'Simulated failure');
         break;
       case 'guest-exited':
         this.failContainer(event.launcher);

@@ -25,11 +25,15 @@ interface RemoteConnection {
   /** Another node takes it over: its end here is not that of the remote node. */
   isHandedOver?: boolean;
   isUp?: boolean;
+  /** It is up, and no action on it has been ordered since. */
+  isUnmonitored?: boolean;
   /** It was migrated here without a break, so the earlier history is only in the CIB. */
   isInherited?: boolean;
   /** The remote node has asked to shut down. */
   isLeaving?: boolean;
 }
+
+const LOST = 'Lost connection to remote executor';
 
 const isOpening = (task: string): boolean => task === 'start' || task === 'migrate_from';
 
@@ -100,13 +104,16 @@ export class RemoteNodes {
   /** A connection is a resource of this node, and its state is that of the remote node. */
   stepConnection(event: OperationEvent): void {
     if (event.kind === 'ended') this.takeResult(event.result);
-    else if (event.kind === 'asked' && isOpening(event.action.task)) this.connect(event.action);
+    else if (event.kind === 'asked') this.takeOrder(event.action);
     this.host.local.step(event);
   }
 
-  private connect(start: GraphAction): void {
-    const node = start.resource?.id ?? '';
-    this.connections.set(node, { start });
+  private takeOrder(action: GraphAction): void {
+    const node = action.resource?.id ?? '';
+    const connection = this.connections.get(node);
+    if (connection) connection.isUnmonitored = false;
+    if (!isOpening(action.task)) return;
+    this.connections.set(node, { start: action });
     this.host.emit({ kind: 'send', message: { kind: 'remote-state', node, state: 'connecting' } });
   }
 
@@ -124,7 +131,7 @@ export class RemoteNodes {
     if (!isWell) return;
     // Any other migration has found the node restarted, or without its former host and so without monitors.
     const isInherited = action === 'migrate_from' && result.output === ConnectionOutput.handedOver;
-    if (connection && isOpening(action)) Object.assign(connection, { isUp: true, isInherited });
+    if (connection && isOpening(action)) Object.assign(connection, { isUp: true, isUnmonitored: true, isInherited });
     if (action === 'migrate_to' && connection) connection.isHandedOver = true;
     else if (isOpening(action) && !isInherited) this.arrive(node, result.output === ConnectionOutput.resumed);
     else if (action === 'stop') {
@@ -161,7 +168,13 @@ export class RemoteNodes {
   /** Fail the actions that a lost connection carried, unless a recurring monitor is about to. */
   lose(node: string): void {
     const connection = this.connections.get(node);
-    if (!connection?.health) this.step(node, { kind: 'disconnected' });
+    if (connection?.health) return;
+    this.step(node, { kind: 'disconnected' });
+    // Its first monitor may be ordered after actions that now fail, so nothing else would report the loss.
+    const { resource, parameters } = connection?.start ?? {};
+    if (!resource || parameters?.['CRM_meta_container'] || !connection?.isUnmonitored) return;
+    Object.assign(connection, { isUp: false, isUnmonitored: false });
+    this.host.local.step({ kind: 'fail', resource: node, agent: resource.agent, reason: LOST });
   }
 
   /** A node without power does not close its connection, and the next monitor may be a long way off. */

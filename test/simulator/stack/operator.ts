@@ -67,6 +67,7 @@ export function refresh(site: Site, resource: string, only?: Member): void {
   for (const { node, controller, processes } of site.machines.values()) {
     if (only && node !== only) continue;
     const remotes = [...site.remotes.values()].filter(({ host }) => host === node.name).map(({ name }) => name);
+    for (const remote of remotes) site.remotes.get(remote)?.unprobed.add(resource);
     for (const remote of [undefined, ...remotes])
       processes
         .get('controller')

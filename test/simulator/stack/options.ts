@@ -16,7 +16,11 @@ export const EXCLUDED: Readonly<Record<string, readonly string[]>> = {
     ...['no-quorum-policy=ignore', 'startup-fencing', 'enable-startup-probes'],
     ...['promoted-max', 'promoted-node-max', 'clone-node-max', 'globally-unique'],
   ],
-  'leaves the recovery to an operator, who is not simulated': ['multiple-active=block', 'enabled'],
+  'leaves the recovery to an operator, who is not simulated': [
+    'multiple-active=block',
+    'multiple-active=stop_only',
+    'enabled',
+  ],
   'affects only placement, which the scheduler tests cover': [
     ...['symmetric-cluster', 'placement-strategy', 'allow-unhealthy-nodes', 'container-attribute-target'],
     ...['strategy', 'base', 'green', 'yellow', 'red'].map((name) => `node-health-${name}`),

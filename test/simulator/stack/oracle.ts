@@ -6,7 +6,7 @@ import type { Member } from '../../../daemon/clients/membership/membership.js';
 import { type GraphAction, readGraph } from '../../../daemon/controller/transition/graph.js';
 import { readKey } from '../../../daemon/controller/transition/key.js';
 import { Allowances } from './allowances.js';
-import { REMOTE } from './configuration.js';
+import { GUEST, REMOTE } from './configuration.js';
 import { calculate } from './machine.js';
 import type { Site } from './site.js';
 import { TicketRules } from './ticket.js';
@@ -43,10 +43,7 @@ export class Oracle {
   constructor(private readonly site: Site) {
     this.allowances = new Allowances(site);
     this.ticket = new TicketRules(site, this.allowances);
-    site.onStopped = (name) => {
-      this.allowances.fencerLost(name);
-      this.allowances.witnesses.noteDown(name);
-    };
+    site.onStopped = (name) => this.allowances.fencerLost(name);
     site.onFencingResult = (action) => this.checkFencingResult(action);
     site.reality.onEnd((node, action, execution) => this.actionEnded(node, action, execution));
     site.reality.onBegin = (node, action) => this.checkAction(node, action);
@@ -55,8 +52,10 @@ export class Oracle {
   }
 
   private read(line: string): void {
+    const node = line.slice(0, line.indexOf(' '));
     if (line.includes('State transition')) this.stateChanged(line);
-    if (line.includes('Quorum lost')) this.quorumLost(line.slice(0, line.indexOf(' ')));
+    if (line.includes('Quorum lost')) this.quorumLost(node);
+    if (line.includes('Shutdown complete')) this.allowances.witnesses.noteDown(node);
     if (line.includes(' fencer ')) this.followFencer(line);
     if (line.includes('was not terminated')) this.fencingFailed(line);
     if (line.includes('will be fenced again')) this.missedFencing(line);
@@ -156,6 +155,7 @@ export class Oracle {
     const key = `${node} ${this.site.bootOf(node)} ${resource}`;
     const violation = this.ticket.checkAction(node, request);
     if (violation) this.fail(violation);
+    this.site.remotes.get(node)?.unprobed.delete(resource);
     if (action === 'start' && this.site.isInMajority(node)) this.allowances.joined(node);
     if (action === 'stop' && this.isHealthy(node, resource)) this.stopped.add(key);
     if (action !== 'start') return;
@@ -191,7 +191,8 @@ export class Oracle {
     if (!this.checksDependencies) return;
     for (const [first, then] of configuration.dependencies)
       for (const place of this.places(then))
-        if (!reality.of(place).has(first)) this.fail(`${then} runs on ${place} without ${first}`);
+        if (!reality.of(place).has(first) && !(place === GUEST && this.site.guest.unprobed.has(then)))
+          this.fail(`${then} runs on ${place} without ${first}`);
   }
 
   runsAsConfigured(nodes: readonly Member[]): boolean {
