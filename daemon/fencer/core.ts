@@ -1,11 +1,5 @@
 import { toSeconds } from '../../cib/cluster/interval.js';
-import {
-  type DeviceResult,
-  type FencingAction,
-  type FencingEvent,
-  mayBeSameBoot,
-  UNSEEN_BOOT,
-} from '../clients/fencer/fencer.js';
+import { type DeviceResult, type FencingAction, type FencingEvent, UNSEEN_BOOT } from '../clients/fencer/fencer.js';
 import { isSameName } from '../clients/membership/registry.js';
 import { invariant } from '../host/invariant.js';
 import type { ClusterEvent } from '../host/logging/events.js';
@@ -305,14 +299,13 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
   private launch({ operation, owner }: Entry, now: number): void {
     const { id, target } = operation;
     if (owner === this.settings.node) {
-      const own = new OwnedOperation(operation, {
+      const own: OwnedOperation = new OwnedOperation(operation, {
         log: this.log,
         order: (order) => this.send({ kind: 'perform', ...order }),
-        finish: (outcome) => this.conclude(operation, outcome),
+        finish: (outcome) => this.conclude({ ...operation, boot: own.boot }, outcome),
+        targetBoot: () => this.peers.bootOf(target),
         peers: () => this.peers.fencers,
         isTargetPresent: () => this.peers.isPresent(target),
-        hasTargetRebooted: () =>
-          operation.boot !== UNSEEN_BOOT && !mayBeSameBoot(operation.boot, this.peers.bootOf(target)),
         levels: () => this.topology.levelsOf(target, this.configuration.hasAttribute),
         device: (device) => this.local.devices.get(device),
         watchdog: () => this.watchdogOf(target),

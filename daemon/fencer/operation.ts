@@ -1,7 +1,7 @@
 import { WATCHDOG_ID } from '../../cib/options/watchdog.js';
 import { formatInterval } from '../../cib/time/interval.js';
 import type { ExecutionStatus } from '../clients/executor/executor.js';
-import type { DeviceResult } from '../clients/fencer/fencer.js';
+import { type DeviceResult, mayBeSameBoot, UNSEEN_BOOT } from '../clients/fencer/fencer.js';
 import { isSameName } from '../clients/membership/registry.js';
 import { invariant } from '../host/invariant.js';
 import type { LogLevel } from '../host/logging/log.js';
@@ -41,8 +41,8 @@ export interface OperationHost {
   peers(): readonly string[];
   /** Whether the target is a member of the cluster layer, with or without its fencer. */
   isTargetPresent(): boolean;
-  /** Whether the target has announced another boot than the one that this operation is about. */
-  hasTargetRebooted(): boolean;
+  /** The boot that the target announced last. */
+  targetBoot(): string | undefined;
   levels(): Levels | undefined;
   device(id: string): Device | undefined;
   /** Milliseconds within which the target self-fences; undefined if it has no watchdog. */
@@ -57,6 +57,8 @@ const withMargin = (seconds: number): number => Math.trunc(seconds * 1.2);
  * fenced or no device is left. The order of choices and the timeouts are those of Pacemaker's `fenced_remote.c`.
  */
 export class OwnedOperation {
+  /** The boot of the target that the result is about. */
+  boot: string | undefined;
   private state: 'query' | 'executing' | 'over' = 'query';
   private readonly plan: Plan;
   private delay: number;
@@ -82,6 +84,7 @@ export class OwnedOperation {
   ) {
     this.plan = new Plan(operation, host.levels, (text) => this.log('info', text));
     this.delay = operation.delay;
+    this.boot = operation.boot;
   }
 
   /** @returns whether there is anything to try, so that the peers are to be queried */
@@ -185,6 +188,8 @@ export class OwnedOperation {
       return;
     }
     let answer = preferred ?? (this.plan.hasLevels ? undefined : this.choose());
+    // Until the first order no device has switched, so a boot that was announced since the request counts.
+    if (this.state === 'query' && this.boot === UNSEEN_BOOT) this.boot = this.host.targetBoot() ?? UNSEEN_BOOT;
     if (this.totalEnds === undefined) {
       const total = withMargin(this.total(answer));
       this.totalEnds = now + total * 1000;
@@ -387,7 +392,7 @@ export class OwnedOperation {
   /** The target has self-fenced if it is back with another boot, or has been out of the cluster for the whole wait. */
   private concludeSelfFencing(): void {
     const { target, client } = this.operation;
-    const hasRebooted = this.host.hasTargetRebooted();
+    const hasRebooted = this.boot !== UNSEEN_BOOT && !mayBeSameBoot(this.boot, this.host.targetBoot());
     if (!hasRebooted && this.host.isTargetPresent()) {
       this.fail('error', 'Target is a cluster member and has not self-fenced');
       return;

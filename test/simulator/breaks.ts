@@ -124,7 +124,7 @@ export const BREAKS: readonly Break[] = [
     story: 'stack',
     scenario: 'watchdog fencing succeeds if its target is back with another boot',
     file: 'daemon/fencer/operation.js',
-    from: 'this.host.hasTargetRebooted()',
+    from: '!mayBeSameBoot(this.boot, this.host.targetBoot())',
     to: 'false',
   },
   {

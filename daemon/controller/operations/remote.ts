@@ -171,8 +171,8 @@ export class RemoteNodes {
     if (connection?.health) return;
     this.step(node, { kind: 'disconnected' });
     // Its first monitor may be ordered after actions that now fail, so nothing else would report the loss.
-    const { resource, parameters } = connection?.start ?? {};
-    if (!resource || parameters?.['CRM_meta_container'] || !connection?.isUnmonitored) return;
+    const resource = connection?.start.resource;
+    if (!resource || !connection.isUnmonitored) return;
     Object.assign(connection, { isUp: false, isUnmonitored: false });
     this.host.local.step({ kind: 'fail', resource: node, agent: resource.agent, reason: LOST });
   }

@@ -1,4 +1,5 @@
 import { canFence, markForFencing } from '../../../cib/cluster/fence.js';
+import { currentTerm } from '../../../cib/cluster/history/order.js';
 import { toSeconds } from '../../../cib/cluster/interval.js';
 import { note, remark } from '../../../cib/cluster/log.js';
 import type { Action } from '../../../cib/cluster/model/action.js';
@@ -109,4 +110,10 @@ function priorityDelaySeconds(node: Node, { nodes, options }: Cluster): number {
   const top = Math.max(...priorities);
   if (Math.min(...priorities) === top || node.priority < top) return 0;
   return toSeconds(options.priorityFencingDelayMs);
+}
+
+/** Fence a remote node that cannot be reached. Pacemaker does so even if nothing has connected since its last fencing. */
+export function fenceUnreachable(node: Node, cluster: Cluster, reason: string): void {
+  const isStillFenced = node.remoteFenced && !node.unclean && currentTerm(cluster) !== undefined;
+  if (!isStillFenced) scheduleFencing(node, cluster, reason);
 }

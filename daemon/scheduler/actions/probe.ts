@@ -1,4 +1,3 @@
-import { currentTerm } from '../../../cib/cluster/history/order.js';
 import { type Action, OrderingFlag } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { isRemote, type Node } from '../../../cib/cluster/model/node.js';
@@ -10,7 +9,7 @@ import { guestConnectionOf } from '../kinds/primitive/launcher.js';
 import { addOrdering, orderResourceActions } from '../orderings/order.js';
 import { isLostRemoteNode } from '../orderings/remote.js';
 import { resourceAction } from './create.js';
-import { scheduleFencing } from './fence.js';
+import { fenceUnreachable } from './fence.js';
 import { EXPECT_PROMOTED, EXPECT_STOPPED } from './recurring.js';
 import { orderAfterUnfencing } from './unfence.js';
 
@@ -18,15 +17,11 @@ import { orderAfterUnfencing } from './unfence.js';
 export function scheduleProbes(cluster: Cluster): void {
   for (const node of cluster.nodes) {
     if (!node.online) {
-      if (isStillFenced(cluster, node) || (!isLostRemoteNode(node) && !wasLostBeforeProbes(cluster, node))) continue;
-      scheduleFencing(node, cluster, 'the connection is unrecoverable');
+      if (isLostRemoteNode(node) || wasLostBeforeProbes(cluster, node))
+        fenceUnreachable(node, cluster, 'the connection is unrecoverable');
     } else if (!node.unclean && node.probesAllowed) probeAll(cluster.resources, node);
   }
 }
-
-/** Nothing has connected to it since. Pacemaker fences it again whenever its connection fails to start. */
-const isStillFenced = (cluster: Cluster, node: Node): boolean =>
-  node.remoteFenced && !node.unclean && currentTerm(cluster) !== undefined;
 
 /**
  * A new connection erases a remote node's history. If its host is lost before the probes, and no other node can

@@ -5,7 +5,7 @@ import { isRemote, type Node } from '../../../cib/cluster/model/node.js';
 import { isRemoteNode } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { Role } from '../../../cib/cluster/model/role.js';
-import { scheduleFencing } from '../actions/fence.js';
+import { fenceUnreachable, scheduleFencing } from '../actions/fence.js';
 import { findActions } from '../actions/find.js';
 import { addOrdering } from './order.js';
 
@@ -107,7 +107,7 @@ function orderOnce(action: Action, node: Node, connection: Resource, state: Conn
   const current = whereActive(connection).node;
   if (action.task === 'monitor' && state === 'failed') {
     const reason = 'resources are in unknown state and connection is unrecoverable';
-    scheduleFencing(node, connection.cluster, reason);
+    fenceUnreachable(node, connection.cluster, reason);
   }
   // Without quorum its start is blocked. Pacemaker then skips the probe, and disconnects from whatever runs there.
   const losesQuorum = action.task === 'monitor' && state === 'alive' && isStartBlocked(connection);
