@@ -106,7 +106,9 @@ export class Dc {
   }
 
   synced(node: number, term: string, round: number): void {
-    if (term === this.term) this.integration.synced(node, round);
+    if (term !== this.term) return;
+    this.fencing.nodeJoined(node);
+    this.integration.synced(node, round);
   }
 
   /** Every change of a node's state is recorded, and followed by a transition. */

@@ -11,6 +11,8 @@ import type { DcHost } from './host.js';
 /** How long the fencing of a remote node also answers further requests of the scheduler. */
 const REMOTE_FENCING_VALIDITY_MS = 60_000;
 
+const UNFENCED = '#node-unfenced';
+
 /** A fencing action of a transition, or one with the id 0 that no transition has. */
 export type FencingOrder = Pick<GraphAction, 'id' | 'node' | 'parameters'>;
 
@@ -119,6 +121,13 @@ export class FencingRequests {
       if (!isSent && isSameName(request.target, name)) this.end(id, 'done');
   }
 
+  /** A node that has missed its fencing brings back the attribute that says that it is unfenced. */
+  nodeJoined(id: number): void {
+    const node = this.host.nodes.get(id);
+    if (node && hasMissedFencing(node))
+      this.host.emit({ kind: 'attributes', updates: [{ node: node.name, name: UNFENCED, value: undefined }] });
+  }
+
   /** A joining node may reach a device that the others could not. */
   resetFailures(): void {
     this.failures.clear();
@@ -159,7 +168,7 @@ export class FencingRequests {
   /** Unless the node has these attributes, the scheduler unfences it in every transition, and restarts what runs there. */
   private markUnfenced(node: string, parameters: GraphAction['parameters']): void {
     const updates = [
-      { node, name: '#node-unfenced', value: String(this.host.time()) },
+      { node, name: UNFENCED, value: String(this.host.time()) },
       { node, name: '#digests-all', value: parameters['CRM_meta_digests_all'] },
       { node, name: '#digests-secure', value: parameters['CRM_meta_digests_secure'] },
     ];

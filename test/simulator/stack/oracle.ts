@@ -58,7 +58,6 @@ export class Oracle {
     if (line.includes('Shutdown complete')) this.allowances.witnesses.noteDown(node);
     if (line.includes(' fencer ')) this.followFencer(line);
     if (line.includes('was not terminated')) this.fencingFailed(line);
-    if (line.includes('will be fenced again')) this.missedFencing(line);
     // The loss of a node can redirect a resource that has stopped for a move.
     if (line.includes('is no longer a peer')) this.stopped.clear();
     this.hasGivenUp ||= line.includes('Too many failures');
@@ -70,7 +69,10 @@ export class Oracle {
   private stateChanged(line: string): void {
     const [, joined] = /^(\S+) .*-> S_(?:NOT_DC|POLICY_ENGINE)/.exec(line) ?? [];
     this.stateChanges++;
-    if (joined) this.allowances.witnesses.join(joined);
+    if (!joined) return;
+    this.allowances.witnesses.join(joined);
+    // It was fenced from its disk, and has joined without having heard of that.
+    if (this.site.reality.revoked.has(joined) && this.fenced.has(joined)) this.allowances.grantOnce(joined);
   }
 
   private quorumLost(name: string): void {
@@ -78,12 +80,6 @@ export class Oracle {
     this.allowances.witnesses.lose(name);
     if (options['no-quorum-policy'] === 'fence') this.allowances.grant(name);
     if (options['fence-remote-without-quorum'] === 'true') this.allowances.grant(REMOTE);
-  }
-
-  /** It has rejoined although it has no disk. */
-  private missedFencing(line: string): void {
-    const [, name = ''] = /Node (\S+) will be/.exec(line) ?? [];
-    if (this.site.reality.revoked.has(name)) this.allowances.grantOnce(name);
   }
 
   private followFencer(line: string): void {

@@ -117,10 +117,15 @@ export class Run {
   /** A fail count may ban its resource from the last node, and a blocked resource holds up a shutdown. */
   private async clearFailures(): Promise<void> {
     const { site, oracle } = this;
-    if (site.configuration.needsCleanup) void cleanUp(site);
-    else clearFailCounts(site);
-    await this.pass(QUIET_PERIOD_MS);
-    await this.until('the cluster has settled', () => oracle.isAsConfigured);
+    let read: number;
+    do {
+      read = site.log.length;
+      if (site.configuration.needsCleanup) void cleanUp(site);
+      else clearFailCounts(site);
+      await this.pass(QUIET_PERIOD_MS);
+      await this.until('the cluster has settled', () => oracle.isAsConfigured);
+      // The restart of a guest node after its cleanup can itself leave a failure.
+    } while (site.log.slice(read).some((line) => line.includes('error: Result of')));
   }
 
   private async passSteps(count: number): Promise<void> {

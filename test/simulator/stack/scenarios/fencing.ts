@@ -1,0 +1,189 @@
+import assert from 'node:assert/strict';
+import type { Member } from '../../../../daemon/clients/membership/membership.js';
+import { OUTAGE_DEADLINE_MS, Outage } from '../outage.js';
+import type { Run } from '../run.js';
+import { after, logOf, place, rolesOf, type Scenario } from './steps.js';
+
+export const FENCING: Readonly<Record<string, Scenario>> = {
+  'a node that is fenced from its disk is not unfenced before it has joined again': {
+    features: { fencing: 'disk' },
+    async play(run) {
+      const { site, faults } = run;
+      const [dc, , victim] = rolesOf(site);
+      await place(run, 'a', victim);
+      faults.rebootsFencedNodes = false;
+      // The node is a member until its controller has heard the result.
+      const controller = site.machines.get(victim.id)?.processes.get('controller');
+      controller?.freeze();
+      faults.fence(victim, 0, dc);
+      await run.until('the node is fenced', () => site.reality.revoked.has(victim.name));
+      await run.pass(2400);
+      controller?.thaw();
+      await run.until('a has moved', () => site.reality.places('a').some((node) => node !== victim.name));
+      assert(site.reality.revoked.has(victim.name));
+    },
+  },
+  'a node that has missed its fencing from the disk is not unfenced': {
+    features: { fencing: 'disk', options: { 'no-quorum-policy': 'freeze' } },
+    async play(run) {
+      const { site, faults } = run;
+      const [, , victim] = rolesOf(site);
+      await place(run, 'a', victim);
+      after(site, /execution of start operation for a/, () => faults.repair());
+      faults.cutOff([victim]);
+      const [untilReset] = (await logOf(run, 30_000)).split('is reset');
+      assert.doesNotMatch(
+        untilReset ?? '',
+        new RegExp(`${victim.name} was unfenced|start operation for a on ${victim.name}`),
+      );
+      await run.recover();
+    },
+  },
+  'a result that comes while the fencer of the DC is down is not lost': {
+    async play(run) {
+      const { site, faults } = run;
+      const [dc, owner, victim] = rolesOf(site);
+      faults.rebootsFencedNodes = false;
+      site.power.answerDelay = 10_000;
+      faults.fence(victim, 0, owner);
+      await run.until('the node is off', () => !site.machines.has(victim.id));
+      site.machines.get(dc.id)?.processes.get('fencer')?.freeze();
+      await run.pass(15_000);
+      faults.kill(dc, 'fencer', 0);
+      await run.pass(30_000);
+      assert(run.oracle.runsAsConfigured([dc, owner]));
+    },
+  },
+  'watchdog fencing fails if its target has only lost its fencer': {
+    features: { fencing: 'watchdog' },
+    async play(run) {
+      const { site, faults } = run;
+      const [dc, , victim] = rolesOf(site);
+      await place(run, 'a', victim);
+      faults.fence(victim, 10_000, dc);
+      await run.pass(3000);
+      faults.kill(victim, 'fencer', 0);
+      assert.match(await logOf(run, 30_000), /was not terminated .*has not self-fenced/);
+    },
+  },
+  'watchdog fencing succeeds if its target is back with another boot': {
+    features: { fencing: 'watchdog' },
+    async play(run) {
+      const [dc, , victim] = rolesOf(run.site);
+      run.faults.fence(victim, 0, dc);
+      assert.match(await logOf(run, 40_000), new RegExp(`${victim.name} boots[^]*Peer ${victim.name} was terminated`));
+      await run.recover();
+    },
+  },
+  "a rebooted node stays out while the DC's fencer restarts": {
+    async play(run) {
+      const { site, faults } = run;
+      const [dc, owner, victim] = rolesOf(site);
+      const others = () => [owner, victim].map(({ id }) => site.machines.get(id)?.processes.get('fencer'));
+      await place(run, 'a', victim);
+      await rebootUnconfirmed(run, victim, owner);
+      for (const fencer of others()) fencer?.freeze();
+      faults.kill(dc, 'fencer', 0);
+      assert.doesNotMatch(await logOf(run, 8000), new RegExp(`operation for \\w+ on ${victim.name}`));
+      for (const fencer of others()) fencer?.thaw();
+      await run.recover();
+    },
+  },
+  'a late fencing result does not count for a boot that has joined since': {
+    // The node is back before the DC calculates its fencing.
+    features: { options: { 'transition-delay': '4s' } },
+    async play(run) {
+      const { site } = run;
+      const [dc, owner, victim] = rolesOf(site);
+      await place(run, 'a', victim);
+      // The DC does not hear of the request, so it cannot keep the node out.
+      const fencer = site.machines.get(dc.id)?.processes.get('fencer');
+      fencer?.freeze();
+      await rebootUnconfirmed(run, victim, owner);
+      await run.until('the new boot runs a', () => run.oracle.isAsConfigured);
+      fencer?.thaw();
+      assert.doesNotMatch(await logOf(run, 45_000), /operation for a/);
+      assert(run.oracle.isAsConfigured);
+    },
+  },
+  'a late result does not count for a boot that the requesting fencer had never seen': {
+    async play(run) {
+      const { site, faults } = run;
+      const [dc, owner, victim] = rolesOf(site);
+      await place(run, 'a', victim);
+      faults.rebootsFencedNodes = false;
+      for (const { name } of site.nodelist) faults.crash(name);
+      site.boot(owner);
+      await run.pass(5000);
+      site.power.answerDelay = 50_000;
+      faults.fence(victim, 0, owner);
+      await run.pass(3000);
+      // The others form a cluster that knows nothing of the request.
+      faults.cutOff([owner]);
+      site.switchFaults.failing = 1;
+      for (const node of [dc, victim]) site.boot(node);
+      await run.pass(6000);
+      site.cutOff = [];
+      site.rewire();
+      assert.match(
+        await logOf(run, 50_000),
+        new RegExp(`operation for a on ${victim.name}[^]*Peer ${victim.name} was terminated`),
+      );
+      assert(run.oracle.isAsConfigured);
+    },
+  },
+  'resources are recovered when a pending node leaves': {
+    features: { options: { 'transition-delay': '4s' } },
+    async play(run) {
+      const { site, faults } = run;
+      const [dc, , victim] = rolesOf(site);
+      await place(run, 'a', victim);
+      faults.rebootsFencedNodes = false;
+      faults.fence(victim, 0, dc);
+      await run.until('the node is off', () => !site.machines.has(victim.id));
+      site.boot(victim, false);
+      await run.pass(20_000);
+      assert.deepEqual(site.reality.places('a'), []);
+      faults.crash(victim.name);
+      await run.until('a runs again', () => site.reality.places('a').length === 1, OUTAGE_DEADLINE_MS);
+    },
+  },
+  'a delayed order is dropped when its owner has ordered another node': {
+    async play(run) {
+      const { site, faults } = run;
+      const [, , victim] = rolesOf(site);
+      const others = site.nodelist.filter((node) => node !== victim);
+      faults.rebootsFencedNodes = false;
+      site.power.answerDelay = 20_000;
+      // The owner asks the first peer that replies to its query.
+      for (const owner of others) {
+        const switched = site.power.switched.length;
+        faults.fence(victim, 15_000, owner);
+        await run.pass(3000);
+        site.membership.stray(owner.id);
+        await run.pass(40_000);
+        assert.equal(site.power.switched.length, switched + 1);
+        await run.recover();
+      }
+    },
+  },
+  'a service is recovered while a requested reboot of the DC hangs': {
+    async play(run) {
+      const outage = new Outage(run.site, run.oracle, run.faults);
+      outage.hangFencing(rolesOf(run.site)[0]);
+      await run.until('a runs again', () => outage.isOver, OUTAGE_DEADLINE_MS);
+    },
+  },
+};
+
+/** The device has rebooted the victim, whose daemons run again, but it has not answered yet. */
+async function rebootUnconfirmed(run: Run, victim: Member, owner: Member): Promise<void> {
+  const { site, faults } = run;
+  faults.rebootsFencedNodes = false;
+  site.power.answerDelay = 40_000;
+  faults.fence(victim, 0, owner);
+  await run.until('the node is off', () => !site.machines.has(victim.id));
+  site.power.answerDelay = undefined;
+  site.boot(victim);
+  await run.pass(10_000);
+}

@@ -1,0 +1,152 @@
+import assert from 'node:assert/strict';
+import { clearFailCounts, move, parameter, refresh, standby, targetRole, ticket } from '../operator.js';
+import { OUTAGE_DEADLINE_MS } from '../outage.js';
+import type { Run } from '../run.js';
+import { after, logOf, nodeOf, place, rolesOf, type Scenario, slowDown, untilPerforming } from './steps.js';
+
+export const OPERATIONS: Readonly<Record<string, Scenario>> = {
+  'a refresh that cancels the first run of a monitor holds up no transition': {
+    async play(run) {
+      const { site } = run;
+      after(site, /execution of monitor operation for b/, () => refresh(site, 'b'));
+      void site.change(site.dc, parameter('b', 1));
+      const log = await logOf(run, 10_000);
+      assert.match(log, /monitor operation for b on \w+: Cancelled[\s\S]*Result of probe operation for b on \w+: OK/);
+      assert(site.isIdle);
+    },
+  },
+  'an expired failure without a fail count restarts its monitor only once': {
+    features: { operationDefaults: { 'on-fail': 'ignore' } },
+    async play(run) {
+      const { site } = run;
+      const { fault } = site;
+      site.fault = (_, { resource, interval }) => resource === 'a' && interval > 0;
+      await run.pass(11_000);
+      site.fault = fault;
+      clearFailCounts(site);
+      await run.pass(60_000);
+      void site.change(site.dc, parameter('b', 1));
+      await run.pass(10_000);
+      await run.oracle.checkIdle();
+    },
+  },
+  'after on-fail=demote, the promoted instance is monitored again': {
+    features: { promotionScores: [30, 20, 10], operations: { promote: { 'on-fail': 'demote' } } },
+    async play(run) {
+      run.site.reality.set('node1', 'db', 'started');
+      assert.match(
+        await logOf(run, 12_000),
+        /promote operation for db on node1: OK[\s\S]*monitor operation for db on node1: Promoted/,
+      );
+    },
+  },
+  'a failure without a fail count expires on time': {
+    features: { operations: { monitor: { 'on-fail': 'stop' } } },
+    async play(run) {
+      const { site } = run;
+      site.fault = (_, { resource, interval }) => resource === 'b' && interval > 0;
+      await run.until('b has stopped', () => site.reality.places('b').length === 0);
+      site.fault = () => false;
+      clearFailCounts(site);
+      await run.until('b runs again', () => run.oracle.isAsConfigured, OUTAGE_DEADLINE_MS);
+    },
+  },
+  'the revocation of a ticket takes effect at once, and is acknowledged when a majority has it': {
+    features: { lossPolicy: 'stop' },
+    async play(run) {
+      const { site } = run;
+      const [, ...others] = rolesOf(site).map(({ id }) => site.machines.get(id)?.processes.get('cib'));
+      let isAcknowledged = false;
+      for (const cib of others) cib?.freeze();
+      void site.change(site.dc, ticket(false)).then((isMade) => (isAcknowledged = isMade));
+      assert.match(await logOf(run, 3000), /Processing graph/);
+      assert(!isAcknowledged);
+      for (const cib of others) cib?.thaw();
+      await run.pass(3000);
+      assert(isAcknowledged);
+      assert.deepEqual(site.reality.places('t'), []);
+    },
+  },
+  ...Object.fromEntries(
+    Object.entries({
+      'priority=1': { resourceDefaults: { priority: 1 } },
+      'priority=INFINITY': { resourceDefaults: { priority: 'INFINITY' } },
+      'on-fail=ignore': { operationDefaults: { 'on-fail': 'ignore' } },
+    }).map(([name, features]) => [
+      `with ${name}, a probe that finds a primary prevents another promotion`,
+      {
+        features: { ...features, promotionScores: [30, 20, 10], options: { 'transition-delay': '2s' } },
+        async play(run: Run) {
+          const { site } = run;
+          const primary = nodeOf(site, 'node1');
+          refresh(site, 'db', primary);
+          void site.change(site.dc, standby(primary, true));
+          await run.until('node2 is promoted', () => site.reality.of('node2').get('db') === 'promoted');
+        },
+      },
+    ]),
+  ),
+  "a redirected migration leaves one copy although the source's clock is behind": {
+    features: { hasVm: true },
+    async play(run) {
+      const { site } = run;
+      const [dc, target, source] = rolesOf(site);
+      await place(run, 'vm', source);
+      site.stepClock(source.name, -90_000);
+      after(site, /execution of migrate_to operation for vm/, () => site.change(site.dc, move('vm', dc)));
+      slowDown(site, 'vm', 'migrate_to');
+      void site.change(site.dc, move('vm', target));
+      await run.until('vm has moved', () => site.isIdle && site.reality.of(dc.name).has('vm'));
+    },
+  },
+  'after a DC change, dependants wait for a slow stop, and fencing does not': {
+    async play(run) {
+      const { site, faults } = run;
+      const [dc, host] = rolesOf(site);
+      await place(run, 'a', host);
+      slowDown(site, 'a', 'stop');
+      void site.change(site.dc, targetRole('a', 'Stopped'));
+      await untilPerforming(run, host.name, 'a', 'stop');
+      void site.change(site.dc, targetRole('a', 'Started'));
+      await run.pass(1000);
+      faults.rebootsFencedNodes = false;
+      faults.crash(dc.name);
+      assert.match(await logOf(run, 12_000), new RegExp(`${dc.name} is fenced`));
+      await run.until('a and b run again', () => site.reality.places('b').length === 1);
+      await run.pass(30_000);
+    },
+  },
+  "after a DC change, the stop on a migration's source does not restart the target": {
+    features: { hasVm: true },
+    async play(run) {
+      const { site, faults } = run;
+      const [dc, target, source] = rolesOf(site);
+      await place(run, 'vm', source);
+      slowDown(site, 'vm', 'stop');
+      void site.change(site.dc, move('vm', target));
+      await untilPerforming(run, source.name, 'vm', 'stop');
+      faults.crash(dc.name);
+      assert.doesNotMatch(await logOf(run, 50_000), /execution of (?:start|stop) operation for vm/);
+      assert.deepEqual(site.reality.places('vm'), [target.name]);
+    },
+  },
+  "after a DC change, a migration is not redirected before it has ended, and the former DC's resources move": {
+    features: { hasVm: true },
+    async play(run) {
+      const { site, faults } = run;
+      const [dc, target, source] = rolesOf(site);
+      await place(run, 'a', dc);
+      await place(run, 'vm', source);
+      slowDown(site, 'vm', 'migrate_to');
+      void site.change(site.dc, move('vm', target));
+      await untilPerforming(run, source.name, 'vm', 'migrate_to');
+      faults.rebootsFencedNodes = false;
+      faults.crash(dc.name);
+      const log = await logOf(run, 15_000);
+      assert.match(log, /Result of start operation for b/);
+      assert.doesNotMatch(log, /operation for vm/);
+      assert.doesNotMatch(await logOf(run, 30_000), /execution of start operation for vm/);
+      assert.deepEqual(site.reality.places('vm'), [target.name]);
+    },
+  },
+};

@@ -1,0 +1,166 @@
+import assert from 'node:assert/strict';
+import { GUEST, LAUNCHER, REMOTE } from '../configuration.js';
+import { parameter, refresh, standby, targetRole } from '../operator.js';
+import { after, connectionHost, logOf, nodeOf, place, type Scenario, slowDown, untilPerforming } from './steps.js';
+
+export const REMOTE_NODES: Readonly<Record<string, Scenario>> = {
+  'a remote node that reboots while its connection migrates is probed again': {
+    features: { remote: 'movable' },
+    async play(run) {
+      const { site } = run;
+      after(site, /Result of migrate_to operation for far/, () => {
+        run.faults.crash(REMOTE);
+        site.remote.boot();
+      });
+      void site.change(site.dc, standby(connectionHost(site), true));
+      const log = await logOf(run, 15_000);
+      assert.match(log, /Result of migrate_from operation for far on \w+: OK[\s\S]*probe operation for r on far/);
+      assert.deepEqual(site.reality.places('r'), [REMOTE]);
+    },
+  },
+  'a monitor that fails within a second of its first success is not overlooked': {
+    features: { remote: 'movable' },
+    async play(run) {
+      const { site } = run;
+      after(site, /Result of monitor operation for far on \w+: OK/, () => {
+        run.faults.crash(REMOTE);
+        site.timeline.after(100, () => site.remote.boot());
+      });
+      void site.change(site.dc, standby(connectionHost(site), true));
+      assert.match(await logOf(run, 8000), /monitor operation for far on \w+: Error[\s\S]*start operation for far/);
+    },
+  },
+  'a failure that expires before its recovery is reported again, also after a connection has moved': {
+    features: { remote: 'movable' },
+    async play(run) {
+      const { site } = run;
+      void site.change(site.dc, standby(connectionHost(site), true));
+      await run.pass(15_000);
+      const scheduler = site.dc?.processes.get('scheduler');
+      scheduler?.freeze();
+      site.reality.set(REMOTE, 'r', undefined);
+      await run.pass(70_000);
+      scheduler?.crash();
+      await run.pass(15_000);
+      assert.deepEqual(site.reality.places('r'), [REMOTE]);
+    },
+  },
+  'a remote node is reconnected although its fencing took longer than failure-timeout': {
+    features: { remote: 'movable' },
+    async play(run) {
+      const { site, faults } = run;
+      await run.pass(1000);
+      site.power.answerDelay = 55_000;
+      faults.crash(REMOTE);
+      // The transition that would restart the connection is aborted meanwhile.
+      await run.pass(20_000);
+      void site.change(site.dc, parameter('b', 1));
+      site.remote.boot();
+      assert.doesNotMatch(await logOf(run, 50_000), /no connection to remote node/);
+      assert(run.oracle.isAsConfigured);
+    },
+  },
+  'a resource that may run on a guest node does not start elsewhere if its virtual machine cannot be stopped': {
+    features: { guest: {}, operations: { stop: { 'on-fail': 'block' } }, options: { 'transition-delay': '2s' } },
+    async play(run) {
+      const { site } = run;
+      site.fault = (_, { resource, action }) => resource === LAUNCHER && action === 'stop';
+      refresh(site, 'w');
+      void site.change(site.dc, standby(nodeOf(site, site.guest.host), true));
+      assert.match(await logOf(run, 20_000), /Result of stop operation for box on \w+: Error/);
+      assert.deepEqual(site.reality.places('w'), [GUEST]);
+    },
+  },
+  'a transition completes although a migrated virtual machine cannot be stopped on its source': {
+    features: { guest: { 'allow-migrate': 'true' }, operations: { stop: { 'on-fail': 'block' } } },
+    async play(run) {
+      const { site } = run;
+      site.fault = (_, { resource, action }) => resource === LAUNCHER && action === 'stop';
+      void site.change(site.dc, standby(nodeOf(site, site.guest.host), true));
+      const log = await logOf(run, 20_000);
+      assert.match(log, /Result of stop operation for box on \w+: Error/);
+      assert.doesNotMatch(log, /Terminated/);
+      assert.deepEqual(site.reality.places('w'), [GUEST]);
+    },
+  },
+  'a remote node that stays off is fenced once': {
+    features: { remote: 'pinned', resourceDefaults: { 'failure-timeout': '0' } },
+    async play(run) {
+      run.faults.rebootsFencedNodes = false;
+      run.faults.crash(REMOTE);
+      assert.match(await logOf(run, 90_000), /Result of start operation for far on \w+: Timed out/);
+      assert.equal(run.site.power.switched.length, 1);
+    },
+  },
+  'a connection that is lost before its first monitor fails at once': {
+    features: { guest: {}, options: { 'batch-limit': 1 } },
+    async play(run) {
+      const { site, faults } = run;
+      after(site, /Result of start operation for guest on \w+: OK/, () => {
+        site.powerOff(GUEST);
+        faults.bootSoon(GUEST);
+      });
+      void site.change(site.dc, standby(nodeOf(site, site.guest.host), true));
+      assert.match(await logOf(run, 30_000), /asyncmon operation for guest .*Lost connection/);
+      assert.deepEqual(site.reality.places('w'), [GUEST]);
+    },
+  },
+  'with shutdown-lock, a remote node is online although its host has joined after it': {
+    features: { remote: 'pinned', options: { 'shutdown-lock': 'true' } },
+    async play(run) {
+      const { site, faults } = run;
+      const xpath = "/cib/status/node_state[@id='1']";
+      faults.rebootsFencedNodes = false;
+      faults.crash('node1');
+      await run.pass(30_000);
+      void site.change(site.dc, { operation: 'delete', xpath });
+      await run.recover();
+    },
+  },
+  'a start on a remote node waits until the cluster has recorded it': {
+    features: { remote: 'movable' },
+    async play(run) {
+      const { site } = run;
+      void site.change(site.dc, targetRole('r', 'Stopped'));
+      await run.pass(5000);
+      const cib = site.machines.get(connectionHost(site).id)?.processes.get('cib');
+      const { onLogged } = site;
+      site.onLogged = (line) => {
+        onLogged(line);
+        if (line.includes('execution of start operation for r on far')) cib?.freeze();
+      };
+      void site.change(site.dc, targetRole('r', 'Started'));
+      assert.match(await logOf(run, 5000), /execution of start operation for r on far/);
+      assert.deepEqual(site.reality.places('r'), []);
+      site.onLogged = onLogged;
+      cib?.thaw();
+      await run.pass(5000);
+      assert.deepEqual(site.reality.places('r'), [REMOTE]);
+    },
+  },
+  'actions fail at once if a remote node is lost after its connection was handed over': {
+    features: { remote: 'movable', promotionScores: [30, 20, 10], promotableMeta: { notify: 'true' } },
+    async play(run) {
+      const { site } = run;
+      site.fault = (node, { action }) => node === REMOTE && action === 'notify' && 'hangs';
+      after(site, /Result of migrate_from operation for far/, () => run.faults.crash(REMOTE));
+      void site.change(site.dc, standby(connectionHost(site), true));
+      assert.match(await logOf(run, 10_000), /Result of notify operation for db on far: .*Lost connection/);
+    },
+  },
+  'with record-pending=false, a start on a remote node is not repeated elsewhere': {
+    features: { remote: 'pinned', operationDefaults: { 'record-pending': 'false' } },
+    async play(run) {
+      const { site, faults } = run;
+      faults.rebootsFencedNodes = false;
+      await place(run, 'a', nodeOf(site, 'node2'));
+      void site.change(site.dc, targetRole('r', 'Stopped'));
+      await run.pass(5000);
+      slowDown(site, 'r', 'start');
+      void site.change(site.dc, targetRole('r', 'Started'));
+      await untilPerforming(run, REMOTE, 'r', 'start');
+      faults.crash('node1');
+      assert.match(await logOf(run, 30_000), /far is fenced[\s\S]*Result of start operation for r on node/);
+    },
+  },
+};
