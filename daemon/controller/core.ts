@@ -16,7 +16,7 @@ import { Candidacy } from './election/candidacy.js';
 import type { Candidate } from './election/election.js';
 import { Office } from './election/office.js';
 import { type Authority, isStale } from './election/term.js';
-import { admit } from './fencing/admission.js';
+import { admit, noteBoot } from './fencing/admission.js';
 import { FencingLedger, fencingText } from './fencing/ledger.js';
 import { takeFencingResult } from './fencing/results.js';
 import type { Holder } from './interlock/holdings.js';
@@ -319,8 +319,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
   }
 
   private hear(sender: NodeRecord, group: string, candidate: Candidate): void {
-    sender.boot = candidate.boot;
-    if (!candidate.hasServed) sender.fencedBoot = undefined;
+    noteBoot(sender, candidate);
     this.interlock.heard(candidate);
     const candidates = this.candidacy.receive(group, sender.id, candidate);
     if (!candidates) return;

@@ -3,7 +3,7 @@ import { blocksScheduling } from '../fencing/admission.js';
 import type { NodeRecord } from '../nodes/nodes.js';
 import type { DcHost } from './host.js';
 import type { Outbox } from './outbox.js';
-import { absence, configuration, fenced, isUnaccounted, presence } from './records.js';
+import { absence, configuration, fenced, isUnaccounted, presence, withoutAttributes } from './records.js';
 
 const RETRY_INTERVAL_MS = 1000;
 const MAX_WRITE_FAILURES = 10;
@@ -146,15 +146,16 @@ export class Integration {
     const unrecorded = host.ledger.fencedNodes.filter(({ id }) => !this.recorded.has(id));
     const { hasLegacyAgents } = host.options;
     const accounted = nodes.filter((node) => !isUnaccounted(node));
+    const rebooted = nodes.filter(({ hasStaleAttributes }) => hasStaleAttributes);
     outbox.write([
       ...presence(accounted, host.isQuorate(), hasLegacyAgents),
+      ...rebooted.map(({ id }) => withoutAttributes(String(id))),
       ...unrecorded.flatMap((node) => fenced(node, host.time())),
     ]);
     for (const node of nodes.filter(isUnaccounted)) outbox.write([absence(node, hasLegacyAgents)], 'optional');
-    for (const { id, name } of unrecorded) {
-      this.recorded.add(id);
-      host.emit({ kind: 'forget-attributes', node: name });
-    }
+    for (const { id } of unrecorded) this.recorded.add(id);
+    for (const node of rebooted) node.hasStaleAttributes = false;
+    for (const { name } of [...unrecorded, ...rebooted]) host.emit({ kind: 'forget-attributes', node: name });
   }
 
   private requestSyncs(): void {

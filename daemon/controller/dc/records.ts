@@ -67,10 +67,13 @@ export const absence = (node: NodeRecord, inWords: boolean): Request => ({
   input: new Element('node_state', { id: String(node.id), ...membership(node, inWords) }),
 });
 
+/** The attribute manager removes them only later. */
+export const withoutAttributes = (id: string): Request => remove(`${statePath(id)}/transient_attributes`);
+
 /** A fenced node runs nothing. @param time seconds since 1970-01-01 UTC */
 export function fenced({ id, name, kind }: NodeIdentity, time: number): Request[] {
-  // The attribute manager removes attributes only later, and `terminate` among them would fence the node again.
-  const erasure = [...removeHistory(id, false), remove(`${statePath(id)}/transient_attributes`)];
+  // Its `terminate` attribute would fence the node again.
+  const erasure = [...removeHistory(id, false), withoutAttributes(id)];
   if (kind === 'cluster') return erasure;
   const state = { in_ccm: '0', crmd: '0', join: 'down', expected: 'down', node_fenced: String(time) };
   return [remoteState(name, state), ...erasure];

@@ -7,8 +7,18 @@
  *   resources off a node that a device is about to switch off.
  */
 import { type FencingAction, mayBeSameBoot } from '../../clients/fencer/fencer.js';
+import type { Candidate } from '../election/election.js';
 import type { ClusterNodes, NodeRecord } from '../nodes/nodes.js';
 import type { FencingLedger } from './ledger.js';
+
+/** A controller has sent its candidacy. */
+export function noteBoot(node: NodeRecord, { boot, hasServed }: Candidate): void {
+  node.boot = boot;
+  if (hasServed) return;
+  node.fencedBoot = undefined;
+  if (node.expected !== 'member' || mayBeSameBoot(boot, node.servingBoot)) return;
+  node.hasStaleAttributes ??= true;
+}
 
 /** A node that has not joined this partition has run resources elsewhere: it must be fenced if it is lost. */
 export function noteServing(node: NodeRecord | undefined, ledger: FencingLedger): void {
@@ -27,6 +37,7 @@ export function admit(node: NodeRecord, ledger: FencingLedger, isOurDc: boolean)
   if (!isOurDc && ledger.mayBePending(node.name)) return;
   node.servingBoot = node.boot;
   node.controller = 'joined';
+  node.hasStaleAttributes = undefined;
 }
 
 function expectMember(node: NodeRecord, ledger: FencingLedger): void {

@@ -22,6 +22,8 @@ export interface NodeRecord {
   servingBoot?: string | undefined;
   /** The boot that was fenced last, until the node has shown that it runs nothing from before. */
   fencedBoot?: string | undefined;
+  /** It has rebooted without being fenced, so the CIB may still have the attributes of its last boot. */
+  hasStaleAttributes?: boolean | undefined;
   /** It has been a member since this controller started. */
   wasSeen: boolean;
 }
