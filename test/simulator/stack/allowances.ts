@@ -20,6 +20,7 @@ export class Allowances {
 
   /** By operation id, the fencing whose result no fencer has announced yet. */
   private readonly unreported = new Map<string, { readonly target: string; readonly fencers: ReadonlySet<string> }>();
+  private hasSplit = false;
   readonly witnesses: Witnesses;
 
   constructor(private readonly site: Site) {
@@ -65,6 +66,7 @@ export class Allowances {
 
   /** In a one-sided partition, every fencer loses the others for a moment. */
   fencersLost(): void {
+    this.hasSplit = true;
     for (const [id, { target }] of this.unreported) this.repeat(id, target);
   }
 
@@ -75,6 +77,8 @@ export class Allowances {
 
   /** The owner of a fencing operation has asked a node to run the device. */
   ordered(id: string, target: string, owner: string, delegate: string): void {
+    // After a one-sided partition, the owner orders another node while the first is still at work.
+    if (this.hasSplit && this.unreported.has(id) && this.site.power.isSwitching(target)) this.grant(target);
     this.unreported.set(id, { target, fencers: new Set([owner, delegate]) });
   }
 
@@ -101,5 +105,6 @@ export class Allowances {
     this.open = [];
     this.requests.clear();
     this.unreported.clear();
+    this.hasSplit = false;
   }
 }

@@ -164,6 +164,7 @@ export class Faults {
       cut: () => this.cut(node),
       'a partition that only this node sees': () => {
         this.blameSplit(node.name);
+        this.allowances.fencersLost();
         site.membership.stray(node.id);
       },
       heal: () => this.heal(),

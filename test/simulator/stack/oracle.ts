@@ -1,23 +1,16 @@
-import { parseXml } from '../../../cib/xml/parse.js';
 import type { Execution } from '../../../daemon/agents/execute.js';
 import type { ResourceAction } from '../../../daemon/clients/executor/executor.js';
 import type { FencingAction } from '../../../daemon/clients/fencer/fencer.js';
 import type { Member } from '../../../daemon/clients/membership/membership.js';
-import { type GraphAction, readGraph } from '../../../daemon/controller/transition/graph.js';
 import { readKey } from '../../../daemon/controller/transition/key.js';
 import { Allowances } from './allowances.js';
 import { GUEST, REMOTE } from './configuration.js';
-import { calculate } from './machine.js';
+import { overlookedWork } from './idle.js';
 import type { Site } from './site.js';
 import { TicketRules } from './ticket.js';
 
 /** How long an idle DC may take to notice work: a slow notification, or a timer that counts whole seconds. */
 const NOTICE_TIMEOUT_MS = 3000;
-/**
- * The scheduler repeats the notifications of a blocked stop in every transition, and leaves an expired fail count
- * that has no history entry to `cluster-recheck-interval`.
- */
-const NO_WORK = new Set(['notify', 'clear_failcount']);
 const MAX_LOG_LINES = 20_000;
 
 /** Judges a simulation run from outside, by what really runs and which hosts are really switched off. */
@@ -224,23 +217,9 @@ export class Oracle {
     void this.site.query(dc).then((text) => (cib = text));
     await timeline.play(NOTICE_TIMEOUT_MS);
     if (cib === undefined || this.stateChanges !== before || !isIdle()) return;
-    const { synapses } = readGraph(parseXml(calculate({ cib, now, transition: 0 })));
     const hasJoined = (name: string) => dc.controller?.controller.nodes.byName(name)?.controller === 'joined';
-    const isInMaintenance = /"maintenance-mode" value="true"/.test(cib);
-    const isMoot = ({ task, key, router }: GraphAction): boolean =>
-      // A monitor of which only a failure is left is cancelled again, and a lost connection is not recovered.
-      task === 'cancel' && (!cib?.includes(`id="${key}"`) || (router !== undefined && !hasJoined(router)));
-    const work = synapses
-      .map(({ action }) => action)
-      .filter((action) => action.kind !== 'pseudo' && !NO_WORK.has(action.task))
-      .filter((action) => !isInMaintenance || !isMoot(action));
-    if (work.length === 0 || (this.hasGivenUp && work.some(({ kind }) => kind === 'fencing'))) return;
-    // Probes behind a failed remote connection wait for a restart that is not in the graph.
-    const isBehindConnection = work.every(({ task, node }) => task === 'monitor' && node?.name === REMOTE);
-    if (isInMaintenance && isBehindConnection && cib.includes(`${REMOTE}_last_failure_0`)) return;
-    // An instance whose promotion failed is preferred again once it has restarted. Acting on that at once would loop.
-    const isFailback = work.every(({ key }) => /^db_(?:monitor|demote|promote)/.test(key));
-    if (isFailback && cib.includes('fail-count-db#promote_0') && work.some(({ task }) => task === 'demote')) return;
+    const work = overlookedWork({ cib, now, hasJoined, hasGivenUp: this.hasGivenUp });
+    if (work.length === 0) return;
     this.site.log.push(cib);
     this.fail(`the DC is idle, but the scheduler wants ${work.map(({ key }) => key).join(', ')}`);
   }
