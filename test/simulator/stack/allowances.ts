@@ -21,6 +21,8 @@ export class Allowances {
   /** By operation id, the fencing whose result no fencer has announced yet. */
   private readonly unreported = new Map<string, { readonly target: string; readonly fencers: ReadonlySet<string> }>();
   private hasSplit = false;
+  /** Targets of fencing that a partition without quorum has ordered. */
+  readonly lone = new Set<string>();
   readonly witnesses: Witnesses;
 
   constructor(private readonly site: Site) {
@@ -34,6 +36,12 @@ export class Allowances {
   /** For a fault that lasts, or recurs until the node is fenced. */
   grantOnce(node: string): void {
     if (!this.open.some((other) => other.node === node && other.boot === this.site.bootOf(node))) this.grant(node);
+  }
+
+  /** The remote node goes with the host of its connection, if no other node can take that over. */
+  grantWithRemote(node: string): void {
+    this.grantOnce(node);
+    if (this.site.remote.lastHost === node) this.grantOnce(REMOTE);
   }
 
   grantRequest(node: string): void {
@@ -79,6 +87,8 @@ export class Allowances {
   ordered(id: string, target: string, owner: string, delegate: string): void {
     // After a one-sided partition, the owner orders another node while the first is still at work.
     if (this.hasSplit && this.unreported.has(id) && this.site.power.isSwitching(target)) this.grant(target);
+    // The quorate partition does not know of the operation, even if the two merge before the device switches.
+    if (!this.unreported.has(id) && !this.site.isInMajority(owner)) this.lone.add(target);
     this.unreported.set(id, { target, fencers: new Set([owner, delegate]) });
   }
 
@@ -105,6 +115,7 @@ export class Allowances {
     this.open = [];
     this.requests.clear();
     this.unreported.clear();
+    this.lone.clear();
     this.hasSplit = false;
   }
 }

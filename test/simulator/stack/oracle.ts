@@ -120,7 +120,7 @@ export class Oracle {
     const isProbe = action === 'monitor' && interval === 0;
     const hasFailed = end.status !== 'cancelled' && end.exit !== readKey(userData)?.expected;
     if (hasFailed && !isProbe && configuration.operations[action]?.['on-fail'] === 'fence')
-      this.allowances.grantOnce(node);
+      this.allowances.grantWithRemote(node);
   }
 
   /** The cluster has recovered from all faults so far. */

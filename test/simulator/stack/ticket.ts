@@ -36,7 +36,7 @@ export class TicketRules {
   }
 
   private allowFencing(node: string): void {
-    if (this.site.configuration.lossPolicy === 'fence') this.allowances.grantOnce(node);
+    if (this.site.configuration.lossPolicy === 'fence') this.allowances.grantWithRemote(node);
   }
 
   /** @returns the violation, if this action is one */
