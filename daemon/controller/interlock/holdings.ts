@@ -146,7 +146,8 @@ export class Holdings {
     const held = this.nodes.get(node);
     if (!held) return;
     if (held.kind === 'remote' || isOtherBoot(held.boot, boot)) this.release(node);
-    else held.kind = 'member';
+    // A node that returns may have stopped resources while it was away. Only the merge drops those.
+    else if (!this.isMerging) held.kind = 'member';
   }
 
   private release(node: string): void {

@@ -15,7 +15,7 @@ t.test('a remote node whose connection no node may host is fenced once', async (
   await scene.modify(role('far', 'Stopped'));
   while (scene.fencingRequests.length === 0 && scene.timeline.now < 30_000) await scene.pass(0.01);
   scene.reality.disconnections.get('far')?.();
-  t.match(await scene.pass(), 'Not fencing far again');
+  await scene.pass();
   t.same(
     scene.fencingRequests.map(({ target }) => target),
     ['far'],

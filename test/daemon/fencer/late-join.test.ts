@@ -43,18 +43,21 @@ t.test('a new fencer lists the pending actions only once it has the histories of
   const history = (from: string, boot?: string): FencerEvent => {
     return { kind: 'message', from, message: { kind: 'history', entries: [], boot } };
   };
-  const isAnsweredAfter = (events: readonly (FencerEvent | Tick)[], now = 0): boolean => {
+  const isAnsweredAfter = (events: readonly (FencerEvent | Tick)[], now = 0, messageAt = now): boolean => {
     const core = new FencerCore({ node: 'n2', boot: 'own', now: () => 0, random: () => 0 });
     const early = [
       ...core.step({ kind: 'list-pending', ticket: 1 }, 0),
       ...core.step({ kind: 'group', nodes: ['n1', 'n2', 'n3'], joined: ['n2'], left: [] }, 0),
     ];
-    return [...early, ...events.flatMap((event) => core.step(event, now))].some(({ kind }) => kind === 'reply');
+    return [...early, ...events.flatMap((event) => core.step(event, event.kind === 'tick' ? now : messageAt))].some(
+      ({ kind }) => kind === 'reply',
+    );
   };
   t.notOk(isAnsweredAfter([history('n2', 'own'), history('n1', 'one')]));
   t.ok(isAnsweredAfter([history('n1', 'one'), history('n3', 'three')]));
   t.ok(isAnsweredAfter([history('n1', 'one'), { kind: 'group', nodes: ['n1', 'n2'], joined: [], left: ['n3'] }]));
-  t.ok(isAnsweredAfter([history('n1')]), 'of older builds, only one sends its history');
+  t.notOk(isAnsweredAfter([history('n1')]), 'an older build may have just booted, and know nothing');
+  t.ok(isAnsweredAfter([history('n1'), { kind: 'tick' }], 5000, 0), 'the other older builds may have nothing to send');
   t.notOk(isAnsweredAfter([{ kind: 'tick' }], 29_999));
   t.ok(isAnsweredAfter([{ kind: 'tick' }], 30_000));
 });

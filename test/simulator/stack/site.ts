@@ -87,7 +87,10 @@ export class Site {
       const by = [...this.machines.values()].find(({ processes }) => processes.get('fencer') === fencer);
       // If the second outlet was off already, the level can still fail.
       const isEarly = device === OUTLETS[0];
-      this.onFenced(name, isEarly || !by || by.node.name === name || !this.isInMajority(by.node.name));
+      this.onFenced(
+        name,
+        isEarly || !by || by.node.name === name || !this.isInMajority(by.node.name) || this.hasRival(by, name),
+      );
     });
     this.power.switch = (device, action, target) => this.outlets.switch(device, action, target);
     this.reality.onChange(() => this.followLauncher());
@@ -113,6 +116,12 @@ export class Site {
     const winsTie = this.qdevice ? this.qdevice.votesFor(node) : this.nodelist.length === 2;
     const isLargeEnough = winsTie || side.length * 2 > this.nodelist.length;
     return isLargeEnough && this.machineOf(node)?.controller?.controller.isQuorate() === true;
+  }
+
+  /** Whether a node other than the target has quorum in another partition, as after the split of two nodes. */
+  private hasRival({ controller }: Machine, target: string): boolean {
+    const isApart = ({ id }: Member) => controller?.controller.nodes.get(id)?.online === 0;
+    return this.nodelist.some((node) => node.name !== target && isApart(node) && this.isInMajority(node.name));
   }
 
   /** Hosts boot at once here. A real one takes too long to accept a migration that was ordered before it went down. */

@@ -78,3 +78,13 @@ t.test('the role after a result', async (t) => {
     t.equal(roleAfter({ request, ...end } as ActionResult, before), after, `${before}, ${action}: ${outcome}`);
   }
 });
+
+t.test('a report during a merge does not keep what its node stopped in the other partition', async (t) => {
+  const holdings = new Holdings();
+  report(holdings, ONE, 'a', 'started');
+  holdings.lose('1');
+  holdings.beginMerge();
+  report(holdings, ONE, 'b', 'started');
+  holdings.finishMerge([holdings.testimonies, []], [ONE, TWO]);
+  t.same(holdings.resourcesOn('1'), ['b']);
+});
