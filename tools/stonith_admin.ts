@@ -6,7 +6,7 @@ import type { Fencer } from '../daemon/clients/fencer/fencer.js';
 import { type Args, UsageError } from '../daemon/host/options/parse.js';
 import { type CommandResult, command } from './command/command.js';
 import { helpText } from './command/help.js';
-import { askFencer, type FencerReport, reportText, reportXml } from './fencing/live.js';
+import { askFencer, countedList, type FencerReport, reportText, reportXml } from './fencing/live.js';
 import { COMMANDS, type CommandName, OPTIONS } from './fencing/options.js';
 import { type Validation, validate, validationText, validationXml } from './fencing/validate.js';
 
@@ -84,7 +84,7 @@ export const stonithAdmin = command<Value, typeof OPTIONS>({
     text(value) {
       if ('kind' in value) return reportText(value);
       if ('metadata' in value) return value.metadata;
-      return 'devices' in value ? listText(value.devices) : validationText(value.validation);
+      return 'devices' in value ? countedList(value.devices, 'fence device') : validationText(value.validation);
     },
     xml(value) {
       if ('kind' in value) return reportXml(value);
@@ -136,11 +136,6 @@ function unreachable(name: CommandName, args: Options): CommandResult<Value> {
       : `Could not connect to fencer: ${NOT_CONNECTED}`;
   return { exit: 'DISCONNECT', errors: [error] };
 }
-
-const listText = (devices: readonly string[]): string =>
-  devices.length === 0
-    ? ''
-    : `${devices.join('\n')}\n${devices.length} fence device${devices.length === 1 ? '' : 's'} found\n`;
 
 const listXml = (devices: readonly string[]): Element =>
   new Element(

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import t from 'tap';
 import { serialize } from '../../cib/xml/serialize.js';
 import { runFenceAgent } from '../../daemon/agents/fence.js';
+import type { Fencer } from '../../daemon/clients/fencer/fencer.js';
 import { validationText, validationXml } from '../../tools/fencing/validate.js';
 import { stonithAdmin } from '../../tools/stonith_admin.js';
 import { invoke } from '../harness/invoke.js';
@@ -26,6 +27,18 @@ t.test('what is wrong with a command line', async (t) => {
     t.match(ran.stderr, stderr, args.join(' '));
     t.equal(ran.stdout, '');
   }
+});
+
+t.test('an empty list has its count', async (t) => {
+  const fencer = { devices: async () => [], history: async () => [], close: () => {} } as unknown as Fencer;
+  const cases: [string[], string][] = [
+    [['--list-registered'], '0 fence devices found\n'],
+    [['--list', 'n1'], '0 fence devices found\n'],
+    [['--history', '*', '--verbose'], '0 events found\n'],
+    [['--history', '*', '--broadcast'], 'gather fencing-history from all nodes\n0 events found\n'],
+  ];
+  for (const [args, stdout] of cases)
+    t.same(await invoke(stonithAdmin, args, { fencer }), { code: 0, stdout, stderr: '' }, args.join(' '));
 });
 
 t.test('what only the fencer can do', async (t) => {

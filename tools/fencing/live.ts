@@ -171,14 +171,16 @@ async function history(
   return { value: { kind: 'history', notes, actions: shown === 'all' ? actions : last, shown } };
 }
 
-const found = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'} found\n`;
+/** One line for each item, and their count, also if it is 0. */
+export const countedList = (items: readonly string[], noun: string): string =>
+  [...items, `${items.length} ${noun}${items.length === 1 ? '' : 's'} found\n`].join('\n');
 
 export function reportText(report: FencerReport): string {
   switch (report.kind) {
     case 'nothing':
       return report.notes.map((note) => `${note}\n`).join('');
     case 'list':
-      return report.items.length === 0 ? '' : `${report.items.join('\n')}\n${found(report.items.length, report.noun)}`;
+      return countedList(report.items, report.noun);
     case 'last':
       return report.at === undefined
         ? `Node ${report.target} has never been fenced\n`
@@ -186,15 +188,10 @@ export function reportText(report: FencerReport): string {
     case 'history': {
       const { actions, shown, notes } = report;
       if (shown === 'time') return actions.map(({ completedAt = 0 }) => `${Math.trunc(completedAt / 1000)}\n`).join('');
-      const lines = actions.map(
-        (action) =>
-          `${fencingText(action, { full: shown === 'all', detailed: true }, laterSuccess(action, actions))}\n`,
+      const lines = actions.map((action) =>
+        fencingText(action, { full: shown === 'all', detailed: true }, laterSuccess(action, actions)),
       );
-      return [
-        ...notes.map((note) => `${note}\n`),
-        ...lines,
-        actions.length > 0 ? found(actions.length, 'event') : '',
-      ].join('');
+      return [...notes, countedList(lines, 'event')].join('\n');
     }
   }
 }
