@@ -139,6 +139,18 @@ t.test('pcs status pcsd exits with 2 unless all hosts are online', async (t) => 
   t.match(await run('pcsd status'), { code: 2, stdout: '  n1: Offline\n' });
 });
 
+t.test('pcs cluster status lists a node that is not authenticated', async (t) => {
+  const env = {
+    PCS_SETTINGS_corosync_conf_file: join(t.testdir({ corosync: COROSYNC }), 'corosync'),
+    PCS_SETTINGS_pcsd_known_hosts_location: '/nonexistent',
+    PCS_SETTINGS_crm_mon_exec: '/bin/true',
+  };
+  t.match(await pcs('cluster status', { env }), {
+    code: 0,
+    stdout: /\nPCSD Status:\n {2}n1: Unable to authenticate\n$/,
+  });
+});
+
 t.test('start and stop take the options of pcs', async (t) => {
   const { member, directory, run } = await site(t);
   t.match(await run(`cluster start --all --corosync_conf ${join(directory, 'corosync')}`), { code: 0 });

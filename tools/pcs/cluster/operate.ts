@@ -235,11 +235,10 @@ async function pcsdStates(context: PcsContext, nodes: readonly string[], seconds
 /** Seconds after which a host that does not answer is no reason to wait with the rest. */
 const SHORT = 5;
 
-/** The same as a part of the cluster's status; hosts that nobody has logged in to are left out. */
+/** The same as a part of the cluster's status. */
 export async function pcsdStatus(context: PcsContext): Promise<string[]> {
   const nodes = membersOf(readCorosync(context)).flatMap(({ name }) => name ?? []);
-  const known = nodes.filter((name) => isKnown(context, name));
-  return known.length === 0 ? [] : ['', 'PCSD Status:', ...stateLines(await pcsdStates(context, known, SHORT))];
+  return ['', 'PCSD Status:', ...stateLines(await pcsdStates(context, nodes, SHORT))];
 }
 
 /** `pcs cluster reload corosync`: Corosync reads its file again, on all nodes. */
