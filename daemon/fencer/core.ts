@@ -297,12 +297,16 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
 
   /** The owner begins the operation, and every node answers the device query. */
   private launch({ operation, owner }: Entry, now: number): void {
-    const { id, target } = operation;
+    const { id, target, action } = operation;
     if (owner === this.settings.node) {
       const own: OwnedOperation = new OwnedOperation(operation, {
         log: this.log,
         order: (order) => this.send({ kind: 'perform', ...order }),
         finish: (outcome) => this.conclude({ ...operation, boot: own.boot }, outcome),
+        isOpposed: () =>
+          this.history.pending.some(
+            ({ operation: other }) => isSameName(other.target, target) && (other.action === 'on') !== (action === 'on'),
+          ),
         targetBoot: () => this.peers.bootOf(target),
         peers: () => this.peers.fencers,
         isTargetPresent: () => this.peers.isPresent(target),
@@ -376,6 +380,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     const waiting = this.history.mergedInto(id);
     this.end(action);
     this.local.cancel(id);
+    for (const own of [...this.owned.values()]) own.resume(now);
     if (orphaned) {
       // Others may have merged these with the orphan, unlike this node, and begin their query only now.
       for (const { operation, mergedInto } of this.history.pending)

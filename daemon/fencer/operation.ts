@@ -43,6 +43,8 @@ export interface OperationHost {
   isTargetPresent(): boolean;
   /** The boot that the target announced last. */
   targetBoot(): string | undefined;
+  /** Whether an operation in the other direction is pending: unfencing for fencing, and the reverse. */
+  isOpposed(): boolean;
   levels(): Levels | undefined;
   device(id: string): Device | undefined;
   /** Milliseconds within which the target self-fences; undefined if it has no watchdog. */
@@ -77,6 +79,8 @@ export class OwnedOperation {
   private selfFencedAt: number | undefined;
   /** The target was ordered to self-fence. */
   private isSelfFencing = false;
+  /** It waits for an unfencing of its target, at most until its query times out. */
+  private isHeld = false;
 
   constructor(
     readonly operation: Operation,
@@ -89,7 +93,11 @@ export class OwnedOperation {
 
   /** @returns whether there is anything to try, so that the peers are to be queried */
   begin(now: number): boolean {
-    const { target, timeout } = this.operation;
+    const { target, action, timeout } = this.operation;
+    if (action === 'on' && this.host.isOpposed()) {
+      this.fail('error', 'Target is being fenced');
+      return false;
+    }
     if (this.host.levels() && !this.nextLevel()) {
       this.log('warning', `Could not request peer fencing (${this.plan.action}) targeting ${target}`);
       this.fail('error', 'All topology levels failed');
@@ -181,8 +189,16 @@ export class OwnedOperation {
     return wanted.length > 0 && wanted.every((id) => others.some((answer) => usable(answer, id, need, false)));
   }
 
+  /** Another operation has finished. */
+  resume(now: number): void {
+    if (this.isHeld && this.state === 'query') this.request(now);
+  }
+
   private request(now: number, preferred?: Answer): void {
-    const { target, client } = this.operation;
+    const { target, action, client } = this.operation;
+    // An earlier unfencing could take effect after this operation's device.
+    this.isHeld = action !== 'on' && this.state === 'query' && this.queryEnds !== undefined && this.host.isOpposed();
+    if (this.isHeld) return;
     if (this.plan.phase === 'on' && this.plan.device !== undefined && this.staysOff(this.plan.device)) {
       this.deviceDone(now);
       return;

@@ -89,7 +89,10 @@ export class FencingRequests {
 
   private isInProgress({ target, action }: FencingRequest): boolean {
     const { ledger } = this.host;
-    return ledger.pendingFor(target).some((other) => other.action === action && ledger.isConclusive(other));
+    // Unfencing would undo the pending action.
+    const isAwaited = (other: FencingAction) =>
+      action === 'on' || (other.action === action && ledger.isConclusive(other));
+    return ledger.pendingFor(target).some(isAwaited);
   }
 
   private send(id: number): void {
@@ -118,7 +121,7 @@ export class FencingRequests {
     this.failures.delete(name);
     this.fencedAt.set(name, this.host.now);
     for (const [id, { request, isSent }] of this.attempts)
-      if (!isSent && isSameName(request.target, name)) this.end(id, 'done');
+      if (!isSent && isSameName(request.target, name)) this.end(id, request.action === 'on' ? 'restart' : 'done');
   }
 
   /** A node that has missed its fencing brings back the attribute that says that it is unfenced. */

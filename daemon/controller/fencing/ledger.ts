@@ -1,6 +1,6 @@
 import { type FencingAction, mayBeSameBoot } from '../../clients/fencer/fencer.js';
 import { isSameName, type NodeIdentity } from '../../clients/membership/registry.js';
-import type { ClusterNodes } from '../nodes/nodes.js';
+import { type ClusterNodes, NO_TIME } from '../nodes/nodes.js';
 
 /** Action ids that are remembered; the fencer's own history is no longer. */
 const MAX_REMEMBERED = 500;
@@ -82,6 +82,7 @@ export class FencingLedger {
     if (identity) this.fenced.set(identity.id, identity);
     const node = this.nodes.byName(name);
     if (node) Object.assign(node, { expected: 'down', servingBoot: undefined, fencedBoot: boot });
+    if (node?.controller === 'absent' && node.member > 0) node.member = NO_TIME;
     if (node?.controller === 'joined') node.controller = 'expelled';
     return identity;
   }

@@ -211,8 +211,8 @@ export class Holdings {
         roles: commonRoles(all.map(rolesIn)),
       });
     }
-    for (const member of members) this.booted(member);
     for (const { entry, sender } of recent) this.apply(entry, sender);
+    for (const member of members) this.booted(member);
     for (const node of this.nodes.keys()) if (!members.some((member) => member.node === node)) this.lose(node);
   }
 

@@ -28,8 +28,8 @@ export interface NodeRecord {
   wasSeen: boolean;
 }
 
-/** A member whose controller has left: `node-pending-timeout` does not wait for it again. */
-const NO_TIME = 1;
+/** A member whose controller has left, or that was fenced: `node-pending-timeout` does not wait for it again. */
+export const NO_TIME = 1;
 
 /** The state of all cluster nodes. Every controller keeps it, so that any of them can become the DC. */
 export class ClusterNodes {

@@ -9,7 +9,7 @@ import { prepare } from '../../../tools/simulation/input.js';
 import { type SimulationOptions, simulate } from '../../../tools/simulation/simulate.js';
 import { simulationText } from '../../../tools/simulation/text.js';
 import { statusText } from '../../../tools/status/text/status.js';
-import { CONFORMANCE } from '../../harness/repository.js';
+import { CONFORMANCE, repository } from '../../harness/repository.js';
 
 /** Pacemaker's own scheduler cases: inputs and what it prints for them. */
 export interface Suite {
@@ -35,7 +35,9 @@ export function findSuite(): Suite | undefined {
   if (!existsSync(results)) return undefined;
   // Beside them is a part of their build.
   const files = readdirSync(results).filter((file) => file.endsWith('.summary'));
-  return { folder: CONFORMANCE, names: files.map((file) => basename(file, '.summary')).sort(), dates: DATES };
+  const listed = readFileSync(join(repository(process.cwd()), 'test/daemon/scheduler/cases.txt'), 'utf8').split('\n');
+  const names = files.map((file) => basename(file, '.summary')).filter((name) => listed.includes(name));
+  return { folder: CONFORMANCE, names: names.sort(), dates: DATES };
 }
 
 /** White space does not count, nor do the order of scores and of lines in a drawing, nor the peer's version. */

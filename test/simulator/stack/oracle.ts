@@ -203,7 +203,9 @@ export class Oracle {
 
   get isAsConfigured(): boolean {
     const { reality, nodelist, isIdle } = this.site;
-    return isIdle && !nodelist.some(({ name }) => reality.revoked.has(name)) && this.runsAsConfigured(nodelist);
+    // A node is unfenced only for an action that needs its disk.
+    const isDiskless = ({ name }: Member) => reality.revoked.has(name) && reality.of(name).size > 0;
+    return isIdle && !nodelist.some(isDiskless) && this.runsAsConfigured(nodelist);
   }
 
   /** If the DC is idle and stays so, the scheduler must have nothing to do. */

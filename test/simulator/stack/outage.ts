@@ -104,12 +104,14 @@ export class Outage {
   }
 
   get isOver(): boolean {
-    const { dc, reality } = this.site;
+    const { dc, reality, remote, configuration } = this.site;
     const isAbandoned = [...this.lost].every((name) => reality.of(name).size === 0);
+    // The connection to a remote node that stays off is tried again and again.
+    const isRetrying = configuration.remote !== undefined && !remote.isUp;
     return (
       !this.isRevoking &&
       isAbandoned &&
-      dc?.controller?.controller.state === 'S_IDLE' &&
+      (dc?.controller?.controller.state === 'S_IDLE' || isRetrying) &&
       this.oracle.runsAsConfigured(this.survivors)
     );
   }
