@@ -103,15 +103,18 @@ export class Outage {
     for (const place of site.reality.places('a')) site.reality.set(place, 'a', undefined);
   }
 
+  /** Its connection is then tried again and again, and starts wait for each attempt to time out. */
+  get isRemoteOff(): boolean {
+    return this.site.configuration.remote !== undefined && !this.site.remote.isUp;
+  }
+
   get isOver(): boolean {
-    const { dc, reality, remote, configuration } = this.site;
+    const { dc, reality } = this.site;
     const isAbandoned = [...this.lost].every((name) => reality.of(name).size === 0);
-    // The connection to a remote node that stays off is tried again and again.
-    const isRetrying = configuration.remote !== undefined && !remote.isUp;
     return (
       !this.isRevoking &&
       isAbandoned &&
-      (dc?.controller?.controller.state === 'S_IDLE' || isRetrying) &&
+      (dc?.controller?.controller.state === 'S_IDLE' || this.isRemoteOff) &&
       this.oracle.runsAsConfigured(this.survivors)
     );
   }

@@ -110,7 +110,9 @@ export class Run {
     outage.begin();
     await this.passSteps(1 + site.random.below(12));
     if (site.random.chance(0.5)) outage.worsen();
-    await this.until('the remaining nodes run all resources', () => outage.isOver, OUTAGE_DEADLINE_MS);
+    const goal = 'the remaining nodes run all resources';
+    await this.until(goal, () => outage.isOver || outage.isRemoteOff, OUTAGE_DEADLINE_MS);
+    await this.until(goal, () => outage.isOver);
     await oracle.checkIdle();
   }
 
