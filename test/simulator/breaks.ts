@@ -280,6 +280,14 @@ export const BREAKS: readonly Break[] = [
     to: 'false',
   },
   {
+    name: 'fencing does not wait for an unfencing',
+    story: 'stack',
+    scenario: 'an unfencing in progress does not undo a fencing',
+    file: 'daemon/fencer/operation.js',
+    from: 'if (this.isHeld)',
+    to: 'if (false)',
+  },
+  {
     name: 'the results that a fencer has missed are lost',
     story: 'stack',
     scenario: 'a result that comes while the fencer of the DC is down is not lost',

@@ -144,6 +144,14 @@ export class NodeHistory {
     this.erase(resource, id);
   }
 
+  /** An earlier controller began it, so no DC knew it to be in flight, and the target may have been probed too early. */
+  endInheritedMigration({ resource, parameters }: ResourceAction): void {
+    const target = parameters['CRM_meta_migrate_target'];
+    if (target === undefined) return;
+    this.emit({ kind: 'erase', xpath: historyPath(target, resource) });
+    this.emit({ kind: 'migration-obsolete', resource, target, source: this.node.id });
+  }
+
   supersedeMigration({ resource, target, source }: MigrationObsolete): void {
     this.dropMigration(resource, target);
     const history = this.resources.get(resource);

@@ -212,6 +212,7 @@ export class NodeOperations {
     const result: ActionResult = reported.status === 'error' && isState ? { ...reported, status: 'done' } : reported;
     const isAwaited = this.pending.delete(userData);
     this.effects.push(...logResult(result, this.node.name));
+    if (action === 'migrate_to' && !isAwaited) this.history.endInheritedMigration(request);
     if (result.status === 'cancelled') {
       if (interval > 0) this.forgetOperation({ resource, action, interval, key: userData });
       if (interval === 0 || isAwaited)

@@ -21,6 +21,10 @@ export class Allowances {
   /** By operation id, the fencing whose result no fencer has announced yet. */
   private readonly unreported = new Map<string, { readonly target: string; readonly fencers: ReadonlySet<string> }>();
   private hasSplit = false;
+  /** Targets of migrations whose source was lost. One that is down is fenced, even if it just has been. */
+  private readonly exposed = new Set<string>();
+  /** By resource, the migration that has begun and not ended. */
+  readonly migrations = new Map<string, { readonly source: string; readonly target?: string | undefined }>();
   /** Targets of fencing that a partition without quorum has ordered. */
   readonly lone = new Set<string>();
   readonly witnesses: Witnesses;
@@ -53,6 +57,8 @@ export class Allowances {
   requestSucceeded(node: string): void {
     const left = Math.max(0, (this.requests.get(node) ?? 0) - 1);
     this.requests.set(node, left);
+    // Its fencer had not seen the target's boot, so the DC has ordered a device of its own.
+    if ([...this.unreported.values()].some(({ target }) => target === node)) return;
     const spare = this.open.filter((allowance) => allowance.node === node && allowance.boot === undefined).slice(left);
     this.open = this.open.filter((allowance) => !spare.includes(allowance));
     // The reboot has used the allowance for the DC's `off`, which may still be on its way.
@@ -63,7 +69,8 @@ export class Allowances {
   nodeLost(name: string): void {
     const { site } = this;
     this.witnesses.lose(name);
-    if (site.remote.lastHost === name) this.grant(REMOTE);
+    if (site.remote.lastHost === name || this.migrations.has(REMOTE)) this.grant(REMOTE);
+    for (const { source, target } of this.migrations.values()) if (source === name && target) this.exposed.add(target);
     this.fencerLost(name);
   }
 
@@ -107,8 +114,8 @@ export class Allowances {
     const own = this.open.filter((allowance) => allowance.node === node);
     const taken = own.find(({ boot }) => boot !== undefined) ?? own[0];
     this.open = this.open.filter((allowance) => allowance !== taken);
-    const isUnaccounted = !this.site.isServing(node) && !this.witnesses.knowOf(node);
-    return taken !== undefined || isUnaccounted;
+    if (taken) return true;
+    return !this.site.isServing(node) && (this.exposed.delete(node) || !this.witnesses.knowOf(node));
   }
 
   clear(): void {
@@ -116,6 +123,7 @@ export class Allowances {
     this.requests.clear();
     this.unreported.clear();
     this.lone.clear();
+    this.exposed.clear();
     this.hasSplit = false;
   }
 }

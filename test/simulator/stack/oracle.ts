@@ -53,6 +53,7 @@ export class Oracle {
     if (line.includes('was not terminated')) this.fencingFailed(line);
     // The loss of a node can redirect a resource that has stopped for a move.
     if (line.includes('is no longer a peer')) this.stopped.clear();
+    if (line.includes(`operation for ${REMOTE} on`)) this.followConnection(node, line);
     this.hasGivenUp ||= line.includes('Too many failures');
     if (this.site.log.length === MAX_LOG_LINES) this.fail('the cluster is in a busy loop');
     if (/Invariant violated|internal error|did not send .* result/.test(line)) this.fail(line);
@@ -73,6 +74,11 @@ export class Oracle {
     this.allowances.witnesses.lose(name);
     if (options['no-quorum-policy'] === 'fence') this.allowances.grant(name);
     if (options['fence-remote-without-quorum'] === 'true') this.allowances.grant(REMOTE);
+  }
+
+  private followConnection(source: string, line: string): void {
+    if (line.includes('execution of migrate_to')) this.allowances.migrations.set(REMOTE, { source });
+    if (/Result of (?:migrate_from|stop)/.test(line)) this.allowances.migrations.delete(REMOTE);
   }
 
   private followFencer(line: string): void {
@@ -104,6 +110,7 @@ export class Oracle {
     if (!this.allowances.take(name))
       this.fail(this.fenced.has(name) ? `${name} was fenced twice for one fault` : `healthy ${name} was fenced`);
     if (name !== REMOTE && this.site.isServing(name)) this.allowances.nodeLost(name);
+    else this.allowances.fencerLost(name);
     this.allowances.witnesses.noteDown(name);
     this.fenced.add(name);
   }
@@ -140,13 +147,20 @@ export class Oracle {
 
   private checkAction(node: string, request: ResourceAction): void {
     const { reality, configuration } = this.site;
-    const { resource, action } = request;
+    const { resource, action, parameters } = request;
     const key = `${node} ${this.site.bootOf(node)} ${resource}`;
     const violation = this.ticket.checkAction(node, request);
     if (violation) this.fail(violation);
     this.site.remotes.get(node)?.unprobed.delete(resource);
     if (action === 'start' && this.site.isInMajority(node)) this.allowances.joined(node);
-    if (action === 'stop' && this.isHealthy(node, resource)) this.stopped.add(key);
+    const { migrations } = this.allowances;
+    const { source, target } = migrations.get(resource) ?? {};
+    // An interrupted migration to or from a remote node is stopped on both ends.
+    const isInterrupted = [source, target].some((end) => end !== undefined && this.site.remotes.has(end));
+    if (action === 'stop' && !isInterrupted && this.isHealthy(node, resource)) this.stopped.add(key);
+    if (action === 'migrate_to')
+      migrations.set(resource, { source: node, target: parameters['CRM_meta_migrate_target'] });
+    if (action === 'migrate_from' || action === 'start') migrations.delete(resource);
     if (action !== 'start') return;
     if (this.stopped.has(key) && this.isHealthy(node, resource)) this.fail(`healthy ${resource} restarts on ${node}`);
     if (!this.checksDependencies || configuration.fencing === 'none') return;
@@ -212,7 +226,9 @@ export class Oracle {
   async checkIdle(): Promise<void> {
     const { dc, timeline } = this.site;
     const isIdle = () => dc?.controller?.controller.state === 'S_IDLE' && dc.all.every(({ isRunning }) => isRunning);
-    if (!dc || !isIdle()) return;
+    const isKeptOut = ({ name }: Member) =>
+      dc?.controller?.controller.ledger.pendingFor(name).length && !this.site.isServing(name);
+    if (!dc || !isIdle() || this.site.nodelist.some(isKeptOut)) return;
     const before = this.stateChanges;
     const now = dc.system.clock.now();
     let cib: string | undefined;

@@ -194,7 +194,8 @@ export class Site {
       const disk = this.disks.get(node.id) ?? new Disk();
       if (!this.disks.has(node.id)) disk.put('/var/lib/pacemaker/cib/cib.xml', this.configuration.cib);
       this.disks.set(node.id, disk);
-      if (this.reality.revoked.has(node.name)) this.reality.clear(node.name);
+      // Unfencing would give the disk back to whatever a failed shutdown has left running.
+      if (this.configuration.fencing === 'disk') this.reality.clear(node.name);
       this.powerOn(node.name);
       machine = new Machine(node, this, disk);
       this.machines.set(node.id, machine);

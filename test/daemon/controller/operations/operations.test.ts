@@ -203,3 +203,21 @@ t.test('a failure is recorded whatever the agent says of it', async (t) => {
   );
   t.equal(reasons[0], '\ufffd[31mno');
 });
+
+t.test("a migration that an earlier controller began erases its target's history before it is recorded", async (t) => {
+  const operations = new NodeOperations({ id: '1', name: 'n1' }, 'cluster', () => NOW);
+  const request = {
+    ...{ resource: 'vm', agent: { standard: 'lsb', type: 'vm' }, action: 'migrate_to', userData: '1:2:0:term' },
+    ...{ interval: 0, timeout: 1000, startDelay: 0, parameters: { CRM_meta_migrate_target: 'n2' } },
+  };
+  const times = { ranAt: NOW, changedAt: NOW, executionTime: 0, queueTime: 0 };
+  const result = { request, call: 1, status: 'done', exitStatus: 0, exitReason: '', output: '', ...times } as const;
+  t.match(
+    operations.step({ kind: 'ended', result }).filter(({ kind }) => kind !== 'log'),
+    [
+      { kind: 'erase', xpath: /@uname='n2'.*@id='vm'/ },
+      { kind: 'migration-obsolete', resource: 'vm', target: 'n2', source: '1' },
+      { kind: 'record' },
+    ],
+  );
+});

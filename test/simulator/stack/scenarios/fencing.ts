@@ -39,6 +39,19 @@ export const FENCING: Readonly<Record<string, Scenario>> = {
       await run.recover();
     },
   },
+  'an unfencing in progress does not undo a fencing': {
+    features: { fencing: 'disk', device: { pcmk_action_limit: -1 } },
+    async play(run) {
+      const { site, faults } = run;
+      const [dc, , victim] = rolesOf(site);
+      faults.crash(victim.name);
+      await run.until('the node is fenced', () => site.reality.revoked.has(victim.name));
+      after(site, /perform 'on' action/, () => faults.fence(victim, 0, dc));
+      site.boot(victim);
+      assert.match(await logOf(run, 15_000), /Operation 'on' targeting \w+ by[\s\S]*perform 'reboot' action/);
+      await run.recover();
+    },
+  },
   'a result that comes while the fencer of the DC is down is not lost': {
     async play(run) {
       const { site, faults } = run;
