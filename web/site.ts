@@ -103,10 +103,10 @@ class Site {
     return this.sessions.find(this.cookie.in(request), this.options.clock.now());
   }
 
-  private visitorOf({ request, host }: Exchange): Visitor | undefined {
-    const user = this.loggedIn(request);
+  private visitorOf(exchange: Exchange): Visitor | undefined {
+    const user = this.loggedIn(exchange.request);
     if (user) return { user, isForwarded: false };
-    const other = userOf(request, host);
+    const other = userOf(exchange);
     return other && { user: other, isForwarded: true };
   }
 
@@ -147,8 +147,8 @@ class Site {
 
   /** What the page of pcs needs, too. */
   readonly door: Door = {
-    userOf: ({ request, host }) => {
-      const user = this.loggedIn(request);
+    userOf: ({ request, host, localUser }) => {
+      const user = this.loggedIn(request) ?? localUser;
       return user && this.options.may(user, 'read', host) ? user : undefined;
     },
     logIn: (form, exchange) => this.admit({ user: form.get('username'), password: form.get('password') }, exchange),

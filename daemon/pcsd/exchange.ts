@@ -1,4 +1,5 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
+import type { User } from './access.js';
 import type { PcsdHost } from './host.js';
 import type { LogIn } from './login.js';
 
@@ -21,6 +22,8 @@ export interface Exchange {
   readonly query: URLSearchParams;
   /** Whom it comes from: an IP address. */
   readonly address: string;
+  /** The user that the kernel reports, for a request on the Unix socket. */
+  readonly localUser?: User | undefined;
   readonly host: PcsdHost;
   readonly logIn: LogIn;
   /** @param largest bytes, if fewer than of any request @throws TooLarge */

@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { hostname } from 'node:os';
+import { isLab } from '../host/lab.js';
 import { runDaemon, type Start } from '../host/processes/lifetime.js';
 import { writeAll } from '../host/stdio.js';
 import { systemClock } from '../host/time/clock.js';
@@ -7,6 +8,7 @@ import { AREAS } from './areas.js';
 import { PCSD_CAPABILITIES } from './capabilities.js';
 import { type Certificate, selfSigned } from './certificate.js';
 import { PATHS, type PcsdHost } from './host.js';
+import { LOCAL_SOCKET, serveLocalUsers } from './local-socket.js';
 import { checkBySystem, LOGIN, runLogin } from './passwords.js';
 import { type Areas, servePcsd } from './server.js';
 import { systemHost } from './system.js';
@@ -29,11 +31,18 @@ const startWith =
   async ({ log, port }) => {
     const { env } = process;
     const host = systemHost(env, systemClock.now, log);
-    const server = servePcsd(host, checkBySystem, await certificateOf(host), { ...AREAS, ...others() });
+    const areas = { ...AREAS, ...others() };
+    const server = servePcsd(host, checkBySystem, await certificateOf(host), areas);
     server.listen(port ?? Number(env['PCSD_PORT'] || PORT), env['PCSD_BIND_ADDR'] || undefined);
     await once(server, 'listening');
+    const local = isLab(env)
+      ? undefined
+      : await serveLocalUsers(LOCAL_SOCKET, host, areas).catch((error: Error) =>
+          log('warning', `Cannot listen on ${LOCAL_SOCKET}, which Cockpit needs: ${error.message}`),
+        );
     log('notice', 'pcsd is accepting connections');
     return () => {
+      local?.close();
       server.closeAllConnections();
       server.close();
     };

@@ -1,5 +1,4 @@
 import { isUtf8 } from 'node:buffer';
-import type { IncomingMessage } from 'node:http';
 import { isAllowed, newToken, parseTokens, SUPERUSER, type User } from './access.js';
 import { type Answer, type Exchange, LARGEST_LOGIN } from './exchange.js';
 import { PATHS, type PcsdHost } from './host.js';
@@ -13,9 +12,9 @@ const UNAUTHORIZED: Answer = { status: 401, body: '{"notauthorized":"true"}' };
 const FORBIDDEN: Answer = { status: 403, body: 'Permission denied' };
 
 export async function remote(exchange: Exchange): Promise<Answer> {
-  const { request, path, query, host } = exchange;
+  const { path, query, host } = exchange;
   const isLogin = path === 'auth';
-  const user = isLogin ? undefined : userOf(request, host);
+  const user = isLogin ? undefined : userOf(exchange);
   if (!isLogin && !user) return UNAUTHORIZED;
   const form = new Map([...query, ...formOf(await exchange.body(user ? undefined : LARGEST_LOGIN))]);
   if (!user) return giveToken(exchange, form);
@@ -43,8 +42,8 @@ const formOf = (body: string): (readonly [string, string])[] =>
 
 const tokensOf = (host: PcsdHost) => parseTokens(host.read(PATHS.tokens)?.toString('utf8') ?? '[]');
 
-/** Whose token a request has. hacluster's is that of other hosts, which say who asked them. */
-export function userOf(request: IncomingMessage, host: PcsdHost): User | undefined {
+/** The owner of a request's token, or else the local user. Other hosts use hacluster's token, and name their caller. */
+export function userOf({ request, host, localUser }: Exchange): User | undefined {
   const cookies = new Map(
     (request.headers.cookie ?? '').split(';').map((cookie) => {
       const [name = '', ...value] = cookie.trim().split('=');
@@ -52,7 +51,7 @@ export function userOf(request: IncomingMessage, host: PcsdHost): User | undefin
     }),
   );
   const token = cookies.get('token');
-  const name = token ? tokensOf(host).find((entry) => entry.token === token)?.username : undefined;
+  const name = token ? tokensOf(host).find((entry) => entry.token === token)?.username : localUser?.name;
   if (name === undefined) return undefined;
   const asked = cookies.get('CIB_user');
   if (name !== SUPERUSER || !asked || asked === SUPERUSER) return { name, groups: groupsOf(name) };

@@ -1,6 +1,7 @@
 import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
 import { createServer, type Server } from 'node:https';
 import type { Socket } from 'node:net';
+import type { User } from './access.js';
 import { AREAS } from './areas.js';
 import type { Certificate } from './certificate.js';
 import type { Answer, Area } from './exchange.js';
@@ -12,6 +13,8 @@ import type { CheckPassword } from './passwords.js';
 const LARGEST = 4 * 1024 * 1024;
 const HANDSHAKE_TIMEOUT_MS = 10_000;
 export const MAX_CONNECTIONS_PER_ADDRESS = 128;
+/** Slow clients must not keep others out. */
+export const REQUEST_TIMEOUTS = { headersTimeout: 10_000, requestTimeout: 60_000 };
 const HEADERS = {
   'Content-Type': 'text/plain; charset=utf-8',
   'Cache-Control': 'no-store, no-cache',
@@ -41,8 +44,7 @@ export function servePcsd(
     { cert: certificate, key, minVersion: 'TLSv1.2', handshakeTimeout: HANDSHAKE_TIMEOUT_MS },
     answering(host, logIn, areas),
   );
-  // Who is slow must not keep others out.
-  Object.assign(server, { headersTimeout: 10_000, requestTimeout: 60_000, maxConnections: 2000 });
+  Object.assign(server, REQUEST_TIMEOUTS, { maxConnections: 2000 });
   limitPerAddress(server);
   server.on('tlsClientError', (_, socket) => socket.destroy());
   server.on('clientError', (_, socket) => socket.destroy());
@@ -64,11 +66,21 @@ function limitPerAddress(server: Server): void {
   });
 }
 
+/** Identifies a client by its connection alone. */
+type IdentifyPeer = (socket: Socket) => User | undefined;
+
+interface Service {
+  readonly host: PcsdHost;
+  readonly logIn: LogIn;
+  readonly areas: Areas;
+  readonly identify: IdentifyPeer | undefined;
+}
+
 /** Answers requests, whatever they come over. */
 export const answering =
-  (host: PcsdHost, logIn: LogIn, areas: Areas): RequestListener =>
+  (host: PcsdHost, logIn: LogIn, areas: Areas, identify?: IdentifyPeer): RequestListener =>
   (request, response) => {
-    respond(request, response, { host, logIn, areas })
+    respond(request, response, { host, logIn, areas, identify })
       .catch((error: Error): Answer => {
         if (error instanceof TooLarge) return { status: 413, body: 'Too large', headers: { Connection: 'close' } };
         host.log('error', `${request.url}: ${error.stack}`);
@@ -86,7 +98,7 @@ function send(response: ServerResponse, { status, body, headers }: Answer): void
 async function respond(
   request: IncomingMessage,
   response: ServerResponse,
-  { host, logIn, areas }: { readonly host: PcsdHost; readonly logIn: LogIn; readonly areas: Areas },
+  { host, logIn, areas, identify }: Service,
 ): Promise<Answer | undefined> {
   const [whole = '', query = ''] = (request.url ?? '').split('?');
   const [, name = '', path = ''] = /^\/([^/]*)(?:\/(.*))?$/.exec(whole) ?? [];
@@ -96,6 +108,7 @@ async function respond(
     ...{ request, response, path, host, logIn },
     query: new URLSearchParams(query),
     address: request.socket.remoteAddress ?? '',
+    localUser: identify?.(request.socket),
     body: (largest = LARGEST) => bodyOf(request, largest),
   });
 }

@@ -141,6 +141,33 @@ const STAGES: Record<string, Stage> = {
     await hosts.run('node3', 'pcs cluster enable node2');
   },
 
+  async "pcsd's socket gives each local user their own rights"(t, hosts) {
+    const run = (script: string) => hosts.run('node1', script);
+    const ask = async (uid: number, path: string, options = '', groups = '--init-groups') => {
+      const curl = `curl -s -w ' %{http_code}' --unix-socket /var/run/pcsd.socket -H 'X-Requested-With: XMLHttpRequest'`;
+      const line = `setpriv --reuid ${uid} --regid ${uid} ${groups} ${curl} ${options} localhost/${path}`;
+      return (await hosts.attempt('node1', line)).output;
+    };
+    const standby = (uid: number) =>
+      ask(uid, 'managec/web/api/v1/node-standby-unstandby', `-d '{"standby":true,"node_names":["node3"]}'`);
+    t.equal(await run('stat -c %U:%G:%a /var/run/pcsd.socket'), 'root:haclient:660\n');
+    for (const uid of [0, 5001]) t.match(await ask(uid, 'imported-cluster-list'), /"name":"web".* 200$/);
+    t.equal(await ask(5002, 'imported-cluster-list'), ' 000', 'others cannot connect');
+    t.match(await ask(5002, 'imported-cluster-list', '', '--groups haclient'), / 401$/, 'a former member');
+    t.match(await ask(5001, 'remote/check_auth', '-b token=wrong'), / 401$/);
+    t.match(await ask(5001, 'remote/set_certs', '-b CIB_user=hacluster -d x'), / 403$/, 'a member is not hacluster');
+    const readOnly = { permissions: { local_cluster: [{ type: 'user', name: 'member', allow: ['read'] }] } };
+    await hosts.write('node1', '/var/lib/pcsd/pcs_settings.conf', JSON.stringify(readOnly));
+    t.match(await standby(5001), '"status":"not_authorized"');
+    await run('rm /var/lib/pcsd/pcs_settings.conf; crm_attribute -n enable-acl -v true');
+    t.match(await standby(5001), '"status":"error"', 'ACLs apply');
+    t.notMatch(await run('crm_mon -1'), 'standby');
+    t.match(await standby(0), '"status":"success"');
+    await hosts.until('node1', 'crm_mon -1', /node3: standby/);
+    await run('systemctl kill -s KILL pcsd; systemctl restart pcsd');
+    await hosts.until('node1', 'curl -sf --unix-socket /var/run/pcsd.socket localhost/remote/check_auth');
+  },
+
   async 'removing the package keeps the CIB'(t, hosts) {
     await hosts.run('node1', 'crm_attribute -n site -v kept');
     await followManual(hosts, 'install', 'Remove');

@@ -7,17 +7,20 @@ import { acceptAt, answers, type Listener, type SocketConnection } from './socke
 /** Bytes that `sockaddr_un` has for a path. */
 const LONGEST_PATH = 107;
 
+/** Accept clients on a Unix socket; see `bindSocket`. */
+export const listen = (
+  path: string,
+  mode: number,
+  accept: (connection: SocketConnection) => void,
+  credentialsOf: ReadCredentials = () => undefined,
+): Promise<Listener> => bindSocket(path, mode, () => acceptAt(path, accept, credentialsOf));
+
 /**
  * Listen on a Unix socket that has this mode from its first moment. A socket that was left behind
  * is replaced; one that somebody answers on is an error `EADDRINUSE`,
  * a path that is too long `ENAMETOOLONG`.
  */
-export async function listen(
-  path: string,
-  mode: number,
-  accept: (connection: SocketConnection) => void,
-  credentialsOf: ReadCredentials = () => undefined,
-): Promise<Listener> {
+export async function bindSocket(path: string, mode: number, bind: () => Promise<Listener>): Promise<Listener> {
   if (Buffer.byteLength(path) > LONGEST_PATH) {
     // The system would cut it off, silently.
     throw Object.assign(new Error(`socket path ${path} is too long`), { code: 'ENAMETOOLONG' });
@@ -32,7 +35,7 @@ export async function listen(
   const before = process.umask(0o777 & ~mode);
   let listener: Listener;
   try {
-    listener = await acceptAt(path, accept, credentialsOf);
+    listener = await bind();
   } finally {
     process.umask(before);
   }

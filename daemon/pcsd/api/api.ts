@@ -12,8 +12,7 @@ const answer = (status: number, value: unknown): Answer => ({
   ...{ status, body: JSON.stringify(value), headers: { 'Content-Type': 'application/json' } },
 });
 
-export const api = (exchange: Exchange): Promise<Answer> =>
-  answerApi(exchange, exchange.path, userOf(exchange.request, exchange.host));
+export const api = (exchange: Exchange): Promise<Answer> => answerApi(exchange, exchange.path, userOf(exchange));
 
 /** @param path `v1/acl-create-role/v1`; what comes before it is the caller's */
 export async function answerApi(exchange: Exchange, path: string, user: User | undefined): Promise<Answer> {

@@ -1,0 +1,49 @@
+/** pcsd's Unix socket, which Cockpit uses: plain HTTP, on which the kernel identifies the user. */
+import { once } from 'node:events';
+import { lchownSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { Socket } from 'node:net';
+import { type Accounts, systemAccounts } from '../host/accounts.js';
+import { loadCredentials } from '../host/net/credentials.js';
+import type { Listener } from '../host/net/socket-listener.js';
+import { bindSocket } from '../host/net/sockets.js';
+import { ADMINISTRATORS, SUPERUSER, type User } from './access.js';
+import type { PcsdHost } from './host.js';
+import type { LogIn } from './login.js';
+import { type Areas, answering, MAX_CONNECTIONS_PER_ADDRESS, REQUEST_TIMEOUTS } from './server.js';
+
+export const LOCAL_SOCKET = '/run/pcsd.socket';
+
+/** A local client needs no password, and would bypass the port's limit on guesses. */
+const refuseLogin: LogIn = async () => ({ kind: 'refused' });
+
+/** root acts as hacluster. The group is checked again, because a process keeps a group that its user has lost. */
+export function administratorOf(uid: number, accounts: Accounts): User | undefined {
+  const account = uid === 0 ? accounts.byName(SUPERUSER) : accounts.byUid(uid);
+  const groups = account ? accounts.groupsOf(account) : [];
+  return account && groups.includes(ADMINISTRATORS) ? { name: account.name, groups } : undefined;
+}
+
+/** Only root and the members of haclient can connect. @throws the system's error */
+export async function serveLocalUsers(path: string, host: PcsdHost, areas: Areas): Promise<Listener> {
+  const group = systemAccounts().groupByName(ADMINISTRATORS);
+  if (!group) throw new Error(`the group ${ADMINISTRATORS} does not exist`);
+  const credentialsOf = await loadCredentials();
+  const identify = (socket: Socket): User | undefined => {
+    const peer = credentialsOf(socket);
+    return peer && administratorOf(peer.uid, systemAccounts());
+  };
+  const server = createServer(answering(host, refuseLogin, areas, identify));
+  Object.assign(server, REQUEST_TIMEOUTS, { maxConnections: MAX_CONNECTIONS_PER_ADDRESS });
+  await bindSocket(path, 0o660, async () => {
+    await once(server.listen(path), 'listening');
+    return server;
+  });
+  lchownSync(path, 0, group.gid);
+  return {
+    close() {
+      server.closeAllConnections();
+      server.close();
+    },
+  };
+}
