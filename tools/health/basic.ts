@@ -1,15 +1,19 @@
 /** The basic checks: services, disk space, corosync.conf and the validity of the CIB. They need no running cluster. */
 import { createHash } from 'node:crypto';
 import { servicesBy } from '../../daemon/host/processes/services.js';
+import { installPrefix } from '../../daemon/host/processes/subdaemon.js';
 import type { SetupContext } from '../setup/context.js';
 import { configurationFile } from '../setup/corosync/file.js';
 import { commitWarning } from '../setup/memory.js';
+import { redirectionWarning } from '../setup/migration/redirect.js';
 import { onEach } from '../setup/remote/fanout.js';
 import type { Host } from '../setup/remote/runner.js';
 import type { HealthFinding } from './codes.js';
 import type { BasicFacts, NodeFacts } from './facts.js';
 
 const FULL_PERCENT = 90;
+
+const isBesidePacemaker = (): boolean => (installPrefix() ?? '/usr') !== '/usr';
 
 /** @param facts nodes that have reported are contacted again only to fix something */
 export async function basicChecks(
@@ -59,6 +63,8 @@ export async function basicFacts(context: SetupContext, host: Host, node: string
   });
   const shortage = await commitWarning(runner, host);
   if (shortage) checks.push({ node, check: 'memory', state: 'warning', text: shortage });
+  const overwritten = isBesidePacemaker() && (await redirectionWarning(runner, host, '/usr/sbin'));
+  if (overwritten) checks.push({ node, check: 'commands', state: 'warning', text: overwritten });
   const content = await runner.read(host, configurationFile(context.env));
   return { checks, digest: content && createHash('sha1').update(content).digest('hex') };
 }

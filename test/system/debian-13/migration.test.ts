@@ -57,6 +57,13 @@ const STAGES: Record<string, Stage> = {
     t.match(await hosts.until('node1', 'crm_resource --wait; crm_mon -1', /Promoted: /), /version 3\.0\./);
   },
   'metronome takes over': migrates('', /metronome/),
+  async 'the health check reports a redirection that an rpm update has overwritten'(t, hosts) {
+    const health = async () => (await hosts.attempt('node1', `${OUR_CRM} cluster health`)).output;
+    await hosts.run('node2', 'cp --remove-destination /usr/sbin/crm_node{.displaced,}');
+    t.match(await health(), /node2.*has replaced crm_node in \/usr\/sbin/);
+    t.match((await hosts.attempt('node1', `${OUR_CRM} cluster migrate -y`)).output, 'already running');
+    t.notMatch(await health(), 'has replaced');
+  },
   'Pacemaker takes over again': migrates('--back', /DC: node\d \(version 3\.0\.\d+-(?!metronome)/),
 };
 

@@ -1,4 +1,5 @@
 import { must, type Setup } from '../bootstrap/setup.js';
+import type { Host, Runner } from '../remote/runner.js';
 
 /**
  * Hooks of DRBD and SAP HANA call commands by a fixed path. These functions make the commands of the stack that
@@ -24,6 +25,20 @@ for saved in *.displaced; do
   divert --remove "\${saved%.*}"
   if [ -L "\${saved%.*}" ] || [ ! -e "\${saved%.*}" ]; then mv "$saved" "\${saved%.*}"; else rm "$saved"; fi
 done`;
+
+const LIST_OVERWRITTEN = `cd "$0" && for saved in *.displaced; do
+  [ ! -e "$saved" ] || [ -L "\${saved%.*}" ] || [ ! -e "\${saved%.*}" ] || echo "\${saved%.*}"
+done`;
+
+/** @returns a warning if a package update has replaced redirections with Pacemaker's commands */
+export async function redirectionWarning(runner: Runner, host: Host, directory: string): Promise<string | undefined> {
+  const names = (await runner.run(host, ['sh', '-c', LIST_OVERWRITTEN, directory])).stdout.split('\n').filter(Boolean);
+  if (names.length === 0) return undefined;
+  return (
+    `a package update has replaced ${names.join(', ')} in ${directory} with commands that cannot reach the cluster: ` +
+    'run `crm cluster migrate` again to redirect them'
+  );
+}
 
 export const redirectCommands = (setup: Setup, node: string, from: string, to: string): Promise<string> =>
   must(setup, node, ['sh', '-c', REDIRECT, from, to]);

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
 import type { Setup } from '../../../../tools/setup/bootstrap/setup.js';
-import { redirectCommands, restoreCommands } from '../../../../tools/setup/migration/redirect.js';
+import { redirectCommands, redirectionWarning, restoreCommands } from '../../../../tools/setup/migration/redirect.js';
 
 t.test('going back keeps a command that an rpm update has replaced', async (t) => {
   const directory = t.testdir({ theirs: { crm_mon: 'old', cibadmin: 'old' }, ours: {}, bin: {} });
@@ -21,8 +21,10 @@ t.test('going back keeps a command that an rpm update has replaced', async (t) =
 
   await redirectCommands(setup, 'node', theirs, ours);
   t.has(commands(), ['cibadmin: ours', 'cibadmin.displaced: old', 'crm_mon: ours']);
+  t.equal(await redirectionWarning(setup.runner, 'node', theirs), undefined);
   rmSync(join(theirs, 'crm_mon'));
   writeFileSync(join(theirs, 'crm_mon'), 'updated');
+  t.match(await redirectionWarning(setup.runner, 'node', theirs), `replaced crm_mon in ${theirs} `);
   await restoreCommands(setup, 'node', theirs);
   t.same(commands(), ['cibadmin: old', 'crm_mon: updated']);
 });
