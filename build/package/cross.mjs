@@ -7,8 +7,8 @@ import { at, findBun } from '../bootstrap.mjs';
 import { compileExecutable } from '../compile.mjs';
 
 const TARGETS = {
-  x64: { bun: '@oven/bun-linux-x64', machine: 'x86_64' },
-  arm64: { bun: '@oven/bun-linux-aarch64', machine: 'aarch64' },
+  x64: { bun: '@oven/bun-linux-x64', machine: 'x86_64', pageSizes: [4096] },
+  arm64: { bun: '@oven/bun-linux-aarch64', machine: 'aarch64', pageSizes: [4096, 65536] },
 };
 export const ARCHITECTURES = Object.keys(TARGETS);
 
@@ -33,7 +33,7 @@ function fetchLocked(name) {
 
 /** The scheduler must calculate the same transition under emulation as the native executable does. */
 function smokeTest(native, { arch, executable }) {
-  const { machine } = TARGETS[arch];
+  const { machine, pageSizes } = TARGETS[arch];
   const [emulator, libraries] = [`qemu-${machine}`, `/usr/${machine}-linux-gnu`];
   if (spawnSync(emulator, ['--version']).error || !existsSync(libraries)) {
     console.error(`Skipping the ${arch} smoke test: it needs ${emulator} and the C library in ${libraries}`);
@@ -43,11 +43,14 @@ function smokeTest(native, { arch, executable }) {
     ['--version'],
     ['crm_simulate', '--simulate', '--xml-file', at('build', 'examples', 'lab.xml')],
   ]) {
-    const emulated = execFileSync(emulator, ['-L', libraries, executable, ...args]);
-    if (!emulated.equals(execFileSync(native.executable, args)))
-      throw new Error(`${args[0]} output differs on ${arch}:\n${emulated}`);
+    const expected = execFileSync(native.executable, args);
+    for (const pageSize of pageSizes) {
+      const emulated = execFileSync(emulator, ['-p', String(pageSize), '-L', libraries, executable, ...args]);
+      if (!emulated.equals(expected))
+        throw new Error(`${args[0]} output differs on ${arch} with pages of ${pageSize} bytes:\n${emulated}`);
+    }
   }
-  console.error(`The ${arch} smoke test passed under ${emulator}`);
+  console.error(`The ${arch} smoke test passed under ${emulator}, with pages of ${pageSizes.join(' and ')} bytes`);
 }
 
 /** @returns the same build for `arch`, with its executable in `scratch` */

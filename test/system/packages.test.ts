@@ -15,7 +15,7 @@ t.test('the debs of both architectures pass lintian, and arm64 runs under emulat
   t.teardown(() => rmSync(output, { recursive: true }));
   const args = ['build/package/main.mjs', '--format', 'deb', '--fast', '--from', 'dist', '--output', output];
   const built = spawnSync(process.execPath, args, { cwd: ROOT, encoding: 'utf8' });
-  t.match(built, { status: 0, stdout: /amd64\.deb\n.*arm64\.deb\n/, stderr: /smoke test passed/ });
+  t.match(built, { status: 0, stdout: /amd64\.deb\n.*arm64\.deb\n/, stderr: /smoke test passed.* 65536 bytes/ });
   // These follow from --fast
   const uncompressed = 'uses-no-compression-for-control-tarball,uses-no-compression-for-data-tarball';
   const options = ['--fail-on', 'error', '--suppress-tags', uncompressed];
