@@ -29,6 +29,8 @@ export const UNITS = 'lib/systemd/system';
 const OCF = '/usr/lib/ocf/resource.d';
 /** Commands for labs and tests, and those whose names belong to other packages. `metronome NAME` runs them. */
 const PRIVATE_COMMAND = /^(?:corosync|ipvsadm|fence_lab|cts-exec-helper)/;
+/** The programs that the units start. */
+const SERVICES = ['ldirectord', 'pacemaker-remoted', 'pacemakerd', 'pcsd'];
 
 /** DLM's package has files of the same names. */
 export const DLM_FILES = ['sbin/dlm_stonith', 'share/man/man8/dlm_stonith.8.gz'];
@@ -70,16 +72,25 @@ const compiledProgram = ({ executable, koffi, arch }) => [
   { path: `${LIBRARY}/koffi/linux_${arch}/koffi.node`, source: koffi, mode: 0o644 },
 ];
 
-/** Labs use the library's `bin`, agents its `sbin`. */
-const commandLinks = (name) => [
+/** Labs and the launcher use the library's `bin`, agents its `sbin`. */
+const commandLinks = (name, target) => [
   { path: `${LIBRARY}/bin/${name}`, link: '../metronome' },
   ...(PRIVATE_COMMAND.test(name)
     ? []
     : [
-        { path: `${LIBRARY}/sbin/${name}`, link: '../metronome' },
-        { path: `sbin/${name}`, link: `../${LIBRARY}/metronome` },
+        { path: `${LIBRARY}/sbin/${name}`, link: `../${target}` },
+        { path: `sbin/${name}`, link: `../${LIBRARY}/${target}` },
       ]),
 ];
+
+/** For SELinux, services start through a script: it can have its own label, and all processes still share one file. */
+function commands(build, { hasSelinuxLabels = true }) {
+  if (!hasSelinuxLabels) return build.commands.flatMap((name) => commandLinks(name, 'metronome'));
+  return [
+    { path: `${LIBRARY}/start-daemon`, content: template('start-daemon'), mode: 0o755 },
+    ...build.commands.flatMap((name) => commandLinks(name, SERVICES.includes(name) ? 'start-daemon' : 'metronome')),
+  ];
+}
 
 /** Hawk runs these in Pacemaker's daemon directory for their metadata. Not for the tarball, which may be beside it. */
 export const daemonLinks = (directory) =>
@@ -126,7 +137,7 @@ function configuration({ settingsDirectory = '/etc/default', pam = { auth: 'logi
 export const contents = (build, conventions) => [
   ...(build.executable ? compiledProgram(build) : programOnNode(build)),
   { path: `${LIBRARY}/build-id`, content: `${build.id}\n` },
-  ...build.commands.flatMap(commandLinks),
+  ...commands(build, conventions),
   ...manualsAndCompletions(build, conventions),
   ...units(conventions),
   ...agents(conventions),

@@ -28,6 +28,8 @@ const ARCHITECTURES = { x64: 'amd64', arm64: 'arm64' };
 const MAINTAINER = `${process.env.DEBFULLNAME ?? 'The metronome contributors'} <${process.env.DEBEMAIL ?? 'metronome@example.org'}>`;
 
 const CONVENTIONS = {
+  // Debian's policy lacks the types of the labels
+  hasSelinuxLabels: false,
   zshDirectory: 'vendor-completions',
   pam: { auth: 'common-auth', account: 'common-account' },
   // In pacemaker-resource-agents

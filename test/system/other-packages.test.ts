@@ -22,6 +22,11 @@ const STAGES: Record<string, Stage> = {
       t.match(await hosts.attempt('node2', onOldCpu), { status: 1, output: /needs an x86-64-v2 CPU/ });
     }
     await run(`${INSTALL_RPM}; crm cluster init -y`);
+    const launcher = 'cat /proc/$(systemctl show --value -p MainPID pacemaker)/comm';
+    t.equal(
+      await run(`readlink -f /usr/sbin/pacemakerd; ${launcher}`),
+      '/usr/lib/metronome/start-daemon\npacemakerd\n',
+    );
     await run(
       `crm configure primitive net ocf:pacemaker:ping host_list='${GATEWAY} node1 node9' multiplier=7 attempts=1 dampen=0`,
     );

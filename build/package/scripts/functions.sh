@@ -72,6 +72,38 @@ prune_builds() {
     done
 }
 
+# Also true while SELinux is disabled: the labels are then ready for the relabelling that enables it.
+uses_selinux() {
+    [ -f /etc/selinux/config ] && command -v semodule >/dev/null
+}
+
+selinux_module() {
+    echo "metronome$prefix" | tr -c 'A-Za-z0-9\n' _
+}
+
+# File contexts only, in CIL: the types and rules are those that the distribution's policy has for Pacemaker.
+# The policy may look up /usr/local/lib as /usr/lib, and /run as /var/run or the reverse.
+selinux_contexts() {
+    context() { printf '(filecon "%s" %s (system_u object_r %s ((s0) (s0))))\n' "$@"; }
+    for root in $(printf '%s\n' /usr "$prefix" | sed 's/[.+]/[&]/g; s,$,/lib,' | sort -u); do
+        context "$root/metronome(-builds)?(/.*)?" any lib_t
+        context "$root/metronome(-builds/[^/]+)?/metronome" file bin_t
+        context "$root/metronome(-builds/[^/]+)?/start-daemon" file cluster_exec_t
+    done
+    context '/run/metronome(/.*)?' any cluster_var_run_t
+    context '/var/run/metronome(/.*)?' any cluster_var_run_t
+}
+
+label_files() {
+    [ -f "$prefix/lib/metronome/start-daemon" ] && uses_selinux || return 0
+    scratch=$(mktemp -d)
+    selinux_contexts >"$scratch/$(selinux_module).cil"
+    semodule -i "$scratch"/*.cil &&
+        restorecon -Ri "$prefix"/lib/metronome* /var/lib/pacemaker /var/lib/pcsd /var/log/pacemaker /var/log/cluster ||
+        echo "Could not set metronome's SELinux labels: its daemons may not start in enforcing mode." >&2
+    rm -r "$scratch"
+}
+
 service_manager() {
     [ ! -d /run/systemd/system ] || systemctl "$@"
 }
@@ -96,6 +128,7 @@ after_install() {
     create_directories
     retain_build
     prune_builds
+    label_files
     service_manager daemon-reload || true
 }
 
@@ -105,6 +138,7 @@ before_removal() {
 
 after_removal() {
     rm -rf "$prefix/lib/metronome-builds" "$prefix/lib/metronome"
+    ! uses_selinux || semodule -r "$(selinux_module)" 2>/dev/null || true
     for unit in pacemaker pcsd; do
         pin=/etc/systemd/system/$unit.service.d/stack.conf
         if grep -qsF "=$prefix/lib/metronome" "$pin"; then rm "$pin"; fi
