@@ -27,6 +27,21 @@ const ARCHITECTURES = { x64: 'x86_64', arm64: 'aarch64' };
 const escaped = (script) => script.replaceAll('%', '%%');
 const scriptlet = (body) => escaped(shellScript(`prefix=/usr\n${body}`));
 
+const ZYPPER_LOCKS = '/etc/zypp/locks';
+const BELOW_ALIASES = `version: < ${EPOCH}:0`;
+/** The file has a paragraph for each lock. */
+const UNLOCK = `[ ! -f ${ZYPPER_LOCKS} ] || sed -i '/./{H;$!d};x;/${BELOW_ALIASES}/d' ${ZYPPER_LOCKS}`;
+/** Without this, `zypper dist-upgrade` replaces metronome. `zypper addlock` cannot run during an installation. */
+const LOCK = `${UNLOCK}
+[ ! -d ${dirname(ZYPPER_LOCKS)} ] || cat >>${ZYPPER_LOCKS} <<END
+
+type: package
+${BELOW_ALIASES}
+match_type: exact
+${RPM_ALIASES.map(({ name }) => `solvable_name: ${name}`).join('\n')}
+
+END`;
+
 const installSection = (root) => `%install
 mkdir -p "%{buildroot}"
 cp -al "${root}/." "%{buildroot}"`;
@@ -49,11 +64,12 @@ Release: 1
 Summary: ${SUMMARY}
 License: GPL-2.0-or-later
 AutoReqProv: no
-Requires: corosync >= 3.0, glibc >= 2.28, libstdc++.so.6()(64bit), pam, bzip2, findutils, tar, resource-agents
+Requires: corosync >= 3.0, glibc >= 2.28, libstdc++.so.6()(64bit), pam, bzip2, findutils, psmisc, tar, resource-agents
 Requires: (iproute or iproute2)
 Requires(pre): coreutils, grep
-Requires(post): /usr/sbin/useradd, /usr/sbin/groupadd
-Recommends: logrotate, openssh-clients, openssh-server
+Requires(post): /usr/sbin/useradd, /usr/sbin/groupadd, sed, (policycoreutils if selinux-policy)
+OrderWithRequires(post): selinux-policy-targeted
+Recommends: libknet1-plugins-all, logrotate, openssh-clients, openssh-server
 Provides: ${RPM_ALIASES.map(({ name, version }) => `${name} = ${version}`).join(', ')}
 Provides: pcmk-cluster-manager = 3.0.2, pacemaker-ticket-support = 2.0
 Conflicts: ${RPM_ALIASES.map(({ name }) => `${name} < ${EPOCH}:0`).join(', ')}
@@ -66,11 +82,11 @@ ${installSection(root)}
 %pre
 ${scriptlet('before_install')}
 %post
-${scriptlet('after_install')}
+${scriptlet(`after_install\n${LOCK}`)}
 %preun
 ${scriptlet('[ "$1" != 0 ] || before_removal')}
 %postun
-${scriptlet('[ "$1" != 0 ] || after_removal')}
+${scriptlet(`[ "$1" = 0 ] || exit 0\nafter_removal\n${UNLOCK}`)}
 %files
 %defattr(-,root,root,-)
 ${fileList(entries)}

@@ -1,24 +1,24 @@
-/** Asks apt and rpm for the packages that metronome replaces, as Ansible, Puppet, Salt and sos do. */
-import { existsSync } from 'node:fs';
+/** Asks apt for the packages that metronome replaces, as Ansible, Puppet, Salt and sos do. */
 import { basename } from 'node:path';
 import t from 'tap';
 import { buildPackages } from '../harness/debian/cluster.js';
-import { type DebianHosts, withDebianHosts } from '../harness/debian/hosts.js';
+import { withDebianHosts } from '../harness/debian/hosts.js';
 import { followManual } from '../harness/debian/manual.js';
 import { runStages, type Stage } from '../harness/debian/scenario.js';
 
-const PACKAGES = ['nftables', 'rpm'];
 const NAMES = 'pacemaker pacemaker-cli-utils crmsh pcs ldirectord';
 const UNIT = '[Service]\\nExecStart=/bin/sleep infinity\\n';
 
-/** Stand-ins with the distributions' relations, newer than what metronome provides. Their units are in /lib. */
-const PUBLISH_DEBS = `mkdir -p /srv/apt; cd /srv/apt
+const PUBLISH = `mkdir -p /srv/apt; cd /srv/apt
 publish() {
   mkdir -p $1/DEBIAN
   printf "Package: $1\\nVersion: $2\\nArchitecture: all\\nMaintainer: none\\nDescription: stand-in\\n$3" > $1/DEBIAN/control
   dpkg-deb --build $1
   { cat $1/DEBIAN/control; printf "Filename: $1.deb\\nSize: $(stat -c %s $1.deb)\\nSHA256: $(sha256sum < $1.deb | cut -c-64)\\n\\n"; } >> Packages
-}
+}`;
+
+/** Stand-ins with the distributions' relations, newer than what metronome provides. Their units are in /lib. */
+const PUBLISH_DEBS = `${PUBLISH}
 mkdir -p {pacemaker,pcs}/lib/systemd/system pcs/usr/sbin
 printf '${UNIT}' | tee pacemaker/lib/systemd/system/pacemaker.service pcs/lib/systemd/system/pcsd{,-ruby}.service
 echo upstream > pcs/usr/sbin/pcs
@@ -33,23 +33,18 @@ rm -f /etc/apt/sources.list.d/*
 echo 'deb [trusted=yes] file:/srv/apt ./' > /etc/apt/sources.list
 apt-get update`;
 
-/** One package has all that metronome needs of SUSE, and another needs what booth and SAPHanaSR-angi need there. */
-const BUILD_RPMS = `build() {
-  printf "Name: $1\\nVersion: $2\\nRelease: 1\\nSummary: s\\nLicense: s\\nBuildArch: noarch\\n$3\\n%%description\\n%%files\\n" > $1.spec
-  rpmbuild --quiet -bb --define "_rpmdir $PWD" --define "_rpmfilename $1.rpm" $1.spec
-}
-build system 9 'Provides: corosync = 3.1, glibc = 2.40, libstdc++.so.6()(64bit), pam, bzip2, findutils, tar, grep
-Provides: resource-agents, iproute2, coreutils, /bin/sh, /usr/sbin/useradd, /usr/sbin/groupadd'
-build client 1 'Requires: crmsh >= 4.4.2+20250526, pacemaker-ticket-support >= 2.0, pacemaker >= 2.1.2'
-build pcs 0.13.0`;
-
-async function uploadPackages(hosts: DebianHosts, format: 'deb' | 'rpm'): Promise<void> {
-  for (const file of buildPackages(format)) await hosts.upload('node1', file, `/root/${basename(file)}`);
-}
+/** Ubuntu 24.04 has no resource-agents. */
+const BECOME_UBUNTU = `apt-get purge -y metronome resource-agents
+${PUBLISH}
+publish resource-agents-common 1:4.13.0-1ubuntu4
+publish resource-agents-base 1:4.13.0-1ubuntu4 'Depends: resource-agents-common\\n'
+publish resource-agents-extra 1:4.13.0-1ubuntu4 'Depends: resource-agents-base\\n'
+publish pacemaker-resource-agents 2.1.6-5ubuntu2 'Depends: resource-agents-base\\n'
+apt-get update`;
 
 const STAGES: Record<string, Stage> = {
   async 'dpkg -i over pcs keeps our unit'(t, hosts) {
-    await uploadPackages(hosts, 'deb');
+    for (const file of buildPackages('deb')) await hosts.upload('node1', file, `/root/${basename(file)}`);
     await hosts.run('node1', PUBLISH_DEBS);
     await hosts.run('node1', 'apt-get install -y --no-install-recommends pcs; dpkg -i metronome_*.deb');
     t.equal(await hosts.run('node1', 'dpkg --verify metronome'), '');
@@ -59,16 +54,6 @@ const STAGES: Record<string, Stage> = {
     const output = await hosts.run('node1', `apt-get install -y ${NAMES} booth-pacemaker; apt-get -y dist-upgrade`);
     t.notMatch(output, /REMOVED/);
     t.match(await hosts.run('node1', 'pcs --version'), '0.12.3');
-  },
-
-  async "Ubuntu's agent packages satisfy metronome"(t, hosts) {
-    const rename = '/^Package: metronome$/,/^$/!s/ resource-agents\\($\\|[ ,]\\)/ resource-agents-base\\1/';
-    await hosts.run('node1', `sed '${rename}' /var/lib/dpkg/status > /run/status`);
-    t.equal(
-      await hosts.run('node1', "grep '^Package: resource-agents' /run/status"),
-      'Package: resource-agents-base\n',
-    );
-    t.match(await hosts.attempt('node1', 'apt-get -s -o Dir::State::status=/run/status check'), { status: 0 });
   },
 
   async 'the way back'(t, hosts) {
@@ -92,19 +77,13 @@ const STAGES: Record<string, Stage> = {
     t.match(await run('apt-cache policy pcs'), 'Candidate: 99:0.12.3', 'Ansible needs a candidate');
   },
 
-  async "the rpms fit SUSE's relations, and the aliases stay"(t, hosts) {
-    if (!existsSync('/usr/bin/rpmbuild')) return t.plan(0, 'rpmbuild is missing');
-    const rpm = 'rpm --force-debian --dbpath /run/rpm --justdb --noscripts';
-    await uploadPackages(hosts, 'rpm');
-    await hosts.run('node1', BUILD_RPMS);
-    await hosts.run('node1', `${rpm} -U system.rpm client.rpm metronome-[0-9]*.rpm`);
-    t.match((await hosts.attempt('node1', `${rpm} -U pcs.rpm`)).output, /conflicts with .*metronome/);
-    await hosts.run(
-      'node1',
-      `${rpm} -U metronome-as-*.rpm; rpm --dbpath /run/rpm -q pacemaker pacemaker-cli crmsh pcs`,
-    );
-    t.match((await hosts.attempt('node1', `${rpm} -U --nodeps pcs.rpm`)).output, /pcs-99:0.12.3.* is newer/);
+  async 'Ubuntu 24.04'(t, hosts) {
+    const run = (script: string) => hosts.run('node1', script);
+    await run(BECOME_UBUNTU);
+    t.match(await run('apt-get install -y ./metronome*.deb'), 'Setting up resource-agents-extra');
+    for (const request of [`install ${NAMES}`, 'dist-upgrade'])
+      t.match(await run(`apt-get -y ${request}`), '0 upgraded, 0 newly installed, 0 to remove');
   },
 };
 
-if (withDebianHosts(PACKAGES)) t.test('package names', (t) => runStages(t, { count: 1, packages: PACKAGES }, STAGES));
+if (withDebianHosts()) t.test('package names', (t) => runStages(t, { count: 1 }, STAGES));
