@@ -18,7 +18,7 @@ export const LOCAL_SOCKET = '/run/pcsd.socket';
 const refuseLogin: LogIn = async () => ({ kind: 'refused' });
 
 /** root acts as hacluster. The group is checked again, because a process keeps a group that its user has lost. */
-export function administratorOf(uid: number, accounts: Accounts): User | undefined {
+function administratorOf(uid: number, accounts: Accounts): User | undefined {
   const account = uid === 0 ? accounts.byName(SUPERUSER) : accounts.byUid(uid);
   const groups = account ? accounts.groupsOf(account) : [];
   return account && groups.includes(ADMINISTRATORS) ? { name: account.name, groups } : undefined;
