@@ -288,6 +288,22 @@ export const BREAKS: readonly Break[] = [
     to: 'if (false)',
   },
   {
+    name: 'a remote node is connected while it is being fenced',
+    story: 'stack',
+    scenario: 'a remote node is not connected while its fencing is pending',
+    file: `${CONTROLLER}/dc/dc.js`,
+    from: '|| this.fencing.keepsOut(action)',
+    to: '',
+  },
+  {
+    name: 'a failed migration expires before its recovery',
+    story: 'stack',
+    scenario: "a failed migration is recovered although the source's clock is behind by more than failure-timeout",
+    file: 'cib/cluster/history/expiry.js',
+    from: "|| task.startsWith('migrate_')",
+    to: '',
+  },
+  {
     name: 'the results that a fencer has missed are lost',
     story: 'stack',
     scenario: 'a result that comes while the fencer of the DC is down is not lost',

@@ -35,7 +35,7 @@ export function checkExpiry(operation: HistoryOperation): boolean {
     expired =
       epoch(resource.cluster) >= changed + timeout &&
       !waitsForFencing(operation, isLastFailure) &&
-      !awaitsReconnection(operation);
+      !awaitsRecovery(operation);
     unexpiredFailures = countUnexpired(operation, timeout);
     if (isLastFailure && unexpiredFailures === 0) recheckAtExpiry(operation, changed + timeout);
   }
@@ -66,11 +66,13 @@ function recheckAtExpiry({ resource: { cluster }, probe, exit }: HistoryOperatio
 }
 
 /**
- * A lost connection does not recover by itself. If its failure expired before its restart, the node would look online,
- * and every action there would fail. Pacemaker lets it expire, so a CIB that names no DC term keeps that result.
+ * Two failures must not expire before their recovery. After a lost connection, the node would look online, and every
+ * action there would fail. A failed migration has no fail count, so with a clock that is behind it would expire at
+ * once, and be repeated for ever. Pacemaker lets both expire, so a CIB that names no DC term keeps that result.
  */
-function awaitsReconnection({ resource, xml, intervalMs }: HistoryOperation): boolean {
-  if (!resource.isRemoteConnection || intervalMs === 0 || currentTerm(resource.cluster) === undefined) return false;
+function awaitsRecovery({ resource, xml, task, intervalMs }: HistoryOperation): boolean {
+  const isMeant = (resource.isRemoteConnection && intervalMs > 0) || task.startsWith('migrate_');
+  if (!isMeant || currentTerm(resource.cluster) === undefined) return false;
   const callOf = (entry: Element): number => int(entry.get('call-id'), -1);
   return !xml.parent?.elements('lrm_rsc_op').some((entry) => callOf(entry) > callOf(xml));
 }

@@ -56,10 +56,8 @@ export class Dc {
       host,
       term,
       (action, completion) => this.fencingEnded(action, completion),
-      (id) => {
-        this.integration.nodeFenced(id);
-        this.recalculate('Node fenced');
-      },
+      (id) => this.integration.nodeFenced(id),
+      (reason) => this.recalculate(reason),
     );
     const isBeingFenced = ({ name }: { readonly name: string }) =>
       this.fencing.targets(name) || host.ledger.pendingFor(name).length > 0;
@@ -326,7 +324,8 @@ export class Dc {
       this.dispatcher.setMaintenance(action);
     } else if (task === 'do_shutdown' && node?.id === String(self.id)) execution.requestCompletion('shutdown');
     else {
-      const outcome = this.refusals.blocks(action) ? 'failed' : this.dispatcher.begin(action, this.keyOf(action));
+      const isBlocked = this.refusals.blocks(action) || this.fencing.keepsOut(action);
+      const outcome = isBlocked ? 'failed' : this.dispatcher.begin(action, this.keyOf(action));
       if (outcome !== 'sent') execution.confirm(action.id, outcome === 'succeeded');
       // The node's join or loss, or the holder's release, starts the next transition; one now would only repeat the action.
       if (outcome === 'failed') this.recalculate('Action failed', '', 'wait');

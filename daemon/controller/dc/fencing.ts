@@ -1,4 +1,5 @@
 import { CibError } from '../../../cib/result/error.js';
+import { isRemoteNode } from '../../clients/executor/executor.js';
 import type { FencingAction, FencingRequest } from '../../clients/fencer/fencer.js';
 import { isSameName } from '../../clients/membership/registry.js';
 import { invariant } from '../../host/invariant.js';
@@ -30,6 +31,8 @@ export class FencingRequests {
   private lastId = 0;
   /** Consecutive failures, by target. */
   private readonly failures = new Map<string, number>();
+  /** Remote nodes that were not connected because they are being fenced. */
+  private readonly keptOut = new Set<string>();
   /** When each node was last fenced in this term. */
   private readonly fencedAt = new Map<string, number>();
 
@@ -42,6 +45,7 @@ export class FencingRequests {
     private readonly term: string,
     private readonly ended: (action: FencingOrder, completion: CompletionAction) => void,
     private readonly recordAgain: (id: string) => void,
+    private readonly recalculate: (reason: string) => void,
   ) {}
 
   /** @param timeout milliseconds */
@@ -68,6 +72,7 @@ export class FencingRequests {
     } else if (this.isRepetition(request)) {
       this.host.log('notice', `Not fencing ${node.name} again: it has not been connected since it was fenced`);
       this.recordAgain(node.id);
+      this.recalculate('Node fenced');
       this.end(this.lastId, 'done');
     } else if (this.isInProgress(request))
       this.host.log('notice', `Waiting for the fencing of ${node.name} that is in progress`);
@@ -110,8 +115,20 @@ export class FencingRequests {
     );
   }
 
+  /** Like a cluster node, a remote node gets no resources that its fencing would then declare stopped. */
+  keepsOut({ task, resource }: GraphAction): boolean {
+    if (task !== 'start' || !resource || !isRemoteNode(resource.agent)) return false;
+    if (this.host.ledger.pendingFor(resource.id).length === 0) return false;
+    this.host.log('notice', `Not connecting to ${resource.id} until its fencing has ended`);
+    this.keptOut.add(resource.id);
+    return true;
+  }
+
   /** An awaited action that ended without success leaves the decision to the next transition. */
   proceed(): void {
+    for (const name of this.keptOut)
+      if (this.host.ledger.pendingFor(name).length === 0 && this.keptOut.delete(name))
+        this.recalculate('Fencing ended');
     for (const [id, { request, isSent }] of this.attempts)
       if (!isSent && !this.isInProgress(request)) this.end(id, 'restart');
   }

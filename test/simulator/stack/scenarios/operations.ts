@@ -99,6 +99,18 @@ export const OPERATIONS: Readonly<Record<string, Scenario>> = {
       await run.until('vm has moved', () => site.isIdle && site.reality.of(dc.name).has('vm'));
     },
   },
+  "a failed migration is recovered although the source's clock is behind by more than failure-timeout": {
+    features: { hasVm: true },
+    async play(run) {
+      const { site } = run;
+      const [, target, source] = rolesOf(site);
+      await place(run, 'vm', source);
+      site.stepClock(source.name, -90_000);
+      site.fault = (_, { action }) => action === 'migrate_to';
+      void site.change(site.dc, move('vm', target));
+      await run.until('vm has moved', () => site.reality.of(target.name).has('vm'), OUTAGE_DEADLINE_MS);
+    },
+  },
   'after a DC change, dependants wait for a slow stop, and fencing does not': {
     async play(run) {
       const { site, faults } = run;

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { GUEST, LAUNCHER, REMOTE } from '../configuration.js';
 import { parameter, refresh, standby, targetRole } from '../operator.js';
+import { OUTAGE_DEADLINE_MS } from '../outage.js';
 import { after, connectionHost, logOf, nodeOf, place, type Scenario, slowDown, untilPerforming } from './steps.js';
 
 export const REMOTE_NODES: Readonly<Record<string, Scenario>> = {
@@ -90,6 +91,20 @@ export const REMOTE_NODES: Readonly<Record<string, Scenario>> = {
       run.faults.crash(REMOTE);
       assert.match(await logOf(run, 90_000), /Result of start operation for far on \w+: Timed out/);
       assert.equal(run.site.power.switched.length, 1);
+    },
+  },
+  'a remote node is not connected while its fencing is pending': {
+    features: { remote: 'movable', device: { pcmk_delay_base: '20s' } },
+    async play(run) {
+      const { site, faults } = run;
+      void site.change(site.dc, targetRole(REMOTE, 'Stopped'));
+      await run.pass(5000);
+      faults.fence({ id: 0, name: REMOTE });
+      await run.pass(1000);
+      void site.change(site.dc, targetRole(REMOTE, 'Started'));
+      assert.doesNotMatch(await logOf(run, 15_000), /execution of start operation for far/);
+      site.timeline.after(10_000, () => site.remote.boot());
+      await run.until('r is back', () => site.reality.of(REMOTE).has('r'), OUTAGE_DEADLINE_MS);
     },
   },
   'a connection that is lost before its first monitor fails at once': {
