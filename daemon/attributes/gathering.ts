@@ -44,7 +44,9 @@ export class Gathering {
     const anew = new Set(joined.map(memberKey));
     this.together = new Set([...this.together].filter((key) => present.has(key) && !anew.has(key)));
     this.together.add(this.self);
-    if (joined.length > 0 || members.some((member) => !this.together.has(memberKey(member)))) {
+    // A member that is left alone finishes by itself: it may have no writer yet.
+    const isLeftAlone = this.isUnderWay && members.length === 1;
+    if (joined.length > 0 || isLeftAlone || members.some((member) => !this.together.has(memberKey(member)))) {
       return this.begin(members, now);
     }
     this.members = members;

@@ -8,7 +8,7 @@ import { earliest, type Machine, type Tick } from '../host/machine.js';
 import type { Configuration } from './configuration.js';
 import { type CapableDevice, includesName } from './device.js';
 import type { FencerEffect, FencerEvent, FencerSettings } from './events.js';
-import { type Entry, FencingHistory, pendingAction } from './history.js';
+import { type Entry, FencingHistory, isEqual, pendingAction } from './history.js';
 import { LocalDevices } from './local.js';
 import type { Message, Operation, Order } from './messages.js';
 import { type Outcome, OwnedOperation } from './operation.js';
@@ -380,7 +380,8 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     const waiting = this.history.mergedInto(id);
     this.end(action);
     this.local.cancel(id);
-    for (const own of [...this.owned.values()]) own.resume(now);
+    for (const own of [...this.owned.values()])
+      own.otherFinished(isEqual(own.operation, action) ? action : undefined, now);
     if (orphaned) {
       // Others may have merged these with the orphan, unlike this node, and begin their query only now.
       for (const { operation, mergedInto } of this.history.pending)

@@ -54,16 +54,8 @@ export class FencingHistory {
   }
 
   /** A pending operation to merge with. The device of one for an earlier boot may have switched before this boot began. */
-  findEqual({ id, target, action, client, origin, boot }: Operation): Entry | undefined {
-    return this.pending.find(
-      ({ operation, mergedInto }) =>
-        mergedInto === undefined &&
-        operation.id !== id &&
-        isSameName(operation.target, target) &&
-        operation.action === action &&
-        mayBeSameBoot(operation.boot, boot) &&
-        (operation.client !== client || operation.origin !== origin),
-    );
+  findEqual(wanted: Operation): Entry | undefined {
+    return this.pending.find(({ operation, mergedInto }) => mergedInto === undefined && isEqual(operation, wanted));
   }
 
   mergedInto(id: string): readonly Entry[] {
@@ -107,3 +99,13 @@ const CERTAINTY = { pending: 0, failed: 1, success: 2 } as const;
 /** One partition may have presumed a failure where another has seen the success. */
 const supersedes = (a: FencingAction, b: FencingAction): boolean =>
   CERTAINTY[a.state] > CERTAINTY[b.state] || (a.state === b.state && (a.completedAt ?? 0) > (b.completedAt ?? 0));
+
+type Request = Pick<Operation, 'id' | 'target' | 'action' | 'boot' | 'client' | 'origin'>;
+
+/** Whether two requests of different clients can share one result. */
+export const isEqual = (a: Request, b: Request): boolean =>
+  a.id !== b.id &&
+  isSameName(a.target, b.target) &&
+  a.action === b.action &&
+  mayBeSameBoot(a.boot, b.boot) &&
+  (a.client !== b.client || a.origin !== b.origin);

@@ -1,7 +1,7 @@
 import { WATCHDOG_ID } from '../../cib/options/watchdog.js';
 import { formatInterval } from '../../cib/time/interval.js';
 import type { ExecutionStatus } from '../clients/executor/executor.js';
-import { type DeviceResult, mayBeSameBoot, UNSEEN_BOOT } from '../clients/fencer/fencer.js';
+import { type DeviceResult, type FencingAction, mayBeSameBoot, UNSEEN_BOOT } from '../clients/fencer/fencer.js';
 import { isSameName } from '../clients/membership/registry.js';
 import { invariant } from '../host/invariant.js';
 import type { LogLevel } from '../host/logging/log.js';
@@ -189,9 +189,13 @@ export class OwnedOperation {
     return wanted.length > 0 && wanted.every((id) => others.some((answer) => usable(answer, id, need, false)));
   }
 
-  /** Another operation has finished. */
-  resume(now: number): void {
-    if (this.isHeld && this.state === 'query') this.request(now);
+  /** @param equal peers do not answer the query of an operation that they have merged, unknown to a new fencer */
+  otherFinished(equal: FencingAction | undefined, now: number): void {
+    if (this.state !== 'query') return;
+    if (equal?.state === 'success') {
+      this.delegate = equal.delegate;
+      this.conclude({ isSuccess: true, status: 'done', ...(equal.assumed && { assumed: true }) });
+    } else if (this.isHeld) this.request(now);
   }
 
   private request(now: number, preferred?: Answer): void {

@@ -284,8 +284,8 @@ export const BREAKS: readonly Break[] = [
     story: 'stack',
     scenario: 'an unfencing in progress does not undo a fencing',
     file: 'daemon/fencer/operation.js',
-    from: 'if (this.isHeld)',
-    to: 'if (false)',
+    from: "this.isHeld = action !== 'on'",
+    to: 'this.isHeld = false',
   },
   {
     name: 'a remote node is connected while it is being fenced',

@@ -30,7 +30,7 @@ export function makeGraph(cluster: Cluster): Graph {
   if (nodesToMaintain(cluster).length > 0) pseudoAction(cluster, 'maintenance_nodes').alwaysInGraph = true;
   for (let i = cluster.actions.length - 1; i >= 0; i--) complain(cluster, cluster.actions[i] as Action);
   addAll(cluster.actions);
-  if (cluster.haveRemoteNodes) breakProbeLoops(graph);
+  if (cluster.haveRemoteNodes || cluster.enableUnfencing) breakProbeLoops(graph);
   addProbeGuards(cluster, graph);
   return graph;
 }

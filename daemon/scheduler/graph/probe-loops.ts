@@ -2,21 +2,20 @@
  * Stops wait for the probes of related resources, so that nothing is stopped needlessly or out of order. A probe on a
  * remote node waits for the connection, which in turn may have to restart or move after those stops. Pacemaker leaves
  * this loop in the graph, and the cluster never recovers. Here the probe uses a working connection before it moves.
- * Failing that, the stops go first. Starts always wait for the probes.
+ * Failing that, the stops go first, as they do where a probe waits for an unfencing that waits for them. Starts always
+ * wait for the probes.
  */
 import { whereActive } from '../../../cib/cluster/kinds/status.js';
 import type { Action } from '../../../cib/cluster/model/action.js';
 import type { Graph, Synapse } from '../../../cib/cluster/model/graph.js';
-import { isRemote } from '../../../cib/cluster/model/node.js';
 import { isRecurring } from '../orderings/remote.js';
 
-const isRemoteProbe = (action: Action): boolean =>
-  action.task === 'monitor' && action.node !== undefined && isRemote(action.node) && !isRecurring(action);
+const isProbe = (action: Action): boolean => action.task === 'monitor' && !isRecurring(action);
 
 const STOPPING = new Set(['stop', 'stopped', 'demote', 'demoted']);
 
 export function breakProbeLoops({ synapses }: Graph): void {
-  if (!synapses.some(({ action }) => isRemoteProbe(action))) return;
+  if (!synapses.some(({ action }) => isProbe(action))) return;
   const loops = findLoops(synapses);
   if (loops.length === 0) return;
   for (const { probe } of loops) {
@@ -40,14 +39,14 @@ function dropInputs(synapses: Synapse[], { id }: Synapse, isDropped: (input: Act
   synapses[id] = { ...synapse, inputs: synapse.inputs.filter((input) => !isDropped(input)) };
 }
 
-/** The stops and probes on remote nodes that wait for each other. */
+/** The stops and probes that wait for each other. */
 function findLoops(synapses: readonly Synapse[]): { readonly probe: Synapse; readonly stop: Synapse }[] {
   const blocked = blockedByLoops(synapses);
   return [...blocked.values()]
     .filter(({ action }) => STOPPING.has(action.task))
     .flatMap((stop) =>
       stop.inputs
-        .filter((input) => isRemoteProbe(input) && waitsFor(input, stop.action, blocked))
+        .filter((input) => isProbe(input) && waitsFor(input, stop.action, blocked))
         .map((input) => ({ probe: blocked.get(input) as Synapse, stop })),
     );
 }
