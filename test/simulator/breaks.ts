@@ -304,6 +304,14 @@ export const BREAKS: readonly Break[] = [
     to: '',
   },
   {
+    name: 'a connection that a probe finds keeps its old history',
+    story: 'stack',
+    scenario: "a failure on a remote node is noticed although its host's controller was down",
+    file: `${CONTROLLER}/operations/remote.js`,
+    from: 'this.arrive(node, true);',
+    to: '',
+  },
+  {
     name: 'the results that a fencer has missed are lost',
     story: 'stack',
     scenario: 'a result that comes while the fencer of the DC is down is not lost',

@@ -19,6 +19,7 @@ interface RemoteHost {
 
 /** A connection that this node has, or is making. */
 interface RemoteConnection {
+  /** Or the probe that may find it. */
   readonly start: GraphAction;
   /** The last result of its monitor, if that was a success. */
   health?: ActionResult | undefined;
@@ -36,6 +37,8 @@ interface RemoteConnection {
 const LOST = 'Lost connection to remote executor';
 
 const isOpening = (task: string): boolean => task === 'start' || task === 'migrate_from';
+
+const isProbe = (task: string, interval: number): boolean => task === 'monitor' && interval === 0;
 
 const presence = (node: string, isUp: boolean): Request =>
   remoteState(node, {
@@ -112,6 +115,7 @@ export class RemoteNodes {
     const node = action.resource?.id ?? '';
     const connection = this.connections.get(node);
     if (connection) connection.isUnmonitored = false;
+    if (!connection && isProbe(action.task, action.interval)) this.connections.set(node, { start: action });
     if (!isOpening(action.task)) return;
     this.connections.set(node, { start: action });
     this.host.emit({ kind: 'send', message: { kind: 'remote-state', node, state: 'connecting' } });
@@ -121,6 +125,10 @@ export class RemoteNodes {
     const { resource: node, action, interval } = result.request;
     const connection = this.connections.get(node);
     const isWell = result.status === 'done' && result.exitStatus === Exit.ok;
+    if (connection?.start.task === 'monitor' && connection.isUp === undefined && isProbe(action, interval)) {
+      this.takeProbe(node, connection, isWell);
+      return;
+    }
     if (interval > 0) {
       if (connection) connection.health = isWell ? result : undefined;
       if (!isWell && result.status !== 'cancelled') {
@@ -142,6 +150,17 @@ export class RemoteNodes {
     }
     // It may have been connected to another node meanwhile: what is known here is old.
     if (isOpening(action) || action === 'stop') this.byName.delete(node);
+  }
+
+  /** A connection outlives its controller. The results that came over it meanwhile are lost. */
+  private takeProbe(node: string, connection: RemoteConnection, isFound: boolean): void {
+    if (!isFound) {
+      this.connections.delete(node);
+      return;
+    }
+    connection.isUp = true;
+    this.byName.delete(node);
+    this.arrive(node, true);
   }
 
   /**

@@ -54,6 +54,7 @@ export class Oracle {
     // The loss of a node can redirect a resource that has stopped for a move.
     if (line.includes('is no longer a peer')) this.stopped.clear();
     if (line.includes(`operation for ${REMOTE} on`)) this.followConnection(node, line);
+    if (line.includes(`(${REMOTE}_migrate_from_0) was pending`)) this.allowances.grantOnce(REMOTE);
     this.hasGivenUp ||= line.includes('Too many failures');
     if (this.site.log.length === MAX_LOG_LINES) this.fail('the cluster is in a busy loop');
     if (/Invariant violated|internal error|did not send .* result/.test(line)) this.fail(line);

@@ -6,7 +6,7 @@ import { Random } from '../random.js';
 import { Faults } from './faults.js';
 import { drawFeatures, type Features } from './features.js';
 import type { Machine } from './machine.js';
-import { cleanUp, clearFailCounts, clusterOption, metaAttributes, standby, ticket } from './operator.js';
+import { cleanUp, clearFailCounts, clusterOption, metaAttributes, refresh, standby, ticket } from './operator.js';
 import { Oracle } from './oracle.js';
 import { OUTAGE_DEADLINE_MS, Outage } from './outage.js';
 import { Site } from './site.js';
@@ -167,6 +167,8 @@ export class Run {
       if (needsOperator && site.timeline.now > cleanupAt && unsettledAt === site.timeline.now) {
         cleanupAt = site.timeline.now + CLEANUP_INTERVAL_MS;
         void cleanUp(site);
+        // Any transition makes a DC that has given up try again.
+        if (oracle.hasGivenUp) refresh(site, 'a');
       }
       return site.timeline.now - unsettledAt > QUIET_PERIOD_MS;
     });

@@ -107,6 +107,17 @@ export const REMOTE_NODES: Readonly<Record<string, Scenario>> = {
       await run.until('r is back', () => site.reality.of(REMOTE).has('r'), OUTAGE_DEADLINE_MS);
     },
   },
+  "a failure on a remote node is noticed although its host's controller was down": {
+    features: { remote: 'pinned' },
+    async play(run) {
+      const { site, faults } = run;
+      site.machineOf('node1')?.processes.get('controller')?.freeze();
+      site.reality.set(REMOTE, 'r', undefined);
+      await run.pass(11_000);
+      faults.kill(nodeOf(site, 'node1'), 'controller', 0);
+      await run.until('r runs again', () => site.reality.places('r').length === 1, OUTAGE_DEADLINE_MS);
+    },
+  },
   'a connection that is lost before its first monitor fails at once': {
     features: { guest: {}, options: { 'batch-limit': 1 } },
     async play(run) {
