@@ -65,7 +65,11 @@ export class Gathering {
   /** @returns what has been said, once that is for all */
   hear(contribution: Contribution, from: GroupMember): readonly Contribution[] | undefined {
     if (!this.told || contribution.members !== this.key) return undefined;
-    this.told.set(memberKey(from), contribution);
+    // A member that has not noticed a partition yet believes that it holds this side's values, too.
+    const isMistaken = !this.together.has(memberKey(from)) && contribution.covers.includes(this.self);
+    const covers = contribution.covers.filter((key) => !isMistaken || !this.together.has(key));
+    const speaksFor = contribution.speaksFor.filter((_, at) => covers.includes(contribution.covers[at] as MemberKey));
+    this.told.set(memberKey(from), { ...contribution, covers, speaksFor });
     if (this.silent().length > 0) return undefined;
     const told = [...this.told.values()];
     this.stop();

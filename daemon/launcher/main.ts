@@ -77,6 +77,11 @@ export async function runLauncher(version: string): Promise<number> {
       machine.post({ kind: 'start', survivors: processes.pids, awaitsSbd });
     };
     begin().catch((error) => {
+      if (error?.code === 'EADDRINUSE') {
+        log('crit', `Pacemaker is already active, aborting startup: ${error.message}`);
+        resolve(UNAVAILABLE);
+        return;
+      }
       if (!(error instanceof CibError)) {
         reject(error);
         return;

@@ -199,7 +199,11 @@ export class Faults {
     const isOn = random.chance(0.5);
     return {
       [`maintenance-mode=${isOn}`]: () => site.change(machine, clusterOption('maintenance-mode', isOn)),
-      [`${name}=${isOn} for ${resource}`]: () => site.change(machine, metaAttributes(resource, { [name]: `${isOn}` })),
+      [`${name}=${isOn} for ${resource}`]: () => {
+        // An unmanaged resource is not stopped with what it depends on.
+        if (resource === 'b' && isOn === (name === 'maintenance')) this.oracle.checksDependencies = false;
+        return site.change(machine, metaAttributes(resource, { [name]: `${isOn}` }));
+      },
     };
   }
 

@@ -59,18 +59,19 @@ export async function cleanUp(site: Site): Promise<void> {
   site.note('*** cleanup');
   clearFailCounts(site);
   const failed = [...cib.matchAll(/id="([^"]*)_last_failure_0"/g)].map(([, resource]) => resource as string);
-  for (const resource of new Set(failed)) refresh(site, resource);
+  for (const resource of new Set(failed)) refresh(site, resource, undefined, true);
 }
 
-/** As `crm_resource --refresh`, on one node or on all. */
-export function refresh(site: Site, resource: string, only?: Member): void {
+/** As `crm_resource --refresh`, on one node or on all. A cleanup keeps the history of a working connection. */
+export function refresh(site: Site, resource: string, only?: Member, isCleanup = false): void {
   for (const { node, controller, processes } of site.machines.values()) {
+    const failureOnly = isCleanup && controller?.controller.resources.remotes.connected.has(resource) === true;
     if (only && node !== only) continue;
     const remotes = [...site.remotes.values()].filter(({ host }) => host === node.name).map(({ name }) => name);
     for (const remote of remotes) site.remotes.get(remote)?.unprobed.add(resource);
     for (const remote of [undefined, ...remotes])
       processes
         .get('controller')
-        ?.after(0, () => void controller?.request({ kind: 'forget', resource, remote }).catch(() => {}));
+        ?.after(0, () => void controller?.request({ kind: 'forget', resource, remote, failureOnly }).catch(() => {}));
   }
 }

@@ -11,6 +11,8 @@ import { TicketRules } from './ticket.js';
 
 /** How long an idle DC may take to notice work: a slow notification, or a timer that counts whole seconds. */
 const NOTICE_TIMEOUT_MS = 3000;
+/** How long a result may take to reach the CIB. */
+const RECORDING_MS = 1000;
 const MAX_LOG_LINES = 20_000;
 
 /** Judges a simulation run from outside, by what really runs and which hosts are really switched off. */
@@ -31,6 +33,8 @@ export class Oracle {
   /** By `NODE BOOT RESOURCE`, while restarts are forbidden. */
   private readonly stopped = new Set<string>();
   private isHealthy = (_node: string, _resource: string): boolean => false;
+  /** By node, when its last action ended. */
+  private readonly resultAt = new Map<string, number>();
   private stateChanges = 0;
 
   constructor(private readonly site: Site) {
@@ -79,6 +83,8 @@ export class Oracle {
 
   private followConnection(source: string, line: string): void {
     if (line.includes('execution of migrate_to')) this.allowances.migrations.set(REMOTE, { source });
+    // Each attempt to connect to a remote node that is off plans a placement, and its failure another.
+    if (line.includes('error: Result of start')) this.stopped.clear();
     if (/Result of (?:migrate_from|stop)/.test(line)) this.allowances.migrations.delete(REMOTE);
   }
 
@@ -112,6 +118,8 @@ export class Oracle {
       this.fail(this.fenced.has(name) ? `${name} was fenced twice for one fault` : `healthy ${name} was fenced`);
     if (name !== REMOTE && this.site.isServing(name)) this.allowances.nodeLost(name);
     else this.allowances.fencerLost(name);
+    const isRecording = this.site.timeline.now < (this.resultAt.get(name) ?? -Infinity) + RECORDING_MS;
+    if (isRecording && this.site.configuration.fencing === 'disk') this.allowances.grantOnce(name);
     this.allowances.witnesses.noteDown(name);
     this.fenced.add(name);
   }
@@ -124,7 +132,10 @@ export class Oracle {
   }
 
   private actionEnded(node: string, { action, interval, userData }: ResourceAction, end: Execution): void {
-    const { configuration } = this.site;
+    const { configuration, reality } = this.site;
+    this.resultAt.set(node, this.site.timeline.now);
+    // A result that is recorded after the fencing makes the node look active again.
+    if (reality.revoked.has(node) && this.fenced.has(node)) this.allowances.grantOnce(node);
     const isProbe = action === 'monitor' && interval === 0;
     const hasFailed = end.status !== 'cancelled' && end.exit !== readKey(userData)?.expected;
     if (hasFailed && !isProbe && configuration.operations[action]?.['on-fail'] === 'fence')
