@@ -36,14 +36,20 @@ const CONVENTIONS = {
   distributionAgents: ['Dummy', 'Stateful', 'attribute', 'ping'],
 };
 
+/**
+ * dpkg reports an epoch as part of the version, and sos aborts its Pacemaker plugin on one. So an alias has an epoch
+ * only if the distribution's package does; the others lead their version with the same number.
+ */
+const aliasVersion = ({ debEpoch, version }) => `${EPOCH}${debEpoch ? ':' : '.'}${version}`;
+
 const PROVIDED = DEB_ALIASES.map(({ name, debEpoch = '', version }) => `${name} (= ${debEpoch}${version})`).join(', ');
-const REPLACED = DEB_ALIASES.map(({ name }) => `${name} (<< ${EPOCH}:0)`).join(', ');
+const REPLACED = DEB_ALIASES.map((alias) => `${alias.name} (<< ${aliasVersion({ ...alias, version: 0 })})`).join(', ');
 const REPLACED_NAMES = DEB_ALIASES.map(({ name }) => name).join(' ');
 
 /** Protects a host without the aliases, where `apt install pcs` would otherwise remove metronome. */
 const APT_PREFERENCES = `Explanation: Aliases of metronome
 Package: ${REPLACED_NAMES}
-Pin: version ${EPOCH}:*
+Pin: version ${EPOCH}*
 Pin-Priority: 500
 
 Explanation: Installing these would remove metronome. To go back to them, remove metronome first.
@@ -108,8 +114,6 @@ const changelog = (name, build) => ({
   path: `share/doc/${name}/changelog.gz`,
   content: gzipSync(changelogText(name, build), { level: 9 }),
 });
-
-const aliasVersion = ({ version }) => `${EPOCH}:${version}`;
 
 const aliasControl = (alias) => `Package: ${alias.name}
 Version: ${aliasVersion(alias)}

@@ -72,9 +72,10 @@ const STAGES: Record<string, Stage> = {
     );
     for (const request of [`install ${NAMES}`, 'dist-upgrade'])
       t.match(await run(`apt-get -y ${request}`), '0 upgraded, 0 newly installed, 0 to remove');
-    t.match(await run('dpkg --status crmsh'), /install ok installed.*Version: 99:5/s);
+    t.match(await run('dpkg --status crmsh'), /install ok installed.*Version: 99\.5/s);
     t.match(await run('/usr/lib/pacemaker/pacemaker-schedulerd metadata'), 'no-quorum-policy', 'as Hawk runs it');
-    t.match(await run('apt-cache policy pcs'), 'Candidate: 99:0.12.3', 'Ansible needs a candidate');
+    t.match(await run('apt-cache policy pcs'), 'Candidate: 99.0.12.3', 'Ansible needs a candidate');
+    t.match(await run('dpkg-query --show pacemaker pcs'), /^(\w+\t[\d.]+\n){2}$/, 'sos cannot parse an epoch');
   },
 
   async 'Ubuntu 24.04'(t, hosts) {
