@@ -312,6 +312,14 @@ export const BREAKS: readonly Break[] = [
     to: '',
   },
   {
+    name: "an old probe on a migration's target withdraws the stop there",
+    story: 'stack',
+    scenario: 'a redirected migration whose source is lost leaves one copy',
+    file: 'cib/cluster/history/node.js',
+    from: 'entry.get(MIGRATION_SOURCE)',
+    to: 'undefined',
+  },
+  {
     name: 'the results that a fencer has missed are lost',
     story: 'stack',
     scenario: 'a result that comes while the fencer of the DC is down is not lost',

@@ -29,6 +29,8 @@ export class Faults {
   rebootsFencedNodes = true;
   private agentFault: ReturnType<Fault> = false;
   private onSlowOperation: ((node: string) => void) | undefined;
+  /** By `RESOURCE ACTION`, what happens when that slow operation begins. */
+  private readonly awaitedOperations = new Map<string, (node: string) => void>();
   private lastVictim: Member | undefined;
   private readonly lingering = new Set<string>();
   private readonly failingStops = new Set<string>();
@@ -103,7 +105,12 @@ export class Faults {
     );
   }
 
-  private faultOf(node: string, { agent, action, interval }: ResourceAction): ReturnType<Fault> {
+  private faultOf(node: string, { agent, resource, action, interval }: ResourceAction): ReturnType<Fault> {
+    const awaited = this.awaitedOperations.get(`${resource} ${action}`);
+    if (awaited && this.awaitedOperations.delete(`${resource} ${action}`)) {
+      awaited(node);
+      return 'is slow';
+    }
     const isFailingStop = action === 'stop' && this.failingStops.delete(node);
     if (!isFailingStop && (this.onSlowOperation || this.agentFault === 'is slow')) {
       if (action === 'monitor' || action === 'notify' || !this.site.random.chance(0.4)) return false;
@@ -126,6 +133,11 @@ export class Faults {
   /** One of the next operations takes most of its timeout. */
   slowDownOne(onBegin: (node: string) => void): void {
     this.onSlowOperation = onBegin;
+  }
+
+  /** The next such operation takes most of its timeout. */
+  slowDown(resource: string, action: string, onBegin: (node: string) => void): void {
+    this.awaitedOperations.set(`${resource} ${action}`, onBegin);
   }
 
   inject(): void {
@@ -340,6 +352,7 @@ export class Faults {
   repair(): void {
     this.agentFault = false;
     this.onSlowOperation = undefined;
+    this.awaitedOperations.clear();
     this.failingStops.clear();
     this.site.reality.onMigrated = undefined;
     Object.assign(this.site.switchFaults, { failing: 0, late: 0, slow: 0 });

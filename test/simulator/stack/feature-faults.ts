@@ -1,7 +1,7 @@
 import type { Member } from '../../../daemon/clients/membership/membership.js';
 import { GUEST, REMOTE } from './configuration.js';
 import type { Faults } from './faults.js';
-import { move, ticket } from './operator.js';
+import { move, targetRole, ticket } from './operator.js';
 import type { Oracle } from './oracle.js';
 import type { Site } from './site.js';
 
@@ -10,14 +10,24 @@ export function featureFaults(site: Site, oracle: Oracle, faults: Faults, node: 
   const { random, configuration } = site;
   const { hasVm, remote, guest, lossPolicy, promotionScores, agentSetsScores, oldNodes } = configuration;
   const machine = site.machines.get(node.id);
+  const soon = (act: () => unknown) => site.timeline.after(random.between(100, 2000), act);
   return {
     ...(hasVm && {
       'migrate vm here, and lose its source': () => {
         site.reality.onMigrated = (source) => faults.loseSource(source);
         return site.change(machine, move('vm', node));
       },
+      'migrate vm here, and redirect it meanwhile': () => {
+        faults.slowDown('vm', 'migrate_to', () => void site.change(site.dc, move('vm', random.pick(site.nodelist))));
+        return site.change(machine, move('vm', node));
+      },
     }),
     ...(remote && {
+      'enable r anew, and lose the host of its connection during the start': () => {
+        faults.slowDown('r', 'start', (place) => soon(() => faults.crash(site.remotes.get(place)?.host ?? place)));
+        site.timeline.after(3000, () => void site.change(site.dc, targetRole('r', 'Started')));
+        return site.change(machine, targetRole('r', 'Stopped'));
+      },
       'the remote node reboots': () => {
         oracle.allowances.grant(REMOTE);
         site.powerOff(REMOTE);

@@ -138,8 +138,9 @@ export class Oracle {
     if (reality.revoked.has(node) && this.fenced.has(node)) this.allowances.grantOnce(node);
     const isProbe = action === 'monitor' && interval === 0;
     const hasFailed = end.status !== 'cancelled' && end.exit !== readKey(userData)?.expected;
-    if (hasFailed && !isProbe && configuration.operations[action]?.['on-fail'] === 'fence')
-      this.allowances.grantWithRemote(node);
+    // A demotion takes the `on-fail` of the promoted role's monitor.
+    const onFail = configuration.operations[action === 'demote' ? 'monitor' : action]?.['on-fail'];
+    if (hasFailed && !isProbe && onFail === 'fence') this.allowances.grantWithRemote(node);
   }
 
   /** The cluster has recovered from all faults so far. */

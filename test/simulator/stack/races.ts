@@ -36,6 +36,13 @@ export function races(site: Site, faults: Faults, node: Member): Record<string, 
       });
       return site.change(site.dc, change);
     },
+    'a is enabled again during its slow stop, and the DC is lost': () => {
+      faults.slowDown('a', 'stop', () => {
+        void site.change(site.dc, targetRole('a', 'Started'));
+        soon(loseDc);
+      });
+      return site.change(site.dc, targetRole('a', 'Stopped'));
+    },
     'a resource is refreshed where it runs, and that node goes to standby': () => {
       const places = site.reality.places(any);
       const place = places.find((name) => site.reality.of(name).get(any) === 'promoted') ?? places[0];
