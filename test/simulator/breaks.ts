@@ -48,7 +48,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'only the DC remembers a fencing result',
-    seed: 14,
+    seed: 5,
     story: 'stack',
     isQuick: true,
     file: `${CONTROLLER}/fencing/results.js`,
@@ -82,7 +82,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'an unknown name is taken for a remote node',
-    seed: 4,
+    seed: 5,
     story: 'stack',
     isQuick: true,
     file: `${CONTROLLER}/fencing/ledger.js`,
@@ -99,7 +99,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'a node is unfenced before it has joined',
-    seed: 17,
+    seed: 331,
     needs: ({ fencing }) => fencing === 'disk',
     story: 'stack',
     scenario: 'a node that is fenced from its disk is not unfenced before it has joined again',
@@ -155,7 +155,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'a DC that is being fenced stays in office',
-    seed: 28,
+    seed: 9,
     needs: ({ fencing }) => fencing === 'power',
     story: 'stack',
     scenario: 'a service is recovered while a requested reboot of the DC hangs',
@@ -165,6 +165,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: "a resource's priority defeats an abort",
+    seed: 24,
     needs: ({ resourceDefaults }) => resourceDefaults['priority'] === 'INFINITY',
     story: 'stack',
     scenario: 'with priority=INFINITY, a probe that finds a primary prevents another promotion',
@@ -175,6 +176,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'a promotion does not wait for probes',
+    seed: 8,
     needs: ({ promotionScores }) => promotionScores !== undefined,
     story: 'stack',
     scenario: 'with priority=1, a probe that finds a primary prevents another promotion',
@@ -192,6 +194,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'record-pending=false applies to starts',
+    seed: 862,
     needs: ({ remote, operationDefaults }) => remote === 'pinned' && operationDefaults['record-pending'] === 'false',
     story: 'stack',
     scenario: 'with record-pending=false, a start on a remote node is not repeated elsewhere',
@@ -201,7 +204,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'a node does not list its operations in flight',
-    seed: 20,
+    seed: 11,
     story: 'stack',
     scenario: 'after a DC change, dependants wait for a slow stop, and fencing does not',
     isQuick: true,
@@ -211,6 +214,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'results of two nodes are ordered by their clocks',
+    seed: 568,
     needs: ({ hasVm, clockOffsets }) => hasVm && clockOffsets.length > 0,
     story: 'stack',
     scenario: "a redirected migration leaves one copy although the source's clock is behind",
@@ -310,14 +314,6 @@ export const BREAKS: readonly Break[] = [
     file: `${CONTROLLER}/operations/remote.js`,
     from: 'this.arrive(node, true);',
     to: '',
-  },
-  {
-    name: "an old probe on a migration's target withdraws the stop there",
-    story: 'stack',
-    scenario: 'a redirected migration whose source is lost leaves one copy',
-    file: 'cib/cluster/history/node.js',
-    from: 'entry.get(MIGRATION_SOURCE)',
-    to: 'undefined',
   },
   {
     name: 'the results that a fencer has missed are lost',

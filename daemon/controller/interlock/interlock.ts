@@ -104,7 +104,13 @@ export class Interlock {
 
   private announceMigration({ resource, parameters }: ResourceAction): void {
     const node = this.idOf(parameters['CRM_meta_migrate_target']);
-    if (node !== undefined) this.announce({ kind: 'migration', node, resource });
+    if (node === undefined) return;
+    // On its way through the group, the entry could be overtaken by a stop here.
+    if (!this.serves(node)) this.announce({ kind: 'migration', node, resource });
+    else {
+      this.reporter.receive({ node, resource });
+      this.isUrgent = true;
+    }
   }
 
   private announce(entry: Entry): void {

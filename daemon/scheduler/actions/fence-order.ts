@@ -1,4 +1,4 @@
-import { currentTerm } from '../../../cib/cluster/history/order.js';
+import { currentTerm, MIGRATION_SOURCE } from '../../../cib/cluster/history/order.js';
 import { note } from '../../../cib/cluster/log.js';
 import { type Action, OrderingFlag } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
@@ -23,11 +23,23 @@ function orderAround(resource: Resource, fencing: Action): void {
   }
   if (!resource.managed || !fencing.node) return;
   orderStarts(resource, fencing, fencing.node);
+  orderStopsOnMigrationTargets(resource, fencing, fencing.node);
   const { requires } = resource;
   // Fencing of a guest is but the stop of its container, which all that is inside waits for
   const waits = requires === 'fencing' || requires === 'unfencing' || isGuest(fencing.node);
   implyStops(resource, fencing, fencing.node, waits);
   implyDemotes(resource, fencing, fencing.node, waits);
+}
+
+/** Until its source is fenced, a migration can complete, and undo a stop on its target. */
+function orderStopsOnMigrationTargets(resource: Resource, fencing: Action, source: Node): void {
+  const status = resource.cluster.cib.child('status');
+  for (const stop of findActions(resource, 'stop')) {
+    if (!stop.node || stop.node === source || stop.node.unclean) continue;
+    const resources = status?.child('node_state', stop.node.id)?.child('lrm')?.child('lrm_resources');
+    if (resources?.child('lrm_resource', resource.id)?.get(MIGRATION_SOURCE) === source.id)
+      orderActions(fencing, stop, OrderingFlag.ordered | OrderingFlag.unrunnableFirstBlocks);
+  }
 }
 
 function orderStarts(resource: Resource, fencing: Action, target: Node): void {

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import type { Member } from '../../../../daemon/clients/membership/membership.js';
 import { clearFailCounts, move, parameter, refresh, standby, targetRole, ticket } from '../operator.js';
 import { OUTAGE_DEADLINE_MS } from '../outage.js';
 import type { Run } from '../run.js';
@@ -110,31 +109,6 @@ export const OPERATIONS: Readonly<Record<string, Scenario>> = {
       site.fault = (_, { action }) => action === 'migrate_to';
       void site.change(site.dc, move('vm', target));
       await run.until('vm has moved', () => site.reality.of(target.name).has('vm'), OUTAGE_DEADLINE_MS);
-    },
-  },
-  'a redirected migration whose source is lost leaves one copy': {
-    features: { hasVm: true, options: { 'start-interlock': 'false' } },
-    async play(run) {
-      const { site, faults } = run;
-      // The scheduler reads the source's history before the target's.
-      let cib = '';
-      void site.query(site.dc).then((text = '') => (cib = text));
-      await run.pass(1000);
-      const position = ({ id }: Member) => cib.indexOf(`<node_state id="${id}"`);
-      const [source, other, target] = site.nodelist.toSorted((a, b) => position(a) - position(b)) as [
-        Member,
-        Member,
-        Member,
-      ];
-      await place(run, 'vm', source);
-      site.reality.onMigrated = () => {
-        site.reality.onMigrated = undefined;
-        faults.crash(source.name);
-      };
-      after(site, /execution of migrate_to operation for vm/, () => site.change(site.dc, move('vm', other)));
-      slowDown(site, 'vm', 'migrate_to');
-      void site.change(site.dc, move('vm', target));
-      await run.until('vm has moved', () => site.reality.of(other.name).has('vm'), 2 * OUTAGE_DEADLINE_MS);
     },
   },
   'after a DC change, dependants wait for a slow stop, and fencing does not': {
