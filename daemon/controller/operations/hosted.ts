@@ -54,7 +54,7 @@ export class HostedResources {
   /** The writes that put all that is known here into the CIB. */
   history(): Request[] {
     const state = this.local.operations.history.state();
-    const inFlight = this.nodes.flatMap(({ operations }) => operations.inFlight);
+    const inFlight = this.nodes.flatMap(({ operations }) => operations.listInFlight());
     if (inFlight.length > 0) state.child('lrm')?.set(IN_FLIGHT, inFlight.join(' '));
     return [...replaceHistory(state, this.options.keepsLocks), ...this.remotes.history()];
   }

@@ -7,8 +7,10 @@
  *   a failure with its recovery by call ids, so a stale entry would be paired with a later operation.
  */
 import { Exit } from '../../../cib/cluster/history/operation.js';
+import { MIGRATION_SOURCE } from '../../../cib/cluster/history/order.js';
 import { int } from '../../../cib/number/int.js';
 import { Element } from '../../../cib/xml/element.js';
+import { xpathLiteral } from '../../../cib/xpath/literal.js';
 import { isRemoteNode, type ResourceAction } from '../../clients/executor/executor.js';
 import { isSameName } from '../../clients/membership/registry.js';
 import type { GraphAction, GraphNode } from '../transition/graph.js';
@@ -144,11 +146,15 @@ export class NodeHistory {
     this.erase(resource, id);
   }
 
-  /** An earlier controller began it, so no DC knew it to be in flight, and the target may have been probed too early. */
-  endInheritedMigration({ resource, parameters }: ResourceAction): void {
+  /**
+   * While this node was away, the target may have been probed or stopped too early. It is then probed again.
+   * @param isOwn this controller began the migration, so a target that still names this node has had no operation
+   */
+  endLateMigration({ resource, parameters }: ResourceAction, isOwn: boolean): void {
     const target = parameters['CRM_meta_migrate_target'];
     if (target === undefined) return;
-    this.emit({ kind: 'erase', xpath: historyPath(target, resource) });
+    const namesSource = `@${MIGRATION_SOURCE}=${xpathLiteral(this.node.id)}`;
+    this.emit({ kind: 'erase', xpath: historyPath(target, resource) + (isOwn ? `[not(${namesSource})]` : '') });
     this.emit({ kind: 'migration-obsolete', resource, target, source: this.node.id });
   }
 

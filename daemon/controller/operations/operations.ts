@@ -32,6 +32,8 @@ export class NodeOperations {
   );
   /** Calls that have had no result yet, by transition key. */
   private readonly pending = new Map<string, ResourceAction>();
+  /** Those of them that were running at the last join. */
+  private listed = new Set<string>();
   /** The DC's cancellations, by operation key. */
   private readonly cancelling = new Map<string, Cancellation>();
   /** The remote node, as the executor's requests name it. */
@@ -100,9 +102,11 @@ export class NodeOperations {
     return [...this.pending.values()].every(({ interval }) => interval > 0) && !this.metadata.isAwaited;
   }
 
-  /** Transition keys of the running actions that change a resource's state. */
-  get inFlight(): string[] {
-    return [...this.pending].filter(([, request]) => changesState(request)).map(([key]) => key);
+  /** Transition keys of the running actions that change a resource's state, for a join. */
+  listInFlight(): string[] {
+    const keys = [...this.pending].filter(([, request]) => changesState(request)).map(([key]) => key);
+    this.listed = new Set(keys);
+    return keys;
   }
 
   isAwaiting(key: string): boolean {
@@ -212,7 +216,8 @@ export class NodeOperations {
     const result: ActionResult = reported.status === 'error' && isState ? { ...reported, status: 'done' } : reported;
     const isAwaited = this.pending.delete(userData);
     this.effects.push(...logResult(result, this.node.name));
-    if (action === 'migrate_to' && !isAwaited) this.history.endInheritedMigration(request);
+    const hasOutlivedJoin = this.listed.delete(userData);
+    if (action === 'migrate_to' && (!isAwaited || hasOutlivedJoin)) this.history.endLateMigration(request, isAwaited);
     if (result.status === 'cancelled') {
       if (interval > 0) this.forgetOperation({ resource, action, interval, key: userData });
       if (interval === 0 || isAwaited)
