@@ -129,8 +129,6 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'a new fencer reports that nothing is pending',
-    seed: 1247,
-    needs: ({ fencing, oldNodes }) => fencing === 'power' && oldNodes.length > 0,
     story: 'stack',
     scenario: "a rebooted node stays out while the DC's fencer restarts",
     file: 'daemon/fencer/core.js',

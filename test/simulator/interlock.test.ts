@@ -7,7 +7,10 @@ import { PLAIN } from './stack/features.js';
 
 register('./broken-modules.js', import.meta.url);
 
-/** Mutants that run a resource twice in their scenarios. */
+/**
+ * Mutants that run a resource twice in their scenarios. Not among them are those that undo a fencing, or report one
+ * without its boot: the interlock has to believe a fence device.
+ */
 const MUTANTS = [
   "a resource's priority defeats an abort",
   'a promotion does not wait for probes',
