@@ -77,23 +77,23 @@ export async function runLauncher(version: string): Promise<number> {
       machine.post({ kind: 'start', survivors: processes.pids, awaitsSbd });
     };
     begin().catch((error) => {
-      if (error?.code === 'EADDRINUSE') {
-        log('crit', `Pacemaker is already active, aborting startup: ${error.message}`);
-        resolve(UNAVAILABLE);
-        return;
-      }
-      if (!(error instanceof CibError)) {
-        reject(error);
-        return;
-      }
-      const missing = error.code === 'ELIBACC' ? 'the IPC server for SBD' : 'the cluster layer';
-      log('crit', `Exiting without ${missing}: ${error.message}`);
+      const reason = startFailure(error);
+      if (reason === undefined) return reject(error);
+      log('crit', reason);
       resolve(UNAVAILABLE);
     });
   });
   // Otherwise the node would keep its vote and stay pending, and its resources would not be recovered.
   if (status === FATAL) await cluster.shutDown();
   process.exit(status);
+}
+
+/** Undefined for an internal error. */
+function startFailure(error: NodeJS.ErrnoException): string | undefined {
+  if (error.code === 'EADDRINUSE') return `Pacemaker is already active, aborting startup: ${error.message}`;
+  if (!(error instanceof CibError)) return undefined;
+  const missing = error.code === 'ELIBACC' ? 'the IPC server for SBD' : 'the cluster layer';
+  return `Exiting without ${missing}: ${error.message}`;
 }
 
 /** Listen to clients and signals. */
