@@ -1,5 +1,6 @@
 /** What Ansible's ha_cluster role and pacemaker modules ask of pcs and pcsd. */
 import { execFileSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { API_COMMANDS } from '../../../daemon/pcsd/api/commands.js';
@@ -94,7 +95,9 @@ const ROLE_CALLS: readonly (readonly [string, string | string[], string | RegExp
   ['node.attributes.output-formats', 'node attribute --output-format=json', '"n1"'],
 ];
 
-t.test('the role builds and exports a configuration', async (t) => {
+const NEEDS_AGENT = { skip: !existsSync('/usr/lib/ocf/resource.d/heartbeat/Stateful') && 'needs resource-agents' };
+
+t.test('the role builds and exports a configuration', NEEDS_AGENT, async (t) => {
   const primitive = (id: string) => `<primitive id="${id}" class="ocf" provider="heartbeat" type="Stateful"/>`;
   const cib = new CibFile({ nodes: '<node id="1" uname="n1"/>', resources: primitive('A') + primitive('B') });
   t.teardown(() => cib.remove());
