@@ -1,4 +1,5 @@
 import { Exit } from '../../../cib/cluster/history/operation.js';
+import { isProbe } from '../../../cib/cluster/operations/key.js';
 import type { Request } from '../../../cib/operations/request.js';
 import { type ActionResult, ConnectionOutput, isRemoteNode } from '../../clients/executor/executor.js';
 import type { Emit } from '../effects.js';
@@ -37,8 +38,6 @@ interface RemoteConnection {
 const LOST = 'Lost connection to remote executor';
 
 const isOpening = (task: string): boolean => task === 'start' || task === 'migrate_from';
-
-const isProbe = (task: string, interval: number): boolean => task === 'monitor' && interval === 0;
 
 const presence = (node: string, isUp: boolean): Request =>
   remoteState(node, {
