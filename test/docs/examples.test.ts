@@ -3,7 +3,15 @@ import { symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { CRM } from '../harness/crm.js';
-import { CHECKOUT, type Example, examplesOf, outputPattern, readPage, stable } from '../harness/examples.js';
+import {
+  CHECKOUT,
+  type Example,
+  examplesOf,
+  outputPattern,
+  PROMOTE_ON_NODE1,
+  readPage,
+  stable,
+} from '../harness/examples.js';
 import { type ShellRun, startLab } from '../harness/lab-shell.js';
 import { haveTerminals, NO_TERMINALS, Terminal } from '../harness/pty.js';
 import { bench } from '../shell/harness.js';
@@ -96,9 +104,7 @@ t.test('listings are tables on a terminal', { skip: !haveTerminals() && NO_TERMI
 });
 
 t.test('README.md', async (t) => {
-  // The first instance that sets its score is promoted. In the README, that was node1's.
-  const move = 'crm_resource --resource databases --promoted';
-  await run(`${move} --move --node node1; crm_resource --wait; ${move} --clear; crm_resource --wait`);
+  await run(PROMOTE_ON_NODE1);
   t.equal((await run('crm_resource --locate --quiet --resource website')).output, 'node1\n');
   await follow(t, examplesOf('README.md'));
 });

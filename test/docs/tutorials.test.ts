@@ -2,7 +2,7 @@
 import { chmodSync, cpSync } from 'node:fs';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
-import { CHECKOUT, type Example, examplesOf, outputPattern } from '../harness/examples.js';
+import { CHECKOUT, type Example, examplesOf, outputPattern, PROMOTE_ON_NODE1 } from '../harness/examples.js';
 import { startLab } from '../harness/lab-shell.js';
 import { runUntil } from './polling.js';
 
@@ -40,6 +40,7 @@ async function follow(t: Test, page: string): Promise<void> {
   cpSync(join(CHECKOUT, 'build', 'examples'), join(directory, 'build', 'examples'), { recursive: true });
   chmodSync(directory, 0o755);
   t.match(await sh('crm -w configure load update build/examples/lab.crm'), { status: 0 });
+  t.match(await sh(PROMOTE_ON_NODE1), { status: 0 });
   const commands = shellCommands(examplesOf(page));
   t.ok(commands.length > 0, 'the page has examples');
   for (const example of commands) {
@@ -49,7 +50,7 @@ async function follow(t: Test, page: string): Promise<void> {
     const isQuery = QUERY.test(command);
     const { status, output } = isQuery ? await runUntil(run, (text) => pattern.test(mask(text))) : await run();
     t.match(mask(output), pattern, command);
-    t.equal(status !== 0, example.output.includes('ERROR'), 'exit status');
+    t.equal(status !== 0, example.output.includes('ERROR'), 'exit status', { output });
     if (!isQuery) t.match(await sh(WAIT_FOR_IDLE), { status: 0 }, 'the cluster becomes idle');
   }
 }

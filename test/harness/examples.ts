@@ -16,6 +16,14 @@ export interface Example {
 /** A root prompt, unlike the heading of an XPath match, is not followed by a path. */
 const PROMPT = /^(?:\[[^\]\n]+\] )?(\$|#(?! \/)|crm\(\S+#) ((?:.*\\\n)*.*)\n/gm;
 
+const MOVE_PRIMARY = 'crm_resource --resource databases --promoted';
+/**
+ * A script for a lab with `build/examples/lab.crm`. The first instance that sets its score is promoted, and the pages
+ * show the case that this is node1's.
+ */
+export const PROMOTE_ON_NODE1 = `[ "$(crm_resource --locate --quiet --resource website)" = node1 ] ||
+  { ${MOVE_PRIMARY} --move --node node1; crm_resource --wait; ${MOVE_PRIMARY} --clear; crm_resource --wait; }`;
+
 export const readPage = (path: string): string => readFileSync(join(CHECKOUT, path), 'utf8');
 
 export function examplesOf(path: string): Example[] {

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import t from 'tap';
-import { CHECKOUT, examplesOf, stable } from '../harness/examples.js';
+import { CHECKOUT, examplesOf, PROMOTE_ON_NODE1, stable } from '../harness/examples.js';
 import { startLab } from '../harness/lab-shell.js';
 
 t.setTimeout(600_000);
@@ -8,6 +8,7 @@ const { sh } = await startLab(t, 3);
 
 t.test('the examples of the manual print what it shows', async (t) => {
   t.match(await sh(`crm -w configure load update '${join(CHECKOUT, 'build/examples/lab.crm')}'`), { status: 0 });
+  t.match(await sh(PROMOTE_ON_NODE1), { status: 0 });
   const examples = examplesOf('docs/shadow-copies.md');
   t.ok(examples.length > 15);
   for (const { command: line, output: expected } of examples) {

@@ -58,6 +58,10 @@ class Recorder {
       .join(' ');
   }
 
+  lastChangeOf(node: number): string | undefined {
+    return this.story.findLast((line) => line === `+${node}` || line === `-${node}`);
+  }
+
   get messages(): string[] {
     return this.story.filter((line) => line.includes(':'));
   }
@@ -155,8 +159,8 @@ const TESTS: Readonly<Record<string, Test>> = {
     t.same([three.messages, two.messages], [['3:minority'], ['1:majority']]);
     await cluster.cut(3, false);
     await cluster.until('they are together', () => [one, two, three].every(({ nodes }) => nodes === '1 2 3'));
-    t.same(three.story.slice(-2).sort(), ['+1', '+2']);
-    t.equal(one.story.at(-1), '+3');
+    // Links come back one by one, so a ring without one of the other two may form on the way.
+    t.same([three.lastChangeOf(1), three.lastChangeOf(2), one.lastChangeOf(3)], ['+1', '+2', '+3']);
     t.same(one.membership.view.members, three.membership.view.members);
   },
 
