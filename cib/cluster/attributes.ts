@@ -3,6 +3,9 @@ import { pairsOf } from './context.js';
 import type { Cluster } from './model/cluster.js';
 import type { Node } from './model/node.js';
 
+/** The node attribute in which the DC records when it unfenced a node. */
+export const UNFENCED = '#node-unfenced';
+
 /**
  * Take in node attributes of a `node` or `transient_attributes` element, and set those that are
  * known of every node, such as `#uname`.

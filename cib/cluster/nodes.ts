@@ -44,6 +44,7 @@ export function createNode(cluster: Cluster, id: string, name: string, kind: Nod
     remoteMaintenance: false,
     historyUnpacked: false,
     migrated: [],
+    arriving: new Map(),
     attributes: new Map([['#kind', kind === 'cluster' ? 'cluster' : 'remote']]),
     utilization: new Map(),
     failures: undefined,

@@ -128,7 +128,7 @@ export class ControllerDriver implements Service {
     });
     const driver = new ControllerDriver(world, controller);
     const { machine } = driver;
-    await cib.subscribe((change) => driver.takeChange(change), { skipsRoutine: true });
+    await cib.subscribe(driver.takeChange, { skipsRoutine: true });
     await Promise.all([
       driver.readOptions(),
       driver.readLegacyAgents(),
@@ -165,7 +165,7 @@ export class ControllerDriver implements Service {
     return driver;
   }
 
-  private takeChange(change: Notification): void {
+  private readonly takeChange = (change: Notification): void => {
     const { patch } = change;
     this.progress.note(patch);
     const isMerge = change.isTakeover === true;
@@ -175,7 +175,7 @@ export class ControllerDriver implements Service {
     if (this.concernsLegacyAgents(patch)) this.do(this.readLegacyAgents());
     if (mayNeedWatchdog || touchesOptions(patch, CONTROLLER_OPTIONS)) this.do(this.readOptions());
     if (touches(patch, ['configuration/alerts'])) this.do(this.alerts.readConfiguration());
-  }
+  };
 
   private announceLoad(): void {
     if (this.load) this.group.send({ kind: 'load', load: this.load });
@@ -374,11 +374,10 @@ export class ControllerDriver implements Service {
     }
   }
 
-  /** Changes what the listener of `start` hears. It fails only with the connection, and then the controller exits. */
+  /** This fails only with the connection, and then the controller exits. */
   private watchStatus(isOn: boolean): Promise<void> {
     return this.attempt('subscribe to the CIB', async () => {
-      const removeListener = await this.world.cib.subscribe(() => {}, { skipsRoutine: !isOn, replaces: true });
-      removeListener();
+      await this.world.cib.subscribe(this.takeChange, { skipsRoutine: !isOn, replaces: true });
     });
   }
 

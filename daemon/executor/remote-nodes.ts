@@ -1,7 +1,7 @@
 import { CibError } from '../../cib/result/error.js';
 import { type Execution, failureOf, type RunningOperation } from '../agents/execute.js';
 import type { ActionResult, ResourceAction } from '../clients/executor/executor.js';
-import { ConnectionOutput } from '../clients/executor/executor.js';
+import { ConnectionOutput, REMOTE_CONNECTION_LOST } from '../clients/executor/executor.js';
 import { REMOTE_PORT, type RemoteExecutor } from '../clients/executor/remote.js';
 import type { Clock } from '../host/time/clock.js';
 
@@ -99,7 +99,7 @@ export class RemoteNodes {
           return OK;
         } catch (error) {
           if (!(error instanceof CibError)) throw error;
-          return { status: 'error', exit: 1, reason: 'Lost connection to remote executor' };
+          return { status: 'error', exit: 1, reason: REMOTE_CONNECTION_LOST };
         }
       default:
         // The other node connects by itself, and parameters count from the next start on.

@@ -274,6 +274,14 @@ export const BREAKS: readonly Break[] = [
     to: '&& false',
   },
   {
+    name: 'a virtual machine without history is presumed stopped',
+    story: 'stack',
+    scenario: 'a guest that has lost its connection in a live migration does not count as fenced after a cleanup',
+    file: 'daemon/scheduler/actions/fence-order.js',
+    from: 'currentTerm(connection.cluster) !== undefined',
+    to: 'false',
+  },
+  {
     name: 'a node that has missed its fencing is unfenced',
     story: 'stack',
     scenario: 'a node that has missed its fencing from the disk is not unfenced',

@@ -76,7 +76,8 @@ export class SharedCib {
         return output ? serializePretty(output) : '';
       },
       subscribe: async (listener) => {
-        this.subscribers.push({ lane: back, listener });
+        if (!this.subscribers.some((other) => other.listener === listener))
+          this.subscribers.push({ lane: back, listener });
         return () => {};
       },
       history: async () => [],

@@ -19,6 +19,7 @@ const MUTANTS = [
   'results of two nodes are ordered by their clocks',
   'a late fencing result hits a later boot',
   'a member counts as self-fenced',
+  'a virtual machine without history is presumed stopped',
 ];
 const RECOVERY_MS = 60_000;
 

@@ -5,10 +5,11 @@ import type { Cluster } from '../model/cluster.js';
 import type { Node } from '../model/node.js';
 import type { Resource } from '../model/resource.js';
 import { Role } from '../model/role.js';
-import { findNode } from '../nodes.js';
+import { findNode, findNodeBy } from '../nodes.js';
+import { requireStop } from '../required-actions.js';
 import { addRunning } from '../running.js';
 import { Execution, Exit, endedWith, type HistoryOperation } from './operation.js';
-import { followsMigration } from './order.js';
+import { followsMigration, MIGRATION_SOURCE } from './order.js';
 
 const operationsOn = (cluster: Cluster, id: string, node: string): IterableIterator<Element> | readonly Element[] =>
   cluster.history.get(node)?.get(id)?.elements('lrm_rsc_op') ?? [];
@@ -104,6 +105,16 @@ export function mayHaveMigratedAway(resource: Resource): boolean {
     const target = findNode(cluster, to.get('migrate_target') ?? '');
     return !target?.online || target.unclean;
   });
+}
+
+/** @param entry the `lrm_resource` on the node, which names the source of a migration that no operation has followed */
+export function noteArriving(resource: Resource, node: Node, entry: Element): void {
+  const id = entry.get(MIGRATION_SOURCE);
+  const source = id ? findNodeBy(resource.cluster, id, undefined) : undefined;
+  if (!source) return;
+  node.arriving.set(resource, source);
+  // Its results here are older than the migration, and the lost source will report no other.
+  if (source.unclean) requireStop(resource, node);
 }
 
 /** Failed in the middle of a migration: it must be recovered, and not by going on. */

@@ -8,13 +8,12 @@ import type { Cluster } from '../model/cluster.js';
 import type { Node } from '../model/node.js';
 import type { Resource } from '../model/resource.js';
 import { Role } from '../model/role.js';
-import { findNodeBy } from '../nodes.js';
-import { requireStop } from '../required-actions.js';
 import { targetRole } from '../target-role.js';
 import { findByHistory } from './find-resource.js';
+import { noteArriving } from './migration.js';
 import { intervalOf } from './operation.js';
 import { applyOperation } from './operation-result.js';
-import { activeSpan, byAge, MIGRATION_SOURCE } from './order.js';
+import { activeSpan, byAge } from './order.js';
 import { findLaunchersOfRemoved, removedResource } from './removed.js';
 import { settleState } from './settle.js';
 
@@ -57,9 +56,7 @@ function unpackHistory(cluster: Cluster, node: Node, entry: Element, stopNeeded:
   for (const operation of sorted) applyOperation(resource, node, operation, progress);
   noteRecurring(resource, node, sorted);
   settleState(resource, node, progress);
-  // Its results here are older than the migration, and the lost source will report no other.
-  const source = entry.get(MIGRATION_SOURCE);
-  if (source && findNodeBy(cluster, source, undefined)?.unclean) requireStop(resource, node);
+  noteArriving(resource, node, entry);
   limitRole(resource);
   if (roleElsewhere > resource.role) resource.role = roleElsewhere;
   return resource;

@@ -39,6 +39,8 @@ export interface Node {
   historyUnpacked: boolean;
   /** Resources that an unfinished migration may have left on this remote node, noted before its state was known. */
   readonly migrated: Resource[];
+  /** Resources that were migrating here and have had no operation here since, with the node that they come from. */
+  readonly arriving: Map<Resource, Node>;
 
   /** Node attributes, transient ones over permanent ones, `#uname` and its like included. */
   readonly attributes: Map<string, string>;

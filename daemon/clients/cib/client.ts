@@ -55,7 +55,7 @@ export interface Interest {
 export interface LiveClient extends CibClient {
   readonly backend: 'live';
   /**
-   * The process lives on, to listen.
+   * Keeps the process alive. A listener that subscribes again, with another interest, still hears each change once.
    * @param interest all changes if absent
    * @returns what ends that
    */

@@ -53,7 +53,7 @@ interface Waiting {
 class Connection implements LiveClient {
   readonly backend = 'live';
   private readonly waiting = new Map<number, Waiting>();
-  private readonly listeners: ((change: Notification) => void)[] = [];
+  private readonly listeners = new Set<(change: Notification) => void>();
   private parsePatch: ((text: string) => Element) | undefined;
   private nextId = 1;
   private readonly ends: (() => void)[] = [];
@@ -97,12 +97,12 @@ class Connection implements LiveClient {
 
   async subscribe(listener: (change: Notification) => void, interest?: Interest): Promise<() => void> {
     this.parsePatch ??= (await import('../../../cib/xml/parse.js')).parseXml;
-    this.listeners.push(listener);
+    this.listeners.add(listener);
     await this.exchange(FRAME.subscribe, interest ? JSON.stringify(interest) : '');
     this.stream.ref();
     return () => {
-      this.listeners.splice(this.listeners.indexOf(listener), 1);
-      if (this.listeners.length === 0 && this.waiting.size === 0) this.stream.unref();
+      this.listeners.delete(listener);
+      if (this.listeners.size === 0 && this.waiting.size === 0) this.stream.unref();
     };
   }
 
@@ -157,7 +157,7 @@ class Connection implements LiveClient {
     const request = this.waiting.get(id);
     if (!request) return;
     this.waiting.delete(id);
-    if (this.waiting.size === 0 && this.listeners.length === 0) this.stream.unref();
+    if (this.waiting.size === 0 && this.listeners.size === 0) this.stream.unref();
     how(request);
   }
 

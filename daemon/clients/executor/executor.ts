@@ -115,6 +115,8 @@ export interface Executor {
 export const isRemoteNode = ({ standard, provider, type }: AgentReference): boolean =>
   standard === 'ocf' && provider === 'pacemaker' && type === 'remote';
 
+export const REMOTE_CONNECTION_LOST = 'Lost connection to remote executor';
+
 /** The output of the action that opens a remote connection tells the controller what still holds of the node. */
 export const ConnectionOutput = {
   /** The node has not restarted, so its attributes hold. */

@@ -1,3 +1,4 @@
+import { UNFENCED } from '../../../cib/cluster/attributes.js';
 import { CibError } from '../../../cib/result/error.js';
 import { isRemoteNode } from '../../clients/executor/executor.js';
 import type { FencingAction, FencingRequest } from '../../clients/fencer/fencer.js';
@@ -11,8 +12,6 @@ import type { DcHost } from './host.js';
 
 /** How long the fencing of a remote node also answers further requests of the scheduler. */
 const REMOTE_FENCING_VALIDITY_MS = 60_000;
-
-const UNFENCED = '#node-unfenced';
 
 /** A fencing action of a transition, or one with the id 0 that no transition has. */
 export type FencingOrder = Pick<GraphAction, 'id' | 'node' | 'parameters'>;

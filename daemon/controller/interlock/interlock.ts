@@ -151,8 +151,8 @@ export class Interlock {
     // A probe of the target may have come too early.
     if (action === 'migrate_to') this.announceMigration(request);
     if (!isRemoteNode(agent) || (action !== 'stop' && !roleEntered(action))) return;
-    // The stop of a working connection is the remote node's clean shutdown.
-    if (action === 'stop' && this.serves(resource)) this.nodeDown({ node: resource });
+    // The stop of a working connection is a remote node's clean shutdown. A guest may only be migrating.
+    if (action === 'stop' && this.serves(resource) && !this.launcherOf(resource)) this.nodeDown({ node: resource });
     this.reporter.forget(resource);
   }
 

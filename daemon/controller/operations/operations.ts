@@ -1,6 +1,11 @@
 import { Exit } from '../../../cib/cluster/history/operation.js';
 import { int } from '../../../cib/number/int.js';
-import type { ActionResult, AgentReference, ResourceAction } from '../../clients/executor/executor.js';
+import {
+  type ActionResult,
+  type AgentReference,
+  REMOTE_CONNECTION_LOST,
+  type ResourceAction,
+} from '../../clients/executor/executor.js';
 import { invariant } from '../../host/invariant.js';
 import type { LogLevel } from '../../host/logging/log.js';
 import type { GraphAction, GraphNode } from '../transition/graph.js';
@@ -122,7 +127,7 @@ export class NodeOperations {
   private abandon(): void {
     const unbegun = this.metadata.dropWaiting().map(({ action, key }) => this.requestOf(action, key));
     for (const request of [...this.pending.values(), ...unbegun])
-      this.end(this.synthesize(request, 'notConnected', 'Lost connection to remote executor'));
+      this.end(this.synthesize(request, 'notConnected', REMOTE_CONNECTION_LOST));
     for (const request of this.cancelling.values()) this.forgetOperation(request);
   }
 

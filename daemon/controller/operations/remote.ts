@@ -1,7 +1,12 @@
 import { Exit } from '../../../cib/cluster/history/operation.js';
 import { isProbe } from '../../../cib/cluster/operations/key.js';
 import type { Request } from '../../../cib/operations/request.js';
-import { type ActionResult, ConnectionOutput, isRemoteNode } from '../../clients/executor/executor.js';
+import {
+  type ActionResult,
+  ConnectionOutput,
+  isRemoteNode,
+  REMOTE_CONNECTION_LOST,
+} from '../../clients/executor/executor.js';
 import type { Emit } from '../effects.js';
 import type { ControllerOptions } from '../options.js';
 import type { GraphAction } from '../transition/graph.js';
@@ -22,11 +27,10 @@ interface RemoteHost {
 interface RemoteConnection {
   /** Or the probe that may find it. */
   readonly start: GraphAction;
+  /** `handed over`: another node takes it over, so its end here is not that of the remote node. */
+  state: 'probing' | 'opening' | 'up' | 'failed' | 'handed over';
   /** The last result of its monitor, if that was a success. */
   health?: ActionResult | undefined;
-  /** Another node takes it over: its end here is not that of the remote node. */
-  isHandedOver?: boolean;
-  isUp?: boolean;
   /** It is up, and no action on it has been ordered since. */
   isUnmonitored?: boolean;
   /** It was migrated here without a break, so the earlier history is only in the CIB. */
@@ -35,9 +39,11 @@ interface RemoteConnection {
   isLeaving?: boolean;
 }
 
-const LOST = 'Lost connection to remote executor';
-
 const isOpening = (task: string): boolean => task === 'start' || task === 'migrate_from';
+
+function markFailed(connection: RemoteConnection | undefined): void {
+  if (connection && connection.state !== 'handed over') connection.state = 'failed';
+}
 
 const presence = (node: string, isUp: boolean): Request =>
   remoteState(node, {
@@ -87,18 +93,18 @@ export class RemoteNodes {
 
   /** The nodes whose connections work and stay here, each with its launcher if it is a guest. */
   get connected(): Map<string, string | undefined> {
-    const working = [...this.connections].filter(([, { isUp, isHandedOver }]) => isUp && !isHandedOver);
+    const working = [...this.connections].filter(([, { state }]) => state === 'up');
     return new Map(working.map(([node, { start }]) => [node, start.parameters['CRM_meta_container']]));
   }
 
   /** The writes that restore the state and history of the connected nodes. */
   history(): Request[] {
-    return [...this.connections].flatMap(([node, { isUp, isHandedOver, isInherited }]) => {
-      if (!isUp || isHandedOver) return [];
+    return [...this.connections].flatMap(([node, connection]) => {
+      if (connection.state !== 'up') return [];
       const state = this.operationsOn(node).operations.history.state();
       return [
         presence(node, true),
-        ...(isInherited ? [addHistory(state)] : replaceHistory(state, this.host.options.keepsLocks)),
+        ...(connection.isInherited ? [addHistory(state)] : replaceHistory(state, this.host.options.keepsLocks)),
       ];
     });
   }
@@ -114,9 +120,10 @@ export class RemoteNodes {
     const node = action.resource?.id ?? '';
     const connection = this.connections.get(node);
     if (connection) connection.isUnmonitored = false;
-    if (!connection && isProbe(action.task, action.interval)) this.connections.set(node, { start: action });
+    if (!connection && isProbe(action.task, action.interval))
+      this.connections.set(node, { start: action, state: 'probing' });
     if (!isOpening(action.task)) return;
-    this.connections.set(node, { start: action });
+    this.connections.set(node, { start: action, state: 'opening' });
     this.host.emit({ kind: 'send', message: { kind: 'remote-state', node, state: 'connecting' } });
   }
 
@@ -124,27 +131,27 @@ export class RemoteNodes {
     const { resource: node, action, interval } = result.request;
     const connection = this.connections.get(node);
     const isWell = result.status === 'done' && result.exitStatus === Exit.ok;
-    if (connection?.start.task === 'monitor' && connection.isUp === undefined && isProbe(action, interval)) {
+    if (connection?.state === 'probing' && isProbe(action, interval)) {
       this.takeProbe(node, connection, isWell);
       return;
     }
     if (interval > 0) {
       if (connection) connection.health = isWell ? result : undefined;
       if (!isWell && result.status !== 'cancelled') {
-        if (connection) connection.isUp = false;
+        markFailed(connection);
         this.step(node, { kind: 'disconnected' });
       }
     }
     if (!isWell) return;
     // Any other migration has found the node restarted, or without its former host and so without monitors.
     const isInherited = action === 'migrate_from' && result.output === ConnectionOutput.handedOver;
-    if (connection && isOpening(action)) Object.assign(connection, { isUp: true, isUnmonitored: true, isInherited });
-    if (action === 'migrate_to' && connection) connection.isHandedOver = true;
+    if (connection && isOpening(action)) Object.assign(connection, { state: 'up', isUnmonitored: true, isInherited });
+    if (action === 'migrate_to' && connection) connection.state = 'handed over';
     else if (isOpening(action) && !isInherited) this.arrive(node, result.output === ConnectionOutput.resumed);
     else if (action === 'stop') {
       const launcher = connection?.isLeaving && connection.start.parameters['CRM_meta_container'];
       if (launcher) this.host.local.step({ kind: 'guest-exited', launcher });
-      if (!connection?.isHandedOver) this.depart(node);
+      if (connection?.state !== 'handed over') this.depart(node);
       this.connections.delete(node);
     }
     // It may have been connected to another node meanwhile: what is known here is old.
@@ -157,7 +164,7 @@ export class RemoteNodes {
       this.connections.delete(node);
       return;
     }
-    connection.isUp = true;
+    connection.state = 'up';
     this.byName.delete(node);
     this.arrive(node, true);
   }
@@ -191,8 +198,9 @@ export class RemoteNodes {
     // Its first monitor may be ordered after actions that now fail, so nothing else would report the loss.
     const resource = connection?.start.resource;
     if (!resource || !connection.isUnmonitored) return;
-    Object.assign(connection, { isUp: false, isUnmonitored: false });
-    this.host.local.step({ kind: 'fail', resource: node, agent: resource.agent, reason: LOST });
+    markFailed(connection);
+    connection.isUnmonitored = false;
+    this.host.local.step({ kind: 'fail', resource: node, agent: resource.agent, reason: REMOTE_CONNECTION_LOST });
   }
 
   /** A node without power does not close its connection, and the next monitor may be a long way off. */
@@ -200,7 +208,7 @@ export class RemoteNodes {
     const connection = this.connections.get(node);
     if (!connection) return;
     const { health } = connection;
-    connection.isUp = false;
+    markFailed(connection);
     if (!health) return;
     const failure = { exitStatus: Exit.error, exitReason: 'Remote node was fenced', changedAt: this.time() };
     this.stepConnection({ kind: 'ended', result: { ...health, ...failure, status: 'error' } });

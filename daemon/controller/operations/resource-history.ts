@@ -11,6 +11,7 @@ export interface ResourceHistory {
   /** A resource is stopped with the parameters that it was started with. */
   parameters: Readonly<Record<string, string>> | undefined;
   lastCall: number;
+  /** Every later stop then repeats that the migration is over: its source may have been away the first time. */
   wasMigrationTarget?: boolean;
   /** An entry to drop at the next successful stop. */
   obsoleteMigration?: Element;

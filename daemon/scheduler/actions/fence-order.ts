@@ -1,4 +1,4 @@
-import { currentTerm, MIGRATION_SOURCE } from '../../../cib/cluster/history/order.js';
+import { currentTerm } from '../../../cib/cluster/history/order.js';
 import { note } from '../../../cib/cluster/log.js';
 import { type Action, OrderingFlag } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
@@ -33,13 +33,9 @@ function orderAround(resource: Resource, fencing: Action): void {
 
 /** Until its source is fenced, a migration can complete, and undo a stop on its target. */
 function orderStopsOnMigrationTargets(resource: Resource, fencing: Action, source: Node): void {
-  const status = resource.cluster.cib.child('status');
-  for (const stop of findActions(resource, 'stop')) {
-    if (!stop.node || stop.node === source || stop.node.unclean) continue;
-    const resources = status?.child('node_state', stop.node.id)?.child('lrm')?.child('lrm_resources');
-    if (resources?.child('lrm_resource', resource.id)?.get(MIGRATION_SOURCE) === source.id)
+  for (const stop of findActions(resource, 'stop'))
+    if (stop.node?.arriving.get(resource) === source && stop.node !== source && !stop.node.unclean)
       orderActions(fencing, stop, OrderingFlag.ordered | OrderingFlag.unrunnableFirstBlocks);
-  }
 }
 
 function orderStarts(resource: Resource, fencing: Action, target: Node): void {
@@ -147,8 +143,9 @@ export function fenceGuest(node: Node, connection: Resource, cluster: Cluster): 
 function afterConnection(fencing: Action, connection: Resource, log: (when: string) => void): void {
   const { launcher } = connection;
   const stop = latestAction(connection, 'stop');
-  // A virtual machine that is unknown on every node is presumed stopped, as in Pacemaker.
-  const mayBeRunning = launcher && (launcher.probed.size > 0 || bundleOf(launcher));
+  // Pacemaker presumes a virtual machine stopped that is unknown on every node.
+  const mayBeRunning =
+    launcher && (currentTerm(connection.cluster) !== undefined || launcher.probed.size > 0 || bundleOf(launcher));
   const probes = mayBeRunning ? findActions(launcher, 'monitor') : [];
   for (const first of stop ? [stop] : probes) orderActions(first, fencing, OrderingFlag.ordered);
   log(stop ? ` after connection is stopped (action ${stop.id})` : '');

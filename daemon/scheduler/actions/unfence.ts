@@ -1,3 +1,4 @@
+import { UNFENCED } from '../../../cib/cluster/attributes.js';
 import { type Action, OrderingFlag } from '../../../cib/cluster/model/action.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
@@ -5,7 +6,7 @@ import { addOrdering, orderActions } from '../orderings/order.js';
 import { fenceAction } from './fence.js';
 
 /** Whether a node was unfenced since it came up. */
-export const isUnfenced = (node: Node): boolean => (node.attributes.get('#node-unfenced') ?? '0') !== '0';
+export const isUnfenced = (node: Node): boolean => (node.attributes.get(UNFENCED) ?? '0') !== '0';
 
 /** A pending node may be one that has just been fenced, and still runs its resources. Pacemaker unfences it. */
 const canBeUnfenced = (node: Node): boolean => node.online && !node.unclean && !node.shutdown && !node.pending;

@@ -13,7 +13,7 @@ interface Answer {
 /** A client of a simulated node's real CIB daemon. @param id unique among that daemon's clients */
 export function cibClient(driver: Driver, socket: Socket, id: number, program: string): LiveClient {
   const waiting = new Map<number, { reply(answer: Answer): void; fail(error: unknown): void }>();
-  const listeners: ((change: Notification) => void)[] = [];
+  const listeners = new Set<(change: Notification) => void>();
   driver.attach(id, {
     done: (request, version, output) => waiting.get(request)?.reply({ version, text: output?.join('') ?? '' }),
     failed: (request, error) => waiting.get(request)?.fail(error),
@@ -41,7 +41,7 @@ export function cibClient(driver: Driver, socket: Socket, id: number, program: s
     },
     queryText: async (request) => (await ask(request)).text,
     async subscribe(listener, interest) {
-      listeners.push(listener);
+      listeners.add(listener);
       await socket.call<void>((reply) => reply(driver.subscribe(id, interest)));
       return () => {};
     },

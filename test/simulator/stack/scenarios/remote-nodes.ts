@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { GUEST, LAUNCHER, REMOTE } from '../configuration.js';
-import { parameter, refresh, standby, targetRole } from '../operator.js';
+import { cleanUp, move, parameter, refresh, standby, targetRole } from '../operator.js';
 import { OUTAGE_DEADLINE_MS } from '../outage.js';
 import { after, connectionHost, logOf, nodeOf, place, type Scenario, slowDown, untilPerforming } from './steps.js';
 
@@ -82,6 +82,23 @@ export const REMOTE_NODES: Readonly<Record<string, Scenario>> = {
       assert.match(log, /Result of stop operation for box on \w+: Error/);
       assert.doesNotMatch(log, /Terminated/);
       assert.deepEqual(site.reality.places('w'), [GUEST]);
+    },
+  },
+  'a guest that has lost its connection in a live migration does not count as fenced after a cleanup': {
+    features: { guest: { 'allow-migrate': 'true' }, operations: { stop: { 'on-fail': 'block' } } },
+    async play(run) {
+      const { site } = run;
+      await place(run, 'a', { id: 0, name: GUEST });
+      site.fault = (_, { resource, action }) => resource === LAUNCHER && action === 'stop';
+      void site.change(site.dc, standby(nodeOf(site, site.guest.host), true));
+      assert.match(await logOf(run, 20_000), /Result of stop operation for box on \w+: Error/);
+      site.fault = () => false;
+      const target = nodeOf(site, site.reality.places(LAUNCHER)[0]);
+      void site.change(site.dc, move('a', target));
+      await run.pass(5000);
+      void cleanUp(site);
+      await run.pass(20_000);
+      assert.deepEqual(site.reality.places('a'), [target.name]);
     },
   },
   'a remote node that stays off is fenced once': {
