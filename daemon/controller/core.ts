@@ -3,7 +3,6 @@ import type { Request } from '../../cib/operations/request.js';
 import type { ResourceAction } from '../clients/executor/executor.js';
 import type { FencingAction } from '../clients/fencer/fencer.js';
 import type { GroupMember, MembershipView } from '../clients/membership/membership.js';
-import { isSameName } from '../clients/membership/registry.js';
 import { InvariantViolation, invariant } from '../host/invariant.js';
 import type { Log } from '../host/logging/log.js';
 import { earliest, type Machine, type Tick } from '../host/machine.js';
@@ -17,8 +16,8 @@ import type { Candidate } from './election/election.js';
 import { Office } from './election/office.js';
 import { type Authority, isStale } from './election/term.js';
 import { admit, noteBoot } from './fencing/admission.js';
-import { FencingLedger, fencingText } from './fencing/ledger.js';
-import { takeFencingResult } from './fencing/results.js';
+import { FencingLedger } from './fencing/ledger.js';
+import { takeFencerResult, takeFencingResult, takeRepeatedResult } from './fencing/results.js';
 import type { Holder } from './interlock/holdings.js';
 import { Interlock } from './interlock/interlock.js';
 import { announceRefusal } from './interlock/refusal.js';
@@ -226,8 +225,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
         this.requests.ask(event.id, event.request, event.remote);
         return;
       case 'fencing':
-        this.log('notice', fencingText(event.action));
-        this.noteFencing(event.action);
+        takeFencerResult(this, event.action);
         return;
       case 'fencing-pending':
         this.ledger.setPending(event.actions);
@@ -356,6 +354,9 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
       case 'exiting':
         this.noteExit(sender, message.isClean);
         return;
+      case 'fenced':
+        takeRepeatedResult(this, message.action, from === this.dcNode);
+        return;
       case 'answer':
         this.dc?.answer(message.answer);
         return;
@@ -408,11 +409,6 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
         return;
       case 'ask':
         if (order.to === id) this.execute(order.action, order.key);
-        return;
-      case 'fenced':
-        if (!this.ledger.hasEnded(order.action.id)) this.noteFencing(order.action);
-        // This node heard of its reboot before it joined, and the DC only afterwards.
-        else if (isSameName(order.action.target, this.self.name)) this.send({ kind: 'rejoin' });
         return;
       case 'maintenance':
         this.resources.remotes.maintain(order.node, order.isOn);

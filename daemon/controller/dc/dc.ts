@@ -162,7 +162,7 @@ export class Dc {
   }
 
   nodeFenced(node: NodeIdentity, action: FencingAction): void {
-    this.outbox.order({ kind: 'fenced', action });
+    this.host.emit({ kind: 'send', message: { kind: 'fenced', term: this.term, action } });
     this.integration.nodeFenced(node.id);
     if (this.fencing.targets(node.name)) this.recalculate('Node fenced');
     else this.abort('External Fencing Operation');

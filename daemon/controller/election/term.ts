@@ -30,6 +30,8 @@ export function isStale(event: ControllerEvent, { dcNode, followedTerm, ownTerm 
   if (!('term' in message)) return false;
   // Whatever the term, the sender may run resources from now on; the DC checks term and round itself.
   if (message.kind === 'synced') return false;
+  // The end of a boot is a fact, whoever reports it.
+  if (message.kind === 'fenced' && message.action.boot !== undefined) return false;
   // A `sync` from the elected node is how a node learns of a term.
   return from !== dcNode || (message.kind !== 'sync' && message.term !== followedTerm);
 }

@@ -20,8 +20,6 @@ interface FencingListener {
 /** The controller's connection to the local fencer, which it keeps up for as long as it runs. */
 export class FencerLink {
   private fencer: Fencer | undefined;
-  /** The pending actions as last read, and the connection that reported them. */
-  private last: { readonly fencer: Fencer; readonly actions: readonly FencingAction[] } | undefined;
 
   constructor(
     private readonly host: LinkHost,
@@ -51,7 +49,10 @@ export class FencerLink {
   private async follow(fencer: Fencer): Promise<void> {
     const readPending = () =>
       // If the connection closes, the next one asks again.
-      this.readPending(fencer).catch(() => {});
+      fencer.pending().then(
+        (actions) => this.listener.pending(actions),
+        () => {},
+      );
     this.fencer = fencer;
     this.host.log('notice', 'Fencer successfully connected');
     fencer.onEvent((event) => {
@@ -61,21 +62,6 @@ export class FencerLink {
     void readPending();
     await new Promise<void>((closed) => fencer.onClosed(closed));
     this.fencer = undefined;
-  }
-
-  /** A fencer that was down has announced no results, but has learnt them from its peers. */
-  private async readPending(fencer: Fencer): Promise<void> {
-    let actions = await fencer.pending();
-    const missed = this.last?.fencer === fencer ? [] : (this.last?.actions ?? []);
-    if (missed.length > 0) {
-      // Without a boot, a late result could hit a node that has joined again.
-      const wasMissed = ({ id, boot }: FencingAction) => boot !== undefined && missed.some((other) => other.id === id);
-      for (const action of await fencer.history())
-        if (action.state !== 'pending' && wasMissed(action)) this.listener.ended(action);
-      actions = await fencer.pending();
-    }
-    this.last = { fencer, actions };
-    this.listener.pending(actions);
   }
 
   /**

@@ -4,33 +4,51 @@ import type { Dc } from '../dc/dc.js';
 import type { DcHost } from '../dc/host.js';
 import type { HostedResources } from '../operations/hosted.js';
 import { survivesFencing } from './admission.js';
-import { isPowerOff } from './ledger.js';
+import { fencingText, isPowerOff } from './ledger.js';
 
 interface ResultHost extends Pick<DcHost, 'self' | 'ledger' | 'interlock' | 'options' | 'emit' | 'log'> {
   readonly dc: Dc | undefined;
   readonly resources: HostedResources;
   readonly boot: string | undefined;
   readonly hasServed: boolean;
+  readonly followedTerm: string | undefined;
 }
 
-/** Act on a fencing result, once. It may come from the local fencer, as the reply to a request, or from the DC. */
-export function takeFencingResult(host: ResultHost, action: FencingAction): void {
+/** A result from the local fencer. The DC's own fencer may be down, so every controller passes it on. */
+export function takeFencerResult(host: ResultHost, action: FencingAction): void {
+  const { dc, followedTerm: term = '' } = host;
+  host.log('notice', fencingText(action));
+  if (takeFencingResult(host, action) && !dc && action.boot !== undefined)
+    host.emit({ kind: 'send', message: { kind: 'fenced', term, action } });
+}
+
+/** A result from another controller. */
+export function takeRepeatedResult(host: ResultHost, action: FencingAction, isFromDc: boolean): void {
+  if (!host.ledger.hasEnded(action.id)) takeFencingResult(host, action);
+  // This node heard of its reboot before it joined, and the DC only afterwards.
+  else if (isFromDc && isSameName(action.target, host.self.name))
+    host.emit({ kind: 'send', message: { kind: 'rejoin' } });
+}
+
+/** Act on a result once, by whichever route it comes first. @returns whether another node now counts as fenced */
+export function takeFencingResult(host: ResultHost, action: FencingAction): boolean {
   const { ledger, dc } = host;
-  if (!ledger.end(action.id) || !isPowerOff(action)) return;
+  if (!ledger.end(action.id) || !isPowerOff(action)) return false;
   if (isSameName(action.target, host.self.name)) {
     reactToOwnFencing(host, action);
-    return;
+    return false;
   }
   if (!ledger.isConclusive(action)) {
     // The device works, so a DC that has given up may try again.
     dc?.recalculate('External Fencing Operation');
-    return;
+    return false;
   }
   const node = ledger.markFenced(action.target, action.boot);
-  if (!node) return;
+  if (!node) return false;
   host.interlock.fenced({ node: node.id, boot: action.boot }, action.assumed === true);
   dc?.nodeFenced(node, action);
   host.resources.remotes.fenced(node.name);
+  return true;
 }
 
 function reactToOwnFencing({ boot, hasServed, options, emit, log }: ResultHost, action: FencingAction): void {

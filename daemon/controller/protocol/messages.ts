@@ -24,8 +24,6 @@ export type DcOrder =
   | { readonly kind: 'welcome'; readonly nodes: readonly number[] }
   /** Execute an action; the key pairs the result with it. */
   | { readonly kind: 'ask'; readonly to: number; readonly action: GraphAction; readonly key: string }
-  /** A node was fenced; repeated for controllers whose own fencer did not report it. */
-  | { readonly kind: 'fenced'; readonly action: FencingAction }
   /** A remote node enters or leaves maintenance mode. */
   | { readonly kind: 'maintenance'; readonly node: string; readonly isOn: boolean }
   /** The node's resources have stopped: it may shut down. */
@@ -40,6 +38,11 @@ export type ControllerMessage =
   | { readonly kind: 'elect' }
   /** Reply to `sync`: the sender's history is in the CIB, and it takes orders from now on. */
   | { readonly kind: 'synced'; readonly term: string; readonly round: number }
+  /**
+   * A node was fenced; repeated for controllers whose own fencer did not report it. A result that names no boot, and
+   * in protocol 1 any, is taken only from the DC.
+   */
+  | { readonly kind: 'fenced'; readonly term: string; readonly action: FencingAction }
   /** The sender's history in the CIB may be incomplete: it asks for a `sync`. */
   | { readonly kind: 'rejoin' }
   /** The result of an action that leaves no history entry. Its transition key names the term. */

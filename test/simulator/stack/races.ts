@@ -65,10 +65,11 @@ export function races(site: Site, faults: Faults, node: Member): Record<string, 
       faults.fence(node, 10_000);
       soon(() => faults.kill(node, random.pick(['fencer', random.pick(DAEMONS)]), 0), 10_000);
     },
-    "the DC's fencer dies during its reboot, while the others lag": () => {
+    "the DC's fencer dies between a node's reboot and the device's answer, while the others lag": () => {
+      const host = site.nodelist.find(({ name }) => site.reality.of(name).has(resource)) ?? node;
       site.switchFaults.slow = 1;
-      faults.fence(node);
-      soon(() => {
+      faults.fence(host);
+      timeline.after(random.between(2000, 8000), () => {
         const { dc, machines } = site;
         if (dc) faults.kill(dc.node, 'fencer', 0);
         const others = [...machines.values()]
@@ -77,8 +78,8 @@ export function races(site: Site, faults: Faults, node: Member): Record<string, 
         for (const fencer of others) fencer?.freeze();
         soon(() => {
           for (const fencer of others) fencer?.thaw();
-        });
-      }, 10_000);
+        }, 6000);
+      });
     },
   };
 }
