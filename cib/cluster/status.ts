@@ -3,7 +3,7 @@ import { isTrue } from '../options/boolean.js';
 import type { Element } from '../xml/element.js';
 import { addNodeAttributes } from './attributes.js';
 import { requireFencing } from './fence.js';
-import { addMigrated } from './history/migration.js';
+import { addMigrated, stopArrivalsFromLostNodes } from './history/migration.js';
 import { unpackNodeHistory } from './history/node.js';
 import { whereActive } from './kinds/status.js';
 import { configError, configWarning, note } from './log.js';
@@ -43,6 +43,7 @@ export function unpackStatus(cluster: Cluster, status: Element | undefined): voi
     if (!node.historyUnpacked) judgeRemoteNode(node);
     addMigrated(node);
   }
+  for (const node of cluster.nodes) stopArrivalsFromLostNodes(node);
 }
 
 function unpackNodeState(cluster: Cluster, state: Element): void {

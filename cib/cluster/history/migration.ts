@@ -111,10 +111,12 @@ export function mayHaveMigratedAway(resource: Resource): boolean {
 export function noteArriving(resource: Resource, node: Node, entry: Element): void {
   const id = entry.get(MIGRATION_SOURCE);
   const source = id ? findNodeBy(resource.cluster, id, undefined) : undefined;
-  if (!source) return;
-  node.arriving.set(resource, source);
-  // Its results here are older than the migration, and the lost source will report no other.
-  if (source.unclean) requireStop(resource, node);
+  if (source) node.arriving.set(resource, source);
+}
+
+/** Called once all nodes' states are known. A lost source reports no result, and those here are older than its migration. */
+export function stopArrivalsFromLostNodes(node: Node): void {
+  for (const [resource, source] of node.arriving) if (source.unclean) requireStop(resource, node);
 }
 
 /** Failed in the middle of a migration: it must be recovered, and not by going on. */

@@ -73,7 +73,8 @@ export class NodeHistory {
     if (action.lockedAt > 0 || history.lockedAt) history.lockedAt = action.lockedAt;
     if (outdatesFailure(request, history)) this.erase(request.resource, `${request.resource}_last_failure_0`);
     // A probe may come before the migration has ended.
-    if (changesState(request) || request.interval > 0) history.migrationSource &&= '';
+    const mayBeMarked = history.migrationSource || this.kind === 'inherited';
+    if (mayBeMarked && (changesState(request) || request.interval > 0)) history.migrationSource = '';
     // It means that the CIB has lost these entries, and a resync must not bring them back.
     else if (request.action === 'monitor' && history.migrationSource) history.entries.clear();
   }
