@@ -37,3 +37,17 @@ t.test("a migration's target is stopped if its source is lost, in either order o
     t.same(real.map(({ task, node }) => `${task} ${node?.name}`).sort(), ['start n3', 'stop n2']);
   }
 });
+
+t.test('a remote source is not taken for lost because its history is unpacked last', async (t) => {
+  const connection = `<lrm_resource id="far" class="ocf" provider="pacemaker" type="remote">
+    <lrm_rsc_op id="far_last_0" operation="start" operation_key="far_start_0" interval="0" call-id="2" rc-code="0"
+    op-status="0" transition-key="2:1:0:term"/></lrm_resource>`;
+  const host = state(1, true, entry('vm_last_0', 'start', 1, 0)).replace('</lrm_resources>', `${connection}$&`);
+  const remote = '<node_state id="far" uname="far" remote_node="true" in_ccm="true"/>';
+  const cib = cibOf(host + state(2, true, PROBED, 'migration-source="far"') + remote)
+    .replace('</resources>', '<primitive id="far" class="ocf" provider="pacemaker" type="remote"/>$&')
+    .replace('node="n3"', 'node="n1"');
+  const synapses = schedule(parseXml(cib), { now: 1e12 }).graph?.synapses ?? [];
+  const stops = synapses.filter(({ action }) => action.key === 'vm_stop_0').map(({ action }) => action.node?.name);
+  t.notOk(stops.includes('n2'));
+});

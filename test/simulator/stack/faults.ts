@@ -31,6 +31,7 @@ export class Faults {
   private onSlowOperation: ((node: string) => void) | undefined;
   /** By `RESOURCE ACTION`, what happens when that slow operation begins. */
   private readonly awaitedOperations = new Map<string, (node: string) => void>();
+  private readonly awaitedBoots = new Map<string, () => void>();
   private lastVictim: Member | undefined;
   private readonly lingering = new Set<string>();
   private readonly failingStops = new Set<string>();
@@ -100,9 +101,16 @@ export class Faults {
   bootSoon(name: string): void {
     const { site } = this;
     const node = site.hosts.find((host) => host.name === name);
-    site.timeline.after(site.random.between(100, 2500), () =>
-      node ? site.boot(node) : site.remotes.get(name)?.boot(),
-    );
+    site.timeline.after(site.random.between(100, 2500), () => {
+      if (node) site.boot(node);
+      else site.remotes.get(name)?.boot();
+      this.awaitedBoots.get(name)?.();
+      this.awaitedBoots.delete(name);
+    });
+  }
+
+  afterNextBoot(name: string, act: () => void): void {
+    this.awaitedBoots.set(name, act);
   }
 
   private faultOf(node: string, { agent, resource, action, interval }: ResourceAction): ReturnType<Fault> {
@@ -353,6 +361,7 @@ export class Faults {
     this.agentFault = false;
     this.onSlowOperation = undefined;
     this.awaitedOperations.clear();
+    this.awaitedBoots.clear();
     this.failingStops.clear();
     this.site.reality.onMigrated = undefined;
     Object.assign(this.site.switchFaults, { failing: 0, late: 0, slow: 0 });

@@ -69,17 +69,16 @@ export function races(site: Site, faults: Faults, node: Member): Record<string, 
       const host = site.nodelist.find(({ name }) => site.reality.of(name).has(resource)) ?? node;
       site.switchFaults.slow = 1;
       faults.fence(host);
-      timeline.after(random.between(2000, 8000), () => {
-        const { dc, machines } = site;
-        if (dc) faults.kill(dc.node, 'fencer', 0);
-        const others = [...machines.values()]
-          .filter((other) => other !== dc)
-          .map(({ processes }) => processes.get('fencer'));
-        for (const fencer of others) fencer?.freeze();
-        soon(() => {
-          for (const fencer of others) fencer?.thaw();
-        }, 6000);
-      });
+      faults.afterNextBoot(host.name, () => soon(() => loseFencerOfDc(site, faults)));
     },
   };
+}
+
+function loseFencerOfDc({ dc, machines, timeline, random }: Site, faults: Faults): void {
+  if (dc) faults.kill(dc.node, 'fencer', 0);
+  const others = [...machines.values()].filter((other) => other !== dc).map(({ processes }) => processes.get('fencer'));
+  for (const fencer of others) fencer?.freeze();
+  timeline.after(random.between(0, 6000), () => {
+    for (const fencer of others) fencer?.thaw();
+  });
 }
