@@ -5,6 +5,7 @@ import { availableParallelism } from 'node:os';
 const isSystem = (path) => /^(?:system|companions)\//.test(path);
 const isLong = (path) => path.startsWith('long/');
 const isSeeded = (source) => /from '[^']*\/(?:property|seeds)\.js'/.test(source);
+const MUTANTS = 'simulator/breaks.test.js';
 
 /** One more than there are processors: some tests wait more than they compute. */
 const JOBS = availableParallelism() + 1;
@@ -26,7 +27,7 @@ export const SUITES = {
   },
   long: {
     command: 'npm run test:long',
-    includes: (path, source) => isLong(path) || (!isSystem(path) && isSeeded(source)),
+    includes: (path, source) => isLong(path) || path === MUTANTS || (!isSystem(path) && isSeeded(source)),
     jobs: availableParallelism(),
     fileTimeoutSeconds: 4 * 3600,
     env: { METRONOME_LONG: '1', BREAKS: 'all', FIRST_SEED: String(randomInt(1, 1_000_000_000)) },

@@ -324,8 +324,8 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
   private written(error: string | undefined, now: number): void {
     const erased = this.writes.done(error, this.table, now);
     if (erased.length > 0) this.send({ kind: 'erased', nodes: erased });
-    // Somebody else has become the writer meanwhile: what it has written may have been overwritten.
-    if (this.writer !== this.self) this.send({ kind: 'refresh' });
+    // Another member has become the writer meanwhile, or is about to: this write may have undone one of its own.
+    if (this.writer !== this.self || this.gathering.isUnderWay) this.send({ kind: 'refresh' });
     else if (
       this.writes.deadline === undefined &&
       this.table.size > MAX_UNSET &&

@@ -24,7 +24,7 @@ function compare(t: Test, { resource, start, downtime }: Interruption, down: num
 t.test('first cause and downtime', async (t) => {
   const stage = await openStage(t);
   t.same(await ask(stage, 'incidents'), [], 'start-up is no incident');
-  for (const { name, causes, interrupt, repair } of SCENARIOS) {
+  for (const { name, causes, interrupt, repair, cleanUp } of SCENARIOS) {
     await t.test(name, async (t) => {
       const since = Date.now();
       const failed = await interrupt(stage);
@@ -39,6 +39,8 @@ t.test('first cause and downtime', async (t) => {
         const down = failed ?? stage.served(resource, 'down', since).at(-1);
         compare(t, why, down ?? Number.NaN, stage.served(resource, 'up', since).at(-1) ?? Number.NaN);
       }
+      await cleanUp?.(stage);
+      await stage.waitForIdle();
     });
   }
   const kinds = (await ask<Incident[]>(stage, 'incidents')).map(({ cause }) => cause.kind);

@@ -10,6 +10,8 @@ const NODES = [1, 2, 3, 4].map((id) => ({ id, name: `node${id}` }));
 const NAMES = ['score', 'state', 'count', 'slow'];
 const SEEDS = seedsOr(150);
 const FAULTS = 25;
+/** The write of a former writer lands during a merge, after the new writer's. */
+const LATE_WRITE_SEED = 463_827_690;
 
 /** A cluster of attribute managers, to which things happen. */
 class Story {
@@ -105,7 +107,7 @@ class Story {
 }
 
 t.test(`once faults end, all managers and the CIB hold the same values (${SEEDS} seeds)`, async (t) => {
-  for (let seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
+  for (const seed of [LATE_WRITE_SEED, ...Array.from({ length: SEEDS }, (_, at) => FIRST_SEED + at)]) {
     const story = new Story(seed);
     for (const { id } of NODES) await story.boot(id);
     for (let fault = 0; fault < FAULTS; fault++) {

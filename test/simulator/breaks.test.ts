@@ -2,7 +2,6 @@ import { readFileSync } from 'node:fs';
 import { register } from 'node:module';
 import t from 'tap';
 import { BREAKS, type Break } from './breaks.js';
-import { FIRST_SEED as FIRST } from './seeds.js';
 
 /** Seeds to try before the simulator counts as blind. */
 const MAX_SEEDS = 2000;
@@ -46,7 +45,7 @@ async function tellers({ story, scenario, needs }: Break, query: string): Promis
 async function find(broken: Break, number: number): Promise<number | undefined> {
   const tell = await tellers(broken, `?break=${number}`);
   const control = await tellers(broken, '');
-  const first = FIRST + (broken.scenario === undefined ? (broken.seed ?? 1) - 1 : 0);
+  const first = broken.scenario === undefined ? (broken.seed ?? 1) : 1;
   for (let seed = first; seed < first + MAX_SEEDS; seed++) {
     // The seed must pass without the mutation, or its failure shows nothing.
     if ((await tell(seed).catch(() => true)) && !(await control(seed))) return seed;

@@ -292,6 +292,14 @@ export const BREAKS: readonly Break[] = [
     to: 'false',
   },
   {
+    name: 'a stop waits for a connection that waits for it',
+    story: 'stack',
+    scenario: 'a migration to a remote node is completed although its connection must move too',
+    file: 'daemon/scheduler/graph/loops.js',
+    from: "input.task === 'start'",
+    to: 'false',
+  },
+  {
     name: 'a node that has missed its fencing is unfenced',
     story: 'stack',
     scenario: 'a node that has missed its fencing from the disk is not unfenced',

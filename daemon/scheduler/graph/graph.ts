@@ -11,8 +11,8 @@ import { isRemote, type Node } from '../../../cib/cluster/model/node.js';
 import { pseudoAction } from '../actions/cluster-action.js';
 import { kindOf } from '../kinds/kind.js';
 import { belongsInGraph, inputBelongs, mergeInputs } from './inclusion.js';
+import { breakLoops } from './loops.js';
 import { addProbeGuards } from './probe-guards.js';
-import { breakProbeLoops } from './probe-loops.js';
 
 /**
  * Collect the actions to be done, each with those it waits for: the transition. Relations between
@@ -30,7 +30,7 @@ export function makeGraph(cluster: Cluster): Graph {
   if (nodesToMaintain(cluster).length > 0) pseudoAction(cluster, 'maintenance_nodes').alwaysInGraph = true;
   for (let i = cluster.actions.length - 1; i >= 0; i--) complain(cluster, cluster.actions[i] as Action);
   addAll(cluster.actions);
-  if (cluster.haveRemoteNodes || cluster.enableUnfencing) breakProbeLoops(graph);
+  if (cluster.haveRemoteNodes || cluster.enableUnfencing) breakLoops(graph);
   addProbeGuards(cluster, graph);
   return graph;
 }

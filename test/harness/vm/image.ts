@@ -5,7 +5,7 @@ import { debianImage } from '../debian/image.js';
 
 /** One list for all tests, so that they share one cached layer with the kernel. */
 export const GUEST_PACKAGES = `linux-image-amd64 tiny-initramfs kmod udev e2fsprogs drbd-utils nfs-kernel-server
-  libnfs-utils dlm-controld gfs2-utils sbd corosync-qdevice corosync-qnetd`.split(/\s+/);
+  libnfs-utils dlm-controld gfs2-utils sbd pacemaker-common corosync-qdevice corosync-qnetd`.split(/\s+/);
 
 /** Runs in the image. Emulation is slow, so a guest boots with as little as possible left to do. */
 const CONFIGURE = `dpkg -i /metronome.deb

@@ -7,6 +7,8 @@ export interface Scenario {
   /** @returns when the service failed, unless its agent records that */
   interrupt(stage: Stage): Promise<number | undefined>;
   repair?(stage: Stage): Promise<unknown>;
+  /** Runs after the judgement, since it may interrupt the service again. */
+  cleanUp?(stage: Stage): Promise<unknown>;
 }
 
 const onNodeOf = (resource: string, fault: string) => async (stage: Stage) => {
@@ -66,13 +68,13 @@ export const SCENARIOS: readonly Scenario[] = [
     name: 'time of a rule',
     causes: { queue: 'time' },
     interrupt: configure(`location night queue rule -inf: #uname eq NODE and date gt ${IN_FIVE_SECONDS}`, 'commit'),
-    repair: command('crm configure delete night'),
+    cleanUp: command('crm configure delete night'),
   },
   {
     name: 'standby',
     causes: { queue: 'commit' },
     interrupt: command('crm node standby NODE'),
-    repair: command('crm node online --all'),
+    cleanUp: command('crm node online --all'),
   },
   {
     name: 'failed start after a ban',
@@ -81,7 +83,7 @@ export const SCENARIOS: readonly Scenario[] = [
       stage.fail('start', 'queue');
       return command('crm resource ban queue NODE')(stage);
     },
-    repair: command('crm resource clear queue; crm resource cleanup queue'),
+    cleanUp: command('crm resource clear queue; crm resource cleanup queue'),
   },
   {
     name: 'node attribute',
@@ -90,7 +92,7 @@ export const SCENARIOS: readonly Scenario[] = [
       await configure('location connected queue rule -inf: uplink eq down', 'commit')(stage);
       return command('crm_resource --wait; attrd_updater -N NODE -n uplink -U down')(stage);
     },
-    repair: command('crm configure delete connected'),
+    cleanUp: command('crm configure delete connected'),
   },
   {
     name: 'shutdown',
@@ -113,7 +115,7 @@ export const SCENARIOS: readonly Scenario[] = [
       await stage.until(() => stage.served('queue', 'up', since).length === 2);
       return undefined;
     },
-    repair: command('crm configure delete home'),
+    cleanUp: command('crm configure delete home'),
   },
   {
     name: 'fencing on request',

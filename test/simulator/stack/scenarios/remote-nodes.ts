@@ -101,6 +101,20 @@ export const REMOTE_NODES: Readonly<Record<string, Scenario>> = {
       assert.deepEqual(site.reality.places('a'), [target.name]);
     },
   },
+  'a migration to a remote node is completed although its connection must move too': {
+    features: { remote: 'movable', hasVm: true },
+    async play(run) {
+      const { site } = run;
+      const host = connectionHost(site);
+      await place(run, 'vm', host);
+      after(site, /execution of migrate_from operation for vm on far/, () => {
+        void site.change(site.dc, standby(host, true));
+      });
+      void site.change(site.dc, move('vm', { id: 0, name: REMOTE }));
+      assert.doesNotMatch(await logOf(run, 20_000), /Terminated/);
+      assert.deepEqual(site.reality.places('vm'), [REMOTE]);
+    },
+  },
   'a remote node that stays off is fenced once': {
     features: { remote: 'pinned', resourceDefaults: { 'failure-timeout': '0' } },
     async play(run) {

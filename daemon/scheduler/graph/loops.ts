@@ -3,7 +3,7 @@
  * remote node waits for the connection, which in turn may have to restart or move after those stops. Pacemaker leaves
  * this loop in the graph, and the cluster never recovers. Here the probe uses a working connection before it moves.
  * Failing that, the stops go first, as they do where a probe waits for an unfencing that waits for them. Starts always
- * wait for the probes.
+ * wait for the probes. A stop's wait for the connection to the resource's next node gives way in the same manner.
  */
 import { whereActive } from '../../../cib/cluster/kinds/status.js';
 import type { Action } from '../../../cib/cluster/model/action.js';
@@ -14,16 +14,23 @@ const isProbe = (action: Action): boolean => action.task === 'monitor' && !isRec
 
 const STOPPING = new Set(['stop', 'stopped', 'demote', 'demoted']);
 
-export function breakProbeLoops({ synapses }: Graph): void {
-  if (!synapses.some(({ action }) => isProbe(action))) return;
+/** Whether a stop waits for an action only so as not to be needless. */
+const isPrecaution = (input: Action, { node }: Action): boolean =>
+  isProbe(input) ||
+  (input.task === 'start' && input.resource?.isRemoteConnection === true && input.resource !== node?.remote);
+
+export function breakLoops({ synapses }: Graph): void {
   const loops = findLoops(synapses);
   if (loops.length === 0) return;
-  for (const { probe } of loops) {
-    if (!canRunBeforeMove(probe.action)) continue;
-    probe.action.precedesConnectionMove = true;
-    dropInputs(synapses, probe, ({ resource }) => resource === probe.action.node?.remote);
+  for (const { awaited } of loops) {
+    const { action } = awaited;
+    if (!isProbe(action) || !canRunBeforeMove(action)) continue;
+    action.precedesConnectionMove = true;
+    dropInputs(synapses, awaited, ({ resource }) => resource === action.node?.remote);
   }
-  for (const { probe, stop } of findLoops(synapses)) dropInputs(synapses, stop, (input) => input === probe.action);
+  for (const isDropped of [isProbe, () => true])
+    for (const { awaited, stop } of findLoops(synapses))
+      if (isDropped(awaited.action)) dropInputs(synapses, stop, (input) => input === awaited.action);
 }
 
 function canRunBeforeMove({ node }: Action): boolean {
@@ -39,15 +46,15 @@ function dropInputs(synapses: Synapse[], { id }: Synapse, isDropped: (input: Act
   synapses[id] = { ...synapse, inputs: synapse.inputs.filter((input) => !isDropped(input)) };
 }
 
-/** The stops and probes that wait for each other. */
-function findLoops(synapses: readonly Synapse[]): { readonly probe: Synapse; readonly stop: Synapse }[] {
+/** The stops and precautions that wait for each other. */
+function findLoops(synapses: readonly Synapse[]): { readonly awaited: Synapse; readonly stop: Synapse }[] {
   const blocked = blockedByLoops(synapses);
   return [...blocked.values()]
     .filter(({ action }) => STOPPING.has(action.task))
     .flatMap((stop) =>
       stop.inputs
-        .filter((input) => isProbe(input) && waitsFor(input, stop.action, blocked))
-        .map((input) => ({ probe: blocked.get(input) as Synapse, stop })),
+        .filter((input) => isPrecaution(input, stop.action) && waitsFor(input, stop.action, blocked))
+        .map((input) => ({ awaited: blocked.get(input) as Synapse, stop })),
     );
 }
 
