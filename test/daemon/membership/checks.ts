@@ -1,4 +1,5 @@
 /** What the engines promise, checked by what they told, without a look inside. */
+import type { GroupMember } from '../../../daemon/clients/membership/membership.js';
 import type { Chapter, Run, Story } from './story.js';
 
 /** Milliseconds after the last fault until all are together. */
@@ -17,7 +18,7 @@ export function judge(story: Story, minutes: number): string[] {
 
 /** What is wrong with what was told. */
 function findViolations(runs: readonly Run[]): string[] {
-  return [...runs.flatMap(checkOwn), ...checkViews(runs), ...checkQuorum(runs)];
+  return [...runs.flatMap(checkOwn), ...runs.flatMap(checkChanges), ...checkViews(runs), ...checkQuorum(runs)];
 }
 
 /** A node gets its own messages in the order of sending, and every message once. */
@@ -31,6 +32,16 @@ function checkOwn({ node, chapters, sent, host }: Run): string[] {
     found.push(`node ${node} lost ${sent.length - back.length} messages`);
   if (new Set(messages).size !== messages.length) found.push(`node ${node} got a message twice`);
   return found;
+}
+
+/** The processes that have left and joined lead from one list of members to the next. */
+function checkChanges({ node, changes }: Run): string[] {
+  const names = (members: readonly GroupMember[] = []) => members.map((member) => `${member.node}:${member.pid}`);
+  const isExplained = changes.slice(1).every(({ members, joined, left }, at) => {
+    const staying = names(changes[at]?.members).filter((name) => !names(left).includes(name));
+    return [...staying, ...names(joined)].sort().join() === names(members).sort().join();
+  });
+  return isExplained ? [] : [`node ${node} got a change of members that its joins and leaves do not explain`];
 }
 
 interface Place {

@@ -1,5 +1,6 @@
 /** Ten minutes in the life of a cluster's engines, in which all goes wrong that can; and what they told. */
 import type { EngineEffect } from '../../../daemon/membership/core.js';
+import type { GroupChange } from '../../../daemon/membership/groups.js';
 import type { Quorum, QuorumOptions } from '../../../daemon/membership/quorum.js';
 import { EmbeddedCluster } from '../../simulator/embedded.js';
 import { Host } from '../../simulator/host.js';
@@ -28,6 +29,8 @@ export interface Run {
   readonly groups: Map<string, string>;
   /** Nodes whose processes are in the group of all. */
   present: readonly number[];
+  /** The changes of that group. */
+  readonly changes: GroupChange[];
 }
 
 const GROUPS = ['a', 'b', 'c'];
@@ -135,6 +138,7 @@ export class Story {
       chapters: [],
       groups: new Map(),
       present: [],
+      changes: [],
     };
     this.runs.push(run);
     this.running.set(node, run);
@@ -197,6 +201,7 @@ export class Story {
       const names = effect.members.map((member) => `${member.node}:${member.pid}`);
       run.groups.set(effect.group, names.sort().join(' '));
       if (effect.group !== ALL) return;
+      run.changes.push(effect);
       run.present = effect.members.map((member) => member.node);
       const chapter = run.chapters.at(-1);
       if (chapter?.begin !== now) return;
