@@ -308,6 +308,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
       hasServed: this.hasServed,
       isLeaving: this.departure.isLeaving,
       isUnfit: this.state === 'S_STOPPING' || this.ledger.pendingFor(this.self.name).length > 0,
+      fencingTargets: this.ledger.pendingTargets,
       testimonies: this.interlock.holdings.testimonies,
     };
   }

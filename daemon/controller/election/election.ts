@@ -1,4 +1,5 @@
 import type { GroupMember } from '../../clients/membership/membership.js';
+import { isSameName } from '../../clients/membership/registry.js';
 import type { Testimony } from '../interlock/holdings.js';
 
 /** What a controller says of itself when the group changes. */
@@ -19,6 +20,8 @@ export interface Candidate {
   readonly isLeaving: boolean;
   /** It is exiting, is being fenced, or has just resigned as DC. */
   readonly isUnfit: boolean;
+  /** The targets of the pending fencing that it knows of, which may not know it yet. Absent from older builds. */
+  readonly fencingTargets?: readonly string[] | undefined;
   /** Its interlock's state of lost and remote nodes. Absent from builds that have no interlock. */
   readonly testimonies?: readonly Testimony[] | undefined;
 }
@@ -39,8 +42,11 @@ function compareVersions(a: string, b: string): number {
  */
 export function elect(candidates: readonly Candidate[]): Candidate | undefined {
   const hasFollowers = ({ term }: Candidate) => candidates.some((other) => !other.isDc && other.term === term);
+  // An older build would not count these, and elect another DC.
+  const isAgreed = candidates.every(({ fencingTargets }) => fencingTargets);
+  const targets = isAgreed ? candidates.flatMap(({ fencingTargets = [] }) => fencingTargets) : [];
   const preferences: readonly ((candidate: Candidate) => boolean)[] = [
-    (candidate) => !candidate.isUnfit,
+    ({ isUnfit, name }) => !isUnfit && !targets.some((target) => isSameName(target, name)),
     (candidate) => candidate.isEstablished,
     (candidate) => candidate.isDc && (candidate.hasServed || hasFollowers(candidate)),
     (candidate) => !candidate.isLeaving,

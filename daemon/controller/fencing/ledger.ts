@@ -39,6 +39,10 @@ export class FencingLedger {
     return this.pending.filter(({ target }) => isSameName(target, name));
   }
 
+  get pendingTargets(): string[] {
+    return this.pending.map(({ target }) => target);
+  }
+
   mayBePending(name: string): boolean {
     return !this.isCurrent || this.pendingFor(name).length > 0;
   }

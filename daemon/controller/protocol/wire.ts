@@ -54,6 +54,7 @@ const CANDIDATE = {
   hasServed: 'boolean',
   isLeaving: 'boolean',
   isUnfit: 'boolean',
+  fencingTargets: maybe(['string']),
   testimonies: maybe([TESTIMONY]),
 } as const;
 
