@@ -300,6 +300,14 @@ export const BREAKS: readonly Break[] = [
     to: 'false',
   },
   {
+    name: 'a probe cancels the clearing of a shutdown lock',
+    story: 'stack',
+    scenario: 'a shutdown lock that expires while its node joins is cleared',
+    file: 'daemon/scheduler/kinds/primitive/orderings.js',
+    from: 'keepsLock ?',
+    to: 'true ?',
+  },
+  {
     name: 'a node that has missed its fencing is unfenced',
     story: 'stack',
     scenario: 'a node that has missed its fencing from the disk is not unfenced',

@@ -1,3 +1,4 @@
+import { currentTerm } from '../../../../cib/cluster/history/order.js';
 import { type Action, OrderingFlag } from '../../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../../cib/cluster/model/cluster.js';
 import { compareNames } from '../../../../cib/cluster/model/names.js';
@@ -21,8 +22,9 @@ export const orderings: OrderingMethods<Primitive> = {
       orderResourceActions(primitive, 'demote', primitive, 'stop', OrderingFlag.promotedThenImpliesFirst);
       orderResourceActions(primitive, 'start', primitive, 'promote', OrderingFlag.unrunnableFirstBlocks);
     }
-    // A node where it is probed must have nothing of its history cleared
-    const cleared = OrderingFlag.ifOnSameNode | OrderingFlag.thenCancelsFirst;
+    // Pacemaker lets a probe cancel the clearing of a shutdown lock, which then stays in the history.
+    const keepsLock = !primitive.cluster.options.shutdownLock || currentTerm(primitive.cluster) === undefined;
+    const cleared = OrderingFlag.ifOnSameNode | (keepsLock ? OrderingFlag.thenCancelsFirst : OrderingFlag.ordered);
     orderResourceActions(primitive, 'lrm_delete', primitive, 'monitor', cleared);
     orderByNodes(primitive);
     if (primitive.launcher) orderWithLauncher(primitive);

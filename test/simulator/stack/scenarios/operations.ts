@@ -5,6 +5,20 @@ import type { Run } from '../run.js';
 import { after, logOf, nodeOf, place, rolesOf, type Scenario, slowDown, untilPerforming } from './steps.js';
 
 export const OPERATIONS: Readonly<Record<string, Scenario>> = {
+  'a shutdown lock that expires while its node joins is cleared': {
+    features: { options: { 'shutdown-lock': 'true', 'shutdown-lock-limit': '20s', 'transition-delay': '8s' } },
+    async play(run) {
+      const { site } = run;
+      const [, , host] = rolesOf(site);
+      await place(run, 'a', host);
+      await run.pass(10_000);
+      site.machines.get(host.id)?.shutDown();
+      await run.pass(15_000);
+      site.boot(host);
+      await run.pass(40_000);
+      await run.oracle.checkIdle();
+    },
+  },
   'a refresh that cancels the first run of a monitor holds up no transition': {
     async play(run) {
       const { site } = run;
