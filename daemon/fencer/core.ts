@@ -112,7 +112,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
         this.configure(event.configuration);
         break;
       case 'view':
-        this.takeView(event.members, now);
+        this.takeView(event, now);
         break;
       case 'group':
         this.regroup(event, now);
@@ -204,10 +204,15 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     findDevices(this.local, this.settings.node, { target, action, timeout }, this.log, now, found);
   }
 
-  private takeView(members: readonly string[], now: number): void {
+  private takeView({ members, quorate }: FencerEvent & { kind: 'view' }, now: number): void {
     const left = this.peers.members.filter((node) => !members.includes(node));
+    const hasLostQuorum = this.peers.isQuorate && !quorate;
     this.peers.members = members;
-    for (const operation of this.owned.values()) operation.membersLeft(left, now);
+    this.peers.isQuorate = quorate;
+    for (const operation of this.owned.values()) {
+      operation.hasLostQuorum ||= hasLostQuorum;
+      operation.membersLeft(left, now);
+    }
   }
 
   private regroup({ nodes, joined, left }: FencerEvent & { kind: 'group' }, now: number): void {

@@ -69,8 +69,8 @@ export class FencerDriver implements Service {
     const driver = new FencerDriver(host);
     const { membership } = host;
     for (const { id, name } of await membership.nodes()) driver.names.set(id, name);
-    const deliverView = ({ members }: MembershipView) =>
-      driver.deliver({ kind: 'view', members: members.map(({ name }) => name) });
+    const deliverView = ({ members, quorate }: MembershipView) =>
+      driver.deliver({ kind: 'view', members: members.map(({ name }) => name), quorate });
     membership.onView(deliverView);
     deliverView(membership.view);
     await driver.group.join(membership, host.log, {

@@ -64,7 +64,7 @@ export type FencerEvent =
       readonly left: readonly string[];
     }
   /** The members of the cluster layer. */
-  | { readonly kind: 'view'; readonly members: readonly string[] }
+  | { readonly kind: 'view'; readonly members: readonly string[]; readonly quorate: boolean }
   | { readonly kind: 'message'; readonly from: string; readonly message: Message }
   /** An agent has ended. */
   | { readonly kind: 'ran'; readonly run: number; readonly result: DeviceResult };

@@ -61,6 +61,8 @@ const withMargin = (seconds: number): number => Math.trunc(seconds * 1.2);
 export class OwnedOperation {
   /** The boot of the target that the result is about. */
   boot: string | undefined;
+  /** The owner has lost quorum since the request. The others may have repeated it, and admitted the target again. */
+  hasLostQuorum = false;
   private state: 'query' | 'executing' | 'over' = 'query';
   private readonly plan: Plan;
   private delay: number;
@@ -200,6 +202,10 @@ export class OwnedOperation {
 
   private request(now: number, preferred?: Answer): void {
     const { target, action, client } = this.operation;
+    if (this.hasLostQuorum && this.plan.phase !== 'on') {
+      this.fail('error', 'Quorum was lost');
+      return;
+    }
     // An earlier unfencing could take effect after this operation's device.
     this.isHeld = action !== 'on' && this.state === 'query' && this.queryEnds !== undefined && this.host.isOpposed();
     if (this.isHeld) return;

@@ -13,6 +13,7 @@ export class Peers {
   fencers: readonly string[] = [];
   /** Members of the cluster layer. */
   members: readonly string[] = [];
+  isQuorate = false;
   /** When the wait for the peers' histories ends. */
   deadline: number | undefined;
   /** The last known boot of each node, by its name in lower case. */

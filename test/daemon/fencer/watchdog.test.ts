@@ -9,7 +9,7 @@ const group = (nodes: string[], joined: string[], left: string[]): FencerEvent =
   joined,
   left,
 });
-const view = (...members: string[]): FencerEvent => ({ kind: 'view', members });
+const view = (...members: string[]): FencerEvent => ({ kind: 'view', members, quorate: true });
 const hello = (boot?: string): FencerEvent => ({
   kind: 'message',
   from: 'bob',

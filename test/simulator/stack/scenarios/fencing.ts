@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import type { Member } from '../../../../daemon/clients/membership/membership.js';
 import { OUTAGE_DEADLINE_MS, Outage } from '../outage.js';
+import { OUTLETS } from '../outlets.js';
 import type { Run } from '../run.js';
 import { after, logOf, place, rolesOf, type Scenario } from './steps.js';
 
@@ -178,6 +179,23 @@ export const FENCING: Readonly<Record<string, Scenario>> = {
         assert.equal(site.power.switched.length, switched + 1);
         await run.recover();
       }
+    },
+  },
+  'a node that has lost quorum tries no further fence device': {
+    features: { levels: [['fence'], OUTLETS] },
+    async play(run) {
+      const { site, faults } = run;
+      const [, owner, victim] = rolesOf(site);
+      faults.fence(victim, 10_000, owner);
+      await run.pass(2000);
+      site.switchFaults.failing = 1;
+      faults.cutOff([owner]);
+      assert.match(
+        await logOf(run, 20_000),
+        new RegExp(`${owner.name} fencer .*targeting ${victim.name} .*Quorum was lost`),
+      );
+      faults.repair();
+      await run.recover();
     },
   },
   'a service is recovered while a requested reboot of the DC hangs': {
