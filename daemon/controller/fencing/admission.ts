@@ -13,11 +13,13 @@ import type { FencingLedger } from './ledger.js';
 
 /** A controller has sent its candidacy. */
 export function noteBoot(node: NodeRecord, { boot, hasServed }: Candidate): void {
+  const hasRebooted = node.expected === 'member' && !mayBeSameBoot(boot, node.servingBoot);
   node.boot = boot;
+  // A node that has just booted may have joined itself before its first candidacy reached this one.
+  if (node.controller === 'joined') node.servingBoot = boot;
   if (hasServed) return;
   node.fencedBoot = undefined;
-  if (node.expected !== 'member' || mayBeSameBoot(boot, node.servingBoot)) return;
-  node.hasStaleAttributes ??= true;
+  if (hasRebooted) node.hasStaleAttributes ??= true;
 }
 
 /** A node that has not joined this partition has run resources elsewhere: it must be fenced if it is lost. */

@@ -1,7 +1,9 @@
 import t from 'tap';
 import type { FencingAction } from '../../../daemon/clients/fencer/fencer.js';
+import type { Candidate } from '../../../daemon/controller/election/election.js';
+import { admit, noteBoot } from '../../../daemon/controller/fencing/admission.js';
 import { FencingLedger } from '../../../daemon/controller/fencing/ledger.js';
-import { ClusterNodes } from '../../../daemon/controller/nodes/nodes.js';
+import { ClusterNodes, type NodeRecord } from '../../../daemon/controller/nodes/nodes.js';
 
 t.test("a fencer's late report counts until its target joins", async (t) => {
   const nodes = new ClusterNodes([{ id: 1, name: 'node1' }], () => 100);
@@ -12,4 +14,13 @@ t.test("a fencer's late report counts until its target joins", async (t) => {
   nodes.appear([{ node: 1, pid: 7 }]);
   ledger.accountedByDc('f');
   t.ok(ledger.hasEnded('f'));
+});
+
+t.test("fencing names the new boot of a node whose join came before that boot's candidacy", async (t) => {
+  const nodes = new ClusterNodes([{ id: 1, name: 'node1' }], () => 100);
+  const [node] = nodes.appear([{ node: 1, pid: 7 }]) as [NodeRecord];
+  node.boot = 'old';
+  admit(node, new FencingLedger(nodes), false);
+  noteBoot(node, { boot: 'new', hasServed: false } as Candidate);
+  t.equal(node.servingBoot, 'new');
 });
