@@ -34,6 +34,8 @@ export function noteServing(node: NodeRecord | undefined, ledger: FencingLedger)
  * @param isOurDc false for the DC of another term, as when a booting node first joins itself
  */
 export function admit(node: NodeRecord, ledger: FencingLedger, isOurDc: boolean): void {
+  // Our DC has erased them, and the next must not erase the new ones.
+  if (isOurDc) node.hasStaleAttributes = undefined;
   if (node.controller !== 'joining') return;
   expectMember(node, ledger);
   if (!isOurDc && ledger.mayBePending(node.name)) return;

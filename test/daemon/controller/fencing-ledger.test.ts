@@ -22,5 +22,7 @@ t.test("fencing names the new boot of a node whose join came before that boot's 
   node.boot = 'old';
   admit(node, new FencingLedger(nodes), false);
   noteBoot(node, { boot: 'new', hasServed: false } as Candidate);
-  t.equal(node.servingBoot, 'new');
+  t.match(node, { servingBoot: 'new', hasStaleAttributes: true });
+  admit(node, new FencingLedger(nodes), true);
+  t.notOk(node.hasStaleAttributes, 'a later DC keeps the attributes of the new boot');
 });

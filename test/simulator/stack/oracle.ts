@@ -170,7 +170,8 @@ export class Oracle {
     const { source, target } = migrations.get(resource) ?? {};
     // An interrupted migration to or from a remote node is stopped on both ends.
     const isInterrupted = [source, target].some((end) => end !== undefined && this.site.remotes.has(end));
-    if (action === 'stop' && !isInterrupted && this.isHealthy(node, resource)) this.stopped.add(key);
+    const stopsHealthy = action === 'stop' && reality.of(node).has(resource) && this.isHealthy(node, resource);
+    if (stopsHealthy && !isInterrupted) this.stopped.add(key);
     if (action === 'migrate_to')
       migrations.set(resource, { source: node, target: parameters['CRM_meta_migrate_target'] });
     if (action === 'migrate_from' || action === 'start') migrations.delete(resource);
