@@ -19,7 +19,7 @@ export interface Break extends Edit {
   /** Found within a few seeds, so that `npm test` tries it. */
   readonly isQuick?: boolean;
   /**
-   * A random seed that has found it; the search starts there, so a stale one only costs time. With a scenario and no
+   * A random seed that has found it; the search starts there, whatever `FIRST_SEED`, so a stale one only costs time. With a scenario and no
    * seed, random seeds are not tried.
    */
   readonly seed?: number;
