@@ -1,7 +1,7 @@
 import { UNFENCED } from '../../../cib/cluster/attributes.js';
 import { CibError } from '../../../cib/result/error.js';
 import { isRemoteNode } from '../../clients/executor/executor.js';
-import type { FencingAction, FencingRequest } from '../../clients/fencer/fencer.js';
+import { type FencingAction, type FencingRequest, UNSEEN_BOOT } from '../../clients/fencer/fencer.js';
 import { isSameName } from '../../clients/membership/registry.js';
 import { invariant } from '../../host/invariant.js';
 import { hasMissedFencing } from '../fencing/admission.js';
@@ -93,9 +93,10 @@ export class FencingRequests {
 
   private isInProgress({ target, action }: FencingRequest): boolean {
     const { ledger } = this.host;
+    // Its owner names the boot of an unseen target if it learns that before its first order.
+    const mayCount = (other: FencingAction) => other.boot === UNSEEN_BOOT || ledger.isConclusive(other);
     // Unfencing would undo the pending action.
-    const isAwaited = (other: FencingAction) =>
-      action === 'on' || (other.action === action && ledger.isConclusive(other));
+    const isAwaited = (other: FencingAction) => action === 'on' || (other.action === action && mayCount(other));
     return ledger.pendingFor(target).some(isAwaited);
   }
 

@@ -122,7 +122,10 @@ export class Holdings {
     const held = this.nodes.get(node);
     // A lost node may have been fenced in a later boot, which no controller has seen. Any other boot is an earlier one.
     const mayBeLater = held?.kind === 'lost' && !this.boots.get(node)?.includes(boot);
-    if (mayBeLater || !isOtherBoot(held?.boot, boot)) this.release(node);
+    if (!mayBeLater && isOtherBoot(held?.boot, boot)) return;
+    this.release(node);
+    // If it failed during a merge, it has not reported the launchers that it held.
+    for (const { launcher } of this.nodes.values()) if (launcher !== undefined) this.releaseGuestsOf(launcher);
   }
 
   private set({ node, resource, role, launcher }: Holding, sender: Boot): void {

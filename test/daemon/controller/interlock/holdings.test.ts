@@ -88,3 +88,10 @@ t.test('a report during a merge does not keep what its node stopped in the other
   holdings.finishMerge([holdings.testimonies, []], [ONE, TWO]);
   t.same(holdings.resourcesOn('1'), ['b']);
 });
+
+t.test("a guest ends with a fenced host whose report of the guest's launcher was lost", async (t) => {
+  const holdings = new Holdings();
+  holdings.apply({ kind: 'report', node: 'guest', resource: 'r', role: 'started', launcher: 'vm' }, ONE);
+  holdings.apply({ kind: 'down', ...ONE }, TWO);
+  t.same(holdings.nodesOf('r'), []);
+});
