@@ -2,9 +2,10 @@ import { int } from '../number/int.js';
 import { addScores, parseScore, scoreText } from '../number/score.js';
 import { formatInterval } from '../time/interval.js';
 import type { Element } from '../xml/element.js';
-import { epoch } from './context.js';
+import { epoch, recheckBy } from './context.js';
 import { withoutInstance } from './find.js';
 import { expectedExit, intervalOf } from './history/operation.js';
+import { currentTerm } from './history/order.js';
 import { intervalMs, toSeconds } from './interval.js';
 import { configWarning, note } from './log.js';
 import type { Cluster } from './model/cluster.js';
@@ -80,7 +81,10 @@ export function failures(resource: Resource, node: Node, query: FailureQuery = {
     resource.failureTimeoutMs = 0;
   }
   if (query.effective && failCount > 0 && lastFailure > 0 && resource.failureTimeoutMs > 0) {
-    if (epoch(cluster) > lastFailure + toSeconds(resource.failureTimeoutMs)) failCount = 0;
+    const expiry = lastFailure + toSeconds(resource.failureTimeoutMs) + 1;
+    if (epoch(cluster) >= expiry) failCount = 0;
+    // Pacemaker plans this recheck only while the history still has the failure.
+    else if (currentTerm(cluster) !== undefined) recheckBy(cluster, expiry);
   }
   if (query.launched && resource.launched.length > 0 && !bundleOf(resource)) {
     for (const launched of resource.launched) {

@@ -5,6 +5,21 @@ import type { Run } from '../run.js';
 import { after, logOf, nodeOf, place, rolesOf, type Scenario, slowDown, untilPerforming } from './steps.js';
 
 export const OPERATIONS: Readonly<Record<string, Scenario>> = {
+  'a fail count whose history was refreshed expires on time': {
+    features: { resourceDefaults: { 'failure-timeout': '45s', 'migration-threshold': 1 } },
+    async play(run) {
+      const { site } = run;
+      const [, , host] = rolesOf(site);
+      await place(run, 'a', host);
+      run.oracle.checksDependencies = false;
+      site.reality.set(host.name, 'a', undefined);
+      await run.pass(20_000);
+      assert.equal(site.reality.of(host.name).has('a'), false);
+      refresh(site, 'a');
+      await run.pass(50_000);
+      assert.deepEqual(site.reality.places('a'), [host.name]);
+    },
+  },
   'a shutdown lock that expires while its node joins is cleared': {
     features: { options: { 'shutdown-lock': 'true', 'shutdown-lock-limit': '20s', 'transition-delay': '8s' } },
     async play(run) {
