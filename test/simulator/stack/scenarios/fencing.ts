@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict';
 import type { Member } from '../../../../daemon/clients/membership/membership.js';
+import { REMOTE } from '../configuration.js';
+import { targetRole } from '../operator.js';
 import { OUTAGE_DEADLINE_MS, Outage } from '../outage.js';
 import { OUTLETS } from '../outlets.js';
 import type { Run } from '../run.js';
@@ -163,21 +165,22 @@ export const FENCING: Readonly<Record<string, Scenario>> = {
     },
   },
   'a delayed order is dropped when its owner has ordered another node': {
+    // Of two nodes, the owner keeps quorum when it loses sight of the other.
+    features: { nodes: 2, remote: 'movable' },
     async play(run) {
       const { site, faults } = run;
-      const [, , victim] = rolesOf(site);
-      const others = site.nodelist.filter((node) => node !== victim);
+      void site.change(site.dc, targetRole(REMOTE, 'Stopped'));
+      await run.pass(5000);
       faults.rebootsFencedNodes = false;
       site.power.answerDelay = 20_000;
       // The owner asks the first peer that replies to its query.
-      for (const owner of others) {
+      for (const owner of site.nodelist) {
         const switched = site.power.switched.length;
-        faults.fence(victim, 15_000, owner);
+        faults.fence({ id: 0, name: REMOTE }, 15_000, owner);
         await run.pass(3000);
         site.membership.stray(owner.id);
         await run.pass(40_000);
         assert.equal(site.power.switched.length, switched + 1);
-        await run.recover();
       }
     },
   },

@@ -15,7 +15,7 @@ export const OPERATIONS: Readonly<Record<string, Scenario>> = {
       site.reality.set(host.name, 'a', undefined);
       await run.pass(20_000);
       assert.equal(site.reality.of(host.name).has('a'), false);
-      refresh(site, 'a');
+      refresh(site, 'a', host);
       await run.pass(50_000);
       assert.deepEqual(site.reality.places('a'), [host.name]);
     },
