@@ -34,6 +34,7 @@ const REPLICATION = 'daemon/cib/replication';
 export const BREAKS: readonly Break[] = [
   {
     name: "a former DC's writes reach the CIB",
+    seed: 3,
     story: 'stack',
     file: `${CONTROLLER}/election/term.js`,
     from: '[guard, ...requests]',
@@ -48,7 +49,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'only the DC remembers a fencing result',
-    seed: 5,
+    seed: 14,
     story: 'stack',
     isQuick: true,
     file: `${CONTROLLER}/fencing/results.js`,
@@ -57,7 +58,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'a partition that only one side has seen is not replayed',
-    seed: 2,
+    seed: 28,
     story: 'stack',
     isQuick: true,
     file: 'daemon/clients/membership/absences.js',
@@ -66,6 +67,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'a node joins while it is being fenced',
+    seed: 21,
     story: 'stack',
     file: `${CONTROLLER}/dc/integration.js`,
     from: '!this.isBeingFenced(node)',
@@ -99,7 +101,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'a node is unfenced before it has joined',
-    seed: 331,
+    seed: 477,
     needs: ({ fencing }) => fencing === 'disk',
     story: 'stack',
     scenario: 'a node that is fenced from its disk is not unfenced before it has joined again',
@@ -137,8 +139,8 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'a node joins while the DC has lost track of its fencing, whose result names no boot',
-    seed: 1,
-    needs: ({ fencing, nodes }) => fencing === 'power' && nodes > 2,
+    seed: 234,
+    needs: ({ fencing, nodes, options }) => fencing === 'power' && nodes > 2 && options['fencing-reaction'] !== 'panic',
     story: 'stack',
     file: 'daemon/fencer/core.js',
     from: 'this.peers.haveSentHistory',
@@ -163,7 +165,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'a DC that is being fenced stays in office',
-    seed: 9,
+    seed: 24,
     needs: ({ fencing }) => fencing === 'power',
     story: 'stack',
     scenario: 'a service is recovered while a requested reboot of the DC hangs',
@@ -202,7 +204,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'record-pending=false applies to starts',
-    seed: 862,
+    seed: 1796,
     needs: ({ remote, operationDefaults }) => remote === 'pinned' && operationDefaults['record-pending'] === 'false',
     story: 'stack',
     scenario: 'with record-pending=false, a start on a remote node is not repeated elsewhere',
@@ -258,7 +260,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'a change of a ticket starts no transition',
-    seed: 13,
+    seed: 32,
     needs: ({ lossPolicy }) => lossPolicy !== undefined,
     story: 'stack',
     file: `${CONTROLLER}/transition/observation.js`,

@@ -365,6 +365,7 @@ export class Faults {
     this.failingStops.clear();
     this.site.reality.onMigrated = undefined;
     Object.assign(this.site.switchFaults, { failing: 0, late: 0, slow: 0 });
+    this.site.power.answerDelay = undefined;
     this.site.switchQdevice(true);
     this.heal();
   }

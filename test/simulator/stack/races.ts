@@ -66,10 +66,15 @@ export function races(site: Site, faults: Faults, node: Member): Record<string, 
       soon(() => faults.kill(node, random.pick(['fencer', random.pick(DAEMONS)]), 0), 10_000);
     },
     "the DC's fencer dies between a node's reboot and the device's answer, while the others lag": () => {
-      const host = site.nodelist.find(({ name }) => site.reality.of(name).has(resource)) ?? node;
-      site.switchFaults.slow = 1;
-      faults.fence(host);
-      faults.afterNextBoot(host.name, () => soon(() => loseFencerOfDc(site, faults)));
+      // The request is to outlive that fencer, and the node to get a resource as soon as it has joined.
+      const [victim = node, origin = node] = random.shuffle(site.nodelist.filter((each) => each !== site.dc?.node));
+      site.power.answerDelay = random.between(10_000, 20_000);
+      void site.change(site.dc, move('a', victim));
+      faults.fence(victim, 0, origin);
+      faults.afterNextBoot(victim.name, () => {
+        site.power.answerDelay = undefined;
+        timeline.after(random.between(1000, 5000), () => loseFencerOfDc(site, faults));
+      });
     },
   };
 }
