@@ -47,7 +47,7 @@ export function takeFencingResult(host: ResultHost, action: FencingAction): bool
   if (!node) return false;
   host.interlock.fenced({ node: node.id, boot: action.boot }, action.assumed === true);
   dc?.nodeFenced(node, action);
-  host.resources.remotes.fenced(node.name);
+  host.resources.nodeFenced(node);
   return true;
 }
 

@@ -2,6 +2,7 @@ import { IN_FLIGHT } from '../../../cib/cluster/history/in-flight.js';
 import type { Request } from '../../../cib/operations/request.js';
 import type { CibError } from '../../../cib/result/error.js';
 import type { Member } from '../../clients/membership/membership.js';
+import type { NodeIdentity } from '../../clients/membership/registry.js';
 import type { Emit } from '../effects.js';
 import type { ControllerOptions } from '../options.js';
 import { replaceHistory } from './cib-requests.js';
@@ -79,6 +80,11 @@ export class HostedResources {
   /** Controllers have left, and the CIB may no longer reach them. */
   withdrawHeld(): void {
     for (const node of this.remotes.nodes) node.withdrawHeld();
+  }
+
+  nodeFenced({ id, name }: NodeIdentity): void {
+    for (const { operations } of this.nodes) operations.history.endMigrationsFrom(id);
+    this.remotes.fenced(name);
   }
 
   dropMigration(event: MigrationObsolete): void {

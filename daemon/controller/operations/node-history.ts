@@ -167,6 +167,16 @@ export class NodeHistory {
     this.emit({ kind: 'record', resource: resourceElement(resource, history, []), isUrgent: true });
   }
 
+  /** A source has been fenced. The DC erases the histories of what it was migrating here, and probes again. */
+  endMigrationsFrom(source: string): void {
+    for (const history of this.resources.values()) {
+      if (history.migrationSource !== source) continue;
+      history.entries.clear();
+      // The CIB's mark must stay until the DC has erased that history by it.
+      delete history.migrationSource;
+    }
+  }
+
   /** Neither half of a migration may outlive the other. */
   private dropMigration(resource: string, target: string): void {
     const isTarget = isSameName(target, this.node.name);

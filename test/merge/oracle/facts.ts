@@ -24,8 +24,8 @@ export interface Fact {
   readonly form?: 'setting' | 'whole' | 'order';
   /** The key of the entry that it is part of, if that entry is known only by its content, as an operation is. */
   readonly entry?: string;
-  /** How often it is defined, if more than once. `value` then lists the different values, by precedence. */
-  readonly definitions?: number;
+  /** The value of each definition by precedence, if it has several. `value` then lists only the different ones. */
+  readonly definitions?: string;
 }
 
 export type Facts = ReadonlyMap<string, Fact>;
@@ -60,7 +60,7 @@ export const differences = (one: Facts, other: Facts): string[] => [
   ...[...other.keys()].filter((key) => !one.has(key)),
 ];
 
-/** The keys whose values differ, or the number of their definitions. */
+/** The keys whose values differ, or any of their definitions. */
 export const edits = (one: Facts, other: Facts): string[] => [
   ...new Set([
     ...differences(one, other),
@@ -107,7 +107,8 @@ class Reader {
     const before = this.facts.get(key);
     if (before) {
       const values = new Set([...before.value.split(AND_ALSO), value]);
-      this.facts.set(key, { ...before, value: [...values].join(AND_ALSO), definitions: (before.definitions ?? 1) + 1 });
+      const definitions = [before.definitions ?? before.value, value].join(AND_ALSO);
+      this.facts.set(key, { ...before, value: [...values].join(AND_ALSO), definitions });
     } else this.facts.set(key, { value, owner, kind, mentions: [], ...(entry && { entry }), ...more });
   }
 

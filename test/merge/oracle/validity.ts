@@ -1,7 +1,7 @@
 /** What must hold for any configuration that a merge, an undo or a rollback writes. */
 import { validateConfigured } from '../../../cib/schema/validate.js';
 import type { Element } from '../../../cib/xml/element.js';
-import type { Facts } from './facts.js';
+import { AND_ALSO, type Facts } from './facts.js';
 import { identityOf, isChosen, REFERRING, referencesOf } from './names.js';
 import type { State } from './state.js';
 
@@ -27,10 +27,10 @@ export function brokenReferences(cib: Element): string[] {
 /** How many values each setting has, over all unconditional sets of its object. */
 function valueCounts(facts: Facts): Map<string, number> {
   const counts = new Map<string, number>();
-  for (const [key, { definitions = 1, form }] of facts) {
+  for (const [key, { definitions = '', form }] of facts) {
     if (form === 'whole' || key.includes(' has ')) continue;
     const setting = form === 'setting' ? key.replace(/#\w+/, '') : key;
-    counts.set(setting, (counts.get(setting) ?? 0) + definitions);
+    counts.set(setting, (counts.get(setting) ?? 0) + definitions.split(AND_ALSO).length);
   }
   return counts;
 }

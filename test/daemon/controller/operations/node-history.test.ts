@@ -23,3 +23,14 @@ t.test("a connection's new host ends a migration that only the CIB knows of", as
   t.equal(sourceWritten('inherited', 'monitor'), undefined, 'a probe may come before the migration has ended');
   t.equal(sourceWritten('remote', 'stop'), undefined);
 });
+
+t.test('a migration ends with the fencing of its source, or its next loss would restart the resource', async (t) => {
+  const history = new NodeHistory({ id: '2', name: 'n2' }, 'cluster', () => {});
+  const request = { resource: 'vm', agent: { standard: 'lsb', type: 'vm' }, action: 'monitor', interval: 0 };
+  history.begin(request as ResourceAction, { parameters: {}, lockedAt: 0 } as GraphAction);
+  history.supersedeMigration({ kind: 'migration-obsolete', resource: 'vm', target: 'n2', source: '1' });
+  history.endMigrationsFrom('3');
+  t.equal(history.of('vm')?.migrationSource, '1');
+  history.endMigrationsFrom('1');
+  t.equal(history.of('vm')?.migrationSource, undefined);
+});
