@@ -74,7 +74,7 @@ export const SCENARIOS: readonly Scenario[] = [
     name: 'standby',
     causes: { queue: 'commit' },
     interrupt: command('crm node standby NODE'),
-    cleanUp: command('crm node online --all'),
+    repair: command('crm node online --all'),
   },
   {
     name: 'failed start after a ban',

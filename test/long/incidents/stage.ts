@@ -10,6 +10,7 @@ import { repository } from '../../harness/repository.js';
 const NODES = ['node1', 'node2', 'node3'];
 const POLL_MS = 250;
 const PROCESS_POLL_MS = 10;
+const WAIT_TIMEOUT_MS = 120_000;
 
 const service = (id: string, records: string, more = ''): string =>
   `primitive ${id} ocf:test:Service params records=${records} ${more} op monitor interval=2s`;
@@ -53,7 +54,8 @@ export async function openStage(t: Test) {
       .map((line) => Number.parseInt(line, 10))
       .filter((time) => time >= since);
   const until = async (holds: () => boolean | Promise<boolean>): Promise<void> => {
-    while (!(await holds())) await pause(POLL_MS);
+    for (const deadline = Date.now() + WAIT_TIMEOUT_MS; !(await holds()); await pause(POLL_MS))
+      if (Date.now() > deadline) throw new Error(`timed out waiting for ${holds}`);
   };
   const isWhole = async () => (await sh('crm_mon -1')).output.includes(`Online: [ ${NODES.join(' ')} ]`);
   const waitForIdle = async (): Promise<void> => {
