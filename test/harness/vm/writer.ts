@@ -59,10 +59,12 @@ export class Writer {
 
 export const RECORDS_FILE = '/srv/data/records';
 
+/** On GFS2, two nodes that append at once can write at the same offset, hence the lock. */
+const APPEND = `exec 9<${RECORDS_FILE}; flock 9; exec dd of=${RECORDS_FILE} oflag=append conv=nocreat,notrunc,fsync`;
+
 /** A client on a host that appends to `RECORDS_FILE`. It never creates that, so it fails where nothing is mounted. */
 export const fileWriter = (hosts: DebianHosts, host: string): Writer =>
   new Writer(host, {
-    write: (record) =>
-      hosts.run(host, `exec dd of=${RECORDS_FILE} oflag=append conv=nocreat,notrunc,fsync`, `${record}\n`),
+    write: (record) => hosts.run(host, APPEND, `${record}\n`),
     read: async () => (await hosts.run(host, `cat ${RECORDS_FILE}`)).split('\n'),
   });
