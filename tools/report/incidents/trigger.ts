@@ -15,6 +15,9 @@ export interface Occasion {
   readonly change: PlannedChange;
 }
 
+/** Of an attribute without dampening, including one retry. */
+const MAX_WRITE_DELAY_MS = 3000;
+
 const revisionOf = (version: string): string => version.split('.').slice(0, 2).join('.');
 
 export function triggerOf(occasion: Occasion): Trigger {
@@ -26,7 +29,7 @@ export function triggerOf(occasion: Occasion): Trigger {
     const text = `the time of a rule${decision.hasFailureTimeout ? ' or a failure-timeout' : ''} was reached`;
     return { cause: { kind: 'time', time, text }, gaps: [] };
   }
-  const attributes = ofKind(recent, 'attribute').filter(isSchedulingInput);
+  const attributes = changedAttributes(occasion, recent);
   const joined = ofKind(facts, 'member').findLast(({ at }) => at <= transition.at);
   if (joined && (recent.includes(joined) || transition.reasons.includes('Node join'))) {
     const { target: node, at } = joined;
@@ -41,6 +44,15 @@ export function triggerOf(occasion: Occasion): Trigger {
   const reasons = transition.reasons.length > 0 ? `; the DC logged: ${transition.reasons.join(', ')}` : '';
   const gap = `The logs do not show what changed before transition ${transition.transition}${reasons}`;
   return { cause: { kind: 'unknown', time, text: 'unknown' }, gaps: [gap] };
+}
+
+/** A value is logged when it is set, and other transitions may pass before it is written to the CIB. */
+function changedAttributes({ facts, transition }: Occasion, recent: readonly Fact[]): FactOf<'attribute'>[] {
+  const changed = ofKind(recent, 'attribute').filter(isSchedulingInput);
+  if (changed.length > 0 || !transition.reasons.some((reason) => reason.startsWith('Transient attribute change')))
+    return changed;
+  const mayBeDelayed = ({ at }: Fact): boolean => at <= transition.at && at > transition.at - MAX_WRITE_DELAY_MS;
+  return ofKind(facts, 'attribute').filter(mayBeDelayed).filter(isSchedulingInput);
 }
 
 /** A rising fail count is the effect of a failure, but a cleared one can move a resource back. */
