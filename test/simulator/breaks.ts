@@ -19,8 +19,8 @@ export interface Break extends Edit {
   /** Found within a few seeds, so that `npm test` tries it. */
   readonly isQuick?: boolean;
   /**
-   * A random seed that has found it; the search starts there, whatever `FIRST_SEED`, so a stale one only costs time. With a scenario and no
-   * seed, random seeds are not tried.
+   * A random seed that has found it. The search starts there, whatever `FIRST_SEED`, so a stale one only costs time.
+   * With a scenario and no seed, random seeds are not tried.
    */
   readonly seed?: number;
   /** Seeds that draw other clusters are skipped. */
@@ -298,7 +298,7 @@ export const BREAKS: readonly Break[] = [
     story: 'stack',
     scenario: 'a migration to a remote node is completed although its connection must move too',
     file: 'daemon/scheduler/graph/loops.js',
-    from: "input.task === 'start'",
+    from: "task === 'start'",
     to: 'false',
   },
   {

@@ -10,16 +10,25 @@ import type { Action } from '../../../cib/cluster/model/action.js';
 import type { Graph, Synapse } from '../../../cib/cluster/model/graph.js';
 import { isRecurring } from '../orderings/remote.js';
 
+/** A stop and a precaution that wait for each other. */
+interface Loop {
+  readonly awaited: Synapse;
+  readonly stop: Synapse;
+}
+
 const isProbe = (action: Action): boolean => action.task === 'monitor' && !isRecurring(action);
 
 const STOPPING = new Set(['stop', 'stopped', 'demote', 'demoted']);
 
+const isConnectionStart = ({ task, resource }: Action): boolean =>
+  task === 'start' && resource?.isRemoteConnection === true;
+
 /** Whether a stop waits for an action only so as not to be needless. */
 const isPrecaution = (input: Action, { node }: Action): boolean =>
-  isProbe(input) ||
-  (input.task === 'start' && input.resource?.isRemoteConnection === true && input.resource !== node?.remote);
+  isProbe(input) || (isConnectionStart(input) && input.resource !== node?.remote);
 
 export function breakLoops({ synapses }: Graph): void {
+  if (!synapses.some(({ action }) => isProbe(action) || isConnectionStart(action))) return;
   const loops = findLoops(synapses);
   if (loops.length === 0) return;
   for (const { awaited } of loops) {
@@ -28,9 +37,15 @@ export function breakLoops({ synapses }: Graph): void {
     action.precedesConnectionMove = true;
     dropInputs(synapses, awaited, ({ resource }) => resource === action.node?.remote);
   }
-  for (const isDropped of [isProbe, () => true])
-    for (const { awaited, stop } of findLoops(synapses))
-      if (isDropped(awaited.action)) dropInputs(synapses, stop, (input) => input === awaited.action);
+  releaseStops(
+    synapses,
+    findLoops(synapses).filter(({ awaited }) => isProbe(awaited.action)),
+  );
+  releaseStops(synapses, findLoops(synapses));
+}
+
+function releaseStops(synapses: Synapse[], loops: readonly Loop[]): void {
+  for (const { awaited, stop } of loops) dropInputs(synapses, stop, (input) => input === awaited.action);
 }
 
 function canRunBeforeMove({ node }: Action): boolean {
@@ -46,8 +61,7 @@ function dropInputs(synapses: Synapse[], { id }: Synapse, isDropped: (input: Act
   synapses[id] = { ...synapse, inputs: synapse.inputs.filter((input) => !isDropped(input)) };
 }
 
-/** The stops and precautions that wait for each other. */
-function findLoops(synapses: readonly Synapse[]): { readonly awaited: Synapse; readonly stop: Synapse }[] {
+function findLoops(synapses: readonly Synapse[]): Loop[] {
   const blocked = blockedByLoops(synapses);
   return [...blocked.values()]
     .filter(({ action }) => STOPPING.has(action.task))
