@@ -17,7 +17,7 @@ import { Office } from './election/office.js';
 import { type Authority, isStale } from './election/term.js';
 import { admit, noteBoot } from './fencing/admission.js';
 import { FencingLedger } from './fencing/ledger.js';
-import { takeFencerResult, takeFencingResult, takeRepeatedResult } from './fencing/results.js';
+import { takeFencingResult, takeLocalResult, takeRepeatedResult } from './fencing/results.js';
 import type { Holder } from './interlock/holdings.js';
 import { Interlock } from './interlock/interlock.js';
 import { announceRefusal } from './interlock/refusal.js';
@@ -225,7 +225,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
         this.requests.ask(event.id, event.request, event.remote);
         return;
       case 'fencing':
-        takeFencerResult(this, event.action);
+        takeLocalResult(this, event.action);
         return;
       case 'fencing-pending':
         this.ledger.setPending(event.actions);

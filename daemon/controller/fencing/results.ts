@@ -15,7 +15,7 @@ interface ResultHost extends Pick<DcHost, 'self' | 'ledger' | 'interlock' | 'opt
 }
 
 /** A result from the local fencer. The DC's own fencer may be down, so every controller passes it on. */
-export function takeFencerResult(host: ResultHost, action: FencingAction): void {
+export function takeLocalResult(host: ResultHost, action: FencingAction): void {
   const { dc, followedTerm: term = '' } = host;
   host.log('notice', fencingText(action));
   if (takeFencingResult(host, action) && !dc && action.boot !== undefined)
