@@ -182,6 +182,9 @@ export const FENCING: Readonly<Record<string, Scenario>> = {
         await run.pass(40_000);
         assert.equal(site.power.switched.length, switched + 1);
       }
+      site.remote.boot();
+      void site.change(site.dc, targetRole(REMOTE, 'Started'));
+      await run.recover();
     },
   },
   'a node that has lost quorum tries no further fence device': {
