@@ -16,9 +16,9 @@ export const fenceLab = fenceAgent({
     const directory = env['METRONOME_LAB'];
     if (!directory) throw new CibError('ENXIO', 'METRONOME_LAB is not set');
     const lab = new Lab(directory, env);
-    const act: SwitchPower = (wanted, target) => {
+    const act: SwitchPower = async (wanted, target) => {
       if (wanted !== 'on') lab.kill(target);
-      if (wanted !== 'off') lab.start(target);
+      if (wanted !== 'off') await lab.start(target);
     };
     switch (action) {
       case 'list':
@@ -33,7 +33,7 @@ export const fenceLab = fenceAgent({
       case 'on':
       case 'off':
       case 'reboot':
-        if (lab.isSeenWhole) act(action, node);
+        if (lab.isSeenWhole) await act(action, node);
         else await askPower(lab.layout, action, node);
         return NOTHING;
       case 'serve':

@@ -1,7 +1,7 @@
 /** Real processes on this host: what only they can show. */
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
-import { chownSync, mkdtempSync, rmSync } from 'node:fs';
+import { chownSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import t from 'tap';
@@ -67,6 +67,15 @@ t.test('a node that the network is cut from loses quorum, and finds the others a
   t.equal(await quorum('node1'), '1', 'the others stay together');
   await lab('heal');
   await until('node3', '1');
+});
+
+t.test('a node that is started several times at once boots once', async (t) => {
+  await lab('kill', 'node2');
+  await Promise.all([1, 2, 3, 4].map(() => lab('start', 'node2')));
+  await lab('up');
+  const output = readFileSync(join(new LabLayout(directory).nodeDirectory('node2'), 'log', 'output.log'), 'utf8');
+  t.notMatch(output, /in use|already/i);
+  t.equal((await lab('status')).match(/running/g)?.length, 3);
 });
 
 t.test('a lab whose port was taken while it was down finds another', async (t) => {

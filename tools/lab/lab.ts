@@ -8,6 +8,7 @@ import { connectLauncher } from '../../daemon/clients/launcher/launcher.js';
 import { IGNORED_NODES } from '../../daemon/clients/membership/administration.js';
 import { openAdministration } from '../../daemon/clients/membership/open.js';
 import { valueIn } from '../../daemon/corosync/document.js';
+import { withDirectoryLock } from '../../daemon/host/fs/directory-lock.js';
 import { NODE_MARK } from '../../daemon/host/lab.js';
 import { commandFor, startDaemon } from '../../daemon/host/processes/subdaemon.js';
 import { systemClock as clock } from '../../daemon/host/time/clock.js';
@@ -69,7 +70,7 @@ export class Lab {
    * Start all nodes that do not run; the lab is made if there is none, with so many nodes.
    * @param kind as it was if absent
    */
-  up(count: number | undefined, kind?: LabKind): readonly string[] {
+  async up(count: number | undefined, kind?: LabKind): Promise<readonly string[]> {
     const { directory } = this.layout;
     const before = this.layout.exists ? this.layout.settings : { nodes: [], port: freePort(directory), ...ON_LOOPBACK };
     const { netns, engine } = kind ?? before;
@@ -87,7 +88,7 @@ export class Lab {
     if (isChanged) this.layout.write({ nodes, port, netns, engine });
     if (netns) this.machines.open();
     if (isChanged) this.reload();
-    for (const node of nodes) this.start(node);
+    for (const node of nodes) await this.start(node);
     return nodes;
   }
 
@@ -100,8 +101,14 @@ export class Lab {
   }
 
   /** Start the cluster on a node, as its boot would. One that has lost its engine is booted anew, whatever is left of it. */
-  start(node: string): void {
+  async start(node: string): Promise<void> {
     const directory = this.layout.nodeDirectory(this.check(node));
+    mkdirSync(directory, { recursive: true });
+    // A fence device and an operator may both find the node off.
+    await withDirectoryLock(directory, () => this.startMissing(node, directory));
+  }
+
+  private startMissing(node: string, directory: string): void {
     const isOn = runsProgram(directory, ENGINE);
     if (isOn && runsProgram(directory, LAUNCHER)) return;
     if (!isOn && this.runs(node)) this.kill(node);

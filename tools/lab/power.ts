@@ -5,7 +5,7 @@ import { listen } from '../../daemon/host/net/sockets.js';
 import { CLIENT, type LabLayout } from './layout.js';
 
 /** What is done with a node's power; it throws CibError if it cannot. */
-export type SwitchPower = (action: string, node: string) => void;
+export type SwitchPower = (action: string, node: string) => Promise<void>;
 
 const socketOf = (layout: LabLayout): string => join(layout.nodeDirectory(CLIENT), 'power');
 
@@ -16,11 +16,11 @@ const socketOf = (layout: LabLayout): string => join(layout.nodeDirectory(CLIENT
  */
 export async function servePower(layout: LabLayout, act: SwitchPower): Promise<never> {
   await listen(socketOf(layout), 0o600, (connection) => {
-    connection.onData((line) => {
+    connection.onData(async (line) => {
       const [action = '', node = ''] = line.toString().trim().split(' ');
       let problem = '';
       try {
-        act(action, node);
+        await act(action, node);
       } catch (error) {
         problem = (error as Error).message;
       }

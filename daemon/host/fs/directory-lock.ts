@@ -16,3 +16,15 @@ export async function lockDirectory(path: string): Promise<void> {
   closeSync(fd);
   throw Object.assign(new Error(`${path} is in use by another daemon`), { code: 'EADDRINUSE' });
 }
+
+/** Run a task once no other process has the directory. The wait blocks this process. */
+export async function withDirectoryLock(path: string, task: () => void): Promise<void> {
+  const { flock } = await loadLibc();
+  const fd = openSync(path, 'r');
+  try {
+    if (flock(fd, LOCK_EX) !== 0) throw new Error(`could not lock ${path}`);
+    task();
+  } finally {
+    closeSync(fd);
+  }
+}

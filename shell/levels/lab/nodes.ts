@@ -38,8 +38,8 @@ export const START = command({
   summary: 'Start the cluster on a node',
   help: 'If Corosync is not running on the node, the node is rebooted, which kills any leftover processes.',
   grammar: labNode,
-  run(node, session) {
-    openLab(session).start(node);
+  async run(node, session) {
+    await openLab(session).start(node);
     return remarks(`${node} starts`);
   },
 });

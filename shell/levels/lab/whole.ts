@@ -49,7 +49,7 @@ ${optionsHelp(KIND)}`,
   grammar: WANTED,
   async run({ count, kind }, session) {
     const lab = chosenLab(session);
-    const nodes = lab.up(count, kind);
+    const nodes = await lab.up(count, kind);
     await lab.settled(PATIENCE);
     const isLarger = count !== undefined && nodes.length > count;
     return remarks(
@@ -66,7 +66,7 @@ export const ADD = command({
   grammar: nothing,
   async run(_, session) {
     const lab = openLab(session);
-    const nodes = lab.up(lab.nodes.length + 1);
+    const nodes = await lab.up(lab.nodes.length + 1);
     await lab.settled(PATIENCE);
     return remarks(`${nodes.at(-1)} has been added`);
   },
