@@ -229,7 +229,9 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
         (other) => !other.cancelled && matches(other.action, action),
       );
       if (same) {
-        Object.assign(same, { call: call.call, client: call.client, action, options: call.options, told: undefined });
+        // Its next result is a first one. With the earlier date, a failure would have expired when it is recorded.
+        const anew = { told: undefined, ranAt: 0 };
+        Object.assign(same, { call: call.call, client: call.client, action, options: call.options, ...anew });
         if (resting.includes(same)) same.notBefore = now;
         return;
       }
