@@ -249,7 +249,9 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
   private concludeMerged({ operation }: Entry, other: FencingAction | undefined): void {
     if (other?.state === 'pending') return;
     const { state, status, reason, completedAt, delegate, assumed } = other ?? LOST;
-    const end = { ...{ state, status, reason, completedAt, delegate, assumed }, merged: true };
+    // The other may name no boot, and have ended an earlier one than this request has seen.
+    const { boot } = other ?? operation;
+    const end = { ...{ state, status, reason, completedAt, delegate, assumed, boot }, merged: true };
     this.send({ kind: 'finished', action: { ...pendingAction(operation), ...end } });
   }
 
