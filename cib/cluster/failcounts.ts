@@ -84,7 +84,7 @@ export function failures(resource: Resource, node: Node, query: FailureQuery = {
     const expiry = lastFailure + toSeconds(resource.failureTimeoutMs) + 1;
     if (epoch(cluster) >= expiry) failCount = 0;
     // Pacemaker plans this recheck only while the history still has the failure.
-    else if (currentTerm(cluster) !== undefined) recheckBy(cluster, expiry);
+    else if (query.operation || currentTerm(cluster) !== undefined) recheckBy(cluster, expiry);
   }
   if (query.launched && resource.launched.length > 0 && !bundleOf(resource)) {
     for (const launched of resource.launched) {

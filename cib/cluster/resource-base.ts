@@ -43,6 +43,7 @@ class EmptyResource implements ResourceBase {
   removed: ResourceBase['removed'] = false;
   removedLaunched: ResourceBase['removedLaunched'] = false;
   startPending: ResourceBase['startPending'] = false;
+  mayBePromoted: ResourceBase['mayBePromoted'] = false;
   stopUnexpected: ResourceBase['stopUnexpected'] = false;
   stopIfFailed: ResourceBase['stopIfFailed'] = false;
   fenceDevice: ResourceBase['fenceDevice'] = false;

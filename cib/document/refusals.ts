@@ -5,6 +5,7 @@ export const REFUSAL_ATTRIBUTE = '#interlock-refusal';
 export const REFUSAL_PATH = `/cib/status/node_state/transient_attributes/instance_attributes/nvpair[@name='${REFUSAL_ATTRIBUTE}']`;
 
 export interface Refusal {
+  /** An operation of the resource, or `unfencing` of the target. */
   readonly action: string;
   readonly resource: string;
   /** Node names. */
@@ -15,11 +16,12 @@ export interface Refusal {
 export interface RefusalNotice extends Refusal {
   /** ISO 8601. */
   readonly time: string;
-  /** The node that has the attribute: the target, or the host of its remote connection. */
+  /** The node that has the attribute: the target, the host of its remote connection, or for an unfencing the DC. */
   readonly node: string;
 }
 
 export function describeRefusal({ action, resource, target, holders }: Refusal): string {
+  if (action === 'unfencing') return `unfencing of ${target}: ${resource} may still be running there`;
   const role = action === 'promote' ? 'promoted' : 'active';
   return `${action} of ${resource} on ${target}: the resource may still be ${role} on ${holders.join(', ')}`;
 }

@@ -36,7 +36,7 @@ export function checkExpiry(operation: HistoryOperation): boolean {
       epoch(resource.cluster) >= changed + timeout &&
       !waitsForFencing(operation, isLastFailure) &&
       !awaitsRecovery(operation);
-    unexpiredFailures = countUnexpired(operation, timeout);
+    unexpiredFailures = failures(resource, node, { effective: true, operation: xml }).failCount;
     if (isLastFailure && unexpiredFailures === 0) recheckAtExpiry(operation, changed + timeout);
   }
   let reason: string | undefined;
@@ -49,14 +49,6 @@ export function checkExpiry(operation: HistoryOperation): boolean {
   if (!expired && isLastFailure && parametersChanged(operation)) reason = 'resource parameters have changed';
   if (reason !== undefined) clearFailures(operation, reason);
   return expired && !(operation.probe && PROBE_RESULTS.has(operation.exit));
-}
-
-/** Failures that have not expired; the cluster is looked at again when they have. */
-function countUnexpired({ resource, node, xml }: HistoryOperation, timeout: number): number {
-  const { failCount, lastFailure } = failures(resource, node, { effective: true, operation: xml });
-  const until = lastFailure + timeout + 1;
-  if (failCount > 0 && epoch(resource.cluster) < until) recheckBy(resource.cluster, until);
-  return failCount;
 }
 
 /** A failure that happened while there was no DC has no fail count. Pacemaker leaves it to the periodic recheck. */

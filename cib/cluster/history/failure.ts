@@ -9,7 +9,7 @@ import { isWorse } from '../operations/on-fail.js';
 import { afterFailedMigrateFrom, afterFailedMigrateTo } from './migration.js';
 import type { HistoryProgress } from './node.js';
 import type { HistoryOperation } from './operation.js';
-import { Exit } from './operation.js';
+import { Exit, MAY_BE_PROMOTED } from './operation.js';
 import { changeTime, resultText } from './text.js';
 
 /** The state after an operation that failed, and what that asks for. */
@@ -26,6 +26,7 @@ export function applyFailure(
   switch (task) {
     case 'stop':
       prefer(resource, node, -INFINITY_SCORE, { source: 'failure', id: xml.id });
+      resource.mayBePromoted = xml.get(MAY_BE_PROMOTED) === 'true';
       break;
     case 'migrate_to':
       afterFailedMigrateTo(operation);

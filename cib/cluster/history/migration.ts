@@ -116,7 +116,7 @@ export function noteArriving(resource: Resource, node: Node, entry: Element): vo
 
 /** Called once all nodes' states are known. A lost source reports no result, and those here are older than its migration. */
 export function stopArrivalsFromLostNodes(node: Node): void {
-  for (const [resource, source] of node.arriving) if (source.unclean) requireStop(resource, node);
+  for (const [resource, source] of node.arriving) if (source.unclean || source.remoteReset) requireStop(resource, node);
 }
 
 /** Failed in the middle of a migration: it must be recovered, and not by going on. */

@@ -155,3 +155,6 @@ const [BLANK, ZERO, NINE, COLON] = [32, 48, 57, 58];
 /** Whether the exit status of an entry and its execution are these, as the history has them. */
 export const endedWith = (xml: Element, exit: number): boolean =>
   int32(xml.get('rc-code'), Exit.error) === exit && int32(xml.get('op-status'), Execution.error) === Execution.done;
+
+/** Attribute of a failed stop, whose entry replaces those that showed the instance's role. */
+export const MAY_BE_PROMOTED = 'may-be-promoted';

@@ -44,8 +44,10 @@ export function followsMigration(entry: Element, half: Element, cluster: Cluster
 }
 
 export function currentTerm({ cib }: Cluster): string | undefined {
-  const states = cib.child('status')?.elements('node_state') ?? [];
-  return states.find((state) => state.has(TERM_ATTRIBUTE))?.get(TERM_ATTRIBUTE);
+  // This is asked for every probe, so it builds no list of hundreds of remote nodes.
+  for (const state of cib.child('status')?.children ?? [])
+    if (state.kind === 'element' && state.has(TERM_ATTRIBUTE)) return state.get(TERM_ATTRIBUTE);
+  return undefined;
 }
 
 function isSameNode(a: Element, b: Element): boolean {

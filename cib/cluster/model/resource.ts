@@ -65,6 +65,8 @@ export interface ResourceBase {
   /** Multiply active, of which only the unexpected ones are to be stopped. */
   stopUnexpected: boolean;
   stopIfFailed: boolean;
+  /** Its stop has failed, and it was not known to be demoted. */
+  mayBePromoted: boolean;
   fenceDevice: boolean;
   isRemoteConnection: boolean;
   isReplicaContainer: boolean;

@@ -1,14 +1,29 @@
+import { currentTerm } from '../../../cib/cluster/history/order.js';
 import { type Action, OrderingFlag } from '../../../cib/cluster/model/action.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
+import { isGuest } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { orderResourceActions } from '../orderings/order.js';
+import { isConnected } from '../orderings/remote.js';
 import { resourceAction, startAction, stopAction } from './create.js';
+import { findActions } from './find.js';
 
 /** Whether a resource that moves can do so without being stopped. */
 export function canMigrate(resource: Resource, current: Node | undefined): boolean {
   const { migratable, managed, failed, startPending, assigned } = resource;
   if (!migratable || !managed || failed || startPending) return false;
-  return current !== undefined && !current.unclean && assigned !== undefined && !assigned.unclean;
+  return current !== undefined && !current.unclean && assigned !== undefined && canReceive(assigned);
+}
+
+/**
+ * A guest receives nothing if it has yet to boot, or is about to move or restart. Pacemaker tries, and then recovers
+ * from the failure.
+ */
+function canReceive(node: Node): boolean {
+  if (!isGuest(node) || currentTerm(node.remote.cluster) === undefined) return !node.unclean;
+  const { launcher } = node.remote;
+  const stays = launcher.activeNodes.some((host) => host === launcher.assigned);
+  return isConnected(node) && stays && findActions(launcher, 'start').every(({ optional }) => optional);
 }
 
 /** A migration of which one half failed is ended by a stop at its source. */

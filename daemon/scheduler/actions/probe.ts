@@ -7,7 +7,7 @@ import { Role } from '../../../cib/cluster/model/role.js';
 import { kindOf } from '../kinds/kind.js';
 import { guestConnectionOf } from '../kinds/primitive/launcher.js';
 import { addOrdering, orderResourceActions } from '../orderings/order.js';
-import { isLostRemoteNode } from '../orderings/remote.js';
+import { isConnected, isLostRemoteNode } from '../orderings/remote.js';
 import { resourceAction } from './create.js';
 import { fenceUnreachable } from './fence.js';
 import { EXPECT_PROMOTED, EXPECT_STOPPED } from './recurring.js';
@@ -64,7 +64,7 @@ export function probePrimitive(primitive: Resource, node: Node): boolean {
       probeThenStart(guest, top);
       return false;
     }
-    if (willStop(guest, node)) {
+    if (willStop(guest, node) && !isConnected(node)) {
       orderResourceActions(guest, 'stop', top, 'start', OrderingFlag.ordered);
       return false;
     }
@@ -86,7 +86,9 @@ function isOpen(primitive: Resource, node: Node): boolean {
 /** If the probe cannot be run the resource is not started; but what is active goes on. */
 function orderProbe(primitive: Resource, probe: Action, started: Resource): void {
   const { cluster } = primitive;
-  const blocks = !probe.runnable && started.activeNodes.length === 0;
+  // A probe on a remote node may yet be blocked with its connection.
+  const mayNotRun = !probe.runnable || isConnected(probe.node as Node);
+  const blocks = mayNotRun && started.activeNodes.length === 0;
   const flags = OrderingFlag.ordered | (blocks ? OrderingFlag.unrunnableFirstBlocks : OrderingFlag.none);
   addOrdering(cluster, probe, { resource: started, task: 'start' }, flags);
   addOrdering(cluster, probe, { resource: started, task: 'reload-agent' }, OrderingFlag.ordered);

@@ -3,7 +3,7 @@ import { type Action, OrderingFlag } from '../../../cib/cluster/model/action.js'
 import type { Node } from '../../../cib/cluster/model/node.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { addOrdering, orderActions } from '../orderings/order.js';
-import { fenceAction } from './fence.js';
+import { fenceAction, mayUnfence } from './fence.js';
 
 /** Whether a node was unfenced since it came up. */
 export const isUnfenced = (node: Node): boolean => (node.attributes.get(UNFENCED) ?? '0') !== '0';
@@ -26,6 +26,7 @@ export function orderAfterUnfencing(resource: Resource, node: Node, action: Acti
   const unfence = fenceAction(node, cluster, { operation: 'on', optional: true });
   orderActions(unfence, action, flags);
   if (isUnfenced(node) || !cluster.enableUnfencing || !canBeUnfenced(node)) return;
+  if (!mayUnfence(cluster)) action.runnable = false;
   const reason = `required by ${id} ${action.task}`;
   fenceAction(node, cluster, { operation: 'on', optional: false, reason });
 }

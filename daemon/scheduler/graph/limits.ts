@@ -31,7 +31,7 @@ export function interlockLimits(cluster: Cluster): Limits {
     const clone = cloneOf(resource);
     if (!clone || (resource.unique && task !== 'promote')) return 1;
     // An unmanaged instance keeps its role, even beyond the maximum.
-    if (!isManaged(clone)) return undefined;
+    if (!isManaged(clone) && !(task === 'promote' && isOnlyBlocked(clone))) return undefined;
     if (task === 'promote') return Math.max(1, clone.promotedMax);
     // Instances beyond `clone-max` count until they have stopped, and a migrating one is on two nodes.
     const instances = clone.children.length;
@@ -40,3 +40,7 @@ export function interlockLimits(cluster: Cluster): Limits {
 }
 
 const isWhollyManaged = (clone: Clone): boolean => [...within(clone)].every(({ managed }) => managed);
+
+/** Failures have taken instances out of the cluster's control, but no operator has. */
+const isOnlyBlocked = (clone: Clone): boolean =>
+  [...within(clone)].every(({ managed, blocked, failed }) => managed || (blocked && failed));

@@ -1,11 +1,10 @@
 /**
  * Stops wait for the probes of related resources, so that nothing is stopped needlessly or out of order. A probe on a
- * remote node waits for the connection, which in turn may have to restart or move after those stops. Pacemaker leaves
- * this loop in the graph, and the cluster never recovers. Here the probe uses a working connection before it moves.
- * Failing that, the stops go first, as they do where a probe waits for an unfencing that waits for them. Starts always
- * wait for the probes. A stop's wait for the connection to the resource's next node gives way in the same manner.
+ * remote node that is not connected waits for the connection, which in turn may have to restart or move after those
+ * stops. Pacemaker leaves this loop in the graph, and the cluster never recovers. Here the stops go first, as they do
+ * where a probe waits for an unfencing that waits for them. Starts always wait for the probes. A stop's wait for the
+ * connection to the resource's next node gives way in the same manner.
  */
-import { whereActive } from '../../../cib/cluster/kinds/status.js';
 import type { Action } from '../../../cib/cluster/model/action.js';
 import type { Graph, Synapse } from '../../../cib/cluster/model/graph.js';
 import { isRecurring } from '../orderings/remote.js';
@@ -31,28 +30,15 @@ export function breakLoops({ synapses }: Graph): void {
   if (!synapses.some(({ action }) => isProbe(action) || isConnectionStart(action))) return;
   const loops = findLoops(synapses);
   if (loops.length === 0) return;
-  for (const { awaited } of loops) {
-    const { action } = awaited;
-    if (!isProbe(action) || !canRunBeforeMove(action)) continue;
-    action.precedesConnectionMove = true;
-    dropInputs(synapses, awaited, ({ resource }) => resource === action.node?.remote);
-  }
   releaseStops(
     synapses,
-    findLoops(synapses).filter(({ awaited }) => isProbe(awaited.action)),
+    loops.filter(({ awaited }) => isProbe(awaited.action)),
   );
   releaseStops(synapses, findLoops(synapses));
 }
 
 function releaseStops(synapses: Synapse[], loops: readonly Loop[]): void {
   for (const { awaited, stop } of loops) dropInputs(synapses, stop, (input) => input === awaited.action);
-}
-
-function canRunBeforeMove({ node }: Action): boolean {
-  const connection = node?.remote;
-  if (!connection || connection.launcher || connection.failed || connection.activeNodes.length !== 1) return false;
-  const host = whereActive(connection).node;
-  return host?.online === true && !host.unclean && host !== connection.assigned;
 }
 
 function dropInputs(synapses: Synapse[], { id }: Synapse, isDropped: (input: Action) => boolean): void {

@@ -1,3 +1,4 @@
+import { currentTerm } from '../../../cib/cluster/history/order.js';
 import { whereActive } from '../../../cib/cluster/kinds/status.js';
 import { type Action, OrderingFlag } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
@@ -6,7 +7,6 @@ import { isRemoteNode } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { Role } from '../../../cib/cluster/model/role.js';
 import { fenceUnreachable, scheduleFencing } from '../actions/fence.js';
-import { findActions } from '../actions/find.js';
 import { addOrdering } from './order.js';
 
 type ConnectionState = 'unknown' | 'alive' | 'resting' | 'failed' | 'stopped';
@@ -33,6 +33,18 @@ const isShutdownRequested = (node: Node): boolean => (node.attributes.get('shutd
 export const isLostRemoteNode = (node: Node): boolean =>
   isRemoteNode(node) && node.remote !== undefined && connectionState(node, node.remote) === 'failed';
 
+/**
+ * A remote or guest node that is connected now, whatever the transition does to it. Pacemaker may skip or block its
+ * probes, and then starts a second copy of what runs there. Its CIBs name no DC term, and keep that result.
+ */
+export function isConnected({ remote: connection, unclean, remoteReset }: Node): boolean {
+  if (!connection || unclean || remoteReset || connection.failed || connection.launcher?.failed) return false;
+  // A connection counts as active from the beginning of its start to the end of its stop.
+  if ((connection.pendingAction ?? 'monitor') !== 'monitor') return false;
+  const hasHost = connection.activeNodes.some((host) => host.online && !host.unclean);
+  return hasHost && currentTerm(connection.cluster) !== undefined;
+}
+
 /** Order actions on remote and guest nodes with those of the connections to them. */
 export function orderRemoteActions(cluster: Cluster): void {
   if (!cluster.haveRemoteNodes) return;
@@ -57,7 +69,10 @@ function orderRemoteAction(cluster: Cluster, action: Action): void {
       addOrdering(cluster, { resource: connection, task: 'start' }, stop, OrderingFlag.ordered);
     }
   }
-  if (connection.launcher) orderOnGuest(action, node, connection, connection.launcher);
+  const [host, other] = connection.activeNodes;
+  if (task === 'monitor' && !isRecurring(action) && host && !other && isConnected(node))
+    probeFirst(action, connection, host);
+  else if (connection.launcher) orderOnGuest(action, node, connection, connection.launcher);
   else orderOnRemote(action, node, connection);
 }
 
@@ -73,6 +88,15 @@ function afterStart(connection: Resource, action: Action, extra: number): void {
 
 function beforeStop(action: Action, connection: Resource, extra: number): void {
   addOrdering(connection.cluster, action, { resource: connection, task: 'stop' }, OrderingFlag.guestAllowed | extra);
+}
+
+/** A probe uses a working connection before that stops or moves. */
+function probeFirst(probe: Action, connection: Resource, host: Node): void {
+  probe.precedesConnectionMove = true;
+  if (host.pending) probe.runnable = false;
+  const flags = OrderingFlag.guestAllowed | OrderingFlag.unrunnableFirstBlocks;
+  for (const task of ['stop', 'migrate_to'])
+    addOrdering(connection.cluster, probe, { resource: connection, task }, flags);
 }
 
 function orderOnRemote(action: Action, node: Node, connection: Resource): void {
@@ -100,20 +124,14 @@ function orderOnRemote(action: Action, node: Node, connection: Resource): void {
   }
 }
 
-const isStartBlocked = (connection: Resource): boolean =>
-  !connection.cluster.quorate && findActions(connection, 'start').some(({ runnable }) => !runnable);
-
 function orderOnce(action: Action, node: Node, connection: Resource, state: ConnectionState): void {
   const current = whereActive(connection).node;
   if (action.task === 'monitor' && state === 'failed') {
     const reason = 'resources are in unknown state and connection is unrecoverable';
     fenceUnreachable(node, connection.cluster, reason);
   }
-  // Without quorum its start is blocked. Pacemaker then skips the probe, and disconnects from whatever runs there.
-  const losesQuorum = action.task === 'monitor' && state === 'alive' && isStartBlocked(connection);
   // The connection is about to go for good: look while it is there
-  if (current && (state === 'stopped' || losesQuorum))
-    beforeStop(action, connection, OrderingFlag.unrunnableFirstBlocks);
+  if (current && state === 'stopped') beforeStop(action, connection, OrderingFlag.unrunnableFirstBlocks);
   else afterStart(connection, action, OrderingFlag.none);
 }
 

@@ -3,7 +3,7 @@ import { configError, note } from '../../../../cib/cluster/log.js';
 import { forbidEverywhere } from '../../../../cib/cluster/model/candidates.js';
 import type { Location } from '../../../../cib/cluster/model/constraint.js';
 import type { Candidate, Node } from '../../../../cib/cluster/model/node.js';
-import { topResource } from '../../../../cib/cluster/model/relations.js';
+import { topResource, within } from '../../../../cib/cluster/model/relations.js';
 import type { Clone, Resource } from '../../../../cib/cluster/model/resource.js';
 import { Role } from '../../../../cib/cluster/model/role.js';
 import { addScores, INFINITY_SCORE } from '../../../../cib/number/score.js';
@@ -41,9 +41,19 @@ export function chooseRoles(clone: Clone): void {
   for (const candidate of clone.candidates.values()) candidate.count = 0;
   for (const instance of clone.children) setPriority(instance, clone);
   rankInstances(clone);
+  const doubtful = clone.children.filter(isDoubtful).length;
   let promoted = 0;
-  for (const instance of clone.children) if (setRole(instance, clone, promoted)) promoted++;
+  for (const instance of clone.children) {
+    // A doubt is no reason to demote another instance.
+    const taken = promoted + (currentRole(instance) === Role.promoted ? 0 : doubtful);
+    if (setRole(instance, clone, taken)) promoted++;
+  }
 }
+
+/** A blocked instance that may be promoted, although it does not count as such. Pacemaker promotes another. */
+const isDoubtful = (instance: Resource): boolean =>
+  currentRole(instance) !== Role.promoted &&
+  [...within(instance)].some(({ blocked, mayBePromoted }) => blocked && mayBePromoted);
 
 /** How much an assigned instance is worth to be promoted. */
 function setPriority(instance: Resource, clone: Clone): void {

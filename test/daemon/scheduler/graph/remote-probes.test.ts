@@ -1,10 +1,11 @@
 import t from 'tap';
 import { routerOf } from '../../../../daemon/scheduler/graph/graph-xml.js';
 import { decide } from '../../../../daemon/scheduler/schedule.js';
-import { cluster, dummy, type Entry, type Small } from '../../../cib/cluster/small.js';
+import { cluster, dummy, type Entry, type Small, UP } from '../../../cib/cluster/small.js';
 
 const STARTED: Entry[] = [{ task: 'start', age: 600 }];
 const STOPPED: Entry[] = [{ task: 'monitor', exit: 7, age: 700 }];
+const DC = { n1: `${UP} dc-term="x"` };
 const RESOURCES = `<group id="g">${dummy('a')}${dummy('b')}</group>${dummy('far', '', 'class="ocf" provider="pacemaker" type="remote"')}`;
 
 /** The actions that can run, in an order that their inputs allow, and those that never can. */
@@ -36,6 +37,7 @@ t.test('a connection that failed between two probes is recovered', async (t) => 
 t.test('without quorum, a remote node is probed before it is disconnected', async (t) => {
   const { order } = run({
     quorum: false,
+    states: DC,
     history: { n1: { far: STARTED, a: STOPPED, b: STOPPED }, far: { a: STARTED } },
   });
   t.match(order, /b_monitor_0@far .*a_stop_0@far .*far_stop_0@n1/);
@@ -44,6 +46,7 @@ t.test('without quorum, a remote node is probed before it is disconnected', asyn
 t.test('a probe that a stop waits for runs before the connection moves', async (t) => {
   const { order, stuck, routers } = run({
     nodes: ['n1', 'n2'],
+    states: DC,
     transient: { n1: { standby: 'on' }, far: { standby: 'on' } },
     history: {
       n1: { far: STARTED, a: STOPPED, b: STOPPED },
@@ -54,6 +57,42 @@ t.test('a probe that a stop waits for runs before the connection moves', async (
   t.same(stuck, []);
   t.match(order, /b_monitor_0@far .*a_stop_0@far .*far_stop_0@n1/);
   t.equal(routers.get('b_monitor_0'), 'n1');
+});
+
+t.test('a connection migrates only after the probes that use it', async (t) => {
+  const { order } = run({
+    nodes: ['n1', 'n2'],
+    states: DC,
+    transient: { n1: { standby: 'on' } },
+    history: {
+      n1: { far: STARTED, a: STOPPED, b: STOPPED },
+      n2: { far: STOPPED, a: STOPPED, b: STOPPED },
+      far: { a: STARTED },
+    },
+  });
+  t.match(order, /b_monitor_0@far .*far_migrate_to_0@n1/);
+});
+
+t.test('nothing starts while the probes on a remote node are blocked with its connection', async (t) => {
+  for (const onDc of [STOPPED, STARTED]) {
+    const { order } = run({
+      nodes: ['n1', 'n2'],
+      options: { 'fencing-enabled': 'true' },
+      resources: `${RESOURCES}<primitive id="f" class="stonith" type="fence_x"/>`,
+      states: { ...DC, n2: 'in_ccm="true" crmd="online" join="down" expected="member"' },
+      history: { n1: { far: onDc, a: STOPPED, b: STOPPED }, n2: { far: STARTED }, far: {} },
+    });
+    t.notMatch(order, /[ab]_start_0/, onDc === STARTED ? 'connected twice' : 'connected to a pending node');
+  }
+});
+
+t.test('a remote node is not probed while its connection is still starting', async (t) => {
+  const { order } = run({
+    states: DC,
+    isInFlight: true,
+    history: { n1: { far: [{ task: 'start', status: -1 }], a: STOPPED, b: STOPPED }, far: {} },
+  });
+  t.notMatch(order, /monitor_0@far/);
 });
 
 t.test("stops use the source of a connection's abandoned migration", async (t) => {
