@@ -1,5 +1,4 @@
 import { FEATURE_SET } from '../../cib/document/empty.js';
-import type { Request } from '../../cib/operations/request.js';
 import type { ResourceAction } from '../clients/executor/executor.js';
 import type { FencingAction } from '../clients/fencer/fencer.js';
 import type { GroupMember, MembershipView } from '../clients/membership/membership.js';
@@ -15,9 +14,8 @@ import { Candidacy } from './election/candidacy.js';
 import type { Candidate } from './election/election.js';
 import { Office } from './election/office.js';
 import { type Authority, isStale } from './election/term.js';
-import { admit, noteBoot } from './fencing/admission.js';
 import { FencingLedger } from './fencing/ledger.js';
-import { takeFencingResult, takeLocalResult, takeRepeatedResult } from './fencing/results.js';
+import { takeFencingResult, takeLocalResult } from './fencing/results.js';
 import type { Holder } from './interlock/holdings.js';
 import { Interlock } from './interlock/interlock.js';
 import { announceRefusal } from './interlock/refusal.js';
@@ -25,11 +23,13 @@ import { Departure } from './nodes/departure.js';
 import { Join } from './nodes/join.js';
 import { announcePresence, ClusterNodes, type NodeRecord } from './nodes/nodes.js';
 import { Standing } from './nodes/standing.js';
+import { MigrationAnnouncements } from './operations/announcements.js';
 import { type Answer, INTERLOCKED, type OperationEvent } from './operations/effects.js';
 import { HostedResources } from './operations/hosted.js';
 import type { NodeOperations } from './operations/operations.js';
 import { ControllerOptions, type ControllerSetup } from './options.js';
-import type { ControllerMessage, DcOrder } from './protocol/messages.js';
+import { Inbox } from './protocol/inbox.js';
+import type { ControllerMessage } from './protocol/messages.js';
 import { type ControllerState, DC_STATES, TRANSITIONS } from './states.js';
 import type { GraphAction } from './transition/graph.js';
 
@@ -56,10 +56,12 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
   readonly standing: Standing;
   readonly candidacy = new Candidacy(this);
   readonly join = new Join(this);
+  readonly office: Office = new Office(this, (continuing) => new Dc(this.setup.uuid(), this, continuing));
+  readonly requests = new ClientRequests(this);
+  readonly announcements = new MigrationAnnouncements(this);
   private effects: ControllerEffect[] = [];
   private view: MembershipView;
-  private readonly office: Office = new Office(this, (continuing) => new Dc(this.setup.uuid(), this, continuing));
-  private readonly requests = new ClientRequests(this);
+  private readonly inbox: Inbox;
   private readonly departure = new Departure(this);
 
   constructor(private readonly setup: ControllerSetup) {
@@ -69,6 +71,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     this.about = setup.about ?? {};
     this.hasServed = setup.isRespawned ?? false;
     this.options = new ControllerOptions(loads);
+    this.inbox = new Inbox(this, loads);
     this.nodes = new ClusterNodes(configured, time);
     this.ledger = new FencingLedger(this.nodes);
     this.standing = new Standing(this.nodes, this.ledger);
@@ -193,7 +196,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
         this.takeGroup(event.members, event.left);
         return;
       case 'message':
-        this.receive(event.message, event.from);
+        this.inbox.receive(event.message, event.from);
         return;
       case 'nodes':
         if (this.nodes.configure(event.nodes)) this.dc?.nodesChanged(this.nodes.all());
@@ -292,6 +295,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
       this.log('notice', `Our peer on the DC (${this.dcName}) is dead`);
       this.office.endTerm('S_ELECTION', 'I_ELECTION');
     }
+    this.announcements.controllersArrived(joined);
     this.candidacy.begin(members);
   }
 
@@ -317,109 +321,11 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     return this.setup.featureSet ?? FEATURE_SET;
   }
 
-  private hear(sender: NodeRecord, group: string, candidate: Candidate): void {
-    noteBoot(sender, candidate);
-    this.interlock.heard(candidate);
-    const candidates = this.candidacy.receive(group, sender.id, candidate);
-    if (!candidates) return;
-    this.interlock.elected(candidates);
-    this.office.finishElection(candidates);
-  }
-
   resign(reason: string): void {
     this.office.resign(reason);
   }
 
-  private receive(message: ControllerMessage, from: number): void {
-    const sender = this.nodes.get(from);
-    if (!sender?.online) return;
-    switch (message.kind) {
-      case 'hello':
-        this.hear(sender, message.group, message.candidate);
-        return;
-      case 'interlock':
-        this.interlock.receive(message.entries, { node: String(from), boot: message.boot });
-        return;
-      case 'elect':
-        this.candidacy.begin();
-        return;
-      case 'synced':
-        admit(sender, this.ledger, message.term === (this.ownTerm ?? this.followedTerm));
-        this.dc?.synced(from, message.term, message.round);
-        return;
-      case 'rejoin':
-        if (sender.controller === 'expelled') sender.controller = 'joining';
-        sender.fencedBoot = undefined;
-        this.dc?.resync(from);
-        return;
-      case 'exiting':
-        this.noteExit(sender, message.isClean);
-        return;
-      case 'fenced':
-        takeRepeatedResult(this, message.action, from === this.dcNode);
-        return;
-      case 'answer':
-        this.dc?.answer(message.answer);
-        return;
-      case 'remote-state':
-        this.nodes.registry.addRemote(message.node);
-        if (message.state !== 'lost') this.ledger.clear(message.node);
-        if (message.state !== 'connecting' && (this.dc || sender === this.self))
-          this.emit({ kind: 'remote-alert', node: message.node, state: message.state });
-        return;
-      case 'migration-obsolete':
-        this.resources.dropMigration(message);
-        return;
-      case 'request':
-        if (message.to === this.self.id) this.requests.perform(message.request, from, message.id);
-        return;
-      case 'response':
-        if (message.to === this.self.id) this.requests.responded(message.id, message.outcome);
-        return;
-      case 'load':
-        this.setup.loads?.update(sender.name, message.load);
-        return;
-      default:
-        this.obey(message, message.term);
-    }
-  }
-
-  private noteExit(node: NodeRecord, isClean: boolean): void {
-    node.controller = 'exiting';
-    if (isClean) node.expected = 'down';
-    if (isClean && node !== this.self) this.interlock.nodeDown({ node: String(node.id), boot: node.boot });
-    this.dc?.nodesChanged([node]);
-  }
-
-  private obey(order: DcOrder, term: string): void {
-    const { id } = this.self;
-    switch (order.kind) {
-      case 'sync':
-        for (const fencing of order.fencings) this.ledger.accountedByDc(fencing);
-        if (!order.nodes.includes(id)) return;
-        if (term !== this.join.term) this.resources.dropUnbegun();
-        // A rewrite lists the operations in flight.
-        if (order.rewrite.includes(id) || !this.resources.isQuiet) this.join.invalidate();
-        this.join.begin(term, order.round, order.awaitsInFlight === true);
-        return;
-      case 'welcome':
-        // Those that joined before this node did must not be kept out if it becomes the DC.
-        if (!this.dc)
-          for (const node of this.nodes.all()) if (order.nodes.includes(node.id)) admit(node, this.ledger, true);
-        if (order.nodes.includes(id)) this.finishJoin();
-        return;
-      case 'ask':
-        if (order.to === id) this.execute(order.action, order.key);
-        return;
-      case 'maintenance':
-        this.resources.remotes.maintain(order.node, order.isOn);
-        return;
-      case 'stop':
-        if (order.node === id) this.stop(true);
-    }
-  }
-
-  private finishJoin(): void {
+  finishJoin(): void {
     this.standing.joined(this.isQuorate());
     this.candidacy.joinedDc();
     this.emit({
@@ -428,14 +334,6 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     });
     if (!this.dc) this.enter('S_NOT_DC', 'I_NOT_DC');
     this.departure.request();
-  }
-
-  history(): readonly Request[] {
-    return this.resources.history();
-  }
-
-  isBusyForOtherTerm(term: string): boolean {
-    return this.resources.isBusyForOtherTerm(term);
   }
 
   execute(action: GraphAction, key: string): void {
@@ -449,7 +347,9 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
   }
 
   private refuse(action: ResourceAction, obstacles: readonly Holder[]): void {
-    announceRefusal(this, action, obstacles);
+    const holders = obstacles.map(({ node }) => this.nodes.registry.byCibId(node)?.name ?? node);
+    const { resource, node: target = this.self.name } = action;
+    announceRefusal(this, { action: action.action, resource, target, holders });
     this.operate({ kind: 'withdrawn', action, reason: INTERLOCKED }, action.node);
   }
 

@@ -43,6 +43,7 @@ export const CONTROLLER_OPTIONS = [
   'node-pending-timeout',
   'shutdown-escalation',
   'shutdown-lock',
+  'start-interlock',
   'stonith-action',
   'stonith-max-attempts',
   'stonith-watchdog-timeout',
@@ -107,6 +108,10 @@ export class ControllerOptions {
   /** Resources wait for the node that they were shut down with. */
   get keepsLocks(): boolean {
     return isTrue(this.get('shutdown-lock'));
+  }
+
+  get hasInterlock(): boolean {
+    return isTrue(this.get('start-interlock') ?? 'true');
   }
 
   /** Failures to fence a node after which nobody tries any more. */

@@ -6,6 +6,8 @@ import { isSameName } from '../../clients/membership/registry.js';
 import { invariant } from '../../host/invariant.js';
 import { hasMissedFencing } from '../fencing/admission.js';
 import { isPowerOff } from '../fencing/ledger.js';
+import { announceRefusal } from '../interlock/refusal.js';
+import type { NodeRecord } from '../nodes/nodes.js';
 import type { CompletionAction } from '../transition/execution.js';
 import type { GraphAction } from '../transition/graph.js';
 import type { DcHost } from './host.js';
@@ -52,11 +54,9 @@ export class FencingRequests {
     const { node, parameters } = action;
     invariant(node, 'a fencing action has a target');
     const record = this.host.nodes.byName(node.name);
-    let wanted = parameters['CRM_meta_stonith_action'];
-    if (wanted === 'on' && record?.controller === 'joined' && hasMissedFencing(record)) {
-      this.host.log('warning', `Node ${node.name} will be fenced again: it has kept running since it was fenced`);
-      wanted = this.host.options.fencingAction;
-    }
+    const isUnfencing = parameters['CRM_meta_stonith_action'] === 'on';
+    const remedy = isUnfencing && record ? this.checkUnfencing(record) : undefined;
+    const wanted = remedy === 'fence' ? this.host.options.fencingAction : parameters['CRM_meta_stonith_action'];
     const request: FencingRequest = {
       target: node.name,
       action: wanted === 'off' || wanted === 'on' ? wanted : 'reboot',
@@ -65,10 +65,8 @@ export class FencingRequests {
       boot: record?.servingBoot,
     };
     this.attempts.set(++this.lastId, { action, request, isSent: false });
-    if (this.isPrematureUnfencing(request)) {
-      this.host.log('notice', `Not unfencing ${node.name}: it has not joined the cluster`);
-      this.end(this.lastId, 'wait');
-    } else if (this.isRepetition(request)) {
+    if (remedy === 'wait') this.end(this.lastId, 'wait');
+    else if (this.isRepetition(request)) {
       this.host.log('notice', `Not fencing ${node.name} again: it has not been connected since it was fenced`);
       this.recordAgain(node.id);
       this.recalculate('Node fenced');
@@ -78,10 +76,25 @@ export class FencingRequests {
     else this.send(this.lastId);
   }
 
-  /** A node that was fenced from its disk may still be a member, and run its resources. */
-  private isPrematureUnfencing({ target, action }: FencingRequest): boolean {
-    const node = this.host.nodes.byName(target);
-    return action === 'on' && node !== undefined && node.controller !== 'joined';
+  /**
+   * A node that was fenced from its disk may still be a member, and run its resources.
+   * @returns what to do instead of unfencing it, if anything
+   */
+  private checkUnfencing(node: NodeRecord): 'wait' | 'fence' | undefined {
+    const { log, interlock, options } = this.host;
+    const { id, name, boot } = node;
+    if (node.controller !== 'joined') {
+      log('notice', `Not unfencing ${name}: it has not joined the cluster`);
+      return 'wait';
+    }
+    if (hasMissedFencing(node)) {
+      log('warning', `Node ${name} will be fenced again: it has kept running since it was fenced`);
+      return 'fence';
+    }
+    const [resource] = options.hasInterlock ? interlock.fencedBoots.resourcesOn({ node: String(id), boot }) : [];
+    if (resource === undefined) return undefined;
+    announceRefusal(this.host, { action: 'unfencing', resource, target: name, holders: [name] });
+    return 'fence';
   }
 
   /** Fencing a remote node breaks its connection. If no node can host that, the scheduler wants it fenced for this, too. */

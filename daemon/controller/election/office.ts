@@ -8,7 +8,7 @@ import type { ControllerState } from '../states.js';
 import type { Candidacy } from './candidacy.js';
 import { type Candidate, elect } from './election.js';
 
-interface OfficeHost extends DcHost {
+export interface OfficeHost extends DcHost {
   readonly candidacy: Candidacy;
   readonly join: Join;
   readonly standing: Standing;

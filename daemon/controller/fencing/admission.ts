@@ -22,9 +22,12 @@ export function noteBoot(node: NodeRecord, { boot, hasServed }: Candidate): void
   if (hasRebooted) node.hasStaleAttributes ??= true;
 }
 
-/** A node that has not joined this partition has run resources elsewhere: it must be fenced if it is lost. */
+/**
+ * A node that has not joined this partition has run resources elsewhere: it must be fenced if it is lost, unless that
+ * boot is fenced already.
+ */
 export function noteServing(node: NodeRecord | undefined, ledger: FencingLedger): void {
-  if (node?.controller !== 'joining') return;
+  if (node?.controller !== 'joining' || hasMissedFencing(node)) return;
   expectMember(node, ledger);
   node.servingBoot = node.boot;
 }
@@ -61,9 +64,9 @@ export const hasMissedFencing = ({ boot, fencedBoot }: NodeRecord): boolean =>
  * Whether the DC must wait for a fencing result before it calculates a transition:
  *
  * - for its own, if no other node could take over, since it joined itself unchecked when it booted;
- * - for that of a node that is kept out and may run resources. To the scheduler it would be merely pending, which
- *   does not prevent the promotion of another instance.
+ * - for that of a node that is kept out, unless it is known to run nothing. To the scheduler it would be merely
+ *   pending, which does not prevent the promotion of another instance.
  */
 export const blocksScheduling = (self: NodeRecord, nodes: ClusterNodes, ledger: FencingLedger): boolean =>
   ledger.pendingFor(self.name).length > 0 ||
-  nodes.all().some(({ controller, expected }) => controller === 'joining' && expected === 'member');
+  nodes.all().some(({ controller, expected }) => controller === 'joining' && expected !== 'down');

@@ -6,7 +6,7 @@ import type { HostedResources } from '../operations/hosted.js';
 import { survivesFencing } from './admission.js';
 import { fencingText, isPowerOff } from './ledger.js';
 
-interface ResultHost extends Pick<DcHost, 'self' | 'ledger' | 'interlock' | 'options' | 'emit' | 'log'> {
+export interface ResultHost extends Pick<DcHost, 'self' | 'ledger' | 'interlock' | 'options' | 'emit' | 'log'> {
   readonly dc: Dc | undefined;
   readonly resources: HostedResources;
   readonly boot: string | undefined;

@@ -123,8 +123,8 @@ export class Holdings {
     // A lost node may have been fenced in a later boot, which no controller has seen. Any other boot is an earlier one.
     const mayBeLater = held?.kind === 'lost' && !this.boots.get(node)?.includes(boot);
     if (!mayBeLater && isOtherBoot(held?.boot, boot)) return;
-    this.release(node);
-    // If it failed during a merge, it has not reported the launchers that it held.
+    this.nodes.delete(node);
+    // All guests are checked: a node that failed during a merge has not reported the launchers that it held.
     for (const { launcher } of this.nodes.values()) if (launcher !== undefined) this.releaseGuestsOf(launcher);
   }
 

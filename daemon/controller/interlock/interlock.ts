@@ -4,6 +4,7 @@ import type { NodeRegistry } from '../../clients/membership/registry.js';
 import type { Candidate } from '../election/election.js';
 import type { ExecutorEffect } from '../operations/write-ahead.js';
 import { roleEntered } from './evidence.js';
+import { FencedBoots } from './fenced-boots.js';
 import { type Boot, type Claim, type Entry, type Holder, Holdings } from './holdings.js';
 import { Reporter } from './reporter.js';
 
@@ -38,6 +39,7 @@ export interface Activation {
  */
 export class Interlock {
   readonly holdings = new Holdings();
+  readonly fencedBoots = new FencedBoots();
   /** All controllers in the group have an interlock. Otherwise it sends nothing and refuses nothing. */
   private isActive = false;
   private readonly reporter = new Reporter(this.holdings, (holder, role) => {
@@ -51,6 +53,8 @@ export class Interlock {
   /** The obstacles to each claim of a held request, by transition key; undefined until it is delivered. */
   private readonly verdicts = new Map<string, readonly Holder[] | undefined>();
   private claimsInTransit = 0;
+  /** The running `migrate_to` actions, by transition key. */
+  private readonly migrations = new Map<string, ResourceAction>();
   /** By node, the boot that this controller has last declared down. */
   private readonly downBoots = new Map<string, string | undefined>();
   /** By node, when its controller last left the group. */
@@ -90,7 +94,10 @@ export class Interlock {
 
   private begin(action: ResourceAction, limit: number | undefined): void {
     const { action: task, parameters, userData: key } = action;
-    if (task === 'migrate_to') this.announceMigration(action);
+    if (task === 'migrate_to') {
+      this.migrations.set(key, action);
+      this.announceMigration(action);
+    }
     const role = roleEntered(task);
     if (role === undefined) return;
     const holder = this.holderOf(action);
@@ -139,6 +146,7 @@ export class Interlock {
 
   /** The executor has not got an action, or has rejected it. */
   withdraw(action: ResourceAction): void {
+    this.migrations.delete(action.userData);
     this.reporter.withdraw(this.holderOf(action), action.userData);
   }
 
@@ -146,6 +154,7 @@ export class Interlock {
   ended(result: ActionResult): void {
     const { request, status, exitStatus } = result;
     const { action, resource, agent, interval } = request;
+    this.migrations.delete(request.userData);
     this.reporter.end(this.holderOf(request), result);
     if (status !== 'done' || exitStatus !== Exit.ok || interval > 0) return;
     // A probe of the target may have come too early.
@@ -158,6 +167,7 @@ export class Interlock {
 
   /** @param isAssumed only a timer says so, which is not believed of a boot that has just been in the group */
   fenced(target: Boot, isAssumed: boolean): void {
+    this.fencedBoots.noteFenced(target);
     const hasJustLeft = this.host.now() < (this.leftAt.get(target.node) ?? -Infinity) + MIN_SILENCE_MS;
     if (!isAssumed || (!hasJustLeft && !this.holdings.isMember(target))) this.nodeDown(target);
   }
@@ -181,6 +191,7 @@ export class Interlock {
         this.claimsInTransit--;
         this.verdicts.set(entry.key, this.isActive ? holdings.obstacles(entry) : []);
       }
+      if (entry.kind === 'down') this.fencedBoots.noteReleased(entry, holdings.resourcesOn(entry.node));
       holdings.apply(entry, sender);
       if (entry.kind === 'down' && entry.node !== this.host.self.node) reporter.forget(entry.node);
       if (entry.kind !== 'migration' || !this.serves(entry.node)) continue;
@@ -198,9 +209,10 @@ export class Interlock {
     if (hasArrivals || !this.isActive) this.holdings.beginMerge();
   }
 
-  /** A controller of an older build would log each of our messages as an error. */
-  heard({ testimonies }: Candidate): void {
+  heard({ node, hasServed, testimonies }: Candidate): void {
+    if (!hasServed) this.fencedBoots.clear(String(node));
     if (testimonies) return;
+    // A controller of an older build would log each of our messages as an error.
     this.isActive = false;
     // What is not sent from now on would be missing, even if that controller leaves before the election ends.
     this.holdings.clear();
@@ -225,6 +237,10 @@ export class Interlock {
       candidates.map(({ node, boot }) => ({ node: String(node), boot })),
     );
     for (const node of [host.self.node, ...host.connections().keys()]) this.reporter.repeat(node);
+    // A target may have been cut off when its migration began.
+    for (const [key, action] of this.migrations)
+      if (host.isAwaited(action)) this.announceMigration(action);
+      else this.migrations.delete(key);
     this.isUrgent = true;
   }
 

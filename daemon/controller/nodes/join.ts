@@ -1,7 +1,7 @@
-import type { Request } from '../../../cib/operations/request.js';
 import type { CibError } from '../../../cib/result/error.js';
 import type { Log } from '../../host/logging/log.js';
 import type { Emit } from '../effects.js';
+import type { HostedResources } from '../operations/hosted.js';
 
 /** How long a join waits for a former DC's stops, if the new DC is of a build that does not wait for them itself. */
 const INHERITED_ACTION_TIMEOUT_MS = 20_000;
@@ -12,10 +12,7 @@ interface JoinHost {
   readonly emit: Emit;
   readonly log: Log;
   readonly now: number;
-  /** The writes that replace this node's resource history, and that of its remote nodes. */
-  history(): readonly Request[];
-  /** Whether a stop, demotion or migration of another term is still running here. */
-  isBusyForOtherTerm(term: string): boolean;
+  readonly resources: HostedResources;
 }
 
 interface Sync {
@@ -78,9 +75,11 @@ export class Join {
   proceed(): void {
     const { sync, host } = this;
     if (!sync || sync.flush !== undefined) return;
-    if (host.now < sync.dueAt && (sync.isRetry || host.isBusyForOtherTerm(sync.term))) return;
-    if (this.isHistoryStale)
-      host.emit({ kind: 'write', request: { operation: 'transaction', requests: host.history() } });
+    if (host.now < sync.dueAt && (sync.isRetry || host.resources.isBusyForOtherTerm(sync.term))) return;
+    if (this.isHistoryStale) {
+      host.emit({ kind: 'write', request: { operation: 'transaction', requests: host.resources.history() } });
+      host.resources.remotes.failUnwritten(sync.term);
+    }
     this.isHistoryStale = false;
     sync.flush = ++this.flushes;
     host.emit({ kind: 'flush', id: sync.flush });

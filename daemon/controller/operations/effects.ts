@@ -37,6 +37,8 @@ export interface MigrationObsolete {
   readonly target: string;
   /** Id of the node from which a new migration begins, if one does. */
   readonly source?: string | undefined;
+  /** Only says that the target has heard of the new migration. */
+  readonly isConfirmation?: boolean | undefined;
 }
 
 export interface Cancellation {

@@ -68,6 +68,7 @@ export class HostedResources {
     return this.nodes.some(({ operations }) => operations.isAwaiting(key));
   }
 
+  /** Whether a stop, demotion or migration of another term is still running. */
   isBusyForOtherTerm(term: string): boolean {
     return this.nodes.some(({ operations }) => operations.isBusyForOtherTerm(term));
   }
@@ -83,8 +84,12 @@ export class HostedResources {
   }
 
   nodeFenced({ id, name }: NodeIdentity): void {
-    for (const { operations } of this.nodes) operations.history.endMigrationsFrom(id);
+    this.endMigrationsFrom(id);
     this.remotes.fenced(name);
+  }
+
+  endMigrationsFrom(source: string): void {
+    for (const { operations } of this.nodes) operations.history.endMigrationsFrom(source);
   }
 
   dropMigration(event: MigrationObsolete): void {

@@ -22,6 +22,7 @@ import { agentName } from './metadata.js';
 import {
   callOf,
   dateAfterEarlierResults,
+  followRole,
   outdatesFailure,
   type ResourceHistory,
   resourceElement,
@@ -42,6 +43,8 @@ export type NodeKind = 'cluster' | 'remote' | 'inherited';
 
 export class NodeHistory {
   private readonly resources = new Map<string, ResourceHistory>();
+  /** By entry id, the transition key of the recurring operation that `forget` has ended. */
+  private readonly forgotten = new Map<string, string | undefined>();
 
   constructor(
     private readonly node: GraphNode,
@@ -55,6 +58,12 @@ export class NodeHistory {
 
   of(resource: string): Readonly<ResourceHistory> | undefined {
     return this.resources.get(resource);
+  }
+
+  /** The transition keys of all entries. */
+  transitionKeys(): Set<string> {
+    const entries = [...this.resources.values()].flatMap((history) => [...history.entries.values()]);
+    return new Set(entries.flatMap((entry) => entry.get('transition-key') ?? []));
   }
 
   /** A change of agent begins a new history. */
@@ -92,6 +101,7 @@ export class NodeHistory {
     const { resource, action, interval, parameters } = request;
     const history = this.open(request);
     const entries = historyEntries(result, this.node.name, traits, 'controld_update_resource_history');
+    followRole(history, result, entries);
     if (status !== 'pending') {
       history.lastCall = Math.max(history.lastCall, call);
       const expected = readKey(request.userData)?.expected ?? Exit.ok;
@@ -167,7 +177,7 @@ export class NodeHistory {
     this.emit({ kind: 'record', resource: resourceElement(resource, history, []), isUrgent: true });
   }
 
-  /** A source has been fenced. The DC erases the histories of what it was migrating here, and probes again. */
+  /** A source was fenced or has rebooted. What it was migrating here loses its history with it, and is probed again. */
   endMigrationsFrom(source: string): void {
     for (const history of this.resources.values()) {
       if (history.migrationSource !== source) continue;
@@ -205,6 +215,18 @@ export class NodeHistory {
     this.emit({ kind: 'erase', xpath: historyPath(this.node.name, resource, id), ...(answer && { answer }) });
   }
 
+  /** The DC has cancelled a monitor. If nothing else is known of its resource, that is probed at once. */
+  eraseMonitor(resource: string, id: string, answer: Answer): void {
+    const entries = this.resources.get(resource)?.entries;
+    if (this.kind !== 'inherited' && entries?.size === 1 && entries.has(id)) this.forget(resource, answer);
+    else this.erase(resource, id, answer);
+  }
+
+  /** A result that was on its way would record a monitor that no longer runs. */
+  hasForgotten({ resource, action, interval, userData }: ResourceAction): boolean {
+    return this.forgotten.get(`${resource}_${action}_${interval}`) === userData;
+  }
+
   /** Forget a resource, also in the executor, so that it is probed again. */
   forget(resource: string, answer: Answer): void {
     const { id, name } = this.node;
@@ -212,6 +234,8 @@ export class NodeHistory {
     if (history) this.emit({ kind: 'migration-obsolete', resource, target: name });
     if (history?.entries.has(`${resource}_migrate_to_0`))
       this.emit({ kind: 'erase', xpath: migrationTargetsPath(id, resource) });
+    for (const [entryId, entry] of history?.entries ?? [])
+      if (entry.get('interval') !== '0') this.forgotten.set(entryId, entry.get('transition-key'));
     this.resources.delete(resource);
     this.emit({ kind: 'forget', resource, node: this.kind === 'cluster' ? undefined : name });
     this.emit({ kind: 'erase', xpath: historyPath(name, resource), answer });

@@ -223,7 +223,7 @@ export class NodeOperations {
     this.effects.push(...logResult(result, this.node.name));
     const hasOutlivedJoin = this.listed.delete(userData);
     if (action === 'migrate_to' && (!isAwaited || hasOutlivedJoin)) this.history.endLateMigration(request, isAwaited);
-    if (result.status === 'cancelled') {
+    if (result.status === 'cancelled' || this.history.hasForgotten(request)) {
       if (interval > 0) this.forgetOperation({ resource, action, interval, key: userData });
       if (interval === 0 || isAwaited)
         this.effects.push({ kind: 'answer', answer: { key: userData, exitStatus: Exit.error, refused: 'cancelled' } });
@@ -255,7 +255,7 @@ export class NodeOperations {
     const request = this.cancelling.get(id);
     if (!request) return;
     this.cancelling.delete(id);
-    this.history.erase(resource, id, { key: request.key, exitStatus: Exit.ok });
+    this.history.eraseMonitor(resource, id, { key: request.key, exitStatus: Exit.ok });
   }
 
   /** Record a failure that no monitor has seen. */

@@ -10,7 +10,7 @@ import {
 import type { Emit } from '../effects.js';
 import type { ControllerOptions } from '../options.js';
 import type { GraphAction } from '../transition/graph.js';
-import { NO_TERM, writeKey } from '../transition/key.js';
+import { NO_TERM, readKey, writeKey } from '../transition/key.js';
 import { addHistory, remoteState, removeHistory, replaceHistory } from './cib-requests.js';
 import type { Answer, OperationEvent } from './effects.js';
 import { NodeOperations } from './operations.js';
@@ -109,6 +109,15 @@ export class RemoteNodes {
     });
   }
 
+  /** `history` omits the nodes whose connections have failed, so a DC may never see their last results. */
+  failUnwritten(term: string): void {
+    for (const [node, { operations }] of this.byName) {
+      if (this.connections.get(node)?.state !== 'failed') continue;
+      for (const key of operations.history.transitionKeys())
+        if (readKey(key)?.term === term) this.answer({ key, exitStatus: Exit.error, refused: REMOTE_CONNECTION_LOST });
+    }
+  }
+
   /** A connection is a resource of this node, and its state is that of the remote node. */
   stepConnection(event: OperationEvent): void {
     if (event.kind === 'ended') this.takeResult(event.result);
@@ -176,7 +185,7 @@ export class RemoteNodes {
   private arrive(node: string, isResumed: boolean): void {
     for (const request of removeHistory(node, this.host.options.keepsLocks)) this.host.emit({ kind: 'write', request });
     if (!isResumed) this.host.emit({ kind: 'forget-attributes', node });
-    this.announcePresence(node, true);
+    this.announcePresence(node, true, !isResumed);
   }
 
   /** With `shutdown` among its attributes it would never be connected again. */
@@ -185,9 +194,13 @@ export class RemoteNodes {
     this.announcePresence(node, false);
   }
 
-  private announcePresence(node: string, isUp: boolean): void {
+  private announcePresence(node: string, isUp: boolean, hasRestarted = false): void {
     this.host.emit({ kind: 'write', request: presence(node, isUp) });
-    this.host.emit({ kind: 'send', message: { kind: 'remote-state', node, state: isUp ? 'member' : 'lost' } });
+    const state = isUp ? 'member' : 'lost';
+    this.host.emit({
+      kind: 'send',
+      message: { kind: 'remote-state', node, state, ...(hasRestarted && { hasRestarted }) },
+    });
   }
 
   /** Fail the actions that a lost connection carried, unless a recurring monitor is about to. */

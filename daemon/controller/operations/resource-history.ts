@@ -1,8 +1,10 @@
 /** One resource's history on one node, and the rules for entries that would mislead the scheduler if they stayed. */
+import { Exit, MAY_BE_PROMOTED } from '../../../cib/cluster/history/operation.js';
 import { MIGRATION_SOURCE } from '../../../cib/cluster/history/order.js';
 import { int } from '../../../cib/number/int.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { AgentReference, ResourceAction } from '../../clients/executor/executor.js';
+import type { OperationResult } from './entry.js';
 
 /** The same entries as in the CIB. */
 export interface ResourceHistory {
@@ -17,6 +19,8 @@ export interface ResourceHistory {
   obsoleteMigration?: Element;
   /** Id of the node that is migrating the resource here; empty once an operation here has followed. */
   migrationSource?: string;
+  /** It was promoted, or its probe failed, and no later result shows it unpromoted. */
+  mayBePromoted?: boolean;
   container: string | undefined;
   /** Seconds since 1970-01-01 UTC; 0 once the lock is lifted, which must be written to the CIB too. */
   lockedAt: number | undefined;
@@ -44,6 +48,21 @@ export function settle(history: ResourceHistory, action: string, parameters: Rea
   // Recurring operations end with the state in which they ran.
   for (const [id, entry] of history.entries)
     if (entry.get('interval') !== '0' && !id.endsWith('_last_failure_0')) history.entries.delete(id);
+}
+
+const UNPROMOTED_EXITS = new Set<number>([Exit.ok, Exit.degraded, Exit.notRunning]);
+const PROMOTED_EXITS = new Set<number>([Exit.runningPromoted, Exit.degradedPromoted, Exit.failedPromoted]);
+
+/** Follow a clone instance's role, and tell the scheduler of a doubt when its stop fails. */
+export function followRole(history: ResourceHistory, result: OperationResult, entries: readonly Element[]): void {
+  const { request, status, exitStatus } = result;
+  const { action, interval, parameters } = request;
+  if (parameters['CRM_meta_clone_max'] === undefined || status === 'pending') return;
+  const isUnpromoted = status === 'done' && UNPROMOTED_EXITS.has(exitStatus);
+  if (action === 'promote') history.mayBePromoted = true;
+  else if (isUnpromoted && /^(?:monitor|demote|stop)$/.test(action)) history.mayBePromoted = false;
+  else if (action === 'monitor') history.mayBePromoted ||= interval === 0 || PROMOTED_EXITS.has(exitStatus);
+  else if (action === 'stop' && history.mayBePromoted) for (const entry of entries) entry.set(MAY_BE_PROMOTED, 'true');
 }
 
 /**

@@ -50,7 +50,13 @@ export type ControllerMessage =
   /** The sender exits. `isClean`: it leaves no managed resource running. */
   | { readonly kind: 'exiting'; readonly isClean: boolean }
   /** From the node that hosts the connection. */
-  | { readonly kind: 'remote-state'; readonly node: string; readonly state: 'connecting' | 'member' | 'lost' }
+  | {
+      readonly kind: 'remote-state';
+      readonly node: string;
+      readonly state: 'connecting' | 'member' | 'lost';
+      /** Its daemon is new, so no operation of an earlier connection is still running. */
+      readonly hasRestarted?: boolean | undefined;
+    }
   /** History entries of finished migrations of a resource to `target` are to be dropped. */
   | MigrationObsolete
   /** A client of the sender asks another node's controller. */

@@ -96,8 +96,13 @@ export const CONTROLLER_PROTOCOL: GroupProtocol<ControllerMessage> = {
       rejoin: {},
       answer: { answer: { key: 'string', exitStatus: 'number', refused: maybe('string') } },
       exiting: { isClean: 'boolean' },
-      'remote-state': { node: 'string', state: 'string' },
-      'migration-obsolete': { resource: 'string', target: 'string', source: maybe('string') },
+      'remote-state': { node: 'string', state: 'string', hasRestarted: maybe('boolean') },
+      'migration-obsolete': {
+        resource: 'string',
+        target: 'string',
+        source: maybe('string'),
+        isConfirmation: maybe('boolean'),
+      },
       request: { to: 'number', id: 'number', request: { $kinds: REQUESTS } },
       response: {
         to: 'number',

@@ -1,7 +1,7 @@
 import t from 'tap';
 import type { FencingAction } from '../../../daemon/clients/fencer/fencer.js';
 import type { Candidate } from '../../../daemon/controller/election/election.js';
-import { admit, noteBoot } from '../../../daemon/controller/fencing/admission.js';
+import { admit, noteBoot, noteServing } from '../../../daemon/controller/fencing/admission.js';
 import { FencingLedger } from '../../../daemon/controller/fencing/ledger.js';
 import { ClusterNodes, type NodeRecord } from '../../../daemon/controller/nodes/nodes.js';
 
@@ -25,4 +25,19 @@ t.test("fencing names the new boot of a node whose join came before that boot's 
   t.match(node, { servingBoot: 'new', hasStaleAttributes: true });
   admit(node, new FencingLedger(nodes), true);
   t.notOk(node.hasStaleAttributes, 'a later DC keeps the attributes of the new boot');
+});
+
+t.test('a candidacy that the fencing of its boot has overtaken causes no second fencing', async (t) => {
+  for (const [boot, expected] of [
+    ['fenced', 'down'],
+    ['later', 'member'],
+  ]) {
+    const nodes = new ClusterNodes([{ id: 1, name: 'node1' }], () => 100);
+    const ledger = new FencingLedger(nodes);
+    const [node] = nodes.appear([{ node: 1, pid: 7 }]) as [NodeRecord];
+    ledger.markFenced('node1', 'fenced');
+    noteBoot(node, { boot, hasServed: true } as Candidate);
+    noteServing(node, ledger);
+    t.equal(node.expected, expected, `the ${boot} boot`);
+  }
 });

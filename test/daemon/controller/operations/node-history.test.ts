@@ -34,3 +34,50 @@ t.test('a migration ends with the fencing of its source, or its next loss would 
   history.endMigrationsFrom('1');
   t.equal(history.of('vm')?.migrationSource, undefined);
 });
+
+t.test('a resource is probed again when its only entry is a monitor that was cancelled', async (t) => {
+  const effectsAfter = (kind: NodeKind, intervals: readonly number[]) => {
+    const effects: string[] = [];
+    const history = new NodeHistory({ id: 'far', name: 'far' }, kind, (effect) => effects.push(effect.kind));
+    for (const interval of intervals) {
+      const agent = { standard: 'lsb', type: 'a' };
+      const request = { resource: 'a', agent, action: 'monitor', interval, parameters: {}, userData: '' };
+      history.record({ request, call: 1, status: 'done', exitStatus: 0 } as OperationResult, undefined, false);
+    }
+    history.eraseMonitor('a', 'a_monitor_1000', { key: '', exitStatus: 0 });
+    return effects;
+  };
+  t.ok(effectsAfter('remote', [1000]).includes('forget'));
+  t.same(effectsAfter('remote', [0, 1000]), ['erase']);
+  t.same(effectsAfter('inherited', [1000]), ['erase'], 'the CIB may have more entries');
+});
+
+t.test('a failed stop says whether its instance may still be promoted', async (t) => {
+  const isMarkedAfter = (...steps: readonly (readonly [string, number])[]) => {
+    const history = new NodeHistory({ id: '1', name: 'n1' }, 'cluster', () => {});
+    for (const [action, exitStatus] of [...steps, ['stop', 1] as const]) {
+      const agent = { standard: 'lsb', type: 'db' };
+      const parameters = { CRM_meta_clone_max: '3' };
+      const request = {
+        resource: 'db',
+        agent,
+        action,
+        interval: 0,
+        timeout: 0,
+        startDelay: 0,
+        parameters,
+        userData: '',
+      };
+      history.record(
+        { request: request as ResourceAction, call: 1, status: 'done', exitStatus, exitReason: '' } as OperationResult,
+        undefined,
+      );
+    }
+    return history.of('db')?.entries.get('db_last_0')?.get('may-be-promoted') === 'true';
+  };
+  t.ok(isMarkedAfter(['monitor', 1]), 'a failed probe');
+  t.ok(isMarkedAfter(['monitor', 8], ['demote', 1]), 'a failed demotion');
+  t.ok(isMarkedAfter(['start', 0], ['promote', 1], ['demote', 1]));
+  t.notOk(isMarkedAfter(['promote', 0], ['demote', 0]));
+  t.notOk(isMarkedAfter(['monitor', 7], ['start', 1]));
+});

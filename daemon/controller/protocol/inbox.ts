@@ -1,0 +1,138 @@
+import { mayBeSameBoot } from '../../clients/fencer/fencer.js';
+import type { ClientRequests } from '../clients/requests.js';
+import type { Dc } from '../dc/dc.js';
+import type { Candidate } from '../election/election.js';
+import type { Office, OfficeHost } from '../election/office.js';
+import { admit, noteBoot } from '../fencing/admission.js';
+import { type ResultHost, takeRepeatedResult } from '../fencing/results.js';
+import type { NodeLoads } from '../nodes/load.js';
+import type { NodeRecord } from '../nodes/nodes.js';
+import type { MigrationAnnouncements } from '../operations/announcements.js';
+import type { ControllerMessage, DcOrder } from './messages.js';
+
+interface InboxHost extends OfficeHost, ResultHost {
+  readonly dc: Dc | undefined;
+  readonly office: Office;
+  readonly requests: ClientRequests;
+  readonly announcements: MigrationAnnouncements;
+  /** The DC has acknowledged this node's join. */
+  finishJoin(): void;
+}
+
+/** What a controller does with the group's messages, its own included. Orders of a former term never get here. */
+export class Inbox {
+  constructor(
+    private readonly host: InboxHost,
+    private readonly loads: NodeLoads | undefined,
+  ) {}
+
+  receive(message: ControllerMessage, from: number): void {
+    const { host } = this;
+    const { dc, self, ledger, requests } = host;
+    const sender = host.nodes.get(from);
+    if (!sender?.online) return;
+    switch (message.kind) {
+      case 'hello':
+        this.hear(sender, message.group, message.candidate);
+        return;
+      case 'interlock':
+        host.interlock.receive(message.entries, { node: String(from), boot: message.boot });
+        return;
+      case 'elect':
+        host.candidacy.begin();
+        return;
+      case 'synced':
+        admit(sender, ledger, message.term === (dc?.term ?? host.followedTerm));
+        dc?.synced(from, message.term, message.round);
+        return;
+      case 'rejoin':
+        this.readmit(sender);
+        return;
+      case 'exiting':
+        this.noteExit(sender, message.isClean);
+        return;
+      case 'fenced':
+        takeRepeatedResult(host, message.action, from === host.office.dcNode);
+        return;
+      case 'answer':
+        dc?.answer(message.answer);
+        return;
+      case 'remote-state':
+        host.nodes.registry.addRemote(message.node);
+        if (message.hasRestarted) host.resources.endMigrationsFrom(message.node);
+        if (message.state !== 'lost') ledger.clear(message.node);
+        if (message.state !== 'connecting' && (dc || sender === self))
+          host.emit({ kind: 'remote-alert', node: message.node, state: message.state });
+        return;
+      case 'migration-obsolete':
+        if (!message.isConfirmation) host.resources.dropMigration(message);
+        host.announcements.receive(message);
+        return;
+      case 'request':
+        if (message.to === self.id) requests.perform(message.request, from, message.id);
+        return;
+      case 'response':
+        if (message.to === self.id) requests.responded(message.id, message.outcome);
+        return;
+      case 'load':
+        this.loads?.update(sender.name, message.load);
+        return;
+      default:
+        this.obey(message, message.term);
+    }
+  }
+
+  private hear(sender: NodeRecord, group: string, candidate: Candidate): void {
+    const { interlock, candidacy, office, resources } = this.host;
+    if (!mayBeSameBoot(sender.boot, candidate.boot)) resources.endMigrationsFrom(String(sender.id));
+    noteBoot(sender, candidate);
+    interlock.heard(candidate);
+    const candidates = candidacy.receive(group, sender.id, candidate);
+    if (!candidates) return;
+    interlock.elected(candidates);
+    office.finishElection(candidates);
+  }
+
+  private readmit(node: NodeRecord): void {
+    if (node.controller === 'expelled') node.controller = 'joining';
+    node.fencedBoot = undefined;
+    this.host.interlock.fencedBoots.clear(String(node.id));
+    this.host.dc?.resync(node.id);
+  }
+
+  private noteExit(node: NodeRecord, isClean: boolean): void {
+    const { self, interlock, dc } = this.host;
+    node.controller = 'exiting';
+    if (isClean) node.expected = 'down';
+    if (isClean && node !== self) interlock.nodeDown({ node: String(node.id), boot: node.boot });
+    dc?.nodesChanged([node]);
+  }
+
+  private obey(order: DcOrder, term: string): void {
+    const { host } = this;
+    const { self, ledger, join, resources } = host;
+    switch (order.kind) {
+      case 'sync':
+        for (const fencing of order.fencings) ledger.accountedByDc(fencing);
+        if (!order.nodes.includes(self.id)) return;
+        if (term !== join.term) resources.dropUnbegun();
+        // A rewrite lists the operations in flight.
+        if (order.rewrite.includes(self.id) || !resources.isQuiet) join.invalidate();
+        join.begin(term, order.round, order.awaitsInFlight === true);
+        return;
+      case 'welcome':
+        // Those that joined before this node did must not be kept out if it becomes the DC.
+        if (!host.dc) for (const node of host.nodes.all()) if (order.nodes.includes(node.id)) admit(node, ledger, true);
+        if (order.nodes.includes(self.id)) host.finishJoin();
+        return;
+      case 'ask':
+        if (order.to === self.id) host.execute(order.action, order.key);
+        return;
+      case 'maintenance':
+        resources.remotes.maintain(order.node, order.isOn);
+        return;
+      case 'stop':
+        if (order.node === self.id) host.stop(true);
+    }
+  }
+}
