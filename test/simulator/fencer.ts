@@ -39,6 +39,8 @@ export class PowerTwin {
   onSwitchedOn = (_target: string): void => {};
   /** @returns whether the target loses power */
   switch = (_device: string, action: string, _target: string): boolean => action !== 'on';
+  /** An agent begins to fence a node that another is fencing. */
+  onOverlap = (_target: string): void => {};
   /** A request that has timed out takes effect. */
   onLateSwitch = (_target: string): void => {};
 
@@ -73,6 +75,7 @@ export class PowerTwin {
     const delay = random.between(10, 2000);
     if (random.chance(failing)) return answer(1, delay);
     const agent = { target, fencer: host };
+    if (fences && this.isSwitching(target)) this.onOverlap(target);
     if (fences) this.switching.add(agent);
     // The node is off before the device says so.
     host.after(delay, () => {

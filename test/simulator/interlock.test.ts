@@ -8,10 +8,11 @@ import { PLAIN } from './stack/features.js';
 register('./broken-modules.js', import.meta.url);
 
 /**
- * Mutants that run a resource twice in their scenarios. Not among them are those that undo a fencing, or report one
- * without its boot: the interlock has to believe a fence device.
+ * Mutants that run a resource twice in their scenarios. Not among them are those with a fencing result that is void or
+ * names no boot, which the interlock has to believe, and those that act in another partition.
  */
 const MUTANTS = [
+  'a node is unfenced before it has joined',
   "a resource's priority defeats an abort",
   'a promotion does not wait for probes',
   'on-fail=ignore applies to probes',
@@ -20,6 +21,10 @@ const MUTANTS = [
   'a late fencing result hits a later boot',
   'a member counts as self-fenced',
   'a virtual machine without history is presumed stopped',
+  'a guest that migrates is not probed',
+  'a guest is never a lost source',
+  'a blocked instance of unknown role counts as unpromoted',
+  'a target that was cut off never hears of a migration',
 ];
 const RECOVERY_MS = 60_000;
 
@@ -39,7 +44,7 @@ async function play(name: string, seed: number, hasInterlock: boolean) {
   site.onLogged = (line) => {
     onLogged(line);
     // The mutant has lost track of a node that runs the resource, so only another fencing can stop that.
-    const [, holder] = /Node (\S+) will be fenced: the interlock/.exec(line) ?? [];
+    const [, holder] = /(?:Node|unfencing of) (\w+)(?: will be fenced: the interlock|: \w+ may still)/.exec(line) ?? [];
     if (holder !== undefined && site.reality.of(holder).size > 0) oracle.allowances.grant(holder);
   };
   const script = async () => {
@@ -68,7 +73,8 @@ for (const name of MUTANTS)
       t.match(without.error, /^SEED=\d+ after \d+ ms: \w+ (?:runs|is promoted) on \w+ and \w+/);
       const { error, refusals, isServing } = await play(name, seed, true);
       t.same({ error, isServing }, { error: undefined, isServing: true }, `SEED=${seed}`);
-      t.equal(refusals, 1);
+      // An unfencing is planned again until its node has left.
+      t.ok(refusals === 1 || (refusals > 1 && name.includes('unfenced')), `${refusals} refusals`);
     }
     t.ok(doubleRuns > 0, 'the mutant runs a resource twice without the interlock');
   });

@@ -21,16 +21,22 @@ export class Allowances {
   /** By operation id, the fencing whose result no fencer has announced yet. */
   private readonly unreported = new Map<string, { readonly target: string; readonly fencers: ReadonlySet<string> }>();
   private hasSplit = false;
+  /** Targets of operations that have had a further order since a one-sided partition. */
+  private readonly reordered = new Set<string>();
+  /** By target, the owner of a fencing that was ordered before the two had met. */
+  private readonly unseen = new Map<string, string>();
   /** Targets of migrations whose source was lost. One that is down is fenced, even if it just has been. */
   private readonly exposed = new Set<string>();
   /** By resource, the migration that has begun and not ended. */
   readonly migrations = new Map<string, { readonly source: string; readonly target?: string | undefined }>();
   /** Targets of fencing that a partition without quorum has ordered. */
-  readonly lone = new Set<string>();
+  private readonly lone = new Set<string>();
   readonly witnesses: Witnesses;
 
   constructor(private readonly site: Site) {
     this.witnesses = new Witnesses(site);
+    // After a one-sided partition, the owner orders another node while the first is still at work.
+    site.power.onOverlap = (target) => this.reordered.delete(target) && this.grant(target);
   }
 
   grant(node: string): void {
@@ -57,8 +63,9 @@ export class Allowances {
   requestSucceeded(node: string): void {
     const left = Math.max(0, (this.requests.get(node) ?? 0) - 1);
     this.requests.set(node, left);
-    // Its fencer had not seen the target's boot, so the DC has ordered a device of its own.
-    if ([...this.unreported.values()].some(({ target }) => target === node)) return;
+    // Another fencing of the node is under way, and the request may have used the allowance for that one.
+    if (this.site.power.isSwitching(node) || [...this.unreported.values()].some(({ target }) => target === node))
+      return;
     const spare = this.open.filter((allowance) => allowance.node === node && allowance.boot === undefined).slice(left);
     this.open = this.open.filter((allowance) => !spare.includes(allowance));
     // The reboot has used the allowance for the DC's `off`, which may still be on its way.
@@ -70,7 +77,8 @@ export class Allowances {
     const { site } = this;
     this.witnesses.lose(name);
     if (site.remote.lastHost === name || this.migrations.has(REMOTE)) this.grant(REMOTE);
-    for (const { source, target } of this.migrations.values()) if (source === name && target) this.exposed.add(target);
+    for (const { source, target } of this.migrations.values())
+      if ((site.remotes.get(source)?.lastHost ?? source) === name && target) this.exposed.add(target);
     this.fencerLost(name);
   }
 
@@ -92,11 +100,20 @@ export class Allowances {
 
   /** The owner of a fencing operation has asked a node to run the device. */
   ordered(id: string, target: string, owner: string, delegate: string): void {
-    // After a one-sided partition, the owner orders another node while the first is still at work.
-    if (this.hasSplit && this.unreported.has(id) && this.site.power.isSwitching(target)) this.grant(target);
+    if (this.hasSplit && this.unreported.has(id)) this.reordered.add(target);
+    if (!this.unreported.has(id) && !this.site.machineOf(owner)?.fencerHasMet(target)) this.unseen.set(target, owner);
     // The quorate partition does not know of the operation, even if the two merge before the device switches.
     if (!this.unreported.has(id) && !this.site.isInMajority(owner)) this.lone.add(target);
     this.unreported.set(id, { target, fencers: new Set([owner, delegate]) });
+  }
+
+  /** Whether the DC cannot use the result of the fencing that has just switched a node off. */
+  isResultLost(target: string): boolean {
+    const owner = this.unseen.get(target);
+    this.unseen.delete(target);
+    // The target has appeared since the order, so the result may be about an earlier boot.
+    const hasAppeared = owner !== undefined && this.site.machineOf(owner)?.fencerHasMet(target) === true;
+    return this.lone.delete(target) || hasAppeared;
   }
 
   reported(id: string): void {
@@ -123,6 +140,8 @@ export class Allowances {
     this.requests.clear();
     this.unreported.clear();
     this.lone.clear();
+    this.reordered.clear();
+    this.unseen.clear();
     this.exposed.clear();
     this.hasSplit = false;
   }

@@ -64,7 +64,7 @@ export class Faults {
     site.note(`*** ${name} is fenced`);
     this.oracle.switchedOff(name);
     // The node fenced itself, or another partition did it: the DC cannot learn the result.
-    if (this.allowances.lone.delete(name) || isUnwitnessed) this.allowances.grant(name);
+    if (this.allowances.isResultLost(name) || isUnwitnessed) this.allowances.grant(name);
     if (site.configuration.fencing === 'disk') {
       this.revoke(name);
       return;

@@ -11,6 +11,8 @@ import { calculate } from './machine.js';
  */
 const NO_WORK = new Set(['notify', 'clear_failcount']);
 
+const NOT_CRITICAL = 'name="critical" value="false"';
+
 interface IdleDc {
   readonly cib: string;
   readonly now: number;
@@ -30,6 +32,10 @@ function isRebalancing(cib: string, now: number): boolean {
   return !cib.includes('resource-stickiness') && actionsOf(sticky, now).length === 0;
 }
 
+/** A resource with `critical=false` influences the placement of what it depends on only while it is stopped. */
+const isLossOfInfluence = (cib: string, now: number): boolean =>
+  cib.includes(NOT_CRITICAL) && actionsOf(cib.replace(NOT_CRITICAL, 'name="critical" value="true"'), now).length === 0;
+
 /** @returns the actions that the DC should have begun */
 export function overlookedWork({ cib, now, hasGivenUp, hasJoined }: IdleDc): GraphAction[] {
   const isInMaintenance = /"maintenance-mode" value="true"/.test(cib);
@@ -47,5 +53,5 @@ export function overlookedWork({ cib, now, hasGivenUp, hasJoined }: IdleDc): Gra
   // An instance whose promotion failed is preferred again once it has restarted. Acting on that at once would loop.
   const isFailback = work.every(({ key }) => /^db_(?:monitor|demote|promote)/.test(key));
   if (isFailback && cib.includes('fail-count-db#promote_0') && work.some(({ task }) => task === 'demote')) return [];
-  return isRebalancing(cib, now) ? [] : work;
+  return isRebalancing(cib, now) || isLossOfInfluence(cib, now) ? [] : work;
 }

@@ -37,6 +37,19 @@ export function calculate({ cib, now, transition }: SchedulingRequest): string {
   return serialize(graphXml(cluster, cluster.graph ?? { synapses: [] }, transition));
 }
 
+/** @param met gets the id of every node that shares a group with the process */
+function watchGroups(membership: Membership, met: Set<number>): Membership {
+  const join: Membership['join'] = (name, listener) =>
+    membership.join(name, {
+      ...listener,
+      changed(members, joined, left) {
+        for (const { node } of members) met.add(node);
+        listener.changed(members, joined, left);
+      },
+    });
+  return Object.create(membership, { join: { value: join } });
+}
+
 /** One boot of a cluster node: the real daemons, each in a process of its own, and a launcher that respawns them. */
 export class Machine {
   /** Corosync, the launcher and operators' tools. */
@@ -49,6 +62,8 @@ export class Machine {
   hasPanicked = false;
   private readonly services = new Map<Daemon, Service>();
   private cib: Driver | undefined;
+  /** Ids of the nodes that have been in a group with the current fencer. */
+  private metByFencer = new Set<number>();
   private lastPid = 0;
   private lastClient = 0;
   private readonly isOld: boolean;
@@ -76,6 +91,10 @@ export class Machine {
   /** Its controller has executed an action. */
   get hasHistory(): boolean {
     return this.controller?.controller.operations.history.isEmpty === false;
+  }
+
+  fencerHasMet(name: string): boolean {
+    return this.site.hosts.some((host) => host.name === name && this.metByFencer.has(host.id));
   }
 
   startDaemons(): void {
@@ -189,7 +208,9 @@ export class Machine {
     const { site, node } = this;
     const { fencing, cib } = site.configuration;
     await this.requireCib(process, 'pacemaker-fenced');
-    const fencer = await FencerTwin.start(process, this.membership(process, pid), site.random, site.power, {
+    const membership = this.membership(process, pid);
+    this.metByFencer = new Set();
+    const fencer = await FencerTwin.start(process, watchGroups(membership, this.metByFencer), site.random, site.power, {
       describe: async () => (fencing === 'disk' ? { ...TRAITS, unfences: true, onTarget: ['on'] } : TRAITS),
       boot: this.isOld ? undefined : this.bootId,
       panic: () => this.panic(),

@@ -1,7 +1,14 @@
 import type { Membership } from '../../../daemon/clients/membership/membership.js';
 
 /** The fields that the messages of controllers and fencers have gained since protocol 1. */
-const NEWER_FIELDS = new Set(['boot', 'awaitsInFlight', 'fencingTargets', 'testimonies']);
+const NEWER_FIELDS = new Set([
+  'boot',
+  'awaitsInFlight',
+  'fencingTargets',
+  'testimonies',
+  'isConfirmation',
+  'hasRestarted',
+]);
 const EXTENDED_GROUPS = /controller|fencer/;
 
 function withoutNewerFields(group: string, body: Buffer): Buffer {

@@ -68,7 +68,6 @@ export function refresh(site: Site, resource: string, only?: Member, isCleanup =
     const failureOnly = isCleanup && controller?.controller.resources.remotes.connected.has(resource) === true;
     if (only && node !== only) continue;
     const remotes = [...site.remotes.values()].filter(({ host }) => host === node.name).map(({ name }) => name);
-    for (const remote of remotes) site.remotes.get(remote)?.unprobed.add(resource);
     for (const remote of [undefined, ...remotes])
       processes
         .get('controller')

@@ -4,7 +4,7 @@ import type { FencingAction } from '../../../daemon/clients/fencer/fencer.js';
 import type { Member } from '../../../daemon/clients/membership/membership.js';
 import { readKey } from '../../../daemon/controller/transition/key.js';
 import { Allowances } from './allowances.js';
-import { GUEST, REMOTE } from './configuration.js';
+import { REMOTE } from './configuration.js';
 import { overlookedWork } from './idle.js';
 import type { Site } from './site.js';
 import { TicketRules } from './ticket.js';
@@ -35,6 +35,8 @@ export class Oracle {
   private isHealthy = (_node: string, _resource: string): boolean => false;
   /** By node, when its last action ended. */
   private readonly resultAt = new Map<string, number>();
+  /** By `NODE RESOURCE`, when its last recurring monitor began. */
+  private readonly monitoredAt = new Map<string, number>();
   private stateChanges = 0;
 
   constructor(private readonly site: Site) {
@@ -164,7 +166,7 @@ export class Oracle {
     const key = `${node} ${this.site.bootOf(node)} ${resource}`;
     const violation = this.ticket.checkAction(node, request);
     if (violation) this.fail(violation);
-    this.site.remotes.get(node)?.unprobed.delete(resource);
+    if (request.interval > 0) this.monitoredAt.set(`${node} ${resource}`, this.site.timeline.now);
     if (action === 'start' && this.site.isInMajority(node)) this.allowances.joined(node);
     const { migrations } = this.allowances;
     const { source, target } = migrations.get(resource) ?? {};
@@ -208,8 +210,7 @@ export class Oracle {
     if (!this.checksDependencies) return;
     for (const [first, then] of configuration.dependencies)
       for (const place of this.places(then))
-        if (!reality.of(place).has(first) && !(place === GUEST && this.site.guest.unprobed.has(then)))
-          this.fail(`${then} runs on ${place} without ${first}`);
+        if (!reality.of(place).has(first)) this.fail(`${then} runs on ${place} without ${first}`);
   }
 
   runsAsConfigured(nodes: readonly Member[]): boolean {
@@ -234,6 +235,18 @@ export class Oracle {
     // A node is unfenced only for an action that needs its disk.
     const isDiskless = ({ name }: Member) => reality.revoked.has(name) && reality.of(name).size > 0;
     return isIdle && !nodelist.some(isDiskless) && this.runsAsConfigured(nodelist);
+  }
+
+  /** A monitor that only the CIB knows of would miss a failure. @param since when the cluster has been settled */
+  checkMonitors(since: number): void {
+    const { exclusive, cloned, operations } = this.site.configuration;
+    // A resource that is blocked, by a failure or by an operation in flight, gets no new monitor.
+    const mayBlock = Object.values(operations).some((attributes) => attributes['on-fail'] === 'block');
+    if (mayBlock || [...this.site.reality.performing.values()].some((action) => action !== 'monitor')) return;
+    for (const resource of [...exclusive, ...cloned])
+      for (const node of this.places(resource))
+        if ((this.monitoredAt.get(`${node} ${resource}`) ?? 0) < since)
+          this.fail(`${resource} is not monitored on ${node}`);
   }
 
   /** If the DC is idle and stays so, the scheduler must have nothing to do. */

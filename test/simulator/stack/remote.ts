@@ -13,8 +13,6 @@ export class RemoteHost {
   private client: Process | undefined;
   /** The cluster node that has connected last to this boot, whether it still runs or not. */
   lastHost: string | undefined;
-  /** Resources that were refreshed here, and have had no operation since. */
-  readonly unprobed = new Set<string>();
 
   /** @param hasPower a guest node has it while its virtual machine runs */
   constructor(

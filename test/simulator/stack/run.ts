@@ -172,6 +172,7 @@ export class Run {
       }
       return site.timeline.now - unsettledAt > QUIET_PERIOD_MS;
     });
+    oracle.checkMonitors(unsettledAt);
     await oracle.checkIdle();
     await this.pass(0);
     oracle.recovered();

@@ -42,6 +42,19 @@ export const FENCING: Readonly<Record<string, Scenario>> = {
       await run.recover();
     },
   },
+  'a partition without quorum does not undo its fencing from the disk': {
+    features: { fencing: 'disk', options: { 'no-quorum-policy': 'freeze' } },
+    async play(run) {
+      const { site, faults } = run;
+      const [, , victim] = rolesOf(site);
+      await place(run, 'a', victim);
+      // Its attribute manager restarts without the record that the node is unfenced.
+      after(site, /is fenced/, () => faults.kill(victim, 'attributes', 0));
+      faults.rebootsFencedNodes = false;
+      faults.cutOff([victim]);
+      assert.doesNotMatch(await logOf(run, 30_000), /Requesting fencing \(on\)/);
+    },
+  },
   'an unfencing in progress does not undo a fencing': {
     features: { fencing: 'disk', device: { pcmk_action_limit: -1 } },
     async play(run) {
@@ -120,6 +133,16 @@ export const FENCING: Readonly<Record<string, Scenario>> = {
       fencer?.thaw();
       assert.doesNotMatch(await logOf(run, 45_000), /operation for a/);
       assert(run.oracle.isAsConfigured);
+    },
+  },
+  "a request that is merged with an older build's does not count for a later boot": {
+    features: { oldNodes: ['node1'] },
+    async play(run) {
+      const [old, current, victim] = run.site.nodelist as [Member, Member, Member];
+      await rebootUnconfirmed(run, victim, old);
+      run.faults.fence(victim, 0, current);
+      assert.match(await logOf(run, 40_000), /\(merged\): OK/);
+      await run.recover();
     },
   },
   'a late result does not count for a boot that the requesting fencer had never seen': {

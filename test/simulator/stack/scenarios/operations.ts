@@ -44,6 +44,63 @@ export const OPERATIONS: Readonly<Record<string, Scenario>> = {
       assert(site.isIdle);
     },
   },
+  'a refresh that crosses the first result of a monitor leaves the resource monitored': {
+    features: { options: { 'transition-delay': '1s' } },
+    async play(run) {
+      const { site } = run;
+      let isDue = true;
+      site.reality.onEnd((_, { resource, interval }) => {
+        if (resource !== 'b' || interval === 0 || !isDue) return;
+        isDue = false;
+        refresh(site, 'b');
+      });
+      void site.change(site.dc, parameter('b', 1));
+      await run.until('b has restarted', () => !isDue);
+      await run.recover();
+    },
+  },
+  'a target that was cut off when a migration began is probed after the source has rebooted': {
+    features: { hasVm: true },
+    async play(run) {
+      const { site, faults } = run;
+      const [source, , target] = rolesOf(site);
+      await place(run, 'vm', source);
+      await run.pass(2000);
+      slowDown(site, 'vm', 'migrate_to');
+      void site.change(site.dc, move('vm', target));
+      // The DC has yet to notice the loss when it orders the migration.
+      after(site, /-> S_POLICY_ENGINE/, () => faults.cutOff([target]));
+      await run.pass(8000);
+      faults.repair();
+      void site.change(site.dc, move('vm', source));
+      site.reality.onMigrated = () =>
+        site.timeline.after(0, () => {
+          faults.crash(source.name);
+          site.boot(source);
+        });
+      await run.pass(40_000);
+      await run.recover();
+    },
+  },
+  'no instance is promoted while a blocked one may be': {
+    features: { promotionScores: [90, 50, 40], operations: { stop: { 'on-fail': 'block' } } },
+    async play(run) {
+      const { site } = run;
+      site.fault = (node, { resource }) => node === 'node1' && resource === 'db';
+      refresh(site, 'db');
+      assert.match(await logOf(run, 20_000), /Result of stop operation for db on node1: Error/);
+      assert.equal(site.reality.of('node1').get('db'), 'promoted');
+    },
+  },
+  'a monitor that keeps failing under on-fail=ignore is restarted once per failure-timeout': {
+    features: { operationDefaults: { 'on-fail': 'ignore' } },
+    async play(run) {
+      const { site } = run;
+      site.fault = (_, { resource, interval }) => resource === 'a' && interval > 0;
+      const restarts = (await logOf(run, 120_000)).match(/execution of monitor operation for a /g) ?? [];
+      assert(restarts.length <= 3, `${restarts.length} restarts`);
+    },
+  },
   'an expired failure without a fail count restarts its monitor only once': {
     features: { operationDefaults: { 'on-fail': 'ignore' } },
     async play(run) {

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import type { Member } from '../../../../daemon/clients/membership/membership.js';
 import { GUEST, LAUNCHER, REMOTE } from '../configuration.js';
 import { cleanUp, move, parameter, refresh, standby, targetRole } from '../operator.js';
 import { OUTAGE_DEADLINE_MS } from '../outage.js';
@@ -62,12 +63,13 @@ export const REMOTE_NODES: Readonly<Record<string, Scenario>> = {
     },
   },
   'a resource that may run on a guest node does not start elsewhere if its virtual machine cannot be stopped': {
-    features: { guest: {}, operations: { stop: { 'on-fail': 'block' } }, options: { 'transition-delay': '2s' } },
+    features: { guest: { 'allow-migrate': 'true' }, operations: { stop: { 'on-fail': 'block' } } },
     async play(run) {
       const { site } = run;
+      const host = nodeOf(site, site.guest.host);
       site.fault = (_, { resource, action }) => resource === LAUNCHER && action === 'stop';
-      refresh(site, 'w');
-      void site.change(site.dc, standby(nodeOf(site, site.guest.host), true));
+      after(site, /execution of stop operation for guest/, () => refresh(site, 'w'));
+      void site.change(site.dc, standby(host, true));
       assert.match(await logOf(run, 20_000), /Result of stop operation for box on \w+: Error/);
       assert.deepEqual(site.reality.places('w'), [GUEST]);
     },
@@ -113,6 +115,63 @@ export const REMOTE_NODES: Readonly<Record<string, Scenario>> = {
       void site.change(site.dc, move('vm', { id: 0, name: REMOTE }));
       assert.doesNotMatch(await logOf(run, 20_000), /Terminated/);
       assert.deepEqual(site.reality.places('vm'), [REMOTE]);
+    },
+  },
+  'a resource does not migrate to a guest that has yet to boot': {
+    features: { guest: {}, hasVm: true, options: { 'transition-delay': '5s' } },
+    async play(run) {
+      const { site, faults } = run;
+      const host = nodeOf(site, site.guest.host);
+      await place(run, 'vm', site.nodelist.find((node) => node !== host) as Member);
+      await run.pass(10_000);
+      faults.fence(host);
+      after(site, /was terminated/, () => void site.change(site.dc, move('vm', { id: 0, name: GUEST })));
+      assert.doesNotMatch(await logOf(run, 45_000), /migrate_to operation for vm/);
+      assert.deepEqual(site.reality.places('vm'), [GUEST]);
+    },
+  },
+  'a resource does not migrate to a guest that is about to restart': {
+    features: { guest: {}, hasVm: true, options: { 'transition-delay': '2s' } },
+    async play(run) {
+      const { site } = run;
+      await place(run, 'vm', nodeOf(site, site.guest.host));
+      await run.pass(10_000);
+      void site.change(site.dc, move('vm', { id: 0, name: GUEST }));
+      void site.change(site.dc, parameter(LAUNCHER, 1));
+      assert.doesNotMatch(await logOf(run, 30_000), /migrate_to operation for vm/);
+      assert.deepEqual(site.reality.places('vm'), [GUEST]);
+    },
+  },
+  'a resource that was refreshed on a guest does not start elsewhere while the guest migrates': {
+    features: { guest: { 'allow-migrate': 'true' }, options: { 'transition-delay': '2s' } },
+    async play(run) {
+      const { site } = run;
+      const host = nodeOf(site, site.guest.host);
+      refresh(site, 'w');
+      void site.change(site.dc, move('w', host));
+      void site.change(site.dc, move(LAUNCHER, site.nodelist.find((node) => node !== host) as Member));
+      assert.match(await logOf(run, 20_000), /Result of migrate_from operation for box on \w+: OK/);
+      assert.deepEqual(site.reality.places('w'), [host.name]);
+    },
+  },
+  'a migration is stopped on its target when the host of its source, a guest, is lost': {
+    features: { guest: {}, hasVm: true },
+    async play(run) {
+      const { site, faults } = run;
+      const host = nodeOf(site, site.guest.host);
+      const [target, other] = site.nodelist.filter((node) => node !== host) as [Member, Member];
+      await place(run, 'vm', { id: 0, name: GUEST });
+      slowDown(site, 'vm', 'migrate_to');
+      void site.change(site.dc, move('vm', target));
+      await untilPerforming(run, GUEST, 'vm', 'migrate_to');
+      void site.change(site.dc, move('vm', other));
+      site.reality.onMigrated = () => site.timeline.after(0, () => faults.crash(host.name));
+      await run.pass(60_000);
+      assert.deepEqual(site.reality.places('vm'), [other.name]);
+      // That migration is over, so the guest's next loss does not concern the resource.
+      await run.recover();
+      site.powerOff(GUEST);
+      assert.doesNotMatch(await logOf(run, 30_000), /stop operation for vm/);
     },
   },
   'a remote node that stays off is fenced once': {
