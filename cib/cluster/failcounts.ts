@@ -5,7 +5,6 @@ import type { Element } from '../xml/element.js';
 import { epoch, recheckBy } from './context.js';
 import { withoutInstance } from './find.js';
 import { expectedExit, intervalOf } from './history/operation.js';
-import { currentTerm } from './history/order.js';
 import { intervalMs, toSeconds } from './interval.js';
 import { configWarning, note } from './log.js';
 import type { Cluster } from './model/cluster.js';
@@ -84,7 +83,7 @@ export function failures(resource: Resource, node: Node, query: FailureQuery = {
     const expiry = lastFailure + toSeconds(resource.failureTimeoutMs) + 1;
     if (epoch(cluster) >= expiry) failCount = 0;
     // Pacemaker plans this recheck only while the history still has the failure.
-    else if (query.operation || currentTerm(cluster) !== undefined) recheckBy(cluster, expiry);
+    else if (query.operation || cluster.safeguards) recheckBy(cluster, expiry);
   }
   if (query.launched && resource.launched.length > 0 && !bundleOf(resource)) {
     for (const launched of resource.launched) {

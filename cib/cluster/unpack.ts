@@ -12,6 +12,7 @@ import { type Unpacked, unpackNvpairs } from '../rules/nvpairs.js';
 import { localFromEpoch } from '../time/local.js';
 import type { Element } from '../xml/element.js';
 import { noteNextChange, ruleContext } from './context.js';
+import { currentTerm } from './history/order.js';
 import { unpackRemoteNodes } from './implicit.js';
 import { primitivesIn } from './kinds/status.js';
 import { note, warnOnce } from './log.js';
@@ -102,6 +103,7 @@ function emptyCluster(basics: Pick<Cluster, Basics>, options: ClusterOptions, qu
     // Written out: to spread a part of so large an object costs many times the rest
     cib: basics.cib,
     run: basics.run,
+    safeguards: basics.run.safeguards ?? currentTerm(basics.cib) !== undefined,
     now: basics.now,
     clock: basics.clock,
     find: basics.find,

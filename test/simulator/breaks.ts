@@ -232,7 +232,7 @@ export const BREAKS: readonly Break[] = [
     story: 'stack',
     scenario: "a redirected migration leaves one copy although the source's clock is behind",
     file: 'cib/cluster/history/order.js',
-    from: 'term === undefined ||',
+    from: '!cluster.safeguards ||',
     to: 'true ||',
   },
   {
@@ -293,7 +293,7 @@ export const BREAKS: readonly Break[] = [
     story: 'stack',
     scenario: 'a guest that has lost its connection in a live migration does not count as fenced after a cleanup',
     file: 'daemon/scheduler/actions/fence-order.js',
-    from: 'currentTerm(connection.cluster) !== undefined',
+    from: 'connection.cluster.safeguards',
     to: 'false',
   },
   {

@@ -7,7 +7,6 @@ import { note } from '../log.js';
 import { findNode } from '../nodes.js';
 import { compareDigests, needsHostName } from '../operations/digest.js';
 import { Execution, Exit, type HistoryOperation } from './operation.js';
-import { currentTerm } from './order.js';
 
 /** Results of probes that tell a state, and are no failures that could expire. */
 const PROBE_RESULTS = new Set<number>([
@@ -54,17 +53,17 @@ export function checkExpiry(operation: HistoryOperation): boolean {
 /** A failure that happened while there was no DC has no fail count. Pacemaker leaves it to the periodic recheck. */
 function recheckAtExpiry({ resource: { cluster }, probe, exit }: HistoryOperation, expiry: number): void {
   const isFailure = !probe || !PROBE_RESULTS.has(exit);
-  if (isFailure && epoch(cluster) < expiry && currentTerm(cluster) !== undefined) recheckBy(cluster, expiry);
+  if (isFailure && epoch(cluster) < expiry && cluster.safeguards) recheckBy(cluster, expiry);
 }
 
 /**
  * Two failures must not expire before their recovery. After a lost connection, the node would look online, and every
  * action there would fail. A failed migration has no fail count, so with a clock that is behind it would expire at
- * once, and be repeated for ever. Pacemaker lets both expire, so a CIB that names no DC term keeps that result.
+ * once, and be repeated for ever. Pacemaker lets both expire.
  */
 function awaitsRecovery({ resource, xml, task, intervalMs }: HistoryOperation): boolean {
   const isMeant = (resource.isRemoteConnection && intervalMs > 0) || task.startsWith('migrate_');
-  if (!isMeant || currentTerm(resource.cluster) === undefined) return false;
+  if (!isMeant || !resource.cluster.safeguards) return false;
   const callOf = (entry: Element): number => int(entry.get('call-id'), -1);
   return !xml.parent?.elements('lrm_rsc_op').some((entry) => callOf(entry) > callOf(xml));
 }

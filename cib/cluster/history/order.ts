@@ -31,20 +31,18 @@ export const MIGRATION_SOURCE = 'migration-source';
 
 /**
  * Whether an entry is newer than half of a migration, which may be another node's. The clocks of two nodes need not
- * agree, so only histories that name no DC term, such as Pacemaker's, are ordered by them.
+ * agree, so they decide only without the safeguards.
  */
 export function followsMigration(entry: Element, half: Element, cluster: Cluster): boolean {
   const [ours, theirs] = [transitionOf(entry), transitionOf(half)];
-  const term = isSameNode(entry, half) ? undefined : currentTerm(cluster);
-  if (term === undefined || !ours || !theirs || ours.number < 0 || theirs.number < 0)
+  if (!cluster.safeguards || isSameNode(entry, half) || !ours || !theirs || ours.number < 0 || theirs.number < 0)
     return compareAge(entry, half, cluster) > 0;
   if (entry.parent?.get(MIGRATION_SOURCE)) return false;
   // A DC's transitions do not overlap. Of two former terms nothing tells the order but the mark above.
-  return ours.graph === theirs.graph ? ours.number > theirs.number : theirs.graph !== term;
+  return ours.graph === theirs.graph ? ours.number > theirs.number : theirs.graph !== currentTerm(cluster.cib);
 }
 
-export function currentTerm({ cib }: Cluster): string | undefined {
-  // This is asked for every probe, so it builds no list of hundreds of remote nodes.
+export function currentTerm(cib: Element): string | undefined {
   for (const state of cib.child('status')?.children ?? [])
     if (state.kind === 'element' && state.has(TERM_ATTRIBUTE)) return state.get(TERM_ATTRIBUTE);
   return undefined;

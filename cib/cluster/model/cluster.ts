@@ -70,6 +70,11 @@ export interface RunOptions {
   /** Stop after location constraints, without status. */
   readonly locationOnly?: boolean;
   readonly noCounts?: boolean;
+  /**
+   * Apply the rules by which metronome's transitions differ from Pacemaker's (docs/design/controller.md). A live
+   * cluster always does. The default is whether a metronome DC has written the CIB.
+   */
+  readonly safeguards?: boolean | undefined;
   /** Of earlier runs with this very configuration. */
   readonly configurationCache?: ConfigurationCache;
 }
@@ -89,6 +94,8 @@ export interface OperationInFlight {
 export interface Cluster {
   readonly cib: Element;
   readonly run: RunOptions;
+  /** `RunOptions.safeguards`, with its default. */
+  readonly safeguards: boolean;
   /** When it is, in the zone in which rules see it. */
   readonly now: DateTime;
   /** What completes dates that name no day or zone. */

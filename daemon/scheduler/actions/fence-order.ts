@@ -1,4 +1,3 @@
-import { currentTerm } from '../../../cib/cluster/history/order.js';
 import { note } from '../../../cib/cluster/log.js';
 import { type Action, OrderingFlag } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
@@ -55,12 +54,12 @@ function orderStarts(resource: Resource, fencing: Action, target: Node): void {
 
 /**
  * The fencing of a guest is unrunnable if its launcher cannot be stopped. Pacemaker then starts what it has not probed
- * there, so a CIB that names no DC term keeps that result.
+ * there.
  */
 function mayRunOnGuest(resource: Resource, node: Node): boolean {
   if (!isGuest(node) || isKnownOn(resource, node) || !canProbeOn(resource, node)) return false;
   const candidate = resource.candidates.get(node);
-  return candidate !== undefined && candidate.probe !== 'never' && currentTerm(resource.cluster) !== undefined;
+  return candidate !== undefined && candidate.probe !== 'never' && resource.cluster.safeguards;
 }
 
 function isKnownOn(resource: Resource, node: Node): boolean {
@@ -68,12 +67,9 @@ function isKnownOn(resource: Resource, node: Node): boolean {
   return probed.has(node) || (isPrimitive(resource) && isAnonymousClone(parent) && parent.probed.has(node));
 }
 
-/**
- * What a guest's fencing implies is blocked with it. In Pacemaker it stays in the graph, which then cannot complete,
- * so a CIB that names no DC term keeps that result.
- */
+/** What a guest's fencing implies is blocked with it. In Pacemaker it stays in the graph, which cannot complete. */
 function afterFencingOf(target: Node, cluster: Cluster): number {
-  const blocks = isGuest(target) && currentTerm(cluster) !== undefined;
+  const blocks = isGuest(target) && cluster.safeguards;
   return OrderingFlag.guestAllowed | (blocks ? OrderingFlag.unrunnableFirstBlocks : 0);
 }
 
@@ -144,8 +140,7 @@ function afterConnection(fencing: Action, connection: Resource, log: (when: stri
   const { launcher } = connection;
   const stop = latestAction(connection, 'stop');
   // Pacemaker presumes a virtual machine stopped that is unknown on every node.
-  const mayBeRunning =
-    launcher && (currentTerm(connection.cluster) !== undefined || launcher.probed.size > 0 || bundleOf(launcher));
+  const mayBeRunning = launcher && (connection.cluster.safeguards || launcher.probed.size > 0 || bundleOf(launcher));
   const probes = mayBeRunning ? findActions(launcher, 'monitor') : [];
   for (const first of stop ? [stop] : probes) orderActions(first, fencing, OrderingFlag.ordered);
   log(stop ? ` after connection is stopped (action ${stop.id})` : '');

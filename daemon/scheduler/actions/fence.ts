@@ -1,5 +1,4 @@
 import { canFence, markForFencing } from '../../../cib/cluster/fence.js';
-import { currentTerm } from '../../../cib/cluster/history/order.js';
 import { toSeconds } from '../../../cib/cluster/interval.js';
 import { note, remark } from '../../../cib/cluster/log.js';
 import type { Action } from '../../../cib/cluster/model/action.js';
@@ -46,7 +45,7 @@ export function fenceAction(node: Node, cluster: Cluster, fencing: Fencing): Act
 
 /** Without quorum, unfencing may undo the work of the quorate partition. Pacemaker unfences all the same. */
 export const mayUnfence = (cluster: Cluster): boolean =>
-  cluster.quorate || cluster.options.noQuorumPolicy === 'ignore' || currentTerm(cluster) === undefined;
+  cluster.quorate || cluster.options.noQuorumPolicy === 'ignore' || !cluster.safeguards;
 
 /** It turns out that a node must be fenced: mark it so, and make the action at once, to come before all later ones. */
 export function scheduleFencing(node: Node, cluster: Cluster, reason: string): void {
@@ -118,6 +117,6 @@ function priorityDelaySeconds(node: Node, { nodes, options }: Cluster): number {
 
 /** Fence a remote node that cannot be reached. Pacemaker does so even if nothing has connected since its last fencing. */
 export function fenceUnreachable(node: Node, cluster: Cluster, reason: string): void {
-  const isStillFenced = node.remoteFenced && !node.unclean && currentTerm(cluster) !== undefined;
+  const isStillFenced = node.remoteFenced && !node.unclean && cluster.safeguards;
   if (!isStillFenced) scheduleFencing(node, cluster, reason);
 }

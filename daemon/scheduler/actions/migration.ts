@@ -1,4 +1,3 @@
-import { currentTerm } from '../../../cib/cluster/history/order.js';
 import { type Action, OrderingFlag } from '../../../cib/cluster/model/action.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import { isGuest } from '../../../cib/cluster/model/relations.js';
@@ -20,7 +19,7 @@ export function canMigrate(resource: Resource, current: Node | undefined): boole
  * from the failure.
  */
 function canReceive(node: Node): boolean {
-  if (!isGuest(node) || currentTerm(node.remote.cluster) === undefined) return !node.unclean;
+  if (!isGuest(node) || !node.remote.cluster.safeguards) return !node.unclean;
   const { launcher } = node.remote;
   const stays = launcher.activeNodes.some((host) => host === launcher.assigned);
   return isConnected(node) && stays && findActions(launcher, 'start').every(({ optional }) => optional);

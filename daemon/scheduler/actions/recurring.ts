@@ -1,4 +1,3 @@
-import { currentTerm } from '../../../cib/cluster/history/order.js';
 import { configError, note } from '../../../cib/cluster/log.js';
 import { type Action, ActionFlag, OrderingFlag } from '../../../cib/cluster/model/action.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
@@ -132,7 +131,7 @@ function orderMonitor(resource: Resource, monitor: Action): void {
   const task = nextRole === Role.promoted ? 'promote' : role === Role.promoted ? 'demote' : undefined;
   if (!task) return;
   // The demotion of `on-fail=demote` cancels the monitor. Pacemaker starts it again only in a later transition.
-  const isRenewed = resource.failed && role === nextRole && currentTerm(cluster) !== undefined;
+  const isRenewed = resource.failed && role === nextRole && cluster.safeguards;
   const order = OrderingFlag.ordered | OrderingFlag.unrunnableFirstBlocks;
   addOrdering(cluster, { resource, task }, monitor, isRenewed ? binding : order);
 }

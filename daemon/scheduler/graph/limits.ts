@@ -2,7 +2,6 @@
  * How many nodes may hold a resource's role when an action gives it to one more. The controllers' interlock enforces
  * this. There is no limit wherever the configuration lets the scheduler start a copy beside one that may be active.
  */
-import { currentTerm } from '../../../cib/cluster/history/order.js';
 import type { Action } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { cloneOf, within } from '../../../cib/cluster/model/relations.js';
@@ -13,11 +12,9 @@ const ACTIVATING = new Set(['start', 'promote', 'migrate_from']);
 
 export type Limits = (action: Action) => number | undefined;
 
-/** A CIB that names no DC term is Pacemaker's, and gets the graph that it would calculate. */
 export function interlockLimits(cluster: Cluster): Limits {
   const { fencingEnabled, text } = cluster.options;
-  if (!fencingEnabled || !isTrue(text.get('start-interlock')) || currentTerm(cluster) === undefined)
-    return () => undefined;
+  if (!fencingEnabled || !isTrue(text.get('start-interlock')) || !cluster.safeguards) return () => undefined;
   const managed = new Map<Clone, boolean>();
   const isManaged = (clone: Clone): boolean => {
     if (!managed.has(clone)) managed.set(clone, isWhollyManaged(clone));

@@ -1,9 +1,7 @@
 /**
  * A shutdown waits for the probes on its node, or the node would leave running what they find. A promotion waits for
- * the probes of all instances, or it could be the second. Pacemaker has neither ordering, and its CIBs name no DC
- * term: they get the graph that it would calculate.
+ * the probes of all instances, or it could be the second. Pacemaker has neither ordering.
  */
-import { currentTerm } from '../../../cib/cluster/history/order.js';
 import { type Action, OrderingFlag } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Graph } from '../../../cib/cluster/model/graph.js';
@@ -21,7 +19,7 @@ function guardedScope(action: Action): string | undefined {
 }
 
 export function addProbeGuards(cluster: Cluster, { synapses }: Graph): void {
-  if (currentTerm(cluster) === undefined || !synapses.some(({ action }) => guardedScope(action))) return;
+  if (!cluster.safeguards || !synapses.some(({ action }) => guardedScope(action))) return;
   const probes = probesByScope(synapses.map(({ action }) => action));
   const inputs = new Map(synapses.map(({ action, inputs }) => [action, inputs]));
   for (const synapse of synapses) {

@@ -1,4 +1,3 @@
-import { currentTerm } from '../../../cib/cluster/history/order.js';
 import { whereActive } from '../../../cib/cluster/kinds/status.js';
 import { type Action, OrderingFlag } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
@@ -35,14 +34,14 @@ export const isLostRemoteNode = (node: Node): boolean =>
 
 /**
  * A remote or guest node that is connected now, whatever the transition does to it. Pacemaker may skip or block its
- * probes, and then starts a second copy of what runs there. Its CIBs name no DC term, and keep that result.
+ * probes, and then starts a second copy of what runs there.
  */
 export function isConnected({ remote: connection, unclean, remoteReset }: Node): boolean {
   if (!connection || unclean || remoteReset || connection.failed || connection.launcher?.failed) return false;
   // A connection counts as active from the beginning of its start to the end of its stop.
   if ((connection.pendingAction ?? 'monitor') !== 'monitor') return false;
   const hasHost = connection.activeNodes.some((host) => host.online && !host.unclean);
-  return hasHost && currentTerm(connection.cluster) !== undefined;
+  return hasHost && connection.cluster.safeguards;
 }
 
 /** Order actions on remote and guest nodes with those of the connections to them. */

@@ -30,7 +30,7 @@ export class SchedulerService implements Service {
   async request(body: unknown): Promise<SchedulingReply> {
     const { cib, now, transition } = body as SchedulingRequest;
     const root = await upgraded(parsePlain(cib, DEPTH) ?? parseXml(cib));
-    const cluster = schedule(root, { now, noCounts: true });
+    const cluster = schedule(root, { now, noCounts: true, safeguards: true });
     const graph = serialize(graphXml(cluster, cluster.graph ?? { synapses: [] }, transition));
     return { graph, inputFile: await this.tell(cluster, cib, transition) };
   }

@@ -1,4 +1,3 @@
-import { currentTerm } from '../../../../cib/cluster/history/order.js';
 import { type Action, OrderingFlag } from '../../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../../cib/cluster/model/cluster.js';
 import { compareNames } from '../../../../cib/cluster/model/names.js';
@@ -23,7 +22,7 @@ export const orderings: OrderingMethods<Primitive> = {
       orderResourceActions(primitive, 'start', primitive, 'promote', OrderingFlag.unrunnableFirstBlocks);
     }
     // Pacemaker lets a probe cancel the clearing of a shutdown lock, which then stays in the history.
-    const keepsLock = !primitive.cluster.options.shutdownLock || currentTerm(primitive.cluster) === undefined;
+    const keepsLock = !primitive.cluster.options.shutdownLock || !primitive.cluster.safeguards;
     const cleared = OrderingFlag.ifOnSameNode | (keepsLock ? OrderingFlag.thenCancelsFirst : OrderingFlag.ordered);
     orderResourceActions(primitive, 'lrm_delete', primitive, 'monitor', cleared);
     orderByNodes(primitive);
