@@ -8,7 +8,7 @@ import { earliest, type Machine, type Tick } from '../host/machine.js';
 import type { Configuration } from './configuration.js';
 import { type CapableDevice, includesName } from './device.js';
 import type { FencerEffect, FencerEvent, FencerSettings } from './events.js';
-import { type Entry, FencingHistory, isEqual, pendingAction } from './history.js';
+import { type Entry, FencingHistory, pendingAction } from './history.js';
 import { LocalDevices } from './local.js';
 import type { Message, Operation, Order } from './messages.js';
 import { type Outcome, OwnedOperation } from './operation.js';
@@ -34,6 +34,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
   private readonly pendingTickets: number[] = [];
   /** The time of the current step, for searches that began in an earlier one. */
   private now = 0;
+  private isQuorate = false;
   private effects: FencerEffect[] = [];
 
   constructor(private readonly settings: FencerSettings) {
@@ -45,11 +46,6 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     });
   }
 
-  /** Whether this node owns a pending operation. */
-  get isBusy(): boolean {
-    return this.owned.size > 0;
-  }
-
   get deadline(): number | undefined {
     return earliest(...[this.local, this.peers, ...this.owned.values()].map(({ deadline }) => deadline));
   }
@@ -58,19 +54,21 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     this.effects = [];
     this.now = now;
     this.take(event, now);
-    if (this.peers.haveSentHistory)
-      for (const ticket of this.pendingTickets.splice(0))
-        this.reply(
-          ticket,
-          this.history.pending.map(({ action }) => action),
-        );
+    for (const operation of [...this.owned.values()]) operation.review(now);
+    const pending = this.history.pending.map(({ action }) => action);
+    this.peers.schedule(pending.length > 0, now);
+    if (this.peers.haveSentHistory) for (const ticket of this.pendingTickets.splice(0)) this.reply(ticket, pending);
+    for (const [id, { deadline }] of this.owned) {
+      invariant(this.history.get(id)?.action.state === 'pending', 'only a pending operation is driven');
+      invariant(deadline !== undefined, 'every operation has a deadline');
+    }
     return this.effects;
   }
 
   private take(event: FencerEvent | Tick, now: number): void {
     switch (event.kind) {
       case 'tick':
-        this.peers.tick(now);
+        if (now >= (this.peers.deadline ?? Infinity)) this.heartbeat();
         this.local.dispatch(now);
         for (const operation of [...this.owned.values()]) operation.tick(now);
         break;
@@ -111,11 +109,15 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
       case 'configured':
         this.configure(event.configuration);
         break;
-      case 'view':
-        this.takeView(event, now);
+      case 'quorum':
+        for (const operation of this.owned.values()) operation.hasLostQuorum ||= this.isQuorate && !event.quorate;
+        this.isQuorate = event.quorate;
+        break;
+      case 'launchers':
+        this.peers.launchers = event.nodes;
         break;
       case 'group':
-        this.regroup(event, now);
+        this.regroup(event);
         break;
       case 'message':
         this.receive(event.message, event.from, now);
@@ -204,39 +206,44 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     findDevices(this.local, this.settings.node, { target, action, timeout }, this.log, now, found);
   }
 
-  private takeView({ members, quorate }: FencerEvent & { kind: 'view' }, now: number): void {
-    const left = this.peers.members.filter((node) => !members.includes(node));
-    const hasLostQuorum = this.peers.isQuorate && !quorate;
-    this.peers.members = members;
-    this.peers.isQuorate = quorate;
-    for (const operation of this.owned.values()) {
-      operation.hasLostQuorum ||= hasLostQuorum;
-      operation.membersLeft(left, now);
-    }
+  private regroup({ nodes, joined, left }: FencerEvent & { kind: 'group' }): void {
+    const { node } = this.settings;
+    this.peers.regroup(nodes, joined);
+    // One member sends the finished operations. All send the pending ones, in case that member fails first.
+    const reporter = nodes.find((peer) => !joined.includes(peer)) ?? nodes[0];
+    if (joined.length > 0)
+      this.sendHistory(reporter === node || joined.includes(node) ? this.history.export() : this.history.pending);
+    this.lose(left);
   }
 
-  private regroup({ nodes, joined, left }: FencerEvent & { kind: 'group' }, now: number): void {
-    const { node, boot } = this.settings;
-    this.peers.regroup(nodes, now);
-    for (const operation of [...this.owned.values()]) operation.lost(left, now);
-    if (joined.length > 0) {
-      // One member sends the finished operations. All send the pending ones, in case that member fails first.
-      const reporter = nodes.find((peer) => !joined.includes(peer)) ?? nodes[0];
-      const entries = reporter === node || joined.includes(node) ? this.history.export() : this.history.pending;
-      this.send({ kind: 'history', entries, boot });
-    }
-    this.concludeAbandoned();
+  private sendHistory(entries: readonly Entry[]): void {
+    this.send({ kind: 'history', entries, boot: this.settings.boot, sendsHeartbeats: true });
   }
 
-  /** Fail operations whose owner is gone. One node announces it, so that all see it at one place in the message order. */
-  private concludeAbandoned(): void {
+  private heartbeat(): void {
+    const { pending } = this.history;
+    if (pending.length > 0) this.sendHistory(pending);
+    const silent = this.peers.countInterval(pending.length > 0);
+    for (const peer of silent) this.log('warning', `The fencer of ${peer} does not respond; continuing without it`);
+    this.lose(silent);
+  }
+
+  private lose(fencers: readonly string[]): void {
+    for (const operation of [...this.owned.values()]) operation.lost(fencers, this.now);
+    this.concludeUndriven();
+  }
+
+  /**
+   * End the operations that no fencer drives: those whose owner is lost, and those merged into one that has ended. The
+   * first announcement counts, so all nodes see the result at one place in the message order.
+   */
+  private concludeUndriven(): void {
     const { node } = this.settings;
     for (const entry of this.history.pending) {
       const { operation, owner, mergedInto } = entry;
-      const fail = (reason: string) => this.conclude(operation, { isSuccess: false, status: 'invalid', reason }, true);
-      if (!this.peers.fencers.includes(owner)) {
-        if (this.peers.fencers[0] === node) fail(`Fencer of ${owner} was lost`);
-      } else if (owner !== node) continue;
+      const fail = (reason: string) => this.conclude(operation, { isSuccess: false, status: 'invalid', reason });
+      if (!this.peers.fencers.includes(owner)) fail(`Fencer of ${owner} was lost`);
+      else if (owner !== node) continue;
       else if (mergedInto !== undefined) this.concludeMerged(entry, this.history.get(mergedInto)?.action);
       else if (!this.owned.has(operation.id)) fail('Initiated by earlier fencer process and presumed failed');
     }
@@ -256,6 +263,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
   }
 
   private receive(message: Message, from: string, now: number): void {
+    this.peers.heardFrom(from);
     switch (message.kind) {
       case 'operate':
         this.record(message.operation, message.owner, now);
@@ -272,10 +280,10 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
         this.owned.get(message.id)?.performed(from, message.device, message.result, now);
         break;
       case 'finished':
-        this.finished(message.action, message.orphaned === true, now);
+        this.finished(message.action);
         break;
       case 'history':
-        this.peers.historyReceived(from, message.boot, now);
+        this.peers.historyReceived(from, message.boot, message.sendsHeartbeats === true);
         this.learn(message.entries, now);
         break;
       case 'forget-history':
@@ -285,46 +293,38 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
   }
 
   private record(operation: Operation, owner: string, now: number): void {
-    const equal = this.history.findEqual(operation);
-    const entry: Entry = { operation, owner, mergedInto: equal?.operation.id, action: pendingAction(operation) };
-    this.history.add(entry);
+    const { id, target, action, client } = operation;
+    const equal = this.history.findEqual(operation)?.operation;
+    this.history.add({ operation, owner, mergedInto: equal?.id, action: pendingAction(operation) });
     this.notify({ kind: 'history' });
-    if (!equal) {
-      this.launch(entry, now);
-      return;
-    }
-    const { target, action, client } = operation;
-    const text = `Merging fencing action '${action}' targeting ${target} originating from client ${client}`;
-    const other = `${equal.operation.client}@${equal.operation.origin}`;
-    this.log(
-      'notice',
-      `${text} with identical request from ${other} | original=${operation.id} duplicate=${equal.operation.id}`,
-    );
+    if (equal) {
+      const text = `Merging fencing action '${action}' targeting ${target} originating from client ${client}`;
+      const other = `${equal.client}@${equal.origin}`;
+      this.log('notice', `${text} with identical request from ${other} | original=${id} duplicate=${equal.id}`);
+    } else if (owner === this.settings.node) this.launch(operation, now);
+    // Also if it is merged here: its owner may not know the other operation yet.
+    this.answerQuery(operation, now);
   }
 
-  /** The owner begins the operation, and every node answers the device query. */
-  private launch({ operation, owner }: Entry, now: number): void {
+  private launch(operation: Operation, now: number): void {
     const { id, target, action } = operation;
-    if (owner === this.settings.node) {
-      const own: OwnedOperation = new OwnedOperation(operation, {
-        log: this.log,
-        order: (order) => this.send({ kind: 'perform', ...order }),
-        finish: (outcome) => this.conclude({ ...operation, boot: own.boot }, outcome),
-        isOpposed: () =>
-          this.history.pending.some(
-            ({ operation: other }) => isSameName(other.target, target) && (other.action === 'on') !== (action === 'on'),
-          ),
-        targetBoot: () => this.peers.bootOf(target),
-        peers: () => this.peers.fencers,
-        isTargetPresent: () => this.peers.isPresent(target),
-        levels: () => this.topology.levelsOf(target, this.configuration.hasAttribute),
-        device: (device) => this.local.devices.get(device),
-        watchdog: () => this.watchdogOf(target),
-      });
-      this.owned.set(id, own);
-      if (!own.begin(now)) return;
-    }
-    this.answerQuery(operation, now);
+    const own: OwnedOperation = new OwnedOperation(operation, {
+      log: this.log,
+      order: (order) => this.send({ kind: 'perform', ...order }),
+      finish: (outcome) => this.conclude({ ...operation, boot: own.boot }, outcome),
+      isOpposed: () =>
+        this.history.pending.some(
+          ({ operation: other }) => isSameName(other.target, target) && (other.action === 'on') !== (action === 'on'),
+        ),
+      targetBoot: () => this.peers.bootOf(target),
+      peers: () => this.peers.fencers,
+      isTargetPresent: () => this.peers.isPresent(target),
+      levels: () => this.topology.levelsOf(target, this.configuration.hasAttribute),
+      device: (device) => this.local.devices.get(device),
+      watchdog: () => this.watchdogOf(target),
+    });
+    this.owned.set(id, own);
+    own.begin(now);
   }
 
   private answerQuery({ id, target, action, timeout }: Operation, now: number): void {
@@ -366,7 +366,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     });
   }
 
-  private conclude(operation: Operation, outcome: Outcome, orphaned = false): void {
+  private conclude(operation: Operation, outcome: Outcome): void {
     const { isSuccess, status, reason, delegate, assumed } = outcome;
     this.owned.delete(operation.id);
     const end = {
@@ -377,39 +377,13 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
       ...(assumed && { assumed }),
     };
     const action: FencingAction = { ...pendingAction(operation), state: isSuccess ? 'success' : 'failed', ...end };
-    this.send({ kind: 'finished', action, ...(orphaned && { orphaned }) });
+    this.send({ kind: 'finished', action });
   }
 
-  private finished(action: FencingAction, orphaned: boolean, now: number): void {
-    const { id, target, delegate } = action;
-    const known = this.history.get(id);
-    if (known && known.action.state !== 'pending') return;
-    const waiting = this.history.mergedInto(id);
-    this.end(action);
-    this.local.cancel(id);
-    for (const own of [...this.owned.values()])
-      own.otherFinished(isEqual(own.operation, action) ? action : undefined, now);
-    if (orphaned) {
-      // Others may have merged these with the orphan, unlike this node, and begin their query only now.
-      for (const { operation, mergedInto } of this.history.pending)
-        if (mergedInto === undefined && isSameName(operation.target, target)) this.answerQuery(operation, now);
-      const [first, ...others] = waiting.filter(({ owner }) => this.peers.fencers.includes(owner));
-      if (!first) return;
-      for (const entry of others) entry.mergedInto = first.operation.id;
-      first.mergedInto = undefined;
-      this.launch(first, now);
-      return;
-    }
-    for (const entry of waiting) if (entry.owner === this.settings.node) this.concludeMerged(entry, action);
-    if (delegate !== HUMAN) return;
-    for (const own of [...this.owned.values()])
-      if (isSameName(own.operation.target, target) && own.operation.action !== 'on') own.confirmed();
-  }
-
-  /** Record the result, notify listeners and reply to the client. */
-  private end(action: FencingAction): void {
-    const { id, target, client, origin } = action;
+  private finished(action: FencingAction): void {
+    const { id, target, client, origin, delegate } = action;
     const entry = this.history.get(id);
+    if (entry && entry.action.state !== 'pending') return;
     const operation = { ...{ id, target, client, origin, action: action.action }, timeout: 0, delay: 0 };
     if (entry) entry.action = action;
     else this.history.add({ operation, owner: origin, mergedInto: undefined, action });
@@ -417,26 +391,32 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     const level = action.state === 'failed' && isOurs && !action.merged ? 'error' : 'notice';
     this.log(level, endText(action), action.merged ? undefined : endEvent(action));
     this.notify({ kind: 'fenced', action });
-    this.answer(action);
+    this.close(action);
+    this.concludeUndriven();
+    if (delegate !== HUMAN) return;
+    for (const own of [...this.owned.values()])
+      if (isSameName(own.operation.target, target) && own.operation.action !== 'on') own.confirmed();
   }
 
-  private answer(action: FencingAction): void {
+  /** An operation has a result, perhaps from a peer that took this fencer for lost: stop it, and reply to its client. */
+  private close(action: FencingAction): void {
+    invariant(action.state !== 'pending', 'a client is answered only with a final result');
     const ticket = this.tickets.get(action.id);
     this.tickets.delete(action.id);
-    invariant(action.state !== 'pending', 'a client is answered only with a final result');
+    this.owned.delete(action.id);
+    this.local.cancel(action.id);
     if (ticket !== undefined) this.reply(ticket, action);
   }
 
   private learn(entries: readonly Entry[], now: number): void {
     const learnt = this.history.learn(entries);
     if (learnt.length > 0) this.notify({ kind: 'history' });
-    for (const action of learnt) {
-      const entry = this.history.get(action.id);
-      if (action.state !== 'pending') this.answer(action);
-      // Its owner may have queried this node while the fencer restarted, and would wait for the whole timeout.
-      else if (entry) this.answerQuery(entry.operation, now);
+    for (const { operation, action } of learnt) {
+      // Its owner may have queried this node while the fencer restarted.
+      if (action.state === 'pending') this.answerQuery(operation, now);
+      else this.close(action);
     }
-    this.concludeAbandoned();
+    this.concludeUndriven();
   }
 
   private send(message: Message): void {

@@ -1,6 +1,7 @@
 import { CibError } from '../../cib/result/error.js';
 import type { DeviceResult, FencingDevice, FencingEvent } from '../clients/fencer/fencer.js';
 import type { FencerRequest } from '../clients/fencer/live.js';
+import { PRESENCE_GROUP } from '../clients/launcher/presence.js';
 import type { GroupMember, Membership, MembershipView } from '../clients/membership/membership.js';
 import { MessageGroup } from '../clients/membership/messages.js';
 import type { Log } from '../host/logging/log.js';
@@ -69,10 +70,13 @@ export class FencerDriver implements Service {
     const driver = new FencerDriver(host);
     const { membership } = host;
     for (const { id, name } of await membership.nodes()) driver.names.set(id, name);
-    const deliverView = ({ members, quorate }: MembershipView) =>
-      driver.deliver({ kind: 'view', members: members.map(({ name }) => name), quorate });
-    membership.onView(deliverView);
-    deliverView(membership.view);
+    const deliverQuorum = ({ quorate }: MembershipView) => driver.deliver({ kind: 'quorum', quorate });
+    membership.onView(deliverQuorum);
+    deliverQuorum(membership.view);
+    await membership.join(PRESENCE_GROUP, {
+      changed: (members) => driver.deliver({ kind: 'launchers', nodes: driver.namesOf(members) }),
+      received() {},
+    });
     await driver.group.join(membership, host.log, {
       changed: (members, joined, left) =>
         driver.deliver({
@@ -234,11 +238,6 @@ export class FencerDriver implements Service {
     this.applied = number;
     for (const device of devices) this.register(device, traits[agents.indexOf(device.agent)], 'cib');
     this.running.post({ kind: 'configured', configuration });
-  }
-
-  /** Settles when this node owns no pending operation. */
-  async idle(): Promise<void> {
-    while (this.core.isBusy) await new Promise<void>((resolve) => this.host.clock.after(100, resolve));
   }
 
   stop(): void {

@@ -63,8 +63,9 @@ export type FencerEvent =
       readonly joined: readonly string[];
       readonly left: readonly string[];
     }
-  /** The members of the cluster layer. */
-  | { readonly kind: 'view'; readonly members: readonly string[]; readonly quorate: boolean }
+  /** The members of `PRESENCE_GROUP` have changed. */
+  | { readonly kind: 'launchers'; readonly nodes: readonly string[] }
+  | { readonly kind: 'quorum'; readonly quorate: boolean }
   | { readonly kind: 'message'; readonly from: string; readonly message: Message }
   /** An agent has ended. */
   | { readonly kind: 'ran'; readonly run: number; readonly result: DeviceResult };

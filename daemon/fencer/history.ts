@@ -6,9 +6,9 @@ import type { Operation } from './messages.js';
 export interface Entry {
   readonly operation: Operation;
   /** The node that drives it, and announces its result. */
-  owner: string;
+  readonly owner: string;
   /** Id of an equal operation that was already pending, whose result this one shares. */
-  mergedInto: string | undefined;
+  readonly mergedInto: string | undefined;
   action: FencingAction;
 }
 
@@ -58,10 +58,6 @@ export class FencingHistory {
     return this.pending.find(({ operation, mergedInto }) => mergedInto === undefined && isEqual(operation, wanted));
   }
 
-  mergedInto(id: string): readonly Entry[] {
-    return this.pending.filter((entry) => entry.mergedInto === id);
-  }
-
   /** A recent success of the same action. @param since milliseconds since 1970 */
   findDone(target: string, action: string, since: number): FencingAction | undefined {
     const isIt = (one: FencingAction) =>
@@ -81,15 +77,13 @@ export class FencingHistory {
     return [...this.entries.values()];
   }
 
-  /** Merge a peer's history. @returns the actions that were new, or are now better known */
-  learn(others: readonly Entry[]): readonly FencingAction[] {
-    const learnt: FencingAction[] = [];
-    for (const entry of others) {
-      const known = this.entries.get(entry.operation.id);
-      if (known && !supersedes(entry.action, known.action)) continue;
-      this.add(entry);
-      learnt.push(entry.action);
-    }
+  /** Merge a peer's history. @returns the entries that were new, or are now better known */
+  learn(others: readonly Entry[]): readonly Entry[] {
+    const learnt = others.filter(({ operation, action }) => {
+      const known = this.entries.get(operation.id);
+      return !known || supersedes(action, known.action);
+    });
+    for (const entry of learnt) this.add(entry);
     return learnt;
   }
 }
@@ -100,10 +94,8 @@ const CERTAINTY = { pending: 0, failed: 1, success: 2 } as const;
 const supersedes = (a: FencingAction, b: FencingAction): boolean =>
   CERTAINTY[a.state] > CERTAINTY[b.state] || (a.state === b.state && (a.completedAt ?? 0) > (b.completedAt ?? 0));
 
-type Request = Pick<Operation, 'id' | 'target' | 'action' | 'boot' | 'client' | 'origin'>;
-
 /** Whether two requests of different clients can share one result. */
-export const isEqual = (a: Request, b: Request): boolean =>
+const isEqual = (a: Operation, b: Operation): boolean =>
   a.id !== b.id &&
   isSameName(a.target, b.target) &&
   a.action === b.action &&

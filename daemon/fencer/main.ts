@@ -45,11 +45,7 @@ export const runFencer = (args: readonly string[]): Promise<number> =>
     });
     log('notice', 'Pacemaker fencer successfully started and accepting connections');
     membership.onClosed(() => lifetime.lose('cluster layer'));
-    // Without the CIB manager the fencer exits and respawns, but first finishes the operations that it owns.
-    if (!standAlone)
-      void followCib(driver, membership.self.name, log).then(() =>
-        driver.idle().then(() => lifetime.lose('the CIB manager')),
-      );
+    if (!standAlone) void followCib(driver, membership.self.name, log).then(() => lifetime.lose('the CIB manager'));
     return () => {
       log('info', 'Shutting down fencer');
       close();

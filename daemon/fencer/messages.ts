@@ -43,8 +43,13 @@ export type Message =
       readonly device?: string | undefined;
       readonly result: DeviceResult;
     }
-  /** The result. `orphaned`: it failed because its owner is gone, so merged operations continue by themselves. */
+  /** The result. Older builds set `orphaned` if its owner was lost; it is ignored. */
   | { readonly kind: 'finished'; readonly action: FencingAction; readonly orphaned?: boolean | undefined }
-  /** Sent by every fencer when one joins, with the sender's boot. */
-  | { readonly kind: 'history'; readonly entries: readonly Entry[]; readonly boot?: string | undefined }
+  /** Sent by every fencer when one joins, and as a heartbeat while fencing is pending. `boot` is the sender's. */
+  | {
+      readonly kind: 'history';
+      readonly entries: readonly Entry[];
+      readonly boot?: string | undefined;
+      readonly sendsHeartbeats?: boolean | undefined;
+    }
   | { readonly kind: 'forget-history'; readonly target?: string | undefined };

@@ -1,8 +1,7 @@
 import { WATCHDOG_ID } from '../../cib/options/watchdog.js';
 import { formatInterval } from '../../cib/time/interval.js';
 import type { ExecutionStatus } from '../clients/executor/executor.js';
-import { type DeviceResult, type FencingAction, mayBeSameBoot, UNSEEN_BOOT } from '../clients/fencer/fencer.js';
-import { isSameName } from '../clients/membership/registry.js';
+import { type DeviceResult, mayBeSameBoot, UNSEEN_BOOT } from '../clients/fencer/fencer.js';
 import { invariant } from '../host/invariant.js';
 import type { LogLevel } from '../host/logging/log.js';
 import { earliest } from '../host/machine.js';
@@ -17,7 +16,7 @@ import {
   usable,
   use,
 } from './answers.js';
-import { type CapableDevice, type Device, includesName } from './device.js';
+import type { CapableDevice, Device } from './device.js';
 import { succeeded } from './local.js';
 import type { Operation, Order } from './messages.js';
 import { Plan } from './plan.js';
@@ -37,9 +36,9 @@ export interface OperationHost {
   log(level: LogLevel, text: string): void;
   order(order: Order): void;
   finish(outcome: Outcome): void;
-  /** Nodes whose fencers are in the process group. */
+  /** Nodes whose fencers are responsive. */
   peers(): readonly string[];
-  /** Whether the target is a member of the cluster layer, with or without its fencer. */
+  /** Whether the target's launcher or fencer is in the cluster. */
   isTargetPresent(): boolean;
   /** The boot that the target announced last. */
   targetBoot(): string | undefined;
@@ -79,6 +78,7 @@ export class OwnedOperation {
   private totalEnds: number | undefined;
   private peerEnds: number | undefined;
   private selfFencedAt: number | undefined;
+  private wasTargetPresent = false;
   /** The target was ordered to self-fence. */
   private isSelfFencing = false;
   /** It waits for an unfencing of its target, at most until its query times out. */
@@ -93,23 +93,18 @@ export class OwnedOperation {
     this.boot = operation.boot;
   }
 
-  /** @returns whether there is anything to try, so that the peers are to be queried */
-  begin(now: number): boolean {
+  begin(now: number): void {
     const { target, action, timeout } = this.operation;
-    if (action === 'on' && this.host.isOpposed()) {
-      this.fail('error', 'Target is being fenced');
-      return false;
-    }
-    if (this.host.levels() && !this.nextLevel()) {
+    if (action === 'on' && this.host.isOpposed()) this.fail('error', 'Target is being fenced');
+    else if (this.host.levels() && !this.nextLevel()) {
       this.log('warning', `Could not request peer fencing (${this.plan.action}) targeting ${target}`);
       this.fail('error', 'All topology levels failed');
-      return false;
+    } else {
+      const what = `Requesting peer fencing (${this.plan.action}) targeting ${target}`;
+      this.log('notice', `${what} state=querying base_timeout=${timeout}s`);
+      this.queryEnds = now + withMargin(timeout) * 1000;
+      this.queried = this.host.peers();
     }
-    const what = `Requesting peer fencing (${this.plan.action}) targeting ${target}`;
-    this.log('notice', `${what} state=querying base_timeout=${timeout}s`);
-    this.queryEnds = now + withMargin(timeout) * 1000;
-    this.queried = this.host.peers();
-    return true;
   }
 
   private nextLevel(): boolean {
@@ -145,7 +140,7 @@ export class OwnedOperation {
       this.answers = [...this.answers, answer].sort((a, b) => b.devices.size - a.devices.size);
       for (const device of devices) if (device.unfences && device.actions.on) this.plan.require(device.id);
     }
-    if (this.state !== 'query') return;
+    if (!this.needsPeer) return;
     const { need } = this;
     const isPromising = this.plan.hasLevels
       ? this.hasAllDevices()
@@ -159,29 +154,26 @@ export class OwnedOperation {
     return this.host.peers().some((peer) => this.queried.includes(peer) && !this.replied.has(peer));
   }
 
-  /** Fencers have left the group: another peer takes over their orders. */
+  /** Whether neither a peer's result nor the watchdog is awaited. */
+  private get needsPeer(): boolean {
+    return this.state !== 'over' && this.asked === undefined && this.selfFencedAt === undefined;
+  }
+
+  /** Fencers have left the group or stopped responding: another peer takes over their orders. */
   lost(nodes: readonly string[], now: number): void {
     this.answers = this.answers.filter(({ node }) => !nodes.includes(node));
-    for (const node of nodes) this.loseNode(node, now);
+    const wasAsked = nodes.some((node) => node === this.asked) && this.selfFencedAt === undefined;
+    const watchdog = this.host.watchdog();
+    if (wasAsked && this.isSelfFencing && watchdog !== undefined) this.awaitSelfFencing(watchdog, now);
+    else if (wasAsked || (nodes.length > 0 && this.needsPeer && !this.isWaiting())) this.request(now);
   }
 
-  /** Nodes have left the cluster layer, perhaps long after their fencers. */
-  membersLeft(nodes: readonly string[], now: number): void {
-    for (const node of nodes) this.restartWatchdogWait(node, now);
-  }
-
-  /** Until it left, the target may have been feeding its watchdog. @returns whether the wait began anew */
-  private restartWatchdogWait(node: string, now: number): boolean {
-    const watchdog = isSameName(node, this.operation.target) ? this.host.watchdog() : undefined;
-    if (watchdog === undefined || (!this.isSelfFencing && this.selfFencedAt === undefined)) return false;
-    this.awaitSelfFencing(watchdog, now);
-    return true;
-  }
-
-  private loseNode(node: string, now: number): void {
-    if (this.restartWatchdogWait(node, now)) return;
-    const wasAsked = this.state === 'executing' && this.asked === node && this.selfFencedAt === undefined;
-    if (wasAsked || (this.state === 'query' && !this.isWaiting())) this.request(now);
+  /** Called after every event. Until the target left, it may have been feeding its watchdog. */
+  review(now: number): void {
+    const hasLeft = this.wasTargetPresent && !this.host.isTargetPresent();
+    this.wasTargetPresent = this.host.isTargetPresent();
+    if (hasLeft && this.selfFencedAt !== undefined) this.selfFencedAt = now + (this.host.watchdog() ?? 0);
+    if (this.isHeld && !this.host.isOpposed()) this.request(now);
   }
 
   private hasAllDevices(): boolean {
@@ -191,17 +183,9 @@ export class OwnedOperation {
     return wanted.length > 0 && wanted.every((id) => others.some((answer) => usable(answer, id, need, false)));
   }
 
-  /** @param equal peers do not answer the query of an operation that they have merged, unknown to a new fencer */
-  otherFinished(equal: FencingAction | undefined, now: number): void {
-    if (this.state !== 'query') return;
-    if (equal?.state === 'success') {
-      this.delegate = equal.delegate;
-      this.conclude({ isSuccess: true, status: 'done', ...(equal.assumed && { assumed: true }) });
-    } else if (this.isHeld) this.request(now);
-  }
-
   private request(now: number, preferred?: Answer): void {
     const { target, action, client } = this.operation;
+    this.asked = undefined;
     if (this.hasLostQuorum && this.plan.phase !== 'on') {
       this.fail('error', 'Quorum was lost');
       return;
@@ -303,20 +287,22 @@ export class OwnedOperation {
     const watchdog = device === undefined || device === WATCHDOG_ID ? this.host.watchdog() : undefined;
     const usesWatchdog = watchdog !== undefined && action !== 'on';
     this.isSelfFencing = usesWatchdog && isTarget(answer, need);
-    if (usesWatchdog && !includesName(this.host.peers(), target)) this.awaitSelfFencing(watchdog, now);
+    if (usesWatchdog && !this.host.isTargetPresent()) this.awaitSelfFencing(watchdog, now);
     else this.peerEnds = now + one * 1000;
     const timeout = device === undefined ? base : deviceTimeout(answer, device, need, false);
     this.host.order({ ...{ id, to: answer.node, target, action, timeout, delay }, ...(device && { device }) });
   }
 
   private awaitSelfFencing(timeout: number, now: number): void {
+    if (this.selfFencedAt !== undefined) return;
     const { target, client } = this.operation;
     const text = `Waiting ${formatInterval(timeout)} for ${target} to self-fence (${this.plan.action}) for client ${client}`;
     this.log('notice', text);
     this.state = 'executing';
     this.peerEnds = undefined;
     this.selfFencedAt = now + timeout;
-    this.totalEnds = Math.max(this.totalEnds ?? 0, this.selfFencedAt);
+    // The wait starts again when the target leaves, but a target that keeps returning cannot prolong it further.
+    this.totalEnds = Math.max(this.totalEnds ?? 0, now + 2 * timeout);
   }
 
   /** No capable peer is known at present. */
@@ -330,6 +316,8 @@ export class OwnedOperation {
       this.deviceDone(now);
     } else if (watchdog !== undefined && (this.queryEnds === undefined || !this.isWaiting())) {
       this.awaitSelfFencing(watchdog, now);
+    } else if (this.queryEnds === undefined && this.state === 'query') {
+      this.fail('timeout', 'No capable peers replied to device query within timeout');
     } else if (this.queryEnds === undefined) {
       this.log('info', `No remaining peers ${what}`);
       this.fail('timeout', 'All nodes failed, or are unable, to fence target');
@@ -409,18 +397,16 @@ export class OwnedOperation {
     }
     if (isDue(this.queryEnds)) {
       this.queryEnds = undefined;
-      if (this.state !== 'query') return;
-      if (this.answers.length > 0) this.request(now);
-      else this.timeOut('No capable peers replied to device query within timeout');
+      if (this.needsPeer) this.request(now);
     }
   }
 
-  /** The target has self-fenced if it is back with another boot, or has been out of the cluster for the whole wait. */
+  /** The target has self-fenced if it is back with another boot, or its daemons were absent for the whole wait. */
   private concludeSelfFencing(): void {
     const { target, client } = this.operation;
     const hasRebooted = this.boot !== UNSEEN_BOOT && !mayBeSameBoot(this.boot, this.host.targetBoot());
     if (!hasRebooted && this.host.isTargetPresent()) {
-      this.fail('error', 'Target is a cluster member and has not self-fenced');
+      this.fail('error', 'Target still runs the cluster daemons and has not self-fenced');
       return;
     }
     if (!hasRebooted && this.host.watchdog() === undefined) {

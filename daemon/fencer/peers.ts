@@ -1,49 +1,73 @@
-import { isSameName } from '../clients/membership/registry.js';
-import { earliest } from '../host/machine.js';
 import { includesName } from './device.js';
 
-/** A hung fencer must not keep nodes from joining for ever. */
-const HISTORY_TIMEOUT_MS = 30_000;
-/** In protocol 1 one fencer sends its history, which is empty after a boot. The others send only pending actions. */
-const OLD_BUILD_TIMEOUT_MS = 5000;
+/** While fencing is pending, every fencer repeats its pending operations at this interval. */
+const HEARTBEAT_INTERVAL_MS = 4000;
+/** Intervals are counted instead of time, so that a fencer that was itself stalled does not blame its peers. */
+const MAX_MISSED_HEARTBEATS = 5;
 
-/** What a fencer knows of the other nodes. */
+/**
+ * What a fencer knows of the other nodes. One rule bounds every wait for a peer: a fencer that stays in the process
+ * group but sends nothing is treated as lost, until it sends again.
+ */
 export class Peers {
   /** Nodes whose fencers are in the process group. */
-  fencers: readonly string[] = [];
-  /** Members of the cluster layer. */
-  members: readonly string[] = [];
-  isQuorate = false;
-  /** When the wait for the peers' histories ends. */
+  group: readonly string[] = [];
+  /** Nodes whose launchers are in the cluster. */
+  launchers: readonly string[] = [];
+  /** When the next heartbeat is due; undefined while nothing is awaited. */
   deadline: number | undefined;
   /** The last known boot of each node, by its name in lower case. */
   private readonly boots = new Map<string, string | undefined>();
+  /** Heartbeats that each fencer has missed since its last message. */
+  private readonly missed = new Map<string, number>();
+  /** Whether each fencer that was heard sends heartbeats. Older builds do not. */
+  private readonly sendsHeartbeats = new Map<string, boolean>();
   /** Fencers whose history has not arrived since this one started; undefined before it is in the group. */
   private awaited: readonly string[] | undefined;
 
   constructor(private readonly node: string) {}
 
-  regroup(fencers: readonly string[], now: number): void {
-    this.fencers = fencers;
-    if (!this.awaited) this.deadline = now + HISTORY_TIMEOUT_MS;
-    this.expect((this.awaited ?? fencers).filter((peer) => peer !== this.node && fencers.includes(peer)));
+  /** Nodes whose fencers are in the process group and responsive. */
+  get fencers(): readonly string[] {
+    return this.group.filter((peer) => !this.isSilent(peer) || this.sendsHeartbeats.get(peer) === false);
+  }
+
+  private isSilent(peer: string): boolean {
+    return (this.missed.get(peer) ?? 0) >= MAX_MISSED_HEARTBEATS;
+  }
+
+  regroup(nodes: readonly string[], joined: readonly string[]): void {
+    this.group = nodes;
+    for (const peer of joined) this.missed.delete(peer);
+    this.awaited = (this.awaited ?? nodes).filter((peer) => peer !== this.node && nodes.includes(peer));
+  }
+
+  heardFrom(peer: string): void {
+    this.missed.delete(peer);
+    if (!this.sendsHeartbeats.has(peer)) this.sendsHeartbeats.set(peer, false);
   }
 
   /** @param boot undefined from a build that sends none */
-  historyReceived(from: string, boot: string | undefined, now: number): void {
+  historyReceived(from: string, boot: string | undefined, sendsHeartbeats: boolean): void {
     this.boots.set(from.toLowerCase(), boot);
-    if (!this.awaited || from === this.node) return;
-    if (boot === undefined) this.deadline = earliest(this.deadline, now + OLD_BUILD_TIMEOUT_MS);
-    this.expect(this.awaited.filter((peer) => !isSameName(peer, from)));
+    this.sendsHeartbeats.set(from, sendsHeartbeats);
+    this.awaited = this.awaited?.filter((peer) => peer !== from);
   }
 
-  tick(now: number): void {
-    if (now >= (this.deadline ?? Infinity)) this.expect([]);
+  /** @param isFencingPending heartbeats are exchanged only then, and while histories are awaited */
+  schedule(isFencingPending: boolean, now: number): void {
+    if (isFencingPending || this.awaited?.length) this.deadline ??= now + HEARTBEAT_INTERVAL_MS;
+    else this.deadline = undefined;
   }
 
-  private expect(peers: readonly string[]): void {
-    this.awaited = peers;
-    if (peers.length === 0) this.deadline = undefined;
+  /** An interval has passed. @returns the fencers that count as lost from now on */
+  countInterval(isFencingPending: boolean): readonly string[] {
+    const before = this.fencers;
+    this.deadline = undefined;
+    for (const peer of isFencingPending ? this.group : (this.awaited ?? []))
+      if (peer !== this.node) this.missed.set(peer, (this.missed.get(peer) ?? 0) + 1);
+    this.awaited = this.awaited?.filter((peer) => !this.isSilent(peer));
+    return before.filter((peer) => !this.fencers.includes(peer));
   }
 
   /** Until then, an empty list of pending actions means "not known yet". */
@@ -55,8 +79,8 @@ export class Peers {
     return this.boots.get(node.toLowerCase());
   }
 
-  /** Whether a node is in the cluster, so that its sbd has no reason to reset it. Its fencer may be down. */
+  /** Whether a node's sbd may be feeding its watchdog. Corosync alone is not enough: sbd needs the launcher's answers. */
   isPresent(node: string): boolean {
-    return includesName(this.fencers, node) || includesName(this.members, node);
+    return includesName(this.launchers, node) || includesName(this.group, node);
   }
 }

@@ -30,6 +30,7 @@ export const FENCER_PROTOCOL: GroupProtocol<Message> = {
       history: {
         entries: [{ operation: OPERATION, owner: 'string', mergedInto: maybe('string'), action: FENCING_ACTION }],
         boot: maybe('string'),
+        sendsHeartbeats: maybe('boolean'),
       },
       'forget-history': { target: maybe('string') },
     },

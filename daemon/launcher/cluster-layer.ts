@@ -1,4 +1,5 @@
 import { CibError } from '../../cib/result/error.js';
+import { PRESENCE_GROUP } from '../clients/launcher/presence.js';
 import type { Membership } from '../clients/membership/membership.js';
 import { untilThere } from '../clients/patience.js';
 import type { Log } from '../host/logging/log.js';
@@ -13,6 +14,7 @@ export class ClusterLayer {
   private membership: Membership | undefined;
   private stopEngine: (() => Promise<void>) | undefined;
   private isEnding = false;
+  private isPresent = false;
 
   constructor(
     private readonly open: () => Promise<Membership>,
@@ -41,6 +43,7 @@ export class ClusterLayer {
       changed(false);
       this.reconnect(changed);
     });
+    if (this.isPresent) this.announcePresence();
     changed(true);
     try {
       this.stopEngine = await membership.vetoShutdown?.();
@@ -50,6 +53,15 @@ export class ClusterLayer {
       this.log('warning', `Could not register for Corosync shutdown requests: ${error.message}`);
     }
     return membership.self.name;
+  }
+
+  /** From now on, also after a reconnection, the fencers see that this node runs the cluster daemons. */
+  announcePresence(): void {
+    this.isPresent = true;
+    this.membership?.join(PRESENCE_GROUP, { changed() {}, received() {} }).catch((error: unknown) => {
+      if (!(error instanceof CibError)) throw error;
+      this.log('warning', `Could not join the process group ${PRESENCE_GROUP}: ${error.message}`);
+    });
   }
 
   private reconnect(changed: (isConnected: boolean) => void): void {

@@ -46,6 +46,8 @@ export type LauncherEffect =
   | { readonly kind: 'launch'; readonly name: string; readonly isRespawn: boolean }
   | { readonly kind: 'ping'; readonly name: string; readonly socket: DaemonName }
   | { readonly kind: 'signal'; readonly name: string; readonly signal: 'SIGTERM' | 'SIGKILL' }
+  /** Tell the fencers that this node runs the cluster daemons. */
+  | { readonly kind: 'announce' }
   | LogEffect
   /** End the host at once; if that cannot be, all daemons. */
   | { readonly kind: 'panic'; readonly viaSbd: boolean }
@@ -185,6 +187,7 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
 
   private start(survivors: ReadonlyMap<string, number>, now: number): void {
     this.state = 'starting_daemons';
+    this.effects.push({ kind: 'announce' });
     for (const child of this.children) {
       child.pid = survivors.get(child.name);
       child.isAlive = child.pid !== undefined;

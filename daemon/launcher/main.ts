@@ -48,6 +48,9 @@ export async function runLauncher(version: string): Promise<number> {
             sbd?.attach().catch((error: Error) => log('error', `Cannot serve sbd: ${error.message}`));
           return;
         }
+        case 'announce':
+          cluster.announcePresence();
+          return;
         case 'ping':
           void ping(effect.socket, env).then(() => machine.post({ kind: 'answered', name: effect.name }));
           return;

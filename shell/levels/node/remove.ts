@@ -58,7 +58,8 @@ export const CLEARSTATE = command({
     if (TRUE.test(state?.get(state.get('remote_node') === 'true' ? 'in_ccm' : 'crmd') ?? '')) {
       return succeeded(await showTool(session, 'crm_resource', ['--cleanup', '--node', name]));
     }
-    if (TRUE.test(state?.get('in_ccm') ?? '')) {
+    // As in crmsh, except for a node that the cluster has lost: it may have booted into Corosync alone.
+    if (TRUE.test(state?.get('in_ccm') ?? '') && state?.get('expected') !== 'member') {
       const text = `Node is offline according to Pacemaker, but online according to corosync. First shut down node '${name}'`;
       return { messages: [{ level: 'warning', text }], failed: true };
     }

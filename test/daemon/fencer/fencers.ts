@@ -1,5 +1,6 @@
 import { parseXml } from '../../../cib/xml/parse.js';
 import type { FencingAction, FencingRequest } from '../../../daemon/clients/fencer/fencer.js';
+import { PRESENCE_GROUP } from '../../../daemon/clients/launcher/presence.js';
 import { aloneMembership } from '../../../daemon/clients/membership/alone.js';
 import type { GroupListener, Membership } from '../../../daemon/clients/membership/membership.js';
 import { readConfiguration } from '../../../daemon/fencer/configuration.js';
@@ -100,6 +101,11 @@ export class Fencers {
     this.regroup([], [id]);
   }
 
+  /** The fencer stays in the group, but takes no further step. */
+  hang(id: number): void {
+    this.drivers.get(id)?.stop();
+  }
+
   ask(request: Parameters<FencerDriver['ask']>[0], node = 1): unknown {
     return this.drivers.get(node)?.ask(request, 'client.1');
   }
@@ -145,7 +151,8 @@ export class Fencers {
     return {
       ...aloneMembership({ id, name: `n${id}` }, 1),
       nodes: async () => MEMBERS,
-      join: async (_, listener) => {
+      join: async (group, listener) => {
+        if (group === PRESENCE_GROUP) return { send() {}, backlog: 0, leave() {} };
         this.listeners.set(id, listener);
         this.regroup([id], []);
         const send = (message: Buffer) => this.broadcast((each) => each.received(message, { node: id, pid: 1 }));

@@ -32,32 +32,30 @@ t.test('an operation that is known only from the history is answered once', asyn
   t.same(deliver({ kind: 'history', entries }), []);
 });
 
-t.test('an operation that its owner may have merged with an orphan is answered again', async (t) => {
+t.test('a merged operation is answered, because its owner may not have merged it', async (t) => {
   const deliver = newFencer();
+  deliver({ kind: 'operate', operation: { ...OPERATION, id: 'earlier', client: 'other' }, owner: 'n1' });
   t.same(deliver({ kind: 'operate', operation: OPERATION, owner: 'n1' }), ANSWER);
-  const action = { ...pendingAction({ ...OPERATION, id: 'earlier' }), state: 'failed' } as const;
-  t.same(deliver({ kind: 'finished', action, orphaned: true }), ANSWER);
 });
 
 t.test('a new fencer lists the pending actions only once it has the histories of its peers', async (t) => {
   const history = (from: string, boot?: string): FencerEvent => {
     return { kind: 'message', from, message: { kind: 'history', entries: [], boot } };
   };
-  const isAnsweredAfter = (events: readonly (FencerEvent | Tick)[], now = 0, messageAt = now): boolean => {
+  const isAnsweredAfter = (events: readonly (FencerEvent | Tick)[]): boolean => {
     const core = new FencerCore({ node: 'n2', boot: 'own', now: () => 0, random: () => 0 });
     const early = [
       ...core.step({ kind: 'list-pending', ticket: 1 }, 0),
       ...core.step({ kind: 'group', nodes: ['n1', 'n2', 'n3'], joined: ['n2'], left: [] }, 0),
     ];
-    return [...early, ...events.flatMap((event) => core.step(event, event.kind === 'tick' ? now : messageAt))].some(
-      ({ kind }) => kind === 'reply',
-    );
+    const effects = events.flatMap((event) => core.step(event, event.kind === 'tick' ? (core.deadline ?? 0) : 0));
+    return [...early, ...effects].some(({ kind }) => kind === 'reply');
   };
   t.notOk(isAnsweredAfter([history('n2', 'own'), history('n1', 'one')]));
   t.ok(isAnsweredAfter([history('n1', 'one'), history('n3', 'three')]));
   t.ok(isAnsweredAfter([history('n1', 'one'), { kind: 'group', nodes: ['n1', 'n2'], joined: [], left: ['n3'] }]));
   t.notOk(isAnsweredAfter([history('n1')]), 'an older build may have just booted, and know nothing');
-  t.ok(isAnsweredAfter([history('n1'), { kind: 'tick' }], 5000, 0), 'the other older builds may have nothing to send');
-  t.notOk(isAnsweredAfter([{ kind: 'tick' }], 29_999));
-  t.ok(isAnsweredAfter([{ kind: 'tick' }], 30_000));
+  const intervals = (count: number): Tick[] => Array(count).fill({ kind: 'tick' });
+  t.notOk(isAnsweredAfter(intervals(4)));
+  t.ok(isAnsweredAfter(intervals(5)), 'a peer may hang, or be an older build with nothing to send');
 });

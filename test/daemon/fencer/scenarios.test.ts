@@ -204,6 +204,69 @@ const SCENARIOS: Readonly<Record<string, Scenario>> = {
     },
     events: '0 n1 a reboot n3, 5 history [failed]',
   },
+  'a hung peer delays a device that nobody has verified': {
+    up: [1, 2],
+    devices: { a: {} },
+    act: (fencers) => fencers.hang(2),
+    events: '20 n1 a reboot n3, 20 success',
+  },
+  'but only once': {
+    up: [1, 2],
+    devices: { a: {} },
+    act(fencers) {
+      fencers.hang(2);
+      fencers.at(30, () => fencers.fence());
+    },
+    events: '20 n1 a reboot n3, 20 success, 30 n1 a reboot n3, 30 success',
+  },
+  'a hung target is fenced': {
+    up: [1, 3],
+    devices: { a: {} },
+    levels: ['a'],
+    act: (fencers) => fencers.hang(3),
+    events: '20 n1 a reboot n3, 20 success',
+  },
+  'a hung peer does not prevent watchdog fencing': {
+    up: [1, 2],
+    watchdog: '10',
+    act: (fencers) => fencers.hang(2),
+    events: '30 success',
+  },
+  'the result of a peer that hangs is not awaited': {
+    up: [1, 2],
+    devices: { a: { pcmk_delay_base: '9' } },
+    request: { timeout: 60_000 },
+    act: (fencers) => fencers.at(2, () => fencers.hang(2)),
+    constraints: ban('a', 'n1'),
+    events: '20 failed',
+  },
+  'a request does not wait for ever for the hung owner of an equal one': {
+    up: [1, 2],
+    devices: { a: { pcmk_delay_base: '25' } },
+    act(fencers) {
+      fencers.fence({}, 2);
+      fencers.at(2, () => fencers.hang(2));
+      fencers.at(21, () => fencers.fence());
+    },
+    events: '20 failed, 46 n1 a reboot n3, 46 success',
+  },
+  'a request for the own fencing passes over a hung peer when it is repeated': {
+    up: [1, 2, 3],
+    devices: { a: {} },
+    request: { target: 'n1' },
+    act(fencers) {
+      fencers.hang(2);
+      fencers.at(25, () => fencers.fence({ target: 'n1' }));
+    },
+    events: '20 failed, 25 n3 a reboot n1, 25 success',
+  },
+  'a peer that searches slowly is not taken for hung': {
+    up: [1, 2],
+    devices: { a: { ...DYNAMIC, takes_list: '40' } },
+    constraints: ban('a', 'n1'),
+    request: { timeout: 60_000 },
+    events: '0 n2 a list, 40 n2 a reboot n3, 40 success',
+  },
   'no self-fencing without a watchdog timeout': { up: [1, 3], devices: { watchdog: {} }, events: '0 failed' },
   'a watchdog timeout longer than all others': { watchdog: '70', events: '70 success' },
   'the same for a target that is up': { up: [1, 3], watchdog: '70', events: '0 n3 panics, 70 success' },

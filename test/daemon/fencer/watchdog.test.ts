@@ -9,7 +9,7 @@ const group = (nodes: string[], joined: string[], left: string[]): FencerEvent =
   joined,
   left,
 });
-const view = (...members: string[]): FencerEvent => ({ kind: 'view', members, quorate: true });
+const launchers = (...nodes: string[]): FencerEvent => ({ kind: 'launchers', nodes });
 const hello = (boot?: string): FencerEvent => ({
   kind: 'message',
   from: 'bob',
@@ -19,24 +19,25 @@ const watchdog = (nodes: string[]): FencerEvent => ({
   kind: 'configured',
   configuration: { devices: [], levels: [], watchdog: { timeout: 10_000, nodes }, hasAttribute: () => false },
 });
-const RETURN = [view('alice', 'bob'), group(['alice', 'bob'], ['bob'], [])];
+const RETURN = [launchers('alice', 'bob'), group(['alice', 'bob'], ['bob'], [])];
 
 /** What happens 4 s after the request, and the result with its time in seconds. Bob's fencer has left before. */
 const CASES: Readonly<
-  Record<string, { isMember?: boolean; isUnseen?: boolean; events: FencerEvent[]; result: string }>
+  Record<string, { hasLauncher?: boolean; isUnseen?: boolean; events: FencerEvent[]; result: string }>
 > = {
-  'it stays away': { events: [], result: '10 success' },
+  'its daemons stay away, with or without Corosync': { events: [], result: '10 success' },
   'it is back with the same boot': { events: [...RETURN, hello('first')], result: '10 failed' },
   'it is back with another boot': { events: [...RETURN, hello('second')], result: '10 success' },
   'it is back on a build that names no boot': { events: [...RETURN, hello()], result: '10 failed' },
   'it appears for the first time': { isUnseen: true, events: [...RETURN, hello('first')], result: '10 failed' },
-  'it is back without its fencer': { events: [view('alice', 'bob')], result: '10 failed' },
+  'it is back without its fencer': { events: [launchers('alice', 'bob')], result: '10 failed' },
   'it has withdrawn its promise': { events: [watchdog([])], result: '10 failed' },
-  'only its fencer is down': { isMember: true, events: [], result: '10 failed' },
-  'it leaves later than its fencer': { isMember: true, events: [view('alice')], result: '14 success' },
+  'only its fencer is down': { hasLauncher: true, events: [], result: '10 failed' },
+  'it leaves later than its fencer': { hasLauncher: true, events: [launchers('alice')], result: '14 success' },
+  'it returns and leaves again': { events: [launchers('alice', 'bob'), launchers('alice')], result: '14 success' },
 };
 
-for (const [name, { isMember, isUnseen, events, result }] of Object.entries(CASES))
+for (const [name, { hasLauncher, isUnseen, events, result }] of Object.entries(CASES))
   t.test(`watchdog fencing of a node: ${name}`, async (t) => {
     const core = new FencerCore({ node: 'alice', boot: 'own', now: () => 0, random: () => 0 });
     const results: string[] = [];
@@ -54,7 +55,7 @@ for (const [name, { isMember, isUnseen, events, result }] of Object.entries(CASE
       group(['alice'], [], ['bob']),
     ])
       step(event, 0);
-    if (!isMember) step(view('alice'), 0);
+    if (!hasLauncher) step(launchers('alice'), 0);
     const request = { target: 'bob', action: 'reboot', timeout: 60_000 } as const;
     step({ kind: 'fence', ticket: 1, client: 'test', id: 'one', request }, 0);
     for (const event of events) step(event, 4);

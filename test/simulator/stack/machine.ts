@@ -9,6 +9,7 @@ import type { LiveClient } from '../../../daemon/clients/cib/client.js';
 import type { Connection } from '../../../daemon/clients/connection.js';
 import { executorOver } from '../../../daemon/clients/executor/live.js';
 import { fencerOver } from '../../../daemon/clients/fencer/live.js';
+import { PRESENCE_GROUP } from '../../../daemon/clients/launcher/presence.js';
 import type { Member, Membership } from '../../../daemon/clients/membership/membership.js';
 import { reconnecting, untilThere } from '../../../daemon/clients/patience.js';
 import type { SchedulingRequest } from '../../../daemon/clients/scheduler/scheduler.js';
@@ -43,7 +44,7 @@ function watchGroups(membership: Membership, met: Set<number>): Membership {
     membership.join(name, {
       ...listener,
       changed(members, joined, left) {
-        for (const { node } of members) met.add(node);
+        if (name !== PRESENCE_GROUP) for (const { node } of members) met.add(node);
         listener.changed(members, joined, left);
       },
     });
@@ -62,6 +63,7 @@ export class Machine {
   hasPanicked = false;
   private readonly services = new Map<Daemon, Service>();
   private cib: Driver | undefined;
+  private launcher: Membership | undefined;
   /** Ids of the nodes that have been in a group with the current fencer. */
   private metByFencer = new Set<number>();
   private lastPid = 0;
@@ -98,7 +100,12 @@ export class Machine {
   }
 
   startDaemons(): void {
-    if (this.processes.size === 0) for (const daemon of DAEMONS) this.launch(daemon, false);
+    if (this.processes.size > 0) return;
+    if (!this.isOld) {
+      this.launcher = this.site.membership.connect(this.node.id, ++this.lastPid, this.system);
+      void this.launcher.join(PRESENCE_GROUP, { changed() {}, received() {} });
+    }
+    for (const daemon of DAEMONS) this.launch(daemon, false);
   }
 
   shutDown(): void {
@@ -234,6 +241,7 @@ export class Machine {
   private panic(): void {
     this.site.note(`${this.node.name} panics`);
     this.hasPanicked = true;
+    this.launcher?.close();
     for (const process of this.processes.values()) process.crash();
     if (!this.watchdogSeconds) this.system.after(1, () => this.site.onReset(this.node.name));
   }

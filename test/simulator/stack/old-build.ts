@@ -8,6 +8,7 @@ const NEWER_FIELDS = new Set([
   'testimonies',
   'isConfirmation',
   'hasRestarted',
+  'sendsHeartbeats',
 ]);
 const EXTENDED_GROUPS = /controller|fencer/;
 

@@ -1,0 +1,124 @@
+/** One scenario for each rule in which the fencer deviates from Pacemaker's; docs/design/fencing.md lists them. */
+import assert from 'node:assert/strict';
+import { fencerOver } from '../../../../daemon/clients/fencer/live.js';
+import type { Member } from '../../../../daemon/clients/membership/membership.js';
+import type { Machine } from '../machine.js';
+import { OUTAGE_DEADLINE_MS } from '../outage.js';
+import { OUTLETS } from '../outlets.js';
+import type { Run } from '../run.js';
+import { place, rolesOf, type Scenario } from './steps.js';
+
+const fencerOf = ({ site }: Run, { id }: Member) => site.machines.get(id)?.processes.get('fencer');
+
+async function connectFencer({ site }: Run, { id }: Member) {
+  const machine = site.machines.get(id) as Machine;
+  return fencerOver(await machine.connect(machine.system, 'fencer', 'stonith_admin'));
+}
+
+/** The fencer exits, and its successor hangs before it joins the group. */
+async function keepFencerDown(run: Run, node: Member): Promise<void> {
+  run.faults.kill(node, 'fencer', 0);
+  await run.pass(10);
+  fencerOf(run, node)?.freeze();
+}
+
+const untilRecovered = (run: Run, lost: Member, deadline = OUTAGE_DEADLINE_MS): Promise<unknown> =>
+  run.until('a runs again', () => run.site.reality.places('a').some((node) => node !== lost.name), deadline);
+
+export const FENCER: Readonly<Record<string, Scenario>> = {
+  'watchdog fencing succeeds if its target has booted into Corosync alone': {
+    features: { fencing: 'watchdog' },
+    async play(run) {
+      const { site, faults } = run;
+      const victim = site.nodelist.find(({ name }) => site.reality.of(name).has('a')) as Member;
+      faults.crash(victim.name);
+      await run.pass(site.random.between(100, 12_000));
+      site.boot(victim, false);
+      await untilRecovered(run, victim);
+    },
+  },
+  'watchdog fencing fails while only the fencer of its target stays down': {
+    features: { fencing: 'watchdog' },
+    async play(run) {
+      const [dc, , victim] = rolesOf(run.site);
+      await place(run, 'a', victim);
+      await keepFencerDown(run, victim);
+      run.faults.fence(victim, 0, dc);
+      await run.pass(20_000);
+      assert.deepEqual(run.site.reality.places('a'), [victim.name]);
+    },
+  },
+  'the watchdog wait starts again when its target leaves': {
+    features: { fencing: 'watchdog', options: { 'no-quorum-policy': 'freeze' } },
+    async play(run) {
+      const [dc, , victim] = rolesOf(run.site);
+      await place(run, 'a', victim);
+      await keepFencerDown(run, victim);
+      run.faults.fence(victim, 0, dc);
+      await run.pass(13_000);
+      run.faults.cutOff([victim]);
+      await untilRecovered(run, victim);
+    },
+  },
+  'a hung fencer that owns an operation does not stop recovery': {
+    async play(run) {
+      const { site, faults } = run;
+      const [, owner, victim] = rolesOf(site);
+      await place(run, 'a', victim);
+      faults.rebootsFencedNodes = false;
+      site.switchFaults.hanging = 1;
+      faults.fence(victim, 0, owner);
+      await run.pass(1000);
+      fencerOf(run, owner)?.freeze();
+      site.switchFaults.hanging = 0;
+      faults.crash(victim.name);
+      // The device that hangs is free again after its timeout.
+      await untilRecovered(run, victim, 2 * OUTAGE_DEADLINE_MS);
+    },
+  },
+  'a node is not unfenced while its fencing is pending': {
+    features: { fencing: 'disk' },
+    async play(run) {
+      const { site, faults } = run;
+      const [dc, , victim] = rolesOf(site);
+      await place(run, 'a', victim);
+      site.power.answerDelay = 2500;
+      faults.fence(victim, 0, dc);
+      await run.until('the node is fenced', () => site.reality.revoked.has(victim.name));
+      void connectFencer(run, dc).then((fencer) =>
+        fencer.fence({ target: victim.name, action: 'on', timeout: 60_000 }),
+      );
+      await run.pass(20_000);
+    },
+  },
+  'a node that has lost quorum does not fence a target that has joined again': {
+    features: { levels: [['fence'], OUTLETS], device: { pcmk_action_limit: -1 } },
+    async play(run) {
+      const { site, faults } = run;
+      const [dc, owner, victim] = rolesOf(site);
+      site.switchFaults.hanging = 1;
+      faults.fence(victim, 0, owner);
+      await run.pass(1000);
+      // The others cannot fence the owner, which outlives its first device's timeout.
+      faults.cutOff([owner]);
+      await run.pass(10_000);
+      site.switchFaults.hanging = 0;
+      faults.rebootsFencedNodes = false;
+      faults.fence(victim, 0, dc);
+      await run.until('the repeated request has fenced the target', () => !site.machines.has(victim.id));
+      site.boot(victim);
+      const boot = site.bootOf(victim.name);
+      await run.pass(100_000);
+      assert(site.machines.has(victim.id) && site.bootOf(victim.name) === boot, 'the new boot keeps running');
+    },
+  },
+  'a device query that is mapped to a reboot fences no node': {
+    features: { device: { pcmk_status_action: 'reboot' } },
+    async play(run) {
+      const [dc, , victim] = rolesOf(run.site);
+      void connectFencer(run, dc).then((fencer) => fencer.run('fence', 'status', 20_000, victim.name));
+      await run.pass(10_000);
+      assert(run.oracle.isAsConfigured);
+    },
+  },
+};
