@@ -5,6 +5,7 @@ import type { OperationOutput } from '../../cib/operations/perform.js';
 import type { Request } from '../../cib/operations/request.js';
 import { isChange } from '../../cib/operations/table.js';
 import { isTrue } from '../../cib/options/boolean.js';
+import { changedIds } from '../../cib/patch/changed-ids.js';
 import { CibError } from '../../cib/result/error.js';
 import type { HistoryRange, Interest, JournalEntry } from '../clients/cib/client.js';
 import { encodeFrame, FRAME } from '../ipc/frame.js';
@@ -310,14 +311,15 @@ export class Driver {
 
   private notify(clients: readonly number[], { payload, configuration, isRoutine }: CommittedUpdate, job: Job): void {
     const { user = 'root', client = '', command, comment } = job.request.origin ?? {};
+    const patch = payload.slice(payload.indexOf('\n') + 1);
     if (configuration && (job.client !== NOBODY || job.rollback) && !client.startsWith('pacemaker-')) {
       const version = /"to":"([^"]*)"/.exec(payload)?.[1] ?? '';
       const event = { kind: 'configuration', version, user, client, command: verbOf(command), comment } as const;
-      this.world.log('debug', `Configuration changed by client ${client} (user ${user})`, event);
+      const text = `Configuration changed by client ${client} (user ${user})`;
+      this.world.log('debug', text, { ...event, changed: changedIds(patch) });
     }
     // A tool that waits for its reply gets it first.
     if (this.touched.size === 1) this.flush();
-    const patch = payload.slice(payload.indexOf('\n') + 1);
     const concerned = this.interests.concerned(clients, patch, isRoutine);
     if (concerned.length === 0) return;
     const head = JSON.stringify({ user, client, isTakeover: job.isTakeover });

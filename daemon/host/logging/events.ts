@@ -81,6 +81,8 @@ export type ClusterEvent =
       /** Its first words. */
       readonly command?: string | undefined;
       readonly comment?: string | undefined;
+      /** The ids of the changed elements. Absent for a large change, and in the logs of older builds. */
+      readonly changed?: readonly string[] | undefined;
     }
   /** The cluster on this node. */
   | { readonly kind: 'started' | 'stopping' | 'stopped' }
