@@ -67,7 +67,7 @@ export class SystemdSession {
     throw new Error('Action is no longer in progress');
   }
 
-  async property(path: string, kind: 'Job' | 'Manager' | 'Unit', name: string): Promise<string> {
+  async property(path: string, kind: 'Job' | 'Manager' | 'Service' | 'Unit', name: string): Promise<string> {
     const [value] = await this.call(
       { destination: SERVICE, path, interface: PROPERTIES },
       'Get',
@@ -78,9 +78,9 @@ export class SystemdSession {
   }
 
   /** Settles at the next signal about a unit or job, or when it is time to poll. */
-  change(path: string): Promise<void> {
+  change(path: string, within = POLL_INTERVAL_MS): Promise<void> {
     return new Promise((resolve) => {
-      const cancel = this.link.clock.after(POLL_INTERVAL_MS, resolve);
+      const cancel = this.link.clock.after(Math.min(within, POLL_INTERVAL_MS), resolve);
       const wake = () => {
         cancel();
         resolve();

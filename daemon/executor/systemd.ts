@@ -11,6 +11,10 @@ import { isUnreachable, MANAGER, PROPERTIES, SERVICE, SystemdSession, subscribe 
 const ACTIVE: ReadonlySet<string> = new Set(['active', 'reloading', 'refreshing']);
 /** How long a stop waits for its turn in the shutdown of the host, at most. */
 const SHUTDOWN_ORDER_TIMEOUT_MS = 15_000;
+/** systemd reports services of these types as started as soon as their process exists. */
+const UNCONFIRMED_TYPES: ReadonlySet<string> = new Set(['simple', 'exec', 'idle']);
+/** How long such a service must stay active for its start to count, at most; as in Pacemaker up to 3.0.0. */
+const START_CONFIRMATION_MS = 2000;
 const UNKNOWN_UNIT = new Set([
   ...['InvalidName', 'LoadFailed', 'NoSuchUnit'].map((name) => `${SERVICE}.${name}`),
   'org.freedesktop.DBus.Error.InvalidArgs',
@@ -80,6 +84,7 @@ export class SystemdUnits {
 
   private async perform(session: SystemdSession, request: ResourceAction): Promise<Execution> {
     const { action, agent } = request;
+    const begunAt = this.options.clock.monotonic();
     try {
       // The name becomes part of a path.
       if (agent.type.includes('/')) throw new BusError(`${SERVICE}.InvalidName`, agent.type);
@@ -87,7 +92,9 @@ export class SystemdUnits {
         case 'start':
         case 'stop':
           await this.override(session, unitName(agent.type), action === 'start');
-          return await this.runJob(session, request);
+          return await this.runJob(session, request).then((result) =>
+            action === 'start' && result === OK ? this.confirmStart(session, request, begunAt) : result,
+          );
         case 'monitor':
         case 'status': {
           const state = await this.settledState(session, agent.type);
@@ -180,8 +187,40 @@ export class SystemdUnits {
     return ACTIVE.has(state) === isStop ? failed(`systemd ${action} job left ${unit} ${state}`) : OK;
   }
 
+  /**
+   * A start job is also `done` if a `Condition…=` has skipped the unit, or if its process exits at once. As a failed
+   * monitor, that would restart the unit on this node for ever.
+   */
+  private async confirmStart(session: SystemdSession, request: ResourceAction, begunAt: number): Promise<Execution> {
+    const { clock } = this.options;
+    const { type } = request.agent;
+    const unit = unitName(type);
+    const path = await this.load(session, type);
+    const kind = unit.endsWith('.service') ? await session.property(path, 'Service', 'Type') : undefined;
+    const timeLeft = begunAt + request.timeout - clock.monotonic();
+    const wait = UNCONFIRMED_TYPES.has(kind ?? '') ? Math.min(START_CONFIRMATION_MS, timeLeft / 10) : 0;
+    const confirmedAt = clock.monotonic() + wait;
+    for (;;) {
+      const state = await this.settledState(session, type);
+      if (!ACTIVE.has(state)) return { status: 'done', exit: 1, reason: `${unit} is ${state} after its start` };
+      if (clock.monotonic() >= confirmedAt) return OK;
+      await session.change(path, confirmedAt - clock.monotonic());
+    }
+  }
+
   /** A unit that is being started or stopped is not judged before it has settled. */
   private async settledState(session: SystemdSession, type: string): Promise<string> {
+    const path = await this.load(session, type);
+    for (;;) {
+      const change = session.change(path);
+      const state = await session.property(path, 'Unit', 'ActiveState');
+      if (state !== 'activating' && state !== 'deactivating') return state;
+      await change;
+    }
+  }
+
+  /** Load a unit and watch its state. @returns its object path */
+  private async load(session: SystemdSession, type: string): Promise<string> {
     const [path] = (await session.call(MANAGER, 'LoadUnit', unitName(type))) as [string];
     if (!this.watched.has(path)) {
       this.watched.set(path, type);
@@ -189,12 +228,7 @@ export class SystemdUnits {
       // The bus limits the rules of a connection: without one, a change is noticed by the next monitor.
       await session.call(BUS, 'AddMatch', rule).catch(() => {});
     }
-    for (;;) {
-      const change = session.change(path);
-      const state = await session.property(path, 'Unit', 'ActiveState');
-      if (state !== 'activating' && state !== 'deactivating') return state;
-      await change;
-    }
+    return path;
   }
 }
 

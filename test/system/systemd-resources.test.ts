@@ -8,6 +8,8 @@ const FILES = {
   'corosync/corosync.conf':
     'totem {\nversion: 2\ncluster_name: site\n}\nquorum {\nprovider: corosync_votequorum\n}\nnodelist {\nnode {\nring0_addr: 10.8.0.1\nnodeid: 1\n}\n}',
   'systemd/system/web@.service': '[Service]\nExecStart=/bin/tail -f /dev/null',
+  'systemd/system/dies.service': '[Service]\nExecStart=/bin/false',
+  'systemd/system/skipped.service': '[Unit]\nConditionPathExists=/absent\n[Service]\nExecStart=/bin/tail -f /dev/null',
 };
 const REEXEC = 'for i in 1 2 3 4 5 6; do systemctl daemon-reexec || true; done';
 
@@ -24,6 +26,11 @@ const STEPS: readonly Step[] = [
   ['node1', 'crm_mon -1r', /web.*Stopped/],
   ['node1', '! crm_mon -1f | grep -i fail'],
   ['node1', `test $(${logged('start', 'web')} | wc -l) = 1`],
+  ...['dies', 'skipped'].flatMap((unit): Step[] => [
+    ['node1', `crm configure primitive ${unit} systemd:${unit} op monitor interval=1s`],
+    ['node1', 'crm_mon -1f', new RegExp(`${unit}: .*fail-count=1000000`)],
+    ['node1', `test $(${logged('start', unit)} | wc -l) = 1`],
+  ]),
   // Corosync's shutdown is vetoed, until the node exits for good.
   ['node1', 'corosync-cfgtool -H', /Could not shutdown/],
   ['node1', 'crm_attribute -n stonith-watchdog-timeout -v 30 || true'],

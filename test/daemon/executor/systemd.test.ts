@@ -18,6 +18,9 @@ class FakeSystemd {
   /** The errors that the next calls of a method get. */
   errors: Record<string, string[]> = {};
   losesSignals = false;
+  type = 'notify';
+  /** The answers to the next queries of the state. */
+  states: string[] = [];
   private socket: Socket | undefined;
   private serial = 0;
 
@@ -59,7 +62,7 @@ class FakeSystemd {
     else if (error)
       this.send({ kind: 'error', replyTo: serial, errorName: `org.freedesktop.DBus.Error.${error}`, body: [] });
     else if (member === 'LoadUnit') reply('o', '/unit/web');
-    else if (member === 'Get') reply('v', ['s', this.state]);
+    else if (member === 'Get') reply('v', ['s', body[1] === 'Type' ? this.type : (this.states.shift() ?? this.state)]);
     else if (member === 'StartUnit' || member === 'StopUnit') {
       if (body[0] !== 'web.service') {
         const errorName = `${SYSTEMD}.NoSuchUnit`;
@@ -121,6 +124,19 @@ t.test('units are started, watched and stopped by the system bus', async (t) => 
   t.match(await perform('reload'), { status: 'error', exit: 3 });
 
   const ok = { status: 'done', exit: 0 };
+  systemd.states = ['inactive'];
+  t.same(
+    await perform('start'),
+    { status: 'done', exit: 1, reason: 'web.service is inactive after its start' },
+    'a condition has skipped the unit',
+  );
+  systemd.type = 'simple';
+  systemd.states = ['active', 'deactivating', 'failed'];
+  t.match(await perform('start'), { exit: 1, reason: /is failed after/ }, 'its process exits at once');
+  systemd.type = 'notify';
+  systemd.states = ['active', 'failed'];
+  t.same([await perform('start'), systemd.states.splice(0)], [ok, ['failed']], 'systemd has confirmed this type');
+
   systemd.errors = {
     Reload: ['NoReply'],
     StartUnit: ['ServiceUnknown'],
