@@ -121,6 +121,8 @@ async function leave(session: Session, passing: boolean, agreed = false): Promis
       session.say('error', 'the staged edits were not committed, because `commit` failed');
       ok = false;
     } else if (!asks || (await session.ask('There are changes pending. Do you want to commit them?'))) {
+      // The journal names the command, and the last one of a script may have changed nothing.
+      if (!passing) session.command = 'configure.commit';
       ok = await commitEdits(session, { force: session.options.force, agreed });
       if (ok && session.options.wait) ok = await (await import('../../settle.js')).settle(session);
     }
