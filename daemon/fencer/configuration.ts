@@ -3,6 +3,7 @@ import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { groupOf, isClone, isPrimitive, printableId } from '../../cib/cluster/model/relations.js';
 import type { Resource } from '../../cib/cluster/model/resource.js';
 import { remoteSelfFences } from '../../cib/options/remote-watchdog.js';
+import { unwatchedNodes } from '../../cib/options/self-fencing.js';
 import {
   fencingWatchdogSeconds,
   selfFences,
@@ -56,8 +57,11 @@ export function readConfiguration(cib: Element, { node, now, watchdogSeconds }: 
   const devices = cluster.resources.flatMap((resource) => devicesIn(cluster, resource, localNode));
   const listed = watchdogNodes(configuration?.child('resources'));
   const hasPromised = (name: string) => remoteSelfFences(configuration?.child('nodes'), name, seconds ?? 0);
+  const unwatched = unwatchedNodes(cib);
   const nodes = cluster.nodes
-    .filter(({ kind, name }) => kind === 'cluster' || (kind === 'remote' && hasPromised(name)))
+    .filter(({ kind, name }) =>
+      kind === 'cluster' ? !unwatched.includes(name) : kind === 'remote' && hasPromised(name),
+    )
     .filter(({ name }) => selfFences(listed, name))
     .map(({ name }) => name);
   const isMine = seconds !== undefined && nodes.includes(localNode);

@@ -413,6 +413,7 @@ export class OwnedOperation {
       this.fail('error', 'Watchdog fencing of the target was disabled before it completed');
       return;
     }
+    invariant(hasRebooted || !this.wasTargetPresent, 'a target that has not rebooted was absent for the whole wait');
     this.log('notice', `Self-fencing (${this.plan.action}) by ${target} for ${client} assumed complete`);
     this.conclude({ isSuccess: true, status: 'done', assumed: true });
   }

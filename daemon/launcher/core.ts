@@ -8,7 +8,6 @@ import { FATAL, PANIC } from '../host/processes/panic.js';
 import type { ProcessEnd } from '../host/processes/subdaemon.js';
 import type { DaemonName } from '../ipc/location.js';
 import { Liveness, MOST_MISSED } from './liveness.js';
-import { SbdGuard, type SbdStatus, WATCHER_TIMEOUT_MS } from './sbd/guard.js';
 
 /** A daemon that the launcher looks after. */
 export interface Subdaemon {
@@ -33,7 +32,6 @@ export type LauncherEvent =
   | { readonly kind: 'start'; readonly survivors?: ReadonlyMap<string, number>; readonly awaitsSbd?: boolean }
   /** sbd has asked how this node is; or it has heard that all has stopped, and has let go. */
   | { readonly kind: 'sbd-asked' | 'sbd-left' }
-  | { readonly kind: 'sbd-status'; readonly status: SbdStatus }
   | { readonly kind: 'started'; readonly name: string; readonly pid: number }
   /** Nobody knows how a survivor has ended. */
   | { readonly kind: 'ended'; readonly name: string; readonly end: ProcessEnd | undefined }
@@ -50,7 +48,7 @@ export type LauncherEffect =
   | { readonly kind: 'announce' }
   | LogEffect
   /** End the host at once; if that cannot be, all daemons. */
-  | { readonly kind: 'panic'; readonly viaSbd: boolean }
+  | { readonly kind: 'panic' }
   | { readonly kind: 'exit'; readonly status: number };
 
 /** It cannot work on this host: another attempt would end the same way. */
@@ -65,9 +63,6 @@ const STOP_TIME = 180_000;
 /** Milliseconds that sbd may take to learn that all has stopped. It asks once a second, as a rule. */
 const SBD_TIME = 30_000;
 const CONTROLLER = 'pacemaker-controld';
-const UNWATCHED =
-  `this node counts as self-fencing, but sbd has had no working Pacemaker watcher for ${WATCHER_TIMEOUT_MS / 1000}s; ` +
-  "check that sbd runs with SBD_PACEMAKER=yes and that Pacemaker's schemas are installed";
 
 interface Child extends Subdaemon {
   pid: number | undefined;
@@ -95,9 +90,6 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
   private stopping: Child | undefined;
   /** When it is killed, or sbd is waited for no longer, on the monotonic clock. */
   private forceAt: number | undefined;
-  /** The controller, until sbd watches this node or does not have to. Without it the node does not join. */
-  private held: Child | undefined;
-  readonly sbd = new SbdGuard();
   private readonly liveness = new Liveness();
   private effects: LauncherEffect[] = [];
 
@@ -108,7 +100,7 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
 
   get deadline(): number | undefined {
     const respawns = this.children.map(({ respawnAt }) => respawnAt);
-    return earliest(this.forceAt, this.liveness.deadline, this.sbd.deadline, ...respawns);
+    return earliest(this.forceAt, this.liveness.deadline, ...respawns);
   }
 
   step(event: LauncherEvent | Tick, now: number): readonly LauncherEffect[] {
@@ -123,9 +115,6 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
         break;
       case 'sbd-left':
         this.exit();
-        break;
-      case 'sbd-status':
-        this.sbd.update(event.status);
         break;
       case 'started':
         this.started(event.name, event.pid);
@@ -147,26 +136,7 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
         for (const child of this.children) if (now >= (child.respawnAt ?? Infinity)) this.respawn(child);
         this.checkLiveness(now);
     }
-    this.reviewSbd(now);
     return this.effects;
-  }
-
-  private reviewSbd(now: number): void {
-    if (this.held && this.sbd.admitsController && !this.isEnding) {
-      this.launch(this.held, false);
-      this.held = undefined;
-      this.sbd.clearTimers();
-    }
-    const hasController = this.find(CONTROLLER)?.isAlive ?? false;
-    const verdict = this.sbd.review(hasController || this.isAbandoned, now);
-    if (verdict === 'reset') {
-      this.log('crit', 'Watchdog self-fencing required: quorum was lost while sbd did not watch this node');
-      this.panic({ viaSbd: false });
-    } else if (verdict === 'overdue' && !this.isEnding) {
-      this.log('error', `${this.held ? 'Not joining the cluster' : 'Shutting down'}: ${UNWATCHED}`);
-      // Not as after a fatal error, which stops Corosync: sbd would reset the host for that.
-      if (!this.held) this.shutDown(now);
-    }
   }
 
   private log(level: LogLevel, text: string, event?: ClusterEvent): void {
@@ -192,8 +162,6 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
       child.pid = survivors.get(child.name);
       child.isAlive = child.pid !== undefined;
       if (child.isAlive) this.log('notice', `Tracking existing ${child.name} process (pid=${child.pid})`);
-      // A node with survivors has joined already, and would be fenced if its controller stayed away.
-      else if (child.name === CONTROLLER && survivors.size === 0) this.held = child;
       else this.launch(child, survivors.size > 0);
     }
     this.log('notice', 'Pacemaker daemon successfully started and accepting connections');
@@ -277,8 +245,8 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
     }
   }
 
-  private panic({ viaSbd = true } = {}): void {
-    this.effects.push({ kind: 'panic', viaSbd });
+  private panic(): void {
+    this.effects.push({ kind: 'panic' });
     for (const { name, isAlive } of this.children)
       if (isAlive) this.effects.push({ kind: 'signal', name, signal: 'SIGKILL' });
     this.effects.push({ kind: 'exit', status: FATAL });

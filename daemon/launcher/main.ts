@@ -58,7 +58,7 @@ export async function runLauncher(version: string): Promise<number> {
           processes?.signal(effect.name, effect.signal);
           return;
         case 'panic':
-          panic(env, log, effect);
+          panic(env, log);
           return;
         case 'exit':
           machine.stop();
@@ -67,7 +67,7 @@ export async function runLauncher(version: string): Promise<number> {
     };
     const machine = runMachine(launcher, clock, execute);
     const begin = async () => {
-      await listen(machine, launcher, log);
+      await listen(machine, () => ({ state: launcher.state, updatedAt: clock.now(), ...sbd?.status }), log);
       const node = await cluster.connect((isThere) => {
         machine.post({ kind: 'cluster', isThere });
         sbd?.changed();
@@ -100,15 +100,14 @@ function startFailure(error: NodeJS.ErrnoException): string | undefined {
 }
 
 /** Listen to clients and signals. */
-async function listen(machine: Running<LauncherEvent>, launcher: Launcher, log: Log): Promise<void> {
+async function listen(machine: Running<LauncherEvent>, status: () => LauncherStatus, log: Log): Promise<void> {
   const { env } = process;
   const shutDown = () => machine.post({ kind: 'shutdown' });
   void onStopSignal().then(shutDown);
   const service = {
     request(body: unknown, { privileged }: Caller): LauncherStatus | undefined {
       const { kind } = body as LauncherRequest;
-      if (kind === 'status')
-        return { state: launcher.state, updatedAt: clock.now(), hasSbdWatcher: launcher.sbd.hasWatcher };
+      if (kind === 'status') return status();
       if (kind !== 'shutdown') throw new CibError('EPROTONOSUPPORT');
       if (!privileged) throw new CibError('EACCES');
       shutDown();

@@ -12,8 +12,9 @@ const CLUSTER_STATE = new Set([
   'last-lrm-refresh',
 ]);
 
-/** Promotion scores, and the replication state of the PostgreSQL, MySQL, Redis, OVN, RabbitMQ and SAP HANA agents. */
-const AGENT_STATE = /^(master-|hana_|lpa_|rmq-node-attr-)|(-data-status|_REPL_INFO)$/;
+/** Promotion scores, sbd's state, and the replication state of the PostgreSQL, MySQL, Redis, OVN, RabbitMQ and SAP HANA agents. */
+const AGENT_STATE =
+  /^(master-|hana_|lpa_|rmq-node-attr-)|(-data-status|_REPL_INFO)$|^sbd-(unwatched|watchdog-timeout)$/;
 
 const OPTIONS = new Set(CLUSTER_OPTIONS.options.flatMap(({ name, alias }) => [name, alias ?? name]));
 

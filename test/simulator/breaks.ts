@@ -141,6 +141,22 @@ export const BREAKS: readonly Break[] = [
     to: 'false',
   },
   {
+    name: 'a node that sbd does not watch counts as self-fencing',
+    story: 'stack',
+    scenario: 'a node does not count as self-fenced once it has reported that sbd does not watch it',
+    file: 'daemon/fencer/configuration.js',
+    from: '!unwatched.includes(name)',
+    to: 'true',
+  },
+  {
+    name: 'a watchdog wait that has begun outlasts the withdrawal of its target',
+    story: 'stack',
+    scenario: 'a node does not count as self-fenced once it has reported that sbd does not watch it',
+    file: 'daemon/fencer/operation.js',
+    from: '!hasRebooted && this.host.watchdog() === undefined',
+    to: 'false',
+  },
+  {
     name: 'a hung fencer is awaited for ever',
     story: 'stack',
     scenario: 'a hung fencer that owns an operation does not stop recovery',

@@ -11,6 +11,8 @@ export interface LauncherStatus {
   readonly updatedAt: number;
   /** sbd's Pacemaker watcher is subscribed to the CIB. Older builds do not report it. */
   readonly hasSbdWatcher?: boolean;
+  /** `SBD_WATCHDOG_TIMEOUT`; absent without sbd, and from older builds. */
+  readonly sbdWatchdogSeconds?: number | undefined;
 }
 
 /** What clients ask pacemakerd. */

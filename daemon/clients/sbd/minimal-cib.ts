@@ -6,9 +6,7 @@
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { findNode } from '../../../cib/cluster/nodes.js';
 import { emptyCib } from '../../../cib/document/empty.js';
-import { fencingWatchdogSeconds, selfFences, watchdogNodes } from '../../../cib/options/watchdog.js';
 import { Element } from '../../../cib/xml/element.js';
-import { DEFAULT_WATCHDOG_SECONDS } from './settings.js';
 
 /** A `node_state` that each version of Pacemaker takes for this. */
 const STATES = {
@@ -32,13 +30,6 @@ export function standingIn(cluster: Cluster, name: string): Standing {
   const node = findNode(cluster, name);
   const state = node?.online ? ((['unclean', 'pending'] as const).find((flag) => node[flag]) ?? 'online') : 'offline';
   return { hasCoordinator: cluster.dc !== undefined, quorate: cluster.quorate, state };
-}
-
-/** Whether the cluster takes this node for fenced once `fencing-watchdog-timeout` has passed. */
-export function mustSelfFence({ cib, options }: Cluster, name: string): boolean {
-  const timeout = fencingWatchdogSeconds(options.text.get('fencing-watchdog-timeout') ?? '0', DEFAULT_WATCHDOG_SECONDS);
-  const listed = watchdogNodes(cib.child('configuration')?.child('resources'));
-  return options.fencingEnabled && timeout !== undefined && selfFences(listed, name);
 }
 
 /** Those of Pacemaker 2.0.0, which all later ones read. */

@@ -1,5 +1,5 @@
 import { watchdogSeconds } from '../../../cib/options/watchdog.js';
-import { sbdOption } from '../../clients/sbd/settings.js';
+import { hasSbdDisks, sbdOption } from '../../clients/sbd/settings.js';
 
 export interface DisklessSbd {
   /** The watchdog timeout. */
@@ -12,6 +12,6 @@ export interface DisklessSbd {
 export function disklessSbd(env: NodeJS.ProcessEnv): DisklessSbd | undefined {
   const option = (letter: string) => sbdOption(env, letter);
   const seconds = watchdogSeconds(option('1') ?? env['SBD_WATCHDOG_TIMEOUT']);
-  if (seconds === undefined || env['SBD_DEVICE']?.trim() || option('d')) return undefined;
+  if (seconds === undefined || hasSbdDisks(env)) return undefined;
   return { seconds, node: option('n') };
 }

@@ -1,18 +1,22 @@
 import { hostname } from 'node:os';
-import { watchdogSeconds } from '../../../cib/options/watchdog.js';
+import { booleanValue } from '../../../cib/options/boolean.js';
+import { WATCHER_REMEDY } from '../../../cib/options/self-fencing.js';
 import { CibError } from '../../../cib/result/error.js';
 import { openLive } from '../../clients/cib/live.js';
 import type { LauncherState } from '../../clients/launcher/launcher.js';
 import { CHANGED, cibReply, pingReply } from '../../clients/sbd/messages.js';
 import { cibOf } from '../../clients/sbd/minimal-cib.js';
-import { DEFAULT_WATCHDOG_SECONDS, sbdOption } from '../../clients/sbd/settings.js';
+import { hasSbdDisks, sbdOption } from '../../clients/sbd/settings.js';
 import type { Log } from '../../host/logging/log.js';
+import { type Running, runMachine } from '../../host/machine.js';
 import { isSbdWatcher } from '../../host/processes/panic.js';
 import type { Clock } from '../../host/time/clock.js';
 import type { Packet } from '../../ipc/libqb/packet.js';
 import { type QbClient, type QbService, serveLibqb } from '../../ipc/libqb/server.js';
 import type { LauncherEvent } from '../core.js';
+import { SbdGuard, type Verdict, WATCHER_TIMEOUT_MS, type WatcherEvent } from './guard.js';
 import { Observer } from './observer.js';
+import { recordVerdict } from './record.js';
 
 export interface SbdWorld {
   readonly env: NodeJS.ProcessEnv;
@@ -29,20 +33,32 @@ export interface SbdWorld {
 /** Answers sbd's watcher of Pacemaker, which lets the watchdog be fed only while it hears that all is well. */
 export class SbdDriver {
   private readonly observer: Observer;
+  private readonly guard: Running<WatcherEvent>;
   /** With the requests by which they have subscribed. */
   private readonly subscribers = new Map<QbClient, Packet>();
   /** Who has been told that all has stopped. */
   private dismissed: QbClient | undefined;
 
   constructor(private readonly world: SbdWorld) {
-    this.observer = new Observer(world.node, world.clock, () => this.changed());
+    const { env, node, clock } = world;
+    const guard = new SbdGuard(booleanValue(env['SBD_PACEMAKER']) === false ? 0 : WATCHER_TIMEOUT_MS);
+    this.guard = runMachine(guard, clock, (verdict) => this.takeVerdict(verdict));
+    this.observer = new Observer(
+      node,
+      clock,
+      () => this.changed(),
+      (cluster) => recordVerdict(cluster, node, guard.verdict, !hasSbdDisks(env)),
+    );
+  }
+
+  get hasWatcher(): boolean {
+    return this.subscribers.size > 0;
   }
 
   /** @throws CibError as `serveLibqb` */
   async serve(): Promise<void> {
     const { env, log } = this.world;
     await serveLibqb({ cib_ro: this.cib, pacemakerd: this.launcher }, log);
-    this.report();
     void this.observer.follow(() => openLive(env, 'pacemakerd'));
   }
 
@@ -56,15 +72,19 @@ export class SbdDriver {
   }
 
   private report(): void {
-    const { env, post, isQuorate } = this.world;
-    const seconds = watchdogSeconds(sbdOption(env, '1') ?? env['SBD_WATCHDOG_TIMEOUT']) ?? DEFAULT_WATCHDOG_SECONDS;
-    const status = {
-      hasWatcher: this.subscribers.size > 0,
-      mustSelfFence: this.observer.mustSelfFence,
-      isQuorate: isQuorate(),
-      watchdogMs: 1000 * seconds,
-    };
-    post({ kind: 'sbd-status', status });
+    // While the launcher waits for sbd's first ping, there is no CIB to subscribe to.
+    if (['init', 'wait_for_ping'].includes(this.world.state())) return;
+    this.guard.post({ kind: 'watcher', isSubscribed: this.hasWatcher });
+  }
+
+  private takeVerdict(verdict: Verdict): void {
+    const { env, log } = this.world;
+    if (verdict === 'watched') log('info', 'sbd watches this node');
+    else {
+      const text = 'sbd has no working Pacemaker watcher, so watchdog fencing does not apply to this node';
+      log(hasSbdDisks(env) ? 'notice' : 'error', `${text}; to change that, ${WATCHER_REMEDY}`);
+    }
+    this.observer.readAgain();
   }
 
   /** sbd looks for the host name unless it is given another, and never arms itself for a node that it does not find. */

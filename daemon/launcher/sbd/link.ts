@@ -1,4 +1,6 @@
 import { booleanValue } from '../../../cib/options/boolean.js';
+import { watchdogSeconds } from '../../../cib/options/watchdog.js';
+import type { LauncherStatus } from '../../clients/launcher/launcher.js';
 import { isLab } from '../../host/lab.js';
 import { findSbd } from '../../host/processes/panic.js';
 import type { SbdDriver, SbdWorld } from './driver.js';
@@ -30,6 +32,12 @@ export class SbdLink {
     return (
       isRunning && ['SBD_PACEMAKER', 'SBD_SYNC_RESOURCE_STARTUP'].every((name) => booleanValue(env[name]) !== false)
     );
+  }
+
+  get status(): Pick<LauncherStatus, 'hasSbdWatcher' | 'sbdWatchdogSeconds'> {
+    const { driver, world } = this;
+    const sbdWatchdogSeconds = driver && watchdogSeconds(world.env['SBD_WATCHDOG_TIMEOUT']);
+    return { hasSbdWatcher: driver?.hasWatcher ?? false, sbdWatchdogSeconds };
   }
 
   changed(): void {

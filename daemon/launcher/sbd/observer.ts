@@ -1,8 +1,10 @@
 import { isDeepStrictEqual } from 'node:util';
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { unpack } from '../../../cib/cluster/unpack.js';
+import type { Request } from '../../../cib/operations/request.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { LiveClient } from '../../clients/cib/client.js';
-import { mustSelfFence, type Standing, standingIn, UNKNOWN } from '../../clients/sbd/minimal-cib.js';
+import { type Standing, standingIn, UNKNOWN } from '../../clients/sbd/minimal-cib.js';
 import type { Clock } from '../../host/time/clock.js';
 
 /** Milliseconds between two readings of a CIB that keeps changing: at least, and at most. */
@@ -14,20 +16,27 @@ export type ObservedCib = Pick<LiveClient, 'call' | 'subscribe' | 'onClosed' | '
 
 /** Keeps to what the CIB says of a node, however often its daemon ends. */
 export class Observer {
-  /** As last read: it stays in force while the CIB daemon is down. */
-  mustSelfFence: boolean | undefined;
   private known = UNKNOWN;
   private client: ObservedCib | undefined;
+  private wake = (): void => {};
 
-  /** @param changed is called when the node stands otherwise */
+  /**
+   * @param changed is called when the node stands otherwise
+   * @param correction the change that a CIB needs, if any; it is tried again after each reading
+   */
   constructor(
     private readonly node: string,
     private readonly clock: Clock,
     private readonly changed: () => void,
+    private readonly correction: (cluster: Cluster) => Request | undefined = () => undefined,
   ) {}
 
   get hasCib(): boolean {
     return this.client !== undefined;
+  }
+
+  readAgain(): void {
+    this.wake();
   }
 
   /** Does not settle while the CIB daemon hangs: then nobody must vouch for the node. */
@@ -59,26 +68,26 @@ export class Observer {
   /** @throws CibError when the daemon has ended */
   private async read(client: ObservedCib): Promise<never> {
     const { clock, node } = this;
-    let wake = (): void => {};
-    client.onClosed(() => wake());
-    await client.subscribe(() => wake());
+    client.onClosed(() => this.wake());
+    await client.subscribe(() => this.wake());
     for (;;) {
       const woken = new Promise<void>((resolve) => {
-        wake = resolve;
+        this.wake = resolve;
       });
       const began = clock.monotonic();
       const { output } = await client.call({ operation: 'query' });
       const cluster = output && unpack(output, { now: clock.now(), noCounts: true });
-      if (cluster) this.learn(standingIn(cluster, node), mustSelfFence(cluster, node));
-      else this.learn(UNKNOWN);
+      this.learn(cluster ? standingIn(cluster, node) : UNKNOWN);
+      const request = cluster && this.correction(cluster);
+      // Not awaited: sbd must hear of a loss of quorum at once. Without quorum the change is refused.
+      if (request) client.call(request).catch(() => {});
       await this.pause(Math.min(Math.max(PAUSE, REST * (clock.monotonic() - began)), LONGEST_PAUSE));
       await woken;
     }
   }
 
-  private learn(standing: Standing, isSelfFencing = this.mustSelfFence): void {
-    if (isDeepStrictEqual(standing, this.known) && isSelfFencing === this.mustSelfFence) return;
-    this.mustSelfFence = isSelfFencing;
+  private learn(standing: Standing): void {
+    if (isDeepStrictEqual(standing, this.known)) return;
     this.known = standing;
     this.changed();
   }

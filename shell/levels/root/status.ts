@@ -2,6 +2,7 @@ import { droppedWarnings } from '../../../cib/document/dropped.js';
 import { noticeTime } from '../../../cib/document/notices.js';
 import { REFUSAL_PATH, readRefusals, refusalWarnings } from '../../../cib/document/refusals.js';
 import { failureNotice, type Trial, trialWarnings } from '../../../cib/document/trial.js';
+import { UNWATCHED_PATH, unwatchedWarnings } from '../../../cib/options/self-fencing.js';
 import { secondsLeft } from '../../../cib/time/left.js';
 import { Element } from '../../../cib/xml/element.js';
 import { readCompatibility } from '../../../daemon/clients/cib/compatibility.js';
@@ -40,18 +41,19 @@ const wordsOf = (text: string): readonly string[] => (Object.hasOwn(WORDS, text)
 const FOR_PROGRAMS = ['html', 'xml', 'simple'];
 
 /**
- * Report dropped changes, a pending `commit confirm`, failed rollbacks and the interlock's refusals: as a section of
- * the text, or else as a warning.
+ * Report dropped changes, a pending `commit confirm`, failed rollbacks, the interlock's refusals and nodes that sbd
+ * does not watch: as a section of the text, or else as a warning.
  */
 async function showNotices(session: Session, isText: boolean): Promise<void> {
   // crm_mon has already reported a CIB that cannot be opened.
   const client = await session.cib().catch(() => undefined);
   if (client?.backend !== 'live') return;
-  const [dropped, trial, failures, refusals] = await Promise.all([
+  const [dropped, trial, failures, refusals, unwatched] = await Promise.all([
     droppedChanges(client),
     pendingTrial(client),
     failedRollbacks(client),
     visibleElements(client, REFUSAL_PATH).then(readRefusals),
+    visibleElements(client, UNWATCHED_PATH),
   ]);
   const now = session.now().getTime();
   const { answer } = session;
@@ -63,9 +65,13 @@ async function showNotices(session: Session, isText: boolean): Promise<void> {
       ...refusals.map((notice) => new Element('interlock_refusal', { ...notice, holders: notice.holders.join(' ') })),
     ];
   }
-  const text = [...droppedWarnings(dropped), ...trialWarnings(trial, failures, now), ...refusalWarnings(refusals)].join(
-    '\n',
-  );
+  const cib = unwatched.length > 0 ? (await client.call({ operation: 'query' })).output : undefined;
+  const text = [
+    ...droppedWarnings(dropped),
+    ...trialWarnings(trial, failures, now),
+    ...refusalWarnings(refusals),
+    ...(cib ? unwatchedWarnings(cib, now) : []),
+  ].join('\n');
   if (text === '') return;
   if (isText) session.console.out(`\n${text}\n`);
   else session.say('warning', text);

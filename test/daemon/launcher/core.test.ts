@@ -1,6 +1,5 @@
 import t from 'tap';
 import { Launcher, type LauncherEvent, SUBDAEMONS } from '../../../daemon/launcher/core.js';
-import type { SbdStatus } from '../../../daemon/launcher/sbd/guard.js';
 
 /** Feeds events, and tells what is done: log lines are left out. */
 class Story {
@@ -31,12 +30,6 @@ class Story {
     for (let at = this.launcher.deadline; at !== undefined && at <= end; at = this.launcher.deadline)
       for (const line of this.step({ kind: 'tick' }, at)) done.push(`${at} ${line}`);
     return done;
-  }
-
-  /** The default is a quorate node that counts as self-fencing, and that sbd watches. */
-  sbd(changes: Partial<SbdStatus> = {}, now = 0): string[] {
-    const status = { hasWatcher: true, mustSelfFence: true, isQuorate: true, watchdogMs: 5000, ...changes };
-    return this.step({ kind: 'sbd-status', status }, now);
   }
 
   ended(name: string, status = 0, now = 0): string[] {
@@ -172,75 +165,4 @@ t.test('a daemon that keeps exiting is respawned at intervals, and never given u
   ]);
   t.same(delayed.at(-1), ['400000 launch pacemaker-execd']);
   t.same(exit(500_000), ['launch pacemaker-execd'], 'at once after a stable run');
-});
-
-t.test('a node that must self-fence joins only once sbd watches it', async (t) => {
-  for (const release of [{}, { hasWatcher: false, mustSelfFence: false }]) {
-    const story = new Story();
-    story.sbd({ hasWatcher: false, mustSelfFence: undefined });
-    story.step({ kind: 'start', awaitsSbd: true });
-    t.equal(story.step({ kind: 'sbd-asked' }).at(-1), 'launch pacemaker-schedulerd', 'a ping proves nothing');
-    story.sbd({ hasWatcher: false, isQuorate: false });
-    t.same(story.until(600_000), [], 'it waits, and is not reset without quorum');
-    t.same(story.sbd(release, 600_000), ['launch pacemaker-controld']);
-    t.same([story.until(900_000), story.launcher.state], [[], 'running']);
-  }
-});
-
-function watchedNode(): Story {
-  const story = new Story();
-  story.sbd();
-  story.step({ kind: 'start' });
-  return story;
-}
-
-t.test('a node that loses its watcher for good shuts down cleanly', async (t) => {
-  const story = watchedNode();
-  story.sbd({ hasWatcher: false });
-  t.same(story.until(100_000), ['30000 SIGTERM pacemaker-controld']);
-  const done = [...names].reverse().flatMap((name) => story.ended(name, 0, 100_000));
-  t.equal(done.at(-1), 'exit 0', 'Corosync keeps running');
-
-  const looping = watchedNode();
-  const rounds = [0, 6000, 12_000, 18_000, 24_000, 30_000].flatMap((now) => [
-    ...looping.sbd({}, now),
-    ...looping.sbd({ hasWatcher: false }, now + 100),
-    ...looping.until(now + 5999),
-  ]);
-  t.same(rounds, ['SIGTERM pacemaker-controld'], 'short subscriptions do not count');
-});
-
-t.test('a restart of sbd or of the launcher costs nothing', async (t) => {
-  const story = watchedNode();
-  for (const now of [0, 50_000, 100_000]) {
-    const away = [...story.sbd({ hasWatcher: false }, now), ...story.until(now + 29_000)];
-    t.same([...away, ...story.sbd({}, now + 29_000), ...story.until(now + 49_000)], []);
-  }
-  const resumed = new Story();
-  resumed.sbd({ hasWatcher: false });
-  const survivors = new Map(names.slice(0, -1).map((name, at) => [name, at + 2]));
-  t.same(resumed.step({ kind: 'start', survivors }), ['launch pacemaker-controld']);
-
-  const withDevice = watchedNode();
-  withDevice.sbd({ hasWatcher: false, mustSelfFence: false, isQuorate: false });
-  t.same(withDevice.until(600_000), [], 'a node that does not count as self-fencing needs no watcher');
-});
-
-t.test('the launcher self-fences if quorum is lost while sbd does not watch', async (t) => {
-  const cutOff = (...later: Partial<SbdStatus>[]) => {
-    const story = watchedNode();
-    story.sbd({ hasWatcher: false, isQuorate: false });
-    for (const status of later) story.sbd(status, 8000);
-    return story;
-  };
-  t.equal(cutOff().until(9000)[0], '9000 panic');
-  t.equal(cutOff({ isQuorate: false }).until(9000)[0], '9000 panic', 'a new watcher would not do it');
-  t.same(cutOff({}).until(100_000), [], 'quorum returns in time');
-  const stopped = cutOff();
-  stopped.step({ kind: 'shutdown' });
-  stopped.ended('pacemaker-controld');
-  t.same(stopped.until(100_000), [], 'its resources have stopped');
-  const watched = watchedNode();
-  watched.sbd({ isQuorate: false });
-  t.same(watched.until(100_000), [], 'a watching sbd decides by itself');
 });

@@ -15,6 +15,7 @@ import { reconnecting, untilThere } from '../../../daemon/clients/patience.js';
 import type { SchedulingRequest } from '../../../daemon/clients/scheduler/scheduler.js';
 import { ControllerDriver } from '../../../daemon/controller/driver.js';
 import { readConfiguration } from '../../../daemon/fencer/configuration.js';
+import type { FencerDriver } from '../../../daemon/fencer/driver.js';
 import { FATAL, PANIC } from '../../../daemon/host/processes/panic.js';
 import type { Service } from '../../../daemon/ipc/service.js';
 import { graphXml } from '../../../daemon/scheduler/graph/graph-xml.js';
@@ -88,6 +89,10 @@ export class Machine {
 
   get all(): Process[] {
     return [this.system, ...this.processes.values()];
+  }
+
+  get fencer(): FencerDriver | undefined {
+    return this.services.get('fencer') as FencerDriver | undefined;
   }
 
   /** Its controller has executed an action. */

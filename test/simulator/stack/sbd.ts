@@ -17,7 +17,7 @@ export function watchBySbd(site: Site, machine: Machine): void {
   const poll = () => {
     const isServing = reality.of(node.name).size > 0;
     // sbd stops with a cluster that leaves nothing running.
-    if (site.bootOf(node.name) !== boot || (system.hasCrashed && !isServing)) return;
+    if (site.unwatched.has(node.name) || site.bootOf(node.name) !== boot || (system.hasCrashed && !isServing)) return;
     const isQuorate = system.isRunning && membership.view.quorate;
     hadQuorum ||= isQuorate;
     if (!machine.hasPanicked && system.isRunning && (isQuorate || !hadQuorum)) fedAt = timeline.now;

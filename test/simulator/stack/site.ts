@@ -41,6 +41,8 @@ export class Site {
   readonly scores: AgentScores;
   /** The nodes that speak only protocol 1 from their next boot on. */
   readonly oldNodes: Set<string>;
+  /** The nodes whose sbd feeds the watchdog unconditionally. */
+  readonly unwatched = new Set<string>();
   readonly switchFaults = { failing: 0, late: 0, slow: 0, hanging: 0 };
   readonly power: PowerTwin;
   readonly log: string[] = [];

@@ -39,13 +39,18 @@ const STAGES: Record<string, Stage> = {
     await hosts.until('node3', RUNS);
   },
 
-  async 'without the schemas, sbd cannot watch a node, which then runs nothing'(t, hosts) {
+  async 'without the schemas, sbd cannot watch a node, which then does not count as self-fencing'(t, hosts) {
     await hosts.run('node3', 'crm cluster stop; rm -r /usr/share/pacemaker/*.rng');
     await hosts.until('node1', RUNS);
     await hosts.run('node3', 'systemctl start pacemaker');
-    await hosts.until('node3', 'cat /var/log/pacemaker/pacemaker.log', /sbd has had no working Pacemaker watcher/);
-    t.not((await hosts.attempt('node3', RUNS)).status, 0);
-    t.equal((await hosts.attempt('node1', RUNS)).status, 0);
+    await hosts.until('node1', 'crm status', /sbd does not watch node3/);
+    await hosts.until('node3', RUNS);
+    hosts.cut('node3');
+    await hosts.until('node1', 'stonith_admin --history node3', /failed/);
+    t.not((await hosts.attempt('node1', RUNS)).status, 0);
+    await hosts.crash('node3');
+    await hosts.run('node1', 'stonith_admin --confirm node3');
+    await hosts.until('node1', RUNS);
   },
 };
 

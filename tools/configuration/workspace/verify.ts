@@ -7,6 +7,7 @@ import { type CheckFinding, warning, withHint } from '../checks/finding.js';
 import { KnownProblems } from '../checks/known.js';
 import { removalFindings } from '../checks/removals.js';
 import { stallFindings } from '../checks/stall.js';
+import { watchdogFindings } from '../checks/watchdog.js';
 import type { Edits } from '../commit/conflicts.js';
 import { TEMPLATE } from '../kinds.js';
 import { type ConfiguredObject, objectKey } from '../objects.js';
@@ -74,6 +75,7 @@ export async function verify(
   const findings = [
     ...(isChecked ? [] : [UNKNOWN_SCHEMA]),
     ...cluster,
+    ...(await watchdogFindings({ base: workspace.base, cib: workspace.cib }, client, settings.env, now.getTime())),
     ...(await checkObjects(workspace, workspace.objects, settings, true)),
     ...(settings.isRegression ? [] : await removalFindings(client, workspace, now)),
     ...(isUsable && !settings.isRegression ? await stallFindings(client, workspace, now) : []),
@@ -110,6 +112,7 @@ export async function verifyChange(
     ...(isChecked ? [] : [UNKNOWN_SCHEMA]),
     ...(wasInvalid.size > 0 ? invalid.filter((text) => !wasInvalid.has(text)).map(warning) : []),
     ...newInCluster,
+    ...(await watchdogFindings({ base, cib }, client, settings.env, now.getTime())),
     ...checked.map((finding) => (blocks(finding, settings) && known.match(finding) ? warning(finding.text) : finding)),
     ...(settings.isRegression ? [] : await removalFindings(client, workspace, now)),
   ];

@@ -1,4 +1,5 @@
 /** Would sbd reset a node whose fencing relies on it? */
+import { exemptedNodes, WATCHER_REMEDY } from '../../../cib/options/self-fencing.js';
 import { finding, type HealthFinding } from '../codes.js';
 import type { SbdFacts } from '../facts.js';
 import { type FencingPlan, usesSbd } from '../fencing-plan.js';
@@ -9,6 +10,11 @@ export function* checkSbd(survey: Survey, plan: FencingPlan): Iterable<HealthFin
   const { target: node, levels, watchdog } = plan;
   const sbd = survey.facts.get(node)?.sbd;
   const reliesOnSbd = watchdog !== undefined || levels.flat().some(({ device }) => usesSbd(device));
+  if (exemptedNodes(survey.cluster.cib, survey.cluster.run.now).includes(node)) {
+    const text = `sbd does not watch this node, so watchdog fencing does not apply to it: ${WATCHER_REMEDY}`;
+    const code = sbd?.monitoring?.pacemaker === false ? 'sbd-pacemaker-off' : 'sbd-not-watching';
+    yield finding(code, text, { node, inspect: onNode(node, 'journalctl', '-b', '-u', 'sbd') });
+  }
   if (!reliesOnSbd || survey.facts.size === 0) return;
   if (!sbd) {
     yield finding('not-checked', 'cannot check fencing: the state of sbd on this node is unknown', { node });

@@ -1,3 +1,4 @@
+import { watchdogProblems } from '../../configuration/checks/watchdog.js';
 import { type ParameterData, parameterLines } from '../agents/describe.js';
 import type { Answer, Noun, PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
@@ -20,7 +21,11 @@ async function change(context: PcsContext, changes: ReadonlyMap<string, string>)
   const names = set?.elements('nvpair').map((pair) => pair.get('name') ?? '') ?? [];
   await checkProperties(context, changes, set?.id ?? 'cib-bootstrap-options', names);
   context.reports.check();
+  const now = context.world.now().getTime();
+  const known = watchdogProblems(workspace.cib, now);
   workspace.edit((editor) => setProperties(editor, changes));
+  for (const text of watchdogProblems(workspace.cib, now)) if (!known.includes(text)) context.reports.objection(text);
+  context.reports.check();
   await context.commit(workspace);
 }
 

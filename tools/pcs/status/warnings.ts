@@ -1,6 +1,7 @@
 import { droppedWarnings, noticesIn, unresolvedChanges } from '../../../cib/document/dropped.js';
 import { refusalsIn, refusalWarnings } from '../../../cib/document/refusals.js';
 import { failedRollbacksIn, type Trial, trialWarnings } from '../../../cib/document/trial.js';
+import { unwatchedWarnings } from '../../../cib/options/self-fencing.js';
 import { evaluateRule } from '../../../cib/rules/rule.js';
 import { fromEpoch } from '../../../cib/time/arithmetic.js';
 import type { Element } from '../../../cib/xml/element.js';
@@ -9,6 +10,7 @@ import { listed } from '../output/text.js';
 /** What `pcs status` warns of. */
 export const warningsOf = (cib: Element, now: Date, trial?: Trial): string[] => [
   ...fencingWarnings(cib),
+  ...unwatchedWarnings(cib, now.getTime()),
   ...movedWarnings(cib, now),
   ...droppedWarnings(unresolvedChanges(noticesIn(cib))),
   ...trialWarnings(trial, failedRollbacksIn(cib), now.getTime()),

@@ -2,7 +2,7 @@ import t from 'tap';
 import { unpack } from '../../../../cib/cluster/unpack.js';
 import { upgradeConfigured } from '../../../../cib/upgrade/configured.js';
 import { parseXml } from '../../../../cib/xml/parse.js';
-import { cibOf, mustSelfFence, standingIn } from '../../../../daemon/clients/sbd/minimal-cib.js';
+import { cibOf, standingIn } from '../../../../daemon/clients/sbd/minimal-cib.js';
 
 const NOW = 1_800_000_000_000;
 
@@ -48,25 +48,4 @@ t.test('sbd finds its node under the host name too', async (t) => {
     unpack(cib, { now: NOW }).nodes.map(({ name, online }) => `${name} ${online}`),
     ['alice true', 'db1 true'],
   );
-});
-
-t.test('which nodes must self-fence', async (t) => {
-  const onlyBob = `<primitive id="watchdog" class="stonith" type="fence_watchdog"><instance_attributes id="a">
-    <nvpair id="list" name="pcmk_host_list" value="bob"/></instance_attributes></primitive>`;
-  for (const [options, resources, expected] of [
-    [{}, '', false],
-    [{ 'stonith-watchdog-timeout': '0' }, '', false],
-    [{ 'stonith-watchdog-timeout': '15s' }, '', true],
-    [{ 'fencing-watchdog-timeout': '-1' }, '', true],
-    [{ 'stonith-watchdog-timeout': '15s' }, onlyBob, false],
-    [{ 'stonith-watchdog-timeout': '15s', 'stonith-enabled': 'false' }, '', false],
-  ] as const) {
-    const pairs = Object.entries(options).map(
-      ([name, value]) => `<nvpair id="${name}" name="${name}" value="${value}"/>`,
-    );
-    const cib = parseXml(`<cib><configuration>
-      <crm_config><cluster_property_set id="options">${pairs.join('')}</cluster_property_set></crm_config>
-      <resources>${resources}</resources></configuration><status/></cib>`);
-    t.equal(mustSelfFence(unpack(cib, { now: NOW }), 'alice'), expected, JSON.stringify(options));
-  }
 });

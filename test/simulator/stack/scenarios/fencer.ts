@@ -1,7 +1,11 @@
 /** One scenario for each rule in which the fencer deviates from Pacemaker's; docs/design/fencing.md lists them. */
 import assert from 'node:assert/strict';
+import { UNWATCHED_ATTRIBUTE } from '../../../../cib/options/self-fencing.js';
+import { parseXml } from '../../../../cib/xml/parse.js';
 import { fencerOver } from '../../../../daemon/clients/fencer/live.js';
 import type { Member } from '../../../../daemon/clients/membership/membership.js';
+import { readConfiguration } from '../../../../daemon/fencer/configuration.js';
+import { SBD_WATCHDOG_TIMEOUT_MS } from '../configuration.js';
 import type { Machine } from '../machine.js';
 import { OUTAGE_DEADLINE_MS } from '../outage.js';
 import { OUTLETS } from '../outlets.js';
@@ -20,6 +24,19 @@ async function keepFencerDown(run: Run, node: Member): Promise<void> {
   run.faults.kill(node, 'fencer', 0);
   await run.pass(10);
   fencerOf(run, node)?.freeze();
+}
+
+/** sbd does not watch the node, and the fencers read the attribute that its launcher has set. */
+function reportUnwatched({ site }: Run, victim: Member): void {
+  const pair = `<nvpair id="u" name="${UNWATCHED_ATTRIBUTE}" value="true"/>`;
+  const attributes = (id: number) =>
+    id === victim.id ? `<instance_attributes id="a">${pair}</instance_attributes>` : '';
+  const nodes = site.hosts.map(({ id, name }) => `<node id="${id}" uname="${name}">${attributes(id)}</node>`);
+  const cib = site.configuration.cib.replace('<nodes>', `$&${nodes.join('')}`);
+  for (const { node, fencer, system } of site.machines.values()) {
+    const reader = { node: node.name, now: system.clock.now(), watchdogSeconds: SBD_WATCHDOG_TIMEOUT_MS / 1000 };
+    void fencer?.configure(readConfiguration(parseXml(cib), reader));
+  }
 }
 
 const untilRecovered = (run: Run, lost: Member, deadline = OUTAGE_DEADLINE_MS): Promise<unknown> =>
@@ -58,6 +75,20 @@ export const FENCER: Readonly<Record<string, Scenario>> = {
       await run.pass(13_000);
       run.faults.cutOff([victim]);
       await untilRecovered(run, victim);
+    },
+  },
+  'a node does not count as self-fenced once it has reported that sbd does not watch it': {
+    features: { fencing: 'watchdog', options: { 'no-quorum-policy': 'freeze' } },
+    async play(run) {
+      const [, , victim] = rolesOf(run.site);
+      await place(run, 'a', victim);
+      run.site.unwatched.add(victim.name);
+      run.faults.cutOff([victim]);
+      // The wait has begun by then.
+      await run.pass(10_000);
+      reportUnwatched(run, victim);
+      await run.pass(40_000);
+      assert.deepEqual(run.site.reality.places('a'), [victim.name]);
     },
   },
   'a hung fencer that owns an operation does not stop recovery': {

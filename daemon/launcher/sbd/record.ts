@@ -1,0 +1,26 @@
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { findNode } from '../../../cib/cluster/nodes.js';
+import type { Request } from '../../../cib/operations/request.js';
+import { selfFencingNodes, UNWATCHED_ATTRIBUTE, unwatchedNodes } from '../../../cib/options/self-fencing.js';
+import { removeNodeAttribute, setNodeAttribute } from '../../clients/cib/start-state.js';
+import type { Verdict } from './guard.js';
+
+/**
+ * The request that records the guard's verdict in the CIB, if one is needed. Diskless sbd records it even before
+ * `fencing-watchdog-timeout` is set, so that the front ends can refuse that. With disks the watcher is optional.
+ */
+export function recordVerdict(
+  cluster: Cluster,
+  name: string,
+  verdict: Verdict | undefined,
+  isDiskless: boolean,
+): Request | undefined {
+  const node = findNode(cluster, name);
+  if (!node || verdict === undefined) return undefined;
+  const { cib, run } = cluster;
+  const isWanted = verdict === 'unwatched' && (isDiskless || selfFencingNodes(cib, run.now).includes(node.name));
+  if (isWanted === unwatchedNodes(cib).includes(node.name)) return undefined;
+  return isWanted
+    ? setNodeAttribute(node, UNWATCHED_ATTRIBUTE, 'true')
+    : removeNodeAttribute(node.id, UNWATCHED_ATTRIBUTE);
+}
