@@ -28,6 +28,11 @@ const services = (hosts: DebianHosts): Promise<string[]> =>
     hosts.run(host, "find /run -name 'Dummy-*' -o -name 'Stateful-*' | xargs stat -c '%n %y'; ip -o -4 address"),
   );
 
+/** The units, and the files that a migration may add or change. */
+const SYSTEM_FILES =
+  'systemctl cat pacemaker pcsd; ls /etc/systemd/system /etc/profile.d /usr/sbin; cat /etc/default/pacemaker';
+let original: string[] = [];
+
 const migrates =
   (options: string, stack: RegExp): Stage =>
   async (t, hosts) => {
@@ -55,6 +60,7 @@ const STAGES: Record<string, Stage> = {
     await waitForNodes(hosts);
     await hosts.run('node1', 'crm --force configure load update -', CONFIGURATION);
     t.match(await hosts.until('node1', 'crm_resource --wait; crm_mon -1', /Promoted: /), /version 3\.0\./);
+    original = await hosts.each((host) => hosts.run(host, SYSTEM_FILES));
   },
   'metronome takes over': migrates('', /metronome/),
   async 'the health check reports a redirection that an rpm update has overwritten'(t, hosts) {
@@ -65,6 +71,9 @@ const STAGES: Record<string, Stage> = {
     t.notMatch(await health(), 'has replaced');
   },
   'Pacemaker takes over again': migrates('--back', /DC: node\d \(version 3\.0\.\d+-(?!metronome)/),
+  async 'nothing is left behind'(t, hosts) {
+    t.same(await hosts.each((host) => hosts.run(host, SYSTEM_FILES)), original);
+  },
 };
 
 if (withDebianHosts(PACKAGES)) t.test('a migration', (t) => runStages(t, { count: 2, packages: PACKAGES }, STAGES));

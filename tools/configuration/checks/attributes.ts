@@ -10,6 +10,8 @@ import { isRefused, replacementOf } from './retired.js';
 const OPTIONS = new Set([
   ...CLUSTER_OPTIONS.options.flatMap(({ name, alias }) => [name, alias ?? name]),
   ...['dc-version', 'cluster-infrastructure', 'last-lrm-refresh', 'cluster-name'],
+  // The record of `crm cluster migrate` or `upgrade`.
+  'migration',
 ]);
 const OF_RESOURCES = [
   ...PRIMITIVE_META.options.flatMap(({ name, alias }) => [name, alias ?? name]),

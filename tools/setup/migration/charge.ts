@@ -34,6 +34,7 @@ export async function putInCharge(
   await end(tools, kept);
   await tools.settled();
   await compare(tools, kept);
+  await onEach(without(nodes, lost), (node) => setup.runner.run(node, ['rm', '-f', MARK]));
   return { lost, services: kept.services.length };
 }
 
@@ -60,7 +61,8 @@ export async function withoutRestarted(
   const results = await onEach(without([...named], gone), async (node) => {
     return (await runner.run(node, ['test', '-e', MARK])).status === 0;
   });
-  const same = results.flatMap((result) => (result.ok && result.value ? [result.node] : []));
+  // A node that ssh does not reach has not been shown to have restarted.
+  const same = results.flatMap((result) => (!result.ok || result.value ? [result.node] : []));
   const isSame = ({ node }: { readonly node: string }) => same.includes(node);
   return { ...record, services: record.services.filter(isSame), attributes: record.attributes.filter(isSame) };
 }

@@ -7,7 +7,8 @@ import { must, type Setup } from '../bootstrap/setup.js';
 import { type NodeResult, nodeError, onEach } from '../remote/fanout.js';
 import type { Host } from '../remote/runner.js';
 import { cibOnDisk } from './record.js';
-import type { Stack, StackTools } from './stack.js';
+import { selectStack } from './service.js';
+import type { StackTools } from './stack.js';
 
 /**
  * The daemons of one stack stop on all nodes, and then those of another start. Each step finds out what is
@@ -15,16 +16,8 @@ import type { Stack, StackTools } from './stack.js';
  */
 
 const SERVICE = 'pacemaker';
-/** Asks the daemons for whoever asks it, and has to understand them. */
-const PCSD = 'pcsd';
-/** Where it is said what a service starts: of systemd, or for a script in /etc/init.d. */
-const dropIn = (service: string): string => `/etc/systemd/system/${service}.service.d/stack.conf`;
-const DEFAULTS = '/etc/default/pacemaker';
-const USUAL_PATH = '/usr/sbin:/usr/bin:/sbin:/bin';
 /** Seconds until Corosync should have missed a node. */
 const LOOKS = 20;
-/** Who logs in finds the commands that understand the daemons. */
-const PROFILE = '/etc/profile.d/cluster-stack.sh';
 
 /**
  * @returns nodes that were lost meanwhile; those that had been told start the new daemons when they are back
@@ -37,7 +30,7 @@ export async function replaceDaemons(
   to: StackTools,
 ): Promise<readonly string[]> {
   // Whatever happens from here on, a node that starts anew starts what the others will have.
-  const told = await attempt(setup, nodes, (node) => choose(setup, node, to.stack));
+  const told = await attempt(setup, nodes, (node) => selectStack(setup, node, to.stack));
   if (told.refused.length > 0) await takeBack(setup, nodes, from, to, told.refused);
   // Who has started alone, on a CIB of newer daemons, may never join: all that are not in the cluster start again
   const there = (await to.state())?.nodes.filter(({ online }) => online).map(({ name }) => name) ?? [];
@@ -96,7 +89,7 @@ async function takeBack(
 ): Promise<never> {
   setup.note(`Reverting to ${from.stack.name}`);
   await onEach(nodes, async (node) => {
-    await choose(setup, node, from.stack);
+    await selectStack(setup, node, from.stack);
     if (await to.runsOn(node)) {
       await stop(setup, node);
       await adoptFeatures(setup, node, from);
@@ -113,33 +106,7 @@ export async function stop({ services }: Setup, node: string): Promise<void> {
   if (!['inactive', 'failed', 'unknown'].includes(active)) await services.stop(node, SERVICE);
 }
 
-export async function start({ runner, services }: Setup, node: string): Promise<void> {
-  await services.start(node, SERVICE);
-  // It may not be installed, or not run.
-  await runner.run(node, ['systemctl', 'try-restart', `${PCSD}.service`]);
-}
-
-/** Let a node's service start the daemons of a stack from now on. */
-export async function choose(setup: Setup, node: string, { folder }: Stack): Promise<void> {
-  const { runner } = setup;
-  const path = `PATH=${folder}:${USUAL_PATH}`;
-  await runner.write(node, PROFILE, `PATH=${folder}:$PATH\n`);
-  if ((await runner.run(node, ['test', '-d', '/run/systemd/system'])).status === 0) {
-    // Agents that ask the cluster have to find the commands of the same stack first
-    const text = (program: string) =>
-      `[Service]\nType=simple\nExecStart=\nExecStart=${join(folder, program)}\nEnvironment=${path}\n`;
-    await runner.write(node, dropIn(SERVICE), text('pacemakerd'));
-    if ((await runner.run(node, ['test', '-x', join(folder, PCSD)])).status === 0)
-      await runner.write(node, dropIn(PCSD), text(PCSD));
-    await must(setup, node, ['systemctl', 'daemon-reload']);
-    return;
-  }
-  const others = ((await runner.read(node, DEFAULTS))?.toString() ?? '')
-    .split('\n')
-    .filter((line) => !/^PATH=/.test(line));
-  while (others.at(-1) === '') others.pop();
-  await runner.write(node, DEFAULTS, `${[...others, path].join('\n')}\n`);
-}
+export const start = ({ services }: Setup, node: string): Promise<void> => services.start(node, SERVICE);
 
 /** The `crm_feature_set` of a stack's installed version. */
 export async function featureSetOf(setup: Setup, node: Host, { command }: StackTools): Promise<string> {

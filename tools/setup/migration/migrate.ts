@@ -2,10 +2,11 @@ import { CibError } from '../../../cib/result/error.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
 import { type Setup, takeSteps } from '../bootstrap/setup.js';
-import { everywhere } from '../remote/fanout.js';
+import { everywhere, onEach } from '../remote/fanout.js';
 import { MARK, PATIENCE, PAUSE, putInCharge, withoutRestarted } from './charge.js';
 import { featureSetOf, replaceDaemons } from './daemons.js';
 import { begin, cibAtHand, cibOnDisk, end, MAINTENANCE, type MigrationRecord, recordIn } from './record.js';
+import { restartPcsd } from './service.js';
 import { type ClusterState, memberNames, type Stack, StackTools, transientAttributes } from './stack.js';
 import { standing } from './status.js';
 
@@ -41,7 +42,6 @@ async function replace(setup: Setup, old: StackTools, next: StackTools): Promise
   if (begun?.isUpgrade) throw new CibError('EBUSY', "An upgrade is unfinished; see 'crm cluster upgrade --status'");
   if (begun) setup.note('Resuming an interrupted migration');
   else if (await next.state()) throw new CibError('EALREADY', `${to.name} is already running`);
-  // What still runs everywhere is looked at anew: it may have changed since
   const state = await checked(setup, old, next).catch((error) => {
     expected(error);
     if (begun && ['ENOTCONN', 'EHOSTDOWN'].includes(error.code)) return undefined;
@@ -50,6 +50,7 @@ async function replace(setup: Setup, old: StackTools, next: StackTools): Promise
   const nodes = state?.nodes.map(({ name }) => name) ?? (cib ? memberNames(cib) : []);
   let record = begun ?? { maintenance: (await old.property(MAINTENANCE)) ?? null, services: [], attributes: [] };
   let gone: readonly string[] = [];
+  const restartPcsds = () => onEach(nodes, (node) => restartPcsd(setup, node));
   /** The former daemons run everywhere: they are in charge again if they can be. */
   const goBack = async (error: unknown, back: () => Promise<unknown>): Promise<never> => {
     expected(error);
@@ -71,13 +72,15 @@ async function replace(setup: Setup, old: StackTools, next: StackTools): Promise
       name: 'daemons',
       async run() {
         const replaced = replaceDaemons(setup, nodes, old, next);
-        gone = await replaced.catch((error) => goBack(error, () => putInCharge(setup, old, nodes, record)));
+        gone = await replaced.catch((error) =>
+          goBack(error, () => putInCharge(setup, old, nodes, record).finally(restartPcsds)),
+        );
       },
     },
     {
       name: 'services',
       async run() {
-        const { lost, services } = await putInCharge(setup, next, nodes, record, gone);
+        const { lost, services } = await putInCharge(setup, next, nodes, record, gone).finally(restartPcsds);
         setup.note(`${to.name} runs the cluster; ${services} resources kept running`);
         if (lost.length > 0) throw new CibError('EHOSTDOWN', `${to.name} runs the cluster without ${lost.join(', ')}`);
       },
@@ -136,21 +139,28 @@ async function writeDown(
   return record;
 }
 
-/** Puts the cluster in maintenance mode, and records what runs. */
+/**
+ * Puts the cluster in maintenance mode, and records what runs. What an earlier attempt has recorded for a node stays:
+ * the daemons of a failed attempt may not see all that runs there.
+ */
 export async function enterMaintenance(
   setup: Setup,
   old: StackTools,
   { nodes, services }: ClusterState,
   before: MigrationRecord,
 ): Promise<MigrationRecord> {
-  const earlier = (await withoutRestarted(setup, before, [])).attributes;
-  await begin(old, { ...before, services, attributes: earlier });
+  const { attributes: earlier, services: recorded } = await withoutRestarted(setup, before, []);
+  const withRecorded = (seen: ClusterState['services']) => [
+    ...recorded,
+    ...seen.filter(({ node }) => !recorded.some((service) => service.node === node)),
+  ];
+  await begin(old, { ...before, services: withRecorded(services), attributes: earlier });
   await old.settled();
   const now = transientAttributes(await old.cib());
   // Daemons that were replaced and taken back have lost theirs
   const lost = earlier.filter(({ node, name }) => !now.some((each) => each.node === node && each.name === name));
   const settled = (await old.state())?.services ?? services;
-  const record = { ...before, services: settled, attributes: [...now, ...lost] };
+  const record = { ...before, services: withRecorded(settled), attributes: [...now, ...lost] };
   await begin(old, record);
   await everywhere(
     nodes.map(({ name }) => name),

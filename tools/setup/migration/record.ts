@@ -36,6 +36,11 @@ export async function end(tools: StackTools, { maintenance }: MigrationRecord): 
   await tools.removeOption(RECORD);
 }
 
+/** Remove the record of an attempt that the operator has ended by hand. */
+export async function removeVoidRecord(tools: StackTools): Promise<void> {
+  if ((await tools.property(RECORD)) !== undefined && !recordIn(await tools.cib())) await tools.removeOption(RECORD);
+}
+
 /** undefined if no migration has begun, or if somebody has changed the maintenance by hand since. */
 export function recordIn(cib: Element): MigrationRecord | undefined {
   const pairs = [...(cib.child('configuration')?.child('crm_config')?.walk() ?? [])];

@@ -1,8 +1,10 @@
+import { CibError } from '../../../cib/result/error.js';
 import type { Setup } from '../bootstrap/setup.js';
 import { nodeError, onEach } from '../remote/fanout.js';
 import { migrate } from './migrate.js';
-import { cibAtHand } from './record.js';
+import { cibAtHand, removeVoidRecord } from './record.js';
 import { redirectCommands, restoreCommands } from './redirect.js';
+import { selectStack } from './service.js';
 import { memberNames, type Stack, StackTools } from './stack.js';
 
 /** Migrates in either direction. However that ends, Pacemaker's commands afterwards reach the stack that runs. */
@@ -18,8 +20,16 @@ export async function switchStacks(setup: Setup, pacemaker: Stack, metronome: St
   };
   // The migration needs Pacemaker's own commands
   await onNodes((node) => restoreCommands(setup, node, pacemaker.folder));
+  const [from, to] = isBack ? [metronome, pacemaker] : [pacemaker, metronome];
   try {
-    await (isBack ? migrate(setup, metronome, pacemaker) : migrate(setup, pacemaker, metronome));
+    await migrate(setup, from, to);
+  } catch (error) {
+    // A repeated command removes what an earlier attempt or an earlier build has left.
+    if (error instanceof CibError && error.code === 'EALREADY') {
+      await onNodes((node) => selectStack(setup, node, to));
+      await removeVoidRecord(new StackTools(setup, to));
+    }
+    throw error;
   } finally {
     await onNodes(async (node) => {
       if (await ours.runsOn(node)) await redirectCommands(setup, node, pacemaker.folder, metronome.folder);

@@ -4,9 +4,10 @@ import { RETAINED_BUILDS } from '../../../daemon/host/processes/subdaemon.js';
 import { SYSTEM_RUN_DIRECTORY } from '../../../daemon/ipc/location.js';
 import { must, type Setup } from '../bootstrap/setup.js';
 import { PATIENCE, PAUSE } from '../migration/charge.js';
-import { choose, start, stop } from '../migration/daemons.js';
+import { start, stop } from '../migration/daemons.js';
 import { redirectCommands, restoreCommands } from '../migration/redirect.js';
-import type { StackTools } from '../migration/stack.js';
+import { selectStack } from '../migration/service.js';
+import type { Stack, StackTools } from '../migration/stack.js';
 import { everywhere } from '../remote/fanout.js';
 import { FIRST_RELEASE, type NodeBuild } from './builds.js';
 
@@ -16,15 +17,15 @@ export interface Switch {
   readonly previous: NodeBuild | undefined;
 }
 
+export const stackOf = ({ id, commands }: NodeBuild): Stack => ({ name: id, folder: commands });
+
 /** Release 0.1.0 under another prefix, such as /usr/local, hides the package's commands. */
 const isInstalledBeside = (build: NodeBuild): boolean =>
   build.id === FIRST_RELEASE && !build.commands.includes(RETAINED_BUILDS);
 
 /** Makes the node's services start the target, also after a reboot. */
 async function select(setup: Setup, node: string, { target, previous }: Switch): Promise<void> {
-  const { stdout } = await setup.runner.run(node, ['systemctl', 'show', '-p', 'ExecStart', 'pacemaker.service']);
-  if (!stdout.includes(`path=${target.commands}/pacemakerd `))
-    await choose(setup, node, { name: target.id, folder: target.commands });
+  await selectStack(setup, node, stackOf(target));
   if (isInstalledBeside(target)) await restoreCommands(setup, node, target.commands);
   else if (previous && isInstalledBeside(previous))
     await redirectCommands(setup, node, previous.commands, target.commands);

@@ -3,10 +3,12 @@ import { parseXml } from '../../../cib/xml/parse.js';
 import type { Setup } from '../bootstrap/setup.js';
 import { putInCharge } from '../migration/charge.js';
 import { enterMaintenance } from '../migration/migrate.js';
-import { cibAtHand, MAINTENANCE, type MigrationRecord, recordIn } from '../migration/record.js';
+import { cibAtHand, MAINTENANCE, type MigrationRecord, recordIn, removeVoidRecord } from '../migration/record.js';
+import { restartPcsd, selectStack } from '../migration/service.js';
 import { type ClusterState, StackTools } from '../migration/stack.js';
-import { everywhere } from '../remote/fanout.js';
+import { everywhere, onEach } from '../remote/fanout.js';
 import { namesInConfiguration } from '../remote/members.js';
+import { checkSbdWatchers } from '../sbd/watchers.js';
 import {
   isExecutable,
   type NodeBuild,
@@ -17,7 +19,7 @@ import {
 } from './builds.js';
 import { withUpgradeLock } from './lock.js';
 import { installedBuild, planRestarts } from './plan.js';
-import { restartNodes, type Switch, waitUntilOnline } from './restart.js';
+import { restartNodes, type Switch, stackOf, waitUntilOnline } from './restart.js';
 
 /**
  * Restarts the daemons on another build while resources keep running. Each restart is a small migration: the
@@ -37,7 +39,7 @@ export interface UpgradeRequest {
 
 export const memberNodes = ({ context }: Setup): string[] => namesInConfiguration(context).sort();
 
-const toolsOf = (setup: Setup, { id, commands }: NodeBuild) => new StackTools(setup, { name: id, folder: commands });
+const toolsOf = (setup: Setup, build: NodeBuild) => new StackTools(setup, stackOf(build));
 
 /** The commands that match this node's daemons. */
 export async function localTools(setup: Setup, prefix: string): Promise<StackTools> {
@@ -75,11 +77,22 @@ async function checkAndRun(setup: Setup, request: UpgradeRequest, members: reado
   if (record) setup.note('Resuming an interrupted upgrade');
   else await healthyState(tools);
   const batches = planRestarts(surveys, selected, target);
-  if (!record && batches.length === 0) return setup.note(`Nothing to do: ${target.id} runs on ${selected.join(', ')}`);
+  // The nodes that already run the target may still have the overrides of an earlier build.
+  const tidy = async () => {
+    const current = selected.filter((node) => !batches.flat().includes(node));
+    await everywhere(current, (node) => selectStack(setup, node, stackOf(target)));
+    await removeVoidRecord(tools);
+  };
+  if (!record && batches.length === 0) {
+    if (!request.isDryRun) await tidy();
+    return setup.note(`Nothing to do: ${target.id} runs on ${selected.join(', ')}`);
+  }
   await checkTarget(setup, tools, batches.flat(), target);
+  if (!record) await checkSbdWatchers(setup, await tools.cib(), batches.flat());
   if (batches.length > 0)
     setup.note(`Plan: start ${target.id} on ${batches.map((batch) => batch.join(' + ')).join(', then ')}`);
   if (request.isDryRun || !(await setup.confirm('Restart the cluster daemons? Resources keep running.'))) return;
+  await tidy();
   const previous = isBack ? undefined : await rememberPrevious(setup, surveys, target);
   await restartInTurn(setup, prefix, batches, { target, previous }, record).catch(async (error) => {
     if (!(error instanceof CibError) || !(await openRecord(setup, tools))) throw error;
@@ -97,18 +110,21 @@ async function restartInTurn(
   interrupted: MigrationRecord | undefined,
 ): Promise<void> {
   const members = memberNodes(setup);
-  const finish = async (record: MigrationRecord) => {
+  const finish = async (record: MigrationRecord, restarted: readonly string[]) => {
     const tools = await localTools(setup, prefix);
     await waitUntilOnline(setup, tools, members);
-    return (await putInCharge(setup, tools, members, record)).services;
+    const { services } = await putInCharge(setup, tools, members, record);
+    // An interrupted run may have restarted the daemons of any node.
+    await onEach(record === interrupted ? members : restarted, (node) => restartPcsd(setup, node));
+    return services;
   };
-  if (interrupted && batches.length === 0) await finish(interrupted);
+  if (interrupted && batches.length === 0) await finish(interrupted, []);
   for (const [index, batch] of batches.entries()) {
     const progress = `[${index + 1}/${batches.length}] ${batch.join(', ')}`;
     const record = (index === 0 && interrupted) || (await begin(setup, await localTools(setup, prefix)));
     setup.note(`${progress}: restarting the daemons in maintenance mode`);
     await restartNodes(setup, batch, change);
-    setup.note(`${progress}: done; ${await finish(record)} resources kept running`);
+    setup.note(`${progress}: done; ${await finish(record, batch)} resources kept running`);
   }
 }
 

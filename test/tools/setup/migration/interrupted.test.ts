@@ -60,6 +60,30 @@ t.test('the next stack judges the CIB with its own feature set, and its reason i
   t.match(refusal, { message: /rejects this configuration/, details: ['got crm_feature_set="3.19.0"'] });
 });
 
+t.test('a migration overrides only the programs, and going back leaves no file', async (t) => {
+  const twin = new ClusterTwin(null);
+  t.teardown(() => twin.cib.remove());
+  await migrate(twin.setup, PACEMAKER, METRONOME);
+  t.match(twin.files.join(), 'ExecStart=/opt/metronome/sbin/pacemakerd');
+  t.notMatch(twin.files.join(), 'Environment');
+  await migrate(twin.setup, METRONOME, PACEMAKER);
+  t.same(twin.files, []);
+});
+
+t.test('going back is judged against what ran before the first attempt', async (t) => {
+  const twin = new ClusterTwin(null);
+  t.teardown(() => twin.cib.remove());
+  const lost = { message: /did not find .* database Started on beta/ };
+  twin.blind = [METRONOME.folder];
+  await t.rejects(migrate(twin.setup, PACEMAKER, METRONOME), lost);
+  twin.blind = [METRONOME.folder, PACEMAKER.folder];
+  await t.rejects(migrate(twin.setup, METRONOME, PACEMAKER), lost);
+  t.equal(await twin.option('maintenance-mode'), 'yes');
+  twin.blind = [];
+  await migrate(twin.setup, METRONOME, PACEMAKER);
+  t.equal(twin.said.at(-1), 'Pacemaker runs the cluster; 2 resources kept running');
+});
+
 t.test('a node is lost with whoever drove the migration', async (t) => {
   const twin = new ClusterTwin(null);
   twin.changesLeft = 6;

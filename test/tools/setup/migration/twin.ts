@@ -6,7 +6,7 @@ import { crmAttribute } from '../../../../tools/crm_attribute.js';
 import type { Setup } from '../../../../tools/setup/bootstrap/setup.js';
 import type { Ran, Runner } from '../../../../tools/setup/remote/runner.js';
 import { CibFile } from '../../../harness/cib-file.js';
-import { type FakeCluster, type FakeNode, fakeCluster, install } from '../remote/fake.js';
+import { type FakeCluster, fakeCluster, install } from '../remote/fake.js';
 
 export const PACEMAKER = { name: 'Pacemaker', folder: '/usr/sbin' };
 export const METRONOME = { name: 'metronome', folder: '/opt/metronome/sbin' };
@@ -36,6 +36,8 @@ export class ClusterTwin {
   private milliseconds = 0;
   /** What `crm_simulate` does with a CIB. */
   simulate = (_cib: string): Ran => ({ status: 0, stdout: '', stderr: '' });
+  /** The stacks, by their folders, whose probes find no database on beta. */
+  blind: readonly string[] = [];
   private refusing: string | undefined;
 
   constructor(maintenance: string | null) {
@@ -44,8 +46,10 @@ export class ClusterTwin {
       crm_config: maintenance === null ? '' : `<cluster_property_set id="own">${pair}</cluster_property_set>`,
       nodes: NODES.map((node, at) => `<node id="${at + 1}" uname="${node}"/>`).join(''),
     });
-    const exists = ([, , path = '']: readonly string[], node: FakeNode) => ({ status: node.files.has(path) ? 0 : 1 });
-    this.cluster = fakeCluster(['beta'], (argv, node) => (argv[1] === '-e' ? exists(argv, node) : {}));
+    this.cluster = fakeCluster(['beta'], ([program, option, path = ''], { files }) => {
+      if (program === 'rm') files.delete(path);
+      return option === '-e' ? { status: files.has(path) ? 0 : 1 } : {};
+    });
     for (const node of NODES) {
       install(this.cluster.node(node), 'pacemaker');
       this.cluster.node(node).services.set('pacemaker', { active: true, enabled: true });
@@ -98,6 +102,7 @@ export class ClusterTwin {
         const [program = '', ...args] = argv;
         const tool = /^(?:\/usr|\/opt\/metronome)\/sbin\/(\w+)$/.exec(program)?.[1];
         if (tool) return this.tool(host, dirname(program), tool, args, String(input));
+        if (program === 'systemctl' && args[0] === 'cat') return { status: 0, stdout: this.unit(host), stderr: '' };
         if (host === this.refusing && args[0] === 'stop') return { status: 1, stdout: '', stderr: 'refused\n' };
         const done = await this.cluster.runner.run(host, argv, input);
         if (program === 'systemctl' && args[0] === 'start') this.starts(host);
@@ -120,6 +125,17 @@ export class ClusterTwin {
     if (this.changesLeft <= 0) throw new Interrupted();
     if (isChange) this.changesLeft--;
     return act();
+  }
+
+  /** The files that a migration has left on the nodes. */
+  get files(): string[] {
+    return NODES.flatMap((node) => [...this.cluster.node(node).files].map(([path, text]) => `${path}: ${text}`));
+  }
+
+  private unit(node: string): string {
+    const dropIn = this.cluster.node(node).files.get(DROP_IN);
+    const own = `# /lib/systemd/system/pacemaker.service\n[Service]\nExecStart=${PACEMAKER.folder}/pacemakerd\n`;
+    return dropIn ? `${own}\n# ${DROP_IN}\n${dropIn}` : own;
   }
 
   private starts(node: string): void {
@@ -160,9 +176,9 @@ export class ClusterTwin {
     const nodes = NODES.map(
       (node) => `<node name="${node}" type="member" online="${this.runs.get(node) === folder}" unclean="false"/>`,
     );
-    const databases = [...this.databases].map(
-      (node) => `<resource id="database" role="Started" active="true"><node name="${node}"/></resource>`,
-    );
+    const databases = [...this.databases]
+      .filter((node) => node !== 'beta' || !this.blind.includes(folder))
+      .map((node) => `<resource id="database" role="Started" active="true"><node name="${node}"/></resource>`);
     return `<status><nodes>${nodes.join('')}</nodes><resources>${databases.join('')}</resources></status>`;
   }
 

@@ -1,0 +1,95 @@
+/** A cluster of the previous release upgrades node by node and goes back, with a failover in each mixed state. */
+import t, { type Test } from 'tap';
+import { buildPackage, formCluster, installPackage, waitForNodes } from '../harness/debian/cluster.js';
+import { type DebianHosts, withDebianHosts } from '../harness/debian/hosts.js';
+import { hasReleasedCommit, PREVIOUS_COMMIT, previousBuild } from '../harness/debian/releases.js';
+import { runStages, type Stage } from '../harness/debian/scenario.js';
+
+/** It is "not installed" unless /usr/local/bin is in its PATH. */
+const AGENT = `#!/bin/sh
+[ "$1" = meta-data ] || command -v sitetool >/dev/null || exit 5
+exec /usr/lib/ocf/resource.d/pacemaker/Dummy "$@"`;
+
+const RESOURCES = `primitive app ocf:site:App op monitor interval=5s meta resource-stickiness=1000
+location app-start app 100: node3
+location app-next app 50: node2
+primitive db ocf:pacemaker:Stateful op monitor interval=10s role=Promoted op monitor interval=11s role=Unpromoted
+clone dbs db meta promotable=true
+commit`;
+
+/** What that release leaves on a node that has gone back and upgraded again. */
+const DROP_IN = '/etc/systemd/system/pacemaker.service.d/stack.conf';
+const LEFTOVER =
+  '[Service]\nType=simple\nExecStart=\nExecStart=/usr/sbin/pacemakerd\nEnvironment=PATH=/usr/sbin:/usr/sbin:/usr/bin:/sbin:/bin\n';
+
+const SYSTEM_FILES = 'systemctl cat pacemaker pcsd; ls /etc/systemd/system /etc/profile.d';
+let original: string[] = [];
+
+const crm = (hosts: DebianHosts, words: string): Promise<string> => hosts.run('node1', `/usr/sbin/crm ${words}`);
+
+/** @param old the nodes that run the previous release afterwards */
+async function upgrade(t: Test, hosts: DebianHosts, words: string, old: readonly string[]): Promise<void> {
+  // The agents create these files when they start or promote a resource.
+  const traces = async () => [
+    ...hosts.fenced,
+    ...(await hosts.each((host) =>
+      hosts.run(host, "find /run -name 'Dummy-*' -o -name 'Stateful-*' | xargs stat -c '%n %y'"),
+    )),
+  ];
+  await hosts.run('node1', 'crm_resource --wait');
+  const before = await traces();
+  await crm(hosts, `cluster upgrade -y ${words}`);
+  t.same(await traces(), before, 'no resource was restarted and no node fenced');
+  t.notMatch(await hosts.run('node1', 'cibadmin -Q -o crm_config'), /maintenance-mode|migration/);
+  const status = await crm(hosts, 'cluster upgrade --status');
+  const running = [...status.matchAll(new RegExp(`^(node\\d): runs \\S*${PREVIOUS_COMMIT}`, 'gm'))];
+  t.same(
+    running.map(([, node]) => node),
+    old,
+    status,
+  );
+}
+
+async function failOver(t: Test, hosts: DebianHosts, from: string, to: string): Promise<void> {
+  t.match(await hosts.run('node1', 'crm_resource --locate -r app'), from);
+  const fenced = hosts.fenced.length;
+  hosts.bootsAfterFencing = false;
+  await hosts.crash(from);
+  await hosts.until(to, 'test -e /run/Dummy-app.state');
+  t.same(hosts.fenced.slice(fenced), [`reboot ${from}`]);
+  await hosts.boot(from);
+  await waitForNodes(hosts);
+  await hosts.until('node1', 'crm_resource --wait; crm_mon -1', /Promoted: \[/);
+}
+
+const STAGES: Record<string, Stage> = {
+  async 'the previous release runs the services'(t, hosts) {
+    await installPackage(hosts, buildPackage('deb', previousBuild()));
+    await hosts.each(async (host) => {
+      await hosts.run(host, 'mkdir /usr/lib/ocf/resource.d/site; ln -s /bin/true /usr/local/bin/sitetool');
+      await hosts.write(host, '/usr/lib/ocf/resource.d/site/App', AGENT, '755');
+    });
+    await formCluster(hosts);
+    await hosts.run('node1', 'crm -w configure', RESOURCES);
+    t.match(await hosts.until('node1', 'crm_resource --wait; crm_mon -1', /Promoted: \[/), /app.*Started node3/);
+    original = await hosts.each((host) => hosts.run(host, SYSTEM_FILES));
+    await hosts.write('node2', DROP_IN, LEFTOVER);
+    await hosts.run('node2', 'systemctl daemon-reload');
+    await installPackage(hosts);
+  },
+  'one node upgrades': (t, hosts) => upgrade(t, hosts, 'node2', ['node1', 'node3']),
+  'a service fails over from the previous release': (t, hosts) => failOver(t, hosts, 'node3', 'node2'),
+  'the others upgrade': (t, hosts) => upgrade(t, hosts, '', []),
+  'one node goes back': (t, hosts) => upgrade(t, hosts, '--back node3', ['node3']),
+  'a service fails over to the previous release': (t, hosts) => failOver(t, hosts, 'node2', 'node3'),
+  'the others go back': (t, hosts) => upgrade(t, hosts, '--back', hosts.names),
+  async 'the next upgrade leaves nothing behind'(t, hosts) {
+    await upgrade(t, hosts, '', []);
+    t.same(await hosts.each((host) => hosts.run(host, SYSTEM_FILES)), original);
+    const complaints = "grep -E 'invalid or unknown message|CIB differs' /var/log/pacemaker/pacemaker.log || true";
+    t.same(await hosts.each((host) => hosts.run(host, complaints)), ['', '', '']);
+  },
+};
+
+if (!hasReleasedCommit(PREVIOUS_COMMIT)) t.plan(0, `commit ${PREVIOUS_COMMIT} is not in this clone`);
+else if (withDebianHosts([], previousBuild)) t.test('a rolling upgrade', (t) => runStages(t, { count: 3 }, STAGES));
