@@ -29,7 +29,7 @@ const STEPS: readonly Step[] = [
   ...['dies', 'skipped'].flatMap((unit): Step[] => [
     ['node1', `crm configure primitive ${unit} systemd:${unit} op monitor interval=1s`],
     ['node1', 'crm_mon -1f', new RegExp(`${unit}: .*fail-count=1000000`)],
-    ['node1', `test $(${logged('start', unit)} | wc -l) = 1`],
+    ['node1', `! ${logged('start', unit)}`],
   ]),
   // Corosync's shutdown is vetoed, until the node exits for good.
   ['node1', 'corosync-cfgtool -H', /Could not shutdown/],
