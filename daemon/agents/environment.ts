@@ -19,6 +19,7 @@ export function daemonEnvironment(env: Environment, daemon: string): Environment
   return {
     ...rest,
     LC_ALL: 'C',
+    OCF_OUTPUT_FORMAT: 'text',
     // The library of fence-agents drops its own short timeouts when the fencer is the caller.
     PCMK_service: daemon,
     ...(daemon !== 'pacemaker-remoted' && { PCMK_cluster_type: 'corosync', HA_cluster_type: 'corosync' }),
