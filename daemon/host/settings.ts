@@ -1,4 +1,4 @@
-import { mkdirSync } from 'node:fs';
+import { existsSync, mkdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { isTrue } from '../../cib/options/boolean.js';
 import { daemonAccount } from './accounts.js';
@@ -71,7 +71,8 @@ export function openNodeLog(
 ): NodeLog {
   const folder = dirname(file ?? defaultLog(env));
   try {
-    const isNew = mkdirSync(folder, { recursive: true, mode: 0o750 }) !== undefined;
+    // On a frozen file system, mkdir blocks even if the directory exists.
+    const isNew = !existsSync(folder) && mkdirSync(folder, { recursive: true, mode: 0o750 }) !== undefined;
     const account = isNew && !isLab(env) ? daemonAccount() : undefined;
     if (account) handOver(folder, account);
   } catch {

@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process';
-import { closeSync, openSync, rmSync } from 'node:fs';
+import { open, rm } from 'node:fs/promises';
 import { setPriority } from 'node:os';
 import { CibError } from '../../../cib/result/error.js';
 
@@ -14,21 +14,18 @@ function deprioritise(pid: number): void {
   }
 }
 
-/** Write a text to a file, compressed, while others go on. @throws CibError `compression` */
-export function bzip2To(path: string, text: string): Promise<void> {
+/** Write a text to a file, compressed, while others go on. @throws CibError `compression`, and system errors */
+export async function bzip2To(path: string, text: string): Promise<void> {
+  // What is there may be a link to another's file.
+  await rm(path, { force: true });
+  const file = await open(path, 'wx', 0o640);
+  await compress(text, file.fd, path).finally(() => file.close());
+}
+
+function compress(text: string, fd: number, path: string): Promise<void> {
   return new Promise((resolve, reject) => {
     const fail = (message: string) => reject(new CibError('compression', message, { file: path }));
-    let file: number;
-    try {
-      // What is there may be a link to another's file.
-      rmSync(path, { force: true });
-      file = openSync(path, 'wx', 0o640);
-    } catch (error) {
-      fail((error as Error).message);
-      return;
-    }
-    const child = spawn('bzip2', ['-c'], { stdio: ['pipe', file, 'ignore'] });
-    closeSync(file);
+    const child = spawn('bzip2', ['-c'], { stdio: ['pipe', fd, 'ignore'] });
     if (child.pid !== undefined) deprioritise(child.pid);
     child.on('error', ({ message }) => fail(`cannot run bzip2: ${message}`));
     child.on('close', (status) => (status === 0 ? resolve() : fail(`bzip2 exited with status ${status}`)));

@@ -1,5 +1,5 @@
 import { close, constants, fchown, fdatasync, ftruncate, open, write, writev } from 'node:fs';
-import { lchown, link, lstat, mkdir, open as openHandle, readdir, readFile, rename, rm } from 'node:fs/promises';
+import { lchown, link, lstat, mkdir, open as openHandle, readdir, readFile, rename, rm, stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
 
 /** The disk as a daemon sees it. Every failure is an error with Node's `code` (`ENOSPC`, `EIO` …). */
@@ -68,6 +68,8 @@ export function systemFiles(owner?: Owner): Files {
     link,
     remove: (path) => rm(path, { force: true, recursive: true }),
     async makeDirectory(path) {
+      // On a frozen file system, mkdir blocks even if the directory exists.
+      if ((await stat(path).catch(() => undefined))?.isDirectory()) return;
       await mkdir(dirname(path), { recursive: true });
       const made = await mkdir(path, { recursive: true, mode: 0o750 });
       if (made !== undefined && owner) await lchown(path, owner.uid, owner.gid);

@@ -1,5 +1,6 @@
 import type { Refusal } from '../../../cib/document/refusals.js';
 import { LogFile } from './log-file.js';
+import { LogOutput } from './output.js';
 
 /**
  * What people ask about after an incident, as data. Each node writes what its own daemons do and see;
@@ -117,22 +118,15 @@ const MODE = 0o600;
 export type RecordEvent = (event: ClusterEvent) => void;
 
 /**
- * Appends lines of JSON to a file that all daemons of a node share. What happens in one turn of the process is
- * written at its end, at once; losing events is no reason to fail.
+ * Appends lines of JSON to a file that all daemons of a node share. Losing events is no reason to fail.
  * @param now milliseconds since 1970
  */
 export function openEvents(file: string, node: string, program: string, now: () => number): RecordEvent {
-  const target = new LogFile(file, MODE);
-  let lines = '';
-  const write = () => {
-    if (lines === '') return;
-    target.append(lines);
-    lines = '';
-  };
-  process.once('exit', write);
-  return (event) => {
-    if (lines === '') setImmediate(write);
+  const lineOf = (event: ClusterEvent): string => {
     const record: EventRecord = { time: new Date(now()).toISOString(), node, program, ...event };
-    lines += `${JSON.stringify(record)}\n`;
+    return `${JSON.stringify(record)}\n`;
   };
+  const lossLine = (text: string): string => lineOf({ kind: 'problem', level: 'warning', text });
+  const output = new LogOutput({ file: new LogFile(file, MODE), now, lossLine });
+  return (event) => output.append(lineOf(event));
 }

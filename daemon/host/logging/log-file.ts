@@ -1,19 +1,22 @@
-import { closeSync, constants, fstatSync, renameSync, type Stats, statSync, unlinkSync, writeSync } from 'node:fs';
+import { closeSync, constants, fstatSync, type Stats, statSync, unlinkSync } from 'node:fs';
+import { rename, rmdir, stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { daemonAccount } from '../accounts.js';
 import { isForeign, openUnlessPlanted } from '../fs/link.js';
 import { handOver } from '../processes/privileges.js';
+import { enqueue } from './output.js';
 
 /** Waits for no reader, should the file be a pipe. */
 const APPEND = constants.O_WRONLY | constants.O_APPEND | constants.O_CREAT | constants.O_NONBLOCK;
 
+/** How long lines may still go to a file that has been rotated. */
+const ROTATION_CHECK_MS = 1000;
+
 /** Put a file aside that has so many bytes, in the place of the one before. Who writes to it notices. */
 export function rotate(file: string, large: number): void {
-  try {
-    if (statSync(file).size >= large) renameSync(file, `${file}.1`);
-  } catch {
-    // There is none, or it grows on.
-  }
+  enqueue(async () => {
+    if ((await stat(file)).size >= large) await rename(file, `${file}.1`);
+  });
 }
 
 /** Open from the first line on, so that a process without free descriptors can still say so. */
@@ -21,6 +24,7 @@ export class LogFile {
   private fd: number | undefined;
   /** Of the open file, once it is known. */
   private status: Stats | undefined;
+  private checkedAt = Number.NEGATIVE_INFINITY;
 
   constructor(
     private readonly path: string,
@@ -30,18 +34,22 @@ export class LogFile {
     if (process.listenerCount('SIGHUP') === 0) process.on('SIGHUP', () => {});
   }
 
-  /** Errors are dropped. */
-  append(text: string): void {
-    const fd = this.descriptor();
-    if (fd === undefined) return;
-    try {
-      writeSync(fd, text);
-    } catch {}
+  /** Of the file that has the name now; the old one as long as there is no new one. */
+  async descriptor(now: number): Promise<number | undefined> {
+    if (Math.abs(now - this.checkedAt) < ROTATION_CHECK_MS) return this.fd;
+    this.checkedAt = now;
+    if (this.fd !== undefined && (await this.isInPlace(this.fd))) return this.fd;
+    // Opening is synchronous. This call fails without an effect, but only once the file system accepts writes.
+    await rmdir(`${this.path}.none`).catch(() => {});
+    return this.reopen();
   }
 
-  /** Of the file that has the name now; the old one as long as there is no new one. */
-  descriptor(): number | undefined {
-    if (this.fd !== undefined && this.isInPlace(this.fd)) return this.fd;
+  /** The same for a process that is exiting; it may block. */
+  descriptorNow(): number | undefined {
+    return this.fd ?? this.reopen();
+  }
+
+  private reopen(): number | undefined {
     const fresh = this.open();
     if (fresh === undefined) return this.fd;
     this.shareWithDaemons();
@@ -62,10 +70,10 @@ export class LogFile {
     }
   }
 
-  private isInPlace(fd: number): boolean {
+  private async isInPlace(fd: number): Promise<boolean> {
     try {
+      const { ino, dev } = await stat(this.path);
       this.status ??= fstatSync(fd);
-      const { ino, dev } = statSync(this.path);
       return ino === this.status.ino && dev === this.status.dev;
     } catch {
       return false;

@@ -1,7 +1,7 @@
-import { writeSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { type ClusterEvent, openEvents } from './events.js';
 import { LogFile } from './log-file.js';
+import { LogOutput, STDERR } from './output.js';
 import { harmless } from './printable.js';
 import { SEVERITIES, type Syslog } from './syslog.js';
 
@@ -19,13 +19,12 @@ export interface LogEffect {
   readonly event?: ClusterEvent | undefined;
 }
 
-const STDERR = 2;
 /** What is logged so is an event in any case. */
 const PROBLEMS: ReadonlySet<LogLevel> = new Set(['crit', 'error', 'warning']);
 
 /**
  * Lines `TIME NODE NAME [PID] (main) LEVEL: TEXT` in the columns of Pacemaker's detail log, to a file or to standard error, down to and with a level.
- * Losing a log line is no reason to fail: errors of writing it are dropped.
+ * Logging never blocks or fails: a line that cannot be written is dropped.
  * @param events file of events; nowhere if absent
  */
 export function openLog(name: string, lowest: LogLevel, now: () => number, file?: string, events?: string): Log {
@@ -33,15 +32,13 @@ export function openLog(name: string, lowest: LogLevel, now: () => number, file?
   const target = file === undefined ? undefined : new LogFile(file);
   const node = process.env['METRONOME_NODE'] ?? hostname();
   const record = events === undefined ? undefined : openEvents(events, node, name, now);
+  const lineOf = (level: LogLevel, text: string): string =>
+    `${stamp(new Date(now()))} ${node} ${name.padEnd(20)}[${process.pid}] (main) \t${level}: ${loggable(text, '\n    ')}\n`;
+  const output = new LogOutput({ file: target, fallback: STDERR, now, lossLine: (text) => lineOf('warning', text) });
   return (level, text, event) => {
     if (event) record?.(event);
     else if (PROBLEMS.has(level)) record?.({ kind: 'problem', level, text });
-    if (LOG_LEVELS.indexOf(level) > depth) return;
-    const told = loggable(text, '\n    ');
-    const line = `${stamp(new Date(now()))} ${node} ${name.padEnd(20)}[${process.pid}] (main) \t${level}: ${told}\n`;
-    try {
-      writeSync(target?.descriptor() ?? STDERR, line);
-    } catch {}
+    if (LOG_LEVELS.indexOf(level) <= depth) output.append(lineOf(level, text));
   };
 }
 

@@ -87,7 +87,8 @@ export function panicIfOrphaned(env: Environment, log: Log): void {
   if (env['METRONOME_RUN'] === undefined) return;
   const launcher = process.ppid;
   const start = startOf(launcher);
-  process.once('exit', (status) => {
+  // Before the logs are flushed, which can block.
+  process.prependOnceListener('exit', (status) => {
     if (status !== PANIC || (launcher !== 1 && startOf(launcher) === start)) return;
     if (process.getuid?.() === 0 || isLab(env)) panic(env, log);
     else writeFileSync(panicRequest(process.pid), '');

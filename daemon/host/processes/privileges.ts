@@ -1,4 +1,14 @@
-import { closeSync, constants, fchmodSync, fchownSync, fstatSync, mkdirSync, openSync, readdirSync } from 'node:fs';
+import {
+  closeSync,
+  constants,
+  existsSync,
+  fchmodSync,
+  fchownSync,
+  fstatSync,
+  mkdirSync,
+  openSync,
+  readdirSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import type { Account } from '../accounts.js';
 
@@ -12,7 +22,12 @@ const { O_CREAT, O_NOFOLLOW, O_NONBLOCK, O_RDONLY } = constants;
 export function handOver(path: string, { uid, gid }: Account, mode?: number): void {
   let fd: number | undefined;
   try {
-    fd = openSync(path, O_RDONLY | O_NOFOLLOW | O_NONBLOCK | (mode === undefined ? 0 : O_CREAT), mode);
+    // On a frozen file system, O_CREAT and mkdir block even if there is nothing to create.
+    fd = openSync(
+      path,
+      O_RDONLY | O_NOFOLLOW | O_NONBLOCK | (mode === undefined || existsSync(path) ? 0 : O_CREAT),
+      mode,
+    );
     const status = fstatSync(fd);
     if (status.uid !== 0 || !(status.isDirectory() || (status.isFile() && status.nlink === 1))) return;
     fchownSync(fd, uid, gid);
@@ -27,7 +42,7 @@ export function handOver(path: string, { uid, gid }: Account, mode?: number): vo
 /** Creates a directory if necessary, and gives it to an account. The administrator may have made it a link. */
 export function handOverDirectory(path: string, account: Account, mode = 0o750): void {
   try {
-    mkdirSync(path, { recursive: true, mode });
+    if (!existsSync(path)) mkdirSync(path, { recursive: true, mode });
   } catch {
     // As above.
   }

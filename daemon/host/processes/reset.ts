@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { type Libc, loadLibc } from '../ffi/libc.js';
 import type { Log } from '../logging/log.js';
+import { flushLogs } from '../logging/output.js';
 
 /** SysRq keys, by `PCMK_panic_action`. */
 const KEYS: Readonly<Record<string, string>> = { reboot: 'b', crash: 'c', off: 'o' };
@@ -25,8 +26,11 @@ export async function prepareReset(): Promise<void> {
 export function resetHost(wanted: string, { sysrq, libc }: Kernel, log: Log): void {
   const action = wanted.replace(/^sync-/, '');
   log('error', `Panicking the system directly: ${wanted}`);
-  // Unlike SysRq's, this sync waits.
-  if (action !== wanted) libc?.sync();
+  if (action !== wanted) {
+    flushLogs();
+    // Unlike SysRq's, this sync waits.
+    libc?.sync();
+  }
   try {
     sysrq(KEYS[action] ?? 'b');
   } catch (error) {

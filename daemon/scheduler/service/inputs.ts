@@ -2,7 +2,9 @@ import { mkdir, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { int } from '../../../cib/number/int.js';
 import { bzip2To } from '../../host/fs/bzip2.js';
-import { systemFiles } from '../../host/fs/files.js';
+import { type Files, systemFiles } from '../../host/fs/files.js';
+import { withTimeouts } from '../../host/fs/timeouts.js';
+import { systemClock } from '../../host/time/clock.js';
 
 /** Why an input is kept: those that something is wrong with are kept longer. */
 export type Series = 'pe-error' | 'pe-warn' | 'pe-input';
@@ -14,6 +16,11 @@ const LIMITS: Readonly<Record<Series, readonly [option: string, otherwise: numbe
   'pe-input': ['pe-input-series-max', 4000],
 };
 
+/** A transition waits this long for the number of its input. */
+const READ_TIMEOUT_MS = 2000;
+/** Characters of inputs that may wait for the disk. Further ones are not saved. */
+const MAX_BACKLOG = 64 * 1024 * 1024;
+
 /**
  * The CIBs that were decided on, to be replayed (`crm_simulate -x`): numbered files of each series,
  * where the oldest is replaced once there are enough. `SERIES.last` has the next number.
@@ -22,13 +29,17 @@ export class SavedInputs {
   private readonly next = new Map<Series, number>();
   /** One after the other, so that a number is never that of two. */
   private saving: Promise<void> = Promise.resolve();
+  private backlog = 0;
 
-  constructor(private readonly directory: string) {}
+  constructor(
+    private readonly directory: string,
+    private readonly files: Pick<Files, 'read'> = withTimeouts(systemFiles(), systemClock, READ_TIMEOUT_MS),
+  ) {}
 
   /**
    * Save a CIB, later.
    * @param failed told if it could not be saved
-   * @returns where it will be; undefined if none of this series are kept
+   * @returns where it will be; undefined if none of this series are kept, or the disk hangs
    */
   async save(
     series: Series,
@@ -40,19 +51,29 @@ export class SavedInputs {
     const limit = Math.max(-1, int(options.get(option), otherwise));
     if (limit === 0) return undefined;
     const number = this.next.get(series) ?? (await this.read(series));
+    if (number === undefined || this.backlog > MAX_BACKLOG) {
+      failed(new Error(`the disk under ${this.directory} does not respond`));
+      return undefined;
+    }
     const following = limit > 0 && number + 1 >= limit ? 0 : number + 1;
     this.next.set(series, following);
     const path = join(this.directory, `${series}-${number}.bz2`);
-    this.saving = this.saving.then(() => this.write(series, path, text, following)).catch(failed);
+    this.backlog += text.length;
+    this.saving = this.saving
+      .then(() => this.write(series, path, text, following))
+      .catch(failed)
+      .finally(() => {
+        this.backlog -= text.length;
+      });
     return path;
   }
 
-  private async read(series: Series): Promise<number> {
+  /** @returns undefined if the disk hangs */
+  private async read(series: Series): Promise<number | undefined> {
     try {
-      return Math.max(0, int(String(await systemFiles().read(join(this.directory, `${series}.last`))), 0));
-    } catch {
-      // The first one.
-      return 0;
+      return Math.max(0, int(String(await this.files.read(join(this.directory, `${series}.last`))), 0));
+    } catch (error) {
+      return (error as NodeJS.ErrnoException).code === 'ETIMEDOUT' ? undefined : 0;
     }
   }
 

@@ -2,14 +2,16 @@ import { readdirSync, readFileSync, statSync } from 'node:fs';
 import t from 'tap';
 import { openLog } from '../../../daemon/host/logging/log.js';
 import { rotate } from '../../../daemon/host/logging/log-file.js';
+import { logsWritten } from '../../../daemon/host/logging/output.js';
 
 t.test('events, and problems that are none, are lines of JSON that only their owner reads', async (t) => {
   const folder = t.testdir();
-  const log = openLog('a-daemon', 'info', () => 0, `${folder}/log`, `${folder}/events`);
+  let now = 0;
+  const log = openLog('a-daemon', 'info', () => now, `${folder}/log`, `${folder}/events`);
   log('debug', 'not for people', { kind: 'lost', target: 'node2' });
   log('notice', 'not for programs');
   log('error', 'for both');
-  await new Promise((resolve) => setImmediate(resolve));
+  await logsWritten();
   const records = readFileSync(`${folder}/events`, 'utf8')
     .trimEnd()
     .split('\n')
@@ -23,10 +25,12 @@ t.test('events, and problems that are none, are lines of JSON that only their ow
   t.equal(statSync(`${folder}/events`).mode & 0o777, 0o600);
 
   rotate(`${folder}/events`, 10_000);
+  await logsWritten();
   t.same(readdirSync(folder), ['events', 'log'], 'it is small');
   rotate(`${folder}/events`, 10);
+  now += 1000;
   log('warning', 'to the next file');
-  await new Promise((resolve) => setImmediate(resolve));
+  await logsWritten();
   t.match(readFileSync(`${folder}/events`, 'utf8'), /^[^\n]*to the next file"\}\n$/);
   t.match(readFileSync(`${folder}/events.1`, 'utf8'), 'for both');
 });

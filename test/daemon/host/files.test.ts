@@ -55,7 +55,7 @@ t.test('nor into what a stranger has put in its way', { skip: process.getuid?.()
   for (const name of ['cib.xml', 'device', 'logs/events']) await lchown(`${folder}/${name}`, 65534, 65534);
   for (const name of ['cib.xml', 'device'])
     t.throws(() => writeDurably(`${folder}/${name}`, 'x'), { code: 'EACCES' }, name);
-  new LogFile(`${folder}/logs/events`, 0o600).append('secret');
+  writeFileSync(new LogFile(`${folder}/logs/events`, 0o600).descriptorNow() as number, 'secret');
   t.match(statSync(`${folder}/logs/events`), { uid: 0, size: 6 });
 });
 

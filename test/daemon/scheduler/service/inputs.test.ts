@@ -15,3 +15,11 @@ t.test('no link among the saved inputs is written through', NEEDS_BZIP2, async (
   t.equal(readFileSync(`${folder}/pengine/pe-input.last`, 'utf8'), '1');
   t.equal(statSync(path ?? '').mode & 0o007, 0);
 });
+
+t.test('a transition does not wait for a disk that hangs, and no input is overwritten', async (t) => {
+  const read = () => Promise.reject(Object.assign(new Error('hung'), { code: 'ETIMEDOUT' }));
+  const inputs = new SavedInputs('/pengine', { read });
+  const failures: string[] = [];
+  t.equal(await inputs.save('pe-input', '<cib/>', new Map(), ({ message }) => failures.push(message)), undefined);
+  t.same(failures, ['the disk under /pengine does not respond']);
+});

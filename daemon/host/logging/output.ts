@@ -1,0 +1,103 @@
+/**
+ * Log text on its way out of the process. A disk or a pipe can block a write for any time, so a thread of the runtime
+ * does the writing. All outputs share one, which leaves the runtime's few others to the daemon.
+ */
+import { write, writeSync } from 'node:fs';
+import type { LogFile } from './log-file.js';
+
+/** Characters that may wait for one output. Further lines are dropped. */
+const MAX_BACKLOG = 8 * 1024 * 1024;
+/** An exiting process does not try an output that has been busy for this long. */
+const STALL_MS = 1000;
+/** An exiting process gives a write under way this long, since its end can no longer be observed. */
+const EXIT_GRACE_MS = 20;
+
+export const STDERR = 2;
+
+export interface OutputOptions {
+  readonly file?: LogFile | undefined;
+  /** The descriptor to use while there is no file. Lines are discarded without one. */
+  readonly fallback?: number;
+  now(): number;
+  /** The line that stands for dropped ones. */
+  lossLine(text: string): string;
+}
+
+const outputs = new Set<LogOutput>();
+let queue: Promise<void> = Promise.resolve();
+
+/** Run a task on the logs' disk after all earlier ones. Its errors are dropped. */
+export function enqueue(task: () => Promise<void>): void {
+  queue = queue.then(task).catch(() => {});
+}
+
+/** Settles when everything that has been logged is written. */
+export const logsWritten = (): Promise<void> => queue;
+
+/** For a process that is about to end. It blocks if the disk hangs and has not been seen to. */
+export function flushLogs(): void {
+  if ([...outputs].some((output) => output.isStalled)) return;
+  for (const output of outputs) output.flush();
+}
+
+const endOfTurn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+
+const writeSome = (fd: number, data: Buffer): Promise<number> =>
+  new Promise((resolve, reject) => write(fd, data, (error, count) => (error ? reject(error) : resolve(count))));
+
+export class LogOutput {
+  private backlog = '';
+  private dropped = 0;
+  private busySince: number | undefined;
+
+  constructor(private readonly options: OutputOptions) {
+    if (outputs.size === 0) process.once('exit', flushLogs);
+    outputs.add(this);
+  }
+
+  get isStalled(): boolean {
+    return this.busySince !== undefined && this.options.now() - this.busySince > STALL_MS;
+  }
+
+  /** Never blocks or fails. The lines of one turn of the event loop are written together. */
+  append(line: string): void {
+    if (this.backlog === '') enqueue(() => this.write());
+    if (this.backlog.length < MAX_BACKLOG) this.backlog += line;
+    else this.dropped++;
+  }
+
+  flush(): void {
+    if (this.busySince !== undefined) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, EXIT_GRACE_MS);
+    if (this.backlog === '') return;
+    const fd = this.options.file?.descriptorNow() ?? this.options.fallback;
+    const data = this.take();
+    try {
+      if (fd !== undefined) writeSync(fd, data);
+    } catch {
+      // Losing a line is no reason to fail.
+    }
+  }
+
+  private async write(): Promise<void> {
+    const { file, fallback, now } = this.options;
+    await endOfTurn();
+    this.busySince = now();
+    try {
+      const fd = (await file?.descriptor(this.busySince)) ?? fallback;
+      let data = this.take();
+      while (fd !== undefined && data.length > 0) data = data.subarray(await writeSome(fd, data));
+    } finally {
+      this.busySince = undefined;
+    }
+  }
+
+  private take(): Buffer {
+    const { backlog, dropped } = this;
+    this.backlog = '';
+    this.dropped = 0;
+    if (dropped === 0) return Buffer.from(backlog);
+    return Buffer.from(
+      backlog + this.options.lossLine(`Dropped ${dropped} lines: the log could not be written in time`),
+    );
+  }
+}
