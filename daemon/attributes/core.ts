@@ -20,6 +20,7 @@ import type { ChangeMessage, Contribution, Message } from './messages.js';
 import { KnownNodes } from './nodes.js';
 import { Quota } from './quota.js';
 import { changeEvent, changeText, refusal, refusedUpdate } from './texts.js';
+import { PROBE_TICKET, WriterWatch } from './writer-watch.js';
 import { type Write, Writes } from './writes.js';
 
 /** A request of a client; its ticket is the number that its answer goes by. */
@@ -51,7 +52,7 @@ export type AttributesEvent =
 
 export type AttributesEffect =
   | { readonly kind: 'send'; readonly message: Message }
-  | { readonly kind: 'reply'; readonly ticket: number; readonly error?: string | undefined }
+  | { readonly kind: 'reply'; readonly ticket: number; readonly error?: string | undefined; readonly isTimeout?: true }
   | { readonly kind: 'write'; readonly write: Write }
   | LogEffect;
 
@@ -68,12 +69,15 @@ export interface AttributesSettings {
 
 /** Beyond this many, unset attributes are forgotten, with their dampening and set. */
 const MAX_UNSET = 100;
+/** How long a client that waits for the whole cluster waits for its peers. */
+const CONFIRMATION_TIMEOUT_MS = 15_000;
 
 interface Waiting {
   readonly until: SyncPoint;
   readonly client: string;
   /** Who has not confirmed yet. */
   missing: Set<MemberKey>;
+  deadline?: number;
 }
 
 /**
@@ -97,6 +101,9 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
   private readonly self: MemberKey;
   private readonly gathering: Gathering;
   private readonly writes: Writes;
+  private readonly watch = new WriterWatch();
+  /** Members whose probe waits for the write under way. */
+  private readonly probers = new Set<MemberKey>();
   private hasTakenPart = false;
   /** Changes that came while members gather. */
   private held: { readonly message: ChangeMessage; readonly from: GroupMember }[] = [];
@@ -125,7 +132,9 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
   }
 
   get deadline(): number | undefined {
-    return earliest(this.gathering.deadline, this.writer === this.self ? this.writes.deadline : undefined);
+    const [oldest] = this.waiting.values();
+    const { deadline } = this.writer === this.self ? this.writes : this.watch;
+    return earliest(this.gathering.deadline, deadline, oldest?.deadline);
   }
 
   /** Values of an attribute, by node; of all nodes if none is named. Undefined if there is no such attribute. */
@@ -149,10 +158,7 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
   private take(event: AttributesEvent | Tick, now: number): void {
     switch (event.kind) {
       case 'tick':
-        if (this.gathering.deadline !== undefined && this.gathering.deadline <= now) {
-          this.gathering.calm();
-          this.send({ kind: 'go-on', members: this.gathering.key });
-        }
+        this.tick(now);
         return;
       case 'request':
         this.ask(event);
@@ -181,6 +187,37 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
         this.writeAll(now);
         break;
     }
+  }
+
+  private tick(now: number): void {
+    if (this.gathering.deadline !== undefined && this.gathering.deadline <= now) {
+      this.gathering.calm();
+      this.send({ kind: 'go-on', members: this.gathering.key });
+    }
+    if (this.writer !== this.self) this.watchWriter(now);
+    for (const [ticket, { deadline, missing }] of this.waiting) {
+      if (deadline === undefined || deadline > now) continue;
+      this.waiting.delete(ticket);
+      const error = `Timed out waiting for confirmation from ${[...missing].map((key) => this.nameOf(key)).join(', ')}`;
+      this.log('warning', error);
+      this.effects.push({ kind: 'reply', ticket, error, isTimeout: true });
+    }
+  }
+
+  private watchWriter(now: number): void {
+    const due = this.watch.tick(now);
+    // Probes are held back meanwhile. The watch restarts afterwards.
+    if (this.gathering.isUnderWay || this.writer === undefined) return;
+    if (due === 'probe') this.send({ kind: 'update', updates: [], ticket: PROBE_TICKET, confirm: true });
+    if (due !== 'replace') return;
+    this.log('warning', `Attribute writer ${this.nameOf(this.writer)} does not respond; taking over`);
+    this.send({ kind: 'refresh', replaces: this.writer });
+  }
+
+  private confirmProbes(): void {
+    if (this.writes.isUnderWay) return;
+    for (const to of this.probers) this.send({ kind: 'confirmed', to, ticket: PROBE_TICKET });
+    this.probers.clear();
   }
 
   private ask({ ticket, client, isPrivileged, request }: ClientRequest): void {
@@ -237,6 +274,7 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
       this.appoint(this.gathering.alike[0], now);
     }
     if (speaks) this.contribute();
+    this.watch.restart(now);
     this.declareLost();
   }
 
@@ -270,8 +308,9 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
         if (this.gathering.goOn(message.members, now)) this.contribute();
         break;
       case 'confirmed':
-        if (message.to === this.self && this.waiting.get(message.ticket)?.missing.delete(memberKey(from)))
-          this.checkConfirmed(message.ticket);
+        if (message.to !== this.self) return;
+        if (message.ticket === PROBE_TICKET && memberKey(from) === this.writer) this.watch.confirmed();
+        if (this.waiting.get(message.ticket)?.missing.delete(memberKey(from))) this.checkConfirmed(message.ticket);
         return;
       default:
         if (this.gathering.isUnderWay) this.held.push({ message, from });
@@ -285,6 +324,7 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
     if (!told) return;
     this.hasTakenPart = true;
     this.adopt(told, now);
+    this.watch.restart(now);
     this.release(now);
     this.declareLost();
   }
@@ -315,6 +355,7 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
     const was = `(was ${this.nameOf(this.writer) ?? 'unset'})`;
     this.writer = key;
     this.writes.clear();
+    this.watch.restart(now);
     if (key === this.self) {
       this.log('notice', `Recorded local node as attribute writer ${was}`);
       this.writeAll(now);
@@ -323,6 +364,7 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
 
   private written(error: string | undefined, now: number): void {
     const erased = this.writes.done(error, this.table, now);
+    this.confirmProbes();
     if (erased.length > 0) this.send({ kind: 'erased', nodes: erased });
     // Another member has become the writer meanwhile, or is about to: this write may have undone one of its own.
     if (this.writer !== this.self || this.gathering.isUnderWay) this.send({ kind: 'refresh' });
@@ -355,6 +397,12 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
 
   private change(message: ChangeMessage, from: GroupMember, now: number): void {
     this.changes++;
+    if (message.kind === 'update' && message.ticket === PROBE_TICKET) {
+      if (this.writer === this.self) this.probers.add(memberKey(from));
+      this.confirmProbes();
+      return;
+    }
+    this.watch.expectWrite(now);
     switch (message.kind) {
       case 'update':
         for (const update of message.updates) {
@@ -375,6 +423,10 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
         this.forget(this.nodes.nameOf(message.node) ?? '', 'loss');
         break;
       case 'refresh':
+        if (message.replaces !== undefined && message.replaces === this.writer) {
+          this.appoint(from, now);
+          this.declareLost();
+        }
         this.log('info', 'Updating all attributes');
         this.writeAll(now);
         break;
@@ -382,7 +434,7 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
         for (const node of message.nodes) this.stale.delete(node);
         if (message.writtenUpTo === this.changes - 1) this.forgetUnset();
     }
-    if ('ticket' in message && message.ticket !== undefined) this.done(message.ticket, from, message.confirm);
+    if ('ticket' in message && message.ticket !== undefined) this.done(message.ticket, from, message.confirm, now);
   }
 
   private note(changes: readonly AttributeChange[], from: GroupMember, now: number): void {
@@ -414,13 +466,14 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
   idOf = (name: string): string | undefined => this.nodes.resolve(name)?.id;
 
   /** A request's change is made here: say so to who waits for it. */
-  private done(ticket: number, from: GroupMember, confirm: boolean | undefined): void {
+  private done(ticket: number, from: GroupMember, confirm: boolean | undefined, now: number): void {
     const own = memberKey(from) === this.self;
     if (confirm && !own) this.send({ kind: 'confirmed', to: memberKey(from), ticket });
     const waiting = own ? this.waiting.get(ticket) : undefined;
     if (!waiting) return;
     if (waiting.until === 'cluster') waiting.missing = new Set(this.members.map(memberKey));
     waiting.missing.delete(this.self);
+    waiting.deadline = now + CONFIRMATION_TIMEOUT_MS;
     this.checkConfirmed(ticket);
   }
 
@@ -432,10 +485,10 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
     this.effects.push({ kind: 'reply', ticket });
   }
 
-  /** Nodes whose manager is gone and that are gone themselves have no attributes; one of us says it, in order. */
+  /** Nodes whose manager is gone and that are gone themselves have no attributes; the first member and the writer say it. */
   private declareLost(): void {
-    const [speaker] = this.members;
-    if (this.gathering.isUnderWay || !speaker || memberKey(speaker) !== this.self) return;
+    const [first] = this.members;
+    if (this.gathering.isUnderWay || !first || (memberKey(first) !== this.self && this.writer !== this.self)) return;
     for (const node of this.departed) if (!this.present.has(node)) this.send({ kind: 'lost', node });
   }
 

@@ -87,7 +87,7 @@ export class AttributesDriver implements Service {
         const ticket = this.tickets.get(effect.ticket);
         this.tickets.delete(effect.ticket);
         if (effect.error === undefined) ticket?.done();
-        else ticket?.failed(new CibError('EINVAL', effect.error));
+        else ticket?.failed(new CibError(effect.isTimeout ? 'ETIME' : 'EINVAL', effect.error));
         break;
       }
       case 'write':

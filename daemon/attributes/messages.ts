@@ -21,8 +21,8 @@ export type ChangeMessage =
       readonly purge?: boolean;
     } & Awaited)
   | { readonly kind: 'lost'; readonly node: number }
-  /** The writer writes everything again. */
-  | { readonly kind: 'refresh' }
+  /** The writer writes everything again. The sender becomes the writer if that is still the one that it `replaces`. */
+  | { readonly kind: 'refresh'; readonly replaces?: MemberKey | undefined }
   /** The writer has taken all transient attributes of these nodes out of the CIB. */
   | {
       readonly kind: 'erased';

@@ -41,7 +41,7 @@ export const ATTRIBUTES_PROTOCOL: GroupProtocol<Message> = {
       },
       'forget-node': { ...AWAITED, node: 'string', source: 'string', purge: maybe('boolean') },
       lost: { node: 'number' },
-      refresh: {},
+      refresh: { replaces: maybe('string') },
       erased: { nodes: ['string'], writtenUpTo: maybe('number') },
       contribution: {
         members: 'string',

@@ -81,6 +81,10 @@ export class Writes {
     this.retryAt = undefined;
   }
 
+  get isUnderWay(): boolean {
+    return this.underWay !== undefined;
+  }
+
   get deadline(): number | undefined {
     if (this.underWay) return undefined;
     const times = [...this.due.values(), ...(this.erased.size > 0 ? [0] : [])];

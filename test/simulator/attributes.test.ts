@@ -1,4 +1,5 @@
 import t from 'tap';
+import type { Member } from '../../daemon/clients/membership/membership.js';
 import { AttributesTwin, StatusTwin } from './attributes.js';
 import { Host } from './host.js';
 import { MembershipTwin } from './membership.js';
@@ -24,6 +25,8 @@ class Story {
   >();
   private readonly membership: MembershipTwin;
   private readonly hosts = new Map<number, Host>();
+  /** Nodes whose CIB manager hangs. */
+  readonly withHungCib = new Set<number>();
   private pid = 100;
 
   constructor(seed: number) {
@@ -48,12 +51,13 @@ class Story {
   }
 
   async startManager(id: number, isRespawned: boolean): Promise<void> {
-    const host = this.hosts.get(id);
-    if (!host || this.managers.has(id)) return;
+    if (!this.hosts.has(id) || this.managers.has(id)) return;
+    const host = new Host(this.timeline);
     const pid = ++this.pid;
-    const membership = this.membership.connect(id, pid);
+    const membership = this.membership.connect(id, pid, host);
     const write = async (change: Parameters<StatusTwin['write']>[0]) => {
       await new Promise<void>((resolve) => this.timeline.after(this.random.between(0, 20), resolve));
+      if (this.withHungCib.has(id)) await new Promise(() => {});
       if (!membership.view.quorate || this.random.chance(0.1)) throw new Error('no quorum');
       this.status.write(change);
     };
@@ -70,6 +74,7 @@ class Story {
 
   crash(id: number): void {
     this.managers.get(id)?.twin.stop();
+    this.managers.get(id)?.host.crash();
     this.managers.delete(id);
     this.hosts.get(id)?.crash();
     if (this.hosts.delete(id)) this.membership.stop(id);
@@ -161,4 +166,33 @@ t.test('deleted attributes are forgotten, but only once they are out of the CIB'
   t.same(story.status.lines, ['state[node2]=kept']);
   for (const { twin } of story.managers.values())
     t.ok(names.filter((name) => twin['driver']['manager'].query(name)).length <= 100);
+});
+
+for (const hung of ['attribute manager', 'CIB manager'])
+  t.test(`values reach the CIB although the ${hung} of any one node hangs`, async (t) => {
+    for (const { id } of NODES) {
+      const story = new Story(id);
+      await story.settle();
+      const [other, lost] = NODES.filter((node) => node.id !== id) as [Member, Member];
+      story.managers.get(lost.id)?.twin.set('state', 'stale');
+      await story.timeline.play(20_000);
+      if (hung === 'CIB manager') story.withHungCib.add(id);
+      else story.managers.get(id)?.host.freeze();
+      story.managers.get(other.id)?.twin.set('score', '5');
+      story.crash(lost.id);
+      await story.timeline.play(25_000);
+      t.same(story.status.lines, [`score[${other.name}]=5`], `node${id}`);
+    }
+  });
+
+t.test('a client that waits for the whole cluster is told which node does not confirm', async (t) => {
+  const story = new Story(1);
+  await story.settle();
+  story.managers.get(3)?.host.freeze();
+  const answer = story.managers
+    .get(2)
+    ?.twin.setEverywhere('score', '5')
+    .catch((error: Error) => error);
+  await story.timeline.play(16_000);
+  t.match(await answer, { code: 'ETIME', message: 'Timed out waiting for confirmation from node3' });
 });

@@ -62,6 +62,11 @@ export class AttributesTwin {
     void this.driver.ask({ kind: 'update', updates: [update], wait: 'no' }, 'simulator');
   }
 
+  /** Settles when all managers have confirmed the value. */
+  async setEverywhere(name: string, value: string): Promise<void> {
+    await this.driver.ask({ kind: 'update', updates: [{ name, value }], wait: 'cluster' }, 'simulator');
+  }
+
   values(names: readonly string[]): string[] {
     return names
       .flatMap((name) => {
