@@ -4,6 +4,7 @@ import { basename } from 'node:path';
  * The one executable: the name it is called by chooses the command, as in busybox.
  * `metronome NAME ARG…` does the same under any name.
  */
+import { onUnstoredChange } from './daemon/clients/cib/unstored.js';
 import { writeAll } from './daemon/host/stdio.js';
 
 /** `exe`: `crm cluster upgrade` asks /proc/PID/exe which build a daemon runs. */
@@ -41,6 +42,8 @@ const NO_REMOTE_CIB =
 /** The exit status of Pacemaker's tools when they cannot reach the remote CIB. */
 const NOT_CONNECTED = 102;
 
+const ATTRIBUTE_TOOLS = new Set(['crm_attribute', 'crm_master']);
+
 async function main(): Promise<number> {
   // A compiled executable reports its own path in argv[1]; what the user called it by is argv0.
   let [name, args] = [basename(process.env['METRONOME_ARGV0'] ?? process.argv0), process.argv.slice(2)];
@@ -68,6 +71,18 @@ async function main(): Promise<number> {
     writeAll(2, `${name}: ${NO_REMOTE_CIB}\n`);
     return name === 'crm' || name === 'pcs' ? 1 : NOT_CONNECTED;
   }
+  let isUnstored = false;
+  onUnstoredChange((message) => {
+    writeAll(2, `${name}: ${message}\n`);
+    isUnstored = true;
+  });
+  const status = await runCommand(name, args);
+  // An agent would fail its action over an attribute that has taken effect.
+  const isOfAgent = ATTRIBUTE_TOOLS.has(name) && process.env['OCF_RESOURCE_INSTANCE'] !== undefined;
+  return status === 0 && isUnstored && !isOfAgent ? 1 : status;
+}
+
+async function runCommand(name: string, args: string[]): Promise<number> {
   if (name === 'crm') {
     const { runShell } = await import('./shell/main.js');
     return runShell(args);

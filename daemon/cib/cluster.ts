@@ -1,7 +1,7 @@
 import { CibError } from '../../cib/result/error.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import { RequestReader, writeRequest } from '../clients/cib/protocol.js';
-import type { GroupMember, Membership, MembershipView } from '../clients/membership/membership.js';
+import type { GroupMember, MemberKey, Membership, MembershipView } from '../clients/membership/membership.js';
 import { type Agreement, MessageGroup } from '../clients/membership/messages.js';
 import type { Log } from '../host/logging/log.js';
 import {
@@ -12,11 +12,12 @@ import {
   type OpenOrdering,
   type Ordered,
   type Ordering,
+  type Peers,
 } from './ordering.js';
 import type { ReplicationEffect, ReplicationEvent } from './replication/events.js';
 import type { Presence, ReplicaDocument } from './replication/message.js';
 import { Replication } from './replication/replication.js';
-import { CIB_PROTOCOL, type Update } from './wire.js';
+import { CIB_PROTOCOL, TIMEOUTS_GROUP, type Update } from './wire.js';
 
 /**
  * The order of a cluster: changes go to all CIB daemons through the group, and are performed where
@@ -74,6 +75,23 @@ class ClusterOrdering implements Ordering {
     return this.group.version;
   }
 
+  get refusesChanges(): boolean {
+    return this.replication.refusesChanges;
+  }
+
+  get peers(): Peers | undefined {
+    const { membership, replication } = this;
+    if (!replication.isSynchronised) return undefined;
+    const present = membership.view.members.map(({ name }) => name);
+    const silent = this.namesOf(replication.excludedMembers).filter((name) => present.includes(name));
+    return { self: membership.self.name, present, silent };
+  }
+
+  private namesOf(members: readonly MemberKey[]): string[] {
+    const nameOf = (node: number) => this.membership.view.members.find(({ id }) => id === node)?.name ?? `${node}`;
+    return members.map((member) => nameOf(Number.parseInt(member, 10)));
+  }
+
   tick(): void {
     if (this.isCountDue) void this.countNodes();
     this.step({ kind: 'tick' });
@@ -106,13 +124,18 @@ class ClusterOrdering implements Ordering {
 
   private join(): void {
     const { membership } = this;
+    // First, so that no peer sees this daemon in the other group alone.
+    const announcing = membership.join(TIMEOUTS_GROUP, {
+      changed: (members) => this.step({ kind: 'capable', members }),
+      received() {},
+    });
     // The group may tell of this node's joining before the promise does.
     const joining: Promise<void> = this.group.join(membership, this.log, {
       changed: (members, joined) => void joining.then(() => this.step({ kind: 'changed', members, joined })),
       received: (message, from) => void joining.then(() => this.step({ kind: 'received', message, from })),
       agreed: this.agreed,
     });
-    joining.catch((error: Error) => {
+    Promise.all([announcing, joining]).catch((error: Error) => {
       this.log('error', `Could not join the CIB process group: ${error.message}`);
       this.lost();
     });
@@ -139,6 +162,14 @@ class ClusterOrdering implements Ordering {
       case 'diverged':
         this.log('error', `The CIB differs between nodes after change ${effect.sequence}; resynchronising`);
         return;
+      case 'timed-out': {
+        const remedy = effect.canExclude
+          ? 'continuing without it'
+          : 'still waiting, since a node runs an older release';
+        for (const name of this.namesOf(effect.members))
+          this.log('warning', `The CIB manager on ${name} does not respond; ${remedy}`);
+        return;
+      }
       case 'perform':
         this.tell({ kind: 'entry', entry: this.entryOf(effect) });
         return;
@@ -156,10 +187,10 @@ class ClusterOrdering implements Ordering {
     }
   }
 
-  private entryOf({ update, from, sequence, quorate, established }: Performance): Entry {
+  private entryOf({ update, from, sequence, quorate, established, isProvisional }: Performance): Entry {
     const isOwn = from.node === this.self.node && from.pid === this.self.pid;
     const job = (isOwn && this.takeOwn(update)) || readUpdate(update, this.log);
-    return { kind: 'request', job, sequence, quorate, established };
+    return { kind: 'request', job, sequence, quorate, established, isProvisional };
   }
 
   private takeOwn({ number }: Update): Job | undefined {

@@ -2,26 +2,26 @@ import { isPrivileged } from '../../cib/operations/request.js';
 import { isChange } from '../../cib/operations/table.js';
 import { CibError } from '../../cib/result/error.js';
 import { invariant } from '../host/invariant.js';
-import type { Effect, Event, Performed, Settings } from './effects.js';
+import { Acknowledgements, doubtfulReplyTo, replyTo, unstoredReplyTo } from './acknowledgements.js';
+import type { CommittedUpdate, Effect, Event, Performed, Settings } from './effects.js';
 import { type Entry, type Job, NOBODY } from './ordering.js';
 import { overlapNotes, type PendingConfirmation } from './pending-confirmation.js';
 import { failureOf, isOutdated } from './rollback.js';
 import { RECORD, termPayload } from './store/record.js';
 
-/** What was performed, and waits until the changes up to `sequence` are committed. */
+/** What a daemon that is alone has performed, and shows once the changes up to `sequence` are on disk. */
 interface Waiting {
   readonly sequence: number;
-  /** It waits for nothing but what waits before it. */
-  readonly free: boolean;
-  /** Others may undo it: who asked is told so. */
-  readonly isDoubtful?: boolean;
   readonly job: Job;
   readonly result: Exclude<Performed, { kind: 'early' }>;
 }
 
+type Performing = Extract<Entry, { kind: 'request' | 'install' }>;
+
 const SLOT_RESERVATION_MS = 60_000;
 
-const DOUBTFUL = 'the change was applied but may be rolled back: too few nodes have stored it';
+/** If the leader has not rolled a change back this long after its deadline, any node does. */
+const LEADER_TIMEOUT_MS = 10_000;
 
 /** Who asks for the cluster's document to be taken over. */
 const INSTALLATION: Job = { client: NOBODY, id: 0, request: { operation: 'sync' }, now: 0, isTakeover: true };
@@ -33,14 +33,14 @@ const INSTALLATION: Job = { client: NOBODY, id: 0, request: { operation: 'sync' 
  *
  * One entry at a time is performed on the document in memory. A change is then appended to the
  * journal, and acknowledged when it is committed: when the journal is on disk here or, in a cluster,
- * on enough nodes. Nobody is shown what is not: the answer to a query, too, waits for the changes it
- * has seen.
+ * on enough nodes. A daemon that is alone undoes what its disk refuses, so it shows no change before
+ * that. A replica undoes nothing and shows each change at once, so that no disk can hold up the cluster.
  */
 export class Core {
   /** Delivered, not performed yet; consumed from `next` on. */
   private queue: Entry[] = [];
   private next = 0;
-  private performing: Extract<Entry, { kind: 'request' | 'install' }> | undefined;
+  private performing: Performing | undefined;
   private waiting: Waiting[] = [];
   private readonly subscribers = new Set<number>();
   /** Why changes are refused. */
@@ -49,18 +49,17 @@ export class Core {
   private failing = false;
   private appended: number;
   private durable: number;
-  private committed: number;
+  private readonly acknowledgements: Acknowledgements;
+  /** The last change whose reply needed the disks. */
+  private lastHeld = 0;
+  /** Why a replica's journal is not complete. */
+  private failure: string | undefined;
   /**
    * Whether the journal holds all changes. In a cluster it may miss some that others have: it is
    * written again from a checkpoint on, and counts when that is on disk.
    */
   private journal: 'complete' | 'interrupted' | 'resumed' = 'complete';
   private checkpointing = false;
-  /**
-   * A ticket change takes effect at once, like all status. Its reply waits for a majority, because booth grants a
-   * ticket to another site as soon as the revocation is acknowledged.
-   */
-  private ticketReplies: Waiting[] = [];
   /** What the checkpoint that is being taken holds. */
   private saving = 0;
   private unsavedBytes = 0;
@@ -80,7 +79,7 @@ export class Core {
   ) {
     this.appended = sequence;
     this.durable = sequence;
-    this.committed = sequence;
+    this.acknowledgements = new Acknowledgements(sequence);
   }
 
   step(event: Event): Effect[] {
@@ -90,7 +89,7 @@ export class Core {
         this.queue.push(event.entry);
         break;
       case 'committed':
-        this.committed = Math.max(this.committed, event.sequence);
+        effects.push(...this.acknowledgements.commit(event.sequence));
         this.settle(effects);
         break;
       case 'doubtful':
@@ -119,7 +118,7 @@ export class Core {
         break;
       case 'writable':
         this.broken = undefined;
-        log(effects, 'notice', 'Journal is writable again; accepting changes');
+        if (!this.settings.replicated) log(effects, 'notice', 'Journal is writable again; accepting changes');
         this.resumeJournal(effects);
         break;
       case 'checkpointed':
@@ -140,7 +139,13 @@ export class Core {
 
   /** Is anything under way? */
   get idle(): boolean {
-    return !this.performing && this.next === this.queue.length && this.waiting.length === 0 && !this.checkpointing;
+    const isAnswering = this.waiting.length > 0 || !this.acknowledgements.isEmpty;
+    return !this.performing && this.next === this.queue.length && !isAnswering && !this.checkpointing;
+  }
+
+  /** Why this replica cannot store the CIB; undefined if it can. */
+  get storageFailure(): string | undefined {
+    return this.failure;
   }
 
   /** Perform the next entries, unless one is being performed. */
@@ -233,24 +238,20 @@ export class Core {
     const { replicated = false } = this.settings;
     const sequence = entry.sequence ?? this.appended;
     const change = result.kind === 'ok' ? result.change : undefined;
-    if (!change) {
-      this.waiting.push({ sequence: this.appended, free: replicated, job, result });
-    } else if (this.failing) {
+    if (change && this.failing) {
       effects.push({ kind: 'undo', change });
       this.refuse(job, effects);
     } else {
-      this.appended = sequence;
-      this.unsavedBytes += change.payload.length;
-      if (change.configuration) this.unsavedSince ??= now;
-      const free = replicated && !change.configuration;
-      const isDoubtful = entry.kind === 'request' && entry.isDoubtful === true;
-      if (free && change.changesTickets && result.kind === 'ok') {
-        this.ticketReplies.push({ sequence, free: false, isDoubtful, job, result: { ...result, change: undefined } });
-        this.waiting.push({ sequence, free, job: { ...job, client: NOBODY }, result });
-      } else this.waiting.push({ sequence, free, isDoubtful: isDoubtful && !free, job, result });
-      this.watch(job, sequence, result, effects);
-      const kind = free && change.isRoutine ? 'defer' : 'append';
-      if (this.journal !== 'interrupted') effects.push({ kind, sequence, payload: change.payload });
+      if (change) {
+        this.appended = sequence;
+        this.unsavedBytes += change.payload.length;
+        if (change.configuration) this.unsavedSince ??= now;
+        this.watch(job, sequence, result, effects);
+        const kind = replicated && !change.configuration && change.isRoutine ? 'defer' : 'append';
+        if (this.journal !== 'interrupted') effects.push({ kind, sequence, payload: change.payload });
+      }
+      if (replicated) this.publish(entry, job, result, effects);
+      else this.waiting.push({ sequence: this.appended, job, result });
     }
     // The slot must become free at the same place in the order on all nodes, and commits have no such place.
     if (job.rollback && replicated) this.reverted(job, result, effects);
@@ -267,19 +268,31 @@ export class Core {
 
   /** Answer, in order, what waits for nothing any more. */
   private settle(effects: Effect[]): void {
-    this.waiting = this.releaseDue(this.waiting, effects);
-    this.ticketReplies = this.releaseDue(this.ticketReplies, effects);
+    const blocked = this.waiting.findIndex(({ sequence }) => !this.acknowledgements.isCommitted(sequence));
+    for (const { job, result } of this.waiting.splice(0, blocked < 0 ? this.waiting.length : blocked)) {
+      if (job.rollback) this.reverted(job, result, effects);
+      else if (result.kind === 'error') fail(job, result.error, effects);
+      else effects.push(replyTo(job, result));
+      this.notify(job, result, effects);
+    }
   }
 
-  /** @returns what still waits */
-  private releaseDue(waiting: Waiting[], effects: Effect[]): Waiting[] {
-    let count = 0;
-    for (; count < waiting.length; count++) {
-      const item = waiting[count] as Waiting;
-      if (!item.free && !item.isDoubtful && item.sequence > this.committed) break;
-      this.release(item, effects);
+  /**
+   * The reply to a change of the configuration waits for the disks. So does that to a change of a ticket, because booth
+   * grants it to another site as soon as the revocation is acknowledged.
+   */
+  private publish(entry: Performing, job: Job, result: Waiting['result'], effects: Effect[]): void {
+    const { isDoubtful = false, isProvisional = false } = entry.kind === 'request' ? entry : {};
+    const change = result.kind === 'ok' ? result.change : undefined;
+    if (change?.configuration || change?.changesTickets) this.lastHeld = this.appended;
+    if (job.client !== NOBODY) {
+      if (result.kind === 'error') fail(job, result.error, effects);
+      else if (!needsDisks(job, change)) effects.push(replyTo(job, result));
+      else if (isDoubtful) effects.push(doubtfulReplyTo(job));
+      else if (isProvisional && change?.configuration) effects.push(unstoredReplyTo(job, result));
+      else effects.push(...this.acknowledgements.hold(this.lastHeld, job, result));
     }
-    return count === 0 ? waiting : waiting.slice(count);
+    this.notify(job, result, effects);
   }
 
   /**
@@ -287,27 +300,17 @@ export class Core {
    * also true of what has its place in the order, but is still to be performed.
    */
   private doubt(sequence: number, effects: Effect[]): void {
-    const isDoubtful = (number: number) => number > this.committed && number <= sequence;
+    const isDoubtful = (number: number) => !this.acknowledgements.isCommitted(number) && number <= sequence;
     const mark = <Kind extends Entry>(entry: Kind): Kind =>
       entry.kind === 'request' && isDoubtful(entry.sequence ?? 0) ? { ...entry, isDoubtful: true } : entry;
-    const markReply = (item: Waiting) =>
-      item.free || !isDoubtful(item.sequence) ? item : { ...item, isDoubtful: true };
-    this.waiting = this.waiting.map(markReply);
-    this.ticketReplies = this.ticketReplies.map(markReply);
     if (this.performing) this.performing = mark(this.performing);
     this.queue = this.queue.slice(this.next).map(mark);
     this.next = 0;
-    this.settle(effects);
+    effects.push(...this.acknowledgements.doubt(sequence));
   }
 
-  /** Who asked hears what became of it; subscribers hear of each change that this document has, whoever made it. */
-  private release({ job, result, isDoubtful }: Waiting, effects: Effect[]): void {
-    const { client, id } = job;
-    if (job.rollback) {
-      if (!this.settings.replicated) this.reverted(job, result, effects);
-    } else if (result.kind === 'error') fail(job, result.error, effects);
-    else if (isDoubtful) fail(job, new CibError('no_quorum', DOUBTFUL), effects);
-    else effects.push({ kind: 'reply', client, id, version: result.version, output: result.output });
+  /** Subscribers hear of each change that this document has, whoever made it. */
+  private notify(job: Job, result: Waiting['result'], effects: Effect[]): void {
     const change = result.kind === 'ok' ? result.change : undefined;
     if (change && this.subscribers.size > 0) {
       effects.push({ kind: 'notify', clients: [...this.subscribers], change, job });
@@ -381,7 +384,9 @@ export class Core {
     this.broken = new CibError(error.code, `the CIB is read-only: ${error.message}`);
     if (this.settings.replicated) {
       this.journal = 'interrupted';
-      log(effects, 'error', `cannot write the journal (${error.message}): changes are stored on peer nodes only`);
+      if (this.failure === undefined)
+        log(effects, 'error', `cannot write the journal (${error.message}): changes are stored on peer nodes only`);
+      this.failure ??= error.message;
       return;
     }
     log(effects, 'error', `cannot write the journal (${error.message}): changes are refused until it can be written`);
@@ -407,25 +412,30 @@ export class Core {
   private resumeJournal(effects: Effect[]): void {
     if (this.journal !== 'interrupted' || this.broken || this.checkpointing || this.performing) return;
     this.journal = 'resumed';
+    // The file may hold a change that has been confirmed since.
+    effects.push({ kind: 'pending', pending: this.pending });
     this.checkpoint(effects);
   }
 
   private checkpointed(ok: boolean, now: number, effects: Effect[]): void {
     this.checkpointing = false;
     if (!ok) this.unsavedSince ??= now;
-    if (this.journal === 'resumed') {
-      this.journal = ok ? 'complete' : 'interrupted';
-      if (ok) effects.push({ kind: 'stored', sequence: Math.max(this.saving, this.durable) });
-    }
+    if (this.journal !== 'resumed') return;
+    this.journal = ok ? 'complete' : 'interrupted';
+    if (!ok) return;
+    this.failure = undefined;
+    log(effects, 'notice', 'Journal is writable again');
+    effects.push({ kind: 'stored', sequence: Math.max(this.saving, this.durable) });
   }
 
   private tick(now: number, leads: boolean, effects: Effect[]): void {
     if (this.broken && !this.failing)
       effects.push({ kind: 'probe', after: this.settings.replicated ? this.appended : this.durable });
     this.resumeJournal(effects);
+    if (this.settings.replicated) effects.push(...this.acknowledgements.tick(this.appended));
     // While a request is being performed, the document may hold edits that validation will refuse.
-    const canRevert = leads && !this.performing && (!this.broken || this.settings.replicated);
-    if (canRevert && this.pending && now >= this.pending.deadline && !this.reverting) {
+    const canRevert = !this.performing && (!this.broken || this.settings.replicated);
+    if (canRevert && this.pending && this.isOverdue(leads ? now : now - LEADER_TIMEOUT_MS) && !this.reverting) {
       this.reverting = true;
       effects.push({ kind: 'revert', pending: this.pending });
     }
@@ -458,6 +468,12 @@ export class Core {
     this.queue = this.queue.slice(this.next).filter(wanted);
     this.next = 0;
   }
+}
+
+/** A tool's request that changes nothing may repeat an earlier one that is not on disk yet. */
+function needsDisks({ request }: Job, change: CommittedUpdate | undefined): boolean {
+  if (change) return change.configuration || change.changesTickets === true;
+  return isChange(request.operation) && request.origin?.client.startsWith('pacemaker-') !== true;
 }
 
 function fail({ client, id }: Job, error: CibError, effects: Effect[]): void {

@@ -201,14 +201,14 @@ export class LiveDocument {
   }
 
   private conclude(outcome: OperationOutput, entry: RequestEntry): Performed {
-    const { quorate, established } = entry;
+    const { quorate, established, isProvisional } = entry;
     const { request, now } = entry.job;
     const { edits } = outcome;
     if (edits?.changesConfiguration && !quorate && !request.options?.withoutQuorum && !this.ignoresQuorum(now)) {
       edits.rollback();
       return { kind: 'error', error: new CibError('no_quorum', NO_QUORUM) };
     }
-    if (edits?.changesConfiguration && !established && quorate) {
+    if (edits?.changesConfiguration && !established && quorate && !isProvisional) {
       edits.rollback();
       return { kind: 'early' };
     }

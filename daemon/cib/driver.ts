@@ -6,7 +6,7 @@ import type { Request } from '../../cib/operations/request.js';
 import { isChange } from '../../cib/operations/table.js';
 import { isTrue } from '../../cib/options/boolean.js';
 import { changedIds } from '../../cib/patch/changed-ids.js';
-import { CibError } from '../../cib/result/error.js';
+import { CibError, fromSystemError } from '../../cib/result/error.js';
 import type { HistoryRange, Interest, JournalEntry } from '../clients/cib/client.js';
 import { encodeFrame, FRAME } from '../ipc/frame.js';
 import { Core } from './core.js';
@@ -18,9 +18,14 @@ import { MAX_NOTICES, NoticeFile } from './notice-file.js';
 import { ALONE, type Job, localOrdering, NOBODY, type OpenOrdering, type Ordering } from './ordering.js';
 import { type PendingConfirmation, readPending } from './pending-confirmation.js';
 import { FAILED_ROLLBACKS, failingRequest, loadMerge, rollbackRequest } from './rollback.js';
+import { storageNotices } from './storage-notices.js';
 import { type Lineage, verbOf } from './store/entry.js';
 import { recover } from './store/recovery.js';
 import { Writer, type WriterOptions } from './writer.js';
+
+const ORIGIN = { user: 'root', client: 'pacemaker-based' };
+const TOO_FEW_DISKS =
+  'the configuration cannot be changed: too few nodes can write the CIB to disk, and some run an older release';
 
 /** What the driver has from the world. */
 export interface CibHost extends Omit<WriterOptions, 'historyBytes'> {
@@ -71,8 +76,8 @@ export class Driver {
 
   /**
    * Recover the document from its directory, and write to the disk what is not there yet.
-   * Alone, a disk that cannot be written is served from all the same; changes are refused until it can.
-   * @throws the system error, if the disk cannot be read or, in a cluster, written
+   * A disk that cannot be written is served from all the same. A daemon that is alone then refuses changes.
+   * @throws the system error, if the disk cannot be read
    */
   static async start(world: CibHost): Promise<Driver> {
     const { files, directory, boot, log, settings } = world;
@@ -88,10 +93,12 @@ export class Driver {
     const step = (event: Event) => (driver.ordering ? driver.step(event) : void early.push(event));
     const options = { ...world, historyBytes: settings.historyBytes };
     driver.writer = await Writer.open(options, sequence, digest, step, () => driver.checkIdle());
-    // In a cluster other nodes serve; this one counts on what it has stored, and begins when it can store.
-    const [first] = early;
-    if (settings.replicated && first?.kind === 'failed') throw first.error;
-    if (unsaved && early.length === 0) await driver.writer.save(document.snapshot(boot, sequence));
+    if (unsaved && early.length === 0) {
+      await driver.writer.save(document.snapshot(boot, sequence)).catch((error: Error) => {
+        if (!settings.replicated) throw error;
+        early.push({ kind: 'failed', error: fromSystemError(error, error.message) });
+      });
+    }
     driver.ordering = (world.openOrdering ?? localOrdering)(sequence, terms.term, step);
     for (const event of early) driver.step(event);
     return driver;
@@ -132,19 +139,31 @@ export class Driver {
   }
 
   tick(): void {
+    // A daemon that stops waits no longer than this for its peers' disks.
+    if (this.whenIdle) this.step({ kind: 'doubtful', sequence: this.performed });
+    else this.doPeriodicWork();
+  }
+
+  private doPeriodicWork(): void {
     this.writer.flush();
     this.ordering.tick();
-    for (const job of this.postponed.splice(0)) this.ordering.submit(job);
-    this.step({ kind: 'tick', now: this.world.now(), leads: this.ordering.leads });
+    const { leads, peers, refusesChanges } = this.ordering;
+    for (const job of this.postponed.splice(0)) {
+      if (refusesChanges) this.client(job.client)?.failed(job.id, new CibError('EROFS', TOO_FEW_DISKS));
+      else this.ordering.submit(job);
+    }
+    this.step({ kind: 'tick', now: this.world.now(), leads });
     this.announce(this.dropped);
     this.announce(this.failedRollbacks);
+    for (const request of peers ? storageNotices(this.document.element, peers, leads, this.core.storageFailure) : [])
+      this.submit(NOBODY, 0, { ...request, origin: ORIGIN });
   }
 
   /** At every tick, since the status section does not survive a merge or a restart of the cluster. */
   private announce<Entry>(notices: NoticeFile<Entry>): void {
     const request = notices.reconcile(this.document.element);
     if (!notices.isSaved) this.writer.append({ run: () => notices.save() });
-    if (request) this.submit(NOBODY, 0, request);
+    if (request) this.submit(NOBODY, 0, { ...request, origin: ORIGIN });
   }
 
   /** Save the changes that another CIB is about to replace, before the journal records the replacement. */
@@ -170,7 +189,12 @@ export class Driver {
       this.whenIdle = resolve;
       this.checkIdle();
     });
-    await this.writer.save(this.document.snapshot(this.world.boot, this.writer.lastStored));
+    // Recovery would apply the rest of an interrupted journal to a CIB file that is ahead of it.
+    const sequence = this.core.storageFailure === undefined ? this.writer.lastStored : this.performed;
+    await this.writer.save(this.document.snapshot(this.world.boot, sequence)).catch((error: Error) => {
+      if (!this.world.settings.replicated) throw error;
+      this.world.log('error', `cannot write the CIB file: ${error.message}`);
+    });
     await this.writer.close();
   }
 

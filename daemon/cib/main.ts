@@ -6,6 +6,7 @@ import { untilThere } from '../clients/patience.js';
 import { ownName, systemAccounts } from '../host/accounts.js';
 import { lockDirectory } from '../host/fs/directory-lock.js';
 import { systemFiles } from '../host/fs/files.js';
+import { withTimeouts } from '../host/fs/timeouts.js';
 import { openLog } from '../host/logging/log.js';
 import { afterReading, onSignals, runId } from '../host/processes/process.js';
 import { openNodeLog } from '../host/settings.js';
@@ -75,7 +76,7 @@ export async function runDaemon(args: readonly string[]): Promise<number> {
     };
     cluster?.onClosed(lost);
     const driver = await Driver.start({
-      files,
+      files: cluster ? withTimeouts(files, systemClock) : files,
       directory,
       boot: runId(process.env),
       settings: { ...settings, replicated: cluster !== undefined },
@@ -96,9 +97,10 @@ export async function runDaemon(args: readonly string[]): Promise<number> {
     log('notice', `serving the CIB in ${directory} on ${socket}`);
     const ticking = setInterval(() => driver.tick(), TICK_MS);
     await stopped;
-    clearInterval(ticking);
+    if (!cluster) clearInterval(ticking);
     serving.close();
     await driver.stop();
+    clearInterval(ticking);
     cluster?.close();
     serving.drop();
     log('notice', 'stopped');

@@ -6,7 +6,6 @@ import type { WriterOptions } from './writer.js';
 
 /** The newest are kept. */
 export const MAX_NOTICES = 100;
-const ORIGIN = { user: 'root', client: 'pacemaker-based' };
 
 export interface NoticeKind<Entry> {
   /** In the CIB directory. */
@@ -67,7 +66,7 @@ export class NoticeFile<Entry> {
     if (open.length < this.entries.length) this.entries = open;
     const announced = new Set(notices.map(({ id }) => id));
     const missing = open.map(this.kind.noticeOf).filter(({ id }) => !announced.has(id));
-    return missing.length === 0 ? undefined : { ...updateNotices(missing), origin: ORIGIN };
+    return missing.length === 0 ? undefined : updateNotices(missing);
   }
 
   get isSaved(): boolean {

@@ -30,6 +30,8 @@ export type Entry =
       readonly quorate: boolean;
       /** The configuration may be changed now; otherwise who asked for it asks again. */
       readonly established: boolean;
+      /** The term is not established for want of disks: the configuration is changed, but provisionally. */
+      readonly isProvisional?: boolean;
       /** Others may undo it. */
       readonly isDoubtful?: boolean;
     }
@@ -69,6 +71,15 @@ export interface DocumentState {
   readonly quorateEpoch: number;
 }
 
+/** Names of nodes, as one daemon sees them. */
+export interface Peers {
+  readonly self: string;
+  /** Members of the cluster layer. */
+  readonly present: readonly string[];
+  /** Those whose daemon is excluded because it does not respond. */
+  readonly silent: readonly string[];
+}
+
 /**
  * Puts changes into the one order in which every replica performs them. Alone, that is the order in
  * which they come in; in a cluster it is the group's.
@@ -88,6 +99,10 @@ export interface Ordering {
   readonly leads: boolean;
   /** The protocol version that all replicas speak. */
   readonly protocol: number;
+  /** A change of the configuration that is too early would be so for as long as some disk has failed. */
+  readonly refusesChanges?: boolean;
+  /** Absent for a daemon that is alone, or not synchronised. */
+  readonly peers?: Peers | undefined;
 }
 
 /** Makes the ordering of a daemon whose last change has this number and was made in this term. */

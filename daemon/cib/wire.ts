@@ -40,6 +40,12 @@ export interface Update {
 
 const VERSION = { adminEpoch: 'number', epoch: 'number', numUpdates: 'number' } as const;
 
+/**
+ * A process group without messages. Daemons join it to say that they know `unstored`, `silent` and `responsive`, which
+ * are sent only if all do. Unlike a protocol version, that can be seen of a daemon that hangs.
+ */
+export const TIMEOUTS_GROUP = 'cib-timeouts';
+
 export const CIB_PROTOCOL: GroupProtocol<ReplicaMessage<Update>> = {
   // The one group that is shared with release 0.1.0, so that its daemons are noticed
   group: 'cib',
@@ -95,6 +101,9 @@ export const CIB_PROTOCOL: GroupProtocol<ReplicaMessage<Update>> = {
       installed: { sequence: 'number' },
       presence: { term: 'number', quorate: 'boolean', nodes: ['number'] },
       established: { term: 'number', word: 'number' },
+      unstored: { term: 'number', word: 'number' },
+      silent: { members: ['string'], group: 'string' },
+      responsive: {},
       leaving: {},
       stored: { sequence: 'number' },
       audit: {},

@@ -82,6 +82,7 @@ export const STATUS_OUTPUT: Shape = elements({
   unconfirmed_commit: element('revision user deadline seconds_left'),
   failed_rollback: element('id revision user time reason'),
   interlock_refusal: element('time node action resource target holders'),
+  storage_failure: element('node reason'),
 });
 
 const PLACES = { ...element('resource', { node: element('text state?') }), about: 'Where a resource runs' };

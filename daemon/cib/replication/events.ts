@@ -1,4 +1,4 @@
-import type { GroupMember } from '../../clients/membership/membership.js';
+import type { GroupMember, MemberKey } from '../../clients/membership/membership.js';
 import type { Presence, ReplicaDocument, ReplicaMessage, ReplicaState } from './message.js';
 
 export type ReplicationEvent<Update> =
@@ -14,6 +14,8 @@ export type ReplicationEvent<Update> =
   | { readonly kind: 'stored'; readonly sequence: number }
   /** What this node's engine says; never older than the members that were told last. */
   | ({ readonly kind: 'presence' } & Presence)
+  /** These daemons know the messages about timeouts. */
+  | { readonly kind: 'capable'; readonly members: readonly GroupMember[] }
   /** A second has passed. */
   | { readonly kind: 'tick' }
   /** This daemon is about to stop. */
@@ -33,8 +35,12 @@ export type ReplicationEffect<Update> =
       readonly quorate: boolean;
       /** The term is known to a majority for good: only then may the configuration be changed in it. */
       readonly established: boolean;
+      /** The term is not established for want of disks: the configuration is changed, but provisionally. */
+      readonly isProvisional: boolean;
     }
   | { readonly kind: 'describe' }
+  /** These members have timed out. They are excluded only if no daemon is of an older release. */
+  | { readonly kind: 'timed-out'; readonly members: readonly MemberKey[]; readonly canExclude: boolean }
   /** An audit has found different digests. */
   | { readonly kind: 'diverged'; readonly sequence: number }
   | { readonly kind: 'capture'; readonly sequence: number }

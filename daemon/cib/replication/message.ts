@@ -1,4 +1,5 @@
 import type { Version } from '../../../cib/operations/request.js';
+import type { MemberKey } from '../../clients/membership/membership.js';
 import type { PendingConfirmation } from '../pending-confirmation.js';
 import type { Lineage } from '../store/entry.js';
 
@@ -14,7 +15,7 @@ export interface ReplicaState {
   readonly configurationTerm: number;
   /** The epoch without provisional changes. Daemons of version 0.1.0 do not send it. */
   readonly quorateEpoch?: number;
-  /** The last term that it has seen established while it held the document; 0 for a daemon that has just started. */
+  /** The last term that it has seen established, or unstored, while it held the document; 0 for a daemon that has just started. */
   readonly establishedTerm: number;
   /** How many held the same document with it before; 0 for a daemon that has just started. */
   readonly companions: number;
@@ -51,6 +52,12 @@ export type ReplicaMessage<Update> =
   | ({ readonly kind: 'presence'; readonly term: number } & Presence)
   /** This term is on so many disks, of those who were there by the last word on it, that no later one can be taken for it. */
   | { readonly kind: 'established'; readonly term: number; readonly word: number }
+  /** The disks have not stored this term in time. Until they do, changes of the configuration are provisional. */
+  | { readonly kind: 'unstored'; readonly term: number; readonly word: number }
+  /** These members have timed out, and are excluded if the group still has exactly the members in `group`. */
+  | { readonly kind: 'silent'; readonly members: readonly MemberKey[]; readonly group: string }
+  /** The sender has read of its exclusion, and rejoins. */
+  | { readonly kind: 'responsive' }
   /** Every synchronised replica is to report its digest as of this place in the order. */
   | { readonly kind: 'audit' }
   | { readonly kind: 'digest'; readonly sequence: number; readonly digest: string }

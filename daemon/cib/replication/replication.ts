@@ -1,10 +1,12 @@
-import { type GroupMember, memberKey } from '../../clients/membership/membership.js';
+import { type GroupMember, type MemberKey, memberKey } from '../../clients/membership/membership.js';
 import { invariant } from '../../host/invariant.js';
+import { STORE_TIMEOUT_TICKS } from '../acknowledgements.js';
 import { Attendance } from './attendance.js';
 import { Audit } from './audit.js';
 import { chooseDocument } from './choose.js';
 import type { ReplicationEffect, ReplicationEvent } from './events.js';
 import type { Presence, ReplicaDocument, ReplicaMessage, ReplicaState } from './message.js';
+import { Silence } from './silence.js';
 
 /** With what held at its place in the order, whenever it is performed. */
 interface Delivered<Update> {
@@ -12,6 +14,7 @@ interface Delivered<Update> {
   readonly from: GroupMember;
   readonly quorate: boolean;
   readonly established: boolean;
+  readonly isProvisional: boolean;
 }
 
 /**
@@ -34,11 +37,19 @@ interface Delivered<Update> {
  * Changes without quorum do not count in that choice. Where fewer daemons than a majority have quorum (two nodes, or
  * daemons stopped cleanly), their disks must do, and a merge can drop their changes: see `../dropped.ts`.
  *
+ * No wait is unbounded. A member that does not respond is excluded (`silence.ts`), and in a term that the disks do not
+ * store, the configuration is changed as without quorum. See docs/design/replication.md.
+ *
  * A message may be delivered after members have changed, to who takes it for a new one. So each says
  * what it is about: a number or a term, which are never used again.
  */
 export class Replication<Update> {
+  /** All processes of the group, in an order that is the same for all, whoever joined when. */
+  private group: readonly GroupMember[] = [];
+  /** Those that are not excluded. */
   private members: readonly GroupMember[] = [];
+  private readonly silence = new Silence();
+  private capable: ReadonlySet<MemberKey> = new Set();
   /** Who is known to hold the cluster's document, the same for all; empty while that is being found out. */
   private readonly synchronised = new Set<string>();
   /** This node holds it. */
@@ -74,6 +85,9 @@ export class Replication<Update> {
   private quorate: boolean | undefined;
   private words = 0;
   private established = false;
+  /** For how long only the disks have kept the term from being established, and whether all have given up on them. */
+  private unstoredTicks = 0;
+  private isUnstored = false;
   /** The word for which this node has seen the term established. */
   private announced = 0;
   /** Number from which on the last round counts. */
@@ -107,10 +121,11 @@ export class Replication<Update> {
         this.presence = { quorate: event.quorate, nodes: event.nodes };
         this.tellPresence();
         break;
+      case 'capable':
+        this.capable = new Set(event.members.map(memberKey));
+        break;
       case 'tick':
-        this.attendance.tick();
-        if (this.audit.tick(this.sequence) && this.leads && this.synchronised.size > 1) this.send({ kind: 'audit' });
-        this.commit();
+        this.tick();
         break;
       case 'leave':
         this.send({ kind: 'leaving' });
@@ -138,6 +153,7 @@ export class Replication<Update> {
     invariant(!(this.holds && this.round), 'no replica counts as synchronised during a round');
     invariant(!this.holds || this.expected === undefined, 'a synchronised replica expects no CIB');
     invariant(!this.holds || this.held.length === 0, 'a synchronised replica holds back no change');
+    invariant(!(this.holds && this.silence.excludes(this.self)), 'an excluded replica is not synchronised');
     return this.effects;
   }
 
@@ -152,6 +168,23 @@ export class Replication<Update> {
     return first !== undefined && this.isSelf(first);
   }
 
+  get excludedMembers(): readonly MemberKey[] {
+    return this.silence.excludedMembers;
+  }
+
+  /** The disks do not store the term, and a daemon of an older release prevents provisional changes. */
+  get refusesChanges(): boolean {
+    return this.unstoredTicks >= STORE_TIMEOUT_TICKS && !this.areAllCapable;
+  }
+
+  private get areAllCapable(): boolean {
+    return this.group.every((member) => this.capable.has(memberKey(member)));
+  }
+
+  private get groupKey(): string {
+    return this.group.map(memberKey).join(' ');
+  }
+
   private isSelf(member: GroupMember): boolean {
     return memberKey(member) === memberKey(this.self);
   }
@@ -160,15 +193,75 @@ export class Replication<Update> {
     this.effects.push({ kind: 'send', message });
   }
 
+  private tick(): void {
+    this.attendance.tick();
+    if (this.audit.tick(this.sequence) && this.leads && this.synchronised.size > 1) this.send({ kind: 'audit' });
+    this.commit();
+    this.timeOutPeers();
+    this.timeOutDisks();
+  }
+
+  private timeOutPeers(): void {
+    const members = this.awaitedMembers().filter((key) => key !== memberKey(this.self));
+    if (members.length === 0 && this.synchronised.size === this.group.length) this.silence.resetTimeout();
+    if (!this.silence.tick(members)) return;
+    const canExclude = this.areAllCapable;
+    this.effects.push({ kind: 'timed-out', members, canExclude });
+    if (canExclude) this.send({ kind: 'silent', members, group: this.groupKey });
+  }
+
+  /** Those that owe their state, the CIB, or the word on quorum. */
+  private awaitedMembers(): MemberKey[] {
+    const { round } = this;
+    // Until this member's own state has come back, the delay may be the cluster layer's.
+    if (round && (this.describing || this.silence.excludes(this.self))) return [];
+    if (round) return this.members.map(memberKey).filter((key) => !round.has(key));
+    if (this.expected !== undefined) return [...this.synchronised].slice(0, 1);
+    return this.quorate === this.presence.quorate ? [] : this.members.slice(0, 1).map(memberKey);
+  }
+
+  private timeOutDisks(): void {
+    // `Attendance` has its own timeout for daemons that are missing.
+    const isWaiting = this.quorate === true && !this.established && this.group.length >= this.disksNeeded;
+    this.unstoredTicks = isWaiting && !this.isUnstored ? this.unstoredTicks + 1 : 0;
+    if (this.unstoredTicks >= STORE_TIMEOUT_TICKS && this.areAllCapable)
+      this.send({ kind: 'unstored', term: this.term, word: this.words });
+  }
+
   private changed(members: readonly GroupMember[], joined: readonly GroupMember[]): void {
     // A replayed split: this node may have been in its round alone, while the others performed what came back to it.
-    const before = new Set(this.members.map(memberKey));
+    const before = new Set(this.group.map(memberKey));
     if (this.round && joined.some((member) => before.has(memberKey(member))))
       for (const update of this.returned.splice(0)) this.effects.push({ kind: 'uncertain', update });
-    // In an order that is the same for all, whoever joined when.
-    this.members = [...members].sort((a, b) => a.node - b.node || a.pid - b.pid);
-    const present = new Set(members.map(memberKey));
+    this.group = [...members].sort((a, b) => a.node - b.node || a.pid - b.pid);
+    // An excluded member's disk is still required, so an exclusion weakens no acknowledgement.
     this.attendance.meet(members.map(({ node }) => node));
+    this.silence.regroup(members, joined);
+    this.regroup(joined.length);
+  }
+
+  private exclude(silent: readonly MemberKey[]): void {
+    this.silence.exclude(silent);
+    if (silent.includes(memberKey(this.self))) {
+      this.desynchronise();
+      this.companions = 0;
+      this.send({ kind: 'responsive' });
+    }
+    this.regroup(0);
+  }
+
+  private readmit(): void {
+    const returning = this.silence.excludedMembers.length;
+    if (returning === 0) return;
+    this.silence.readmit();
+    this.regroup(returning);
+  }
+
+  private regroup(joined: number): void {
+    const members = this.group.filter((member) => !this.silence.excludes(member));
+    this.members = members;
+    if (this.silence.excludes(this.self)) return;
+    const present = new Set(members.map(memberKey));
     for (const key of this.synchronised) {
       if (present.has(key)) continue;
       this.synchronised.delete(key);
@@ -177,8 +270,8 @@ export class Replication<Update> {
     for (const key of this.leaving) if (!present.has(key)) this.leaving.delete(key);
     for (const key of this.stored.keys()) if (!present.has(key)) this.stored.delete(key);
     // A node that stood still hears at once that the others have gone, and that they are back.
-    this.companions = Math.min(this.companions, members.length - joined.length);
-    if (joined.length > 0) this.beginRound();
+    this.companions = Math.min(this.companions, members.length - joined);
+    if (joined > 0) this.beginRound();
     else if (this.round) {
       for (const key of this.round.keys()) if (!present.has(key)) this.round.delete(key);
       this.settleIfComplete();
@@ -192,8 +285,15 @@ export class Replication<Update> {
     }
   }
 
-  /** What is held back now is in the document of those who went on, which may be chosen or not. */
   private beginRound(): void {
+    this.desynchronise();
+    if (this.describing) return;
+    this.describing = true;
+    this.describe(undefined);
+  }
+
+  /** What is held back now is in the document of those who went on, which may be chosen or not. */
+  private desynchronise(): void {
     for (const { update, from } of this.held) if (this.isSelf(from)) this.effects.push({ kind: 'uncertain', update });
     this.held = [];
     this.round = new Map();
@@ -202,9 +302,6 @@ export class Replication<Update> {
     this.holds = false;
     this.forgetPresence();
     this.audit.reset();
-    if (this.describing) return;
-    this.describing = true;
-    this.describe(undefined);
   }
 
   private describe(auditedSequence: number | undefined): void {
@@ -213,22 +310,33 @@ export class Replication<Update> {
   }
 
   private received(message: ReplicaMessage<Update>, from: GroupMember): void {
+    if (message.kind === 'state' && this.isSelf(from)) this.describing = false;
+    if (message.kind === 'update' && this.round && this.isSelf(from)) this.returned.push(message.update);
+    if (message.kind === 'responsive') this.readmit();
+    else if (!this.silence.excludes(from)) this.handle(message, from);
+  }
+
+  private handle(message: ReplicaMessage<Update>, from: GroupMember): void {
     switch (message.kind) {
       case 'update':
         if (!this.round) this.deliver(message.update, from);
-        else if (this.isSelf(from)) this.returned.push(message.update);
         return;
       case 'state':
-        if (this.isSelf(from)) this.describing = false;
         this.round?.set(memberKey(from), message.state);
         this.settleIfComplete();
+        return;
+      case 'silent':
+        if (message.group === this.groupKey) this.exclude(message.members);
         return;
       case 'presence':
         if (!this.round && message.term === this.term) this.notePresence(message);
         return;
       case 'established':
-        if (!this.round && message.term === this.term && message.word === this.words) this.established = true;
-        if (this.established && this.holds) this.establishedTerm = this.term;
+      case 'unstored':
+        if (this.round || message.term !== this.term || message.word !== this.words) return;
+        if (message.kind === 'established') this.established = true;
+        else this.isUnstored = true;
+        if (this.holds) this.establishedTerm = this.term;
         return;
       case 'document':
         if (message.sequence === this.expected) this.install(message.document, message.sequence);
@@ -261,13 +369,14 @@ export class Replication<Update> {
   private deliver(update: Update, from: GroupMember): void {
     // Before it is known whether there is quorum, it is too early, and no reason to refuse.
     const { quorate = true, established } = this;
-    this.held.push({ update, from, quorate, established });
+    this.held.push({ update, from, quorate, established, isProvisional: this.isUnstored && !established });
     if (this.holds) this.proceed();
   }
 
   private settleIfComplete(): void {
     const { round } = this;
-    if (!round || !this.members.every((member) => round.has(memberKey(member)))) return;
+    if (!round || this.silence.excludes(this.self)) return;
+    if (!this.members.every((member) => round.has(memberKey(member)))) return;
     this.round = undefined;
     const states = new Map(this.members.map((member) => [memberKey(member), round.get(memberKey(member))!]));
     const chosen = states.get(chooseDocument(states))!;
@@ -305,9 +414,15 @@ export class Replication<Update> {
 
   private forgetPresence(): void {
     this.quorate = undefined;
-    this.established = false;
     this.words = 0;
     this.announced = 0;
+    this.disestablish();
+  }
+
+  private disestablish(): void {
+    this.established = false;
+    this.isUnstored = false;
+    this.unstoredTicks = 0;
   }
 
   /** All must hear of it at the same place in the order: one speaks for all. */
@@ -321,7 +436,7 @@ export class Replication<Update> {
     this.quorate = quorate;
     this.words++;
     // Who has come may know of a later term.
-    this.established = false;
+    this.disestablish();
     this.attendance.see(nodes);
     this.commit();
   }
@@ -337,7 +452,7 @@ export class Replication<Update> {
     this.expected = undefined;
     this.sequence = sequence;
     this.holds = true;
-    if (this.established) this.establishedTerm = this.term;
+    if (this.established || this.isUnstored) this.establishedTerm = this.term;
     this.effects.push({ kind: 'install', document, sequence, term: this.term });
     this.send({ kind: 'installed', sequence });
     this.proceed();
@@ -358,11 +473,14 @@ export class Replication<Update> {
   }
 
   /** How many disks a change must be on: a majority of the cluster's, or all that there are. */
+  private get disksNeeded(): number {
+    return Math.min(this.attendance.size, Math.floor(this.configured / 2) + 1);
+  }
+
   private commit(): void {
     if (!this.holds || this.quorate === undefined) return;
-    const needed = Math.min(this.attendance.size, Math.floor(this.configured / 2) + 1);
     const sequences = this.members.map((member) => this.stored.get(memberKey(member)) ?? 0).sort((a, b) => b - a);
-    const committed = sequences[needed - 1] ?? 0;
+    const committed = sequences[this.disksNeeded - 1] ?? 0;
     if (committed > this.committed) {
       this.committed = committed;
       this.effects.push({ kind: 'committed', sequence: committed });

@@ -17,6 +17,7 @@ import type {
   Reply,
 } from './client.js';
 import { getVersion, LONGEST_COMMAND, PROTOCOL, readEntries, writeHello, writeRequest } from './protocol.js';
+import { continueIfUnstored } from './unstored.js';
 
 /** The daemon bounds what it sends by splitting texts into chunks; events are patchsets, whole. */
 const MAX_FRAME = 0x7fff_ffff;
@@ -86,13 +87,15 @@ class Connection implements LiveClient {
   }
 
   async call(request: Request): Promise<Reply> {
-    const { body, chunks } = await this.exchange(FRAME.request, writeRequest(request));
-    const version = getVersion(body);
-    return chunks.length === 0 ? { version } : { version, output: await parse(textOf(chunks)) };
+    return this.exchange(FRAME.request, writeRequest(request)).then(async ({ body, chunks }) => {
+      const version = getVersion(body);
+      return chunks.length === 0 ? { version } : { version, output: await parse(textOf(chunks)) };
+    }, continueIfUnstored);
   }
 
   async queryText(request: Request): Promise<string> {
-    return textOf((await this.exchange(FRAME.request, writeRequest(request))).chunks);
+    const reply = await this.exchange(FRAME.request, writeRequest(request)).catch(continueIfUnstored);
+    return 'chunks' in reply ? textOf(reply.chunks) : '';
   }
 
   async subscribe(listener: (change: Notification) => void, interest?: Interest): Promise<() => void> {

@@ -1,6 +1,7 @@
 import { droppedWarnings } from '../../../cib/document/dropped.js';
 import { noticeTime } from '../../../cib/document/notices.js';
 import { REFUSAL_PATH, readRefusals, refusalWarnings } from '../../../cib/document/refusals.js';
+import { readStorageFailures, STORAGE_FAILURE, storageWarnings } from '../../../cib/document/storage.js';
 import { failureNotice, type Trial, trialWarnings } from '../../../cib/document/trial.js';
 import { UNWATCHED_PATH, unwatchedWarnings } from '../../../cib/options/self-fencing.js';
 import { secondsLeft } from '../../../cib/time/left.js';
@@ -41,18 +42,19 @@ const wordsOf = (text: string): readonly string[] => (Object.hasOwn(WORDS, text)
 const FOR_PROGRAMS = ['html', 'xml', 'simple'];
 
 /**
- * Report dropped changes, a pending `commit confirm`, failed rollbacks, the interlock's refusals and nodes that sbd
- * does not watch: as a section of the text, or else as a warning.
+ * Report storage failures, dropped changes, a pending `commit confirm`, failed rollbacks, the interlock's refusals and
+ * nodes that sbd does not watch: as a section of the text, or else as a warning.
  */
 async function showNotices(session: Session, isText: boolean): Promise<void> {
   // crm_mon has already reported a CIB that cannot be opened.
   const client = await session.cib().catch(() => undefined);
   if (client?.backend !== 'live') return;
-  const [dropped, trial, failures, refusals, unwatched] = await Promise.all([
+  const [dropped, trial, failures, refusals, storage, unwatched] = await Promise.all([
     droppedChanges(client),
     pendingTrial(client),
     failedRollbacks(client),
     visibleElements(client, REFUSAL_PATH).then(readRefusals),
+    visibleElements(client, `/cib/status/${STORAGE_FAILURE}`).then(readStorageFailures),
     visibleElements(client, UNWATCHED_PATH),
   ]);
   const now = session.now().getTime();
@@ -63,10 +65,12 @@ async function showNotices(session: Session, isText: boolean): Promise<void> {
       ...(trial ? [trialElement(trial, now)] : []),
       ...failures.map(failureNotice),
       ...refusals.map((notice) => new Element('interlock_refusal', { ...notice, holders: notice.holders.join(' ') })),
+      ...storage.map((failure) => new Element(STORAGE_FAILURE, { ...failure })),
     ];
   }
   const cib = unwatched.length > 0 ? (await client.call({ operation: 'query' })).output : undefined;
   const text = [
+    ...storageWarnings(storage),
     ...droppedWarnings(dropped),
     ...trialWarnings(trial, failures, now),
     ...refusalWarnings(refusals),

@@ -1,15 +1,23 @@
 import t from 'tap';
 import { Core } from '../../../daemon/cib/core.js';
 import type { Effect, Event, Performed } from '../../../daemon/cib/effects.js';
-import type { Entry, Job } from '../../../daemon/cib/ordering.js';
+import { type Entry, type Job, NOBODY } from '../../../daemon/cib/ordering.js';
 
 const CLIENT = 1;
 const SUBSCRIBER = 2;
+const ROLLBACK = { client: NOBODY, rollback: true };
 const SETTINGS = { checkpointBytes: 1e6, checkpointDelay: 1e6, replicated: true };
 
-const entryOf = (sequence: number, job: Partial<Job> = {}): Event => {
+const entryOf = (sequence: number, job: Partial<Job> = {}, isProvisional = false): Event => {
   const whole = { client: CLIENT, id: sequence, request: { operation: 'modify' }, now: 0, ...job } as const;
-  const entry: Entry = { kind: 'request', job: whole, sequence, quorate: true, established: true };
+  const entry: Entry = {
+    kind: 'request',
+    job: whole,
+    sequence,
+    quorate: true,
+    established: !isProvisional,
+    isProvisional,
+  };
   return { kind: 'entry', entry };
 };
 
@@ -21,6 +29,9 @@ const result: Performed = {
 };
 const OVERDUE = { sequence: 0, version: result.version, deadline: 0, inverse: '<diff/>', user: 'root' };
 const performed: Event = { kind: 'performed', result, now: 0 };
+const unchanged: Event = { kind: 'performed', result: { ...result, change: undefined }, now: 0 };
+const CONTROLLER = { user: 'hacluster', client: 'pacemaker-controld' };
+const ticks = (count: number): Event[] => Array(count).fill({ kind: 'tick', now: 0, leads: false });
 const committed = (sequence: number): Event => ({ kind: 'committed', sequence });
 const doubtful = (sequence: number): Event => ({ kind: 'doubtful', sequence });
 
@@ -32,7 +43,7 @@ const told = (effects: readonly Effect[]): string[] =>
     return effect.kind === 'notify' ? ['notified'] : [];
   });
 
-/** A change of the configuration that this node makes while the cluster comes apart, and what its clients hear. */
+/** A change of the configuration that this node makes while the cluster splits or disks fail, and what its clients hear. */
 const STORIES: readonly {
   readonly name: string;
   readonly events: readonly Event[];
@@ -41,12 +52,12 @@ const STORIES: readonly {
   {
     name: 'it is committed',
     events: [entryOf(1), performed, committed(1)],
-    told: ['1 is done', 'notified'],
+    told: ['notified', '1 is done'],
   },
   {
     name: 'it is in doubt when it has been performed',
     events: [entryOf(1), performed, doubtful(1), committed(2)],
-    told: ['1: no_quorum', 'notified'],
+    told: ['notified', '1: no_quorum'],
   },
   {
     name: 'it is in doubt while it is being performed, and the next one, too',
@@ -60,7 +71,7 @@ const STORIES: readonly {
   },
   {
     name: 'it takes back one that was not confirmed',
-    events: [entryOf(1, { rollback: true }), performed, committed(1)],
+    events: [entryOf(1, ROLLBACK), performed, committed(1)],
     told: ['notified'],
   },
   {
@@ -68,23 +79,48 @@ const STORIES: readonly {
     events: [
       { kind: 'tick', now: 0, leads: true },
       entryOf(1, { request: { operation: 'confirm' } }),
-      entryOf(2, { rollback: true }),
+      entryOf(2, ROLLBACK),
       entryOf(3),
       performed,
       committed(3),
     ],
-    told: ['1 is done', '3 is done', 'notified'],
+    told: ['1 is done', 'notified', '3 is done'],
   },
   {
     name: 'the slot is free after a rollback, whenever this node learns of its commit',
     events: [
-      entryOf(1, { rollback: true }),
+      entryOf(1, ROLLBACK),
       performed,
       entryOf(2, { request: { operation: 'modify', confirmWithin: 1 } }),
       performed,
       committed(2),
     ],
-    told: ['notified', '2 is done', 'notified'],
+    told: ['notified', 'notified', '2 is done'],
+  },
+  {
+    name: 'a query does not wait for it',
+    events: [entryOf(1), performed, entryOf(2, { request: { operation: 'query' } }), unchanged],
+    told: ['notified', '2 is done'],
+  },
+  {
+    name: 'a request that repeats it waits with it',
+    events: [entryOf(1), performed, entryOf(2), unchanged, ...ticks(4), committed(1)],
+    told: ['notified', '1 is done', '2 is done'],
+  },
+  {
+    name: 'the disks time out, and later changes do not wait until they have caught up',
+    events: [entryOf(1), performed, ...ticks(5), entryOf(2), performed, committed(2), entryOf(3), performed],
+    told: ['notified', '1: cib_save', '2: cib_save', 'notified', 'notified'],
+  },
+  {
+    name: "a daemon's change does not fail for want of disks",
+    events: [entryOf(1, { request: { operation: 'modify', origin: CONTROLLER } }), performed, ...ticks(5)],
+    told: ['notified', '1 is done'],
+  },
+  {
+    name: 'a provisional change is never acknowledged',
+    events: [entryOf(1, {}, true), performed, committed(1)],
+    told: ['1: cib_save', 'notified'],
   },
 ];
 
@@ -105,4 +141,10 @@ t.test('a clock that is set back does not put the CIB file off', async (t) => {
   core.step({ kind: 'checkpointed', ok: false, now: 1e12 });
   t.same(core.step({ kind: 'tick', now: 1e12, leads: true }), []);
   t.same(core.step({ kind: 'tick', now: 1e9, leads: true }), [{ kind: 'checkpoint', sequence: 0 }]);
+});
+
+t.test('any node rolls a change back that the leader has left overdue', async (t) => {
+  const core = new Core(SETTINGS, 0, OVERDUE);
+  t.same(core.step({ kind: 'tick', now: 9000, leads: false }), []);
+  t.same(core.step({ kind: 'tick', now: 10_000, leads: false }), [{ kind: 'revert', pending: OVERDUE }]);
 });

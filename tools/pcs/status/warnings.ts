@@ -1,5 +1,6 @@
 import { droppedWarnings, noticesIn, unresolvedChanges } from '../../../cib/document/dropped.js';
 import { refusalsIn, refusalWarnings } from '../../../cib/document/refusals.js';
+import { storageFailuresIn, storageWarnings } from '../../../cib/document/storage.js';
 import { failedRollbacksIn, type Trial, trialWarnings } from '../../../cib/document/trial.js';
 import { unwatchedWarnings } from '../../../cib/options/self-fencing.js';
 import { evaluateRule } from '../../../cib/rules/rule.js';
@@ -12,6 +13,7 @@ export const warningsOf = (cib: Element, now: Date, trial?: Trial): string[] => 
   ...fencingWarnings(cib),
   ...unwatchedWarnings(cib, now.getTime()),
   ...movedWarnings(cib, now),
+  ...storageWarnings(storageFailuresIn(cib)),
   ...droppedWarnings(unresolvedChanges(noticesIn(cib))),
   ...trialWarnings(trial, failedRollbacksIn(cib), now.getTime()),
   ...refusalWarnings(refusalsIn(cib)),

@@ -1,0 +1,94 @@
+import { CibError } from '../../cib/result/error.js';
+import { unstoredError } from '../clients/cib/unstored.js';
+import type { Effect, Performed } from './effects.js';
+import type { Job } from './ordering.js';
+
+/** Ticks of a second within which the disks must store a change. */
+export const STORE_TIMEOUT_TICKS = 5;
+
+const DOUBTFUL = 'the change was applied but may be rolled back: too few nodes have stored it';
+
+type Success = Extract<Performed, { kind: 'ok' }>;
+
+/** A reply that needs the changes up to `sequence` committed. */
+interface Held {
+  readonly sequence: number;
+  readonly job: Job;
+  readonly result: Success;
+}
+
+export const replyTo = ({ client, id }: Job, { version, output }: Success): Effect => ({
+  kind: 'reply',
+  client,
+  id,
+  version,
+  output,
+});
+
+export const doubtfulReplyTo = ({ client, id }: Job): Effect => ({
+  kind: 'fail',
+  client,
+  id,
+  error: new CibError('no_quorum', DOUBTFUL),
+});
+
+/** A cluster daemon repeats a change that gets lost, and must not stop working for want of a disk. */
+export function unstoredReplyTo(job: Job, result: Success): Effect {
+  if (job.request.origin?.client.startsWith('pacemaker-')) return replyTo(job, result);
+  return { kind: 'fail', client: job.client, id: job.id, error: unstoredError(result.version) };
+}
+
+/**
+ * In a cluster a change takes effect at once, and only its reply waits for the disks. Once they are overdue with any
+ * change, no reply waits until they have caught up: an agent may write several attributes within one timeout.
+ */
+export class Acknowledgements {
+  private held: Held[] = [];
+  /** The last change at each of the latest ticks, oldest first. */
+  private readonly recent: number[] = [];
+
+  constructor(private committed: number) {}
+
+  get isEmpty(): boolean {
+    return this.held.length === 0;
+  }
+
+  isCommitted(sequence: number): boolean {
+    return sequence <= this.committed;
+  }
+
+  hold(sequence: number, job: Job, result: Success): Effect[] {
+    if (this.isCommitted(sequence)) return [replyTo(job, result)];
+    if (this.isOverdue) return [unstoredReplyTo(job, result)];
+    this.held.push({ sequence, job, result });
+    return [];
+  }
+
+  commit(sequence: number): Effect[] {
+    return this.releaseUpTo(sequence).map(({ job, result }) => replyTo(job, result));
+  }
+
+  /** The cluster has split, and another partition may undo these changes. */
+  doubt(sequence: number): Effect[] {
+    return this.releaseUpTo(sequence).map(({ job }) => doubtfulReplyTo(job));
+  }
+
+  /** @param appended sequence of the last change */
+  tick(appended: number): Effect[] {
+    this.recent.push(appended);
+    if (this.recent.length > STORE_TIMEOUT_TICKS) this.recent.shift();
+    return this.isOverdue ? this.held.splice(0).map(({ job, result }) => unstoredReplyTo(job, result)) : [];
+  }
+
+  private get isOverdue(): boolean {
+    return this.recent.length === STORE_TIMEOUT_TICKS && !this.isCommitted(this.recent[0] as number);
+  }
+
+  private releaseUpTo(sequence: number): Held[] {
+    this.committed = Math.max(this.committed, sequence);
+    if (this.isEmpty) return [];
+    const released = this.held.filter((held) => this.isCommitted(held.sequence));
+    this.held = this.held.filter((held) => !this.isCommitted(held.sequence));
+    return released;
+  }
+}
