@@ -73,11 +73,11 @@ export class EmbeddedCluster {
     for (const listener of engine?.ends ?? []) engine?.host.after(0, listener);
   }
 
-  /** The way in for a process on a node whose engine runs. */
-  connect(id: number, pid: number): Promise<Membership> {
+  /** The way in for a process on a node whose engine runs. @param process if it can hang without the engine */
+  connect(id: number, pid: number, process?: Host): Promise<Membership> {
     const engine = this.engines.get(id);
     if (!engine) throw new Error(`the engine of node ${id} does not run`);
-    return embeddedMembership(connectionTo(engine, pid), pid);
+    return embeddedMembership(connectionTo(engine, pid, process), pid);
   }
 
   /** What a node's corosync.conf says. */
@@ -109,17 +109,23 @@ export class EmbeddedCluster {
 }
 
 /** What the socket of the daemon is, without one. */
-function connectionTo({ host, hub, ends }: SimulatedEngine, pid: number): Connection {
+function connectionTo({ host, hub, ends }: SimulatedEngine, pid: number, process: Host = host): Connection {
   let tell: (event: unknown) => void = () => {};
   let take: (channel: number, data: Buffer) => void = () => {};
   let closed = false;
   const later = (action: () => void) => void host.after(0, () => closed || action());
+  // A thawed process reads its backlog before anything that arrives in the same moment.
+  const inbox: (() => void)[] = [];
+  const deliver = (action: () => void) => {
+    inbox.push(action);
+    process.after(0, () => closed || inbox.shift()?.());
+  };
   const client: HubClient = {
     pid,
-    send: (event: MembershipEvent) => later(() => tell(event)),
+    send: (event: MembershipEvent) => deliver(() => tell(event)),
     sendData: (channel, ...parts) => {
       const data = Buffer.concat(parts);
-      later(() => take(channel, data));
+      deliver(() => take(channel, data));
     },
   };
   return {

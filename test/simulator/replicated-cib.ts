@@ -3,7 +3,9 @@ import type { CibError } from '../../cib/result/error.js';
 import { clusterOrdering } from '../../daemon/cib/cluster.js';
 import { Driver } from '../../daemon/cib/driver.js';
 import type { Membership } from '../../daemon/clients/membership/membership.js';
+import { withTimeouts } from '../../daemon/host/fs/timeouts.js';
 import type { Disk } from '../daemon/cib/disk.js';
+import { DiskHealth } from './disk-health.js';
 import type { Host } from './host.js';
 import type { Random } from './random.js';
 
@@ -21,7 +23,7 @@ const DIRECTORY = '/var/lib/pacemaker/cib';
 const TICK = 1000;
 
 /**
- * Start the CIB daemon of a node. Its disk takes its time, and fails while `failure` gives a code.
+ * Start the CIB daemon of a node.
  * @param boot names the machine's present run
  */
 export async function startCib(
@@ -32,11 +34,11 @@ export async function startCib(
   membership: Membership,
   pid: number,
   log: (text: string) => void,
-  failure: () => string | undefined = () => undefined,
+  health: DiskHealth = new DiskHealth(),
 ): Promise<SimulatedCib> {
   const wait = (longest: number) => new Promise<void>((resolve) => host.after(random.between(0, longest), resolve));
   const driver = await Driver.start({
-    files: disk.files({ turn: () => wait(3), failure }),
+    files: withTimeouts(disk.files(health.fate(host, random)), host.clock),
     directory: DIRECTORY,
     boot,
     settings: { checkpointBytes: 20_000, checkpointDelay: 5000, historyBytes: 20_000, replicated: true },

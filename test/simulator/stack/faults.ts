@@ -197,6 +197,7 @@ export class Faults {
         }
       },
       ...this.operatorChoices(node, resource),
+      ...site.diskFaults.choices(node),
       'fail the next stop': () => {
         this.failingStops.add(node.name);
         return site.change(machine, standby(node, true));
@@ -367,6 +368,7 @@ export class Faults {
     Object.assign(this.site.switchFaults, { failing: 0, late: 0, slow: 0 });
     this.site.power.answerDelay = undefined;
     this.site.switchQdevice(true);
+    this.site.diskFaults.repair();
     this.heal();
   }
 }

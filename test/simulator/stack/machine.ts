@@ -178,11 +178,11 @@ export class Machine {
     const pid = ++this.lastPid;
     const log = (text: string) => site.note(`${node.name} ${daemon} ${text}`);
     switch (daemon) {
-      case 'cib':
-        this.cib = (
-          await startCib(process, random, this.disk, this.bootId, this.membership(process, pid), pid, log)
-        ).driver;
+      case 'cib': {
+        const [membership, health] = [this.membership(process, pid), site.diskFaults.of(node.name)];
+        this.cib = (await startCib(process, random, this.disk, this.bootId, membership, pid, log, health)).driver;
         return undefined;
+      }
       case 'fencer':
         return this.runFencer(process, pid);
       case 'executor':

@@ -106,6 +106,7 @@ export class Run {
   private async sufferOutage(): Promise<void> {
     const { site, oracle } = this;
     const outage = new Outage(site, oracle, this.faults);
+    site.diskFaults.maybeDamageForGood();
     await this.clearFailures();
     outage.begin();
     await this.passSteps(1 + site.random.below(12));

@@ -8,6 +8,7 @@ import { MembershipTwin } from '../membership.js';
 import type { Random } from '../random.js';
 import { Timeline } from '../timeline.js';
 import { type Configuration, configure, GUEST, LAUNCHER, REMOTE } from './configuration.js';
+import { DiskFaults } from './disk-faults.js';
 import type { Features } from './features.js';
 import { Machine } from './machine.js';
 import { OUTLETS, Outlets } from './outlets.js';
@@ -63,6 +64,7 @@ export class Site {
   private cancelGuestBoot = (): void => {};
   private readonly boots = new Map<string, number>();
   private readonly disks = new Map<number, Disk>();
+  readonly diskFaults = new DiskFaults(this);
   /** With two nodes, those that have seen the other since they booted (`wait_for_all`). */
   private readonly hasMetPeer = new Set<number>();
 

@@ -124,6 +124,8 @@ export const REMOTE_NODES: Readonly<Record<string, Scenario>> = {
       const host = nodeOf(site, site.guest.host);
       await place(run, 'vm', site.nodelist.find((node) => node !== host) as Member);
       await run.pass(10_000);
+      // Its join would abort the transition, and a migration is right once the guest has booted.
+      faults.rebootsFencedNodes = false;
       faults.fence(host);
       after(site, /was terminated/, () => void site.change(site.dc, move('vm', { id: 0, name: GUEST })));
       assert.doesNotMatch(await logOf(run, 45_000), /migrate_to operation for vm/);
