@@ -121,8 +121,12 @@ export class Core {
         if (!this.settings.replicated) log(effects, 'notice', 'Journal is writable again; accepting changes');
         this.resumeJournal(effects);
         break;
+      case 'started':
+        this.journal = 'interrupted';
+        this.resumeJournal(effects);
+        break;
       case 'checkpointed':
-        this.checkpointed(event.ok, event.now, effects);
+        this.checkpointed(event, effects);
         break;
       case 'subscribe':
         this.subscribers.add(event.client);
@@ -417,14 +421,17 @@ export class Core {
     this.checkpoint(effects);
   }
 
-  private checkpointed(ok: boolean, now: number, effects: Effect[]): void {
+  private checkpointed({ ok, now, error }: Extract<Event, { kind: 'checkpointed' }>, effects: Effect[]): void {
     this.checkpointing = false;
     if (!ok) this.unsavedSince ??= now;
     if (this.journal !== 'resumed') return;
     this.journal = ok ? 'complete' : 'interrupted';
-    if (!ok) return;
+    if (!ok) {
+      this.failure ??= error;
+      return;
+    }
+    if (this.failure !== undefined) log(effects, 'notice', 'Journal is writable again');
     this.failure = undefined;
-    log(effects, 'notice', 'Journal is writable again');
     effects.push({ kind: 'stored', sequence: Math.max(this.saving, this.durable) });
   }
 

@@ -6,7 +6,7 @@ import type { Request } from '../../cib/operations/request.js';
 import { isChange } from '../../cib/operations/table.js';
 import { isTrue } from '../../cib/options/boolean.js';
 import { changedIds } from '../../cib/patch/changed-ids.js';
-import { CibError, fromSystemError } from '../../cib/result/error.js';
+import { CibError } from '../../cib/result/error.js';
 import type { HistoryRange, Interest, JournalEntry } from '../clients/cib/client.js';
 import { encodeFrame, FRAME } from '../ipc/frame.js';
 import { Core } from './core.js';
@@ -92,13 +92,10 @@ export class Driver {
     const early: Event[] = [];
     const step = (event: Event) => (driver.ordering ? driver.step(event) : void early.push(event));
     const options = { ...world, historyBytes: settings.historyBytes };
-    driver.writer = await Writer.open(options, sequence, digest, step, () => driver.checkIdle());
-    if (unsaved && early.length === 0) {
-      await driver.writer.save(document.snapshot(boot, sequence)).catch((error: Error) => {
-        if (!settings.replicated) throw error;
-        early.push({ kind: 'failed', error: fromSystemError(error, error.message) });
-      });
-    }
+    driver.writer = new Writer(options, sequence, digest, step, () => driver.checkIdle());
+    if (settings.replicated) early.push({ kind: 'started' });
+    else await driver.writer.open();
+    if (unsaved && early.length === 0) await driver.writer.save(document.snapshot(boot, sequence));
     driver.ordering = (world.openOrdering ?? localOrdering)(sequence, terms.term, step);
     for (const event of early) driver.step(event);
     return driver;

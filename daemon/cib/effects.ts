@@ -42,9 +42,11 @@ export type Event =
   /** The journal could not be written; what is behind the last flush is lost. */
   | { readonly kind: 'failed'; readonly error: CibError }
   | { readonly kind: 'writable' }
+  /** A replica has started. It serves at once, and opens its journal as after a failure: with a checkpoint. */
+  | { readonly kind: 'started' }
   /** The rollback that was asked for has not been submitted: ask again at the next tick. */
   | { readonly kind: 'rollback-deferred' }
-  | { readonly kind: 'checkpointed'; readonly ok: boolean; readonly now: number }
+  | { readonly kind: 'checkpointed'; readonly ok: boolean; readonly now: number; readonly error?: string | undefined }
   | { readonly kind: 'subscribe'; readonly client: number }
   | { readonly kind: 'gone'; readonly client: number }
   /** Time passes. `leads`: this node acts where one must act for all. */

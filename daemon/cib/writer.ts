@@ -50,10 +50,12 @@ export class Writer {
   private isMarkDue = false;
   /** A checkpoint has been asked for, and not begun. There is one at a time. */
   private isCheckpointDue = false;
+  private checkpointError: string | undefined;
+  private readonly journal: Journal;
 
-  private constructor(
+  /** The journal is opened by `open`, or by the first checkpoint. */
+  constructor(
     private readonly options: WriterOptions,
-    private readonly journal: Journal,
     /** Sequence up to which the journal is on disk. */
     private durable: number,
     /** Of the CIB file. */
@@ -61,25 +63,17 @@ export class Writer {
     private readonly tell: (event: Event) => void,
     private readonly becameIdle: () => void,
   ) {
+    this.journal = new Journal(options.files, options.directory, options.boot, durable);
     this.endMark = new EndMark(options.files, options.directory);
   }
 
   /** A disk that cannot be written yet is told of as one that cannot be written any more. */
-  static async open(
-    options: WriterOptions,
-    sequence: number,
-    digest: string | undefined,
-    tell: (event: Event) => void,
-    becameIdle: () => void,
-  ): Promise<Writer> {
-    const journal = new Journal(options.files, options.directory, options.boot, sequence);
-    const writer = new Writer(options, journal, sequence, digest, tell, becameIdle);
+  async open(): Promise<void> {
     try {
-      await journal.rotate(sequence);
+      await this.journal.rotate(this.durable);
     } catch (error) {
-      tell({ kind: 'failed', error: fromSystemError(error, (error as Error).message) });
+      this.tell({ kind: 'failed', error: fromSystemError(error, (error as Error).message) });
     }
-    return writer;
   }
 
   get isIdle(): boolean {
@@ -205,13 +199,14 @@ export class Writer {
   }
 
   private async checkpoint(snapshot: Snapshot): Promise<void> {
-    let ok = true;
-    try {
-      await this.save(snapshot);
-    } catch (error) {
-      ok = false;
-      this.options.log('error', `cannot write the CIB file: ${(error as Error).message}`);
-    }
-    this.tell({ kind: 'checkpointed', ok, now: this.options.now() });
+    const error = await this.save(snapshot).then(
+      () => undefined,
+      ({ message }: Error) => message,
+    );
+    // It is tried again and again while the disk is full.
+    if (error !== undefined && this.checkpointError === undefined)
+      this.options.log('error', `cannot write the CIB file: ${error}`);
+    this.checkpointError = error;
+    this.tell({ kind: 'checkpointed', ok: error === undefined, now: this.options.now(), error });
   }
 }

@@ -34,7 +34,8 @@ t.test('a checkpoint that is being written when the journal fails is told of onc
     ...{ directory: DIRECTORY, boot: 'boot-1', historyBytes: 1e6 },
     ...{ log: () => {}, now: () => 0, pause: scheduler.turn },
   };
-  const writer = await scheduler.until(Writer.open(options, 0, undefined, note, () => {}));
+  const writer = new Writer(options, 0, undefined, note, () => {});
+  await scheduler.until(writer.open());
   writer.append({ snapshot: SNAPSHOT });
   writer.append(CHANGE);
   while (await scheduler.run());

@@ -1,6 +1,7 @@
 import { readdirSync } from 'node:fs';
 import t from 'tap';
 import { LOG_LEVELS, withSyslog } from '../../../daemon/host/logging/log.js';
+import { logsWritten } from '../../../daemon/host/logging/output.js';
 import { logFacility, openNodeLog } from '../../../daemon/host/settings.js';
 
 const FACILITIES = [
@@ -40,6 +41,6 @@ t.test('it gets what is severe enough, each on one line', async (t) => {
 t.test('without a detail log, events are still written', async (t) => {
   const folder = t.testdir();
   openNodeLog('a-daemon', { METRONOME_DIR: folder, PCMK_logfile: 'none' }, () => 0).log('error', 'trouble');
-  await new Promise((resolve) => setImmediate(resolve));
+  await logsWritten();
   t.same(readdirSync(`${folder}/log`), ['events.jsonl']);
 });
