@@ -545,7 +545,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     ...{ name: 'a change is acknowledged when one node has it', story: 'cib', file: `${REPLICATION}/replication.js` },
-    ...{ from: 'sequences[needed - 1] ?? 0', to: 'sequences[0] ?? 0' },
+    ...{ from: 'sequences[this.disksNeeded - 1] ?? 0', to: 'sequences[0] ?? 0' },
   },
   {
     ...{ name: 'a change is acknowledged before it is on disk', story: 'cib', file: 'daemon/cib/store/journal.js' },
@@ -568,10 +568,52 @@ export const BREAKS: readonly Break[] = [
       story: 'cib',
       file: `${REPLICATION}/replication.js`,
     },
-    ...{ from: 'quorate, established }', to: 'quorate, established: true }' },
+    ...{ from: 'quorate, established, isProvisional', to: 'quorate, established: true, isProvisional' },
   },
   {
     ...{ name: 'a node without quorum changes the configuration', story: 'cib', file: `${REPLICATION}/replication.js` },
     ...{ from: 'term: this.term, ...this.presence', to: 'term: this.term, ...this.presence, quorate: true' },
+  },
+  {
+    name: 'CIB: a reply waits for failed disks for ever',
+    story: 'cib',
+    file: 'daemon/cib/acknowledgements.js',
+    from: 'this.recent.length === STORE_TIMEOUT_TICKS &&',
+    to: 'false &&',
+  },
+  {
+    name: 'CIB: no change is made in a term that the disks do not store',
+    story: 'cib',
+    file: `${REPLICATION}/replication.js`,
+    from: 'this.isUnstored = true;',
+    to: ';',
+  },
+  {
+    name: 'CIB: a term that the disks do not store counts as established',
+    story: 'cib',
+    file: `${REPLICATION}/replication.js`,
+    from: "message.kind === 'established'",
+    to: 'true',
+  },
+  {
+    name: 'CIB: a peer that hangs is awaited for ever',
+    story: 'cib',
+    file: `${REPLICATION}/replication.js`,
+    from: 'this.exclude(message.members);',
+    to: ';',
+  },
+  {
+    name: 'CIB: an excluded peer does not rejoin',
+    story: 'cib',
+    file: `${REPLICATION}/replication.js`,
+    from: "this.send({ kind: 'responsive' });",
+    to: '',
+  },
+  {
+    name: 'CIB: the daemon does not start on a hung disk',
+    story: 'cib',
+    file: 'daemon/host/fs/timeouts.js',
+    from: 'this.overdue.add(ended);',
+    to: 'return;',
   },
 ];
