@@ -3,10 +3,10 @@ import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { TransitionChange, Verb } from '../../../cib/cluster/model/graph.js';
 import { CibError } from '../../../cib/result/error.js';
 import { upgradeConfigured } from '../../../cib/upgrade/configured.js';
-import { type Element, equal } from '../../../cib/xml/element.js';
+import type { Element } from '../../../cib/xml/element.js';
 import { stallOf } from '../../../daemon/scheduler/graph/stall.js';
 import { schedule } from '../../../daemon/scheduler/schedule.js';
-import { causeOf, type Evidence, type Moment } from './causes.js';
+import { Causes, type Evidence } from './causes.js';
 import type { Effect, Predict } from './impact.js';
 
 /** What runs goes on meanwhile. */
@@ -15,16 +15,17 @@ const HARMLESS: ReadonlySet<Verb> = new Set(['Start', 'Promote', 'Migrate', 'Rel
 /** Ask the scheduler about both configurations: what only the new one leads to is the impact. */
 export const predict: Predict = async (given, changed, now) => {
   try {
-    // An edit of a resource usually explains itself. Other causes need the scores, so trace them in the first run.
-    const after = await scheduleConfigured(changed, now, haveSameResources(given, changed));
+    const cibs = { before: (await upgradeConfigured(given)).root, after: (await upgradeConfigured(changed)).root };
+    const primitives = { before: primitivesIn(cibs.before), after: primitivesIn(cibs.after) };
+    const after = schedule(cibs.after, { now });
     const [wanted, stall] = [effectsOf(after), stallOf(after)];
     // What would happen anyway is nobody's impact.
-    const evidence = evidenceOf({ before: given, after: changed }, after, now);
-    const before = !stall && areAllEdited(wanted, evidence) ? undefined : await evidence.traced('before');
+    const before = !stall && areAllNew(wanted, primitives) ? undefined : schedule(cibs.before, { now });
     const anyway = new Set((before ? effectsOf(before) : []).map(keyOf));
+    const causes = new Causes({ cibs, primitives, cluster: after, earlier: before, effectsOf });
     const effects: Effect[] = [];
     for (const effect of wanted.filter((each) => !anyway.has(keyOf(each)))) {
-      const cause = await causeOf(effect, evidence);
+      const cause = await causes.of(effect);
       effects.push(cause === undefined ? effect : { ...effect, cause });
     }
     const interrupts = effects.some((effect) => effect.interrupts && !effect.blocked);
@@ -37,44 +38,18 @@ export const predict: Predict = async (given, changed, now) => {
 };
 
 /** The scheduler knows the latest series of schemas, and clusters may have an older one for years. */
-export const scheduleConfigured = async (cib: Element, now: number, explain = false): Promise<Cluster> =>
-  schedule((await upgradeConfigured(cib)).root, { now, explain });
+export const scheduleConfigured = async (cib: Element, now: number): Promise<Cluster> =>
+  schedule((await upgradeConfigured(cib)).root, { now });
 
-function haveSameResources(...cibs: readonly [Element, Element]): boolean {
-  const [before, after] = cibs.map((cib) => cib.child('configuration')?.child('resources'));
-  return before !== undefined && after !== undefined && equal(before, after);
+function primitivesIn(cib: Element): Set<string | undefined> {
+  const within = (parent: Element | undefined): Element[] =>
+    parent?.elements().flatMap((each) => (each.name === 'primitive' ? each : within(each))) ?? [];
+  return new Set(within(cib.child('configuration')?.child('resources')).map(({ id }) => id));
 }
 
-function evidenceOf(cibs: Readonly<Record<Moment, Element>>, cluster: Cluster, now: number): Evidence {
-  const primitivesIn = (cib: Element): Map<string | undefined, Element> => {
-    const within = (parent: Element | undefined): Element[] =>
-      parent?.elements().flatMap((each) => (each.name === 'primitive' ? each : within(each))) ?? [];
-    return new Map(within(cib.child('configuration')?.child('resources')).map((each) => [each.id, each]));
-  };
-  const findRenames = async (): Promise<Map<string, string>> => {
-    const { changedObjects } = await import('../changes.js');
-    const changes = changedObjects(cibs.before, cibs.after);
-    return new Map(changes.flatMap(({ id, earlier }) => (earlier && earlier.id !== id ? [[earlier.id, id]] : [])));
-  };
-  const traces: Partial<Record<Moment, Promise<Cluster>>> = cluster.scoreTrace
-    ? { after: Promise.resolve(cluster) }
-    : {};
-  let renames: Promise<Map<string, string>> | undefined;
-  return {
-    primitives: { before: primitivesIn(cibs.before), after: primitivesIn(cibs.after) },
-    cluster,
-    traced: (moment) => (traces[moment] ??= scheduleConfigured(cibs[moment], now, true)),
-    renames: () => (renames ??= findRenames()),
-  };
-}
-
-/** Is all of it about resources that the change itself creates or redefines? That spares a second scheduler run. */
-function areAllEdited(effects: readonly Effect[], { primitives }: Evidence): boolean {
-  return effects.every(({ subject }) => {
-    const [was, is] = [primitives.before, primitives.after].map((each) => each.get(withoutInstance(subject)));
-    return is !== undefined && (!was || !equal(was, is));
-  });
-}
+/** Is all of it about resources that the change itself creates? That spares a second scheduler run. */
+const areAllNew = (effects: readonly Effect[], { before, after }: Evidence['primitives']): boolean =>
+  effects.map(({ subject }) => withoutInstance(subject)).every((id) => after.has(id) && !before.has(id));
 
 const keyOf = ({ what, subject, from, to }: Effect): string => [what, subject, from, to].join('\u0000');
 

@@ -43,33 +43,60 @@ const CASES: readonly (readonly [configured: string, edits: string, ...actions: 
   ['', 'rename a z', 'Start z on n1 (renamed from a)', 'Stop a on n1 (renamed to z)'],
   ['', 'set a.x 2', 'Restart a on n1 (parameter x changed)'],
   ['', 'set a.target-role Stopped', 'Stop a on n1 (target-role is Stopped)'],
-  [`${B} meta target-role=Stopped`, 'set b.target-role Started', 'Start b on n2 (target-role is no longer Stopped)'],
-  ['', 'property stop-all-resources=true', 'Stop a on n1 (stop-all-resources is set)'],
-  ['', 'node n1 attributes standby=on', 'Move a from n1 to n2 (n1 in standby)'],
-  ['node n1 attributes standby=on', 'node n1 attributes standby=off', 'Move a from n2 to n1 (n1 no longer in standby)'],
-  ['', 'location ban a -inf: n1', 'Move a from n1 to n2 (location constraint ban)'],
-  ['', 'location ban a rule -inf: #uname eq n1', 'Move a from n1 to n2 (location constraint ban)'],
-  ['', 'location better a 200: n2', 'Move a from n1 to n2 (location constraint better)'],
-  ['location ban a -inf: n1', 'delete ban', 'Move a from n2 to n1 (location constraint ban no longer applies)'],
-  [B, 'colocation near inf: b a', 'Move b from n2 to n1 (colocation near with a)'],
+  [`${B} meta target-role=Stopped`, 'set b.target-role Started', 'Start b on n2 (target-role is Started)'],
+  ['', 'property stop-all-resources=true', 'Stop a on n1 (stop-all-resources is true)'],
+  ['', 'node n1 attributes standby=on', 'Move a from n1 to n2 (standby of n1 is on)'],
+  ['node n1 attributes standby=on', 'node n1 attributes standby=off', 'Move a from n2 to n1 (standby of n1 is off)'],
+  ['', 'location ban a -inf: n1', 'Move a from n1 to n2 (location constraint ban added)'],
+  ['', 'location ban a rule -inf: #uname eq n1', 'Move a from n1 to n2 (location constraint ban added)'],
+  ['', 'location better a 200: n2', 'Move a from n1 to n2 (location constraint better added)'],
+  ['location ban a -inf: n1', 'delete ban', 'Move a from n2 to n1 (location constraint ban deleted)'],
+  [B, 'colocation near inf: b a', 'Move b from n2 to n1 (colocation constraint near added)'],
   [
     `${B}; order after a b`,
     'set a.x 2',
     'Restart a on n1 (parameter x changed)',
-    'Restart b on n2 (ordered after the start of a)',
+    'Restart b on n2 (parameter x of a changed)',
   ],
   [
     `${B}; order after a b`,
     'set a.target-role Stopped',
     'Stop a on n1 (target-role is Stopped)',
-    'Stop b on n2 (depends on a, which will not run)',
+    'Stop b on n2 (target-role of a is Stopped)',
   ],
   [
     PROMOTABLE,
     'location better k role=Promoted 200: n2',
-    'Demote b:0 on n1 (promoted on n2 instead)',
-    'Promote b:1 on n2 (location constraint better)',
+    'Demote b:0 on n1 (location constraint better added)',
+    'Promote b:1 on n2 (location constraint better added)',
   ],
+  [
+    `${PROMOTABLE}; location deputy k role=Promoted 50: n2; colocation together inf: a k:Promoted`,
+    'location keep-off a -inf: n1',
+    'Move a from n1 to n2 (location constraint keep-off added)',
+    'Demote b:0 on n1 (location constraint keep-off added)',
+    'Promote b:1 on n2 (location constraint keep-off added)',
+  ],
+  // An edit beside the point is not named, also if it concerns the same resource.
+  ['', 'location weak a 1: n2; set a.x 2; node n2 attributes rack=7', 'Restart a on n1 (parameter x changed)'],
+  // Each is sufficient.
+  [
+    '',
+    'location ban a -inf: n1; node n1 attributes standby=on',
+    'Move a from n1 to n2 (standby of n1 is on; location constraint ban added)',
+  ],
+  // Both are necessary.
+  [
+    '',
+    'location one a 60: n2; location two a 60: n2; tag unrelated: a',
+    'Move a from n1 to n2 (location constraint one added; location constraint two added)',
+  ],
+  [
+    'location ban a rule -inf: key eq 1234',
+    'node n1 attributes key=1234',
+    'Move a from n1 to n2 (attribute key of n1 changed)',
+  ],
+  [B, 'group g a b', 'Move b from n2 to n1 (the group or clone of a, b changed)'],
 ];
 
 for (const [configured, edits, ...actions] of CASES) {

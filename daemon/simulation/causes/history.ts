@@ -1,0 +1,82 @@
+/** The differences between two resource histories of a node, with their fail counts. */
+import type { Element } from '../../../cib/xml/element.js';
+import type { Difference, DifferenceOf, RecordedOperation } from './difference.js';
+import { attributesOf, historiesOf, restoreAttribute, restoreEntries } from './node-state.js';
+
+export type Progress = Omit<DifferenceOf<'progress'>, 'kind'>;
+
+const FAILURE_ATTRIBUTE = /^(?:fail-count|last-failure)-([^#]+)/;
+/** OK, not running, promoted. A probe with one of these has found a state, also if the DC expected another. */
+const PROBED: ReadonlySet<string | undefined> = new Set(['0', '7', '8']);
+
+export const isFailureAttribute = (name: string): boolean => FAILURE_ATTRIBUTE.test(name);
+
+/** A new DC has the nodes write their histories again, which changes only the other attributes. */
+const resultOf = (entry: Element): string =>
+  ['operation_key', 'transition-key', 'call-id', 'rc-code', 'op-status'].map((name) => entry.get(name)).join(' ');
+
+const isRecurring = (entry: Element): boolean => (entry.get('interval') ?? '0') !== '0';
+
+function isFailure(entry: Element): boolean {
+  const isProbe = entry.get('operation') === 'monitor' && !isRecurring(entry);
+  const hasFoundState = isProbe && entry.get('op-status') === '0' && PROBED.has(entry.get('rc-code'));
+  return entry.id?.endsWith('_last_failure_0') === true && !hasFoundState;
+}
+
+function operationOf(entry: Element, node: string): RecordedOperation {
+  const [, transition, , coordinator] = entry.get('transition-key')?.split(':') ?? [];
+  return { action: entry.get('operation') ?? '', node, transition: Number(transition), coordinator };
+}
+
+/** The names of the failure attributes that differ, by resource, and whether one of them is new or higher. */
+function changedCounts(before: Element, after: Element): Map<string, { names: string[]; hasRisen: boolean }> {
+  const [earlier, later] = [attributesOf(before), attributesOf(after)];
+  const counts = new Map<string, { names: string[]; hasRisen: boolean }>();
+  for (const name of new Set([...earlier.keys(), ...later.keys()])) {
+    const resource = FAILURE_ATTRIBUTE.exec(name)?.[1];
+    const [was, is] = [earlier, later].map((pairs) => pairs.get(name)?.get('value') ?? '0');
+    if (resource === undefined || was === is) continue;
+    const { names = [], hasRisen = false } = counts.get(resource) ?? {};
+    counts.set(resource, {
+      names: [...names, name],
+      hasRisen: hasRisen || is === 'INFINITY' || Number(is) > Number(was),
+    });
+  }
+  return counts;
+}
+
+export function historyDifferences(node: string, before: Element, after: Element) {
+  const [earlier, later] = [historiesOf(before), historiesOf(after)];
+  const counts = changedCounts(before, after);
+  const differences: Difference[] = [];
+  const progress: Progress[] = [];
+  for (const resource of new Set([...earlier.keys(), ...later.keys(), ...counts.keys()])) {
+    const [was = [], is = []] = [earlier, later].map((histories) => histories.get(resource)?.elements('lrm_rsc_op'));
+    const known = new Set(was.map(resultOf));
+    const added = is.filter((entry) => !known.has(resultOf(entry)));
+    const removed = was.filter(({ id }) => !is.some((entry) => entry.id === id));
+    const { names = [], hasRisen = false } = counts.get(resource) ?? {};
+    const undoOf =
+      (entries: readonly Element[], attributes: readonly string[]): Difference['undo'] =>
+      ({ cib }) => {
+        for (const name of attributes) restoreAttribute(cib, node, name, before);
+        restoreEntries(cib, node, resource, entries, before);
+      };
+    // A failed operation has an entry of its own, and a copy as the last failure.
+    const failure = added.find(isFailure);
+    const failed = added.filter((entry) => failure && resultOf(entry) === resultOf(failure));
+    const erased = added.length === 0 && (is.length === 0 || removed.some(isFailure)) ? removed : [];
+    if (failure || hasRisen) differences.push({ kind: 'failure', node, resource, undo: undoOf(failed, names) });
+    if (erased.length > 0 || (names.length > 0 && !hasRisen)) {
+      const cleared = hasRisen ? [] : names;
+      const hadFailed = erased.some(isFailure) || cleared.length > 0;
+      differences.push({ kind: 'cleanup', node, resource, hadFailed, undo: undoOf(erased, cleared) });
+    }
+    const own = [...added, ...removed].filter((entry) => !failed.includes(entry) && !erased.includes(entry));
+    const operations = own.flatMap((entry) =>
+      added.includes(entry) && !isRecurring(entry) ? operationOf(entry, node) : [],
+    );
+    if (own.length > 0) progress.push({ resource, operations, undo: undoOf(own, []) });
+  }
+  return { differences, progress };
+}

@@ -1,0 +1,116 @@
+/**
+ * A cause is a difference between two scheduler inputs whose removal changes the decision. This finds the causes of
+ * the later input's decisions by running the scheduler without some of the differences.
+ */
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { schedule } from '../../scheduler/schedule.js';
+import { configurationDifferences } from './configuration.js';
+import { type Difference, type Input, without } from './difference.js';
+import { statusDifferences } from './status.js';
+
+/**
+ * The decision needs every one of the outer list. Within an inner list each difference is sufficient, so the decision
+ * changes only without all of them.
+ */
+export type Causes = readonly (readonly Difference[])[];
+
+/** Of the conditions that a decision needs together. */
+const MAX_CONDITIONS = 4;
+
+class OutOfReplays extends Error {}
+
+export function differencesBetween(before: Input, after: Input): Difference[] {
+  const undo: Difference['undo'] = (copy) => {
+    copy.now = before.now;
+  };
+  return [
+    ...configurationDifferences(before.cib, after.cib),
+    ...statusDifferences(before.cib, after.cib),
+    ...(before.now === after.now ? [] : [{ kind: 'time', undo } as const]),
+  ];
+}
+
+/** All decisions of one input share their replays. */
+export class CauseSearch {
+  private readonly indexes: ReadonlyMap<Difference, number>;
+  private readonly replays = new Map<string, ReadonlySet<string>>();
+
+  /**
+   * @param decisionsOf names the decisions of a scheduler run
+   * @param maxReplays limits the scheduler runs of all searches together
+   */
+  constructor(
+    private readonly input: Input,
+    private readonly differences: readonly Difference[],
+    private readonly decisionsOf: (cluster: Cluster) => ReadonlySet<string>,
+    private readonly maxReplays: number,
+  ) {
+    this.indexes = new Map(differences.map((difference, index) => [difference, index]));
+  }
+
+  /** Spares a replay, if the caller knows the decisions without any of the differences. */
+  knowWithoutAll(decisions: ReadonlySet<string>): void {
+    this.replays.set(this.keyOf(this.differences), decisions);
+  }
+
+  /**
+   * The cluster's own progress is a cause only where nothing else is: that a resource was started is necessary for
+   * every later stop, and explains none.
+   * @returns nothing if the decision is the same without the differences, or the replays are used up
+   */
+  causesOf(decision: string): Causes {
+    const isChanged = (undone: readonly Difference[]): boolean => !this.replay(undone).has(decision);
+    const external = this.differences.filter(({ kind }) => kind !== 'progress');
+    const progress = this.differences.filter(({ kind }) => kind === 'progress');
+    const found: Difference[][] = [];
+    try {
+      let rest = external;
+      while (found.length < MAX_CONDITIONS && rest.length > 0 && isChanged(rest)) {
+        const condition = minimalSubset(rest, isChanged);
+        found.push(condition);
+        rest = rest.filter((difference) => !condition.includes(difference));
+      }
+      const all = [...progress, ...external];
+      if (found.length === 0 && progress.length > 0 && isChanged(all)) found.push(minimalSubset(all, isChanged));
+    } catch (error) {
+      if (!(error instanceof OutOfReplays)) throw error;
+    }
+    return found;
+  }
+
+  private keyOf(undone: readonly Difference[]): string {
+    return undone
+      .map((difference) => this.indexes.get(difference))
+      .sort()
+      .join();
+  }
+
+  private replay(undone: readonly Difference[]): ReadonlySet<string> {
+    const key = this.keyOf(undone);
+    let decisions = this.replays.get(key);
+    if (!decisions) {
+      if (this.replays.size >= this.maxReplays) throw new OutOfReplays();
+      const { cib, ...run } = without(this.input, undone);
+      decisions = this.decisionsOf(schedule(cib, { ...run, noCounts: true }));
+      this.replays.set(key, decisions);
+    }
+    return decisions;
+  }
+}
+
+/**
+ * Bisects to a subset that passes a test, and that none of its members can leave (Junker's QuickXplain).
+ * @param items together with `kept`, they pass the test
+ */
+function minimalSubset<Item>(
+  items: readonly Item[],
+  passes: (subset: readonly Item[]) => boolean,
+  kept: readonly Item[] = [],
+): Item[] {
+  if (items.length <= 1) return [...items];
+  const [first, second] = [items.slice(0, items.length >> 1), items.slice(items.length >> 1)];
+  if (passes([...kept, ...first])) return minimalSubset(first, passes, kept);
+  if (passes([...kept, ...second])) return minimalSubset(second, passes, kept);
+  const ofSecond = minimalSubset(second, passes, [...kept, ...first]);
+  return [...minimalSubset(first, passes, [...kept, ...ofSecond]), ...ofSecond];
+}

@@ -1,0 +1,101 @@
+/** The differences between the status sections of two CIBs. */
+import { isTrue } from '../../../cib/options/boolean.js';
+import { Element } from '../../../cib/xml/element.js';
+import type { Difference, Presence, RecordedOperation } from './difference.js';
+import { historyDifferences, isFailureAttribute, type Progress } from './history.js';
+import { attributesOf, nodeStatesOf, restoreAttribute } from './node-state.js';
+
+export function statusDifferences(before: Element, after: Element): Difference[] {
+  const found = [...quorumDifference(before, after), ...ticketDifferences(before, after)];
+  const progress: Progress[] = [];
+  const [earlier, later] = [nodeStatesOf(before), nodeStatesOf(after)];
+  for (const node of new Set([...earlier.keys(), ...later.keys()])) {
+    const [was, is] = [earlier.get(node), later.get(node)];
+    const presence = presenceOf(is);
+    if (!was || !is || presenceOf(was) !== presence) {
+      const undo: Difference['undo'] = ({ cib }) => restore(cib.child('status'), nodeStatesOf(cib).get(node), was);
+      // The state of a remote node is a result of its connection's actions.
+      if (isRemote(is ?? was)) progress.push({ resource: node, operations: [], undo });
+      else found.push({ kind: 'membership', node, presence, undo });
+      continue;
+    }
+    found.push(...attributeDifferences(node, was, is));
+    const history = historyDifferences(node, was, is);
+    found.push(...history.differences);
+    progress.push(...history.progress);
+  }
+  return [...found, ...byResource(progress)];
+}
+
+function restore(parent: Element | undefined, present: Element | undefined, earlier: Element | undefined): void {
+  present?.remove();
+  if (earlier) parent?.append(earlier.clone());
+}
+
+const isRemote = (state: Element | undefined): boolean => isTrue(state?.get('remote_node'));
+
+/** Each DC writes its own times for the same membership, so only the meaning is compared. */
+function presenceOf(state: Element | undefined): Presence {
+  const has = (name: string): boolean => !['0', 'false', 'offline', undefined].includes(state?.get(name));
+  if (isRemote(state)) return has('in_ccm') ? 'online' : has('node_fenced') ? 'down' : 'lost';
+  if (has('in_ccm') && has('crmd')) return state?.get('join') === 'member' ? 'online' : 'pending';
+  return state?.get('expected') === 'member' ? 'lost' : 'down';
+}
+
+function quorumDifference(before: Element, after: Element): Difference[] {
+  const [was, quorate] = [isTrue(before.get('have-quorum')), isTrue(after.get('have-quorum'))];
+  if (was === quorate) return [];
+  return [{ kind: 'quorum', quorate, undo: ({ cib }) => cib.set('have-quorum', was ? '1' : '0') }];
+}
+
+function ticketDifferences(before: Element, after: Element): Difference[] {
+  const ticketsOf = (cib: Element): Map<string, Element> =>
+    new Map(
+      cib
+        .child('status')
+        ?.child('tickets')
+        ?.elements('ticket_state')
+        .map((each) => [each.id ?? '', each]),
+    );
+  const stateOf = (ticket: Element | undefined) => {
+    if (!isTrue(ticket?.get('granted'))) return 'revoked';
+    return isTrue(ticket?.get('standby')) ? 'standby' : 'granted';
+  };
+  const [earlier, later] = [ticketsOf(before), ticketsOf(after)];
+  return [...new Set([...earlier.keys(), ...later.keys()])].flatMap((ticket): Difference[] => {
+    const state = stateOf(later.get(ticket));
+    if (state === stateOf(earlier.get(ticket))) return [];
+    const undo: Difference['undo'] = ({ cib }) => {
+      const status = cib.child('status');
+      restore(
+        status?.child('tickets') ?? status?.append(new Element('tickets')),
+        ticketsOf(cib).get(ticket),
+        earlier.get(ticket),
+      );
+    };
+    return [{ kind: 'ticket', ticket, state, undo }];
+  });
+}
+
+function attributeDifferences(node: string, before: Element, after: Element): Difference[] {
+  const [earlier, later] = [attributesOf(before), attributesOf(after)];
+  return [...new Set([...earlier.keys(), ...later.keys()])].flatMap((name): Difference[] => {
+    const value = later.get(name)?.get('value');
+    if (isFailureAttribute(name) || value === earlier.get(name)?.get('value')) return [];
+    return [{ kind: 'attribute', node, name, value, undo: ({ cib }) => restoreAttribute(cib, node, name, before) }];
+  });
+}
+
+/** Half of a move would leave a resource on two nodes, or on none. */
+function byResource(progress: readonly Progress[]): Difference[] {
+  const grouped = new Map<string, Progress[]>();
+  for (const each of progress) grouped.set(each.resource, [...(grouped.get(each.resource) ?? []), each]);
+  return [...grouped].map(([resource, parts]) => ({
+    kind: 'progress',
+    resource,
+    operations: parts.flatMap(({ operations }): readonly RecordedOperation[] => operations),
+    undo(copy) {
+      for (const { undo } of parts) undo(copy);
+    },
+  }));
+}

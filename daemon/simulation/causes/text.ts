@@ -1,0 +1,73 @@
+/** A difference of the configuration in a few words. Values may be secret, so only keywords are quoted. */
+import type { Element } from '../../../cib/xml/element.js';
+import { RESOURCE_ELEMENTS, resourcesIn } from './configuration.js';
+import type { DifferenceOf, ElementChange } from './difference.js';
+
+const KEYWORD = /^(?:true|false|on|off|yes|no|stopped|started|promoted|unpromoted|master|slave)$/i;
+
+const NOUNS: Readonly<Record<string, string>> = {
+  rsc_location: 'location constraint',
+  rsc_colocation: 'colocation constraint',
+  rsc_order: 'order constraint',
+  rsc_ticket: 'ticket constraint',
+  rsc_defaults: 'resource defaults',
+  op_defaults: 'operation defaults',
+  crm_config: 'cluster options',
+  'fencing-level': 'fencing level',
+};
+
+const REFERENCES = ['rsc', 'with-rsc', 'first', 'then'];
+
+const isResource = ({ name }: Element): boolean => RESOURCE_ELEMENTS.has(name) || name === 'template';
+
+const lineOf = ({ ancestors, before, after }: ElementChange): Element[] => [...ancestors, (after ?? before) as Element];
+
+/** The ids of the resources that it changes, or that a changed constraint names. */
+export function resourcesOf({ changes }: DifferenceOf<'configuration'>): string[] {
+  return changes.flatMap((change) => {
+    const line = lineOf(change);
+    const constraint = line[1]?.name === 'constraints' ? line[2] : undefined;
+    const named = [...(constraint?.walk() ?? [])].flatMap((each) =>
+      (each.name === 'resource_ref' ? ['id'] : REFERENCES).flatMap((name) => each.get(name) ?? []),
+    );
+    return [...resourcesIn(change), ...named, line.findLast(isResource)?.id ?? []].flat();
+  });
+}
+
+/** @param own the ids of a resource and its parents, which the text need not name */
+export function configurationText({ changes }: DifferenceOf<'configuration'>, own: readonly string[] = []): string {
+  const [change] = changes as [ElementChange];
+  if (changes.length > 1) {
+    const moved = changes.flatMap(resourcesIn).filter((id, index, all) => all.indexOf(id) !== index);
+    return `the group or clone of ${moved.join(', ')} changed`;
+  }
+  const { before, after } = change;
+  const line = lineOf(change);
+  const element = line.at(-1) as Element;
+  const owner = line.findLast(isResource) ?? line[2];
+  const verb = before && after ? 'changed' : after ? 'added' : 'deleted';
+  if (element.name === 'nvpair') return pairText(change, own);
+  if (!owner || (line[1]?.name ?? '') in NOUNS)
+    return `the ${NOUNS[line[1]?.name ?? ''] ?? `${element.name} section`} changed`;
+  if (element.name === 'op') return `${element.get('name')} operation${ofText(owner, own)} ${verb}`;
+  const noun = NOUNS[owner.name] ?? (owner.name === 'primitive' ? 'resource' : owner.name);
+  return `${noun} ${owner.get('uname') ?? owner.id} ${owner === element ? verb : 'changed'}`;
+}
+
+function ofText(owner: Element, own: readonly string[]): string {
+  const name = owner.get('uname') ?? owner.id ?? '';
+  return isResource(owner) && own.includes(name) ? '' : ` of ${name}`;
+}
+
+function pairText({ before, after, ancestors }: ElementChange, own: readonly string[]): string {
+  const name = (after ?? before)?.get('name') ?? 'a referenced value';
+  const [section, set] = [ancestors[1]?.name ?? '', ancestors.at(-1)?.name];
+  const owner = ancestors.findLast((each) => isResource(each) || each.name === 'node');
+  const place = owner ? ofText(owner, own) : section === 'crm_config' ? '' : ` in the ${NOUNS[section] ?? section}`;
+  if (set === 'utilization') return `utilization ${name}${place} changed`;
+  if (set === 'instance_attributes' && owner?.name !== 'node') return `parameter ${name}${place} changed`;
+  const isMode = owner?.name !== 'node' || name === 'standby' || name === 'maintenance';
+  const value = after?.get('value') ?? '';
+  const state = isMode && KEYWORD.test(value) ? `is ${value}` : after ? 'changed' : 'deleted';
+  return `${isMode ? '' : 'attribute '}${name}${place} ${state}`;
+}
