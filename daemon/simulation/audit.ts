@@ -265,7 +265,9 @@ function without(list: readonly string[], others: readonly string[]): string[] {
 export function consequenceText(consequence: Consequence): string {
   const { failure, down, fewer, unpromoted, promoted, moved, fenced, downtime, stalled } = consequence;
   const what =
-    failure.kind === 'node' ? `node ${failure.node} fails` : `resource ${failure.resource} fails on ${failure.node}`;
+    failure.kind === 'node'
+      ? `node ${failure.node} fails`
+      : `resource ${failure.resource} keeps failing on ${failure.node}`;
   const lines = [
     ...(stalled === undefined ? [] : [`  ${stalled}`]),
     ...down.map((resource) => `  ${resource} is not recovered`),

@@ -26,7 +26,7 @@ const OPERATIONS: Readonly<Record<OperationName, (subject: string) => Operation>
   restart: (resource) => ({
     words: ['resource', 'restart', resource],
     async foresee(cib, now) {
-      const impact = await foreseen((copy) => setMeta(resource, 'target-role', 'Stopped', '').apply(copy))(cib, now);
+      const impact = await foreseen((copy) => setMeta(resource, 'target-role', 'Stopped').apply(copy))(cib, now);
       const effects = impact.effects.map((effect) =>
         effect.what === 'Stop' ? { ...effect, what: 'Restart' } : effect,
       );

@@ -78,7 +78,7 @@ function Account({ account }: { readonly account: NodeAccount }) {
 function Remedy({ explanation: { remedy } }: { readonly explanation: Explanation }) {
   const run = useCommands();
   if (!remedy) return null;
-  const lines = remedy.command.split('; ');
+  const lines = remedy.commands;
   return (
     <p>
       Suggested change: {remedy.change}. Then {remedy.result}.{' '}

@@ -1,14 +1,15 @@
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import { isMaskedProbe } from '../../../cib/cluster/history/operation.js';
+import type { Node } from '../../../cib/cluster/model/node.js';
 import { Element } from '../../../cib/xml/element.js';
 import { sanitizeId } from '../../../cib/xml/name.js';
+import type { Correction } from './correction.js';
 
 /** A change of a CIB that could be made, and how. */
 export interface Edit {
   /** E.g. `remove the constraint ban-web`. */
   readonly text: string;
-  /** The command of the shell that makes it. */
-  readonly command: string;
+  readonly corrections: readonly Correction[];
   /** Makes it in a copy. @returns false if there is nothing to change */
   apply(cib: Element): boolean;
 }
@@ -38,9 +39,15 @@ function setPair(owner: Element, block: string, name: string, value: string): vo
   first.append(new Element('nvpair', { id: sanitizeId(`${first.id}-${name}`), name, value }));
 }
 
-export const setMeta = (resource: string, name: string, value: string, command: string): Edit => ({
+/** @param kind of a command that is made for this setting */
+export const setMeta = (
+  resource: string,
+  name: string,
+  value: string,
+  kind?: 'start' | 'manage' | 'end-maintenance',
+): Edit => ({
   text: `set ${name} of ${resource} to ${value}`,
-  command,
+  corrections: [kind ? { kind, resource } : { kind: 'meta', resource, name, value }],
   apply(cib) {
     const element = resourceElement(cib, resource);
     if (element) setPair(element, 'meta_attributes', name, value);
@@ -65,7 +72,7 @@ const NAMES: Readonly<Record<string, string>> = {
 
 export const removeConstraint = ({ id = '', name }: Element): Edit => ({
   text: `remove the ${NAMES[name] ?? ''} constraint ${id}`,
-  command: `crm configure delete ${id}`,
+  corrections: [{ kind: 'delete-constraint', id }],
   apply(cib) {
     const constraint = constraintOf(cib, id);
     constraint?.remove();
@@ -79,7 +86,7 @@ const FAILURE = /^(?:fail-count|last-failure)-(.+)#[^#]*$/;
 /** Forget failures of a primitive, on a node or everywhere: the history goes with them, as probes will make it anew. */
 export const clearFailures = (resource: string, node: string | undefined): Edit => ({
   text: `clean up ${resource}${node === undefined ? '' : ` on ${node}`} after fixing the cause of the failure`,
-  command: `crm resource cleanup ${resource}${node === undefined ? '' : ` ${node}`}`,
+  corrections: [{ kind: 'cleanup', resource, node }],
   apply(cib) {
     let changed = false;
     for (const state of cib.child('status')?.elements('node_state') ?? []) {
@@ -104,9 +111,9 @@ function remove(element: Element): boolean {
 }
 
 /** Take a node attribute back, permanent or transient. */
-export const clearNodeAttribute = (node: string, name: string, text: string, command: string): Edit => ({
+export const clearNodeAttribute = (node: string, name: string, text: string, correction: Correction): Edit => ({
   text,
-  command,
+  corrections: [correction],
   apply(cib) {
     let changed = false;
     const places = [configuration(cib)?.child('nodes'), cib.child('status')];
@@ -124,7 +131,7 @@ export const clearNodeAttribute = (node: string, name: string, text: string, com
 
 export const setOption = (name: string, value: string): Edit => ({
   text: `set the cluster option ${name} to ${value}`,
-  command: `crm configure property ${name}=${value}`,
+  corrections: [{ kind: 'option', name, value }],
   apply(cib) {
     const section = configuration(cib)?.child('crm_config');
     if (!section) return false;
@@ -135,7 +142,7 @@ export const setOption = (name: string, value: string): Edit => ({
 
 export const grantTicket = (ticket: string): Edit => ({
   text: `grant the ticket ${ticket}`,
-  command: `crm site ticket grant ${ticket}`,
+  corrections: [{ kind: 'grant', ticket }],
   apply(cib) {
     const status = cib.child('status') ?? cib.append(new Element('status'));
     const tickets = status.child('tickets') ?? status.append(new Element('tickets'));
@@ -148,7 +155,7 @@ export const grantTicket = (ticket: string): Edit => ({
 /** Bind a resource to a node, as `crm_resource --move` does. */
 export const moveTo = (resource: string, node: string): Edit => ({
   text: `move ${resource} to ${node}`,
-  command: `crm resource move ${resource} ${node}`,
+  corrections: [{ kind: 'move', resource, node }],
   apply(cib) {
     const whole = configuration(cib);
     const constraints = whole?.child('constraints') ?? whole?.append(new Element('constraints'));
@@ -159,9 +166,24 @@ export const moveTo = (resource: string, node: string): Edit => ({
   },
 });
 
+/** The nodes join without resources, and the cluster has quorum again. */
+export const startNodes = (nodes: readonly Node[]): Edit => ({
+  text: `start or reconnect ${nodes.map(({ name }) => name).join(', ')} to regain quorum`,
+  corrections: [{ kind: 'start-nodes', nodes: nodes.map(({ name }) => name) }],
+  apply(cib) {
+    const status = cib.set('have-quorum', '1').child('status');
+    for (const { id, name } of nodes) {
+      status?.child('node_state', id)?.remove();
+      const online = { in_ccm: 'true', crmd: 'online', join: 'member', expected: 'member' };
+      status?.append(new Element('node_state', { id, uname: name, ...online }));
+    }
+    return nodes.length > 0;
+  },
+});
+
 /** One change after the other. */
 export const both = (first: Edit, second: Edit): Edit => ({
   text: `${first.text} and ${second.text}`,
-  command: `${first.command}; ${second.command}`,
+  corrections: [...first.corrections, ...second.corrections],
   apply: (cib) => first.apply(cib) && second.apply(cib),
 });

@@ -7,6 +7,7 @@ import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { CibError } from '../../../cib/result/error.js';
 import { accountsOf } from './account.js';
 import { chainOf } from './chain.js';
+import { type Correction, crmCommand } from './correction.js';
 import type { Explanation } from './explanation.js';
 import { nodesAsked, obstaclesOf } from './obstacles.js';
 import { findRemedy } from './remedy.js';
@@ -16,6 +17,8 @@ import { tieOf } from './tie.js';
 export interface ExplainOptions {
   /** Look for the smallest change that would make it otherwise (the default): it costs some runs of the scheduler. */
   readonly remedy?: boolean;
+  /** The front end's command for a correction; that of `crm` by default. */
+  readonly commandOf?: (correction: Correction) => string;
 }
 
 /**
@@ -34,7 +37,9 @@ export function explain(cluster: Cluster, resource: string, node?: string, optio
   // Of a clone that is up, instances to spare have no node: nothing to be told
   const obstacles = obstaclesOf(subject).filter(({ kind }) => !runs || kind !== 'no-node');
   const findings = { subject, node, runs, accounts: relevant(all, node), obstacles };
-  const remedy = options.remedy === false || passes(obstacles) ? undefined : findRemedy(cluster, findings);
+  const isHealthy = runs && node === undefined && !obstacles.some(({ kind }) => kind === 'held');
+  const isWanted = options.remedy !== false && !isHealthy && !passes(obstacles);
+  const remedy = isWanted ? findRemedy(cluster, findings, options.commandOf ?? crmCommand) : undefined;
   const tie = tieOf(subject, all);
   return {
     resource,

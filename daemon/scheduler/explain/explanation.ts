@@ -16,7 +16,7 @@ export interface Explanation {
   readonly obstacles: readonly Obstacle[];
   /** The resources that it depends on, nearest first. */
   readonly chain: readonly Link[];
-  /** The smallest single change known to make it otherwise. */
+  /** The smallest single change known to make it otherwise. Of a healthy resource, only if a node was asked about. */
   readonly remedy?: Remedy;
 }
 
@@ -61,6 +61,8 @@ export interface Obstacle {
     | 'unmanaged'
     | 'maintenance'
     | 'blocked'
+    /** It has to stop, and cannot while another resource runs that the cluster must not stop. */
+    | 'held'
     | 'stop-all-resources'
     | 'quorum'
     | 'no-fencing-device'
@@ -88,8 +90,9 @@ export interface Link {
 export interface Remedy {
   /** E.g. `remove the location constraint ban-web`. */
   readonly change: string;
-  /** The command of the shell that makes it. */
+  /** The commands that make it, on one line and as a list. */
   readonly command: string;
+  readonly commands: readonly string[];
   /** What would come of it. */
   readonly result: string;
 }

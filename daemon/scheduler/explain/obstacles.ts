@@ -11,7 +11,7 @@ import { stallOf } from '../graph/stall.js';
 import { orderingCycles } from '../orderings/cycles.js';
 import type { Obstacle } from './explanation.js';
 import type { Subject } from './subject.js';
-import { destinationOf } from './subject.js';
+import { blockedStopOf, destinationOf } from './subject.js';
 
 /** What keeps a resource from running, or the cluster from touching it; not what scores of nodes say. */
 export function obstaclesOf({ primitives, resource }: Subject): Obstacle[] {
@@ -21,12 +21,19 @@ export function obstaclesOf({ primitives, resource }: Subject): Obstacle[] {
   return found.filter(({ text }) => !seen.has(text) && seen.add(text));
 }
 
-function* clusterObstacles({ options, quorate, haveFencing }: Cluster): IterableIterator<Obstacle> {
+/** The resources that keep a subject from stopping. */
+export const holdersOf = ({ primitives }: Subject): Resource[] =>
+  primitives.flatMap((each) => blockedStopOf(each)?.holders ?? []);
+
+const lacksQuorum = ({ quorate, options }: Cluster): boolean => !quorate && options.noQuorumPolicy !== 'ignore';
+
+function* clusterObstacles(cluster: Cluster): IterableIterator<Obstacle> {
+  const { options, haveFencing } = cluster;
   if (options.stopAll) yield { kind: 'stop-all-resources', text: 'all resources are disabled (stop-all-resources)' };
   if (options.maintenanceMode) {
     yield { kind: 'maintenance', text: 'the cluster is in maintenance mode (maintenance-mode)' };
   }
-  if (!quorate && options.noQuorumPolicy !== 'ignore') {
+  if (lacksQuorum(cluster)) {
     yield { kind: 'quorum', text: `the cluster has no quorum (no-quorum-policy=${options.noQuorumPolicy})` };
   }
   if (options.fencingEnabled && !haveFencing) {
@@ -71,7 +78,14 @@ function* ownObstacles(primitive: Primitive): IterableIterator<Obstacle> {
       yield { kind: 'ticket', resource: id, text: `ticket ${ticket.id} is ${how} (constraint ${constraint})` };
     }
   }
-  if (managed && !removed && limit !== Role.stopped) yield* waits(primitive);
+  const held = blockedStopOf(primitive);
+  if (held) {
+    for (const holder of held.holders) {
+      const state = holder.failed ? 'blocked after a failure' : holder.maintenance ? 'in maintenance' : 'unmanaged';
+      const shutdown = held.node.shutdown ? `, so the shutdown of ${held.node.name} waits too` : '';
+      yield { kind: 'held', resource: id, text: `${id} cannot stop before ${holder.id}, which is ${state}${shutdown}` };
+    }
+  } else if (managed && !removed && limit !== Role.stopped) yield* waits(primitive);
 }
 
 function blockedText({ id, tickets, failed }: Primitive): string {
@@ -100,7 +114,7 @@ function* waits(primitive: Primitive): IterableIterator<Obstacle> {
   if (start.runnable || destinationOf(primitive)) return;
   const roots = rootsOf(start, new Set());
   for (const root of roots) yield orderingObstacle(primitive, root);
-  if (roots.length > 0 || start.reason === 'no quorum' || start.reason === 'quorum freeze') return;
+  if (roots.length > 0 || lacksQuorum(primitive.cluster)) return;
   const absent = [...absentObstacles(primitive)];
   yield* absent;
   if (absent.length > 0) return;

@@ -6,6 +6,7 @@ import { isDisabled } from '../../../cib/cluster/target-role.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { schedule } from '../schedule.js';
 import { chainOf } from './chain.js';
+import type { Correction } from './correction.js';
 import {
   both,
   clearFailures,
@@ -17,8 +18,10 @@ import {
   removeConstraint,
   setMeta,
   setOption,
+  startNodes,
 } from './edit.js';
 import type { NodeAccount, Obstacle, Remedy } from './explanation.js';
+import { holdersOf } from './obstacles.js';
 import { destinationOf, isUp, type Subject, subjectNamed } from './subject.js';
 
 /** Each costs a run of the scheduler. */
@@ -35,31 +38,29 @@ export interface Findings {
 }
 
 /** Try changes, the smallest first, on copies of the CIB; the first that makes it otherwise. */
-export function findRemedy(cluster: Cluster, findings: Findings): Remedy | undefined {
+export function findRemedy(
+  cluster: Cluster,
+  findings: Findings,
+  commandOf: (correction: Correction) => string,
+): Remedy | undefined {
   const { subject } = findings;
-  const places = placesOf(subject);
   const tried = new Set<string>();
   for (const edit of candidates(cluster, findings)) {
     if (tried.size >= MOST_TRIES) return undefined;
-    if (tried.has(edit.command)) continue;
-    tried.add(edit.command);
+    if (tried.has(edit.text)) continue;
+    tried.add(edit.text);
     const cib = cluster.cib.clone();
     if (!edit.apply(cib)) continue;
     const after = subjectNamed(schedule(cib, { now: cluster.run.now }), subject.id);
-    if (!after || !isOtherwise(findings, after, places)) continue;
-    return { change: edit.text, command: edit.command, result: resultOf(after) };
+    if (!after || !isOtherwise(findings, after)) continue;
+    const commands = edit.corrections.map(commandOf);
+    return { change: edit.text, command: commands.join('; '), commands, result: resultOf(after) };
   }
   return undefined;
 }
 
-const placesOf = ({ primitives }: Subject): string =>
-  primitives
-    .map((each) => destinationOf(each)?.node.name ?? '')
-    .sort()
-    .join(' ');
-
-function isOtherwise({ runs, node }: Findings, after: Subject, places: string): boolean {
-  if (node === undefined && runs) return isUp(after) && placesOf(after) !== places;
+function isOtherwise({ runs, node, subject }: Findings, after: Subject): boolean {
+  if (holdersOf(subject).length > 0) return holdersOf(after).length === 0;
   return isUp(after, node) !== runs;
 }
 
@@ -74,12 +75,19 @@ function resultOf(after: Subject): string {
 
 /** Changes that might help, the smallest and nearest first. */
 function* candidates(cluster: Cluster, findings: Findings): IterableIterator<Edit> {
+  const holders = holdersOf(findings.subject);
+  if (holders.length > 0) {
+    yield* handOver(holders.flatMap((holder) => [...around(holder)]));
+    for (const { xml, failed } of holders) if (failed && xml.id) yield clearFailures(xml.id, undefined);
+    return;
+  }
   if (findings.runs) {
     yield* constraintsBehind(cluster.cib, findings, (score) => score > 0);
     yield* constraintsBehind(cluster.cib, findings, (score) => score < 0);
     yield* unstick(findings);
     return;
   }
+  if (!cluster.quorate) yield startNodes(cluster.nodes.filter(({ kind, online }) => kind === 'cluster' && !online));
   yield* ownState(findings);
   // Before constraints: what they ask for was wanted, what failed was not
   yield* othersDown(cluster, findings.subject);
@@ -105,19 +113,24 @@ function* around(resource: Resource): IterableIterator<Resource> {
   for (let up: Resource | undefined = resource; up; up = up.parent) yield up;
 }
 
+/** Has the cluster manage resources again. */
+function* handOver(resources: Iterable<Resource>): IterableIterator<Edit> {
+  for (const each of resources) {
+    const id = each.xml.id ?? each.id;
+    if (each.maintenance) yield setMeta(id, 'maintenance', 'false', 'end-maintenance');
+    else if (!each.managed) yield setMeta(id, 'is-managed', 'true', 'manage');
+  }
+}
+
 function* ownState({ subject, node, accounts }: Findings): IterableIterator<Edit> {
   const { resource, primitives } = subject;
   const involved = new Set([...around(resource), ...primitives.flatMap((each) => [...around(each)])]);
   for (const each of involved) {
     const id = each.xml.id ?? each.id;
     const role = each.meta.get('target-role')?.toLowerCase();
-    if (role === 'stopped') yield setMeta(id, 'target-role', 'Started', `crm resource start ${id}`);
+    if (role === 'stopped') yield setMeta(id, 'target-role', 'Started', 'start');
   }
-  for (const each of involved) {
-    const id = each.xml.id ?? each.id;
-    if (each.maintenance) yield setMeta(id, 'maintenance', 'false', `crm resource maintenance ${id} off`);
-    else if (!each.managed) yield setMeta(id, 'is-managed', 'true', `crm resource manage ${id}`);
-  }
+  yield* handOver(involved);
   const failed = new Set(primitives.filter(({ blocked, failed }) => blocked || failed).map(({ xml }) => xml.id ?? ''));
   const banned = accounts.filter(({ contributions }) => contributions.some(({ source }) => source === 'failure'));
   // What failed everywhere is not to be cleared node by node.
@@ -156,14 +169,18 @@ function* constraintsBehind(
 function* nodeStates(cluster: Cluster, { node: asked }: Findings): IterableIterator<Edit> {
   for (const { name, standby, maintenance, attributes } of cluster.nodes) {
     if (asked !== undefined && name !== asked) continue;
-    if (standby) yield clearNodeAttribute(name, 'standby', `take ${name} out of standby`, `crm node online ${name}`);
+    if (standby)
+      yield clearNodeAttribute(name, 'standby', `take ${name} out of standby`, { kind: 'end-standby', node: name });
     if (maintenance) {
-      yield clearNodeAttribute(name, 'maintenance', `take ${name} out of maintenance`, `crm node ready ${name}`);
+      yield clearNodeAttribute(name, 'maintenance', `take ${name} out of maintenance`, {
+        kind: 'end-node-maintenance',
+        node: name,
+      });
     }
     for (const attribute of attributes.keys()) {
       if (!attribute.startsWith('#health')) continue;
-      const command = `crm node attribute ${name} delete ${attribute}`;
-      yield clearNodeAttribute(name, attribute, `delete the health attribute ${attribute} of ${name}`, command);
+      const correction = { kind: 'delete-attribute', node: name, name: attribute } as const;
+      yield clearNodeAttribute(name, attribute, `delete the health attribute ${attribute} of ${name}`, correction);
     }
   }
 }
@@ -188,7 +205,7 @@ function* unstick({ subject, accounts }: Findings): IterableIterator<Edit> {
   const sticks = accounts.some(({ contributions }) => contributions.some(({ source }) => source === 'stickiness'));
   const id = subject.resource.xml.id ?? subject.id;
   if (sticks || subject.primitives.some(({ stickiness }) => stickiness > 0)) {
-    yield setMeta(id, 'resource-stickiness', '0', `crm resource meta ${id} set resource-stickiness 0`);
+    yield setMeta(id, 'resource-stickiness', '0');
   }
 }
 
@@ -217,7 +234,7 @@ function* othersDown(cluster: Cluster, subject: Subject): IterableIterator<Edit>
   // The target-role may be inherited, or set on a single member.
   for (const each of [...disabled.map((part) => outermost(part)), ...disabled]) {
     const id = each.xml.id ?? each.id;
-    yield setMeta(id, 'target-role', 'Started', `crm resource start ${id}`);
+    yield setMeta(id, 'target-role', 'Started', 'start');
   }
   const failed = new Set(cluster.failedOperations.map((each) => withoutInstance(each.get('rsc-id') ?? '')));
   for (const each of others) {
@@ -229,14 +246,13 @@ function* othersDown(cluster: Cluster, subject: Subject): IterableIterator<Edit>
 }
 
 function* options(cluster: Cluster, { accounts }: Findings): IterableIterator<Edit> {
-  const { options: set, quorate } = cluster;
+  const { options: set } = cluster;
   if (set.stopAll) yield setOption('stop-all-resources', 'false');
   if (set.maintenanceMode) yield setOption('maintenance-mode', 'false');
   if (!set.symmetric) yield setOption('symmetric-cluster', 'true');
   if (accounts.some(({ contributions }) => contributions.some(({ source }) => source === 'utilization'))) {
     yield setOption('placement-strategy', 'default');
   }
-  if (!quorate && set.noQuorumPolicy !== 'ignore') yield setOption('no-quorum-policy', 'ignore');
 }
 
 function* moreInstances({ subject }: Findings): IterableIterator<Edit> {
@@ -244,5 +260,5 @@ function* moreInstances({ subject }: Findings): IterableIterator<Edit> {
   if (!clone) return;
   const id = clone.xml.id ?? clone.id;
   const more = String(clone.cloneMax + 1);
-  yield setMeta(id, 'clone-max', more, `crm resource meta ${id} set clone-max ${more}`);
+  yield setMeta(id, 'clone-max', more);
 }

@@ -40,6 +40,8 @@ export function destinationOf(primitive: Resource): Destination | undefined {
     const node = activeNodes.find(({ online }) => online);
     return node && { node, role };
   }
+  const held = blockedStopOf(primitive)?.node;
+  if (held) return { node: held, role };
   if (!assigned || nextRole <= Role.stopped) return undefined;
   const start = latestAction(primitive, 'start', assigned);
   const stays = activeNodes.includes(assigned) && (!start || (start.flags & ActionFlag.optional) !== 0);
@@ -49,6 +51,22 @@ export function destinationOf(primitive: Resource): Destination | undefined {
   }
   const promote = nextRole === Role.promoted ? latestAction(primitive, 'promote', assigned) : undefined;
   return { node: assigned, role: promote && !willRun(promote) ? Role.unpromoted : nextRole };
+}
+
+/** A required stop on a healthy node that waits for the stop of a resource that the cluster does not manage. */
+export function blockedStopOf(primitive: Resource): { readonly node: Node; readonly holders: Resource[] } | undefined {
+  const [node] = primitive.activeNodes;
+  const stop = node?.online && !node.unclean && primitive.managed ? latestAction(primitive, 'stop', node) : undefined;
+  if (!node || !stop || stop.optional || stop.runnable) return undefined;
+  const waiting = new Set([stop]);
+  for (const { before } of waiting) {
+    for (const { action } of before)
+      if (!action.runnable && !action.optional && /^stop/.test(action.task)) waiting.add(action);
+  }
+  const holders = [...waiting].flatMap(({ resource }) =>
+    resource && isPrimitive(resource) && !resource.managed ? resource : [],
+  );
+  return holders.length > 0 ? { node, holders } : undefined;
 }
 
 const isStalled = (action: Action): boolean =>

@@ -28,6 +28,8 @@ export function explanationText(explanation: Explanation): string {
 function verdict({ resource, node, runs, standings, obstacles }: Explanation): string {
   const is = standings.some(({ activeOn }) => (node === undefined ? activeOn.length > 0 : activeOn.includes(node)));
   const where = node === undefined ? '' : ` on ${node}`;
+  if (is && obstacles.some(({ kind }) => kind === 'held'))
+    return `${resource} is running${where}; it has to stop, but cannot.`;
   if (is && runs && node === undefined && standings.some(moves)) return `${resource} is running, and will be moved.`;
   if (is && runs && standings.some(restarts)) return `${resource} is running${where}, and will be restarted.`;
   if (is && runs) return `${resource} is running${where}.`;

@@ -62,6 +62,7 @@ const EXPLANATION = object({
     object({
       change: text('The smallest single change found that alters the placement'),
       command: text('The command that applies the change'),
+      commands: list('command', text(), 'The same, one command each'),
       result: text('The expected result'),
     }),
   ),
@@ -70,7 +71,7 @@ const EXPLANATION = object({
 export const WHY = command({
   name: 'why',
   summary: 'Explain why a resource runs where it does, or does not run',
-  help: 'Shows the current and planned location of the resource, anything that blocks it, a breakdown of the score on each node, and the smallest change that would alter the placement, found by simulation. With a node, explains that node.',
+  help: 'Shows the current and planned location of the resource, anything that blocks it, a breakdown of the score on each node, and, if it does not run, the smallest change that would start it, found by simulation. With a node, explains that node, and looks for the smallest change that would move the resource there or away.',
   examples: ['why web', 'why web beta'],
   grammar: sequence({ id: resource, name: optional(node) }),
   async run({ id, name }, session) {

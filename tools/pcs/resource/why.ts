@@ -1,30 +1,37 @@
+import type { Correction } from '../../../daemon/scheduler/explain/correction.js';
 import type { PcsCommand } from '../cli/command.js';
 import { CommandLineError } from '../cli/errors.js';
 
-/** Commands of `crm` that explanations name, and what is typed here for the same. */
-const SAME: readonly (readonly [crm: RegExp, pcs: string])[] = [
-  [/^crm configure delete (\S+)$/, 'pcs constraint delete $1'],
-  [/^crm configure property (\S+)$/, 'pcs property set $1'],
-  [/^crm resource cleanup (\S+) (\S+)$/, 'pcs resource cleanup $1 node=$2'],
-  [/^crm resource (cleanup|manage|move) (.+)$/, 'pcs resource $1 $2'],
-  [/^crm resource start (\S+)$/, 'pcs resource enable $1'],
-  [/^crm resource meta (\S+) set (\S+) (\S+)$/, 'pcs resource meta $1 $2=$3'],
-  [/^crm resource maintenance (\S+) off$/, 'pcs resource meta $1 maintenance=false'],
-  [/^crm node online (\S+)$/, 'pcs node unstandby $1'],
-  [/^crm node ready (\S+)$/, 'pcs node unmaintenance $1'],
-  [/^crm node attribute (\S+) delete (\S+)$/, 'pcs node attribute $1 $2='],
-  [/^crm site ticket grant (\S+)$/, 'pcs booth ticket grant $1'],
-];
-
-/** Commands of `crm` in the words of pcs; those that it has no others for stay as they are. */
-export const translated = (commands: string): string =>
-  commands
-    .split('; ')
-    .map((command) => {
-      const found = SAME.find(([crm]) => crm.test(command));
-      return found ? command.replace(found[0], found[1]) : command;
-    })
-    .join('; ');
+export function pcsCommand(correction: Correction): string {
+  switch (correction.kind) {
+    case 'delete-constraint':
+      return `pcs constraint delete ${correction.id}`;
+    case 'option':
+      return `pcs property set ${correction.name}=${correction.value}`;
+    case 'start':
+      return `pcs resource enable ${correction.resource}`;
+    case 'manage':
+      return `pcs resource manage ${correction.resource}`;
+    case 'end-maintenance':
+      return `pcs resource meta ${correction.resource} maintenance=false`;
+    case 'meta':
+      return `pcs resource meta ${correction.resource} ${correction.name}=${correction.value}`;
+    case 'cleanup':
+      return `pcs resource cleanup ${correction.resource}${correction.node ? ` node=${correction.node}` : ''}`;
+    case 'move':
+      return `pcs resource move ${correction.resource} ${correction.node}`;
+    case 'end-standby':
+      return `pcs node unstandby ${correction.node}`;
+    case 'end-node-maintenance':
+      return `pcs node unmaintenance ${correction.node}`;
+    case 'delete-attribute':
+      return `pcs node attribute ${correction.node} ${correction.name}=`;
+    case 'start-nodes':
+      return `pcs cluster start ${correction.nodes.join(' ')}`;
+    case 'grant':
+      return `pcs booth ticket grant ${correction.ticket}`;
+  }
+}
 
 /** `pcs resource why`: what the scheduler thinks of a resource. */
 export const why: PcsCommand = {
@@ -45,9 +52,8 @@ export const why: PcsCommand = {
     const { output } = await (await context.cib()).call({ operation: 'query' });
     if (!output) throw new CommandLineError();
     const { root } = await upgradeConfigured(output);
-    const found = explain(schedule(root, { now: context.world.now().getTime(), explain: true }), id, node);
-    const { remedy } = found;
-    const told = remedy ? { ...found, remedy: { ...remedy, command: translated(remedy.command) } } : found;
-    return { text: () => explanationText(told).trimEnd().split('\n'), json: () => told };
+    const cluster = schedule(root, { now: context.world.now().getTime(), explain: true });
+    const found = explain(cluster, id, node, { commandOf: pcsCommand });
+    return { text: () => explanationText(found).trimEnd().split('\n'), json: () => found };
   },
 };

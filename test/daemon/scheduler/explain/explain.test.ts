@@ -255,8 +255,15 @@ t.test('the smallest change', (t) => {
     [
       'take away what made it go there',
       { resources: x, constraints: location('a', 'x', 'n3', '10') },
-      undefined,
+      'n3',
       'crm configure delete a',
+    ],
+    ['it is healthy', { resources: x, constraints: location('a', 'x', 'n3', '10') }, undefined, undefined],
+    [
+      'regain quorum',
+      { resources: x, nodes: ['n1', '!n2', '!n3'], quorum: false },
+      undefined,
+      'crm cluster start n2 n3',
     ],
     [
       'lift a ban, and ask for it',
@@ -275,6 +282,19 @@ t.test('the smallest change', (t) => {
   }
   t.notOk(explain(decide({ resources: x }), 'x', 'n3', { remedy: false }).remedy, 'only if it is wanted');
   t.end();
+});
+
+t.test('an unmanaged member keeps its group on a node that is shutting down', async (t) => {
+  const members = primitive('a') + primitive('b') + primitive('c', meta('c', { 'is-managed': 'false' }));
+  const situation = {
+    resources: `<group id="g">${members}</group>`,
+    active: { a: 'n1', b: 'n1', c: 'n1' },
+    transient: { n1: { shutdown: '1' } },
+  };
+  const text = explanationText(why(situation, 'a'));
+  t.match(text, /^a is running; it has to stop, but cannot\./);
+  t.match(text, 'a cannot stop before c, which is unmanaged, so the shutdown of n1 waits too');
+  t.match(text, /Then a would run on n2\.\n {2}crm resource manage c\n/);
 });
 
 t.test('what failed and is put right', (t) => {
