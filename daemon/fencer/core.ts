@@ -389,7 +389,9 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     else this.history.add({ operation, owner: origin, mergedInto: undefined, action });
     const isOurs = origin === this.settings.node;
     const level = action.state === 'failed' && isOurs && !action.merged ? 'error' : 'notice';
-    this.log(level, endText(action), action.merged ? undefined : endEvent(action));
+    const own = this.local.lastFencing.get(target);
+    const took = own?.operation === id ? own.took : undefined;
+    this.log(level, endText(action), action.merged ? undefined : endEvent(action, took));
     this.notify({ kind: 'fenced', action });
     this.close(action);
     this.concludeUndriven();

@@ -65,6 +65,8 @@ interface Command extends DeviceRequest {
   /** Monotonic milliseconds: when its delay ends. `startedAt` is when its first attempt began. */
   readyAt: number;
   isReady: boolean;
+  /** Monotonic milliseconds. */
+  readonly requestedAt: number;
   startedAt: number;
   tries: number;
   run: number | undefined;
@@ -87,6 +89,8 @@ const VERIFYING_ACTIONS: ReadonlySet<string> = new Set(['list', 'monitor', 'stat
 /** The devices that are registered on this node, and their queued and running actions. */
 export class LocalDevices {
   readonly devices = new Map<string, Device>();
+  /** By target: the last operation for which a local device fenced it, and the milliseconds that took with its delays. */
+  readonly lastFencing = new Map<string, { readonly operation: string; readonly took: number }>();
   private commands: Command[] = [];
   private nextRun = 1;
 
@@ -151,7 +155,7 @@ export class LocalDevices {
   start(request: DeviceRequest, [first, ...others]: readonly string[], done: Done, now: number): void {
     const command: Command = {
       ...{ ...request, device: '', others, done, deviceTimeout: 0, startedAt: 0, tries: 0, run: undefined },
-      ...{ readyAt: now, isReady: false },
+      ...{ requestedAt: now, readyAt: now, isReady: false },
     };
     this.commands.push(command);
     this.prepare(command, first as string, now);
@@ -260,6 +264,10 @@ export class LocalDevices {
       return;
     }
     this.commands = this.commands.filter((one) => one !== command);
+    const { target, operation, action, requestedAt } = command;
+    if (isSuccess && target !== undefined && operation !== undefined && ['off', 'reboot'].includes(action)) {
+      this.lastFencing.set(target, { operation, took: Math.round(now - requestedAt) });
+    }
     command.done(result, command.device);
     this.dispatch(now);
   }

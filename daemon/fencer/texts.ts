@@ -48,7 +48,10 @@ export function endText({ action, target, client, origin, state, status = 'done'
 }
 
 /** The same, for the event log. */
-export function endEvent({ target, action, client, origin, state, delegate, reason, id }: FencingAction): ClusterEvent {
+export function endEvent(
+  { target, action, client, origin, state, delegate, reason, id }: FencingAction,
+  took: number | undefined,
+): ClusterEvent {
   return {
     ...{ kind: 'fenced', target, action, succeeded: state === 'success' },
     delegate,
@@ -56,5 +59,6 @@ export function endEvent({ target, action, client, origin, state, delegate, reas
     origin,
     reason,
     id,
+    took,
   };
 }

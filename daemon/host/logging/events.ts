@@ -67,6 +67,8 @@ export type ClusterEvent =
       readonly reason?: string | undefined;
       /** Of the operation, in the fencing history. */
       readonly id: string;
+      /** Only in the delegate's log: the milliseconds that its device took, delays included. */
+      readonly took?: number | undefined;
     }
   /** The interlock has refused a start or promotion. */
   | (Refusal & { readonly kind: 'refusal' })

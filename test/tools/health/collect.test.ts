@@ -68,10 +68,15 @@ t.test('durations come from successful operations and fencing', async (t) => {
     line(8, { ...fencing, kind: 'fenced' }),
     line(9, { ...fencing, kind: 'fencing' }),
     line(99, { ...fencing, kind: 'fenced', delegate: 'a human' }),
+    line(100, { ...fencing, kind: 'fencing' }),
+    line(112, { kind: 'lost', target: 'n2' }),
+    line(113, { ...fencing, kind: 'fenced' }),
+    line(200, { ...fencing, kind: 'fencing' }),
+    line(213, { ...fencing, kind: 'fenced', took: 800 }),
   ];
   t.same(
     durationsIn(log.join('\n')).map(({ subject, ms }) => `${subject} ${ms}`),
-    ['web 700', 'n2 5000'],
+    ['web 700', 'n2 5000', 'n2 800'],
   );
 });
 

@@ -24,12 +24,16 @@ export function durationsIn(log: string): RecordedDuration[] {
       });
     } else if (event.kind === 'fencing' && event.action !== 'on') {
       requested.set(event.target, at);
+    } else if (event.kind === 'lost' || event.kind === 'left') {
+      // The result of fencing a live node is delayed until its loss is detected.
+      requested.delete(event.target);
     } else if (event.kind === 'fenced' && event.action !== 'on') {
       const began = requested.get(event.target);
       requested.delete(event.target);
-      const byDevice = event.succeeded && event.origin === event.node && event.delegate !== 'a human';
-      if (began === undefined || !byDevice) continue;
-      keep({ subject: event.target, action: FENCE_ACTION, intervalMs: 0, node: event.node, ms: at - began, at });
+      const isOwn = began !== undefined && event.origin === event.node && event.delegate !== 'a human';
+      const ms = event.took ?? (isOwn ? at - began : undefined);
+      if (ms === undefined || !event.succeeded) continue;
+      keep({ subject: event.target, action: FENCE_ACTION, intervalMs: 0, node: event.node, ms, at });
     }
   }
   return [...recent.values()].flat();

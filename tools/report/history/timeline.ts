@@ -66,7 +66,9 @@ function changes(state: Map<string, boolean>, event: EventRecord): boolean {
   return true;
 }
 
-const sameness = ({ time: _, node: _node, program: _program, ...event }: EventRecord): string => JSON.stringify(event);
+/** Only the delegate knows how long fencing took. */
+const sameness = (event: EventRecord): string =>
+  JSON.stringify({ ...event, time: undefined, node: undefined, program: undefined, took: undefined });
 
 /** Lines of a node's log; those that were cut short, by a crash or a full disk, are left out. */
 export function readEvents(text: string): EventRecord[] {
