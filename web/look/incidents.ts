@@ -1,9 +1,10 @@
 import { CibError } from '../../cib/result/error.js';
 import type { PcsdHost } from '../../daemon/pcsd/host.js';
 import type { Incident } from '../../tools/report/incidents/incident.js';
+import { unplannedFirst } from '../../tools/report/incidents/words.js';
 
 export interface IncidentList {
-  /** Newest first. */
+  /** Unplanned outages first, then planned changes; each newest first. */
   readonly incidents: readonly Incident[];
   readonly warnings: readonly string[];
 }
@@ -32,5 +33,5 @@ async function collect(host: PcsdHost): Promise<IncidentList> {
   const { result, messages = [] } = (answer.startsWith('{') ? JSON.parse(answer) : {}) as Answer;
   if (!result) throw new CibError('EIO', `Could not collect the logs: ${output.trim()}`);
   const warnings = messages.filter(({ level }) => level === 'warning').map(({ text }) => text);
-  return { incidents: result.slice(-MAX_INCIDENTS).reverse(), warnings };
+  return { incidents: unplannedFirst(result.toReversed()).slice(0, MAX_INCIDENTS), warnings };
 }

@@ -1,12 +1,12 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { Incident, Interruption } from '../../tools/report/incidents/incident.js';
-import { causeText, changeText, longestFirst, secondsText, sectionsOf } from '../../tools/report/incidents/words.js';
+import { causeText, changeText, downText, longestFirst, sectionsOf } from '../../tools/report/incidents/words.js';
 import type { IncidentList } from '../look/incidents.js';
 import type { ClusterView } from '../view/view.js';
 import { get } from './request.js';
 import { Timeline } from './timeline.js';
 
-/** The interruptions of service, newest first. */
+/** The interruptions of service. */
 export function Incidents({ view }: { readonly view: ClusterView }) {
   const [list, setList] = useState<IncidentList>();
   const [problem, setProblem] = useState('');
@@ -55,19 +55,20 @@ interface CardProps {
 }
 
 function IncidentCard({ incident, nodes, isFirst }: CardProps) {
-  const { start, end, cause } = incident;
+  const { start, cause, planned } = incident;
   const interruptions = longestFirst(incident.interruptions);
   const [isOpen, setOpen] = useState(isFirst);
   const [index, select] = useState(0);
   const selected = interruptions[index];
   const count = new Set(interruptions.map(({ resource }) => resource)).size;
-  const length = end === undefined ? 'not ended' : secondsText((Date.parse(end) - Date.parse(start)) / 1000);
+  const longest = interruptions[0] && downText(interruptions[0]);
   return (
     <details class="incident" open={isOpen} onToggle={(event) => setOpen(event.currentTarget.open)}>
       <summary>
         <b>{causeText(cause)}</b>{' '}
         <span class="soft">
-          {new Date(start).toLocaleString()} · {count === 1 ? selected?.resource : `${count} resources`} · {length}
+          {new Date(start).toLocaleString()} · {count === 1 ? selected?.resource : `${count} resources`} · {longest}
+          {planned && ' · planned'}
         </span>
       </summary>
       {isOpen && <Timeline incident={incident} nodes={nodes} />}

@@ -1,5 +1,5 @@
 import type { Incident, Interruption, Step } from '../../tools/report/incidents/incident.js';
-import { longestFirst, secondsText } from '../../tools/report/incidents/words.js';
+import { downText, longestFirst, secondsText } from '../../tools/report/incidents/words.js';
 import { type Axis, axisOf, laneOf } from '../view/timeline.js';
 
 const MAX_RESOURCES = 6;
@@ -85,9 +85,10 @@ function StepBar({ step, axis }: { readonly step: Step; readonly axis: Axis }) {
 function DowntimeLane({ interruption, axis }: { readonly interruption: Interruption; readonly axis: Axis }) {
   const { resource, downtime } = interruption;
   const start = Date.parse(interruption.start);
-  const end = interruption.end === undefined ? Number.POSITIVE_INFINITY : Date.parse(interruption.end);
+  const unended = interruption.deleted ? start : Number.POSITIVE_INFINITY;
+  const end = interruption.end === undefined ? unended : Date.parse(interruption.end);
   const detection = downtime?.detection ?? 0;
-  const text = downtime ? `down ${secondsText(downtime.seconds)}` : 'still down';
+  const text = downText(interruption);
   return (
     <div class="lane downtime">
       <span title={resource}>{resource}</span>

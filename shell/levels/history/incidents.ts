@@ -1,34 +1,42 @@
 import { CibError } from '../../../cib/result/error.js';
 import type { Explorer } from '../../../tools/report/history/explorer.js';
-import { CAUSE_KINDS, CHANGES, type Incident } from '../../../tools/report/incidents/incident.js';
-import { incidentText, interruptionText } from '../../../tools/report/incidents/text.js';
+import { CAUSE_KINDS, CHANGES } from '../../../tools/report/incidents/incident.js';
+import { incidentsText, interruptionText } from '../../../tools/report/incidents/text.js';
 import { parseMoment } from '../../../tools/report/moment.js';
 import { flag, list, maybe, number, object, oneOf, text } from '../../answer/shape.js';
 import { nothing, optional, sequence, word } from '../../grammar/argument.js';
 import { free } from '../../grammar/expectation.js';
 import { command, type Message } from '../../level.js';
+import type { Session } from '../../session.js';
 import { RESOURCE } from '../arguments.js';
+import { secretNames } from '../secrets.js';
 import { clockWarnings } from './events.js';
 import { currentExplorer, renew } from './state.js';
 
-const CAUSE = object(
-  {
-    kind: oneOf(CAUSE_KINDS),
-    time: text('ISO 8601'),
-    text: text(),
-    node: maybe(text()),
-    resource: maybe(text('The resource that failed')),
-    revision: maybe(text('Of a commit or rollback')),
-    user: maybe(text('Author of a commit')),
-    comment: maybe(text('Comment of a commit')),
-  },
-  'The first cause',
-);
+const CAUSE_FIELDS = {
+  kind: oneOf(CAUSE_KINDS),
+  time: text('ISO 8601'),
+  text: text(),
+  node: maybe(text()),
+  resource: maybe(text('The resource that failed')),
+  revision: maybe(text('Of a commit or rollback')),
+  user: maybe(text('Author of a commit')),
+  comment: maybe(text('Comment of a commit')),
+};
+
+const CAUSE = object(CAUSE_FIELDS, 'The first cause');
+
+const OTHER_CAUSE = object({
+  ...CAUSE_FIELDS,
+  sufficient: flag('It would have caused the interruption without the first cause; otherwise both were necessary'),
+});
 
 const DOWNTIME = object(
   {
     seconds: number('From detection, or the beginning of the stop, to the end of the start or promotion'),
     detection: maybe(number('Upper bound of the seconds before detection; absent if unknown')),
+    atLeast: number('Lower bound of the whole downtime'),
+    atMost: maybe(number('Upper bound of the whole downtime; absent if unknown')),
     fencing: number(),
     waiting: number(),
     agents: number(),
@@ -44,8 +52,10 @@ const INTERRUPTION = object({
   to: maybe(text('Node on which it was started or promoted next')),
   start: text('ISO 8601'),
   end: maybe(text('ISO 8601')),
-  partial: flag('Other instances of the clone kept running'),
+  partial: flag('It concerns a single instance of a clone, not the service'),
+  deleted: flag('The resource, or its promoted role, was removed from the configuration'),
   cause: CAUSE,
+  otherCauses: list('cause', OTHER_CAUSE),
   chain: list('link', text(), 'From the cause to this resource'),
   placement: list('line', text(), 'Why the new node was chosen'),
   downtime: maybe(DOWNTIME),
@@ -65,11 +75,12 @@ const INCIDENT = object({
   start: text('ISO 8601'),
   end: maybe(text('Absent while a resource is still down')),
   cause: CAUSE,
+  planned: flag("It followed an operator's action or the configuration, and nothing failed"),
   interruptions: list('interruption', INTERRUPTION),
   steps: list('step', STEP),
 });
 
-async function analyse({ report }: Explorer) {
+async function analyse({ report }: Explorer, session: Session) {
   const [{ readEvidence }, { Analysis }] = await Promise.all([
     import('../../../tools/report/incidents/read/report.js'),
     import('../../../tools/report/incidents/analysis.js'),
@@ -78,27 +89,27 @@ async function analyse({ report }: Explorer) {
   const missing = evidence.nodesWithoutLog.join(', ');
   const messages: Message[] = clockWarnings(clocks);
   if (missing) messages.push({ level: 'warning', text: `no log of ${missing}: incidents may be missing` });
-  return { analysis: new Analysis(evidence), messages };
+  return { analysis: new Analysis(evidence, await secretNames(session)), messages };
 }
 
 export const INCIDENTS = command({
   name: 'incidents',
   summary: 'List the interruptions of service, with their causes',
-  help: 'Groups the resources that were down by their first cause, oldest incident first. Downtimes begin at detection; `why` also gives a bound for the time before. `limit` selects another time range.',
+  help: 'Groups the resources that were down by their first cause. The text lists unplanned outages before planned changes, each oldest first; JSON and XML are in order of time. A downtime whose beginning the cluster did not see is given by its bounds. `limit` selects another time range.',
   grammar: nothing,
   skill: 'administrator',
   async run(_, session) {
     const explorer = await currentExplorer(session);
     const { from = 0, to = Number.POSITIVE_INFINITY } = explorer;
-    const { analysis, messages } = await analyse(explorer);
-    const value = analysis.incidents().filter(({ start, end }) => {
+    const { analysis, messages } = await analyse(explorer, session);
+    const value = (await analysis.incidents()).filter(({ start, end }) => {
       return Date.parse(start) / 1000 <= to && (end === undefined || Date.parse(end) / 1000 >= from);
     });
     if (value.length === 0) messages.push({ level: 'info', text: 'no incidents found' });
     return { value, messages };
   },
   output: list('incident', INCIDENT),
-  render: { text: (incidents: readonly Incident[]) => incidents.map(incidentText).join('') },
+  render: { text: incidentsText },
 });
 
 const HOUR_MS = 3_600_000;
@@ -120,8 +131,8 @@ export const WHY = command({
     const explorer = await currentExplorer(session);
     const { groups, clones, primitives } = explorer.report;
     const members = groups.get(id) ?? clones.get(id);
-    const { analysis, messages } = await analyse(explorer);
-    const value = analysis.last(members ?? [id], given ?? 1000 * (explorer.to ?? Number.MAX_SAFE_INTEGER));
+    const { analysis, messages } = await analyse(explorer, session);
+    const value = await analysis.last(members ?? [id], given ?? 1000 * (explorer.to ?? Number.MAX_SAFE_INTEGER));
     if (value) return { value, messages };
     for (const { level, text } of messages) session.say(level, text);
     if (!members && !primitives.includes(id)) throw new CibError('ENXIO', `resource ${id} not found`);

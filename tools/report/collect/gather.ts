@@ -194,15 +194,24 @@ async function configurations(gathering: Gathering): Promise<void> {
 /** So many inputs are drawn. */
 const MOST_DRAWN = 20;
 
-/** Saved inputs of transitions, as their times say. */
+/** The saved inputs of the time range, and the last one before it, with which the first is compared. */
 async function inputs(gathering: Gathering): Promise<void> {
   const { context, request } = gathering;
   const directory = context.inputDirectory;
   if (!existsSync(directory)) return;
-  const found = readdirSync(directory).filter((name) => {
-    const time = statSync(join(directory, name)).mtimeMs;
-    return /^pe-.*\.(bz2|xml)$/.test(name) && time >= request.from && time <= request.to;
-  });
+  const saved = readdirSync(directory)
+    .filter((name) => /^pe-.*\.(bz2|xml)$/.test(name))
+    .map((name) => ({ name, time: statSync(join(directory, name)).mtimeMs }))
+    .filter(({ time }) => time <= request.to)
+    .sort((a, b) => a.time - b.time);
+  const found = saved
+    .slice(
+      Math.max(
+        0,
+        saved.findLastIndex(({ time }) => time < request.from),
+      ),
+    )
+    .map(({ name }) => name);
   for (const name of found) {
     const path = join(directory, name);
     put(gathering, `pengine/${name}`, readFileSync(path));

@@ -35,10 +35,13 @@ export interface Log {
   readonly lines: readonly string[];
 }
 
-/** `crm_report` may put Corosync's log into cluster-log.txt, so its extract of Pacemaker's goes first. */
+/**
+ * `crm_report` may put Corosync's log into cluster-log.txt, so its extract of Pacemaker's goes first. The journal goes
+ * last: it lacks the details after `|`, such as transition keys.
+ */
 const LOGS = [
   ...['ha-log.txt', 'messages', 'ha-log', 'pacemaker.log.extract.txt'],
-  ...['cluster-log.txt', 'journal.log', 'pacemaker.log'],
+  ...['pacemaker.log', 'cluster-log.txt', 'journal.log'],
 ];
 const ARCHIVE = /\.tar\.(bz2|gz|xz)$/;
 const DESCRIPTIONS = ['description.txt', 'report.summary'];

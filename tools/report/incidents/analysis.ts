@@ -1,7 +1,8 @@
-/** From evidence to interruptions and incidents. No I/O. */
-import { Causes, failureText } from './causes.js';
+/** From evidence to interruptions and incidents. Scheduler inputs are read and replayed only as they are needed. */
+import { Causes } from './causes/causes.js';
+import { causeKey, failureText } from './causes/trace.js';
+import { detectionMs } from './detection.js';
 import {
-  detectionMs,
   downtimeOf,
   fencingSpans,
   type Neighbourhood,
@@ -10,104 +11,164 @@ import {
   type Span,
   stepOf,
 } from './downtime.js';
-import { beginOf, type Decision, type Evidence, type Operation, ofKind } from './evidence.js';
-import { type Incident, type Interruption, timeText } from './incident.js';
+import { beginOf, type Evidence, type Operation, ofKind, type Transition } from './evidence.js';
+import { type Cause, type Incident, type Interruption, timeText } from './incident.js';
 import { isOrdered, type Outage, outagesIn } from './outages.js';
+import { Replays } from './replay/replays.js';
+import { restartsIn } from './restarts.js';
 import { Transitions } from './transitions.js';
 
 /** A longer chain is shown by its ends. */
 const MAX_LINKS = 6;
+const PLANNED: ReadonlySet<Cause['kind']> = new Set(['commit', 'time', 'join', 'shutdown', 'cleanup']);
+const NEVER = Number.POSITIVE_INFINITY;
 
 const isMigration = ({ onset, end }: Outage): boolean =>
   onset.kind === 'action' && onset.action === 'migrate_to' && end?.action === 'migrate_from';
 
-/** Clients of the resource could not reach it. */
-const stopsService = (outage: Outage, { fenceDevices }: Evidence): boolean =>
-  !outage.isPartial && !isMigration(outage) && !fenceDevices.has(outage.resource);
+/** An outage in the light of the configuration at its time. */
+interface Finding {
+  readonly outage: Outage;
+  readonly isPartial: boolean;
+  readonly isDeleted: boolean;
+  readonly isFenceDevice: boolean;
+}
 
+/** Calls of its methods must not overlap. */
 export class Analysis {
   private readonly outages: readonly Outage[];
   private readonly transitions: Transitions;
+  private readonly replays: Replays;
   private readonly causes: Causes;
   private readonly fencing: readonly Span[];
   private readonly operations: ReadonlyMap<Operation, Span>;
   /** Without recurring operations. */
   private readonly byResource = new Map<string, Operation[]>();
-  private readonly neighbourhoods = new Map<Decision | undefined, (resource: string) => Neighbourhood>();
+  private readonly neighbourhoods = new Map<Transition | undefined, (resource: string) => Neighbourhood>();
 
-  constructor(private readonly evidence: Evidence) {
-    this.outages = outagesIn(evidence);
+  /** @param secrets the names of the attributes whose values are masked */
+  constructor(
+    private readonly evidence: Evidence,
+    secrets?: RegExp,
+  ) {
+    const restarts = restartsIn(evidence);
+    this.outages = outagesIn(evidence, restarts);
     this.transitions = new Transitions(evidence.facts);
-    this.causes = new Causes(evidence, this.transitions, this.outages);
-    this.fencing = fencingSpans(evidence);
-    this.operations = new Map(ofKind(evidence.facts, 'action').map((each) => [each, operationSpan(each)]));
-    for (const operation of this.operations.keys()) {
+    this.replays = new Replays(evidence, this.transitions);
+    const { outages, transitions, replays } = this;
+    const isSecret = (name: string): boolean => secrets?.test(name) === true;
+    this.causes = new Causes({ evidence, transitions, replays, outages, restarts, isSecret });
+    this.fencing = fencingSpans(evidence.facts.filter(({ kind }) => kind !== 'action'));
+    const operations = ofKind(evidence.facts, 'action').filter(({ isIsolated }) => !isIsolated);
+    this.operations = new Map(operations.map((each) => [each, operationSpan(each)]));
+    for (const operation of operations) {
       const { resource, interval } = operation;
       if (interval === 0 && !this.byResource.get(resource)?.push(operation)) this.byResource.set(resource, [operation]);
     }
   }
 
   /** Oldest first. */
-  incidents(): Incident[] {
-    const byCause = new Map<string, Outage[]>();
-    for (const outage of this.outages.filter((each) => stopsService(each, this.evidence))) {
-      const { time, text } = this.causes.of(outage).cause;
-      const key = `${time} ${text}`;
-      byCause.set(key, [...(byCause.get(key) ?? []), outage]);
+  async incidents(): Promise<Incident[]> {
+    const byCause = new Map<string, { interruptions: Interruption[]; spans: Set<Span>; hasFault: boolean }>();
+    for (const outage of this.outages.filter((each) => !each.isPartial && !isMigration(each))) {
+      const finding = await this.examine(outage);
+      if (!finding || finding.isPartial || finding.isFenceDevice) continue;
+      const { cause, hasFault = false } = await this.causes.of(outage);
+      const group = byCause.get(causeKey(cause)) ?? { interruptions: [], spans: new Set(), hasFault };
+      byCause.set(causeKey(cause), group);
+      group.interruptions.push(await this.interruption(finding));
+      group.hasFault ||= hasFault;
+      const onset = outage.onset.kind === 'action' && this.operations.get(outage.onset);
+      for (const span of [...(onset ? [onset] : []), ...(await this.spansOf(outage))]) group.spans.add(span);
     }
-    return [...byCause.values()].map((outages) => this.incident(outages));
+    return [...byCause.values()].map(({ interruptions, spans, hasFault }): Incident => {
+      const [{ start, cause }] = interruptions as [Interruption];
+      const ends = interruptions.map((each) => each.end ?? (each.deleted ? each.start : undefined));
+      const steps = [...spans].sort((a, b) => a.start - b.start).map(stepOf);
+      const hasSetback = steps.some(({ failed, kind }) => failed || kind === 'fencing');
+      const planned = PLANNED.has(cause.kind) && !hasFault && !hasSetback;
+      return {
+        start,
+        end: ends.includes(undefined) ? undefined : ends.sort().at(-1),
+        cause,
+        planned,
+        interruptions,
+        steps,
+      };
+    });
   }
 
   /**
    * The last interruption of any of these resources that began by a time. An interruption of service goes before
    * that of a single instance with the same cause; of a group's members, the one that was down longest.
    */
-  last(resources: readonly string[], time: number): Interruption | undefined {
+  async last(resources: readonly string[], time: number): Promise<Interruption | undefined> {
     const candidates = this.outages.filter(({ resource, start }) => {
       return start <= time && (resources.includes(resource) || resources.includes(resource.replace(/:\d+$/, '')));
     });
-    const latest = candidates.at(-1);
+    let latest: Finding | undefined;
+    while (!latest && candidates.length > 0) latest = await this.examine(candidates.pop() as Outage);
     if (!latest) return undefined;
-    const { cause } = this.causes.of(latest);
-    const together = candidates.filter(
-      (outage) => (outage.end?.at ?? time) >= latest.start && this.causes.of(outage).cause.time === cause.time,
-    );
-    const weight = ({ isPartial, start, end }: Outage): number => (isPartial ? 0 : (end?.at ?? time + 1) - start);
-    return this.interruption(together.reduce((a, b) => (weight(b) > weight(a) ? b : a), latest));
+    const { cause } = await this.causes.of(latest.outage);
+    const weight = ({ isPartial, outage: { start, end } }: Finding): number =>
+      isPartial ? 0 : (end?.at ?? time + 1) - start;
+    let chosen = latest;
+    for (const outage of candidates) {
+      if (outage.isPartial || (outage.end?.at ?? time) < latest.outage.start) continue;
+      const finding = await this.examine(outage);
+      if (!finding || weight(finding) <= weight(chosen)) continue;
+      if ((await this.causes.of(outage)).cause.time === cause.time) chosen = finding;
+    }
+    return this.interruption(chosen);
   }
 
-  private incident(outages: readonly Outage[]): Incident {
-    const interruptions = outages.map((outage) => this.interruption(outage));
-    const [{ start, cause }] = interruptions as [Interruption];
-    const ends = outages.map(({ end }) => end?.at ?? Number.POSITIVE_INFINITY);
-    const end = Math.max(...ends);
-    const onsets = outages.flatMap(({ onset }) => (onset.kind === 'action' && this.operations.get(onset)) || []);
-    const spans = new Set([...onsets, ...outages.flatMap((outage) => this.spansOf(outage))]);
-    const steps = [...spans].sort((a, b) => a.start - b.start).map(stepOf);
-    return { start, end: Number.isFinite(end) ? timeText(end) : undefined, cause, interruptions, steps };
+  /** @returns undefined if the resource had been deleted before */
+  private async examine(outage: Outage): Promise<Finding | undefined> {
+    const { resource, role, onset, start, end } = outage;
+    const { present } = this.evidence;
+    const ordering = onset.kind === 'action' && onset.interval === 0 ? this.transitions.of(onset) : undefined;
+    const inventory = (await this.replays.decisionOf(ordering ?? this.transitions.after(start)))?.inventory;
+    const [then, now] = [inventory?.get(resource), present?.get(resource)];
+    const exists = (standing: typeof then): boolean =>
+      standing?.isConfigured === true && (role === 'Started' || standing.isPromotable);
+    if (inventory && !then?.isConfigured && onset.kind !== 'action') return undefined;
+    // Only the promoted instance of a promotable clone serves.
+    const isDemoted = (): boolean =>
+      this.outages.some((each) => {
+        const isOpen = each.start <= start && (each.end?.at ?? NEVER) > start;
+        return each.resource === resource && each.role === 'Promoted' && !each.isPartial && isOpen;
+      });
+    return {
+      outage,
+      isPartial: outage.isPartial || (role === 'Started' && (then ?? now)?.isPromotable !== false && isDemoted()),
+      isDeleted: (inventory !== undefined && !exists(then)) || (!end && present !== undefined && !exists(now)),
+      isFenceDevice: (then ?? now)?.isFenceDevice === true,
+    };
   }
 
-  private interruption(outage: Outage): Interruption {
-    const { resource, node, start, end, isPartial } = outage;
-    const { cause, chain, gaps } = this.causes.of(outage);
-    const links = [...new Set([...chain, ...this.setbacks(outage)])];
-    const placement = this.placement(outage);
-    const hasDowntime = end && !isPartial && !isMigration(outage);
+  private async interruption({ outage: found, isPartial, isDeleted }: Finding): Promise<Interruption> {
+    const { cause, otherCauses, chain, gaps } = await this.causes.of(found);
+    // A resource of the same name that was created later is another one.
+    const { end: _, ...unended } = found;
+    const outage: Outage = isDeleted ? unended : found;
+    const { resource, node, start, end } = outage;
+    const links = [...new Set([...chain, ...(await this.setbacks(outage))])];
+    const placement = await this.placement(outage);
     return {
       resource,
-      change: changeOf(outage),
+      change: changeOf(outage, this.outages),
       from: node,
       to: end?.target,
       start: timeText(start),
-      end: end && timeText(end.at),
+      end: end && timeText(Math.max(start, end.at)),
       partial: isPartial,
+      deleted: isDeleted,
       cause,
+      otherCauses,
       chain:
         links.length > MAX_LINKS ? [...links.slice(0, 3), `… ${links.length - 5} more`, ...links.slice(-2)] : links,
       placement: placement ?? [],
-      downtime: hasDowntime
-        ? downtimeOf(start, end.at, this.spansOf(outage), detectionMs(this.evidence, outage))
-        : undefined,
+      downtime: end && !isPartial && !isMigration(outage) ? await this.downtime(outage, end) : undefined,
       gaps: [
         ...gaps,
         ...(placement ? [] : [`No saved scheduler input shows why ${end?.target} was chosen`]),
@@ -116,9 +177,15 @@ export class Analysis {
     };
   }
 
+  private async downtime(outage: Outage, end: Operation) {
+    const detection = await detectionMs(this.evidence, this.transitions, outage);
+    const { start } = outage;
+    return downtimeOf(start, Math.max(start, end.at), await this.spansOf(outage), detection, end.action !== 'monitor');
+  }
+
   /** What went wrong during the recovery. */
-  private setbacks(outage: Outage): string[] {
-    const failures = this.operationsOf(outage).filter(({ failed, action }) => failed && action !== 'monitor');
+  private async setbacks(outage: Outage): Promise<string[]> {
+    const failures = (await this.operationsOf(outage)).filter(({ failed, action }) => failed && action !== 'monitor');
     const fencing = this.fencingOf(outage).flatMap(({ node, text, failed }) => {
       if (failed) return [`${text} failed`];
       return node === outage.node && failures.length > 0 && outage.onset.kind === 'action'
@@ -128,32 +195,27 @@ export class Analysis {
     return [...failures.map(failureText), ...fencing];
   }
 
-  private decisionOf(operation: Operation | undefined) {
-    const transition = operation && this.transitions.of(operation);
-    return transition && this.evidence.decisions.get(transition);
-  }
-
   /** From the first transition that chose the node: later ones see its effects. Undefined if no input shows it. */
-  private placement({ resource, node, end }: Outage): readonly string[] | undefined {
+  private async placement({ resource, node, end }: Outage): Promise<readonly string[] | undefined> {
     if (!end || end.target === node || end.action === 'monitor') return [];
     let placement: readonly string[] | undefined;
     for (const transition of this.transitions.leadingTo(end)) {
-      const change = this.evidence.decisions.get(transition)?.changes.find((each) => {
-        return each.resource === resource && each.destination === end.target;
-      });
-      if (!change) break;
-      placement = change.placement;
+      const lines = (await this.replays.decisionOf(transition))?.placement(resource, end.target);
+      if (!lines) break;
+      placement = lines;
     }
     return placement;
   }
 
   /** Of an outage without an end, only the resource's own operations are known to belong to it. */
-  private operationsOf({ resource, start, end }: Outage): Operation[] {
-    const decision = this.decisionOf(end);
-    const around = this.neighbourhoods.get(decision) ?? neighbourhoods(decision?.after ?? new Map());
-    this.neighbourhoods.set(decision, around);
+  private async operationsOf({ resource, start, end }: Outage): Promise<Operation[]> {
+    const transition = end && this.transitions.of(end);
+    const around =
+      this.neighbourhoods.get(transition) ??
+      neighbourhoods((await this.replays.decisionOf(transition))?.predecessors() ?? new Map());
+    this.neighbourhoods.set(transition, around);
     const { dependencies, dependants } = around(resource);
-    const limit = end?.at ?? Number.POSITIVE_INFINITY;
+    const limit = end?.at ?? NEVER;
     return [...dependants]
       .flatMap((each) => this.byResource.get(each) ?? [])
       .filter((operation) => {
@@ -172,15 +234,17 @@ export class Analysis {
     return attempts.slice(0, attempts.findIndex(({ failed }) => !failed) + 1 || undefined);
   }
 
-  private spansOf(outage: Outage): Span[] {
-    const operations = this.operationsOf(outage).map((operation) => this.operations.get(operation) as Span);
+  private async spansOf(outage: Outage): Promise<Span[]> {
+    const operations = (await this.operationsOf(outage)).map((operation) => this.operations.get(operation) as Span);
     return [...this.fencingOf(outage), ...operations];
   }
 
   private timingGaps({ resource, onset, end }: Outage): string[] {
     const { nodesWithoutLog } = this.evidence;
     const isOneTransition = onset.kind === 'action' && isOrdered(onset) && onset.transition === end?.transition;
-    const unseen = nodesWithoutLog.filter((node) => onset.kind === 'action' || node !== onset.target);
+    const unseen = nodesWithoutLog.filter(
+      (node) => onset.kind === 'action' || onset.kind === 'started' || node !== onset.target,
+    );
     return [
       ...(onset.isCoarse || end?.isCoarse ? ['Times come from the CIB, and can be off by a second'] : []),
       ...(unseen.length > 0 && !isOneTransition
@@ -190,9 +254,12 @@ export class Analysis {
   }
 }
 
-function changeOf(outage: Outage): Interruption['change'] {
-  if (outage.role === 'Promoted') return 'demotion';
-  if (!outage.end) return 'stop';
+function changeOf(outage: Outage, all: readonly Outage[]): Interruption['change'] {
+  const { role, node, end } = outage;
+  if (end?.action === 'monitor' && end.target === node) return 'recovery';
+  if (role === 'Promoted') return 'demotion';
+  if (!end) return 'stop';
   if (isMigration(outage)) return 'migration';
-  return outage.end.target === outage.node ? 'restart' : 'move';
+  // A clone has not moved if the first instance to return had run on its node before.
+  return all.some((each) => each.end === end && each.node === end.target) ? 'restart' : 'move';
 }

@@ -1,8 +1,7 @@
 /** Splits an outage into fencing, agents and waiting. */
-import { operationText, pendingFencing } from './causes.js';
-import { beginOf, type Decision, type Evidence, type Operation, ofKind } from './evidence.js';
+import { operationText } from './causes/trace.js';
+import { beginOf, type Fact, type Operation, ofKind, pendingFencing } from './evidence.js';
 import { type Downtime, type Step, timeText } from './incident.js';
-import { isOrdered, type Outage } from './outages.js';
 
 /** A `Step` with its times in milliseconds. */
 export interface Span extends Omit<Step, 'start' | 'end'> {
@@ -19,21 +18,23 @@ export function operationSpan(operation: Operation): Span {
   return { kind: 'operation', node, text: operationText(operation), start: beginOf(operation), end, failed };
 }
 
-export function fencingSpans(evidence: Evidence): Span[] {
-  return ofKind(evidence.facts, 'fenced').flatMap(({ target: node, action, at: end, succeeded }): Span[] => {
-    const start = pendingFencing(evidence.facts, node, end)?.at;
+export function fencingSpans(facts: readonly Fact[]): Span[] {
+  return ofKind(facts, 'fenced').flatMap(({ target: node, action, at: end, succeeded }): Span[] => {
+    const start = pendingFencing(facts, node, end)?.at;
     if (action === 'on' || start === undefined) return [];
     return [{ kind: 'fencing', node, text: `fencing of ${node}`, start, end, failed: !succeeded }];
   });
 }
 
+type Edges = ReadonlyMap<string, readonly string[]>;
+
 /** Follows orderings from a resource. Both sets include the resource itself. */
-export function neighbourhoods(after: Decision['after']): (resource: string) => Neighbourhood {
+export function neighbourhoods(after: Edges): (resource: string) => Neighbourhood {
   const before = new Map<string, string[]>();
   for (const [then, firsts] of after) {
     for (const first of firsts) if (!before.get(first)?.push(then)) before.set(first, [then]);
   }
-  const closure = (start: Iterable<string>, edges: Decision['after']): Set<string> => {
+  const closure = (start: Iterable<string>, edges: Edges): Set<string> => {
     const found = new Set(start);
     for (const next of found) for (const other of edges.get(next) ?? []) found.add(other);
     return found;
@@ -47,24 +48,16 @@ export function neighbourhoods(after: Decision['after']): (resource: string) => 
 /** A resource waits for all operations of its dependencies, and for the stops of their dependants. */
 export type Neighbourhood = Readonly<Record<'dependencies' | 'dependants', ReadonlySet<string>>>;
 
-/** The longest that an outage can have lasted before it was noticed; undefined if there is no such bound. */
-export function detectionMs(evidence: Evidence, { onset, start }: Outage): number | undefined {
-  if (onset.kind === 'action') {
-    if (isOrdered(onset)) return 0;
-    // The previous monitor succeeded, but may have looked at the service as soon as it began.
-    return onset.interval > 0 && Number.isFinite(onset.interval) ? onset.interval + 2 * onset.took : undefined;
-  }
-  const request = pendingFencing(evidence.facts, onset.target, start);
-  if (request) return start - request.at;
-  return onset.kind === 'lost' ? evidence.detectionMs : undefined;
-}
-
-/** Where fencing and an agent run at the same time, that time counts for the agent. */
+/**
+ * Where fencing and an agent run at the same time, that time counts for the agent.
+ * @param isEndExact a start or promotion ended it; otherwise a monitor found that it had ended
+ */
 export function downtimeOf(
   start: number,
   end: number,
   spans: readonly Span[],
   detection: number | undefined,
+  isEndExact: boolean,
 ): Downtime {
   const clipped = spans
     .map((span) => ({ ...span, start: Math.max(start, span.start), end: Math.min(end, span.end) }))
@@ -79,6 +72,8 @@ export function downtimeOf(
   return {
     seconds: inSeconds(end - start),
     detection: detection === undefined ? undefined : inSeconds(detection),
+    atLeast: isEndExact ? inSeconds(end - start) : 0,
+    atMost: detection === undefined ? undefined : inSeconds(end - start + detection),
     fencing: inSeconds(end - start - agents - waiting),
     waiting: inSeconds(waiting),
     agents: inSeconds(agents),

@@ -11,6 +11,10 @@ export const CAUSE_KINDS = [
   'shutdown',
   'fencing',
   'quorum',
+  'ticket',
+  'cleanup',
+  'maintenance',
+  'restart',
   'unknown',
 ] as const;
 
@@ -25,7 +29,13 @@ export interface Cause {
   readonly comment?: string | undefined;
 }
 
-export const CHANGES = ['stop', 'move', 'restart', 'demotion', 'migration'] as const;
+export interface OtherCause extends Cause {
+  /** It would have caused the interruption without the first cause. Otherwise both were necessary. */
+  readonly sufficient: boolean;
+}
+
+/** `recovery`: a monitor found it running again, although the cluster had not started it. */
+export const CHANGES = ['stop', 'move', 'restart', 'demotion', 'migration', 'recovery'] as const;
 
 /** One resource ceased to run, or to be promoted, on a node. */
 export interface Interruption {
@@ -38,7 +48,10 @@ export interface Interruption {
   readonly end?: string | undefined;
   /** Other instances of its clone kept serving. */
   readonly partial: boolean;
+  /** The resource, or its promoted role, was removed from the configuration, so it is not waiting to come back. */
+  readonly deleted: boolean;
   readonly cause: Cause;
+  readonly otherCauses: readonly OtherCause[];
   /** From the cause to this resource. */
   readonly chain: readonly string[];
   /** Why `to` was chosen. */
@@ -54,6 +67,9 @@ export interface Downtime {
   readonly seconds: number;
   /** Upper bound of the time before that; absent if unknown. */
   readonly detection?: number | undefined;
+  /** The bounds of the whole downtime. They are equal if it is known exactly. */
+  readonly atLeast: number;
+  readonly atMost?: number | undefined;
   readonly fencing: number;
   readonly waiting: number;
   readonly agents: number;
@@ -76,6 +92,8 @@ export interface Incident {
   /** Absent while a resource is still down. */
   readonly end?: string | undefined;
   readonly cause: Cause;
+  /** It followed an operator's action or the configuration, and nothing failed. */
+  readonly planned: boolean;
   readonly interruptions: readonly Interruption[];
   readonly steps: readonly Step[];
 }

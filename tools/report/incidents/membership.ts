@@ -3,13 +3,13 @@ import { type Fact, type FactOf, ofKind } from './evidence.js';
 type Loss = FactOf<'lost'>;
 
 /** Both sides of a partition report it within this time. */
-const MUTUAL_MS = 30_000;
+export const MUTUAL_MS = 30_000;
 /** A node reports the loss of quorum within this time of the loss of its peers. */
 export const SAME_MEMBERSHIP_MS = 1000;
 
 /**
  * The facts as the surviving partition saw them. Each side of a partition reports the other as lost, and the losing
- * side goes on to schedule and stop resources; none of that describes the service.
+ * side goes on to schedule. Only its stops are kept: they show that its services did not outlast the partition.
  */
 export function survivorsView(facts: readonly Fact[]): Fact[] {
   const times = lossTimes(facts);
@@ -22,14 +22,16 @@ export function survivorsView(facts: readonly Fact[]): Fact[] {
   return retimed.sort((a, b) => a.at - b.at).flatMap((fact) => members.follow(fact) ?? []);
 }
 
+const endsService = (fact: Fact): boolean => fact.kind === 'action' && ['stop', 'demote'].includes(fact.action);
+
 class Members {
   private readonly states = new Map<string, 'starting' | 'member' | 'stopping' | 'left' | 'lost'>();
 
-  /** @returns the fact, unless it is no news or comes from a lost node */
+  /** @returns the fact, unless it is no news or is a lost node's view */
   follow(fact: Fact): Fact | undefined {
     const { states } = this;
     if (fact.kind === 'started') states.set(fact.node, 'starting');
-    if (states.get(fact.node) === 'lost') return undefined;
+    if (states.get(fact.node) === 'lost') return endsService(fact) ? { ...fact, isIsolated: true } : undefined;
     if (fact.kind === 'stopping') states.set(fact.node, 'stopping');
     if (fact.kind !== 'member' && fact.kind !== 'lost' && fact.kind !== 'left') return fact;
     const before = states.get(fact.target);

@@ -1,6 +1,6 @@
 import { clockText, dateText } from '../history/time.js';
 import type { Incident, Interruption } from './incident.js';
-import { causeText, changeText, longestFirst, secondsText, sectionsOf } from './words.js';
+import { causeText, changeText, downText, longestFirst, sectionsOf } from './words.js';
 
 /** Resources that are listed for one incident. */
 const MAX_RESOURCES = 8;
@@ -23,13 +23,25 @@ export function interruptionText(interruption: Interruption): string {
   ]);
 }
 
-export function incidentText({ start, cause, interruptions }: Incident): string {
+/** Unplanned outages come first. Without planned changes, the list needs no headings. */
+export function incidentsText(incidents: readonly Incident[]): string {
+  const [outages, changes] = [false, true].map((kind) =>
+    incidents
+      .filter(({ planned }) => planned === kind)
+      .map(incidentText)
+      .join(''),
+  );
+  if (!changes) return outages ?? '';
+  return `${outages && `Unplanned outages:\n${outages}\n`}Planned changes:\n${changes}`;
+}
+
+function incidentText({ start, cause, interruptions }: Incident): string {
   const shown = longestFirst(interruptions).slice(0, MAX_RESOURCES);
   const width = Math.max(...shown.map(({ resource }) => resource.length));
-  const lines = shown.map((each) => {
-    const down = each.downtime ? `down ${secondsText(each.downtime.seconds)}` : 'still down';
-    return `  ${each.resource.padEnd(width)}  ${down.padEnd(10)}  ${changeText(each)}`;
-  });
+  const downWidth = Math.max(...shown.map((each) => downText(each).length));
+  const lines = shown.map(
+    (each) => `  ${each.resource.padEnd(width)}  ${downText(each).padEnd(downWidth)}  ${changeText(each)}`,
+  );
   const more = interruptions.length - shown.length;
   return printable([`${momentOf(start)} ${causeText(cause)}`, ...lines, ...(more > 0 ? [`  and ${more} more`] : [])]);
 }

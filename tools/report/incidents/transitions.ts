@@ -1,36 +1,65 @@
-import { type Fact, type Operation, ofKind, type Transition } from './evidence.js';
-import { isOrdered, type Outage } from './outages.js';
+import { beginOf, type Fact, type FactOf, type Operation, ofKind, type Transition } from './evidence.js';
+import { MUTUAL_MS } from './membership.js';
 
 /** How far a run of aborted transitions is followed back. */
 const MAX_ABORTED = 10;
 
-const keyOf = ({ coordinator, transition }: Pick<Operation, 'coordinator' | 'transition'>): string =>
-  `${coordinator}:${transition}`;
+type Key = Pick<Operation, 'coordinator' | 'transition'>;
+
+const keyOf = ({ coordinator, transition }: Key): string => `${coordinator}:${transition}`;
 
 /** The logged transitions, and how they relate to each other and to operations. */
 export class Transitions {
   readonly all: readonly Transition[];
   private readonly byKey: ReadonlyMap<string, Transition>;
   private readonly completed: ReadonlySet<string>;
+  private readonly quorum: readonly FactOf<'quorum'>[];
 
-  constructor(private readonly facts: readonly Fact[]) {
+  constructor(facts: readonly Fact[]) {
     this.all = ofKind(facts, 'transition');
     this.byKey = new Map(this.all.map((transition) => [keyOf(transition), transition]));
     const ends = ofKind(facts, 'transition-end');
     this.completed = new Set(ends.filter(({ outcome }) => outcome === 'complete').map(keyOf));
+    this.quorum = ofKind(facts, 'quorum');
   }
 
+  named(key: Key): Transition | undefined {
+    return this.byKey.get(keyOf(key));
+  }
+
+  /** Syslog has no transition keys, but a DC executes one transition at a time. */
   of(operation: Operation): Transition | undefined {
-    return this.byKey.get(keyOf(operation));
+    if (operation.transition !== undefined || operation.interval > 0) return this.named(operation);
+    return this.all.findLast(({ at }) => at <= beginOf(operation));
   }
 
+  /** The previous one. The partitions of a cluster without a majority each have their own sequence. */
   before(transition: Transition): Transition | undefined {
-    return this.all[this.all.indexOf(transition) - 1];
+    const earlier = this.all.slice(0, this.all.indexOf(transition));
+    const split = this.quorumLoss(transition);
+    const isOfOtherPartition = (other: Transition): boolean =>
+      split !== undefined &&
+      other.node !== transition.node &&
+      Math.abs((this.quorumLoss(other) ?? 0) - split) <= MUTUAL_MS;
+    const own = earlier.findLast(({ node }) => node === transition.node);
+    const last = earlier.findLast((each) => !isOfOtherPartition(each));
+    return own?.coordinator === transition.coordinator ? own : last;
+  }
+
+  /** When its DC lost quorum, if it had none. */
+  private quorumLoss({ node, at }: Transition): number | undefined {
+    const change = this.quorum.findLast((fact) => fact.node === node && fact.at <= at);
+    return change?.quorate === false ? change.at : undefined;
   }
 
   /** The transition that a DC was executing at a time. */
   on(node: string, time: number): Transition | undefined {
     return this.all.findLast((transition) => transition.node === node && transition.at <= time);
+  }
+
+  /** The first one that can have reacted to an event, or else the last. */
+  after(time: number): Transition | undefined {
+    return this.all.find(({ at }) => at >= time) ?? this.all.at(-1);
   }
 
   /** An operation's transition and the aborted ones that led up to it, latest first. */
@@ -41,15 +70,5 @@ export class Transitions {
       run.push(next);
     }
     return run;
-  }
-
-  /** The transitions whose decisions explain these outages. */
-  explaining(outages: readonly Outage[]): Set<Transition> {
-    const ofOutages = outages.flatMap(({ onset, end }) => [
-      ...(onset.kind === 'action' && isOrdered(onset) ? this.leadingTo(onset) : []),
-      ...(end ? this.leadingTo(end) : []),
-    ]);
-    const ofFencing = ofKind(this.facts, 'fencing').map(({ node, at }) => this.on(node, at));
-    return new Set([...ofOutages, ...ofFencing].filter((transition) => transition !== undefined));
   }
 }

@@ -1,5 +1,5 @@
 /** Wording that the shell and the web UI share. */
-import type { Cause, Downtime, Interruption } from './incident.js';
+import type { Cause, Downtime, Incident, Interruption } from './incident.js';
 
 export function secondsText(seconds: number): string {
   if (seconds < 99.95) return `${seconds.toFixed(1)}s`;
@@ -13,11 +13,13 @@ export function changeText({ change, from, to }: Interruption): string {
     case 'stop':
       return `stopped on ${from}`;
     case 'restart':
-      return `restarted on ${from}`;
+      return `restarted on ${to}`;
     case 'move':
       return `moved from ${from} to ${to}`;
     case 'migration':
       return `migrated from ${from} to ${to}`;
+    case 'recovery':
+      return `found running again on ${from}, without a start`;
     case 'demotion':
       if (to === undefined) return `no longer promoted on ${from}`;
       return to === from ? `promoted again on ${to}` : `promoted on ${to} instead of ${from}`;
@@ -26,12 +28,31 @@ export function changeText({ change, from, to }: Interruption): string {
 
 export const causeText = ({ kind, text }: Cause): string => (kind === 'unknown' ? 'cause unknown' : text);
 
-const lengthOf = ({ downtime }: Interruption): number => downtime?.seconds ?? Number.MAX_VALUE;
+/** `1.5s`, `1.5s to 4.0s`, `at least 1.5s` or `up to 4.0s`. */
+export function boundsText({ atLeast, atMost }: Pick<Downtime, 'atLeast' | 'atMost'>): string {
+  if (atMost === undefined) return atLeast === 0 ? 'for an unknown time' : `at least ${secondsText(atLeast)}`;
+  if (atMost === atLeast) return secondsText(atLeast);
+  return `${atLeast === 0 ? 'up' : secondsText(atLeast)} to ${secondsText(atMost)}`;
+}
+
+export function downText({ downtime, deleted }: Interruption): string {
+  if (downtime) return `down ${boundsText(downtime)}`;
+  return deleted ? 'deleted' : 'still down';
+}
+
+const lengthOf = ({ downtime, deleted }: Interruption): number =>
+  downtime?.seconds ?? (deleted ? -1 : Number.MAX_VALUE);
+
+/** Each kind keeps its order. */
+export const unplannedFirst = (incidents: readonly Incident[]): Incident[] =>
+  incidents.toSorted((a, b) => Number(a.planned) - Number(b.planned));
 
 export const longestFirst = (interruptions: readonly Interruption[]): Interruption[] =>
   interruptions.toSorted((a, b) => lengthOf(b) - lengthOf(a));
 
-function downtimeLines({ seconds, detection, fencing, waiting, agents, slowest }: Downtime): string[] {
+function downtimeLines(downtime: Downtime): string[] {
+  const { seconds, detection, atLeast, fencing, waiting, agents, slowest } = downtime;
+  if (atLeast === 0) return [`${boundsText(downtime)}: the cluster did not see it end`];
   const bound = detection === undefined ? 'an unknown time' : `up to ${secondsText(detection)}`;
   return [
     `${secondsText(seconds)}${detection === 0 ? '' : `, plus ${bound} before detection`}`,
@@ -40,15 +61,20 @@ function downtimeLines({ seconds, detection, fencing, waiting, agents, slowest }
   ];
 }
 
-function withoutDowntime({ resource, partial, change }: Interruption): string {
-  if (partial) return 'none: other instances kept running';
+function withoutDowntime({ resource, partial, deleted, change }: Interruption): string {
+  if (partial) return 'not counted for a single instance of a clone';
+  if (deleted)
+    return change === 'demotion' ? `none: ${resource} is no longer promotable` : `none: ${resource} was deleted`;
   return change === 'migration' ? 'none: live migration' : `not ended; see \`resource why ${resource}\``;
 }
 
 /** The lines that follow the cause, by heading. */
 export function sectionsOf(interruption: Interruption): Readonly<Record<string, readonly string[]>> {
-  const { chain, placement, downtime, gaps } = interruption;
+  const { otherCauses, chain, placement, downtime, gaps } = interruption;
   return {
+    Also: otherCauses.map(
+      ({ text, sufficient }) => `${text} (${sufficient ? 'sufficient by itself' : 'also necessary'})`,
+    ),
     Chain: chain,
     Placement: placement,
     Downtime: downtime ? downtimeLines(downtime) : [withoutDowntime(interruption)],

@@ -101,7 +101,11 @@ t.test('a report is what history reads', NEEDS_BZIP2, async (t) => {
   t.match(inside('host/sysinfo.txt'), 'Kernel release');
   t.ok(existsSync(join(root, 'host/RUNNING')));
   t.ok(existsSync(join(root, 'host/DC')));
-  t.same(readdirSync(join(root, 'host/pengine')).sort(), ['pe-input-7.bz2', 'pe-input-7.dot']);
+  t.same(
+    readdirSync(join(root, 'host/pengine')).sort(),
+    ['pe-input-1.bz2', 'pe-input-1.dot', 'pe-input-7.bz2', 'pe-input-7.dot'],
+    'with the last input before',
+  );
 });
 
 t.test('secrets are hidden on demand, everywhere', NEEDS_BZIP2, async (t) => {

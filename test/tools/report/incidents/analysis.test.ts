@@ -2,10 +2,10 @@
 import t from 'tap';
 import type { ClusterEvent } from '../../../../daemon/host/logging/events.js';
 import { Analysis } from '../../../../tools/report/incidents/analysis.js';
-import type { Evidence, Fact } from '../../../../tools/report/incidents/evidence.js';
+import type { Evidence, Fact, Inventory, Standing } from '../../../../tools/report/incidents/evidence.js';
 import { survivorsView } from '../../../../tools/report/incidents/membership.js';
 import { pacemakerEvents } from '../../../../tools/report/incidents/read/pacemaker-log.js';
-import { interruptionText } from '../../../../tools/report/incidents/text.js';
+import { incidentsText, interruptionText } from '../../../../tools/report/incidents/text.js';
 
 const fact = (second: number, node: string, event: ClusterEvent): Fact => ({
   ...{ at: 1000 * second, time: new Date(1000 * second).toISOString(), node, program: 'test' },
@@ -30,45 +30,41 @@ const fencing = (begin: number, end: number, node: string, target: string, succe
 };
 
 function analyse(facts: readonly Fact[], more: Partial<Evidence> = {}): Analysis {
-  const rest = { decisions: new Map(), nodesWithoutLog: [], fenceDevices: new Set<string>(), hosts: new Map() };
+  const inputs = { of: async () => undefined, beforeLogs: async () => undefined };
+  const rest = { inputs, nodesWithoutLog: [], present: undefined, hosts: new Map() };
   const sorted = [operation(1, 'a', 'start'), ...facts].sort((a, b) => a.at - b.at);
   return new Analysis({ facts: survivorsView(sorted), detectionMs: 3000, ...rest, ...more });
 }
+
+const presentWith = (standing: Partial<Standing>): Inventory =>
+  new Map([
+    [
+      'web',
+      { isConfigured: true, isFenceDevice: false, isPromotable: false, isManaged: true, roles: new Map(), ...standing },
+    ],
+  ]);
 
 const why = (analysis: Analysis, resource = 'web') => analysis.last([resource], Number.MAX_SAFE_INTEGER);
 
 t.test('the downtime is split without counting a moment twice', async (t) => {
   const analysis = analyse([lost(10, 'b', 'a'), ...fencing(11, 16, 'b', 'a'), operation(19, 'b', 'start')]);
-  t.same(why(analysis)?.downtime, {
-    ...{ seconds: 9, detection: 3, fencing: 5, waiting: 3, agents: 1 },
+  t.same((await why(analysis))?.downtime, {
+    ...{ seconds: 9, detection: 3, atLeast: 9, atMost: 12, fencing: 5, waiting: 3, agents: 1 },
     slowest: { text: 'fencing of a', seconds: 5 },
   });
 });
 
 t.test('of two quorate partitions, the one that is fenced was lost', async (t) => {
   const split = [operation(2, 'b', 'start', 'mail'), lost(10, 'a', 'b'), lost(10.2, 'b', 'a')];
-  const incidents = analyse([...split, ...fencing(11, 12, 'b', 'a'), operation(14, 'b', 'start')]).incidents();
+  const incidents = await analyse([...split, ...fencing(11, 12, 'b', 'a'), operation(14, 'b', 'start')]).incidents();
   t.match(incidents, [
     { cause: { text: 'a was lost' }, interruptions: [{ resource: 'web', downtime: { seconds: 4 } }] },
   ]);
   t.same([incidents.length, incidents[0]?.interruptions.length], [1, 1]);
 });
 
-t.test('a move that rebalances the survivors belongs to the loss of the node', async (t) => {
-  const order = { coordinator: 'term', transition: 1 };
-  const transition = fact(13, 'b', { kind: 'transition', ...order, input: 'pe-input-1', reasons: [], actions: 2 });
-  const move = { resource: 'mail', origin: 'b', destination: 'c', interrupts: true, follows: [], placement: [] };
-  const decision = { configuration: { revision: '0.1' }, previousRevision: '0.1', changes: [move] };
-  const facts = [
-    ...[operation(2, 'b', 'start', 'mail'), lost(10, 'b', 'a'), ...fencing(11, 12, 'b', 'a'), transition],
-    ...[operation(15, 'b', 'stop', 'mail', order), operation(16, 'c', 'start', 'mail', order)],
-  ];
-  const found = why(analyse(facts, { decisions: new Map([[transition, decision]]) as never }), 'mail');
-  t.same([found?.cause.text, found?.chain], ['a was lost', ['mail was placed anew without that node']]);
-});
-
 t.test('failed fencing explains why a resource is still down', async (t) => {
-  const found = why(analyse([lost(10, 'b', 'a'), ...fencing(11, 71, 'b', 'a', false)]));
+  const found = await why(analyse([lost(10, 'b', 'a'), ...fencing(11, 71, 'b', 'a', false)]));
   t.same(
     [found?.change, found?.chain, found?.downtime],
     ['stop', ['web was running on a', 'fencing of a failed'], undefined],
@@ -81,12 +77,12 @@ t.test('these interrupt no service', async (t) => {
     operation(11, 'b', 'migrate_from'),
     operation(12, 'a', 'stop'),
   ]);
-  t.match(why(migration), { change: 'migration', to: 'b', downtime: undefined });
+  t.match(await why(migration), { change: 'migration', to: 'b', downtime: undefined });
   const instance = analyse([operation(2, 'b', 'start'), lost(10, 'b', 'a')]);
-  t.match(why(instance), { partial: true });
-  const device = analyse([lost(10, 'b', 'a')], { fenceDevices: new Set(['web']) });
+  t.match(await why(instance), { partial: true });
+  const device = analyse([lost(10, 'b', 'a')], { present: presentWith({ isFenceDevice: true }) });
   const maintenance = analyse([fact(9, 'a', { kind: 'stopping' }), lost(10, 'b', 'a')]);
-  for (const each of [migration, instance, device, maintenance]) t.same(each.incidents(), []);
+  for (const each of [migration, instance, device, maintenance]) t.same(await each.incidents(), []);
 });
 
 t.test('a guest or a fenced remote node goes down with the resource that provides it', async (t) => {
@@ -97,20 +93,112 @@ t.test('a guest or a fenced remote node goes down with the resource that provide
       ...(isGuest ? [] : fencing(11, 12, 'a', 'guest')),
       operation(15, 'guest', 'start', 'mail'),
     ];
-    const found = why(analyse(facts, { hosts: new Map([['guest', { resource: 'web', isGuest }]]) }), 'mail');
+    const found = await why(analyse(facts, { hosts: new Map([['guest', { resource: 'web', isGuest }]]) }), 'mail');
     t.match(found, { cause: { kind: 'failure', resource: 'web' }, downtime: { seconds: 5, detection: 12 } });
   }
 });
 
-t.test('a probe that finds a resource stopped gives neither a cause nor a bound', async (t) => {
-  const found = why(
-    analyse([operation(50, 'a', 'monitor', 'web', { result: 'Not running' }), operation(52, 'a', 'start')]),
-  );
-  t.match(found && interruptionText(found), /Cause: +unknown\nDowntime: +2.0s, plus an unknown time before detection/);
-});
+const probe = (second: number, node: string, result: string): Fact =>
+  operation(second, node, 'monitor', 'web', { result, took: 0 });
+const monitor = (second: number, node: string, more = {}): Fact =>
+  operation(second, node, 'monitor', 'web', { interval: 10_000, took: 0, ...more });
+const launcher = (second: number, node: string, kind: 'started' | 'stopping'): Fact => fact(second, node, { kind });
+const member = (second: number, node: string, target: string): Fact => fact(second, node, { kind: 'member', target });
+const PROMOTED = [operation(2, 'b', 'start'), operation(3, 'c', 'start'), operation(4, 'b', 'promote')];
+
+/** The facts that follow the start of `web` on `a`, and the list of incidents without its times. */
+const LISTS: readonly (readonly [name: string, facts: readonly Fact[], list: string, more?: Partial<Evidence>])[] = [
+  [
+    'a lost node',
+    [lost(10, 'b', 'a'), operation(12, 'b', 'start')],
+    'a was lost; web down 2.0s to 5.0s moved from a to b',
+  ],
+  ['a service outlasts a partition', [lost(10, 'b', 'a'), member(18, 'b', 'a'), monitor(25, 'a')], ''],
+  [
+    'a service outlasts a partition, and is not monitored',
+    [lost(10, 'b', 'a'), member(18, 'b', 'a')],
+    '',
+    { present: presentWith({ roles: new Map([['a', 'Started']]) }) },
+  ],
+  [
+    'a node stops its service during a partition',
+    [
+      lost(10, 'b', 'a'),
+      operation(12, 'a', 'stop'),
+      member(18, 'b', 'a'),
+      lost(50, 'b', 'a'),
+      operation(60, 'b', 'start'),
+    ],
+    'a was lost; web down 50.0s to 53.0s moved from a to b',
+  ],
+  ['an ignored error', [monitor(10, 'a', { failed: true, result: 'Error' }), monitor(20, 'a')], ''],
+  [
+    'a service comes back by itself',
+    [monitor(10, 'a', FAILED_MONITOR), monitor(20, 'a')],
+    'monitor of web on a failed: Not running; web down up to 20.0s found running again on a, without a start',
+  ],
+  [
+    'a probe finds it stopped',
+    [probe(50, 'a', 'Not running'), operation(52, 'a', 'start')],
+    'a probe found web stopped on a; web down 2.0s to 52.0s restarted on a',
+  ],
+  [
+    'it was moved by hand',
+    [probe(50, 'b', 'OK'), probe(50.1, 'a', 'Not running')],
+    'a probe found web stopped on a; web down up to 50.1s moved from a to b',
+  ],
+  [
+    'the primary was changed by hand',
+    [...PROMOTED, probe(50, 'c', 'Promoted'), probe(51, 'b', 'OK')],
+    'a probe found web demoted on b; web down up to 48.0s promoted on c instead of b',
+  ],
+  [
+    'all nodes lose power',
+    [
+      ...[operation(2, 'b', 'start', 'mail'), launcher(30, 'b', 'started'), launcher(31, 'a', 'started')],
+      ...[probe(32, 'a', 'Not running'), operation(34, 'a', 'start'), operation(35, 'b', 'start', 'mail')],
+    ],
+    'all nodes restarted without a shutdown; mail down 5.0s to 33.0s restarted on b; web down 4.0s to 33.0s restarted on a',
+  ],
+  [
+    'the standbys of a database do not move',
+    [
+      ...[...PROMOTED, launcher(30, 'a', 'started'), launcher(31, 'b', 'started'), launcher(31, 'c', 'started')],
+      ...[operation(33, 'c', 'start'), operation(34, 'b', 'start'), operation(36, 'b', 'promote')],
+    ],
+    'all nodes restarted without a shutdown; web down 6.0s to 32.0s promoted again on b',
+  ],
+  ['the daemons restart beside a running service', [launcher(30, 'a', 'started'), probe(32, 'a', 'OK')], ''],
+  [
+    'a stale copy on a lost remote node does not serve',
+    [
+      ...[operation(2, 'far', 'start', 'mail'), monitor(10, 'a', FAILED_MONITOR), operation(12, 'b', 'start', 'mail')],
+      ...[operation(20, 'b', 'monitor', 'mail', FAILED_MONITOR), operation(22, 'b', 'start', 'mail')],
+    ],
+    'monitor of web on a failed: Not running; web still down stopped on a; mail down 2.0s to 12.0s moved from far to b; ' +
+      'monitor of mail on b failed: Not running; mail down 2.0s to 14.0s restarted on b',
+    { hosts: new Map([['far', { resource: 'web', isGuest: false }]]) },
+  ],
+  ['a deleted resource', [lost(10, 'b', 'a')], 'a was lost; web deleted stopped on a', { present: new Map() }],
+];
+
+for (const [name, facts, list, more] of LISTS) {
+  t.test(name, async (t) => {
+    const text = incidentsText(await analyse(facts, more).incidents());
+    t.equal(
+      text
+        .replace(/^\S+ \S+ | +(?= )/gm, '')
+        .trim()
+        .replace(/\n ?/g, '; '),
+      list,
+    );
+  });
+}
 
 t.test('an exit reason cannot control the terminal', async (t) => {
-  const found = why(analyse([operation(10, 'a', 'monitor', 'web', { ...FAILED_MONITOR, reason: 'a\n\x1b[2Jb' })]));
+  const found = await why(
+    analyse([operation(10, 'a', 'monitor', 'web', { ...FAILED_MONITOR, reason: 'a\n\x1b[2Jb' })]),
+  );
   t.match(found && interruptionText(found), '(a [2Jb)\n');
 });
 
@@ -118,6 +206,15 @@ t.test("results in other forms of Pacemaker's log", async (t) => {
   const results = [
     ['start operation for web on a: 0 (ok)', { result: 'ok', failed: false }],
     ['probe operation for web on a: 7 (not running) | call=5', { action: 'monitor', interval: 0, failed: false }],
+    ['monitor operation for web on a: OCF_DEGRADED | call=9 key=web_monitor_2000 rc=190', { failed: false }],
+    [
+      'monitor operation for web on a: Service is active but might fail soon',
+      { failed: false, result: 'OK (degraded)' },
+    ],
+    [
+      'monitor operation for web on a: Service is promoted but might fail soon',
+      { failed: false, result: 'Promoted (degraded)' },
+    ],
     ['monitor operation for web on a: Not running', { failed: true, interval: Number.POSITIVE_INFINITY }],
     [
       'stop operation for web on a: Timed Out after 20s (too slow)\r',

@@ -27,7 +27,7 @@ async function incidentsIn(name: string, damage = (_directory: string): void => 
     copyFileSync(join(GOLDEN, `${name}.tar.gz`), join(scratch, `${name}.tar.gz`));
     const { directory } = openReport(join(scratch, `${name}.tar.gz`));
     damage(directory);
-    return new Analysis((await readEvidence({ ...openReport(directory), year: 2026 })).evidence).incidents();
+    return await new Analysis((await readEvidence({ ...openReport(directory), year: 2026 })).evidence).incidents();
   } finally {
     if (zone === undefined) delete process.env['TZ'];
     else process.env['TZ'] = zone;
@@ -137,6 +137,31 @@ t.test('without scheduler inputs, a planned stop has no cause', async (t) => {
   const unknown = found.filter(({ cause }) => cause.kind === 'unknown').flatMap(({ interruptions }) => interruptions);
   t.ok(unknown.every(({ gaps }) => /^Scheduler input \S+ of node\d is missing/.test(gaps[0] ?? '')));
 });
+
+/** The report as another release, or another collector, would have it. */
+const FORMS: Readonly<Record<string, (log: string) => Readonly<Record<string, string>>>> = {
+  'the journal beside the detailed log': (log) => ({ 'journal.log': withoutDetails(log), 'pacemaker.log': log }),
+  'only the journal': (log) => ({ 'journal.log': withoutDetails(log) }),
+  'Pacemaker 3.0.1': (log) => ({ 'pacemaker.log': log.replaceAll('transition_key=', 'transition ') }),
+  'a pending result': (log) => ({
+    'pacemaker.log': log.replace(/^(.*Result of start operation for \S+ on \w+: )ok.*\n/gm, '$1pending\n$&'),
+  }),
+};
+const withoutDetails = (log: string): string => log.replace(/ \| .*/g, '');
+
+for (const [name, filesOf] of Object.entries(FORMS)) {
+  t.test(`the causes are the same with ${name}`, async (t) => {
+    const found = await incidentsIn('pacemaker', (directory) => {
+      for (const node of NODES) {
+        const log = join(directory, node, 'ha-log.txt');
+        const files = filesOf(readFileSync(log, 'utf8'));
+        rmSync(log);
+        for (const [file, text] of Object.entries(files)) writeFileSync(join(directory, node, file), text);
+      }
+    });
+    t.same([causesOf(found), lengthsOf(found)], [causesOf(pacemaker), lengthsOf(pacemaker)]);
+  });
+}
 
 t.test('the node that crashed need not be in the report', async (t) => {
   const found = await incidentsIn('pacemaker', (directory) => rmSync(join(directory, 'node1'), { recursive: true }));

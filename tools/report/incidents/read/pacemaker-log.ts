@@ -27,7 +27,8 @@ type Groups = Readonly<Record<string, string>>;
 type Rule = readonly [program: string, pattern: RegExp, read: (groups: Groups, line: Line) => ClusterEvent | undefined];
 
 const OPERATION = String.raw`(?<action>\S+) operation for (?<resource>\S+) on (?<target>[^\s:]+)`;
-const KEY = String.raw`transition_key=\d+:(?<transition>\d+):(?<expected>\d+):(?<coordinator>\S+)`;
+/** Pacemaker 3.0.1 changed its label. */
+const KEY = String.raw`transition(?:_key=| )\d+:(?<transition>\d+):(?<expected>\d+):(?<coordinator>[\w-]+)`;
 
 const RULES: readonly Rule[] = [
   ['controld', new RegExp(`Requesting local execution of ${OPERATION}(?:.*${KEY})?`), requested],
@@ -86,19 +87,40 @@ function requested(groups: Groups, { at, pending }: Line): undefined {
 /** Pacemaker 2.0 prints `0 (ok)`; later versions `ok`, then the exit reason in parentheses. */
 const OUTCOME = /^(?:\d+ \((?<old>.*)\)|(?<result>.*?(?: \((?:failed|degraded)\))?)(?: \((?<reason>.*)\))?)$/i;
 
+/** A degraded service runs, and is not recovered. Each release has other words for these exit statuses. */
+const DEGRADED: readonly (readonly [status: number, text: RegExp, result: string])[] = [
+  [
+    191,
+    /^(?:OCF_DEGRADED_(?:PROMOTED|MASTER)|(?:promoted|master) \(degraded\)|.* promoted but might fail soon)$/i,
+    'Promoted (degraded)',
+  ],
+  [190, /^(?:OCF_DEGRADED|ok \(degraded\)|.* active but might fail soon)$/i, 'OK (degraded)'],
+];
+
 function finished(groups: Groups, { at, pending }: Line): ClusterEvent | undefined {
   const { action = '', resource = '', target = '', outcome = '', details = '' } = groups;
   const { old, result = old ?? outcome, reason } = OUTCOME.exec(outcome)?.groups ?? {};
-  if (/^cancelled/i.test(result)) return undefined;
+  // The first result of a systemd job is followed by the real one.
+  if (/^(?:cancelled|pending)/i.test(result)) return undefined;
   const name = `${resource} ${action} ${target}`;
   const { at: began = at, transition, coordinator } = pending.operations.get(name) ?? {};
   pending.operations.delete(name);
-  const isHealthy = /^(?:ok|promoted|master)(?: \(degraded\))?$/i.test(result);
+  const status = Number(/\brc=(\d+)/.exec(details)?.[1] ?? /^\d+/.exec(outcome)?.[0]);
+  const degraded = DEGRADED.find(([code, text]) => status === code || text.test(result))?.[2];
+  const isHealthy = degraded !== undefined || /^(?:ok|promoted|master)$/i.test(result);
   const failed = !isHealthy && !(action === 'probe' && /^not running$/i.test(result));
   // Syslog lacks the details, and so the interval.
   const interval = action === 'monitor' ? Number(/key=\S+_monitor_(\d+)/.exec(details)?.[1] ?? Number.NaN) : 0;
   return {
-    ...{ kind: 'action', resource, action: action === 'probe' ? 'monitor' : action, target, result, failed, reason },
+    ...{
+      kind: 'action',
+      resource,
+      action: action === 'probe' ? 'monitor' : action,
+      target,
+      result: degraded ?? result,
+      failed,
+      reason,
+    },
     ...{ interval: Number.isNaN(interval) ? Number.POSITIVE_INFINITY : interval, took: at - began },
     ...{ transition, coordinator },
   };

@@ -1,25 +1,21 @@
 /** Collects the evidence in a report of ours, of crmsh or of Pacemaker's `crm_report`. */
 import { existsSync, readFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { dirname, join } from 'node:path';
+import type { Cluster } from '../../../../cib/cluster/model/cluster.js';
 import { isGuest } from '../../../../cib/cluster/model/relations.js';
 import { unpack } from '../../../../cib/cluster/unpack.js';
 import { CibError } from '../../../../cib/result/error.js';
-import { upgradeConfigured } from '../../../../cib/upgrade/configured.js';
-import type { Element } from '../../../../cib/xml/element.js';
-import { parseDocument } from '../../../../cib/xml/parse.js';
 import { parseDocument as parseCorosync, sectionsAt, valuesAt } from '../../../../daemon/corosync/document.js';
-import { readText } from '../../../../daemon/host/fs/text.js';
-import type { EventRecord } from '../../../../daemon/host/logging/events.js';
 import { totemSettings } from '../../../../daemon/membership/totem/settings.js';
+import type { Input } from '../../../../daemon/simulation/causes/difference.js';
+import { lineTime } from '../../collect/logs.js';
 import { clockErrors } from '../../history/clocks.js';
 import type { Report } from '../../history/report.js';
-import { type Decision, type Evidence, type Fact, type NodeHost, ofKind, type Transition } from '../evidence.js';
+import { type Evidence, type Fact, type NodeHost, type Operation, ofKind } from '../evidence.js';
 import { survivorsView } from '../membership.js';
-import { outagesIn } from '../outages.js';
-import { Transitions } from '../transitions.js';
+import { inventoryOf } from '../replay/inventory.js';
 import { recordedOperations } from './cib-history.js';
-import { decisionOf, type SavedInput } from './decision.js';
-import { primitivesIn } from './dependencies.js';
+import { ReportInputs, readCib } from './inputs.js';
 import { pacemakerEvents } from './pacemaker-log.js';
 
 /** The latest inputs whose operation history is read where a node's log is missing. */
@@ -36,37 +32,38 @@ export interface Reading {
 export async function readEvidence(report: Report): Promise<Reading> {
   const { logged, clocks } = loggedFacts(report);
   const seen = survivorsView(logged);
-  const transitions = new Transitions(seen);
-  const inputs = new SavedInputs(report, transitions.all);
-  const current = await readCib(firstFile(report, 'cib.xml.live') ?? firstFile(report, 'cib.xml'));
-  const first = await inputs.first();
-  const { nodes, ...resources } = inventory([first?.cib, current?.cib]);
+  const transitions = ofKind(seen, 'transition');
+  const inputs = new ReportInputs(report, transitions, seen[0]?.at ?? 0);
+  const current = await readCib(currentCibFile(report), Date.parse(report.created) || 0);
+  const first = await inputs.initial(seen);
+  const clusters = [first, current].map((input) => input && unpack(input.cib, { now: input.now, validateOnly: true }));
+  const { nodes, hosts } = nodesIn(clusters.filter((cluster) => cluster !== undefined));
   const withLog = new Set(logged.map(({ node }) => node));
   // Nodes that had nothing to log are in the report all the same.
   const quiet = report.logs.map(({ node }) => node);
   const nodesWithoutLog = nodes.filter((node) => !withLog.has(node) && !quiet.includes(node));
-  const recent = nodesWithoutLog.length > 0 ? transitions.all.slice(-MAX_HISTORIES) : [];
-  const histories = [first, current];
-  for (const transition of recent) histories.push(await inputs.of(transition));
-  const recorded = unlogged(histories, seen, nodesWithoutLog);
-  const facts = [...recorded, ...seen].sort((a, b) => a.at - b.at);
-  const decisions = new Map<Transition, Decision>();
-  for (const transition of transitions.explaining(outagesIn({ facts, ...resources }))) {
-    const input = await inputs.of(transition);
-    const previous = transitions.before(transition);
-    const earlier = (previous ?? seen[0] ?? transition).at;
-    if (input) decisions.set(transition, decisionOf(input, previous && (await inputs.of(previous))?.cib, earlier));
-  }
-  return { evidence: { facts, decisions, nodesWithoutLog, detectionMs: detectionMs(report), ...resources }, clocks };
+  const recent = nodesWithoutLog.length > 0 ? transitions.slice(-MAX_HISTORIES) : [];
+  const lost = new Set([...ofKind(seen, 'lost'), ...ofKind(seen, 'fenced')].map(({ target }) => target));
+  const historyOf = (input: Input | undefined): Operation[] =>
+    input ? recordedOperations(input.cib, (node) => lost.has(node)) : [];
+  const histories = [historyOf(first), historyOf(current)];
+  for (const transition of recent) histories.push(historyOf(await inputs.of(transition)));
+  const facts = [...unlogged(histories.flat(), seen, nodesWithoutLog), ...seen].sort((a, b) => a.at - b.at);
+  const present = clusters[1] && inventoryOf(clusters[1]);
+  return { evidence: { facts, inputs, nodesWithoutLog, detectionMs: detectionMs(report), hosts, present }, clocks };
 }
 
 /** Event logs, and text logs for the nodes and times that have none. */
 function loggedFacts({ events, logs, year }: Report): { logged: Fact[]; clocks: Reading['clocks'] } {
-  const isUncovered = ({ node, time }: EventRecord): boolean => {
-    const begin = events.get(node)?.[0]?.time;
-    return begin === undefined || Date.parse(time) < Date.parse(begin) - 1000;
-  };
-  const parsed = pacemakerEvents(logs, new Date(year, 11, 31)).filter(isUncovered);
+  const now = new Date(year, 11, 31);
+  const coveredFrom = (node: string): number =>
+    Date.parse(events.get(node)?.[0]?.time ?? '') - 1000 || Number.POSITIVE_INFINITY;
+  const uncovered = logs.map(({ node, lines }) => {
+    const from = coveredFrom(node);
+    const end = Number.isFinite(from) ? lines.findIndex((line) => (lineTime(line, now) ?? 0) >= from) : -1;
+    return { node, lines: end < 0 ? lines : lines.slice(0, end) };
+  });
+  const parsed = pacemakerEvents(uncovered, now).filter(({ node, time }) => Date.parse(time) < coveredFrom(node));
   const own = [...events].flatMap(([node, records]) => records.map((record) => ({ ...record, node })));
   const all = [...parsed, ...own].map((event) => ({ node: event.node, at: Date.parse(event.time), event }));
   const clocks = clockErrors(all);
@@ -86,85 +83,41 @@ function loggedFacts({ events, logs, year }: Report): { logged: Fact[]; clocks: 
 
 /** The operations in CIBs that no log has: from before the logs, or on a node without one. */
 function unlogged(
-  inputs: readonly (SavedInput | undefined)[],
+  operations: readonly Operation[],
   logged: readonly Fact[],
   nodesWithoutLog: readonly string[],
 ): Fact[] {
-  const lost = new Set([...ofKind(logged, 'lost'), ...ofKind(logged, 'fenced')].map(({ target }) => target));
   const keyOf = ({ resource, action, target, coordinator, transition, interval, failed }: Fact & { kind: 'action' }) =>
     [resource, action, target, coordinator, transition, interval, failed].join(' ');
   const known = new Set(ofKind(logged, 'action').map(keyOf));
   const begin = logged[0]?.at ?? Number.POSITIVE_INFINITY;
-  const operations = inputs.flatMap((input) => (input ? recordedOperations(input.cib, (node) => lost.has(node)) : []));
   return operations.filter((operation) => {
     const isUnlogged = operation.at < begin ? !operation.failed : nodesWithoutLog.includes(operation.node);
     return isUnlogged && !known.has(keyOf(operation)) && known.add(keyOf(operation));
   });
 }
 
-function inventory(cibs: readonly (Element | undefined)[]) {
-  const [nodes, fenceDevices, hosts] = [new Set<string>(), new Set<string>(), new Map<string, NodeHost>()];
-  for (const cib of cibs.filter((each) => each !== undefined)) {
-    const cluster = unpack(cib, { now: 0, validateOnly: true });
-    for (const { id, fenceDevice } of cluster.resources.flatMap(primitivesIn)) {
-      if (fenceDevice) fenceDevices.add(id.replace(/:\d+$/, ''));
-    }
-    for (const node of cluster.nodes) {
-      const host = isGuest(node) ? node.remote.launcher : node.remote;
-      if (host) hosts.set(node.name, { resource: host.id, isGuest: isGuest(node) });
-      else nodes.add(node.name);
-    }
+function nodesIn(clusters: readonly Cluster[]) {
+  const [nodes, hosts] = [new Set<string>(), new Map<string, NodeHost>()];
+  for (const node of clusters.flatMap((cluster) => cluster.nodes)) {
+    const host = isGuest(node) ? node.remote.launcher : node.remote;
+    if (host) hosts.set(node.name, { resource: host.id, isGuest: isGuest(node) });
+    else nodes.add(node.name);
   }
-  return { nodes: [...nodes], fenceDevices, hosts };
+  return { nodes: [...nodes], hosts };
 }
 
 const firstFile = ({ directory, nodes }: Report, name: string): string | undefined =>
   [...nodes.map((node) => join(directory, node, name)), join(directory, name)].find((file) => existsSync(file));
 
-/** Undefined if it is missing or unreadable: the analysis then reports the gap. */
-async function readCib(file: string | undefined, now = 0): Promise<SavedInput | undefined> {
-  if (file === undefined || !existsSync(file)) return undefined;
-  try {
-    const text = await readText(file);
-    const { root: cib } = await upgradeConfigured(parseDocument(text));
-    if (!cib.child('configuration')) return undefined;
-    return { cib, now: 1000 * Number(cib.get('execution-date')) || now, sanitized: text.includes('value="****') };
-  } catch (error) {
-    if (error instanceof CibError) return undefined;
-    throw error;
-  }
-}
-
-class SavedInputs {
-  private readonly read = new Map<Transition, Promise<SavedInput | undefined>>();
-
-  constructor(
-    private readonly report: Report,
-    private readonly transitions: readonly Transition[],
-  ) {}
-
-  of(transition: Transition): Promise<SavedInput | undefined> {
-    const file = join(this.report.directory, basename(transition.node), 'pengine', basename(transition.input));
-    const input =
-      this.read.get(transition) ?? readCib(this.isOverwritten(transition) ? undefined : file, transition.at);
-    this.read.set(transition, input);
-    return input;
-  }
-
-  async first(): Promise<SavedInput | undefined> {
-    for (const transition of this.transitions) {
-      const input = await this.of(transition);
-      if (input) return input;
-    }
-    return undefined;
-  }
-
-  /** A series of inputs wraps around. Consecutive transitions share a file only if their inputs are equal. */
-  private isOverwritten(transition: Transition): boolean {
-    const later = this.transitions.filter(({ node, at }) => node === transition.node && at > transition.at);
-    const next = later.findIndex(({ input }) => input !== transition.input);
-    return next >= 0 && later.slice(next).some(({ input }) => input === transition.input);
-  }
+/** A node that was stopped has an old CIB. */
+function currentCibFile(report: Report): string | undefined {
+  const marked = firstFile(report, 'DC') ?? firstFile(report, 'RUNNING');
+  const files = ['cib.xml.live', 'cib.xml'].flatMap((name) => [
+    marked && join(dirname(marked), name),
+    firstFile(report, name),
+  ]);
+  return files.find((file) => file !== undefined && existsSync(file));
 }
 
 /** Corosync declares the token lost, then waits for consensus. The embedded engine takes no longer. */

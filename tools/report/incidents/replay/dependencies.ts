@@ -22,7 +22,7 @@ function constrained(resource: Resource): Resource[] {
   return resource.parent && !isLater ? [resource, ...constrained(resource.parent)] : [resource];
 }
 
-function lineage(resource: Resource): Resource[] {
+export function lineage(resource: Resource): Resource[] {
   return resource.parent ? [resource, ...lineage(resource.parent)] : [resource];
 }
 

@@ -5,6 +5,7 @@ import { Role } from '../../../../cib/cluster/model/role.js';
 import { INFINITY_SCORE, scoreText } from '../../../../cib/number/score.js';
 import { accountsOf } from '../../../../daemon/scheduler/explain/account.js';
 import type { NodeAccount, Part } from '../../../../daemon/scheduler/explain/explanation.js';
+import { nodesAsked } from '../../../../daemon/scheduler/explain/obstacles.js';
 import { subjectNamed } from '../../../../daemon/scheduler/explain/subject.js';
 import { loggedName, primariesOf, primitivesIn } from './dependencies.js';
 
@@ -36,6 +37,20 @@ export function placementOf(primitive: Resource, node: string): string[] {
     [leader, isPromoted] = [next, link.colocation.primaryRole === Role.promoted];
   }
   return [...lines, ...comparison(leader, node, isPromoted)];
+}
+
+/** The other sources pass on the scores of other resources. */
+const OWN_SOURCES: ReadonlySet<Part['source']> = new Set(['location', 'health', 'failure', 'ticket', 'utilization']);
+
+/** What excludes a primitive from a node: a failure of another resource there, or a score of its own. */
+export function exclusionOf(primitive: Resource, node: string): string | undefined {
+  const { cluster } = primitive;
+  const name = loggedName(primitive);
+  if (cluster.nodesByName.get(node)?.standbyOnFail) return `${node} was put in standby (on-fail=standby)`;
+  const subject = subjectNamed(cluster, name);
+  const [account] = subject ? accountsOf(subject, nodesAsked(cluster, node)) : [];
+  const part = account?.contributions.find(({ source, score }) => OWN_SOURCES.has(source) && score <= -INFINITY_SCORE);
+  return part && `${name} scored ${scoreText(part.score)} on ${node}: ${part.text}`;
 }
 
 function comparison(primitive: Resource, node: string, isPromoted: boolean): string[] {

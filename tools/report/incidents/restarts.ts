@@ -1,0 +1,48 @@
+/** The times at which the cluster started after all of its nodes had been down. */
+import { type Evidence, type Fact, type FactOf, ofKind } from './evidence.js';
+
+export interface Restart {
+  /** Of the first node. */
+  readonly started: FactOf<'started'>;
+  /** The time of the last log entry before; undefined if the logs begin later. */
+  readonly lastEntry: number | undefined;
+  /** The last nodes that were up had been told to stop. */
+  readonly wasShutDown: boolean;
+}
+
+const PRESENCE: readonly Fact['kind'][] = ['member', 'lost', 'left'];
+
+/** The embedded engine and CIBs do not show that a node's daemons were running. */
+const isSignOfLife = ({ program, isCoarse }: Fact): boolean => program !== 'corosync' && !isCoarse;
+
+/** The last log entry of a node before a time. */
+export const lastEntryOf = (facts: readonly Fact[], node: string, time: number): Fact | undefined =>
+  facts.findLast((fact) => fact.node === node && fact.at < time && isSignOfLife(fact));
+
+/** A node that is running logs the return of another. So all were down if each one's next entry is its own start. */
+export function restartsIn({ facts, nodesWithoutLog }: Evidence): Restart[] {
+  const logged = facts.filter(isSignOfLife);
+  const nodes = [...new Set([...logged.map(({ node }) => node), ...nodesWithoutLog])];
+  return ofKind(logged, 'started').flatMap((started): Restart[] => {
+    const index = logged.indexOf(started);
+    const [earlier, later] = [logged.slice(0, index), logged.slice(index + 1)];
+    const wasDown = (node: string): boolean => {
+      const next = later.find((fact) => fact.node === node);
+      if (next) return next.kind === 'started';
+      // Its log may merely end here.
+      const known = earlier.findLast(
+        (fact) => 'target' in fact && fact.target === node && PRESENCE.includes(fact.kind),
+      );
+      return (
+        (known !== undefined && known.kind !== 'member') ||
+        ofKind(later, 'fenced').some(({ target }) => target === node)
+      );
+    };
+    if (!nodes.every((node) => node === started.node || wasDown(node))) return [];
+    const last = earlier.at(-1);
+    const launcher = earlier.findLast(
+      ({ node, kind }) => node === last?.node && (kind === 'started' || kind === 'stopping'),
+    );
+    return [{ started, lastEntry: last?.at, wasShutDown: launcher?.kind === 'stopping' }];
+  });
+}
