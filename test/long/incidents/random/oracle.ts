@@ -1,0 +1,175 @@
+/** Judges the incidents that the history lists by the steps and the agents' records. It imports nothing. */
+
+/** Every given field must be that of the reported cause; `text` must be a part of its text. */
+export interface TrueCause {
+  readonly kind: string;
+  readonly node?: string;
+  readonly resource?: string;
+  readonly comment?: string;
+  readonly text?: string;
+}
+
+export interface PlayedStep {
+  readonly text: string;
+  /** Milliseconds since 1970. The step lasts until the next one starts. */
+  readonly start: number;
+  readonly causes: readonly TrueCause[];
+  readonly configured: readonly string[];
+  /** The services that serve only while an instance is promoted. */
+  readonly promotable: readonly string[];
+}
+
+/** An interruption in the JSON of `crm history incidents`. */
+export interface Reported {
+  readonly resource: string;
+  readonly start: string;
+  readonly end?: string;
+  readonly deleted?: boolean;
+  readonly cause: TrueCause & { readonly text: string };
+  readonly otherCauses?: readonly (TrueCause & { readonly text: string })[];
+  readonly downtime?: { readonly atLeast: number; readonly atMost?: number; readonly detection?: number };
+}
+
+export const FINDINGS = ['wrong cause', 'invented', 'missed', 'bound below the truth', 'too long', 'unknown'] as const;
+export type Finding = { readonly kind: (typeof FINDINGS)[number]; readonly text: string };
+
+/** An agent begins after the executor's clock has started, and its result is logged after it has ended. */
+const TOLERANCE_MS = 500;
+const NEVER = Number.POSITIVE_INFINITY;
+
+interface Line {
+  readonly time: number;
+  /** The time in the log, if that is later. */
+  readonly recorded?: number;
+  readonly node: string;
+  readonly name: string;
+  readonly event: string;
+}
+
+/** A time in which no instance had a role. */
+interface Gap {
+  readonly name: string;
+  readonly role: string;
+  readonly start: number;
+  /** When the agent left the role. It is later than `start` on a node that was cut off. */
+  readonly recorded: number;
+  end: number;
+  /** The history must list it: the role is the one in which the service serves. */
+  readonly isRequired: boolean;
+}
+
+function linesOf(log: string): Line[] {
+  const lines = log
+    .split('\n')
+    .filter(Boolean)
+    .map((line) => {
+      const [time, node = '', name = '', event = ''] = line.split(' ');
+      return { time: Number(time), node, name, event };
+    });
+  // Clients may not reach a node that is cut off, so an instance that does not survive the cut may end with it.
+  const cuts = new Map<string, number>();
+  const backdated = lines.map((line) => {
+    if (line.event === 'cut') cuts.set(line.node, line.time);
+    if (line.event === 'healed') cuts.clear();
+    const isEnd = ['Stopped', 'Started', 'off'].includes(line.event);
+    return isEnd ? { ...line, recorded: line.time, time: cuts.get(line.node) ?? line.time } : line;
+  });
+  return backdated.sort((a, b) => a.time - b.time);
+}
+
+const stepAt = (steps: readonly PlayedStep[], time: number): number =>
+  steps.findLastIndex(({ start }) => start <= time);
+
+function gapsIn(lines: readonly Line[], steps: readonly PlayedStep[]): Gap[] {
+  const roles = new Map<string, Map<string, string>>();
+  const gaps: Gap[] = [];
+  const change = ({ time, recorded = time, node }: Line, name: string, next: string): void => {
+    const byNode = roles.get(name) ?? new Map<string, string>();
+    roles.set(name, byNode);
+    const has = (role: string): boolean => [...byNode.values()].some((each) => each === role || each === 'Promoted');
+    const had = { Started: has('Started'), Promoted: has('Promoted') };
+    byNode.set(node, next);
+    const serving = steps[stepAt(steps, time)]?.promotable.includes(name.replace(/:\d+$/, '')) ? 'Promoted' : 'Started';
+    // A service may outlive its deletion in maintenance mode, and is then no longer the cluster's.
+    const index = stepAt(steps, time);
+    const exists = [steps[index], steps[index - 1]].some((step) =>
+      step?.configured.includes(name.replace(/:\d+$/, '')),
+    );
+    for (const role of ['Started', 'Promoted'] as const) {
+      if (had[role] && !has(role))
+        gaps.push({ name, role, start: time, recorded, end: NEVER, isRequired: role === serving && exists });
+      const open = gaps.find((gap) => gap.name === name && gap.role === role && gap.end === NEVER);
+      if (open && has(role)) open.end = time;
+    }
+  };
+  for (const line of lines) {
+    const { name, event } = line;
+    if (event === 'off') for (const each of roles.keys()) change(line, each, 'Stopped');
+    else if (['Stopped', 'Started', 'Promoted'].includes(event)) change(line, name, event);
+  }
+  return gaps;
+}
+
+const fits = (reported: Reported['cause'], { text = '', ...fields }: TrueCause): boolean =>
+  reported.text.includes(text) &&
+  Object.entries(fields).every(([name, value]) => reported[name as keyof TrueCause] === value);
+
+export function judge(steps: readonly PlayedStep[], log: string, reports: readonly Reported[]): Finding[] {
+  const lines = linesOf(log);
+  const gaps = gapsIn(lines, steps);
+  const failures = lines.filter(({ event }) => event.startsWith('failed-'));
+  const findings: Finding[] = [];
+  const find = (kind: Finding['kind'], name: string, time: number, text: string): void => {
+    const index = stepAt(steps, time);
+    const place = `${new Date(time).toISOString()} ${name}, step ${index} (${steps[index]?.text})`;
+    findings.push({ kind, text: `${place}: ${text}` });
+  };
+  const listed = new Set<Gap>();
+  for (const report of reports) {
+    const { resource, cause, downtime, otherCauses = [] } = report;
+    const [start, end] = [Date.parse(report.start), report.end === undefined ? NEVER : Date.parse(report.end)];
+    // A service that is moved by hand runs again before a probe finds that it was down.
+    const earliest = Math.min(start - 1000 * (downtime?.detection ?? 0), steps[stepAt(steps, start)]?.start ?? start);
+    const distance = (gap: Gap): number => Math.abs(gap.start - start);
+    const [gap] = gaps
+      .filter(
+        (each) => each.name === resource && each.start <= (report.deleted ? start + 5000 : end) && each.end >= earliest,
+      )
+      .sort(
+        (a, b) =>
+          Number(listed.has(a)) - Number(listed.has(b)) ||
+          Number(b.isRequired) - Number(a.isRequired) ||
+          distance(a) - distance(b),
+      );
+    // The cluster cannot know that a service works although its agent reports a failure.
+    const failure = failures.findLast(
+      ({ name, time }) => name === resource && time >= earliest && time <= start + TOLERANCE_MS * 10,
+    );
+    if (gap) listed.add(gap);
+    const began = Math.min(gap?.start ?? NEVER, failure?.time ?? NEVER);
+    if (began === NEVER) {
+      find('invented', resource, start, cause.text);
+      continue;
+    }
+    const index = stepAt(steps, began);
+    const failed = failures.filter(({ time }) => stepAt(steps, time) === index);
+    const causes = [
+      ...(steps[index]?.causes ?? []),
+      ...failed.map(({ name, node }) => ({ kind: 'failure', resource: name, node })),
+    ];
+    if (cause.kind === 'unknown') find('unknown', resource, began, '');
+    for (const each of cause.kind === 'unknown' ? otherCauses : [cause, ...otherCauses]) {
+      if (!causes.some((truth) => fits(each, truth))) find('wrong cause', resource, began, each.text);
+    }
+    if (!gap || report.deleted) continue;
+    const truth = `down for ${gap.end - gap.start} ms, reported ${JSON.stringify(downtime ?? 'as still down')}`;
+    const [least, most] = downtime ? [downtime.atLeast, downtime.atMost ?? NEVER] : [NEVER, NEVER];
+    if (1000 * most + TOLERANCE_MS < gap.end - gap.recorded) find('bound below the truth', resource, began, truth);
+    if (1000 * least > gap.end - began + 2 * TOLERANCE_MS) find('too long', resource, began, truth);
+  }
+  for (const gap of gaps) {
+    if (gap.isRequired && !listed.has(gap))
+      find('missed', gap.name, gap.start, `${gap.role} for ${gap.end - gap.start} ms`);
+  }
+  return findings;
+}
