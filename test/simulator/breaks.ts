@@ -157,6 +157,14 @@ export const BREAKS: readonly Break[] = [
     to: 'false',
   },
   {
+    name: 'a boot that is announced during the device query stays unseen',
+    story: 'stack',
+    scenario: "a request that precedes the peers' histories fences its target once",
+    file: 'daemon/fencer/operation.js',
+    from: "this.state === 'query' && this.boot === UNSEEN_BOOT",
+    to: 'false',
+  },
+  {
     name: 'a hung fencer is awaited for ever',
     story: 'stack',
     scenario: 'a hung fencer that owns an operation does not stop recovery',

@@ -143,6 +143,23 @@ export const FENCER: Readonly<Record<string, Scenario>> = {
       assert(site.machines.has(victim.id) && site.bootOf(victim.name) === boot, 'the new boot keeps running');
     },
   },
+  "a request that precedes the peers' histories fences its target once": {
+    async play(run) {
+      const { site, faults } = run;
+      const [dc, owner, victim] = rolesOf(site);
+      await place(run, 'a', victim);
+      const others = [dc, victim].map((node) => fencerOf(run, node));
+      for (const fencer of others) fencer?.freeze();
+      faults.kill(owner, 'fencer', 0);
+      await run.pass(2000);
+      faults.rebootsFencedNodes = false;
+      faults.fence(victim, 0, owner);
+      await run.pass(1000);
+      for (const fencer of others) fencer?.thaw();
+      await untilRecovered(run, victim);
+      assert.equal(site.power.switched.length, 1);
+    },
+  },
   'a device query that is mapped to a reboot fences no node': {
     features: { device: { pcmk_status_action: 'reboot' } },
     async play(run) {
