@@ -7,19 +7,26 @@ export class Interrupted extends Error {
 
 interface Run {
   left: boolean;
+  readonly cleanups: (() => Promise<void>)[];
 }
 
 const current = new AsyncLocalStorage<Run>();
 
-/** Run something that can be left. */
-export function interruptible<T>(act: () => Promise<T>): { readonly result: Promise<T>; leave(): void } {
-  const run: Run = { left: false };
+/** Run something that can be left. `leave` waits for its cleanups, but not a second time. */
+export function interruptible<T>(act: () => Promise<T>): { readonly result: Promise<T>; leave(): Promise<void> } {
+  const run: Run = { left: false, cleanups: [] };
   return {
     result: current.run(run, act),
-    leave() {
+    async leave() {
       run.left = true;
+      await Promise.allSettled(run.cleanups.splice(0).map((cleanUp) => cleanUp()));
     },
   };
+}
+
+/** Have something done before the prompt returns, if the running command is left. */
+export function whenLeft(cleanUp: () => Promise<void>): void {
+  current.getStore()?.cleanups.push(cleanUp);
 }
 
 /**

@@ -75,6 +75,7 @@ async function perform(session: Session, text: string): Promise<LineResult> {
   session.command = '';
   session.errors = [];
   session.dropStaleWorkspace();
+  session.mayBeStale = true;
   let command: Command | undefined;
   let result: CommandResult | undefined;
   try {
@@ -97,6 +98,7 @@ async function perform(session: Session, text: string): Promise<LineResult> {
     report(session, fromFileError(error));
     result = { failed: true };
   }
+  session.mayBeStale = false;
   if (result?.failed && session.isOnTerminal)
     await (await import('./complete/correct.js')).correct(session, level, text);
   const staged = session.openWorkspace?.checkpoint(text);
@@ -184,6 +186,8 @@ async function runCommand(session: Session, command: Command, words: readonly Wo
     throw new CibError('ENOTCONN', 'this command needs a running cluster');
   }
   if (command.skill) await checkSkill(session, command.skill);
+  // A script may stage thousands of statements, and its commit merges them all.
+  if (command.isStatement && session.line > 0 && session.openWorkspace?.steps) session.mayBeStale = false;
   // A statement is read by the schema of the configuration, which a commit has closed.
   if (command.isStatement) await session.workspace();
   let input: unknown;

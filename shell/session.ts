@@ -1,5 +1,4 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
-import type { Element } from '../cib/xml/element.js';
 import type { Sleep } from '../daemon/clients/cib/changes.js';
 import type { CibClient, LiveClient } from '../daemon/clients/cib/client.js';
 import { forced, noting } from '../daemon/clients/cib/forced.js';
@@ -7,6 +6,8 @@ import type { Workspace } from '../tools/configuration/workspace/workspace.js';
 import type { SetupContext, ToolRun } from '../tools/setup/context.js';
 import type { Login, Runner } from '../tools/setup/remote/runner.js';
 import type { Answer } from './answer/answer.js';
+import type { Draft } from './drafts/draft.js';
+import type { StagedConflict } from './following.js';
 import { throwIfInterrupted } from './interruption.js';
 import type { Level, Message } from './level.js';
 import type { Preferences } from './preferences/preferences.js';
@@ -90,6 +91,8 @@ export class Session implements SetupContext {
   errors: string[] = [];
   /** A `commit` of the staged edits has failed, so only another `commit` or the user's answer may write them. */
   commitFailed = false;
+  /** The next `workspace()` looks whether the cluster has changed. Set for each command. */
+  mayBeStale = false;
   /** Where what is said about a line goes, if a program reads it. */
   answer: Answer | undefined;
   /** Name of the command being run, with its levels, for messages. */
@@ -98,6 +101,8 @@ export class Session implements SetupContext {
   options: ShellOptions;
   private client: Promise<CibClient> | undefined;
   private space: Workspace | undefined;
+  private lastConflict: StagedConflict | undefined;
+  private following: Promise<unknown> = Promise.resolve();
   private readingFor: ((workspace: Workspace) => ParseContext) | undefined;
   private chosen: Promise<Preferences> | undefined;
 
@@ -220,8 +225,15 @@ export class Session implements SetupContext {
     throwIfInterrupted();
   }
 
-  /** The configuration being edited, read now if it was not yet. */
-  async workspace(): Promise<Workspace> {
+  /**
+   * The configuration being edited: the present one, with the staged edits on top unless they conflict with it.
+   * @param showsConflicts false if the caller deals with `conflict` itself
+   */
+  async workspace({ showsConflicts = true } = {}): Promise<Workspace> {
+    const { mayBeStale } = this;
+    this.mayBeStale = false;
+    const messages = mayBeStale ? await this.follow() : [];
+    for (const { level, text } of showsConflicts || !this.conflict ? messages : []) this.say(level, text);
     if (!this.space) {
       const [client, { Workspace }] = await Promise.all([
         this.cib(),
@@ -231,6 +243,25 @@ export class Session implements SetupContext {
       await this.readingOf(this.space);
     }
     return this.space;
+  }
+
+  /** Rebase the open workspace on the cluster's configuration, one call at a time. @returns what to tell the user */
+  follow(): Promise<Message[]> {
+    const followed = this.following.then(async () => {
+      const { space } = this;
+      return space ? (await import('./following.js')).follow(this, space) : [];
+    });
+    this.following = followed.catch(() => undefined);
+    return followed;
+  }
+
+  /** The conflict that keeps the staged edits from being rebased, if there is one. */
+  get conflict(): StagedConflict | undefined {
+    return this.lastConflict?.workspace === this.space ? this.lastConflict : undefined;
+  }
+
+  set conflict(conflict: StagedConflict | undefined) {
+    this.lastConflict = conflict;
   }
 
   /** How to read crm syntax for the configuration being edited; undefined if none is. */
@@ -252,10 +283,11 @@ export class Session implements SetupContext {
   }
 
   /** Take up edits that were made before. */
-  async resume(base: Element, cib: Element, changed: readonly string[]): Promise<void> {
+  async resume({ base, cib, changed, renames }: Draft): Promise<void> {
     const { Workspace } = await import('../tools/configuration/workspace/workspace.js');
-    this.space = Workspace.resumed(base, cib, changed);
+    this.space = Workspace.resumed(base, cib, changed, renames);
     await this.readingOf(this.space);
+    for (const { level, text } of await this.follow()) this.say(level, text);
   }
 
   /** The same, if it is open. */
@@ -283,6 +315,7 @@ export class Session implements SetupContext {
    */
   async useShadow(name: string | undefined): Promise<void> {
     const before = this.env['CIB_shadow'];
+    await this.following;
     const edits = this.space?.isChanged ? this.space : undefined;
     const { commitFailed } = this;
     await this.switchTo(name);

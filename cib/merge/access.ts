@@ -24,8 +24,12 @@ const hasName = (unit: Unit, ...names: string[]): boolean => {
   return node.kind === 'element' && names.includes(node.name);
 };
 
-/** The merge gives no user or group access that neither side gave. */
+/**
+ * The merge gives no user or group access that neither side gave. A rollback is exempt: withholding what its trial
+ * took away would leave a lock-out in place.
+ */
 export function checkAccess(decisions: Decisions, draft: Draft): void {
+  if (decisions.isRollback) return;
   for (const subject of draft.nodes.keys()) {
     if (!hasName(subject, 'acl_target', 'acl_group') || decisions.contested.has(subject)) continue;
     const isSameAccount = (version: Version): boolean => {

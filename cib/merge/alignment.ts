@@ -5,11 +5,15 @@ import { matchEntries } from './entries.js';
 import { readerOf } from './meaning.js';
 import { isObject, objectKeyOf, objectsIn } from './objects.js';
 import { type Doubt, type Match, Pairing } from './pairing.js';
-import { matchObjects } from './renames.js';
+import type { Renames } from './recorded.js';
+import { matchObjects, suspectRenames } from './renames.js';
 import { nameOf, type Reader, ruleOf } from './table.js';
 import { type Appearance, otherParty, PARTIES, Unit, VERSIONS, type Version } from './unit.js';
 
 type Matches = Record<Party, Map<Node, Match<Node>>>;
+
+/** What each side has recorded about its changes of the base. */
+export type Recorded = Readonly<Partial<Record<Party, Renames | undefined>>>;
 
 export const eachVersion = <T>(read: (version: Version) => T): Versions<T> => ({
   base: read('base'),
@@ -23,6 +27,8 @@ export class Alignment {
   /** Objects, each container before its members in the base, and then all other units. */
   readonly units: Unit[] = [];
   readonly readers: Versions<Reader>;
+  /** As `readers`, but all spellings of a value read alike. */
+  readonly canonicalReaders: Versions<Reader>;
   /** Some id stands for different objects in different versions, or the reverse. */
   private hasRenames = false;
   private readonly unitsByNode = eachVersion(() => new Map<Node, Unit>());
@@ -34,9 +40,12 @@ export class Alignment {
   /** @param guesses settle doubts by the likelier reading, so that they cause no conflicts */
   constructor(
     roots: Versions<Element>,
+    private readonly recorded: Recorded = {},
     private readonly guesses = false,
   ) {
-    this.readers = eachVersion((version) => readerOf((id) => this.objectsById(version).get(id)?.key));
+    const keysIn = (version: Version) => (id: string) => this.objectsById(version).get(id)?.key;
+    this.readers = eachVersion((version) => readerOf(keysIn(version)));
+    this.canonicalReaders = eachVersion((version) => readerOf(keysIn(version), true));
     const base = objectsIn(roots.base);
     this.alignObjects(eachVersion((version) => (roots[version] === roots.base ? base : objectsIn(roots[version]))));
     this.root = this.create(roots.base);
@@ -110,10 +119,14 @@ export class Alignment {
   }
 
   private alignObjects(objects: Versions<Element[]>): void {
-    const matches = {
-      mine: matchObjects(objects.base, objects.mine),
-      theirs: matchObjects(objects.base, objects.theirs),
+    const matched = {
+      mine: matchObjects(objects.base, objects.mine, this.recorded.mine ?? []),
+      theirs: matchObjects(objects.base, objects.theirs, this.recorded.theirs ?? []),
     };
+    for (const party of this.guesses ? [] : PARTIES) {
+      suspectRenames(objects.base, objects[party], matched[party], matched[otherParty(party)]);
+    }
+    const matches = { mine: matched.mine.matches, theirs: matched.theirs.matches };
     const units = this.link(objects, matches, (mine, theirs) => {
       const pairing = new Pairing(mine as Element[], theirs as Element[]);
       pairing.by(objectKeyOf, objectKeyOf);
@@ -145,13 +158,15 @@ export class Alignment {
       nodes: (unit.element(version)?.children ?? []).filter((child) => !this.unitsByNode[version].get(child)?.isObject),
       reader: this.readers[version],
     }));
+    const relation = this.guesses ? 'reverted' : 'edited';
     const created = this.link(
       eachVersion((version) => entries[version].nodes),
       {
-        mine: matchEntries(entries.base, entries.mine, true),
-        theirs: matchEntries(entries.base, entries.theirs, true),
+        mine: matchEntries(entries.base, entries.mine, relation),
+        theirs: matchEntries(entries.base, entries.theirs, relation),
       },
-      (mine, theirs) => matchEntries({ ...entries.mine, nodes: mine }, { ...entries.theirs, nodes: theirs }, false),
+      (mine, theirs) =>
+        matchEntries({ ...entries.mine, nodes: mine }, { ...entries.theirs, nodes: theirs }, 'independent'),
     );
     for (const version of VERSIONS) {
       const appearance = unit[version];

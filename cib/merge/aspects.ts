@@ -2,9 +2,8 @@
 import { BOOKKEEPING } from '../patch/rebase.js';
 import { ownId } from '../references/targets.js';
 import type { Alignment } from './alignment.js';
-import { attributeMeaning } from './meaning.js';
 import { isContainer } from './objects.js';
-import { NVSETS, nameOf } from './table.js';
+import { NVSETS, nameOf, type Reader } from './table.js';
 import { type Unit, VERSIONS, type Version } from './unit.js';
 
 export const NAME = '#name';
@@ -46,7 +45,7 @@ export function attributeAspect(unit: Unit, name: string): string {
 }
 
 /** Comparable between versions; undefined if the version lacks the unit or the attribute. */
-export function aspectValue({ readers }: Alignment, unit: Unit, version: Version, aspect: string): string | undefined {
+function aspectValue(reader: Reader, unit: Unit, version: Version, aspect: string): string | undefined {
   const { node, parent } = unit[version] ?? {};
   if (!node) return undefined;
   if (node.kind !== 'element') return node.text;
@@ -54,16 +53,18 @@ export function aspectValue({ readers }: Alignment, unit: Unit, version: Version
   if (aspect === PLACE) return parent?.key;
   if (aspect === ELEMENT) return node.name;
   if (aspect === GENERATED_ID) return ownId(node);
-  if (aspect === VALUE) return readers[version].meaning(node);
-  const values = aspect.split(' ').map((name) => attributeMeaning(node, name, readers[version]));
+  if (aspect === VALUE) return reader.meaning(node);
+  const values = aspect.split(' ').map((name) => reader.value(node, name));
   return values.every((value) => value === undefined) ? undefined : values.join('\0');
 }
 
+/** A new spelling is a change of the base, but the two sides agree if they mean the same. */
 export function isSameAspect(alignment: Alignment, unit: Unit, aspect: string, a: Version, b: Version): boolean {
   if (aspect === VALUE && alignment.isIdentical(unit, a, b)) return true;
   // A holder that a version lacks is an empty one.
   if ((aspect === NAME || aspect === ELEMENT) && unit.isHolder && !(unit[a] && unit[b])) return true;
-  return aspectValue(alignment, unit, a, aspect) === aspectValue(alignment, unit, b, aspect);
+  const readers = a === 'base' || b === 'base' ? alignment.readers : alignment.canonicalReaders;
+  return aspectValue(readers[a], unit, a, aspect) === aspectValue(readers[b], unit, b, aspect);
 }
 
 /** The children whose order has a meaning, as lists: the members, and the sets of each element name. */
@@ -75,10 +76,17 @@ export function sequencesOf(unit: Unit, version: Version): Unit[][] {
 
 /**
  * Does a unit mean something else in one version than in another? Its place and its members' content aside.
- * @param ignored a further aspect that does not count
+ * @param ignored a further aspect of the unit that does not count, or entries in it that do not
  */
-export function differs(alignment: Alignment, unit: Unit, a: Version, b: Version, ignored?: string): boolean {
-  if (!unit[a] && !unit[b]) return false;
+export function differs(
+  alignment: Alignment,
+  unit: Unit,
+  a: Version,
+  b: Version,
+  ignored?: string | ReadonlySet<Unit>,
+): boolean {
+  const skipped = typeof ignored === 'object' ? ignored : undefined;
+  if ((!unit[a] && !unit[b]) || skipped?.has(unit)) return false;
   if (!unit.isHolder && !(unit[a] && unit[b])) return true;
   const element = unit.element(a);
   if (element && !isContainer(element) && alignment.isIdentical(unit, a, b)) return false;
@@ -87,7 +95,7 @@ export function differs(alignment: Alignment, unit: Unit, a: Version, b: Version
   if (unit.members(a).length !== unit.members(b).length || unit.members(a).some((each) => each[b]?.parent !== unit)) {
     return true;
   }
-  return isReordered(unit, a, b) || unit.entries.some((entry) => differs(alignment, entry, a, b));
+  return isReordered(unit, a, b) || unit.entries.some((entry) => differs(alignment, entry, a, b, skipped));
 }
 
 /** Do two versions have the same children in another order, where order has a meaning? */

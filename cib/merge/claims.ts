@@ -6,6 +6,7 @@ import type { Party } from './conflict.js';
 import type { Decisions } from './decisions.js';
 import type { Draft } from './draft.js';
 import { entryIdentity } from './entries.js';
+import { canonicalValue } from './equivalence.js';
 import { groupBy } from './pairing.js';
 import { isHolder, nameOf } from './table.js';
 import { otherParty, PARTIES, type Unit, type Version } from './unit.js';
@@ -67,6 +68,7 @@ export function checkRepeatedEntries(decisions: Decisions, draft: Draft): void {
     const sides = { ...eachVersion((version) => unit.element(version)), base: original.element('base') };
     const winner = decisions.conflict('value', unit, { sides });
     decisions.take(unit, winner);
+    if (winner === adder && !original[adder]) decisions.repeated.set(original, otherParty(adder));
     // A rollback still removes the trial's own entry.
     if (original[winner] && !decisions.isRollback) decisions.take(original, winner);
   }
@@ -81,15 +83,14 @@ export function checkHiddenSettings(decisions: Decisions, draft: Draft): void {
       if (pair?.name !== 'nvpair' || !pair.has('name') || pair.parent?.child('rule')) return undefined;
       if (decisions.isDecided(unit) || (unit.base && !differs(decisions.alignment, unit, 'base', party)))
         return undefined;
-      return `${setsAround(unit, party)} ${pair.get('name')}`;
+      return `${setsAround(unit, party)} ${canonicalValue(pair, 'name')}`;
     });
   const ofTheirs = writtenBy('theirs');
   for (const [setting, ofMine] of ofTheirs.size > 0 ? writtenBy('mine') : []) {
     const rivals = ofTheirs.get(setting) ?? [];
     const isShared = (unit: Unit): boolean => ofMine.includes(unit) && rivals.includes(unit);
     const hides = (mine: Unit, theirs: Unit): boolean =>
-      !(isShared(mine) && isShared(theirs)) &&
-      mine.element('mine')?.get('value') !== theirs.element('theirs')?.get('value');
+      !(isShared(mine) && isShared(theirs)) && valueIn(mine, 'mine') !== valueIn(theirs, 'theirs');
     const mine = ofMine.find((unit) => rivals.some((rival) => hides(unit, rival)));
     const theirs = mine && rivals.find((rival) => hides(mine, rival));
     if (!mine || !theirs) continue;
@@ -98,6 +99,9 @@ export function checkHiddenSettings(decisions: Decisions, draft: Draft): void {
     decisions.take(winner === 'mine' ? theirs : mine, winner);
   }
 }
+
+const valueIn = (pair: Unit, party: Party): string | undefined =>
+  canonicalValue(pair.element(party) as Element, 'value');
 
 /** The side whose identity a merged unit has. Only a side that replaced an entry can have changed its identity. */
 function identitySide(decisions: Decisions, unit: Unit): Party {
@@ -118,7 +122,7 @@ function hasConditionalRival(setting: Unit): boolean {
 
 /** @param hasRivals a third definition exists, so it matters which of two equal ones stays */
 function separate(decisions: Decisions, units: Record<Party, Unit>, isName: boolean, hasRivals: boolean): void {
-  const { readers } = decisions.alignment;
+  const readers = decisions.alignment.canonicalReaders;
   const [mine, theirs] = [units.mine.element('mine') as Element, units.theirs.element('theirs') as Element];
   const isReferredTo = decisions.alignment.referrersOf('mine', units.mine).size > 0;
   if (
@@ -127,7 +131,7 @@ function separate(decisions: Decisions, units: Record<Party, Unit>, isName: bool
     !hasRivals &&
     readers.mine.meaning(mine) === readers.theirs.meaning(theirs)
   ) {
-    decisions.duplicates.add(units.mine);
+    decisions.agreed.set(units.mine, false);
     decisions.drop(units.mine);
     return;
   }

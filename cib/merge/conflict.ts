@@ -25,6 +25,8 @@ export interface Conflict extends Versions<Side> {
   readonly kind: ConflictKind;
   /** My version of the element, or theirs if I deleted it. */
   readonly element: Element;
+  /** What a person calls it: `primitive a: attribute x`. Empty for the root. */
+  readonly subject: string;
   /** The element, by the names and ids on the way to it. */
   readonly path: string;
   /** Id of the element, or of the nearest one around it that has one. */

@@ -1,7 +1,7 @@
 import type { Element } from '../xml/element.js';
 import { pathOf } from '../xml/path.js';
 import { type Alignment, eachVersion } from './alignment.js';
-import { isSameAspect, PLACE } from './aspects.js';
+import { isSameAspect, PLACE, VALUE } from './aspects.js';
 import { type Conflict, type ConflictKind, nearestId, type Party, type Side, type Versions } from './conflict.js';
 import { otherParty, PARTIES, type Unit, VERSIONS } from './unit.js';
 
@@ -15,6 +15,12 @@ export type Purpose = 'merge' | 'undo' | 'rollback';
 
 /** The order of a unit's children, as an aspect that can be decided. */
 export const ORDER = '#order';
+
+/** A member of a resource set, as `side` wrote it. */
+export interface SetMember {
+  readonly side: Party;
+  readonly element: Element;
+}
 
 interface Details extends Pick<Conflict, 'attribute' | 'referrer'> {
   /** What each version has; the unit's elements by default. */
@@ -34,8 +40,14 @@ export class Decisions {
   readonly released = new Set<Unit>();
   /** Constraints whose sets lose the resources that no longer exist. */
   readonly pruned = new Set<Unit>();
-  /** Entries that were dropped because the other side added an equal one. */
-  readonly duplicates = new Set<Unit>();
+  /** Constraints that name a container instead of the resource that was put into it. */
+  readonly redirected = new Map<Unit, ReadonlyMap<Unit, Unit>>();
+  /** Constraints whose sets have members of both sides. */
+  readonly setMembers = new Map<Unit, readonly (readonly SetMember[])[]>();
+  /** Units on which the sides agree, and whether they exist then. Nothing of either side is lost in them. */
+  readonly agreed = new Map<Unit, boolean>();
+  /** Entries that a side deleted, and that the result has in another set or place. */
+  readonly repeated = new Map<Unit, Party>();
   /** Units whose members, references or access were repaired once. If that was not enough, they lose the rest. */
   readonly contested = new Set<Unit>();
   /** Counts the decisions, so that a step can tell whether it made one. */
@@ -88,6 +100,7 @@ export class Decisions {
 
   choose(unit: Unit, aspect: string, party: Party): void {
     if (this.aspects.get(unit)?.get(aspect) === party) return;
+    if (aspect === VALUE) this.setMembers.delete(unit);
     this.aspects.set(unit, (this.aspects.get(unit) ?? new Map<string, Party>()).set(aspect, party));
     this.revision++;
   }
@@ -97,6 +110,7 @@ export class Decisions {
     if (this.taken.get(unit) === party) return;
     this.taken.set(unit, party);
     this.aspects.delete(unit);
+    this.setMembers.delete(unit);
     this.presence.set(unit, unit[party] !== undefined);
     this.revision++;
     for (const entry of unit.entries) this.take(entry, party);
@@ -141,6 +155,7 @@ export class Decisions {
     const conflict = {
       kind,
       element,
+      subject: unit.describe(party),
       path: pathOf(element),
       id: nearestId(element),
       owners: eachVersion((version) => ownerOf(unit).element(version)),

@@ -18,7 +18,7 @@ export interface Discarded {
 export function discardedChanges(decisions: Decisions, draft: Draft, party: Party): Discarded[] {
   const byText = new Map<string, Discarded>();
   for (const unit of decisions.alignment.units) {
-    const changes = decisions.duplicates.has(unit) ? [] : lostChanges(decisions, draft, unit, party);
+    const changes = isAgreed(decisions, draft, unit) ? [] : lostChanges(decisions, draft, unit, party);
     if (changes.length === 0) continue;
     const subject = unit.describe(party) || 'cib';
     const text = `${subject} (${changes.join(', ')})`;
@@ -27,6 +27,10 @@ export function discardedChanges(decisions: Decisions, draft: Draft, party: Part
   return [...byText.values()];
 }
 
+/** A later conflict can still revive a deleted unit, or drop a merged constraint. */
+const isAgreed = (decisions: Decisions, draft: Draft, unit: Unit): boolean =>
+  decisions.agreed.get(unit) === draft.nodes.has(unit);
+
 const objectOf = (unit: Unit | undefined, party: Party): Unit | undefined =>
   !unit || unit.isObject ? unit : objectOf((unit[party] ?? unit.appearance).parent, party);
 
@@ -34,7 +38,7 @@ function lostChanges(decisions: Decisions, draft: Draft, unit: Unit, party: Part
   const isKept = draft.nodes.has(unit);
   if (!unit.isHolder && !(unit.base && unit[party])) {
     if (isInsideSameChange(draft, unit, party)) return [];
-    if (!unit[party]) return unit.base && isKept ? ['deleted'] : [];
+    if (!unit[party]) return unit.base && (isKept || decisions.repeated.get(unit) === party) ? ['deleted'] : [];
     if (!isKept) return ['created'];
   }
   if (!isKept && unit.isObject && unit.mine && unit.theirs && party === 'theirs' && !unit.isHolder) {

@@ -3,6 +3,7 @@ import { Element, type Node } from '../xml/element.js';
 import { eachVersion } from './alignment.js';
 import { attributeAspect, ELEMENT, GENERATED_ID, isMovable, NAME, PLACE, sequencesOf, VALUE } from './aspects.js';
 import type { Party } from './conflict.js';
+import { removeMember } from './constraints.js';
 import { type Decisions, ORDER } from './decisions.js';
 import { isObject } from './objects.js';
 import { mergeOrder } from './order.js';
@@ -75,12 +76,25 @@ export class Draft {
     const node = (unit[side] ?? unit.appearance).node.clone();
     if (node.kind !== 'element') return node;
     if (unit.isObject) this.copyAttribute(unit, node, unit.rule.name ?? 'id');
+    const writers = this.fillSets(unit, node);
     for (const element of node.walk()) {
-      for (const attribute of referenceAttributes(element)) {
-        if (element.has(attribute)) this.references.push({ unit, aspect: VALUE, side, element, attribute });
+      for (const attribute of referenceAttributes(element).filter((name) => element.has(name))) {
+        this.references.push({ unit, aspect: VALUE, side: writers?.get(element) ?? side, element, attribute });
       }
     }
     return node;
+  }
+
+  /** Give a constraint's sets the members of both sides, if that was decided. @returns the side of each member */
+  private fillSets(unit: Unit, constraint: Element): Map<Element, Party> | undefined {
+    const members = this.decisions.setMembers.get(unit);
+    if (!members) return undefined;
+    const writers = new Map<Element, Party>();
+    for (const [at, set] of constraint.elements('resource_set').entries()) {
+      for (const member of set.elements('resource_ref')) member.remove();
+      for (const { side, element } of members[at] ?? []) writers.set(set.append(element.clone()), side);
+    }
+    return writers;
   }
 
   private buildParts(unit: Unit): Element {
@@ -147,9 +161,12 @@ export class Draft {
       const target = this.decisions.alignment.ownerOf(side, id);
       if (!target) return id;
       const merged = this.element(target);
+      const container = this.decisions.redirected.get(unit)?.get(target);
+      const around = container && this.element(container);
+      if (around?.some((part) => part === merged)) return around.id;
       const found = target.element(side)?.id === id ? merged?.id : merged?.some((part) => part.id === id) && id;
       if (found) return found;
-      if (element.name === 'resource_ref' && this.decisions.pruned.has(unit)) prune(element);
+      if (element.name === 'resource_ref' && this.decisions.pruned.has(unit)) removeMember(element);
       else this.broken.push({ ...reference, target });
       return id;
     });
@@ -169,12 +186,6 @@ const wasOnlyForContent = ({ base, mine, theirs }: Unit): boolean =>
   !base && [mine, theirs].every((side) => side?.children.length !== 0);
 
 const isRecipient = ({ appearance: { node } }: Unit): boolean => node.kind === 'element' && node.name === 'recipient';
-
-function prune(member: Element): void {
-  const set = member.parent as Element;
-  member.remove();
-  if (!set.child('resource_ref')) set.remove();
-}
 
 /** Order has a meaning only within a sequence, so moves between kinds of children must not affect it there. */
 function arrange(unit: Unit, wanted: ReadonlySet<Unit>, leader: Party | undefined): Unit[] {

@@ -25,10 +25,16 @@ const withId =
   };
 
 /**
- * The earlier version of each entry that has one. Ids only break ties, because crm generates them by position.
- * @param isEdit `after` was made from `before`, so an added entry may replace a removed one
+ * - `edited`: the second list was made from the first, so an added entry may replace a removed one.
+ * - `reverted`: the same in a rollback, where an entry of the trial that got a new identity counts as later work.
+ * - `independent`: each side added its own.
  */
-export function matchEntries(before: Entries, after: Entries, isEdit: boolean): Map<Node, Match<Node>> {
+export type Relation = 'edited' | 'reverted' | 'independent';
+
+/**
+ * The earlier version of each entry that has one. Ids only break ties, because crm generates them by position.
+ */
+export function matchEntries(before: Entries, after: Entries, relation: Relation): Map<Node, Match<Node>> {
   const pairing = new Pairing(before.nodes, after.nodes);
   const pairBy = (read: Read, doubt?: DoubtOf<Node>): void =>
     pairing.by(
@@ -40,11 +46,36 @@ export function matchEntries(before: Entries, after: Entries, isEdit: boolean): 
     pairBy((node, reader) => reader.meaning(node));
     pairBy(withId(entryIdentity));
   }
+  // An operation that keeps its id, name and role is the same one, whatever its interval.
+  if (relation === 'edited') pairBy(withId(kindOf));
   pairBy(entryIdentity);
-  if (!isEdit) return pairing.matches;
-  pairBy(withId(familyOf), (_, earlier) => (ruleOf(earlier).hasStableId ? 'likely' : 'possible'));
+  if (relation === 'independent') return pairing.matches;
+  const identified = [...pairing.matches];
+  pairBy(withId(familyOf), (_, earlier) => (ruleOf(earlier).sameWithId ? 'likely' : 'possible'));
   pairBy(familyOf, () => 'possible');
+  doubtShifted(pairing, identified, before, after);
   return pairing.matches;
+}
+
+const kindOf: Read = (node, reader) => (node.kind === 'element' ? ruleOf(node).sameWithId?.(node, reader) : undefined);
+
+/**
+ * If monitors at 10s and 20s were rewritten as monitors at 5s and 10s, the one at 10s may be either. So where one
+ * operation was replaced, another of its kind that changed too is doubtful.
+ * @param identified the pairs that were made without a doubt
+ */
+function doubtShifted(
+  pairing: Pairing<Node>,
+  identified: readonly (readonly [Node, Match<Node>])[],
+  before: Entries,
+  after: Entries,
+): void {
+  const replaced = [...pairing.matches.values()].filter(({ doubt }) => doubt);
+  const kinds = new Set(replaced.flatMap(({ earlier }) => kindOf(earlier, before.reader) ?? []));
+  for (const [later, { earlier }] of kinds.size > 0 ? identified : []) {
+    const isChanged = before.reader.meaning(earlier) !== after.reader.meaning(later);
+    if (isChanged && kinds.has(kindOf(earlier, before.reader) ?? '')) pairing.pair(earlier, later, 'likely');
+  }
 }
 
 const hasRepeats = ({ nodes, reader }: Entries): boolean =>

@@ -3,6 +3,7 @@ import type { Element } from '../xml/element.js';
 import { eachVersion } from './alignment.js';
 import { PLACE, VALUE } from './aspects.js';
 import type { Party } from './conflict.js';
+import { fewestResources } from './constraints.js';
 import type { Decisions } from './decisions.js';
 import type { BrokenReference, Draft } from './draft.js';
 import { namesOf } from './overlaps.js';
@@ -82,6 +83,5 @@ function survivesPruning(draft: Draft, constraint: Unit): boolean {
   const element = draft.element(constraint) as Element;
   const gone = new Set(draft.broken.map((reference) => reference.element));
   const remaining = [...element.walk()].filter((part) => part.name === 'resource_ref' && !gone.has(part));
-  const needed = element.name === 'rsc_order' || element.name === 'rsc_colocation' ? 2 : 1;
-  return new Set(remaining.map(({ id }) => id)).size >= needed;
+  return new Set(remaining.map(({ id }) => id)).size >= fewestResources(element);
 }

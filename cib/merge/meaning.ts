@@ -1,21 +1,23 @@
 import { ownId, referenceAttributes } from '../references/targets.js';
-import type { Element, Node } from '../xml/element.js';
+import type { Node } from '../xml/element.js';
+import { canonicalValue } from './equivalence.js';
 import type { Reader } from './table.js';
 
-/** @param keyOf gives the key of the object that has an id in this version, if it is an object's */
-export function readerOf(keyOf: (id: string) => string | undefined): Reader {
-  const reader: Reader = { target: (id) => keyOf(id) ?? id, meaning: (node) => meaningOf(node, reader) };
+/**
+ * @param keyOf gives the key of the object that has an id in this version, if it is an object's
+ * @param ignoresSpelling read `on` as `true`, and so on
+ */
+export function readerOf(keyOf: (id: string) => string | undefined, ignoresSpelling = false): Reader {
+  const reader: Reader = {
+    target: (id) => keyOf(id) ?? id,
+    meaning: (node) => meaningOf(node, reader),
+    value(element, attribute) {
+      const value = ignoresSpelling ? canonicalValue(element, attribute) : element.get(attribute);
+      if (value === undefined || !referenceAttributes(element).includes(attribute)) return value;
+      return value.split(',').map(reader.target).join(',');
+    },
+  };
   return reader;
-}
-
-/** An attribute's value, with references resolved. */
-export function attributeMeaning(element: Element, name: string, reader: Reader): string | undefined {
-  const value = element.get(name);
-  if (value === undefined || !referenceAttributes(element).includes(name)) return value;
-  return value
-    .split(',')
-    .map((id) => reader.target(id))
-    .join(',');
 }
 
 /** The separators are characters that XML does not allow, so no value can imitate them. */
@@ -24,7 +26,7 @@ function meaningOf(node: Node, reader: Reader): string {
   let text = node.name;
   for (const name of node.attributeNames().sort()) {
     if (name === 'id' && ownId(node) !== undefined) continue;
-    const value = attributeMeaning(node, name, reader);
+    const value = reader.value(node, name);
     if (value !== undefined) text += `\0${name}=${value}`;
   }
   for (const child of node.children) text += `\u0001${meaningOf(child, reader)}\u0002`;

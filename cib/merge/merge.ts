@@ -1,7 +1,7 @@
 import { BOOKKEEPING } from '../patch/rebase.js';
 import { Element } from '../xml/element.js';
 import { checkAccess } from './access.js';
-import { Alignment, eachVersion } from './alignment.js';
+import { Alignment, eachVersion, type Recorded } from './alignment.js';
 import { checkHiddenSettings, checkRepeatedEntries, separateClaims } from './claims.js';
 import { configurationOf } from './configuration.js';
 import type { Conflict, Party, Versions } from './conflict.js';
@@ -10,6 +10,7 @@ import { type Discarded, discardedChanges } from './discarded.js';
 import { Draft } from './draft.js';
 import { checkContainers, checkReferences } from './integrity.js';
 import { decideOverlaps } from './overlaps.js';
+import type { Rename, Renames } from './recorded.js';
 import { withCommonSchema } from './schemas.js';
 
 export interface Merged {
@@ -18,12 +19,15 @@ export interface Merged {
   readonly conflicts: readonly Conflict[];
   /** Each side's changes that the result lacks. */
   readonly discarded: Readonly<Record<Party, readonly Discarded[]>>;
+  /** My record, as one of the change from their version to the result. */
+  readonly renames: Renames;
 }
 
 export interface MergeOptions {
   /** Picks the side that wins a conflict. */
   readonly resolve: Resolver;
   readonly purpose?: Purpose | undefined;
+  readonly recorded?: Recorded | undefined;
   /** Adjusts the result before it is returned. */
   readonly finish?: (decisions: Decisions, draft: Draft) => void;
 }
@@ -42,9 +46,11 @@ const CHECKS = [
  * Merge two versions of a CIB that have the same ancestor, by the rules of `table.ts`. The status is left out, the
  * version and last writer are theirs, and none of the trees is changed.
  */
-export function mergeThreeWay(cibs: Versions<Element>, { resolve, purpose = 'merge', finish }: MergeOptions): Merged {
+export function mergeThreeWay(cibs: Versions<Element>, options: MergeOptions): Merged {
+  const { resolve, purpose = 'merge', recorded, finish } = options;
   const alignment = new Alignment(
     withCommonSchema(eachVersion((version) => configurationOf(cibs[version]))),
+    recorded,
     purpose === 'rollback',
   );
   const decisions = new Decisions(alignment, resolve, purpose);
@@ -57,7 +63,19 @@ export function mergeThreeWay(cibs: Versions<Element>, { resolve, purpose = 'mer
   const discarded = { mine: discardedOf('mine'), theirs: discardedOf('theirs') };
   finish?.(decisions, draft);
   draft.root.append(new Element('status'));
-  return { cib: draft.root, conflicts: decisions.conflicts, discarded };
+  const renames = (recorded?.mine ?? []).flatMap((rename) => carriedOver(decisions, draft, rename));
+  return { cib: draft.root, conflicts: decisions.conflicts, discarded, renames };
+}
+
+/** What has become of one of my renames or deletions, by their ids. */
+function carriedOver(decisions: Decisions, draft: Draft, [before, after]: Rename): Rename[] {
+  if (before === undefined) return [[before, after]];
+  const unit = decisions.alignment.ownerOf('base', before);
+  const [theirs, merged] = [unit?.element('theirs')?.id, unit && draft.element(unit)?.id];
+  if (!unit?.isObject || theirs === undefined) return [];
+  const isReplaced = after === undefined && unit.mine !== undefined && decisions.takenFrom(unit) !== 'theirs';
+  if (isReplaced) return [[theirs, undefined]];
+  return theirs === merged ? [] : [[theirs, merged]];
 }
 
 /** @returns whether the draft was inconsistent, and something was decided about it */

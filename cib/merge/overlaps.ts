@@ -1,9 +1,12 @@
 /** Finds and decides the conflicts in which both sides changed the same unit. */
 import type { Element } from '../xml/element.js';
+import { isResetOnBothSides, stopsOf } from './agreement.js';
 import { eachVersion, isRenamed } from './alignment.js';
 import { aspectsOf, differs, ELEMENT, isMovable, isSameAspect, NAME, PLACE, sequencesOf, VALUE } from './aspects.js';
 import type { Party, Side, Versions } from './conflict.js';
+import { mergeConstraint, onlyLostMembers } from './constraints.js';
 import { type Decisions, ORDER } from './decisions.js';
+import { isMisspelt } from './equivalence.js';
 import { contradicts, insertAtOnePlace, mergeOrder } from './order.js';
 import { labelOf, nameOf } from './table.js';
 import { otherParty, PARTIES, type Unit } from './unit.js';
@@ -35,18 +38,36 @@ function newReferrer({ alignment }: Decisions, unit: Unit, party: Party): Elemen
   return [...alignment.referrersOf(party, unit)].find((each) => !before.has(each))?.element(party);
 }
 
+/** A unit that refers to another, and that a side has changed. */
+function changedReferrer({ alignment }: Decisions, unit: Unit, party: Party): Element | undefined {
+  return [...alignment.referrersOf(party, unit)]
+    .find((each) => differs(alignment, each, 'base', party))
+    ?.element(party);
+}
+
 /** A container and the members that were deleted with it are one deletion. @returns the units that stay after all */
 function decideDeletion(decisions: Decisions, unit: Unit, deleter: Party): [Unit, Party][] {
+  const { alignment } = decisions;
   const keeper = otherParty(deleter);
+  if (differs(alignment, unit, 'base', keeper) && isResetOnBothSides(unit, deleter)) {
+    decisions.take(unit, 'theirs');
+    decisions.agreed.set(unit, keeper === 'theirs');
+    return [];
+  }
   const withMembers = (each: Unit): Unit[] => [
     each,
     ...each.members('base').flatMap((member) => (member.isObject && !member[deleter] ? withMembers(member) : [])),
   ];
   const scope = withMembers(unit).filter((each) => each[keeper]);
   const referrer = scope.map((each) => newReferrer(decisions, each, keeper)).find(Boolean);
+  const stops = stopsOf(alignment, scope, keeper);
   const isChanged = (each: Unit): boolean =>
-    each[keeper]?.parent !== each.base?.parent || differs(decisions.alignment, each, 'base', keeper);
-  if (!referrer && !scope.some(isChanged)) return [];
+    each[keeper]?.parent !== each.base?.parent ||
+    (differs(alignment, each, 'base', keeper, stops) && !onlyLostMembers(alignment, each, keeper));
+  if (!referrer && !scope.some(isChanged)) {
+    for (const each of [...scope, ...stops]) decisions.agreed.set(each, false);
+    return [];
+  }
   const winner = decisions.conflict('deletion', unit, { ...valuesOf(unit), ...(referrer && { referrer }) });
   for (const each of scope) decisions.take(each, winner);
   return winner === keeper ? scope.map((each) => [each, keeper]) : [];
@@ -79,7 +100,9 @@ function decideWhole(decisions: Decisions, unit: Unit): void {
   for (const replacer of PARTIES.filter((party) => unit.doubts?.[party])) {
     const editor = otherParty(replacer);
     const isNewName = isRenamed(unit, replacer);
-    const referrer = isNewName ? newReferrer(decisions, unit, editor) : undefined;
+    const referrer = isNewName
+      ? (newReferrer(decisions, unit, editor) ?? changedReferrer(decisions, unit, editor))
+      : undefined;
     const hasMoved = isNewName && unit[editor]?.parent !== unit.base?.parent;
     if (!referrer && !hasMoved && !differs(alignment, unit, 'base', editor)) continue;
     decisions.take(unit, decisions.conflict('replacement', unit, referrer && { referrer }));
@@ -92,7 +115,10 @@ function decideAspects(decisions: Decisions, unit: Unit): void {
   for (const aspect of aspectsOf(unit)) {
     const isSame = (a: Party | 'base', b: Party): boolean => isSameAspect(alignment, unit, aspect, a, b);
     if (decisions.chosenSide(unit, aspect)) continue;
+    const isCorrection = isMisspelt(unit.element('theirs')) && !isMisspelt(unit.element('mine'));
+    if (isCorrection && aspect === VALUE && isSame('mine', 'theirs')) decisions.choose(unit, aspect, 'mine');
     if (isSame('mine', 'theirs') || isSame('base', 'mine') || isSame('base', 'theirs')) continue;
+    if (aspect === VALUE && mergeConstraint(decisions, unit)) continue;
     decisions.choose(unit, aspect, decisions.conflict('value', unit, shown(unit, aspect)));
   }
 }

@@ -19,6 +19,7 @@ export class Pairing<T> {
   /** By the later item. */
   readonly matches = new Map<T, Match<T>>();
   private readonly matched = new Set<T>();
+  private excluded: ReadonlySet<T> = new Set();
 
   constructor(
     private readonly earlier: readonly T[],
@@ -26,11 +27,11 @@ export class Pairing<T> {
   ) {}
 
   get removed(): T[] {
-    return this.earlier.filter((item) => !this.matched.has(item));
+    return this.earlier.filter((item) => !this.matched.has(item) && !this.excluded.has(item));
   }
 
   get added(): T[] {
-    return this.later.filter((item) => !this.matches.has(item));
+    return this.later.filter((item) => !this.matches.has(item) && !this.excluded.has(item));
   }
 
   /** No further pair is possible. */
@@ -41,6 +42,11 @@ export class Pairing<T> {
   pair(earlier: T, later: T, doubt?: Doubt): void {
     this.matches.set(later, { earlier, doubt });
     this.matched.add(earlier);
+  }
+
+  /** Later steps leave these items unpaired. */
+  exclude(items: ReadonlySet<T>): void {
+    this.excluded = items;
   }
 
   /** Make `later` unpaired again, and leave its partner unpaired too. */

@@ -1,5 +1,5 @@
 /** Finds the same objects in two versions of a configuration, by name or across a rename. */
-import type { Element } from '../xml/element.js';
+import { type Element, equal } from '../xml/element.js';
 import {
   contentOf,
   featuresOf,
@@ -13,15 +13,72 @@ import {
 import { readerOf } from './meaning.js';
 import { isContainer, isObject, objectKeyOf } from './objects.js';
 import { type DoubtOf, groupBy, type Match, Pairing } from './pairing.js';
-import { labelOf, NVSETS, nameOf, type Reader, ruleOf } from './table.js';
+import type { Renames } from './recorded.js';
+import { hasDerivedId, labelOf, NVSETS, nameOf, type Reader, ruleOf } from './table.js';
 
-/** The earlier version of each object that has one. */
-export function matchObjects(before: readonly Element[], after: readonly Element[]): Map<Element, Match<Element>> {
+/** How the objects of two versions correspond. */
+export interface MatchedObjects {
+  /** The earlier version of each object that has one. */
+  readonly matches: Map<Element, Match<Element>>;
+  /** Objects that are recorded as deleted or as new, so they are not part of a rename. */
+  readonly settled: ReadonlySet<Element>;
+}
+
+export function matchObjects(before: readonly Element[], after: readonly Element[], recorded: Renames): MatchedObjects {
   const pairing = new Pairing(before, after);
-  pairing.atBothEnds((a, b) => a.name === b.name && ruleOf(a) === ruleOf(b) && nameOf(a) === nameOf(b));
+  const settled = followRecord(pairing, recorded);
+  if (pairing.matches.size === 0) {
+    pairing.atBothEnds((a, b) => a.name === b.name && ruleOf(a) === ruleOf(b) && nameOf(a) === nameOf(b));
+  }
   pairing.by(objectKeyOf, objectKeyOf);
-  if (pairing.added.some(canBeRenamed)) new Renames(pairing, before, after).find();
-  return pairing.matches;
+  for (const [later, { earlier }] of settled.size > 0 ? pairing.matches : []) {
+    const isReplaced = settled.has(earlier) || settled.has(later);
+    if (isReplaced && !equal(earlier, later)) pairing.pair(earlier, later, 'likely');
+  }
+  pairing.exclude(settled);
+  if (pairing.added.some(canBeRenamed)) new Inference(pairing, before, after, settled).find();
+  return { matches: pairing.matches, settled };
+}
+
+/** Pair the objects of recorded renames. A record that does not fit the versions is ignored. */
+function followRecord(pairing: Pairing<Element>, recorded: Renames): Set<Element> {
+  const settled = new Set<Element>();
+  if (recorded.length === 0) return settled;
+  const byName = (objects: readonly Element[]): Map<string | undefined, Element> =>
+    new Map(objects.filter(canBeRenamed).map((object) => [nameOf(object), object]));
+  const [before, after] = [byName(pairing.removed), byName(pairing.added)];
+  for (const [from, to] of recorded) {
+    const [earlier, later] = [before.get(from), after.get(to)];
+    before.delete(from);
+    after.delete(to);
+    if (earlier && later && labelOf(earlier) === labelOf(later)) pairing.pair(earlier, later);
+    else if (earlier && to === undefined) settled.add(earlier);
+    else if (later && from === undefined) settled.add(later);
+  }
+  return settled;
+}
+
+/**
+ * A rename together with an edit can leave no trace. That matters if the other side has deleted or renamed the
+ * object: it would return, or exist twice. So there, any new object of its kind may be it.
+ */
+export function suspectRenames(
+  base: readonly Element[],
+  objects: readonly Element[],
+  { matches, settled }: MatchedObjects,
+  other: MatchedObjects,
+): void {
+  const kept = new Set([...matches.values()].map(({ earlier }) => earlier));
+  if (kept.size === base.length || matches.size === objects.length) return;
+  for (const [later, { earlier }] of other.matches) if (nameOf(later) === nameOf(earlier)) kept.add(earlier);
+  const kindOf = (object: Element): string | undefined =>
+    canBeRenamed(object) && !settled.has(object) && !hasDerivedId(object) ? labelOf(object) : undefined;
+  const pairing = new Pairing(
+    base.filter((object) => !kept.has(object)),
+    objects.filter((object) => !matches.has(object)),
+  );
+  pairing.by(kindOf, kindOf, () => 'possible');
+  for (const [later, match] of pairing.matches) matches.set(later, match);
 }
 
 /** The names of nodes and users belong to something outside the configuration. */
@@ -32,10 +89,10 @@ const STAGES = ['rsc_template', 'primitive', 'group', 'clone', 'bundle', 'tag', 
 const stageOf = (object: Element): string | undefined => STAGES.find((label) => label === labelOf(object));
 
 /**
- * Nothing records a rename, so it is inferred from its traces: it keeps the object's content, its inner ids, its
- * position and the references to it. Deleting an object and creating a similar one leaves only some of those.
+ * A rename that was not recorded is inferred from its traces: it keeps the object's inner ids, its content, its
+ * position and the references to it. Only inner ids prove it: a similar new object can have all the others.
  */
-class Renames {
+class Inference {
   private readonly earlierNames = new Map<string, string>();
   private readonly readers = {
     before: readerOf(() => undefined),
@@ -46,6 +103,7 @@ class Renames {
     private readonly pairing: Pairing<Element>,
     private readonly before: readonly Element[],
     private readonly after: readonly Element[],
+    private readonly settled: ReadonlySet<Element>,
   ) {}
 
   find(): void {
@@ -62,16 +120,13 @@ class Renames {
         this.pairing.by(keyBy(this.readers.before), keyBy(this.readers.after), doubt);
       };
       this.noteNames();
-      pairBy((object, reader) => [contentOf(object, reader), successors.get(object)], unlessOnly);
-      pairBy((object, reader) => [contentOf(object, reader), referrers.get(object)], unlessOnly);
+      pairBy((object, reader) => [contentOf(object, reader), successors.get(object)], likely);
+      pairBy((object, reader) => [contentOf(object, reader), referrers.get(object)], likely);
       pairBy(
         (object, reader) => [contentOf(object, reader)],
         (isOnly) => (isOnly ? 'likely' : 'possible'),
       );
-      pairBy(
-        (object, reader) => [membersOf(object, reader).join() || undefined],
-        () => 'likely',
-      );
+      pairBy((object, reader) => [membersOf(object, reader).join() || undefined], likely);
       this.bySimilarity(stage);
       pairBy(
         (object, reader) => [identityOf(object, reader), successors.get(object)],
@@ -93,6 +148,7 @@ class Renames {
       const [earlier, ...others] = new Set(innerIds(object).flatMap((id) => owners.get(id) ?? []));
       if (!earlier || others.length > 0 || renamed.has(earlier) || labelOf(earlier) !== labelOf(object)) continue;
       const namesake = namesakes.get(earlier);
+      if (this.settled.has(earlier) || (namesake && nameOf(namesake) !== nameOf(earlier))) continue;
       if (namesake && innerIds(namesake).some((id) => owners.get(id) === earlier)) continue;
       if (namesake) {
         pairing.unpair(namesake);
@@ -158,4 +214,4 @@ class Renames {
   }
 }
 
-const unlessOnly = (isOnly: boolean): 'likely' | undefined => (isOnly ? undefined : 'likely');
+const likely = (): 'likely' => 'likely';

@@ -6,6 +6,7 @@ import type { Decisions } from './decisions.js';
 import type { Draft } from './draft.js';
 import { mergeThreeWay } from './merge.js';
 import { isObject } from './objects.js';
+import { invertRenames, type RecordedAround, type Renames } from './recorded.js';
 import { hasDerivedId, isHolder, ruleOf } from './table.js';
 import type { Unit } from './unit.js';
 
@@ -16,6 +17,8 @@ export interface Reverted {
   readonly removed: readonly string[];
   /** Parts of the change that were not reverted, because a later change overrode them. A line each. */
   readonly kept: readonly string[];
+  /** The record of the reversal. */
+  readonly renames: Renames;
 }
 
 /**
@@ -23,17 +26,23 @@ export interface Reverted {
  * @param before the CIB before the change
  * @param after the CIB just after it
  */
-export function revertChange(before: Element, after: Element, current: Element): Reverted {
-  const { cib, discarded } = mergeThreeWay(
+export function revertChange(before: Element, after: Element, current: Element, recorded?: RecordedAround): Reverted {
+  const { cib, discarded, renames } = mergeThreeWay(
     { base: after, mine: before, theirs: current },
     {
       resolve: (conflict) => (wentWithDevice(conflict, current) ? 'mine' : winnerOf(conflict)),
       purpose: 'rollback',
+      recorded: recorded && { mine: invertRenames(recorded.change), theirs: recorded.later },
       finish: passOnHolds,
     },
   );
   // The text of my changes describes the reversal, which deletes what the change created.
-  return { cib, removed: discarded.theirs.map(({ text }) => text), kept: discarded.mine.map(({ subject }) => subject) };
+  return {
+    cib,
+    renames,
+    removed: discarded.theirs.map(({ text }) => text),
+    kept: discarded.mine.map(({ subject }) => subject),
+  };
 }
 
 /** Mine is the reversal, theirs are the later changes. */

@@ -1,7 +1,6 @@
 /** What identifies each element of a configuration, and what its unit of change is. */
-import { CibError } from '../result/error.js';
-import { parseInterval } from '../time/interval.js';
 import type { Element, Node } from '../xml/element.js';
+import { canonicalValue } from './equivalence.js';
 
 /** Reads one version of a configuration in terms that are the same in all versions. */
 export interface Reader {
@@ -9,6 +8,8 @@ export interface Reader {
   target(id: string): string;
   /** A node's content, without generated ids. */
   meaning(node: Node): string;
+  /** An attribute's value, with references resolved. */
+  value(element: Element, attribute: string): string | undefined;
 }
 
 type Read = (element: Element, reader: Reader) => string;
@@ -36,8 +37,11 @@ export interface ElementRule {
   readonly identity?: Read;
   /** Among siblings of one family, an added entry may be the new version of a removed one. */
   readonly family?: Read;
-  /** Tools do not derive its id from its position, so the same id suggests the same entry. */
-  readonly hasStableId?: true;
+  /**
+   * Tools do not derive its id from its position. So an entry that keeps its id and this part of its identity was
+   * edited in place.
+   */
+  readonly sameWithId?: Read;
   /** Two entries or objects with the same claim contradict each other, even with different ids. */
   readonly claim?: Claim;
   /** Attributes that mean something only together. */
@@ -73,14 +77,8 @@ const condition: Read = (set, reader) => {
 
 export const isUnconditional = (set: Element): boolean => !set.has('id-ref') && !set.has('score') && !set.child('rule');
 
-function milliseconds(interval: string): number | string {
-  try {
-    return parseInterval(interval);
-  } catch (error) {
-    if (error instanceof CibError) return interval;
-    throw error;
-  }
-}
+/** A resource can have only one operation of a name and an interval, whatever its role. */
+const schedule = (op: Element): string => `${op.get('name')} ${canonicalValue(op, 'interval', '0')}`;
 
 /** pcs and the move and ban commands derive a constraint's id from its content, and replace it by that content. */
 export const hasDerivedId = ({ id = '' }: Element): boolean => /^(?:cli|location|colocation|order|ticket)-/.test(id);
@@ -147,7 +145,7 @@ export const ELEMENT_RULES: Readonly<Record<string, ElementRule>> = {
   instance_attributes: NVSET,
   meta_attributes: NVSET,
   utilization: NVSET,
-  nvpair: { unit: 'whole', identity: attributes('name', 'id-ref') },
+  nvpair: { unit: 'whole', identity: (pair) => `${canonicalValue(pair, 'name')}\0${pair.get('id-ref')}` },
   rule: { unit: 'whole' },
 
   nodes: SECTION,
@@ -159,9 +157,10 @@ export const ELEMENT_RULES: Readonly<Record<string, ElementRule>> = {
   operations: { unit: 'holder', identity: condition, family: elementName, claim: elementName },
   op: {
     unit: 'parts',
-    identity: (op) => `${op.get('name')} ${milliseconds(op.get('interval') ?? '0')}`,
+    identity: (op) => `${schedule(op)} ${canonicalValue(op, 'role') ?? ''}`,
+    claim: schedule,
     family: attributes('name'),
-    hasStableId: true,
+    sameWithId: (op) => `${op.get('name')} ${canonicalValue(op, 'role') ?? ''}`,
     together: [['start-delay', 'interval-origin']],
   },
   group: { unit: 'parts', namespace: 'id', members: { names: ['primitive'], min: 1, max: Infinity } },

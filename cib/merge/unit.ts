@@ -1,7 +1,7 @@
 import type { Element, Node } from '../xml/element.js';
 import type { Party } from './conflict.js';
 import type { Doubt } from './pairing.js';
-import { type ElementRule, isHolder, labelOf, nameOf } from './table.js';
+import { type ElementRule, isHolder, labelOf, NVSETS, nameOf } from './table.js';
 
 export type Version = Party | 'base';
 
@@ -107,6 +107,9 @@ const SETTINGS: Readonly<Record<string, string>> = {
 };
 
 function entryName(entry: Element): string {
+  if (NVSETS.has(entry.name) && !entry.has('id-ref')) {
+    return `${entry.name} with ${entry.child('rule') ? 'a rule' : `score ${entry.get('score')}`}`;
+  }
   const label = entry.name === 'nvpair' ? SETTINGS[entry.parent?.name ?? ''] : undefined;
   const words = NAMING.flatMap((name) => entry.get(name) ?? []);
   return [label ?? labelOf(entry), ...(words.length > 0 ? words : [entry.id ?? entry.get('id-ref')])].join(' ').trim();

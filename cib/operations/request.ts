@@ -30,6 +30,8 @@ export interface Note {
   readonly shadow?: string | undefined;
   /** The command that a shell read from its input, which its own command line does not show. */
   readonly subcommand?: string | undefined;
+  /** The objects that it renames and deletes, as `cib/merge/recorded.ts` stores them. */
+  readonly renames?: string | undefined;
 }
 
 export type Operation =
@@ -83,6 +85,7 @@ export interface Origin {
   readonly command?: string;
   readonly comment?: string;
   readonly shadow?: string;
+  readonly renames?: string;
 }
 
 /** Superuser of a CIB, beside root. */

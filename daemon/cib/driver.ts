@@ -17,7 +17,7 @@ import { Interests } from './interests.js';
 import { MAX_NOTICES, NoticeFile } from './notice-file.js';
 import { ALONE, type Job, localOrdering, NOBODY, type OpenOrdering, type Ordering } from './ordering.js';
 import { type PendingConfirmation, readPending } from './pending-confirmation.js';
-import { FAILED_ROLLBACKS, failingRequest, loadMerge, rollbackRequest } from './rollback.js';
+import { FAILED_ROLLBACKS, failingRequest, loadMerge, rollbackRequest, sinceTrial } from './rollback.js';
 import { storageNotices } from './storage-notices.js';
 import { type Lineage, verbOf } from './store/entry.js';
 import { recover } from './store/recovery.js';
@@ -58,6 +58,8 @@ export class Driver {
   private events: Event[] = [];
   /** Asked for too early: submitted again at the next tick. */
   private readonly postponed: Job[] = [];
+  /** Read for the next attempt at a rollback. */
+  private trialJournal: readonly JournalEntry[] | undefined;
   private whenIdle: (() => void) | undefined;
   /** Told when a request takes its time, and when it has been performed: others wait meanwhile. */
   onBusy: (busy: boolean) => void = () => {};
@@ -285,12 +287,20 @@ export class Driver {
       submit(failingRequest(pending));
     };
     try {
-      const request = rollbackRequest(this.document.element, pending, this.ordering.protocol);
+      const journal = this.trialJournal;
+      this.trialJournal = undefined;
+      const request = rollbackRequest(this.document.element, pending, this.ordering.protocol, journal);
       if (request) submit(request);
-      else loadMerge().then(() => this.step({ kind: 'rollback-deferred' }), giveUp);
+      else this.prepareMerge(pending).then(() => this.step({ kind: 'rollback-deferred' }), giveUp);
     } catch (error) {
       giveUp(error);
     }
+  }
+
+  /** An unreadable journal does not prevent the rollback: the merge then infers renames. */
+  private async prepareMerge(pending: PendingConfirmation): Promise<void> {
+    await loadMerge();
+    this.trialJournal = await this.writer.history(sinceTrial(pending)).catch(() => []);
   }
 
   private client(id: number): Client | undefined {

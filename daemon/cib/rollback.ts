@@ -5,6 +5,7 @@
 import { noticeTime } from '../../cib/document/notices.js';
 import { FAILED_ROLLBACK, type FailedRollback, failureNotice } from '../../cib/document/trial.js';
 import { configurationOf } from '../../cib/merge/configuration.js';
+import { formatRenames, recordedAround } from '../../cib/merge/recorded.js';
 import type { revertChange } from '../../cib/merge/revert.js';
 import type { Request } from '../../cib/operations/request.js';
 import { applyPatch } from '../../cib/patch/apply.js';
@@ -17,6 +18,7 @@ import type { Element } from '../../cib/xml/element.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import type { NoticeKind } from './notice-file.js';
 import { type PendingConfirmation, rollbackOrigin } from './pending-confirmation.js';
+import type { HistoryRange, JournalEntry } from './store/entry.js';
 import { versionText } from './store/record.js';
 
 /** From this protocol version on, a rollback may be a transaction that is tied to the configuration alone. */
@@ -52,23 +54,38 @@ export async function loadMerge(): Promise<void> {
   revert ??= (await import('../../cib/merge/revert.js')).revertChange;
 }
 
+/** The part of the journal that has a trial and the changes after it. */
+export const sinceTrial = ({ version }: PendingConfirmation): HistoryRange => ({
+  configuration: true,
+  since: versionText({ ...version, epoch: version.epoch - 1, numUpdates: 0 }),
+});
+
 /**
  * The request that takes a trial out of a CIB and leaves later changes in it.
  * @param protocol the version that all nodes speak
- * @returns undefined if it takes the merge, and `loadMerge` has not finished
+ * @param journal the entries of `sinceTrial`, if they have been read
+ * @returns undefined if it takes the merge, and the journal is missing or `loadMerge` has not finished
  */
-export function rollbackRequest(cib: Element, pending: PendingConfirmation, protocol: number): Request | undefined {
+export function rollbackRequest(
+  cib: Element,
+  pending: PendingConfirmation,
+  protocol: number,
+  journal?: readonly JournalEntry[],
+): Request | undefined {
   const inverse = inverseOf(pending);
   const { adminEpoch, epoch } = pending.version;
   const isLatest = cib.get('admin_epoch') === `${adminEpoch}` && cib.get('epoch') === `${epoch}`;
   if (isLatest || pending.after === undefined) {
     return { ...patchRequest(cib, inverse, protocol), origin: rollbackOrigin(pending) };
   }
-  if (!revert) return undefined;
+  if (!revert || !journal) return undefined;
   const after = parseXml(pending.after);
-  const { cib: reverted, ...overlap } = revert(applyPatch(after.clone(), inverse), after, cib);
+  const recorded = recordedAround(journal, pending.version);
+  const { cib: reverted, renames, ...overlap } = revert(applyPatch(after.clone(), inverse), after, cib, recorded);
   const patch = diff(configurationOf(cib), configurationOf(reverted), { exact: true });
-  return { ...patchRequest(cib, patch, protocol), origin: rollbackOrigin(pending, overlap) };
+  const record = formatRenames(renames);
+  const origin = { ...rollbackOrigin(pending, overlap), ...(record && { renames: record }) };
+  return { ...patchRequest(cib, patch, protocol), origin };
 }
 
 /** A request that every node refuses, so that all record the failure at the same place in the order. */

@@ -67,6 +67,7 @@ export const CIB_PROTOCOL: GroupProtocol<ReplicaMessage<Update>> = {
             command: maybe('string'),
             comment: maybe('string'),
             shadow: maybe('string'),
+            renames: maybe('string'),
           }),
         },
       },

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { formatRenames, parseRenames, type Renames } from '../../cib/merge/recorded.js';
 import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import { parseXml } from '../../cib/xml/parse.js';
@@ -18,6 +19,7 @@ export interface Draft {
   readonly base: Element;
   readonly cib: Element;
   readonly changed: readonly string[];
+  readonly renames: Renames;
 }
 
 /**
@@ -59,6 +61,7 @@ export function keepDraft(location: string, env: Environment, workspace: Workspa
     base: serialize(base),
     cib: serialize(cib),
     changed: [...changed],
+    renames: formatRenames(workspace.renames),
   };
   try {
     mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
@@ -79,9 +82,9 @@ export function findDraft(location: string, env: Environment): Draft | undefined
     return undefined;
   }
   try {
-    const { format, time, base, cib, changed } = JSON.parse(text);
+    const { format, time, base, cib, changed, renames } = JSON.parse(text);
     if (format > STORE_FORMAT) return undefined;
-    return { time, base: parseXml(base), cib: parseXml(cib), changed };
+    return { time, base: parseXml(base), cib: parseXml(cib), changed, renames: parseRenames(renames) };
   } catch (error) {
     if (error instanceof CibError || error instanceof SyntaxError) return undefined;
     throw error;

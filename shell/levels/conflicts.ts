@@ -1,5 +1,5 @@
 /** Shows a merge conflict in crm syntax, and lets the user resolve it. */
-import type { Conflict, Party } from '../../cib/merge/conflict.js';
+import type { Conflict, Party, Side } from '../../cib/merge/conflict.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { Chooser, Question } from '../../tools/configuration/commit/conflicts.js';
 import { kindOf } from '../../tools/configuration/kinds.js';
@@ -7,6 +7,7 @@ import { type ConfiguredObject, enclosingObject, objectKey } from '../../tools/c
 import {
   type AttributedConflict,
   conflictHeadline,
+  valueText,
   withAuthor,
 } from '../../tools/configuration/workspace/merge-conflict.js';
 import { Workspace } from '../../tools/configuration/workspace/workspace.js';
@@ -77,9 +78,14 @@ export function chooserFor(session: Session, secret: RegExp | undefined): Choose
 }
 
 function ask(session: Session, question: Question, secret: RegExp | undefined): Promise<Party | 'edit' | undefined> {
-  const discards = (['mine', 'theirs'] as const).flatMap((party) =>
-    question.discards[party].map((line) => `Keeping ${party} discards: ${line}`),
-  );
+  const { conflict } = question;
+  const lostWith = (winner: Party, whose: string, side: Side): string[] =>
+    question.discards[winner].map(({ subject, text }) => {
+      const value = subject === conflict.subject ? valueText(conflict, side, secret) : undefined;
+      const isSetting = value !== undefined && conflict.element.name === 'nvpair';
+      return `Keeping ${winner} discards ${whose} change: ${isSetting ? `${subject}=${value}` : text}`;
+    });
+  const discards = [...lostWith('mine', 'their', conflict.theirs), ...lostWith('theirs', 'your', conflict.mine)];
   const lines = [...conflictLines(question, secret), ...discards];
   session.narrate(`${session.console.paint.state.warn('Conflict')} in ${lines.join('\n')}\n`);
   return session.console.runInTerminal && enclosingObject(question.conflict.element)

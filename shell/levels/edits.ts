@@ -43,5 +43,6 @@ async function write(session: Session, workspace: Workspace): Promise<boolean> {
 /** What the edits at hand would set going now. */
 export async function impactNow(session: Session): Promise<Impact> {
   const { impactOfEdits } = await import('../../tools/configuration/impact/edits.js');
-  return impactOfEdits(await session.workspace(), await session.cib(), session.now().getTime());
+  const { pendingCommit } = await import('../following.js');
+  return impactOfEdits(await pendingCommit(session), await session.cib(), session.now().getTime());
 }

@@ -1,6 +1,6 @@
 /**
  * Keeps the facts of the prompt current, and announces events. It listens to the CIB daemon and the fencer on
- * connections of its own, and never reads more of the CIB than its root and its cluster options.
+ * connections of its own, and reads no more of the CIB than its root and its cluster options, except in `configure`.
  */
 import { FAILED_ROLLBACK, failureText, type Trial } from '../../cib/document/trial.js';
 import { isTrue } from '../../cib/options/boolean.js';
@@ -23,7 +23,7 @@ import { type ClusterFacts, fencingText, rollbackText } from './prompt.js';
 export interface Listener {
   /** The facts may differ, or a second of a countdown has passed. */
   changed(): void;
-  announce(text: string): void;
+  announce(...lines: string[]): void;
 }
 
 /** The countdown of a trial; its confirmation changes no CIB, so this also asks whether it is still pending. */
@@ -34,7 +34,6 @@ const PROMPT_WAIT_MS = 150;
 
 export class Observer {
   facts: ClusterFacts = {};
-  private wasRolledBack = false;
   /** While a command runs, a change to the staged objects may be their own commit. */
   private isAtPrompt = false;
   private client: LiveClient | undefined;
@@ -68,10 +67,7 @@ export class Observer {
     this.announceForeign();
   }
 
-  /** Before a command: `show` must not go on showing what was rolled back. */
   afterPrompt(): void {
-    if (this.wasRolledBack && !this.session.openWorkspace?.isChanged) this.session.dropWorkspace();
-    this.wasRolledBack = false;
     this.isAtPrompt = false;
   }
 
@@ -167,16 +163,23 @@ export class Observer {
     const { patch, user, client, isTakeover } = change;
     if (!isTakeover && !patch.elements('change').some(concernsPrompt)) return;
     const isRollback = client === ROLLBACK && user === 'root';
-    if (isRollback) {
-      this.wasRolledBack = true;
-      this.listener.announce(rollbackText(this.lastTrial));
-    }
+    if (isRollback) this.listener.announce(rollbackText(this.lastTrial));
     if (!isOfDaemons(change)) {
       const author = isRollback ? 'the rollback' : isTakeover ? 'another partition' : `${user} (${client})`;
       this.foreign.note(readPatchset(patch), author);
       if (this.isAtPrompt) this.announceForeign();
+      if (this.isAtPrompt) void this.followEdits();
     }
     void this.update();
+  }
+
+  /** A conflict is announced as it arises, and completion knows the objects that others have created. */
+  private async followEdits(): Promise<void> {
+    const { session } = this;
+    if (!session.isConfiguring || session.cibName !== 'live') return;
+    const messages = await session.follow();
+    if (messages.length > 0) this.listener.announce(...messages.map(({ text }) => text));
+    this.listener.changed();
   }
 
   private announceForeign(): void {

@@ -19,6 +19,8 @@ export interface PromptState extends ClusterFacts {
   /** `crm(live/node1)# ` */
   readonly place: string;
   readonly stagedEdits: number;
+  /** The staged edits conflict with a change in the cluster. */
+  readonly hasConflict?: boolean;
   readonly isShadow: boolean;
   /** Milliseconds since 1970-01-01 UTC. */
   readonly now: number;
@@ -32,6 +34,7 @@ export function promptText(state: PromptState, columns: number, { state: { info,
   const marks = [
     state.isShadow && info('shadow'),
     stagedEdits > 0 && info(`${stagedEdits} staged`),
+    state.hasConflict && error('conflict'),
     trial && warn(`rollback in ${countdown(secondsLeft(trial.deadline, now))}`),
     state.failedRollbacks?.length && error('rollback failed'),
     state.isLost && error('disconnected'),

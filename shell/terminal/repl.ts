@@ -34,8 +34,10 @@ export async function converse(session: Session, { input, output }: Streams, his
   const editor = new Editor(input, output);
   const observer = new Observer(session, {
     changed: () => editor.refresh(),
-    announce: (text) =>
-      editor.announce(`${clockText(session.now())} ${session.console.paint.state.warn('NOTICE')}: ${printable(text)}`),
+    announce(first = '', ...more) {
+      editor.announce(`${clockText(session.now())} ${session.console.paint.state.warn('NOTICE')}: ${printable(first)}`);
+      for (const line of more) editor.announce(printable(line));
+    },
   });
   session.editor = editor;
   const lines = [...history.lines];
@@ -81,8 +83,13 @@ export async function converse(session: Session, { input, output }: Streams, his
 
 function promptOf(session: Session, observer: Observer, editor: Editor): () => string {
   const { prompt: place, cibName, openWorkspace, console, now } = session;
-  const own = { place, isShadow: cibName !== 'live', stagedEdits: openWorkspace?.isChanged ? openWorkspace.steps : 0 };
-  return () => promptText({ ...own, ...observer.facts, now: now().getTime() }, editor.size.columns, console.paint);
+  const own = () => ({
+    place,
+    isShadow: cibName !== 'live',
+    stagedEdits: openWorkspace?.isChanged ? openWorkspace.steps : 0,
+    hasConflict: session.conflict !== undefined && openWorkspace?.isChanged === true,
+  });
+  return () => promptText({ ...own(), ...observer.facts, now: now().getTime() }, editor.size.columns, console.paint);
 }
 
 /** What only the prompt accepts: a command of another level, and a pipe. */
@@ -136,8 +143,7 @@ async function uninterrupted(session: Session, editor: Editor, output: Output, l
   const left = new Promise<'left'>((resolve) => {
     interrupt = () => {
       output.write('\n');
-      leave();
-      resolve('left');
+      void leave().then(() => resolve('left'));
     };
   });
   process.on('SIGINT', interrupt);

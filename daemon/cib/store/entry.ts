@@ -29,6 +29,8 @@ export interface JournalEntry {
   readonly comment?: string;
   /** Name of the shadow copy that was committed. */
   readonly shadow?: string;
+  /** The objects that it renamed and deleted, if its front end recorded them (`cib/merge/recorded.ts`). */
+  readonly renames?: string;
   /** Where it was made. */
   readonly node?: string;
   readonly from: Version;

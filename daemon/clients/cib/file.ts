@@ -68,9 +68,10 @@ export class FileClient implements CibClient {
 
   async close(): Promise<void> {}
 
-  /** Other tools edit a shadow copy while a shell has it open. */
+  /** Other tools edit a file while a shell has it open. A pipe can be read only once. */
   private async refresh(): Promise<void> {
-    if (this.backend !== 'shadow' || stampOf(this.location) === this.loaded.stamp) return;
+    if (stampOf(this.location) === this.loaded.stamp) return;
+    if (this.backend === 'file' && !statSync(this.location, { throwIfNoEntry: false })?.isFile()) return;
     this.loaded = await read(this.location);
   }
 

@@ -1,4 +1,6 @@
+import { LONGEST_RENAMES } from '../../../cib/merge/recorded.js';
 import type { CallOptions, Note, Operation, Origin, Request, Version } from '../../../cib/operations/request.js';
+import { isPrivileged } from '../../../cib/operations/request.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { serialize } from '../../../cib/xml/serialize.js';
@@ -128,8 +130,11 @@ function withNote(origin: Origin, header: unknown): Origin {
   const comment = told(note, 'comment', LONGEST_COMMENT)?.trim();
   const shadow = told(note, 'shadow', LONGEST_NAME);
   const subcommand = told(note, 'subcommand', LONGEST_NAME);
+  // A rollback follows this record with all rights, so it must not come from a user whom ACLs may restrict.
+  const renames = isPrivileged(origin.user) ? optionalString(note, 'renames') : undefined;
   return {
     ...origin,
+    ...(renames && renames.length <= LONGEST_RENAMES && { renames }),
     ...(comment && { comment }),
     ...(shadow && { shadow }),
     ...(subcommand && { command: continued(origin.command ?? origin.client, subcommand) }),

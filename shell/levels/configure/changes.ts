@@ -15,11 +15,11 @@ interface Edits {
 export const CHANGES = command({
   name: 'diff',
   summary: 'Show the uncommitted edits',
-  help: 'Shows each changed object in crm syntax, or the patchset with `xml`.',
+  help: 'Shows what `commit` would change now: each object in crm syntax, or the patchset with `xml`.',
   examples: ['diff', 'diff xml'],
   grammar: optional(choice('xml')),
   async run(form, session): Promise<{ value: Edits }> {
-    const { base, cib } = await session.workspace();
+    const { base, cib } = await (await import('../../following.js')).pendingCommit(session);
     if (form === 'xml') return { value: { patch: describePatchset(diff(base, cib, { ignoreVersion: true })) } };
     return { value: { changes: await planOf(base, cib, await secretNames(session)) } };
   },

@@ -16,17 +16,19 @@ interface CommitRequest extends CommitWords {
  * @returns whether the CIB is now what was wanted
  */
 export async function commitEdits(session: Session, request: CommitRequest): Promise<boolean> {
-  const workspace = await session.workspace();
+  const workspace = await session.workspace({ showsConflicts: false });
   if (!workspace.isChanged) {
     session.say('info', 'apparently there is nothing to commit');
     session.say('info', 'try changing something first');
     return true;
   }
   const { commitReviewed } = await import('../../../tools/configuration/commit/commit.js');
+  const { adopt } = await import('../../following.js');
   try {
     await commitReviewed(await session.cib(), workspace, {
       ...(await conflictPolicy(session, 'commit', request.prefer)),
       advice: undefined,
+      keep: (resolved) => adopt(session, workspace, resolved),
       confirmWithin: request.confirmWithin,
       note: request.note,
       call: { withoutQuorum: request.force },

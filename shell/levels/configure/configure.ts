@@ -18,6 +18,7 @@ import { LOAD } from './load.js';
 import { MODGROUP } from './modgroup.js';
 import { MONITOR } from './monitor.js';
 import { OBJECTS } from './objects.js';
+import { REBASE } from './rebase.js';
 import { REFRESH } from './refresh.js';
 import { RENAME } from './rename.js';
 import { RESUME } from './resume.js';
@@ -64,6 +65,7 @@ export const CONFIGURE = level({
     IMPACT,
     COMMIT,
     CONFIRM,
+    REBASE,
     REFRESH,
     RESUME,
     LOAD,

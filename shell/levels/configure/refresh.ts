@@ -5,7 +5,7 @@ export const REFRESH = command({
   name: 'refresh',
   edits: () => false,
   summary: 'Reload the configuration from the CIB',
-  help: 'Discards uncommitted edits, after confirmation on a terminal.',
+  help: 'Discards uncommitted edits, after confirmation on a terminal. It is not needed to see the changes of others: every command does.',
   grammar: nothing,
   async run(_, session) {
     const { isChanged = false, isResumed = false } = session.openWorkspace ?? {};

@@ -19,7 +19,7 @@ export const RESUME = command({
       return remarks('saved edits discarded');
     }
     if ((await session.workspace()).isChanged) throw new CibError('EBUSY', 'commit or discard the staged edits first');
-    await session.resume(draft.base, draft.cib, draft.changed);
+    await session.resume(draft);
     return remarks('`diff` shows the edits, `refresh` discards them');
   },
 });

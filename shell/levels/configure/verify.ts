@@ -11,10 +11,11 @@ export const VERIFY = command({
     'agent metadata. `commit` runs the same checks on changed objects.',
   grammar: nothing,
   async run(_, session) {
+    const { pendingCommit } = await import('../../following.js');
     const { verify } = await import('../../../tools/configuration/workspace/verify.js');
-    const [workspace, client] = [await session.workspace(), await session.cib()];
+    const [workspace, client] = [await pendingCommit(session, 'error'), await session.cib()];
     const { errors, findings, accepted } = await verify(workspace, client, await checkSettings(session), session.now());
     const messages: Message[] = [...errors.map((text) => ({ level: 'error' as const, text })), ...findings];
-    return { messages, failed: !accepted };
+    return { messages, failed: !accepted || session.conflict !== undefined };
   },
 });

@@ -1,6 +1,7 @@
 import t from 'tap';
 import type { Party } from '../../../cib/merge/conflict.js';
 import { mergeThreeWay } from '../../../cib/merge/merge.js';
+import { parseRenames } from '../../../cib/merge/recorded.js';
 import { Element, equal } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { fc } from '../../harness/property.js';
@@ -16,7 +17,53 @@ async function versionsOf(start: string, mine: string, theirs: string) {
 const A = 'primitive a lsb:a params x=1 op monitor interval=10s';
 const DEVICES = 'primitive p stonith:p; primitive q stonith:q';
 
-const CLEAN: readonly (readonly [base: string, mine: string, theirs: string, result: string])[] = [
+const ROLES = 'op monitor interval=10s role=Promoted op monitor interval=20s role=Unpromoted';
+const FIVE = 'primitive d lsb:d; primitive e lsb:e';
+const STOPPED = 'primitive a lsb:a meta target-role=Stopped';
+
+/** The last column has my record and theirs, separated by a bar. */
+const CLEAN: readonly (readonly [base: string, mine: string, theirs: string, result: string, recorded?: string])[] = [
+  // Edits that agree
+  ['', 'delete a', 'resource stop a', 'no a'],
+  ['clone k a', 'resource stop k', 'delete a', 'no a'],
+  [
+    '',
+    'property maintenance-mode=on',
+    'property maintenance-mode=true',
+    'property cib-bootstrap-options: maintenance-mode=true',
+  ],
+  [
+    '',
+    'property stonith-timeout=60s',
+    'property fencing-timeout=1min',
+    'property cib-bootstrap-options: fencing-timeout=1min',
+  ],
+  ['', 'rsc_defaults priority=INFINITY', 'rsc_defaults priority=inf', 'rsc_defaults rsc-options: priority=INFINITY'],
+  [A, 'set a.monitor.timeout 60s', 'set a.monitor.timeout 60', `${A} timeout=60`],
+  [STOPPED, 'resource start a', 'xpath delete //meta_attributes', ''],
+  [STOPPED, 'xpath delete //meta_attributes', 'resource start a', 'primitive a lsb:a meta target-role=Started'],
+  ['', 'delete a; primitive x lsb:a', 'delete a', 'no a; primitive x lsb:a', 'a>|'],
+  // Operations
+  [
+    A,
+    'set a.monitor.interval 5s',
+    'set a.monitor.timeout 9s',
+    'primitive a lsb:a params x=1 op monitor interval=5s timeout=9s',
+  ],
+  [
+    `primitive a lsb:a ${ROLES}`,
+    'set a.monitor.10.interval 5s; set a.monitor.20.interval 10s',
+    'set a.monitor.10.timeout 90s',
+    'primitive a lsb:a op monitor interval=5s role=Promoted timeout=90s op monitor interval=10s role=Unpromoted',
+  ],
+  // Constraints
+  [`${FIVE}; order o ( a b c d ) e`, 'delete a', 'delete b', `no a; no b; ${FIVE}; order o ( c d ) e`],
+  ['order o a b c', 'delete a', 'delete b', 'no a; no b'],
+  ['order o Mandatory: a b c', 'delete a', 'order o Optional: a b c', 'no a; order o Optional: _rsc_set_ b c'],
+  [`${FIVE}; order o ( a b ) c`, 'order o ( a b d ) c', 'order o ( a b e ) c', `${FIVE}; order o ( a b e d ) c`],
+  ['location l a 1: n1', 'group g a', 'location l a 2: n1', 'group g a; location l g 2: n1'],
+  ['location l a 1: n1', 'rename l m', 'location l a 2: n1', 'location m a 2: n1', 'l>m|'],
+  // Different settings and members
   [A, 'set a.x 2', 'resource param a set y 3', 'primitive a lsb:a params x=2 y=3 op monitor interval=10s'],
   [A, 'set a.x 2', 'set a.x 2', 'primitive a lsb:a params x=2 op monitor interval=10s'],
   [A, 'resource param a delete x', 'resource param a set y 3', 'primitive a lsb:a params y=3 op monitor interval=10s'],
@@ -58,24 +105,39 @@ const CLEAN: readonly (readonly [base: string, mine: string, theirs: string, res
     'primitive a lsb:a op monitor interval=10s params rule k eq 1 x=2 params x=1',
     'primitive a lsb:a params rule k eq 1 x=2 op monitor interval=10s params x=1',
   ],
-  // Renames, recognised by inner ids, by position and by references
+  // Renames, recognised by inner ids or recorded
   [
     A,
     'rename a z',
     'resource stop a',
     'no a; primitive z lsb:a params x=1 op monitor interval=10s meta target-role=Stopped',
   ],
-  ['', 'rename a z', 'location l a -inf: n1', 'no a; primitive z lsb:a; location l z -inf: n1'],
-  ['location l c 1: n1', 'rename c z', 'location l c 2: n2', 'no c; primitive z lsb:c; location l z 2: n2'],
-  ['order o a b', 'rename a y', 'rename b z', 'no a; no b; primitive y lsb:a; primitive z lsb:b; order o y z'],
-  ['group g a b', 'rename a z', 'modgroup g add c after a', 'no a; primitive z lsb:a; group g z c b'],
+  ['', 'rename a z', 'location l a -inf: n1', 'no a; primitive z lsb:a; location l z -inf: n1', 'a>z|'],
+  ['location l c 1: n1', 'rename c z', 'location l c 2: n2', 'no c; primitive z lsb:c; location l z 2: n2', 'c>z|'],
+  [
+    'order o a b',
+    'rename a y',
+    'rename b z',
+    'no a; no b; primitive y lsb:a; primitive z lsb:b; order o y z',
+    'a>y|b>z',
+  ],
+  ['group g a b', 'rename a z', 'modgroup g add c after a', 'no a; primitive z lsb:a; group g z c b', 'a>z|'],
+  [
+    'location l a 1: n1',
+    'location l a 2: n1',
+    'rename a t; rename b a; rename t b',
+    'primitive a lsb:b; primitive b lsb:a; location l b 2: n1',
+    '|a>b b>a',
+  ],
   // Schema upgrades
   ['ms m a', 'location l m 10: n1', 'upgrade force', 'clone m a meta INFINITY: promotable=true; location l m 10: n1'],
 ];
 
-for (const [base, mine, theirs, result] of CLEAN) {
+for (const [base, mine, theirs, result, records = ''] of CLEAN) {
   t.test(`'${mine}' merges with '${theirs}'`, async (t) => {
-    const merged = mergeThreeWay(await versionsOf(base, mine, theirs), { resolve: () => 'mine' });
+    const [ofMine, ofTheirs] = records.split('|').map(parseRenames);
+    const recorded = { mine: ofMine, theirs: ofTheirs };
+    const merged = mergeThreeWay(await versionsOf(base, mine, theirs), { resolve: () => 'mine', recorded });
     t.same(
       merged.conflicts.map(({ path }) => path),
       [],
@@ -94,14 +156,39 @@ const CONFLICTS: readonly (readonly [base: string, mine: string, theirs: string,
     'xpath delete //nvpair[@name="x"]; property two: x=2',
     'xpath delete //nvpair[@name="x"]',
     'value',
-    '',
+    'property one: property x (deleted)',
   ],
   [
     'primitive a lsb:a params 10: x=1',
     'primitive a lsb:a params 10: x=1 params y=1',
     'primitive a lsb:a params 10: x=1 y=2',
     'value',
-    'primitive a: instance_attributes a-instance_attributes: attribute y (created)',
+    'primitive a: instance_attributes with score 10: attribute y (created)',
+  ],
+  [
+    '',
+    'property stonith-timeout=90s',
+    'property fencing-timeout=30s',
+    'value',
+    'property cib-bootstrap-options: property fencing-timeout (created)',
+  ],
+  // Only an agent knows how it reads its parameters.
+  [A, 'set a.x true', 'set a.x on', 'value', 'primitive a: attribute x (changed)'],
+  // Without the setting, the resource would stay stopped, and the members of the group would start.
+  [
+    `${STOPPED}; rsc_defaults target-role=Stopped`,
+    'resource start a',
+    'xpath delete //primitive/meta_attributes',
+    'deletion',
+    'primitive a: meta attribute target-role (deleted)',
+  ],
+  ['group g a b', 'delete g', 'resource stop g', 'deletion', 'group g: meta attribute target-role (created)'],
+  [
+    'location l { a b } 1: n1',
+    'location l { a b c } 1: n1',
+    'location l { a b } -inf: n1',
+    'value',
+    'location l (changed)',
   ],
   ['order o a b', 'order o c b', 'order o a c', 'value', 'order o (changed)'],
   [
@@ -150,7 +237,8 @@ const CONFLICTS: readonly (readonly [base: string, mine: string, theirs: string,
   ],
   ['', 'delete a', 'location l a 1: n1', 'deletion', 'location l (created)'],
   ['', 'delete a', 'group g a', 'deletion', 'primitive a (moved into group g); group g (created)'],
-  ['', 'rename a z', 'rename a y', 'value', 'primitive y (renamed from a)'],
+  // Without a record, a bare resource that was renamed may as well be a new one.
+  ['', 'rename a z', 'rename a y', 'replacement', 'primitive y (renamed from a)'],
   ['', 'rename c z', 'rename c y', 'replacement', 'primitive y (renamed from c)'],
   ['location l a 1: n1', 'rename l m; location m a 2: n1', 'location l a 3: n1', 'replacement', 'location l (changed)'],
   ['', 'rename a z', 'primitive z lsb:z', 'creation', 'primitive z (created)'],
@@ -232,6 +320,15 @@ t.test('a value that both sides wrote conflicts with another that one side put b
     [1, 'property two: x=2'],
     [1, 'property one: x=1; property two: x=2'],
   ]);
+});
+
+t.test('a monitor that may be either of two earlier ones takes no edit of them', async (t) => {
+  const versions = await versionsOf(
+    'primitive a lsb:a op monitor interval=10s op monitor interval=20s timeout=40s',
+    'primitive a lsb:a op monitor interval=5s op monitor interval=10s timeout=40s',
+    'set a.monitor.10.on-fail stop',
+  );
+  t.match(mergeThreeWay(versions, { resolve: () => 'mine' }).conflicts, [{ kind: 'replacement' }]);
 });
 
 t.test('an undo conflicts where it restores a member in the place of a later one', async (t) => {

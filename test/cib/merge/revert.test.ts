@@ -79,6 +79,13 @@ const CASES: readonly (readonly [
     '',
     'role r: permission b',
   ],
+  // A lock-out is reverted, even if a role has been widened since.
+  [
+    'role r read ref:a; role s read ref:b; acl_target u r s',
+    'xpath delete //acl_target',
+    'role r write ref:a',
+    'role r write ref:a; role s read ref:b; acl_target u r s',
+  ],
   ['tag t a', 'tag t a b', 'tag t a b b', 'tag t a b'],
   ['group g a b', 'delete b', 'delete g', '', '', 'primitive b'],
   ['role r read ref:a', 'role r write ref:b read ref:a', 'role r write ref:b deny ref:a', 'role r deny ref:a'],

@@ -15,6 +15,7 @@ const PRIMITIVE = [
   `primitive pa ${AGENT} params state=pa one=1 meta priority=1 op start interval=0 timeout=20s op monitor interval=10s timeout=20s op monitor interval=30s timeout=40s`,
   `primitive pa ${AGENT} params rule #uname eq n1 one=2 params rule #uname eq n2 one=3 two=3 params state=pa one=1`,
   `primitive pa ${AGENT} params 2: rule rack eq 1 or site eq 1 one=2 params 1: state=pa one=1 op monitor interval=10s`,
+  `primitive pa ${AGENT} params state=pa one=1 meta target-role=Stopped op monitor interval=10s role=Promoted timeout=20s op monitor interval=30s role=Unpromoted timeout=20s`,
 ];
 
 const ACLS = [
@@ -62,7 +63,12 @@ const SOMETIMES: readonly (readonly string[])[] = [
   ['location lb pb rule 100: rack eq 1 or site eq 1', 'location lb pa rule -inf: not_defined rack and site eq 2'],
   ['colocation ka inf: pa pb', 'colocation ka 100: pa pb pc', 'colocation ka inf: ( pa pb ) pc'],
   ['order oa Mandatory: pa pb', 'order oa Optional: pa:start pb:start symmetrical=false'],
-  ['order ob Mandatory: ( pa pb ) pc', 'order ob Mandatory: pa pb pc', 'order ob Mandatory: [ pa pb ] ( pc )'],
+  [
+    'order ob Mandatory: ( pa pb ) pc',
+    'order ob Mandatory: pa pb pc',
+    'order ob Mandatory: [ pa pb ] ( pc )',
+    `${member('pl')}\norder ob Mandatory: ( pa pb pl ) pc`,
+  ],
   ['rsc_ticket ia site1: pa loss-policy=stop', 'rsc_ticket ia site1: pa pb loss-policy=fence'],
   ['tag ya pa pb', 'tag ya pa pb pc', 'tag ya pb pc\nlocation ld ya 100: n2'],
   [

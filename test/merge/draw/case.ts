@@ -53,5 +53,11 @@ export async function drawCase(site: Site, seed: number): Promise<Case> {
     mayUpgrade: !mine.mayUpgrade,
     isStaged: false,
   };
-  return { flow, base, mine: scriptFor(site, random, mine), theirs: scriptFor(site, random, theirs) };
+  return {
+    flow,
+    base,
+    isFile: !isRevert && seed % 2 === 0,
+    mine: scriptFor(site, random, mine),
+    theirs: scriptFor(site, random, theirs),
+  };
 }

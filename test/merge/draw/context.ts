@@ -75,6 +75,6 @@ export class Context {
   }
 
   time(): string {
-    return this.word('20s 40s 60s');
+    return this.word('20s 40s 60s 60 1m');
   }
 }

@@ -14,6 +14,7 @@ const expression = (c: Context): string =>
 
 const CONSTRAINT: readonly Edit[] = [
   (c) => `pcs constraint delete ${c.id}`,
+  (c) => `crm configure delete ${memberOf(c, 'resource_ref')}`,
   (c) => modify('resource_set', resourceSet(c), `${c.word('sequential require-all')}="${c.word('true false')}"`),
   (c) => remove(`${byId(c)}//resource_ref[@id='${memberOf(c, 'resource_ref')}']`),
 ];
@@ -37,6 +38,7 @@ const NODE: readonly Edit[] = [
   (c) => `crm node ${c.word('standby online')} ${c.id}`,
   (c) => `crm configure node ${c.id} attributes ${attribute(c)}=${c.number()}`,
   (c) => `crm configure node 3: n3 attributes rack=${c.number()}`,
+  (c) => `crm_attribute --node ${c.id} --name standby --update ${c.word('true false')}`,
   (c) => `pcs node attribute ${c.id} ${attribute(c)}=${c.number()}`,
   (c) => `pcs node ${c.word('standby unstandby')} ${c.id}`,
   (c) => `crm_attribute --node ${c.id} --name ${attribute(c)} --update ${c.number()}`,

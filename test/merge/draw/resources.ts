@@ -89,7 +89,7 @@ const OPERATIONS: readonly Edit[] = [
   (c) => modify('op', operation(c).xpath, c.word(`timeout="${c.time()}" on-fail="restart" interval="15s"`)),
   (c) => {
     const { name, interval } = operation(c);
-    return `crm configure set ${c.id}.${name}.${interval}.timeout ${c.time()}`;
+    return `crm configure set ${c.id}.${name}.${interval}.${c.pick([`timeout ${c.time()}`, `interval ${c.word('5s 10s 20s')}`])}`;
   },
 ];
 

@@ -20,15 +20,45 @@ function targetsOf(permission: Element, document: Element): readonly unknown[] {
   );
 }
 
-/** The kinds of permission that the ACLs of `cib` give a user or group on the elements of `document`. */
-function marksOf(cib: Element, principal: string, document: Element): Marks {
-  const acls = aclsOf(cib);
-  const held = acls
+const rolesOf = (cib: Element, principal: string): string[] =>
+  aclsOf(cib)
     .filter((each) => each.name !== 'acl_role' && sameId(each, principal))
+    .flatMap((each) => each.elements().map(({ id = '' }) => identityOf(id)));
+
+const permissionsOf = (cib: Element, role: string): Element[] =>
+  aclsOf(cib)
+    .filter((each) => each.name === 'acl_role' && sameId(each, role))
     .flatMap((each) => each.elements());
-  const roles = acls.filter((each) => each.name === 'acl_role' && held.some(({ id }) => sameId(each, id)));
+
+const heldIn = (cib: Element, principal: string): Element[] =>
+  rolesOf(cib, principal).flatMap((role) => permissionsOf(cib, role));
+
+/** The permissions from before a trial, with the later changes of assignments and permissions. */
+function heldAfterRollback({ base, mine, theirs }: Versions, principal: string): Element[] {
+  const [trial = [], before = [], later = []] = [base, mine, theirs].map(({ cib }) => rolesOf(cib, principal));
+  const roles = [...before, ...later].filter(
+    (id) => !trial.includes(id) || (before.includes(id) && later.includes(id)),
+  );
+  const scopeOf = (permission: Element): string =>
+    permission.get('xpath') ?? identityOf(permission.get('reference') ?? '');
+  return roles.flatMap((role) => {
+    const kindsAt = ({ cib }: Versions['base'], scope: string): string =>
+      permissionsOf(cib, role)
+        .flatMap((each) => (scopeOf(each) === scope ? each.get('kind') : []))
+        .sort()
+        .join();
+    const isChangedLater = (each: Element): boolean => kindsAt(base, scopeOf(each)) !== kindsAt(theirs, scopeOf(each));
+    return [
+      ...permissionsOf(mine.cib, role).filter((each) => !isChangedLater(each)),
+      ...permissionsOf(theirs.cib, role).filter(isChangedLater),
+    ];
+  });
+}
+
+/** The kinds of permission that apply to the elements of `document`. */
+function marksOf(permissions: readonly Element[], document: Element): Marks {
   const marks = new Map<unknown, Set<string>>();
-  for (const permission of roles.flatMap((role) => role.elements())) {
+  for (const permission of permissions) {
     for (const target of targetsOf(permission, document)) {
       marks.set(target, (marks.get(target) ?? new Set<string>()).add(permission.get('kind') as string));
     }
@@ -50,12 +80,16 @@ function allows(marks: Marks, element: Element, access: string): boolean {
  * Access that the result's ACLs give and neither side's ACLs do. All three are applied to the result's elements, so
  * a resource that one side moves under the other side's permission is no gain. A role that one side widens and the
  * other side assigns is one.
+ * @param isRollback the user may also have what the later changes would have given without the trial
  */
-export function gainedAccess({ mine, theirs, result }: Versions): string[] {
+export function gainedAccess(versions: Versions, isRollback = false): string[] {
+  const { mine, theirs, result } = versions;
   const document = result.cib;
   const principals = aclsOf(document).filter(({ name }) => name !== 'acl_role');
   return principals.flatMap(({ id = '' }) => {
-    const [merged, ...sides] = [result, mine, theirs].map(({ cib }) => marksOf(cib, id, document));
+    const held = [result, mine, theirs].map(({ cib }) => heldIn(cib, id));
+    if (isRollback) held.push(heldAfterRollback(versions, id));
+    const [merged, ...sides] = held.map((permissions) => marksOf(permissions, document));
     for (const access of ['write', 'read']) {
       for (const element of document.walk()) {
         if (!allows(merged as Marks, element, access) || sides.some((marks) => allows(marks, element, access)))

@@ -5,7 +5,7 @@
  * recipients, mappings and fencing levels. It keeps the order of group and tag members, of resource sets and their
  * members, of expressions, and of name-value sets that compete for a name. Objects go by their identity (`names.ts`).
  */
-import type { Element } from '../../../cib/xml/element.js';
+import { Element } from '../../../cib/xml/element.js';
 import { identityOf, isChosen, REFERENCES, REFERRING, referencesOf } from './names.js';
 
 export interface Fact {
@@ -26,6 +26,8 @@ export interface Fact {
   readonly entry?: string;
   /** The value of each definition by precedence, if it has several. `value` then lists only the different ones. */
   readonly definitions?: string;
+  /** The value as it is written. Writing it differently is an edit, though no difference. */
+  readonly spelling?: string;
 }
 
 export type Facts = ReadonlyMap<string, Fact>;
@@ -41,6 +43,10 @@ const SETS = new Set(['instance_attributes', 'meta_attributes', 'utilization', '
 const RESOURCES = new Set(['primitive', 'template', 'group', 'clone', 'master', 'bundle']);
 const AGENT = ['class', 'provider', 'type', 'template'];
 const SECONDS: Readonly<Record<string, number>> = { '': 1, s: 1, m: 60, min: 60 };
+const PAIRS: Readonly<Record<string, readonly string[]>> = {
+  rsc_order: ['first', 'then'],
+  rsc_colocation: ['rsc', 'with-rsc'],
+};
 
 /** Where facts go: the prefix of their keys, and what they have in common. */
 interface Scope extends Pick<Fact, 'owner' | 'kind' | 'entry'> {
@@ -60,11 +66,12 @@ export const differences = (one: Facts, other: Facts): string[] => [
   ...[...other.keys()].filter((key) => !one.has(key)),
 ];
 
-/** The keys whose values differ, or any of their definitions. */
+/** The keys whose values differ, or any of their definitions, or their spelling. */
 export const edits = (one: Facts, other: Facts): string[] => [
   ...new Set([
     ...differences(one, other),
     ...[...one].filter(([key, { definitions }]) => other.get(key)?.definitions !== definitions).map(([key]) => key),
+    ...[...one].filter(([key, { spelling }]) => other.get(key)?.spelling !== spelling).map(([key]) => key),
   ]),
 ];
 
@@ -77,6 +84,12 @@ const mentionsOf = (element: Element): string[] => [...element.walk()].flatMap(r
 function secondsOf(interval = '0'): string {
   const [, number, unit = ''] = /^(\d+)(\D*)$/.exec(interval) ?? [];
   return String(Number(number) * (SECONDS[unit] ?? Number.NaN));
+}
+
+/** One spelling for the values that the generators spell in several ways. */
+function spelled(name: string, value: string): string {
+  if (name === 'timeout') return `${secondsOf(value)}s`;
+  return name === 'standby' ? ({ true: 'on', false: 'off' }[value] ?? value) : value;
 }
 
 class Reader {
@@ -113,7 +126,8 @@ class Reader {
   }
 
   /** An element and all below it, without generated ids. */
-  private text(element: Element): string {
+  private text(given: Element): string {
+    const element = this.asPair(given) ?? given;
     if (REFERRING.has(element.name)) return identityOf(element.id as string);
     const attributes = element
       .attributes()
@@ -121,6 +135,26 @@ class Reader {
       .map(([name, value]) => `${name}=${REFERENCES.has(name) ? this.references(name, value) : value}`);
     const children = element.elements().filter((child) => !this.isGone(child));
     return `${element.name}(${[...attributes.sort(), ...children.map((child) => this.text(child))].join(' ')})`;
+  }
+
+  /** An order or a colocation whose sets only chain two resources says the same as one without sets. */
+  private asPair(constraint: Element): Element | undefined {
+    const sets = constraint.elements('resource_set').filter((set) => !this.isGone(set));
+    const members = sets.flatMap((set) => set.elements()).filter((member) => !this.isGone(member));
+    const names = PAIRS[constraint.name];
+    const isPlain = (set: Element): boolean =>
+      set.attributeNames().every((name) => ['id', 'sequential', 'action', 'role'].includes(name)) &&
+      (sets.length === 2 || set.get('sequential') !== 'false');
+    if (!names || members.length !== 2 || !sets.every(isPlain)) return undefined;
+    if (constraint.name === 'rsc_colocation' && sets.length === 1) members.reverse();
+    const pair = new Element(constraint.name, [...constraint.flat]);
+    for (const [at, name] of names.entries()) {
+      const { id = '', parent } = members[at] as Element;
+      pair.set(name, id);
+      for (const detail of ['action', 'role'])
+        if (parent?.has(detail)) pair.set(`${name}-${detail}`, parent.get(detail) as string);
+    }
+    return pair;
   }
 
   private references(name: string, value: string): string {
@@ -135,7 +169,8 @@ class Reader {
 
   private attributes(element: Element, scope: Scope, except: readonly string[] = []): void {
     for (const [name, value] of element.attributes()) {
-      if (name !== 'id' && !except.includes(name)) this.add(scope, `@${name}`, value);
+      if (name !== 'id' && !except.includes(name))
+        this.add(scope, `@${name}`, spelled(name, value), { spelling: value });
     }
   }
 
@@ -209,7 +244,8 @@ class Reader {
 
     for (const pair of pairs) {
       const name = pair.get('name') ?? `-> ${pair.get('id-ref')}`;
-      this.add(scope, name, pair.get('value') ?? '', { mentions, ...(isPlain && { form: 'setting' }) });
+      const spelling = pair.get('value') ?? '';
+      this.add(scope, name, spelled(name, spelling), { spelling, mentions, ...(isPlain && { form: 'setting' }) });
     }
     return label;
   }

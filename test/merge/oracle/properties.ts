@@ -1,10 +1,10 @@
 /** The promises of merge, undo and rollback. Each function returns those that a result breaks. */
 import { gainedAccess } from './access.js';
+import { comparable } from './comparable.js';
 import { differences, type Facts, hidesOthers, objectsOf } from './facts.js';
-import { areUnrelated, kindsEdited } from './related.js';
 import { type Apply, isReplayable, outcomes, replayStep } from './replay.js';
 import { rollbackFaults } from './rollback.js';
-import { allFacts, isAmbiguous, misplaced, overwritten, unwritten, withoutDeletedMembers } from './settings.js';
+import { allFacts, isAmbiguous, lostInResolution, misplaced, overwritten, unwritten } from './settings.js';
 import { type State, type Step, type Versions, type Violation, violations } from './state.js';
 import { invalidities } from './validity.js';
 
@@ -21,14 +21,20 @@ function mismatches(expected: Facts, found: Facts): string[] {
 }
 
 /** What any result must be, even that of a resolved conflict. */
-export async function checkWritten(versions: Versions, prefix = ''): Promise<Violation[]> {
+async function checkWritten(versions: Versions, prefix = ''): Promise<Violation[]> {
   const { mine, theirs, result } = versions;
   return [
     ...violations(`${prefix}the result is valid`, await invalidities(result, [mine, theirs])),
-    ...violations(
-      `${prefix}a side wrote every constraint, rule and permission`,
-      unwritten(withoutDeletedMembers(versions)),
-    ),
+    ...violations(`${prefix}a side wrote every constraint, rule and permission`, unwritten(comparable(versions))),
+  ];
+}
+
+/** @param output of the command that resolved all conflicts for one side */
+export async function checkResolved(versions: Versions, output: string, prefix: string): Promise<Violation[]> {
+  return [
+    ...(await checkWritten(versions, prefix)),
+    ...violations(`${prefix}no user gains access`, gainedAccess(versions)),
+    ...violations(`${prefix}no change is lost without a warning`, lostInResolution(comparable(versions), output)),
   ];
 }
 
@@ -50,7 +56,7 @@ export async function checkMerge(
   mine: readonly Step[],
   theirs: readonly Step[],
 ): Promise<Violation[]> {
-  const compared = withoutDeletedMembers(versions);
+  const compared = comparable(versions);
   const found = [
     ...(await checkWritten(versions)),
     ...violations('no user gains access', gainedAccess(versions)),
@@ -100,7 +106,7 @@ export async function checkUndo(
     ...(await checkWritten(versions, 'undo: ')),
     ...violations('undo: no user gains access', gainedAccess(versions)),
   ];
-  const inputs = withoutDeletedMembers(versions);
+  const inputs = comparable(versions);
   const isUnclear = [...allFacts(inputs).keys()].some((key) => isAmbiguous(key, inputs));
   let alone = isReplayable(later) && !isUnclear ? start : undefined;
   for (const step of later) alone &&= await replayAlike(replayer.apply, alone, step);
@@ -110,33 +116,20 @@ export async function checkUndo(
     return [...found, ...violations('undo equals the later commands alone', details)];
   }
   // A change to an object that was deleted later needs no undoing.
-  const compared = withoutDeletedMembers(versions);
+  const compared = comparable(versions);
   const deleted = [...objectsOf(compared.base)].filter((id) => !compared.theirs.has(id));
   const mine = new Map([...compared.mine].filter(([, { owner }]) => !deleted.includes(owner)));
   return [...found, ...violations('undo keeps the later changes', misplaced({ ...compared, mine }))];
 }
 
-/** Where the trial and a later change both edited ACLs, reverting the trial's edit could give access that neither gave.
- * A restriction of the trial may then stay, but never a write permission that it added. */
-const isAccessContested = ({ base, mine, theirs }: Versions): boolean =>
-  !areUnrelated(base.facts, mine.facts, theirs.facts) &&
-  [mine, theirs].every(({ facts }) => [...kindsEdited(base.facts, facts)].some((kind) => /^(?:acl_|role)/.test(kind)));
-
 /** @param versions as for an undo */
 export async function checkRollback(versions: Versions): Promise<Violation[]> {
   const { lost, dropped, kept } = rollbackFaults(versions);
-  const isWithheld = (line: string): boolean =>
-    isAccessContested(versions) &&
-    /^[uvr]\w (?:has |name|acl_permission)/.test(line) &&
-    !/kind=write.*before -/.test(line);
   return [
     ...(await checkWritten(versions, 'rollback: ')),
-    ...violations('rollback: no user gains access', gainedAccess(versions)),
+    ...violations('rollback: no user gains access', gainedAccess(versions, true)),
     ...violations('rollback loses no earlier object', lost),
     ...violations('rollback keeps the later changes', dropped),
-    ...violations(
-      'rollback reverts the trial',
-      kept.filter((line) => !isWithheld(line)),
-    ),
+    ...violations('rollback reverts the trial', kept),
   ];
 }

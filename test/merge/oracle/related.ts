@@ -1,7 +1,5 @@
 /** Whether two sides edited the same objects, judged by what their commands did. */
-import { edits, type Fact, type Facts, objectsOf } from './facts.js';
-import { isChosen, REFERRING } from './names.js';
-import type { State } from './state.js';
+import { edits, type Fact, type Facts } from './facts.js';
 
 const changedFacts = (base: Facts, side: Facts): [string, Fact][] =>
   edits(base, side).flatMap((key) =>
@@ -39,46 +37,4 @@ export function areUnrelated(base: Facts, mine: Facts, theirs: Facts): boolean {
   const all = [base, mine, theirs];
   const theirObjects = footprint(base, theirs, all);
   return ![...footprint(base, mine, all)].some((object) => theirObjects.has(object));
-}
-
-/** All that is known of an object, apart from its name and its place. */
-function likenessOf(object: string, facts: Facts): string {
-  const own = [...facts].filter(([key, { owner }]) => owner === object && !/ (?:name|parent)$/.test(key));
-  const members = [...objectsOf(facts)].filter((id) => facts.get(`${id} parent`)?.value === object);
-  return [
-    ...own.map(([key, { value, definitions }]) => `${key.slice(object.length)}=${value} ${definitions}`),
-    ...members,
-  ]
-    .sort()
-    .join();
-}
-
-/**
- * A side renamed an object and changed it, and it kept neither an inner id nor all its members. Nothing in the CIB
- * then tells it from a new object, so no merge can be required to.
- */
-export function hidesRename(base: State, side: State): boolean {
-  const idsIn = ({ cib }: State, name: string | undefined): string[] => {
-    const object = [...cib.walk()].find((element) => element.id === name && !REFERRING.has(element.name));
-    const parts = object?.elements().flatMap((part) => (isChosen(part.id) ? [] : [...part.walk()])) ?? [];
-    return parts.flatMap(({ name, id }) => (REFERRING.has(name) ? [] : (id ?? [])));
-  };
-  const membersIn = ({ facts }: State, object: string): string[] =>
-    [...objectsOf(facts)].filter((id) => facts.get(`${id} parent`)?.value === object);
-  return [...objectsOf(base.facts)].some((object) => {
-    const [before, after] = [base, side].map(({ facts }) => facts.get(`${object} name`)?.value);
-    if (after === undefined || before === after) return false;
-    if (likenessOf(object, base.facts) === likenessOf(object, side.facts)) return false;
-    const members = membersIn(base, object);
-    const keepsMembers = members.length > 0 && members.every((id) => membersIn(side, object).includes(id));
-    return !keepsMembers && !idsIn(base, before).some((id) => idsIn(side, after).includes(id));
-  });
-}
-
-/** A side deleted an object and created the same under another name, which no merge can tell from a rename. */
-export function mimicsRename(base: Facts, side: Facts): boolean {
-  const onlyIn = (one: Facts, other: Facts): string[] =>
-    [...objectsOf(one)].filter((id) => !other.has(id)).map((id) => likenessOf(id, one));
-  const deleted = onlyIn(base, side);
-  return onlyIn(side, base).some((likeness) => deleted.includes(likeness));
 }

@@ -2,17 +2,9 @@
  * What a rollback must leave. In the terms of a merge, `base` is the configuration with the trial, `mine` the one
  * before the trial, and `theirs` the one after the later changes. There are no conflicts: the later change stays.
  */
-import { AND_ALSO, differences, type Fact, type Facts, objectsOf } from './facts.js';
-import {
-  allFacts,
-  type Compared,
-  explain,
-  familyOf,
-  isAmbiguous,
-  reidentified,
-  valuesOf,
-  withoutDeletedMembers,
-} from './settings.js';
+import { comparable } from './comparable.js';
+import { AND_ALSO, differences, edits, type Fact, type Facts, objectsOf } from './facts.js';
+import { allFacts, type Compared, explain, familyOf, isAmbiguous, valuesOf } from './settings.js';
 import type { Versions } from './state.js';
 
 const LABELS = ['trial', 'before', 'later', 'result'];
@@ -24,7 +16,7 @@ const placeOf = (entry: string): string => entry.replace(/\b(?:devices|kind|inte
 /** The later version of each fact that was changed later, and the version before the trial of all others. */
 function expectedFacts({ base, mine, theirs }: Compared): Facts {
   const expected = new Map(mine);
-  for (const key of differences(base, theirs)) {
+  for (const key of edits(base, theirs)) {
     const fact = theirs.get(key);
     if (fact) expected.set(key, fact);
     else expected.delete(key);
@@ -81,18 +73,16 @@ function contestedEntries(versions: Compared, states: Versions): Set<string> {
 }
 
 export function rollbackFaults(states: Versions): { lost: string[]; dropped: string[]; kept: string[] } {
-  const versions = withoutDeletedMembers(states);
+  const versions = comparable(states);
   const expected = expectedFacts(versions);
   const { removed, lost } = lostObjects(versions, expected);
   const contested = contestedEntries(versions, states);
-  const unsure = reidentified(versions.base, versions.theirs);
   const isRight = (key: string, { owner, form, entry }: Fact): boolean => {
     const [wanted, found] = [expected.get(key), versions.result.get(key)];
     if (removed.has(owner)) return found === undefined;
     if (form === 'order') return !wanted || !found || wanted.value === found.value || isOrderContested(owner, versions);
     if (lost.has(owner)) return key !== owner || found !== undefined || !existsOnItsOwn(owner, versions.mine, lost);
     if (wanted?.mentions.some((id) => lost.has(id)) || (entry !== undefined && contested.has(entry))) return true;
-    if (entry !== undefined && entry !== key && unsure.has(entry)) return true;
     if (isHeld(key, removed, versions) || isRedefined(key, versions)) return true;
     // Deleting a member is a later change to a constraint, which may then stay as it is.
     const [trial, later, result] = [states.base, states.theirs, states.result].map(

@@ -1,17 +1,8 @@
 /** Checks that compare the result with both sides fact by fact, without running a command. */
-import { differences, edits, type Fact, type Facts, factsOf, objectsOf } from './facts.js';
+import { differences, edits, type Fact, type Facts } from './facts.js';
 import type { Versions } from './state.js';
 
 export type Compared = Readonly<Record<keyof Versions, Facts>>;
-
-/** The facts of all versions, without the members of resource sets and fencing levels that a side deleted. */
-export function withoutDeletedMembers({ base, mine, theirs, result }: Versions): Compared {
-  const gone = new Set(
-    [...objectsOf(base.facts)].filter((id) => !result.facts.has(id) && !(mine.facts.has(id) && theirs.facts.has(id))),
-  );
-  const read = ({ cib, facts }: Versions['base']): Facts => (gone.size === 0 ? facts : factsOf(cib, gone));
-  return { base: read(base), mine: read(mine), theirs: read(theirs), result: read(result) };
-}
 
 export const valuesOf = (key: string, { base, mine, theirs, result }: Compared): (string | undefined)[] =>
   [base, mine, theirs, result].map((facts) => facts.get(key)?.value);
@@ -55,30 +46,39 @@ export function overwritten(versions: Compared): string[] {
 
 export const familyOf = ({ owner, kind }: Fact): string => `${owner} ${kind}`;
 
-/**
- * Where a side removed one entry and added another, it may have changed what identifies the entry: the interval of
- * an operation, the address of a recipient or the rule of a set. A merge may follow that, and the canonical form
- * cannot, so the settings within those entries are not compared.
- */
-export function reidentified(base: Facts, side: Facts): Set<string> {
-  const entriesOnlyIn = (one: Facts, other: Facts) =>
-    [...one].filter(([key, { entry }]) => key === entry && !other.has(key));
-  const [removed, added] = [entriesOnlyIn(base, side), entriesOnlyIn(side, base)];
-  const paired = (some: typeof added, others: typeof added) =>
-    some.filter(([, fact]) => others.some(([, other]) => familyOf(other) === familyOf(fact)));
-  return new Set([...paired(removed, added), ...paired(added, removed)].map(([key]) => key));
-}
-
 /** Facts of the result that are not what the one side that changed them made of them. */
 export function misplaced(versions: Compared): string[] {
-  const unsure = new Set([versions.mine, versions.theirs].flatMap((side) => [...reidentified(versions.base, side)]));
-  const isRight = (key: string, { form, entry }: Fact): boolean => {
+  const isRight = (key: string, { form }: Fact): boolean => {
     const [base, mine, theirs, result] = valuesOf(key, versions);
     const changed = [mine, theirs].filter((value) => value !== base && (form !== 'order' || value !== undefined));
     if (form === 'order' && (result === undefined || (base === undefined && changed.length === 0))) return true;
-    if (entry !== undefined && entry !== key && unsure.has(entry)) return true;
     if (isAmbiguous(key, versions)) return true;
     return changed.length === 0 ? result === base : changed.every((value) => value === result);
   };
   return [...allFacts(versions)].filter(([key, fact]) => !isRight(key, fact)).map(([key]) => explain(key, versions));
+}
+
+/**
+ * The changes that a resolved conflict lost unnoticed: the warnings name neither their object nor one that they
+ * refer to.
+ */
+export function lostInResolution(versions: Compared, output: string): string[] {
+  const { base, result } = versions;
+  const all = allFacts(versions);
+  const warnings = output.split('\n').filter((line) => line.includes('discarding'));
+  const isNamed = (object: string): boolean =>
+    warnings.some((line) => !/^[a-z]{2}$/.test(object) || new RegExp(`\\b${object}\\d?\\b`).test(line));
+  const lostOf = (side: Facts): string[] =>
+    differences(base, side).filter((key) => {
+      const [wanted, found] = [side.get(key)?.value, result.get(key)?.value];
+      const isMootOrder = all.get(key)?.form === 'order' && (wanted === undefined || found === undefined);
+      return wanted !== found && !isMootOrder && !isAmbiguous(key, versions);
+    });
+  const isReported = (key: string): boolean => {
+    const { owner, mentions } = all.get(key) as Fact;
+    return [owner, ...mentions].some(isNamed);
+  };
+  return [...lostOf(versions.mine), ...lostOf(versions.theirs)]
+    .filter((key) => !isReported(key))
+    .map((key) => explain(key, versions));
 }

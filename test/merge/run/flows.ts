@@ -1,13 +1,12 @@
 /** What a user does to merge, undo or roll back, and which properties apply to the outcome. */
 import { validateConfigured } from '../../../cib/schema/validate.js';
 import { equal } from '../../../cib/xml/element.js';
-import { checkMerge, checkRollback, checkUndo, checkWritten, type Replayer } from '../oracle/properties.js';
-import { areUnrelated, hidesRename, kindsEdited, mimicsRename } from '../oracle/related.js';
+import { checkMerge, checkResolved, checkRollback, checkUndo, type Replayer } from '../oracle/properties.js';
+import { areUnrelated, kindsEdited } from '../oracle/related.js';
 import { revertsItself } from '../oracle/replay.js';
 import { type State, type Step, type Versions, type Violation, violations } from '../oracle/state.js';
 import { brokenReferences } from '../oracle/validity.js';
 import type { Command } from './command.js';
-import { startDaemon } from './daemon.js';
 import type { Outcome, Place, Site } from './site.js';
 
 export type Flow = 'commit' | 'rebase' | 'staged' | 'undo' | 'rollback';
@@ -18,6 +17,8 @@ export type Script = (state: State, done: readonly Step[], tried: number) => Pro
 export interface Case {
   readonly flow: Flow;
   readonly base: State;
+  /** The cluster is a CIB file, which has no journal, so its renames must be inferred. Only for a merge. */
+  readonly isFile: boolean;
   /** In an undo or a rollback, the change to revert. */
   readonly mine: Script;
   readonly theirs: Script;
@@ -35,7 +36,7 @@ export interface Side {
 export interface Verdict {
   readonly mine: Side;
   readonly theirs: Side;
-  /** `void`: a side broke the configuration by itself or mimics or hides a rename, or there was nothing to revert. */
+  /** `void`: a side broke the configuration by itself, or there was nothing to revert. */
   readonly outcome: 'clean' | 'conflict' | 'void';
   readonly isUnrelated?: boolean;
   /** The kinds of objects that both sides edited. */
@@ -67,9 +68,7 @@ async function isUnusable({ steps, end }: Side): Promise<boolean> {
   // Staged edits are validated only by their commit.
   if ((await validateConfigured(end.cib)).length > 0) return true;
   // With `--force`, a command can leave a fencing level without its device, and the like.
-  if (steps.some(({ after }) => brokenReferences(after.cib).length > 0)) return true;
-  const start = steps[0]?.before;
-  return start !== undefined && (mimicsRename(start.facts, end.facts) || hidesRename(start, end));
+  return steps.some(({ after }) => brokenReferences(after.cib).length > 0);
 }
 
 async function must(place: Place, line: string): Promise<void> {
@@ -102,9 +101,9 @@ function checkRefusal({ output }: Outcome, isUnrelated: boolean, isUnchanged: bo
 }
 
 /** Both sides' edits, ready to be merged. */
-async function diverge(site: Site, { flow, base, mine, theirs }: Case) {
-  const cluster = site.file('cluster', base);
-  const copy = flow === 'staged' ? await site.staged('cluster') : site.shadow();
+async function diverge(site: Site, { flow, base, isFile, mine, theirs }: Case) {
+  const cluster = isFile ? site.file('cluster', base) : await site.daemon(base);
+  const copy = flow === 'staged' ? await site.staged(isFile ? 'cluster' : undefined) : site.shadow();
   if (flow === 'staged') await copy.read();
   else await must(cluster, 'crm cib new s');
   const sides = { mine: await play(copy, base, mine), theirs: await play(cluster, base, theirs) };
@@ -146,7 +145,8 @@ async function runMerge(site: Site, given: Case): Promise<Verdict> {
   for (const choice of ['mine', 'theirs']) {
     const attempt = choice === 'mine' ? { merge, merged } : await diverge(site, again);
     const { ok, output } = await attempt.merge(choice);
-    if (ok) found.push(...(await checkWritten(await withResult(await attempt.merged.read()), `with ${choice}: `)));
+    if (ok)
+      found.push(...(await checkResolved(await withResult(await attempt.merged.read()), output, `with ${choice}: `)));
     else found.push({ property: `with ${choice}: the conflict is resolved`, detail: output });
   }
   return { ...sides, ...about, outcome: 'conflict', violations: found };
@@ -156,12 +156,8 @@ const revisionOf = ({ cib }: State): string =>
   ['admin_epoch', 'epoch', 'num_updates'].map((name) => cib.get(name)).join('.');
 
 /** Commit the first side as one change, play the second after it, and revert the first. */
-async function runRevert(
-  site: Site,
-  { flow, base, ...scripts }: Case,
-  advance: (ms: number) => void,
-): Promise<Verdict> {
-  const [cluster, copy] = [site.daemon(), site.shadow()];
+async function runRevert(site: Site, { flow, base, ...scripts }: Case): Promise<Verdict> {
+  const [cluster, copy] = [await site.daemon(base), site.shadow()];
   await must(cluster, 'crm cib new s');
   const mine = await play(copy, base, scripts.mine);
   const nothing = {
@@ -174,14 +170,13 @@ async function runRevert(
   await must(cluster, `crm cib commit s merge force${flow === 'rollback' ? ` confirm ${TRIAL_MINUTES}` : ''}`);
   const changed = await cluster.read();
   const theirs = await play(cluster, changed, scripts.theirs);
-  // A setting that was deleted and defined again elsewhere is later work, which the facts cannot show.
-  if ((await isUnusable(theirs)) || (flow === 'rollback' && revertsItself(theirs.steps))) return { ...nothing, theirs };
+  if (await isUnusable(theirs)) return { ...nothing, theirs };
   const { about, replayer, withResult, downgrade } = await inputsOf(site, changed, base, theirs.end, [mine, theirs]);
   const verdict = { mine, theirs, ...about, outcome: 'clean' } as const;
   if (flow === 'rollback') {
     // The daemon may take several ticks, and answers a query only after the changes before it.
     for (const milliseconds of [TRIAL_MINUTES * 60_000, 1000]) {
-      advance(milliseconds);
+      cluster.advance(milliseconds);
       await cluster.run({ line: 'cibadmin --query --no-children' });
     }
     const result = await cluster.read();
@@ -202,11 +197,9 @@ async function runRevert(
 }
 
 export async function runCase(site: Site, given: Case): Promise<Verdict> {
-  if (given.flow !== 'undo' && given.flow !== 'rollback') return runMerge(site, given);
-  const daemon = await startDaemon(site.daemonDirectory, { 'cib.xml': given.base.xml });
   try {
-    return await runRevert(site, given, daemon.advance);
+    return await (given.flow === 'undo' || given.flow === 'rollback' ? runRevert : runMerge)(site, given);
   } finally {
-    await daemon.stop();
+    await site.close();
   }
 }

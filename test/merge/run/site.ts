@@ -10,7 +10,7 @@ import { pcs } from '../../harness/pcs.js';
 import { type Bench, bench } from '../../shell/harness.js';
 import { State } from '../oracle/state.js';
 import { type Command, UPGRADE } from './command.js';
-import { START_MS } from './daemon.js';
+import { type Daemon, START_MS, startDaemon } from './daemon.js';
 
 export interface Outcome {
   readonly ok: boolean;
@@ -30,7 +30,7 @@ const MEMORY = '/dev/shm';
 
 export class Site {
   readonly home = mkdtempSync(join(existsSync(MEMORY) ? MEMORY : tmpdir(), 'merge-'));
-  readonly daemonDirectory = join(this.home, 'daemon');
+  private readonly daemonDirectory = join(this.home, 'daemon');
   private readonly shadows = join(this.home, 'shadows');
   private readonly common: Environment = {
     METRONOME_DIR: this.daemonDirectory,
@@ -38,6 +38,8 @@ export class Site {
     HOME: this.home,
     OCF_ROOT: join(this.home, 'ocf'),
   };
+  private running: Daemon | undefined;
+  private session: Bench | undefined;
   /** What the user does in the editor. */
   private edit: (text: string) => string = (text) => text;
 
@@ -48,8 +50,18 @@ export class Site {
     return this.place({ CIB_file: path }, path);
   }
 
-  daemon(): Place {
-    return this.place({ CIB_file: '' });
+  /** A CIB daemon with this content, instead of any earlier one. */
+  async daemon(content: State): Promise<Place & Pick<Daemon, 'advance'>> {
+    await this.close();
+    this.running = await startDaemon(this.daemonDirectory, { 'cib.xml': content.xml });
+    return { ...this.place({ CIB_file: '' }), advance: this.running.advance };
+  }
+
+  /** End the staged session and the daemon. */
+  async close(): Promise<void> {
+    await this.session?.session.disconnect();
+    await this.running?.stop();
+    [this.session, this.running] = [undefined, undefined];
   }
 
   /** The shadow copy `s`, which `crm cib new s` has yet to create. */
@@ -59,9 +71,10 @@ export class Site {
     return this.place({ CIB_file: '', CIB_shadow: 's' }, join(this.shadows, 'shadow.s'));
   }
 
-  /** A session at the configure level on the CIB file `name`, whose edits are staged until it commits them. */
-  async staged(name: string): Promise<Place> {
-    const shell = this.shell({ CIB_file: join(this.home, `${name}.xml`) });
+  /** A session at the configure level on the CIB file `name` or else on the daemon. Its edits are staged. */
+  async staged(name: string | undefined): Promise<Place> {
+    const shell = this.shell({ CIB_file: name === undefined ? '' : join(this.home, `${name}.xml`) });
+    this.session = shell;
     await shell.run('configure');
     const say = async (line: string) => ({ ok: await shell.run(line), output: shell.output() });
     return {
@@ -69,7 +82,10 @@ export class Site {
         const line = this.prepare(command, state);
         return line?.startsWith('crm configure ') ? say(line.replace('crm configure ', '')) : { ok: false, output: '' };
       },
-      read: async () => new State((await say('show xml')).output),
+      async read() {
+        await shell.run('show xml');
+        return new State(shell.stdout());
+      },
     };
   }
 

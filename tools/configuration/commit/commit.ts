@@ -27,6 +27,6 @@ export function commitReviewed(client: CibClient, edits: Edits, request: CommitR
     if (warnings.length === 0 && isSameConfiguration(current.cib, merged.cib)) return undefined;
     const revision = merged.cib === edits.cib ? (edits.revision ?? edits.cib) : merged.cib;
     await review.run({ base: current.cib, cib: merged.cib, revision }, warnings);
-    return writeOver(client, current, merged.cib, request);
+    return writeOver(client, current, merged, request);
   });
 }

@@ -1,11 +1,10 @@
 import type { Conflict, Party } from '../../../cib/merge/conflict.js';
-import type { Purpose } from '../../../cib/merge/decisions.js';
 import type { Discarded } from '../../../cib/merge/discarded.js';
 import type { Merged } from '../../../cib/merge/merge.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../../daemon/clients/cib/client.js';
 import { enclosingObject, objectName } from '../objects.js';
-import { mergeConfigurations, type Resolution } from '../workspace/merge.js';
+import { type Edits, mergeConfigurations, type Resolution, type Theirs, theirsFor } from '../workspace/merge.js';
 import {
   type AttributedConflict,
   attributeConflicts,
@@ -16,18 +15,11 @@ import {
   withAuthor,
 } from '../workspace/merge-conflict.js';
 
-/** A change of the configuration: the differences of `cib` from `base`. */
-export interface Edits {
-  readonly base: Element;
-  readonly cib: Element;
-  /** Identifies the state of `cib` for caches, if that element is changed in place. */
-  readonly revision?: object;
-  readonly purpose?: Purpose;
-}
+export type { Edits };
 
 export interface Question extends AttributedConflict {
-  /** The other side's changes that are lost if a side is kept, a line each. */
-  readonly discards: Readonly<Record<Party, readonly string[]>>;
+  /** The other side's changes that are lost if a side is kept. */
+  readonly discards: Readonly<Record<Party, readonly Discarded[]>>;
 }
 
 /** Somebody who resolves conflicts one by one. */
@@ -50,6 +42,8 @@ export interface ConflictPolicy {
   readonly problem?: string | undefined;
   /** Its last line: how to resolve the conflicts. */
   readonly advice?: string | undefined;
+  /** Takes the edits once the user has resolved conflicts in an editor, so that a failed commit does not lose that. */
+  readonly keep?: ((resolved: Edits) => void) | undefined;
 }
 
 /** Merges edits with the current configuration, as often as that changes, and asks about each conflict once. */
@@ -61,30 +55,31 @@ export class Reconciler {
 
   constructor(
     private readonly client: CibClient,
-    private readonly edits: Edits,
+    private edits: Edits,
     private readonly policy: ConflictPolicy,
   ) {}
 
   /** The lines that describe the unresolved conflicts. */
   async conflicts(current: Element): Promise<string[]> {
-    const result = await this.tryMerge(current);
+    const result = await this.tryMerge(await theirsFor(this.client, this.edits, current));
     return result instanceof MergeConflict ? this.describe(result) : [];
   }
 
   /** @throws Conflicting, with a description of each unresolved conflict */
   async merge(current: Element): Promise<Merged> {
     const { chooser, problem, advice } = this.policy;
+    const theirs = await theirsFor(this.client, this.edits, current);
     for (;;) {
-      const result = await this.tryMerge(current);
-      if (!(result instanceof MergeConflict)) return chooser ? this.withEdits(result, chooser) : result;
+      const result = await this.tryMerge(theirs);
+      if (!(result instanceof MergeConflict)) return chooser ? this.withEdits(result, current, chooser) : result;
       if (!chooser)
         throw new Conflicting(problem ?? result.message, (await this.describe(result)).concat(advice ?? []));
       // One at a time, because a choice can settle or reveal other conflicts.
       const conflict = result.conflicts[0] as Conflict;
-      const answer = await chooser.choose(await this.questionOn(conflict, current));
+      const answer = await chooser.choose(await this.questionOn(conflict, theirs));
       if (!answer) throw this.aborted();
       if (answer === 'edit') this.edited.add(ownerName(conflict));
-      else this.choices.set(conflictText(conflict), answer);
+      else this.choices.set(keyOf(conflict), answer);
     }
   }
 
@@ -95,35 +90,38 @@ export class Reconciler {
   /** An object that the user will edit starts from my version, if I have one. */
   private choiceOn(conflict: Conflict): Party | undefined {
     if (this.edited.has(ownerName(conflict))) return conflict.owners.mine ? 'mine' : 'theirs';
-    return this.choices.get(conflictText(conflict));
+    return this.choices.get(keyOf(conflict));
   }
 
-  private async questionOn(conflict: Conflict, current: Element): Promise<Question> {
-    const lostWith = async (winner: Party): Promise<Record<Party, string[]>> => {
-      const isAsked = (each: Conflict): boolean => conflictText(each) === conflictText(conflict);
+  private async questionOn(conflict: Conflict, current: Theirs): Promise<Question> {
+    const lostWith = async (winner: Party): Promise<Merged['discarded']> => {
+      const isAsked = (each: Conflict): boolean => keyOf(each) === keyOf(conflict);
       const merged = await this.mergeWith(current, (each) =>
         isAsked(each) ? winner : (this.choiceOn(each) ?? 'mine'),
       );
-      const { mine, theirs } = merged.discarded;
-      return { mine: mine.map(({ text }) => text), theirs: theirs.map(({ text }) => text) };
+      return merged.discarded;
     };
     const [mine, theirs] = [await lostWith('mine'), await lostWith('theirs')];
-    const discards = {
-      mine: mine.theirs.filter((line) => !theirs.theirs.includes(line)),
-      theirs: theirs.mine.filter((line) => !mine.mine.includes(line)),
-    };
+    const onlyIn = (some: readonly Discarded[], others: readonly Discarded[]): Discarded[] =>
+      some.filter(({ text }) => others.every((other) => other.text !== text));
+    const discards = { mine: onlyIn(mine.theirs, theirs.theirs), theirs: onlyIn(theirs.mine, mine.mine) };
     const [attributed] = await attributeConflicts(this.client, this.edits.base, [conflict]);
     return { ...(attributed as AttributedConflict), discards };
   }
 
-  private async withEdits(merged: Merged, chooser: Chooser): Promise<Merged> {
+  private async withEdits(merged: Merged, current: Element, chooser: Chooser): Promise<Merged> {
     const conflicts = merged.conflicts.filter((conflict) => this.edited.has(ownerName(conflict)));
     if (conflicts.length === 0) return merged;
     const cib = await chooser.edit(merged.cib, conflicts);
     if (!cib) throw this.aborted();
     const isElsewhere = ({ object }: Discarded): boolean => object === undefined || !this.edited.has(object);
     const { mine, theirs } = merged.discarded;
-    return { ...merged, cib, discarded: { mine: mine.filter(isElsewhere), theirs: theirs.filter(isElsewhere) } };
+    const discarded = { mine: mine.filter(isElsewhere), theirs: theirs.filter(isElsewhere) };
+    // If the configuration changes again, the merge continues from what the user wrote.
+    this.edits = { base: current, cib, renames: merged.renames };
+    this.edited.clear();
+    this.policy.keep?.(this.edits);
+    return { ...merged, cib, discarded };
   }
 
   private async describe({ conflicts }: MergeConflict): Promise<string[]> {
@@ -133,12 +131,11 @@ export class Reconciler {
     return describe ? (await Promise.all(attributed.map(describe))).flat() : attributed.map(oneLine);
   }
 
-  private mergeWith(current: Element, resolution: Resolution): Promise<Merged> {
-    const { base, cib, purpose } = this.edits;
-    return mergeConfigurations(base, cib, current, resolution, purpose);
+  private mergeWith(current: Theirs, resolution: Resolution): Promise<Merged> {
+    return mergeConfigurations(this.edits, current, resolution);
   }
 
-  private async tryMerge(current: Element): Promise<Merged | MergeConflict> {
+  private async tryMerge(current: Theirs): Promise<Merged | MergeConflict> {
     try {
       return await this.mergeWith(current, this.policy.prefer ?? ((conflict) => this.choiceOn(conflict)));
     } catch (error) {
@@ -147,6 +144,8 @@ export class Reconciler {
     }
   }
 }
+
+const keyOf = (conflict: Conflict): string => `${conflict.path} ${conflictText(conflict)}`;
 
 function ownerName({ element, path }: Conflict): string {
   const object = enclosingObject(element);

@@ -1,3 +1,4 @@
+import { invertRenames, parseRenames } from '../../../cib/merge/recorded.js';
 import { readPatchset } from '../../../cib/patch/patchset.js';
 import { CibError } from '../../../cib/result/error.js';
 import { parseXml } from '../../../cib/xml/parse.js';
@@ -13,8 +14,9 @@ import { type Journal, notInHistory, readJournal, revisionOf, versionsAround } f
  * @throws CibError `ENXIO` if there is no such revision
  */
 export function undoEdits(journal: Journal, revision: string): Edits {
-  const { before, after } = versionsAround(journal, undoable(journal, revision));
-  return { base: after, cib: before, purpose: 'undo' };
+  const entry = undoable(journal, revision);
+  const { before, after } = versionsAround(journal, entry);
+  return { base: after, cib: before, renames: invertRenames(parseRenames(entry.renames)), purpose: 'undo' };
 }
 
 function undoable({ entries }: Journal, revision: string): JournalEntry {

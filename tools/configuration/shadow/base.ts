@@ -1,4 +1,5 @@
 import { configurationOf } from '../../../cib/merge/configuration.js';
+import { formatRenames, parseRenames, type Renames } from '../../../cib/merge/recorded.js';
 import { CibError, inFile } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
@@ -15,8 +16,28 @@ export interface Base {
   readonly source: 'cluster' | 'file';
   /** The copy has had edits that were committed or rebased, so it is not a snapshot even if it equals its base. */
   readonly wasEdited: boolean;
+  /** What crm and pcs have recorded about the copy's edits. */
+  readonly renames?: Renames | undefined;
   /** The last commit needed confirmation. If it was rolled back, the base is `previous` again. */
-  readonly trial?: { readonly revision: string; readonly previous: Element } | undefined;
+  readonly trial?: Trial | undefined;
+}
+
+export interface Trial {
+  readonly revision: string;
+  readonly previous: Element;
+  /** The record of the edits that it committed. */
+  readonly renames?: Renames | undefined;
+}
+
+function withRenames(element: Element, renames: Renames | undefined): Element {
+  const text = formatRenames(renames);
+  return text === undefined ? element : element.set('renames', text);
+}
+
+/** Whether two base files differ in nothing but the record of the copy's edits. */
+export function isSameBase(one: string | undefined, other: string | undefined): boolean {
+  const withoutRecord = (text: string | undefined) => text?.replace(/^(<shadow-base [^<]*?) renames="[^"]*"/, '$1');
+  return withoutRecord(one) === withoutRecord(other);
 }
 
 /** The text of a base file. A copy without a base has one too, so that it can replace an older one atomically. */
@@ -24,10 +45,11 @@ export function formatBase(base: Base | undefined): string {
   const root = new Element('shadow-base', { format: String(FORMAT) });
   if (base) {
     root.set('created', base.created).set('source', base.source).set('edited', String(base.wasEdited));
-    root.append(configurationOf(base.cib));
+    withRenames(root, base.renames).append(configurationOf(base.cib));
   }
   if (base?.trial) {
-    root.append(new Element('trial', { revision: base.trial.revision }, [configurationOf(base.trial.previous)]));
+    const { revision, previous, renames } = base.trial;
+    root.append(withRenames(new Element('trial', { revision }, [configurationOf(previous)]), renames));
   }
   return `${serialize(root)}\n`;
 }
@@ -57,6 +79,11 @@ export function parseBase(text: string, file: string): Base | undefined {
     created: root.get('created') ?? '',
     source: root.get('source') === 'file' ? 'file' : 'cluster',
     wasEdited: root.get('edited') === 'true',
-    trial: previous && { revision: trial?.get('revision') ?? '', previous },
+    renames: parseRenames(root.get('renames')),
+    trial: previous && {
+      revision: trial?.get('revision') ?? '',
+      previous,
+      renames: parseRenames(trial?.get('renames')),
+    },
   };
 }

@@ -1,4 +1,5 @@
 import { isSameConfiguration } from '../../../cib/merge/configuration.js';
+import { chainRenames } from '../../../cib/merge/recorded.js';
 import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
@@ -7,7 +8,7 @@ import { changedObjects } from '../changes.js';
 import { type ConflictPolicy, type Edits, Reconciler } from '../commit/conflicts.js';
 import { changesSince, revisionIn, revisionOf } from '../journal/past.js';
 import { Workspace } from '../workspace/workspace.js';
-import type { Base } from './base.js';
+import type { Base, Trial } from './base.js';
 import type { Shadow, ShadowStore } from './store.js';
 
 const sourceOf = ({ backend }: CibClient): Base['source'] => (backend === 'live' ? 'cluster' : 'file');
@@ -48,8 +49,9 @@ export class Branch {
     // For a cluster, a copy of a file is an import: its edits are not all that the user means to commit.
     if (!base || (base.source === 'file' && client.backend === 'live')) return undefined;
     const { trial } = base;
-    const isReverted = trial && (await wasRolledBack(client, base.cib, trial));
-    return new Branch(shadow, isReverted ? { ...base, cib: trial.previous, trial: undefined } : base, client);
+    if (!trial || !(await wasRolledBack(client, base.cib, trial))) return new Branch(shadow, base, client);
+    const renames = chainRenames([trial.renames ?? [], base.renames ?? []]);
+    return new Branch(shadow, { ...base, cib: trial.previous, renames, trial: undefined }, client);
   }
 
   /** @throws CibError if the copy has no usable base */
@@ -67,7 +69,7 @@ export class Branch {
   }
 
   get edits(): Edits {
-    return { base: this.base.cib, cib: this.mine };
+    return { base: this.base.cib, cib: this.mine, renames: this.base.renames, shadow: this.shadow.store.name };
   }
 
   /** A policy whose error names this copy. */
@@ -88,9 +90,10 @@ export class Branch {
   async markCommitted(trialRevision?: string): Promise<string[]> {
     if (!this.hasEdits) return [];
     const { shadow, base, mine } = this;
-    const trial = trialRevision === undefined ? undefined : { revision: trialRevision, previous: base.cib };
+    const trial =
+      trialRevision === undefined ? undefined : { revision: trialRevision, previous: base.cib, renames: base.renames };
     try {
-      await shadow.store.writeBase({ ...base, cib: mine, wasEdited: true, trial }, shadow);
+      await shadow.store.writeBase({ ...base, cib: mine, wasEdited: true, renames: [], trial }, shadow);
       return [];
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
@@ -99,11 +102,7 @@ export class Branch {
   }
 }
 
-async function wasRolledBack(
-  client: CibClient,
-  committed: Element,
-  { revision, previous }: NonNullable<Base['trial']>,
-): Promise<boolean> {
+async function wasRolledBack(client: CibClient, committed: Element, { revision, previous }: Trial): Promise<boolean> {
   const journal = await changesSince(client, revisionIn(previous));
   if (journal.some(({ to }) => revisionOf(to) === revision)) {
     return journal.some((entry) => entry.client === 'rollback' && entry.command?.split(' ').includes(revision));

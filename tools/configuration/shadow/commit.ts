@@ -1,9 +1,10 @@
+import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
 import type { CibClient } from '../../../daemon/clients/cib/client.js';
 import { changedObjects } from '../changes.js';
 import { type CommitRequest, commitReviewed } from '../commit/commit.js';
-import { type ConflictPolicy, discardWarnings } from '../commit/conflicts.js';
+import { type ConflictPolicy, discardWarnings, type Edits } from '../commit/conflicts.js';
 import { revisionOf } from '../journal/past.js';
 import { objectKey, objectName } from '../objects.js';
 import type { WriteOptions } from '../workspace/commit.js';
@@ -22,9 +23,27 @@ export interface Committed {
 export async function commitByMerge(branch: Branch, request: CommitRequest): Promise<Committed> {
   if (!branch.hasEdits) return { revision: undefined, warnings: [] };
   const note = { ...request.note, shadow: branch.shadow.store.name };
-  const version = await commitReviewed(branch.client, branch.edits, branch.naming({ ...request, note }));
+  let resolved: Edits | undefined;
+  const keep = (edits: Edits): void => {
+    resolved = edits;
+  };
+  const policy = branch.naming({ ...request, note, keep });
+  const version = await commitReviewed(branch.client, branch.edits, policy).catch(async (error: unknown) => {
+    if (resolved) await keepResolution(branch, resolved);
+    throw error;
+  });
   const revision = version && revisionOf(version);
   return { revision, warnings: await branch.markCommitted(request.confirmWithin ? revision : undefined) };
+}
+
+/** Rebase the copy as the user has resolved its conflicts, after a commit that failed or was declined. */
+async function keepResolution(branch: Branch, resolved: Edits): Promise<void> {
+  try {
+    await writeRebased(branch, resolved, branch.shadow.cib.elements('status'));
+  } catch (error) {
+    // The failure of the commit is the one to report.
+    if (!(error instanceof CibError)) throw error;
+  }
 }
 
 export interface ReplaceRequest extends Pick<WriteOptions, 'confirmWithin' | 'note'> {
@@ -66,17 +85,20 @@ export function overwrittenBy(copy: Element, base: Element | undefined, current:
 
 /** Bring the cluster's changes and status into a copy, keeping its edits. The revision is that of the new base. */
 export async function rebaseShadow(branch: Branch, policy: ConflictPolicy): Promise<Committed> {
-  const { shadow, base, client } = branch;
-  const { output, version } = await client.call({ operation: 'query' });
+  const { output, version } = await branch.client.call({ operation: 'query' });
   const current = output as Element;
   const result = await branch.reconciler(policy).merge(current);
-  const merged = result.cib;
-  await validateMerge(current, merged);
-  const copy = current.cloneShallow();
-  const schema = merged.get('validate-with');
-  if (schema !== undefined) copy.set('validate-with', schema);
-  copy.children.push(...merged.elements('configuration'), ...current.elements('status'));
-  const rebased = { ...base, cib: current, wasEdited: !branch.isSnapshot, trial: undefined };
-  await shadow.store.write(serializePretty(copy), rebased, shadow);
+  await validateMerge(current, result.cib);
+  await writeRebased(branch, { base: current, cib: result.cib, renames: result.renames }, current.elements('status'));
   return { revision: revisionOf(version), warnings: discardWarnings(result) };
+}
+
+function writeRebased(branch: Branch, { base: current, cib, renames }: Edits, status: Element[]): Promise<void> {
+  const { shadow, base } = branch;
+  const copy = current.cloneShallow();
+  const schema = cib.get('validate-with');
+  if (schema !== undefined) copy.set('validate-with', schema);
+  copy.children.push(...cib.elements('configuration'), ...status);
+  const rebased = { ...base, cib: current, renames, wasEdited: !branch.isSnapshot, trial: undefined };
+  return shadow.store.write(serializePretty(copy), rebased, shadow);
 }

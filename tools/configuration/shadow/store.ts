@@ -5,8 +5,10 @@
  * copy is the commit point: a staged base counts if and only if no staged copy is left. That holds even if another
  * tool edits the copy after a crash.
  */
+
 import { chmodSync, chownSync, existsSync, readFileSync, renameSync, rmSync, statSync } from 'node:fs';
-import { dirname } from 'node:path';
+import { basename, dirname } from 'node:path';
+import { chainRenames, type Renames } from '../../../cib/merge/recorded.js';
 import { CibError, fromFileError, inFile } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { parseDocument } from '../../../cib/xml/parse.js';
@@ -15,7 +17,7 @@ import { besideShadow, editMarker, shadowFile } from '../../../daemon/clients/ci
 import { withLock } from '../../../daemon/host/fs/lock.js';
 import { readText } from '../../../daemon/host/fs/text.js';
 import { syncDirectory, writeDurably } from '../../../daemon/host/fs/write.js';
-import { type Base, checkFormat, formatBase, parseBase } from './base.js';
+import { type Base, checkFormat, formatBase, isSameBase, parseBase } from './base.js';
 
 /** A copy and its base, as they were at one moment. */
 export interface Shadow {
@@ -49,6 +51,12 @@ export class ShadowStore {
     this.baseFile = beside('.base');
     this.stagedCopy = beside('.next-copy');
     this.stagedBase = beside('.next-base');
+  }
+
+  /** The copy that a file is, if it has the name of one. */
+  static at(file: string): ShadowStore | undefined {
+    const name = /^shadow\.(.+)$/.exec(basename(file))?.[1];
+    return name === undefined ? undefined : new ShadowStore(name, { CIB_shadow_dir: dirname(file) });
   }
 
   /** @throws CibError if the copy is unreadable, or its base has a newer format */
@@ -89,10 +97,27 @@ export class ShadowStore {
   /** Replace the base alone, unless the copy was reset, rebased or deleted since `expected` was read. */
   writeBase(base: Base, expected: Shadow): Promise<void> {
     return this.locked(async (baseText) => {
-      if (baseText !== expected.texts.base) return;
+      if (!isSameBase(baseText, expected.texts.base)) return;
       this.recover();
       this.writeLikeCopy(this.baseFile, formatBase(base));
     });
+  }
+
+  /** Add to the record of the copy's edits. If that fails, the edit stands, and a merge infers what it was. */
+  async record(renames: Renames): Promise<void> {
+    try {
+      await this.locked(async (baseText) => {
+        const base = baseText === undefined ? undefined : parseBase(baseText, this.baseFile);
+        if (!base) return;
+        this.recover();
+        this.writeLikeCopy(
+          this.baseFile,
+          formatBase({ ...base, renames: chainRenames([base.renames ?? [], renames]) }),
+        );
+      });
+    } catch (error) {
+      if (!(error instanceof CibError)) throw error;
+    }
   }
 
   delete(): Promise<void> {

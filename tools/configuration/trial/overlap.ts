@@ -1,5 +1,7 @@
 /** Whether a change overlaps a pending `commit confirm`, and what the rollback would do to it. */
+
 import { deadlineText, type Trial } from '../../../cib/document/trial.js';
+import type { RecordedAround } from '../../../cib/merge/recorded.js';
 import { revertChange } from '../../../cib/merge/revert.js';
 import { applyPatch } from '../../../cib/patch/apply.js';
 import { readPatchset } from '../../../cib/patch/patchset.js';
@@ -15,10 +17,15 @@ export interface Change {
   readonly after: Element;
 }
 
+/** A change during a trial, with what the rollback would know of renames before and after it. */
+export interface LaterChange extends Change {
+  readonly recorded?: Readonly<Record<keyof Change, RecordedAround | undefined>>;
+}
+
 const MAX_NAMES = 10;
 
 /** @returns undefined if the change neither touches nor refers to an object that the trial touched */
-export function overlapWarning(trial: Trial & TrialContent, change: Change, now: number): string | undefined {
+export function overlapWarning(trial: Trial & TrialContent, change: LaterChange, now: number): string | undefined {
   const made = 'after' in trial ? versionsOf(trial.after, trial.inverse) : undefined;
   const ofTrial = made
     ? touchedBy(made)
@@ -58,12 +65,12 @@ function ownersOf(cib: Element, ids: ReadonlySet<string>): ConfiguredObject[] {
   return elements.flatMap((element) => enclosingObject(element) ?? []);
 }
 
-function outcomeOf(trial: Change, change: Change, touched: readonly ConfiguredObject[]): string {
-  const reverted = revertChange(trial.before, trial.after, change.after);
+function outcomeOf(trial: Change, change: LaterChange, touched: readonly ConfiguredObject[]): string {
+  const reverted = revertChange(trial.before, trial.after, change.after, change.recorded?.after);
   const keysIn = (cib: Element): Set<string> => new Set(objectsOf(cib).map(objectKey));
   const [existing, remaining] = [keysIn(change.after), keysIn(reverted.cib)];
   const lost = touched.filter((object) => existing.has(objectKey(object)) && !remaining.has(objectKey(object)));
-  const without = revertChange(trial.before, trial.after, change.before);
+  const without = revertChange(trial.before, trial.after, change.before, change.recorded?.before);
   const added = (list: 'removed' | 'kept'): string[] => {
     const known = new Set(without[list]);
     return reverted[list].filter((line) => !known.has(line));

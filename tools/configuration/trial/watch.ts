@@ -1,9 +1,11 @@
+import { recordedAround } from '../../../cib/merge/recorded.js';
 import type { Request } from '../../../cib/operations/request.js';
 import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { CibClient, Reply } from '../../../daemon/clients/cib/client.js';
 import { withCall } from '../../../daemon/clients/cib/forced.js';
 import { pendingTrialContent } from '../../../daemon/clients/cib/trial.js';
+import { changesSince } from '../journal/past.js';
 
 const WRITING: ReadonlySet<Request['operation']> = new Set([
   ...(['create', 'modify', 'replace', 'delete', 'erase', 'upgrade', 'patch', 'transaction'] as const),
@@ -29,7 +31,15 @@ export function watchingTrials<Client extends CibClient>(
     const after = before && (await configurationOf(client));
     if (!trial || !before || !after) return reply;
     const { overlapWarning } = await import('./overlap.js');
-    const warning = overlapWarning(trial, { before, after }, now().getTime());
+    const [adminEpoch = 0, epoch = 0] = trial.revision.split('.').map(Number);
+    const journal = await changesSince(client, `${adminEpoch}.${epoch - 1}.0`).catch(() => []);
+    const recordedUntil = (cib: Element) =>
+      recordedAround(
+        journal.filter(({ to }) => to.epoch <= Number(cib.get('epoch'))),
+        { adminEpoch, epoch },
+      );
+    const recorded = { before: recordedUntil(before), after: recordedUntil(after) };
+    const warning = overlapWarning(trial, { before, after, recorded }, now().getTime());
     if (warning !== undefined) warn(warning);
     return reply;
   });

@@ -1,4 +1,6 @@
 import { configurationOf } from '../../../cib/merge/configuration.js';
+import type { Merged } from '../../../cib/merge/merge.js';
+import { formatRenames } from '../../../cib/merge/recorded.js';
 import type { CallOptions, Note, Request, Version } from '../../../cib/operations/request.js';
 import { diff } from '../../../cib/patch/diff.js';
 import { canBeGuarded, guardedPatch } from '../../../cib/patch/guarded.js';
@@ -7,7 +9,7 @@ import { BOOKKEEPING, isBookkeeping, rebase } from '../../../cib/patch/rebase.js
 import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../../daemon/clients/cib/client.js';
-import { mergeConfigurations } from './merge.js';
+import { type Edits, mergeConfigurations, theirsFor } from './merge.js';
 import { Conflicting } from './merge-conflict.js';
 import { Workspace } from './workspace.js';
 
@@ -60,11 +62,18 @@ export async function readCurrent(client: CibClient): Promise<Current> {
 export async function writeOver(
   client: CibClient,
   { cib, version }: Current,
-  wanted: Element,
+  wanted: Pick<Merged, 'cib' | 'renames'>,
   { confirmWithin, call, note }: WriteOptions,
 ): Promise<Version | undefined> {
-  const { changes } = diff(configurationOf(cib), withBookkeepingOf(cib, wanted), { exact: true });
-  return changes.length === 0 ? undefined : patchAt(client, version, changes, { confirmWithin, note, options: call });
+  const { changes } = diff(configurationOf(cib), withBookkeepingOf(cib, wanted.cib), { exact: true });
+  if (changes.length === 0) return undefined;
+  const renames = formatRenames(wanted.renames);
+  const terms = { confirmWithin, note: renames === undefined ? note : { ...note, renames }, options: call };
+  const written = await patchAt(client, version, changes, terms);
+  if (renames !== undefined && client.backend !== 'live' && !call?.dryRun) {
+    await (await import('../shadow/store.js')).ShadowStore.at(client.location)?.record(wanted.renames);
+  }
+  return written;
 }
 
 /**
@@ -73,14 +82,11 @@ export async function writeOver(
  * @returns the new version, or undefined if there was nothing to write
  * @throws MergeConflict if others changed the same
  */
-export function commit(
-  client: CibClient,
-  { base, cib }: Pick<Workspace, 'base' | 'cib'>,
-  options: WriteOptions = {},
-): Promise<Version | undefined> {
+export function commit(client: CibClient, edits: Edits, options: WriteOptions = {}): Promise<Version | undefined> {
   return retrying(async () => {
     const current = await readCurrent(client);
-    return writeOver(client, current, (await mergeConfigurations(base, cib, current.cib)).cib, options);
+    const merged = await mergeConfigurations(edits, await theirsFor(client, edits, current.cib));
+    return writeOver(client, current, merged, options);
   });
 }
 
@@ -115,13 +121,16 @@ async function patchAt(
  * Edits, as they are when made to another CIB: a copy, a file, the cluster once more.
  * @throws MergeConflict if that has something else in the places that were edited
  */
-export async function takenOver({ base, cib, changed }: Workspace, other: Element): Promise<Workspace> {
-  const { cib: result } = await mergeConfigurations(base, cib, other);
-  const edited = result.cloneShallow();
-  const configuration = result.child('configuration');
-  if (configuration) edited.append(configuration.clone());
-  edited.append(new Element('status'));
-  return Workspace.resumed(other, edited, [...changed]);
+export async function takenOver(edits: Workspace, other: Element): Promise<Workspace> {
+  const { cib, renames } = await mergeConfigurations(edits, { cib: other });
+  return Workspace.resumed(other, editable(other, cib), [...edits.changed], renames);
+}
+
+/** A copy of a merged CIB that a workspace on the current one can own. */
+export function editable(current: Element, merged: Element): Element {
+  const cib = withBookkeepingOf(current, merged).clone();
+  cib.append(new Element('status'));
+  return cib;
 }
 
 /** A merged CIB with the version and last writer of the current one: ACL users may not write those. */

@@ -97,6 +97,8 @@ export class ConfigurationEditor extends Configuration {
   readonly changed = new Set<string>();
   /** Ids of objects that were removed, some of them made anew afterwards. */
   readonly removed = new Set<string>();
+  /** The objects that were renamed, in that order. */
+  readonly renamed: (readonly [from: string, to: string])[] = [];
   /** What reverts the steps so far, oldest first. */
   readonly log: Step[] = [];
 

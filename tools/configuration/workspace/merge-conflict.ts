@@ -36,6 +36,7 @@ export interface Author {
   /** ISO 8601, UTC. */
   readonly time: string;
   readonly revision: string;
+  readonly comment?: string;
 }
 
 export interface AttributedConflict {
@@ -53,12 +54,15 @@ export async function attributeConflicts(
   return conflicts.map((conflict) => {
     const ids = idsInvolved(conflict);
     const entry = journal.findLast((change) => ids.some((id) => changedIds(change).has(id)));
-    return { conflict, author: entry && authorOf(entry) };
+    return { conflict, author: entry && { ...authorOf(entry), ...(entry.comment && { comment: entry.comment }) } };
   });
 }
 
-export const withAuthor = (text: string, author: Author | undefined): string =>
-  author ? `${text} (${authorText(author)})` : text;
+export function withAuthor(text: string, author: Author | undefined): string {
+  if (!author) return text;
+  const comment = author.comment === undefined ? '' : `: "${author.comment}"`;
+  return `${text} (${authorText(author)}, revision ${author.revision}${comment})`;
+}
 
 /** The ids under which the journal may have recorded their side of a conflict. */
 function idsInvolved({ id, attribute, base, theirs, referrer }: Conflict): string[] {
@@ -83,10 +87,10 @@ export const authorText = ({ user, command, time }: Author): string =>
   `${user} by '${command}' on ${time.slice(0, 19).replace('T', ' ')}`;
 
 export function conflictText(conflict: Conflict, secret?: RegExp): string {
-  const { element, attribute, base, mine, theirs } = conflict;
+  const { element, base, mine, theirs } = conflict;
   const show = (side: Side): string => {
     if (side === undefined) return base === undefined ? 'not set' : 'deleted';
-    if (typeof side === 'string') return attribute === 'value' && isSecret(element, secret) ? HIDDEN : side;
+    if (typeof side === 'string') return valueText(conflict, side, secret) as string;
     if (!('kind' in side)) return side.join(' ');
     if (side.name === 'nvpair') return settingText(side, secret);
     const container = side.parent && CONTAINERS.has(side.parent.name) ? ` in ${side.parent.id}` : '';
@@ -106,10 +110,15 @@ export function conflictHeadline(conflict: Conflict, secret?: RegExp): string {
   return `${subjectOf(conflict)}: ${what}${reasonOf(conflict)}`;
 }
 
-function subjectOf({ element, id, path, attribute }: Conflict): string {
-  const object = enclosingObject(element);
-  const part = [object?.element === element ? undefined : (id ?? path), attribute].filter(Boolean).join(' ');
-  return [object && objectName(object), part].filter(Boolean).join(': ');
+function subjectOf({ element, subject, path, attribute }: Conflict): string {
+  const part = element.name === 'nvpair' ? undefined : attribute;
+  return [subject || (part === undefined ? path : ''), part].filter(Boolean).join(': ');
+}
+
+/** A side's single value, if the conflict is about one. */
+export function valueText(conflict: Conflict, side: Side, secret?: RegExp): string | undefined {
+  if (typeof side !== 'string') return undefined;
+  return conflict.attribute === 'value' && isSecret(conflict.element, secret) ? HIDDEN : side;
 }
 
 function reasonOf({ kind, referrer }: Conflict): string {

@@ -119,7 +119,7 @@ export function rename(editor: ConfigurationEditor, from: string, to: string, re
   for (const { constraint } of constraints) {
     renameIn(editor, constraint, to);
     remark(`modified ${describe(constraint)} from ${from} to ${to}`);
-    changed.push(constraint.id);
+    changed.push(renameRelocation(editor, constraint, from, to));
   }
   for (const referrer of referableIds(object.element).includes(from) ? editor.referrersOf(from) : []) {
     const wanted = referrer.cloneShallow();
@@ -129,5 +129,35 @@ export function rename(editor: ConfigurationEditor, from: string, to: string, re
   }
   editor.set(object.element, 'id', to);
   editor.gone(from);
+  editor.renamed.push([from, to]);
   return changed;
 }
+
+/**
+ * The ids of a move or ban contain the resource's, and later moves, `clear` and the expiry find them by that.
+ * @returns the constraint's id afterwards
+ */
+function renameRelocation(
+  editor: ConfigurationEditor,
+  { element, id }: ConfiguredObject,
+  from: string,
+  to: string,
+): string {
+  const renamed = (own = ''): string | undefined => {
+    const ban = `cli-ban-${from}-on-`;
+    if (own.startsWith(ban)) return `cli-ban-${to}-on-${own.slice(ban.length)}`;
+    const prefix = MOVE_PREFIXES.find((each) => own === each + from);
+    return prefix && prefix + to;
+  };
+  const newId = renamed(id);
+  if (newId === undefined || editor.ids.has(newId)) return id;
+  for (const part of [...element.walk()]) {
+    const wanted = renamed(part.id);
+    if (wanted !== undefined && !editor.ids.has(wanted)) editor.set(part, 'id', wanted);
+  }
+  editor.gone(id);
+  editor.renamed.push([id, newId]);
+  return newId;
+}
+
+const MOVE_PREFIXES = ['cli-prefer-', 'cli-prefer-rule-', 'cli-prefer-expr-', 'cli-prefer-lifetime-end-'];

@@ -1,27 +1,41 @@
+import { chainRenames, type Renames } from '../../../cib/merge/recorded.js';
 import { CibError } from '../../../cib/result/error.js';
 import { Element, equal } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../../daemon/clients/cib/client.js';
 import { type CompareObjects, objectsOf } from '../objects.js';
 import { Configuration, ConfigurationEditor } from './configuration.js';
 import { Lookup } from './lookup.js';
+import { renamesOfEdit, renamesOfRewrite } from './renames.js';
 import { revert, type Step } from './steps.js';
 
 const MAX_UNDO_STEPS = 100;
 
-/** What reverts one edit: the tree that it replaced, or the steps that revert it in place. */
-type Reversal = Element | Step[];
+/** The edits as they were on another base. */
+interface Rebase {
+  readonly base: Element;
+  readonly cib: Element;
+}
+
+/** What reverts one edit: the tree that it replaced, or the steps that revert it in place. Or what reverts a rebase. */
+type Reversal = Element | Step[] | Rebase;
+
+const isRebase = (reversal: Reversal | undefined): reversal is Rebase => reversal !== undefined && 'base' in reversal;
 
 /** The objects that an edit reported, linked to those of the edits before it. */
 interface Report {
   readonly changed: Iterable<string>;
   readonly removed: Iterable<string>;
+  /** One for each change that it made in turn. */
+  readonly renames: readonly Renames[];
+  /** It is of a rebase, and its renames replace the earlier ones. */
+  readonly isRebase?: true;
   readonly earlier: Report | undefined;
 }
 
 /** The way from the present state to the one before a command, or after it once it is undone. */
 interface Checkpoint {
   readonly label: string;
-  readonly reversals: readonly Reversal[];
+  readonly reversals: Reversal[];
   readonly report: Report | undefined;
 }
 
@@ -47,9 +61,13 @@ export class Workspace extends Configuration {
   private expiredSteps = 0;
   private readonly undone: Checkpoint[] = [];
 
-  /** @param base the CIB as it was read, without status; never changed */
-  constructor(readonly base: Element) {
-    super(base);
+  constructor(private current: Element) {
+    super(current);
+  }
+
+  /** The CIB as it was read, without status. The tree is never changed, but a rebase replaces it. */
+  get base(): Element {
+    return this.current;
   }
 
   /** @throws CibError if there is no CIB to be had */
@@ -65,11 +83,11 @@ export class Workspace extends Configuration {
   }
 
   /** Edits that were made before. */
-  static resumed(base: Element, cib: Element, changed: readonly string[]): Workspace {
+  static resumed(base: Element, cib: Element, changed: readonly string[], renames: Renames = []): Workspace {
     const workspace = new Workspace(base);
     workspace.lookup = new Lookup(cib);
     workspace.takenUp = cib;
-    workspace.record(base, changed, []);
+    workspace.record(base, { changed, removed: [] }, [renames]);
     workspace.edited = true;
     workspace.touched = new Set(changed);
     return workspace;
@@ -101,16 +119,49 @@ export class Workspace extends Configuration {
     return [...this.reported().removed].filter((id) => !this.find(id));
   }
 
+  /** The renames and deletions among the edits. */
+  get renames(): Renames {
+    const changes: (readonly Renames[])[] = [];
+    for (let report = this.report; report; report = report.isRebase ? undefined : report.earlier) {
+      changes.push(report.renames);
+    }
+    return chainRenames(changes.reverse().flat());
+  }
+
+  /**
+   * Continue on a later base. This is no step for `undo`: undoing an earlier step returns to the base of that step.
+   * @param cib the edits as they apply to that base, or the base itself; the workspace owns it from now on
+   */
+  rebase(base: Element, cib: Element, renames: Renames): void {
+    const back = { base: this.current, cib: this.cib };
+    const [lastDone, lastUndone] = [this.checkpoints.at(-1), this.undone.at(-1)];
+    for (const reversals of this.pending.length > 0 ? [this.pending] : [lastDone?.reversals, lastUndone?.reversals]) {
+      // Of several rebases in a row, the first leads back past all.
+      if (!isRebase(reversals?.at(-1))) reversals?.push(back);
+    }
+    this.moveTo({ base, cib });
+    this.report = { changed: [], removed: [], renames: [renames], isRebase: true, earlier: this.report };
+    if (this.pending.length === 0) this.checkpointed = this.report;
+    this.edited = undefined;
+    this.touched = undefined;
+  }
+
+  private moveTo({ base, cib }: Rebase): void {
+    this.current = base;
+    this.read = undefined;
+    this.lookup = new Lookup(cib);
+  }
+
   /**
    * Change the configuration in any way. If `change` throws, everything is as it was: it works on a
    * copy, so the cost is that of the whole configuration.
    */
   edit(change: Change): void {
-    const before = this.cib;
-    const editor = new ConfigurationEditor(before.clone());
+    const before = new Configuration(this.lookup);
+    const editor = new ConfigurationEditor(before.cib.clone());
     for (const id of change(editor)) editor.changed.add(id);
     this.lookup = new Lookup(editor.cib);
-    this.record(before, editor.changed, editor.removed);
+    this.record(before.cib, editor, renamesOfRewrite(before, this, editor));
   }
 
   /**
@@ -128,12 +179,16 @@ export class Workspace extends Configuration {
     } finally {
       this.lookup.releaseIds();
     }
-    if (editor.log.length > 0) this.record(editor.log, editor.changed, editor.removed);
+    if (editor.log.length > 0) this.record(editor.log, editor, renamesOfEdit(editor));
   }
 
-  private record(reversal: Reversal, changed: Iterable<string>, removed: Iterable<string>): void {
+  private record(
+    reversal: Reversal,
+    { changed, removed }: Pick<Report, 'changed' | 'removed'>,
+    renames: readonly Renames[],
+  ): void {
     this.pending.push(reversal);
-    this.report = { changed, removed, earlier: this.report };
+    this.report = { changed, removed, renames, earlier: this.report };
     this.edited = undefined;
     this.touched = undefined;
   }
@@ -146,7 +201,7 @@ export class Workspace extends Configuration {
     const [first] = this.pending;
     if (!first) return undefined;
     let changed: ReadonlySet<string> | undefined;
-    if (first instanceof Element && equal(first, this.cib)) {
+    if (first instanceof Element && !this.pending.some(isRebase) && equal(first, this.cib)) {
       // The logged steps of other checkpoints refer to the elements of that tree.
       this.lookup = new Lookup(first);
     } else {
@@ -194,6 +249,11 @@ export class Workspace extends Configuration {
     return reversals.toReversed().map((reversal) => {
       if (Array.isArray(reversal)) return revert(this.lookup, reversal);
       const replaced = this.cib;
+      if (isRebase(reversal)) {
+        const base = this.current;
+        this.moveTo(reversal);
+        return { base, cib: replaced };
+      }
       this.lookup = new Lookup(reversal);
       return replaced;
     });

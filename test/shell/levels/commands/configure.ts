@@ -215,6 +215,7 @@ export const CONFIGURE_ROWS: LevelRows = {
         prints: 'ERROR: configure.resume: no saved edits to resume\n',
       },
     ],
+    rebase: [{ run: 'configure rebase', prints: 'INFO: working on revision 0.5.0\n' }],
     refresh: [{ run: 'configure refresh', prints: '', bench: { options: { force: true } } }],
     load: [
       {

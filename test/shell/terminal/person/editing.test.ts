@@ -106,7 +106,7 @@ scene('a conflict is shown and settled', async (t, person) => {
   await terminal.dialogue([`configure${ENTER}`, CONFIGURE]);
   t.match(
     await conflict('10.0.0.7', '10.0.0.8'),
-    /ip value: was 10\.0\.0\.1, mine is 10\.0\.0\.7, theirs is 10\.0\.0\.8/,
+    /attribute ip: was 10\.0\.0\.1, mine is 10\.0\.0\.7, theirs is 10\.0\.0\.8/,
   );
   t.match(person.saved, 'value="10.0.0.8"');
   await terminal.dialogue([`commit mine${ENTER}`, CONFIGURE]);
@@ -127,7 +127,7 @@ scene('a conflict is resolved in the editor', async (t, person) => {
     (version, at) => `${version} +primitive vip \\S+\\n +params ip=10.0.0.${[1, 7, 8][at]}\\n`,
   );
   t.match(shown, new RegExp(versions.join(' +')), 'all three versions, in crm syntax');
-  t.match(shown, /Keeping mine discards: primitive vip: attribute ip.*\nKeeping theirs discards: /);
+  t.match(shown, /mine discards their change: .* ip=10.0.0.8\nKeeping theirs discards your change: .* ip=10.0.0.7/);
   await terminal.dialogue([`e${ENTER}`, CONFIGURE]);
   t.match(readFileSync(join(person.home, 'seen'), 'utf8'), /^#>> +theirs .*^primitive vip .*ip=10.0.0.7/ms);
   t.match(person.saved, 'value="10.0.0.9"');

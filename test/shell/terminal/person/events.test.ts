@@ -39,11 +39,12 @@ for (const size of SIZES) {
     await terminal.shows(/^\[1 staged\] crm.*# show a$/);
     await other('configure set b.ip 4');
     await other('configure set a.ip 5');
-    await terminal.shows(/^\d\d:\d\d:\d\d NOTICE: \S+ \(crm\) changed a, which you have staged\n.*# show a$/);
-    await terminal.dialogue([
-      `${ctrl('u')}set b.ip 6${ENTER}`,
-      /\n.* changed b, which you have staged\n\[2 staged.*# $/,
-    ]);
+    await terminal.shows(/^\d\d:\d\d:\d\d NOTICE: \S+ \(crm\) changed a, which you have staged$/m);
+    await terminal.shows(
+      /NOTICE: the staged edits conflict.*mine is 3, theirs is 5.*\n\[1 staged, conflict\].*# show a$/s,
+    );
+    // The change of b came before the conflict, so the session has it.
+    await terminal.dialogue([`${ctrl('u')}set b.ip 6${ENTER}`, /\n\[2 staged, conflict\].*# $/]);
     await terminal.dialogue([`commit mine${ENTER}`, /\ncrm.*# $/]);
     t.equal(terminal.everything.match(/NOTICE/g)?.length, 2, 'neither other objects nor its own commits');
 

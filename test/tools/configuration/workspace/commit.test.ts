@@ -40,7 +40,7 @@ t.test('changes that others made to the same thing are not overwritten', async (
   t.equal(await mine.run('commit'), false);
   const told = mine.output();
   t.match(told, /conflict with a concurrent CIB change/);
-  t.match(told, 'vip-instance_attributes-ip value: was 10.0.0.1, mine is 10.0.0.2, theirs is 10.0.0.3');
+  t.match(told, 'primitive vip: attribute ip: was 10.0.0.1, mine is 10.0.0.2, theirs is 10.0.0.3');
   t.equal(mine.saved(), theirs, 'theirs is untouched');
   t.equal(mine.session.openWorkspace?.isChanged, true, 'mine is not lost');
   t.ok(await mine.run('commit theirs'), mine.output());

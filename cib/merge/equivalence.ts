@@ -1,0 +1,104 @@
+/** Values that Pacemaker reads alike: `on` and `true`, `60s` and `1min`, an option's old and new name. */
+import { parseScore } from '../number/score.js';
+import { booleanValue } from '../options/boolean.js';
+import { CLUSTER_OPTIONS } from '../options/cluster.js';
+import type { Option } from '../options/option.js';
+import { PRIMITIVE_META } from '../options/primitive.js';
+import { CibError } from '../result/error.js';
+import { parseInterval } from '../time/interval.js';
+import type { Element } from '../xml/element.js';
+
+type Type = Option['type'] | 'role';
+
+interface Setting {
+  readonly name: string;
+  readonly type: Type;
+  readonly default?: string;
+}
+
+const typed = (type: Type, ...names: string[]): Setting[] => names.map((name) => ({ name, type }));
+const byName = (settings: readonly Setting[]): ReadonlyMap<string, Setting> =>
+  new Map(settings.map((setting) => [setting.name, setting]));
+
+const OPERATION = [
+  ...typed('duration', 'interval', 'timeout', 'start-delay'),
+  ...typed('boolean', 'enabled', 'record-pending'),
+];
+
+/** XML attributes, which have the same type on every element. */
+const ATTRIBUTES = byName([
+  ...OPERATION,
+  ...typed('score', 'score'),
+  ...typed('role', 'role', 'rsc-role', 'with-rsc-role'),
+  ...typed('boolean', 'symmetrical', 'sequential', 'require-all', 'influence'),
+]);
+
+const META = byName([
+  ...PRIMITIVE_META.options,
+  ...OPERATION,
+  ...typed('boolean', 'promotable', 'notify', 'interleave', 'ordered', 'globally-unique'),
+  { name: 'target-role', type: 'role', default: 'Started' },
+]);
+
+const PROPERTIES = new Map<string, Setting>(
+  CLUSTER_OPTIONS.options.flatMap((option) => [option.name, option.alias ?? option.name].map((name) => [name, option])),
+);
+
+const NODE_ATTRIBUTES = byName(['standby', 'maintenance'].map((name) => ({ name, type: 'boolean', default: 'false' })));
+
+/** Undefined for an agent's parameter: only the agent knows how it reads that. */
+function settingOf(pair: Element): Setting | undefined {
+  const [name = '', set] = [pair.get('name'), pair.parent];
+  if (set?.name === 'cluster_property_set') return PROPERTIES.get(name);
+  if (set?.name === 'meta_attributes') return META.get(name);
+  return set?.name === 'instance_attributes' && set.parent?.name === 'node' ? NODE_ATTRIBUTES.get(name) : undefined;
+}
+
+const OLD_ROLES = new Map([
+  ['master', 'promoted'],
+  ['slave', 'unpromoted'],
+]);
+
+function canonical(value: string, type: Type | undefined): string {
+  switch (type) {
+    case 'boolean':
+      return String(booleanValue(value) ?? value);
+    case 'duration':
+    case 'timeout':
+      return milliseconds(value);
+    case 'score':
+      return /^[+-]?(?:\d+|INFINITY|inf)$/.test(value) ? String(parseScore(value.replace('inf', 'INFINITY'))) : value;
+    case 'role':
+      return OLD_ROLES.get(value.toLowerCase()) ?? value.toLowerCase();
+    default:
+      return value;
+  }
+}
+
+function milliseconds(interval: string): string {
+  try {
+    return `${parseInterval(interval)}ms`;
+  } catch (error) {
+    if (error instanceof CibError) return interval;
+    throw error;
+  }
+}
+
+/** An attribute's value in one spelling for each meaning. */
+export function canonicalValue(element: Element, attribute: string, fallback?: string): string | undefined {
+  const value = element.get(attribute) ?? fallback;
+  if (value === undefined) return undefined;
+  if (element.name !== 'nvpair') return canonical(value, ATTRIBUTES.get(attribute)?.type);
+  if (attribute === 'name') return settingOf(element)?.name ?? value;
+  return attribute === 'value' ? canonical(value, settingOf(element)?.type) : value;
+}
+
+/** `inf` is crm's word for `INFINITY` in a constraint. In a pair it is stored as it is, and Pacemaker rejects it. */
+export const isMisspelt = (pair: Element | undefined): boolean => /^[+-]?inf$/.test(pair?.get('value') ?? '');
+
+/** Whether a pair switches something to its default, as `resource start` and `node online` do. */
+export function restoresDefault(pair: Element): boolean {
+  const setting = settingOf(pair);
+  if (setting?.default === undefined || (setting.type !== 'boolean' && setting.type !== 'role')) return false;
+  return canonicalValue(pair, 'value') === canonical(setting.default, setting.type);
+}

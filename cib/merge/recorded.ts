@@ -1,0 +1,76 @@
+/**
+ * What a front end knows about a change that the two configurations do not show: which objects it renamed, and which
+ * it really deleted. A record may be incomplete, because other tools keep none; the merge infers the rest.
+ */
+import type { Version } from '../operations/request.js';
+
+/** An object's id before and after a change. Without the second it was deleted, without the first it is new. */
+export type Rename = readonly [before: string | undefined, after: string | undefined];
+
+/** The renames of one change. They happen at once, so two objects can swap their ids. */
+export type Renames = readonly Rename[];
+
+/** The record of several consecutive changes as one. */
+export function chainRenames(changes: Iterable<Renames>): Renames {
+  const firstIds = new Map<string, string | undefined>();
+  const vacated = new Set<string>();
+  const deleted: Rename[] = [];
+  const firstIdOf = (id: string | undefined): string | undefined => {
+    if (id === undefined) return undefined;
+    const first = firstIds.get(id);
+    if (firstIds.delete(id)) return first;
+    // If the object that had this id at the start has given it up, a new one has it now.
+    return vacated.size < vacated.add(id).size ? id : undefined;
+  };
+  for (const change of changes) {
+    for (const [first, after] of change.map(([before, after]): Rename => [firstIdOf(before), after])) {
+      if (after !== undefined) firstIds.set(after, first);
+      else if (first !== undefined) deleted.push([first, undefined]);
+    }
+  }
+  const renamed = [...firstIds].map(([after, first]): Rename => [first, after]);
+  return [...deleted, ...renamed.filter(([first, after]) => first !== after)];
+}
+
+/** The record of the change that reverts this one. */
+export const invertRenames = (renames: Renames): Renames => renames.map(([before, after]) => [after, before]);
+
+/** Characters of a stored record. A longer one is left out. */
+export const LONGEST_RENAMES = 100_000;
+
+/** The stored form: `old>new deleted> >created`. Undefined if there is nothing to store. */
+export function formatRenames(renames: Renames = []): string | undefined {
+  const text = renames
+    .filter((ids) => ids.every((id) => id === undefined || /^[^\s>]+$/.test(id)))
+    .map(([before = '', after = '']) => `${before}>${after}`)
+    .join(' ');
+  return text === '' || text.length > LONGEST_RENAMES ? undefined : text;
+}
+
+/** Reads the stored form. A word that does not have it is skipped. */
+export function parseRenames(text: unknown): Renames {
+  if (typeof text !== 'string') return [];
+  return text.split(' ').flatMap((word): Rename[] => {
+    const [before, after, ...more] = word.split('>');
+    return after === undefined || more.length > 0 || word === '>' ? [] : [[before || undefined, after || undefined]];
+  });
+}
+
+/** The record of consecutive entries of a journal. */
+export const renamesIn = (entries: readonly { readonly renames?: string }[]): Renames =>
+  chainRenames(entries.map(({ renames }) => parseRenames(renames)));
+
+/** The record of one change, and that of all changes after it. */
+export interface RecordedAround {
+  readonly change: Renames;
+  readonly later: Renames;
+}
+
+/** @returns undefined if the entries of the journal lack the change that led to this version */
+export function recordedAround(
+  entries: readonly { readonly renames?: string; readonly to: Version }[],
+  { adminEpoch, epoch }: Pick<Version, 'adminEpoch' | 'epoch'>,
+): RecordedAround | undefined {
+  const at = entries.findIndex(({ to }) => to.adminEpoch === adminEpoch && to.epoch === epoch);
+  return at < 0 ? undefined : { change: parseRenames(entries[at]?.renames), later: renamesIn(entries.slice(at + 1)) };
+}

@@ -1,0 +1,98 @@
+/** Keeps the configuration that is being edited on top of the cluster's, by rebasing the staged edits. */
+import { CibError } from '../cib/result/error.js';
+import type { Element } from '../cib/xml/element.js';
+import type { CibClient } from '../daemon/clients/cib/client.js';
+import { Reconciler } from '../tools/configuration/commit/conflicts.js';
+import { revisionIn } from '../tools/configuration/journal/past.js';
+import { editable, readCurrent } from '../tools/configuration/workspace/commit.js';
+import type { Edits } from '../tools/configuration/workspace/merge.js';
+import { Conflicting } from '../tools/configuration/workspace/merge-conflict.js';
+import { Workspace } from '../tools/configuration/workspace/workspace.js';
+import type { Message } from './level.js';
+import { conflictPolicy } from './levels/review.js';
+import type { Session } from './session.js';
+
+/** Why staged edits are still on an earlier base. */
+export interface StagedConflict {
+  readonly workspace: Workspace;
+  /** The state of the edits, and of the cluster, that conflict. */
+  readonly revision: object;
+  readonly stamp: string;
+  readonly current: Element;
+  readonly lines: readonly string[];
+}
+
+/** The attributes of the root that change with the configuration, and those that a prediction depends on. */
+const STAMPED = ['admin_epoch', 'epoch', 'cib-last-written', 'validate-with', 'have-quorum', 'dc-uuid'];
+
+const stampOf = (cib: Element | undefined): string => STAMPED.map((name) => cib?.get(name)).join(' ');
+
+const warning = (text: string): Message => ({ level: 'warning', text });
+
+const HEADLINE = 'the staged edits conflict with a change in the cluster:';
+const ADVICE = 'resolve with `rebase`, `rebase mine` or `rebase theirs`; until then, `show` lacks later changes';
+
+/**
+ * Rebase a workspace if the cluster has changed, unless that conflicts.
+ * @returns what the user should know. A conflict is returned once.
+ */
+export async function follow(session: Session, workspace: Workspace): Promise<Message[]> {
+  try {
+    return await catchUp(session, await session.cib(), workspace);
+  } catch (error) {
+    if (!(error instanceof CibError)) throw error;
+    const revision = revisionIn(workspace.base);
+    return [warning(`cannot read the current configuration (${error.message}); working on revision ${revision}`)];
+  }
+}
+
+async function catchUp(session: Session, client: CibClient, workspace: Workspace): Promise<Message[]> {
+  const stamp = stampOf((await client.call({ operation: 'query', options: { noChildren: true } })).output);
+  const known = session.conflict;
+  if (known?.stamp === stamp && known.revision === workspace.revision) return [];
+  if (stamp === stampOf(workspace.base)) {
+    session.conflict = undefined;
+    return [];
+  }
+  const { cib: current } = await readCurrent(client);
+  if (!workspace.isChanged) {
+    workspace.rebase(current, current, []);
+    session.conflict = undefined;
+    return [];
+  }
+  const { revision } = workspace;
+  const { describe } = await conflictPolicy(session, 'rebase', undefined);
+  try {
+    const merged = await new Reconciler(client, workspace, { describe }).merge(current);
+    // A command that Ctrl-C has left must not undo what was typed since.
+    if (workspace.revision === revision) adopt(session, workspace, { ...merged, base: current });
+    return workspace.isChanged ? [] : [{ level: 'info', text: 'the cluster now has all staged edits; none is left' }];
+  } catch (error) {
+    if (!(error instanceof Conflicting)) throw error;
+    const lines = error.details;
+    session.conflict = { workspace, revision, stamp: stampOf(current), current, lines };
+    const isNew = lines.some((line) => !line.startsWith(' ') && !known?.lines.includes(line));
+    return isNew ? [HEADLINE, ...lines, ADVICE].map(warning) : [];
+  }
+}
+
+/** Continue with the staged edits as they were merged with a later configuration. */
+export function adopt(session: Session, workspace: Workspace, { base, cib, renames = [] }: Edits): void {
+  workspace.rebase(base, editable(base, cib), renames);
+  session.conflict = undefined;
+}
+
+/**
+ * The staged edits as `commit` would write them now. If they conflict, this shows the conflicts, and gives what
+ * `commit mine` would write.
+ * @param level of the lines about conflicts
+ */
+export async function pendingCommit(session: Session, level: Message['level'] = 'warning'): Promise<Workspace> {
+  const workspace = await session.workspace({ showsConflicts: false });
+  if (!session.conflict) return workspace;
+  const { current, lines } = session.conflict;
+  for (const line of [HEADLINE, ...lines]) session.say(level, line);
+  session.say(level, '`commit` would stop at this; what follows is for `commit mine`');
+  const merged = await new Reconciler(await session.cib(), workspace, { prefer: 'mine' }).merge(current);
+  return Workspace.resumed(current, editable(current, merged.cib), [...workspace.changed], merged.renames);
+}

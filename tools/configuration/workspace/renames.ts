@@ -1,0 +1,31 @@
+/** What an edit of a workspace is known to have renamed and deleted, as changes in turn. */
+import type { Rename, Renames } from '../../../cib/merge/recorded.js';
+import { NODE } from '../kinds.js';
+import type { ConfiguredObject } from '../objects.js';
+import type { Configuration, ConfigurationEditor } from './configuration.js';
+
+function withDeletions({ renamed }: ConfigurationEditor, gone: Iterable<string>): Renames[] {
+  const oldIds = new Set(renamed.map(([from]) => from));
+  const deleted = [...gone].filter((id) => !oldIds.has(id)).map((id): Rename => [id, undefined]);
+  return [deleted, ...renamed.map((rename) => [rename])];
+}
+
+/** A command that edits in place names the objects that it removes. */
+export const renamesOfEdit = (editor: ConfigurationEditor): Renames[] => withDeletions(editor, editor.removed);
+
+/**
+ * A text or an XPath expression does not say what the user meant. An object that vanishes there counts as deleted
+ * only if no other of its kind appears at the same time; otherwise it is left to the merge.
+ */
+export function renamesOfRewrite(before: Configuration, after: Configuration, editor: ConfigurationEditor): Renames[] {
+  const onlyIn = (one: Configuration, other: Configuration): ConfiguredObject[] =>
+    one.objects.filter(({ kind, id }) => kind !== NODE && !other.findResource(id));
+  const vanished = onlyIn(before, after);
+  const newIds = new Set(editor.renamed.map(([, to]) => to));
+  const appeared = vanished.length > 0 ? onlyIn(after, before).filter(({ id }) => !newIds.has(id)) : [];
+  const kinds = new Set(appeared.map(({ kind }) => kind));
+  return withDeletions(
+    editor,
+    vanished.filter(({ kind }) => !kinds.has(kind)).map(({ id }) => id),
+  );
+}
