@@ -73,7 +73,10 @@ async function set(session: Session, given: Given): Promise<CommandResult | unde
   }
   const counts = await countsOf(session, given);
   if (counts.length === 0 && (operation === undefined || interval === undefined)) {
-    session.say('warning', `Should specify operation and interval\n${USAGE}`);
+    const problem = `Should specify operation and interval\n${USAGE}`;
+    // Scripts reset fail counts that may not exist.
+    if (value !== '0') throw new CibError('EINVAL', `${id} has no fail count on ${given.node} yet. ${problem}`);
+    session.say('warning', problem);
     return undefined;
   }
   const fitting = counts.filter(

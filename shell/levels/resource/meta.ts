@@ -1,3 +1,4 @@
+import { canonicalValue } from '../../../cib/merge/equivalence.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { RESOURCES_AND_TEMPLATES } from '../../../tools/configuration/elements.js';
 import type { ConfiguredObject } from '../../../tools/configuration/objects.js';
@@ -94,5 +95,20 @@ async function setOne(
     dropEmptySets(target);
     setAttribute(target, 'meta_attributes', [name, value], used);
     return [id];
+  });
+  for (const text of overridesIn(workspace.findResource(id)?.element as Element, name, value))
+    session.say('warning', text);
+}
+
+/** A line for each member whose own setting keeps the new one of its container from applying. */
+function overridesIn(resource: Element, name: string, value: string): string[] {
+  const wanted = ownPairs(resource, name).find((pair) => pair.get('value') === value);
+  const members = [...resource.walk()].filter((part) => part !== resource && RESOURCES_AND_TEMPLATES.has(part.name));
+  return members.flatMap((member) => {
+    const [own] = ownPairs(member, name);
+    if (!own || !wanted || canonicalValue(own, 'value') === canonicalValue(wanted, 'value')) return [];
+    const setting = `${name}=${own.get('value')}`;
+    const outcome = setting.toLowerCase() === 'target-role=stopped' ? 'stays stopped' : 'is not affected';
+    return `${member.id} ${outcome}: it has ${setting} itself (\`crm resource meta ${member.id} delete ${name}\` removes that)`;
   });
 }

@@ -118,7 +118,9 @@ export const CLEAR = command({
   skill: 'administrator',
   waits: true,
   async run(id, session) {
-    await relocateNow(session, { action: 'clear', id });
-    return remarks(`Removed migration constraints for ${id}`);
+    const { removed } = await relocateNow(session, { action: 'clear', id });
+    return remarks(
+      removed.length > 0 ? `Removed migration constraints for ${id}` : `${id} has no migration constraints`,
+    );
   },
 });

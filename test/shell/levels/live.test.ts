@@ -130,7 +130,7 @@ t.test('a cluster has a history', async (t) => {
     await other.session.disconnect();
     output();
     t.notOk(await run('commit'));
-    t.match(output(), /batch-limit value: was not set, mine is 5, theirs is 6 \(\S+ by 'crm.*' on \d{4}-/);
+    t.match(output(), /property batch-limit: was not set, mine is 5, theirs is 6 \(\S+ by 'crm.*' on \d{4}-/);
     t.ok(await run('commit mine', 'cd /', 'configure get_property batch-limit'));
     t.match(output(), /^5$/m);
   });

@@ -132,8 +132,33 @@ t.test('fail counts', async (t) => {
   t.equal(output(), 'scope=status  name=fail-count-vip value=3\n');
   t.ok(await run('resource failcount vip set alpha 0'), output());
   t.equal(found(saved(), 'nvpair', { name: 'fail-count-vip#monitor_10000' })[0]?.get('value'), '0');
-  await run('resource failcount vip set beta 1');
-  t.match(output(), 'WARNING: Should specify operation and interval');
+  t.notOk(await run('resource failcount vip set beta 1'));
+  t.match(output(), 'vip has no fail count on beta yet. Should specify operation and interval');
+  t.ok(await run('resource failcount vip set beta 0'), 'there is nothing to reset');
+});
+
+t.test('a member that keeps its own setting is named', async (t) => {
+  const { run, output } = clusterBench(t.testdir());
+  t.ok(await run('resource start g'));
+  t.match(output(), /^WARNING: b stays stopped: it has target-role=Stopped itself/);
+  t.ok(await run('resource stop g'));
+  t.equal(output(), '');
+});
+
+t.test('a move or ban is cleared under the name that its resource has now', async (t) => {
+  for (const [edit, id] of [
+    ['rename vip z', 'z'],
+    ['group h vip', 'h'],
+  ] as const) {
+    const { run, saved, output } = clusterBench(t.testdir(), { options: { force: true } });
+    t.ok(await run('resource move vip beta PT1H', 'resource ban vip alpha', `configure ${edit}`), output());
+    if (id === 'z') t.notMatch(saved(), /cli-[\w-]*vip/);
+    t.ok(await run(`resource clear ${id}`));
+    t.same(found(saved(), 'rsc_location'), [], edit);
+    output();
+    await run(`resource clear ${id}`);
+    t.equal(output(), `INFO: ${id} has no migration constraints\n`);
+  }
 });
 
 t.test('operations are traced, and no longer', async (t) => {

@@ -2,10 +2,12 @@ import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
+import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { serialize } from '../../../cib/xml/serialize.js';
 import type { CibClient } from '../../../daemon/clients/cib/client.js';
+import { interruptible } from '../../../shell/interruption.js';
 import { DaemonProcess } from '../../daemon/cib/process.js';
 import { bench } from '../harness.js';
 import { CLUSTER } from './cluster.js';
@@ -98,6 +100,24 @@ t.test('restart', async (t) => {
   t.notOk(await alone.run('resource restart vip'));
   t.match(alone.output(), "can't find DC");
   t.same(steps, ['stop', 'start'], 'nothing was stopped');
+});
+
+t.test('a restart that is interrupted or fails leaves the resource enabled', async (t) => {
+  const { at, client } = await live(t);
+  const roles = async () => (await client.queryText({ operation: 'query' })).match(/name="target-role"/g)?.length;
+  const { session, run } = at('alpha');
+  const stopping = new Promise<void>((resolve) => {
+    session.sleep = () => new Promise(() => resolve());
+  });
+  const { leave } = interruptible(() => run('resource restart vip').catch(() => undefined));
+  await stopping;
+  t.equal(await roles(), 1);
+  await leave();
+  t.equal(await roles(), undefined, 'after Ctrl-C');
+  const failing = at('alpha');
+  failing.session.sleep = () => Promise.reject(new CibError('ETIME'));
+  t.notOk(await failing.run('resource restart vip'));
+  t.equal(await roles(), undefined, 'after an error');
 });
 
 t.test('a node is fenced by whoever decides on the state of the cluster', async (t) => {

@@ -76,7 +76,7 @@ export function setAttribute(
 }
 
 /** An id that nothing has, taken now. */
-function freeId(wanted: string, used: TakenIds): string {
+export function freeId(wanted: string, used: TakenIds): string {
   let id = wanted;
   for (let count = 0; used.has(id); count++) id = `${wanted}-${count}`;
   used.add(id);

@@ -1,5 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
+import { otherNameOf } from '../checks/aliases.js';
 import { ATTRIBUTE_SETS, CONTAINERS, MEMBERS } from '../elements.js';
 import { assignIds, isValidId, makeId, resolveReferences } from '../identity.js';
 import { NODE, type ObjectKind } from '../kinds.js';
@@ -22,7 +23,7 @@ export function create(editor: ConfigurationEditor, { kind, element }: DraftObje
   const id = checkedId(kind, element);
   keepHidden(editor, element);
   resolveReferences(element, (named) => editor.findResource(named)?.element);
-  if (MERGED.has(kind.element)) return addOptions(editor, kind, element, id);
+  if (MERGED.has(kind.element)) return addOptions(editor, { kind, element }, id, remark);
   const node = kind === NODE ? editor.findNode(id) : undefined;
   if (node) return addToNode(editor, node, element);
   const existing = kind === NODE ? undefined : editor.findResource(id);
@@ -158,7 +159,12 @@ function redirectConstraints(editor: ConfigurationEditor, member: string, contai
   }
 }
 
-function addOptions(editor: ConfigurationEditor, kind: ObjectKind, draft: Element, id: string): string {
+function addOptions(
+  editor: ConfigurationEditor,
+  { kind, element: draft }: DraftObject,
+  id: string,
+  remark: Remark,
+): string {
   const found = editor.findResource(id);
   if (found && found.kind !== kind) {
     throw new CibError(
@@ -175,7 +181,20 @@ function addOptions(editor: ConfigurationEditor, kind: ObjectKind, draft: Elemen
     else if (child.name === 'nvpair') setPair(editor, set, child, id);
     else editor.insert(set, withIds(editor, child, id));
   }
+  if (set.name === 'cluster_property_set') setOtherNames(editor, set, draft, remark);
   return id;
+}
+
+/** A property that is already set under its other name gets the new value there too. */
+function setOtherNames(editor: ConfigurationEditor, set: Element, draft: Element, remark: Remark): void {
+  const given = new Map(draft.elements('nvpair').map((pair) => [pair.get('name') ?? '', pair.get('value')]));
+  for (const [name, value] of given) {
+    const other = otherNameOf(name);
+    const pair = other === undefined || given.has(other) ? undefined : editor.pairIn(set, other);
+    if (!pair || value === undefined || pair.get('value') === value) continue;
+    editor.set(pair, 'value', value);
+    remark(`${other} is another name of ${name}, and was set to ${value} too`);
+  }
 }
 
 /** A copy of a part of an object, with ids made from the object's. */

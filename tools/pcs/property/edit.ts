@@ -1,5 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
+import { otherNameOf } from '../../configuration/checks/aliases.js';
 import type { ConfigurationEditor } from '../../configuration/workspace/configuration.js';
 import { setValue, shortLabel } from '../editing/nvset.js';
 
@@ -10,10 +11,19 @@ const OPTIONS = 'cib-bootstrap-options';
 export const propertySet = (cib: Element): Element | undefined =>
   cib.child('configuration')?.child('crm_config')?.child('cluster_property_set');
 
-/** Set cluster options; an empty value removes one. @returns ids of what was changed */
+/**
+ * Set cluster options, also where the set has them under their other name. An empty value removes one.
+ * @returns ids of what was changed
+ */
 export function setProperties(editor: ConfigurationEditor, values: Iterable<readonly [string, string]>): string[] {
   const set = propertySet(editor.cib) ?? newSet(editor);
-  for (const [name, value] of values) setValue(editor, set, name, value, shortLabel(name));
+  const given = new Map(values);
+  for (const [name, value] of given) {
+    setValue(editor, set, name, value, shortLabel(name));
+    const other = otherNameOf(name);
+    const isSet = other !== undefined && set.elements('nvpair').some((pair) => pair.get('name') === other);
+    if (isSet && !given.has(other)) setValue(editor, set, other, value, shortLabel(other));
+  }
   return [set.id ?? OPTIONS];
 }
 

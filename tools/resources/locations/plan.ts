@@ -6,7 +6,7 @@ import type { Request } from '../../../cib/operations/request.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { State } from '../job.js';
 import { activityOf, promotedOf } from './active.js';
-import { banRequests, clearRequests, type Preference, preferRequests } from './constrain.js';
+import { banRequests, clearRequests, locationsIn, type Preference, preferRequests } from './constrain.js';
 import { expiryRequests } from './expiry.js';
 import { endOf } from './lifetime.js';
 
@@ -66,8 +66,10 @@ export function planMove(state: State, target: Target, now: Date): RelocationPla
   if (current === node && !force) throw new CibError('already');
   const preference = { resource: id, node: node.name, until: endOf(lifetime, now), promoted };
   const requests = [
-    ...clearRequests(id, nodeNames(state), { force, keepBans: true }),
-    ...clearRequests(id, [node.name], { force }),
+    ...namesOf(state, id).flatMap((name) => [
+      ...clearRequests(name, nodeNames(state), { force, keepBans: true }),
+      ...clearRequests(name, [node.name], { force }),
+    ]),
     ...preferRequests(state.cib, preference),
   ];
   if (!force || current === node) return { requests, preference };
@@ -86,7 +88,27 @@ export function planClear(
   if (expired || id === undefined) {
     return { requests: expiryRequests(state.cluster.cib, { resource: id, node: node?.name, promoted }, now) };
   }
-  return { requests: clearRequests(id, node ? [node.name] : nodeNames(state), { force }) };
+  const nodes = node ? [node.name] : nodeNames(state);
+  return { requests: namesOf(state, id).flatMap((name) => clearRequests(name, nodes, { force })) };
+}
+
+/** The names in the ids of a resource's moves and bans. One that a group took over from a member has the member's. */
+function namesOf(state: State, id: string): string[] {
+  const names = locationsIn(state.cib)
+    .filter((location) => location.get('rsc') === id)
+    .flatMap(({ id: own = '' }) => {
+      const suffix = nodeNames(state)
+        .map((node) => `-on-${node}`)
+        .find((each) => own.endsWith(each));
+      if (own.startsWith('cli-ban-') && suffix) return own.slice('cli-ban-'.length, -suffix.length);
+      return own.startsWith('cli-prefer-') ? own.slice('cli-prefer-'.length) : [];
+    });
+  const isOnlyItsOwn = (name: string): boolean =>
+    locationsIn(state.cib).every(
+      (other) =>
+        other.get('rsc') === id || !(other.id === `cli-prefer-${name}` || other.id?.startsWith(`cli-ban-${name}-on-`)),
+    );
+  return [...new Set([id, ...names.filter(isOnlyItsOwn)])];
 }
 
 const nodeNames = ({ cluster }: State): string[] => cluster.nodes.map(({ name }) => name);

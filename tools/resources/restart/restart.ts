@@ -6,19 +6,17 @@ import { unpack } from '../../../cib/cluster/unpack.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { Changes } from '../../../daemon/clients/cib/changes.js';
+import { withSignalCleanup } from '../../../daemon/host/before-signal.js';
 import { schedule } from '../../../daemon/scheduler/schedule.js';
 import { SimulatedCluster } from '../../../daemon/simulation/simulated-cluster.js';
 import { simulateTransition } from '../../../daemon/simulation/transition.js';
-import { deleteAttribute } from '../attributes/delete.js';
-import { search } from '../attributes/search.js';
-import { setAttribute } from '../attributes/set.js';
 import { type ResourceJob, readInput, readState } from '../job.js';
 import { sendAll } from '../locations/commands.js';
 import { banRequests, clearRequests } from '../locations/constrain.js';
 import { endOf } from '../locations/lifetime.js';
-import { Fault } from '../report.js';
 import { isRunningOn } from '../why/why.js';
 import { activeOn, patienceFor, toSeconds, without } from './active.js';
+import { Hold } from './hold.js';
 
 /** The state of a cluster once it has done what it will do now. @param root the CIB; it is changed */
 function foresee(root: Element, now: Date): Cluster {
@@ -29,14 +27,16 @@ function foresee(root: Element, now: Date): Cluster {
   return unpack(root, options);
 }
 
-const TARGET_ROLE = 'target-role';
-
 /** Have the cluster stop a resource and start it again, everywhere or on a node. */
 export async function restart(job: ResourceJob): Promise<undefined> {
   const resource = runningPart(job);
   const changes = await Changes.of(job.client, job.context.sleep);
   try {
-    await new Restarter(job, resource, changes).run();
+    const restarter = new Restarter(job, resource, changes);
+    await withSignalCleanup(
+      () => restarter.run(),
+      () => restarter.release(),
+    );
   } finally {
     changes.end();
   }
@@ -79,7 +79,7 @@ class Restarter {
   private readonly name: string;
   /** An instance is kept away from its node for a while; all else is told to be stopped. */
   private readonly byBan: boolean;
-  private formerRole: string | undefined;
+  private readonly hold: Hold;
   /** Seconds that are left of those given. */
   private patience: number;
   private current: readonly string[] = [];
@@ -96,6 +96,7 @@ class Restarter {
     this.byBan = node !== undefined && (whole || clone !== undefined);
     const plain = clone?.unique ? resource.id : withoutInstance(resource.id);
     this.name = this.byBan && clone && !whole ? clone.id : plain;
+    this.hold = new Hold(job.client, [resource.xml.id ?? plain]);
     this.patience = toSeconds(request.timeoutMs);
   }
 
@@ -139,11 +140,7 @@ class Restarter {
         const { lifetime, promoted } = request;
         const until = endOf(lifetime, job.context.now());
         await sendAll(job.client, banRequests(job.cib, { resource: name, node: host ?? '', until, promoted }));
-      } else {
-        const found = await search(job, name, { name: TARGET_ROLE });
-        if (found.length === 1) this.formerRole = found[0]?.get('value');
-        await this.setRole('stopped');
-      }
+      } else await this.hold.apply();
     } catch (error) {
       if (error instanceof CibError) {
         report.error(`Could not set target-role for ${this.resource.id}: ${error.rc.description} (${error.rc.number})`);
@@ -152,23 +149,11 @@ class Restarter {
     }
   }
 
-  /** A job of the same kind, on the target-role. */
-  private get roleJob(): Pick<ResourceJob, 'client' | 'report' | 'request' | 'cib'> {
-    const { client, report, request, cib } = this.job;
-    const attribute = { set: 'meta_attributes', name: TARGET_ROLE, setId: undefined, pairId: undefined } as const;
-    return { client, report, cib, request: { ...request, resource: this.resource.id, attribute, recursive: false } };
-  }
-
-  private setRole(role: string): Promise<unknown> {
-    return setAttribute(this.roleJob, this.resource, role);
-  }
-
   /** Take back what keeps it stopped. */
-  private release(): Promise<unknown> {
+  release(): Promise<unknown> {
     const { client, request } = this.job;
     if (this.byBan) return sendAll(client, clearRequests(this.name, [this.host ?? ''], { force: request.force }));
-    if (this.formerRole !== undefined) return this.setRole(this.formerRole);
-    return deleteAttribute(this.roleJob, this.resource);
+    return this.hold.release();
   }
 
   private async letStart(): Promise<void> {
@@ -185,12 +170,10 @@ class Restarter {
 
   /** What was changed is put right before the reason is told. */
   private async giveUp(reason: unknown): Promise<never> {
-    if (reason instanceof CibError || reason instanceof Fault) {
-      try {
-        await this.release();
-      } catch (error) {
-        if (!(error instanceof CibError)) throw error;
-      }
+    try {
+      await this.release();
+    } catch (error) {
+      if (!(error instanceof CibError)) throw error;
     }
     throw reason;
   }

@@ -186,3 +186,12 @@ t.test('a replaced statement keeps its sets apart', async (t) => {
   t.equal(workspace.find('later')?.element.elements('rule').length, 1);
   t.equal(workspace.find('a')?.element.elements('instance_attributes')[1]?.id, 'a-i');
 });
+
+t.test('a property takes effect under either of its names, or the user is told', async (t) => {
+  const { run, output, saved } = bench(t.testdir(), { options: { force: true } });
+  await run('configure property fencing-timeout=30s', 'configure property stonith-timeout=90s');
+  t.match(output(), 'fencing-timeout is another name of stonith-timeout, and was set to 90s too');
+  t.match(saved(), 'name="fencing-timeout" value="90s"');
+  await run('configure set cib-bootstrap-options.stonith-timeout 10s');
+  t.match(output(), 'stonith-timeout=10s has no effect, because fencing-timeout=90s is set');
+});
