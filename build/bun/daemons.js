@@ -20,6 +20,8 @@ const SETTINGS = {
   BUN_JSC_numberOfGCMarkers: '1',
   // The heap size at which garbage is first collected; commands keep the default of 8 MiB
   BUN_JSC_largeHeapSize: String(1024 * 1024),
+  // As on Node. The default is one thread per CPU, and a hung disk blocks up to three: log, journal and checkpoint
+  UV_THREADPOOL_SIZE: '4',
 };
 
 function begin() {

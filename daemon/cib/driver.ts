@@ -177,8 +177,14 @@ export class Driver {
     this.writer.append({ run });
   }
 
+  /** @throws CibError `EIO` if the journal lacks changes: an undo would then revert the wrong one */
   async history(range: HistoryRange): Promise<JournalEntry[]> {
-    return range.dropped ? [...this.dropped.entries] : this.writer.history(range);
+    if (range.dropped) return [...this.dropped.entries];
+    // A replica shows changes before it has stored them.
+    if (this.world.settings.replicated) await this.writer.catchUp();
+    const failure = this.core.storageFailure;
+    if (failure === undefined) return this.writer.history(range);
+    throw new CibError('EIO', `this node cannot write its CIB history (${failure}); run the command on another node`);
   }
 
   /** Wait for what is under way, then write the CIB file. Nothing may be submitted any more. */

@@ -45,6 +45,8 @@ export class Writer {
   private writing = false;
   /** The queue holds more than deferred records. */
   private isDue = false;
+  /** Called after the next batch. */
+  private readonly whenWritten: (() => void)[] = [];
   private probing = false;
   private readonly endMark: EndMark;
   private isMarkDue = false;
@@ -103,6 +105,13 @@ export class Writer {
     void this.write();
   }
 
+  /** Settles when all that has been appended is on disk, or has failed. */
+  catchUp(): Promise<void> {
+    if (!this.writing) return Promise.resolve();
+    this.isDue = true;
+    return new Promise((resolve) => this.whenWritten.push(resolve));
+  }
+
   /** Move the end mark after the next batch. Status changes are not worth the extra system call. */
   markEnd(): void {
     this.isMarkDue = true;
@@ -142,6 +151,7 @@ export class Writer {
       this.isDue = false;
       const items = this.queue;
       this.queue = [];
+      const waiting = this.whenWritten.splice(0);
       const { isMarkDue } = this;
       this.isMarkDue = false;
       try {
@@ -150,6 +160,7 @@ export class Writer {
       } catch (error) {
         await this.fail(error);
       }
+      for (const resolve of waiting) resolve();
       await this.options.pause();
     }
     this.writing = false;

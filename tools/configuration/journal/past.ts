@@ -9,13 +9,13 @@ export const revisionOf = (version: JournalEntry['to']): string => Object.values
 
 export const revisionIn = (cib: Element): string => VERSION_ATTRIBUTES.map((name) => cib.get(name) ?? '0').join('.');
 
-/** Configuration changes after a revision. Empty for a file, and for a user whom ACLs deny the journal. */
+/** Configuration changes after a revision. Empty for a file, a failed disk, and a user whom ACLs deny the journal. */
 export async function changesSince(client: CibClient, since: string): Promise<readonly JournalEntry[]> {
   if (client.backend !== 'live') return [];
   try {
     return await (client as LiveClient).history({ since, configuration: true });
   } catch (error) {
-    if (error instanceof CibError && error.code === 'EACCES') return [];
+    if (error instanceof CibError && (error.code === 'EACCES' || error.code === 'EIO')) return [];
     throw error;
   }
 }
