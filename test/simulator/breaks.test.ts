@@ -11,6 +11,7 @@ register('./broken-modules.js', import.meta.url);
 
 type Engines = typeof import('../daemon/membership/story.js');
 type Checks = typeof import('../daemon/membership/checks.js');
+type Exhaustive = typeof import('../daemon/cib/replication/exhaustive.js');
 type Cibs = typeof import('./cib-story.js');
 
 /** Whether a story goes wrong. A crash is as good a sign as any. */
@@ -24,6 +25,16 @@ async function tellers({ story, scenario, needs }: Break, query: string): Promis
     return async (seed) => {
       const run = new Run(seed);
       if (!needs || needs(run.site.configuration)) await run.play();
+      return false;
+    };
+  }
+  if (story === 'replication') {
+    const { exploreReplication, QUICK_STRIDE }: Exhaustive = await import(
+      `../daemon/cib/replication/exhaustive.js${query}`
+    );
+    // It has no seeds, so one run decides.
+    return async (seed) => {
+      if (seed === 1) exploreReplication(QUICK_STRIDE);
       return false;
     };
   }

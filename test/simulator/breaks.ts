@@ -11,7 +11,7 @@ export interface Edit {
 export interface Break extends Edit {
   readonly name: string;
   /** Which simulation finds it. */
-  readonly story: 'engine' | 'cib' | 'stack';
+  readonly story: 'engine' | 'cib' | 'replication' | 'stack';
   /** The scripted scenario that finds it. */
   readonly scenario?: string;
   /** Further edits, where a fix has several parts. */
@@ -584,6 +584,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'CIB: a reply waits for failed disks for ever',
+    seed: 34,
     story: 'cib',
     file: 'daemon/cib/acknowledgements.js',
     from: 'this.recent.length === STORE_TIMEOUT_TICKS &&',
@@ -598,7 +599,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'CIB: a term that the disks do not store counts as established',
-    story: 'cib',
+    story: 'replication',
     file: `${REPLICATION}/replication.js`,
     from: "message.kind === 'established'",
     to: 'true',
@@ -609,6 +610,13 @@ export const BREAKS: readonly Break[] = [
     file: `${REPLICATION}/replication.js`,
     from: 'this.exclude(message.members);',
     to: ';',
+  },
+  {
+    name: "CIB: an excluded peer's messages count",
+    story: 'replication',
+    file: `${REPLICATION}/replication.js`,
+    from: 'else if (!this.silence.excludes(from))',
+    to: 'else',
   },
   {
     name: 'CIB: an excluded peer does not rejoin',
