@@ -59,6 +59,11 @@ export function markForFencing(
 function fenceGuest(cluster: Cluster, node: Node, reason: string): void {
   const launcher = node.remote?.launcher;
   if (!launcher || launcher.failed) return;
+  if (!launcher.managed && cluster.safeguards && launcher.activeNodes.length === 0) {
+    // It needs no stop to be down. Pacemaker sends the guest's stops although no node is connected to it.
+    node.remoteReset = true;
+    return;
+  }
   if (!launcher.managed) {
     const text = `Not fencing guest node ${node.name} (otherwise would because ${reason}): its guest resource ${launcher.id} is unmanaged`;
     note(cluster, 'notice', SOURCE, text);

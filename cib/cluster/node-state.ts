@@ -116,7 +116,8 @@ function judgeWithFencing(cluster: Cluster, node: Node, membership: Membership):
   }
   if (join === 'banned') requireFencing(cluster, node, 'peer failed Pacemaker membership criteria');
   else if (terminate) {
-    if (member <= 0 && online <= 0 && join === 'down') {
+    // A lost node has join=down too. Pacemaker takes it for fenced.
+    if (member <= 0 && online <= 0 && join === 'down' && !(cluster.safeguards && expected === 'member')) {
       note(cluster, 'info', 'determine_online_status_fencing', `${node.name} was fenced as requested`);
       return false;
     }

@@ -41,6 +41,7 @@ export function createNode(cluster: Cluster, id: string, name: string, kind: Nod
     probesAllowed: true,
     remoteReset: false,
     remoteFenced: false,
+    staysFenced: false,
     remoteMaintenance: false,
     historyUnpacked: false,
     migrated: [],

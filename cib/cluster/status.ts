@@ -3,6 +3,7 @@ import { isTrue } from '../options/boolean.js';
 import type { Element } from '../xml/element.js';
 import { addNodeAttributes } from './attributes.js';
 import { requireFencing } from './fence.js';
+import { judgeFencedBoot } from './fenced-boot.js';
 import { addMigrated, stopArrivalsFromLostNodes } from './history/migration.js';
 import { unpackNodeHistory } from './history/node.js';
 import { whereActive } from './kinds/status.js';
@@ -111,6 +112,7 @@ function unpackHistories(cluster: Cluster, states: readonly Element[], all: bool
     }
     node.historyUnpacked = true;
     unpackNodeHistory(cluster, node, state, stopNeeded);
+    judgeFencedBoot(cluster, node, state);
     progress = true;
   }
   return progress;

@@ -139,7 +139,7 @@ export const CLUSTER_OPTIONS: OptionList = {
       default: 'true',
       advanced: true,
       short: 'Refuse a start or promotion while another node may still hold the resource',
-      long: 'A second check, independent of the resource history, for resources that require fencing.',
+      long: 'A second check of the resource history, independent of the scheduler, for resources that require fencing.',
     },
     {
       name: 'enable-startup-probes',

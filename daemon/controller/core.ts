@@ -1,5 +1,5 @@
+import type { PeerWait } from '../../cib/document/blocks.js';
 import { FEATURE_SET } from '../../cib/document/empty.js';
-import type { ResourceAction } from '../clients/executor/executor.js';
 import type { FencingAction } from '../clients/fencer/fencer.js';
 import type { GroupMember, MembershipView } from '../clients/membership/membership.js';
 import { InvariantViolation, invariant } from '../host/invariant.js';
@@ -16,15 +16,13 @@ import { Office } from './election/office.js';
 import { type Authority, isStale } from './election/term.js';
 import { FencingLedger } from './fencing/ledger.js';
 import { takeFencingResult, takeLocalResult } from './fencing/results.js';
-import type { Holder } from './interlock/holdings.js';
-import { Interlock } from './interlock/interlock.js';
-import { announceRefusal } from './interlock/refusal.js';
 import { Departure } from './nodes/departure.js';
 import { Join } from './nodes/join.js';
 import { announcePresence, ClusterNodes, type NodeRecord } from './nodes/nodes.js';
+import { Notices } from './nodes/notices.js';
 import { Standing } from './nodes/standing.js';
 import { MigrationAnnouncements } from './operations/announcements.js';
-import { type Answer, INTERLOCKED, type OperationEvent } from './operations/effects.js';
+import type { Answer, OperationEvent } from './operations/effects.js';
 import { HostedResources } from './operations/hosted.js';
 import type { NodeOperations } from './operations/operations.js';
 import { ControllerOptions, type ControllerSetup } from './options.js';
@@ -47,7 +45,6 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
   readonly boot: string | undefined;
   readonly nodes: ClusterNodes;
   readonly ledger: FencingLedger;
-  readonly interlock: Interlock;
   readonly self: NodeRecord;
   readonly options: ControllerOptions;
   readonly about: Readonly<Record<string, string>>;
@@ -55,6 +52,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
   readonly resources: HostedResources;
   readonly standing: Standing;
   readonly candidacy = new Candidacy(this);
+  readonly notices = new Notices(this);
   readonly join = new Join(this);
   readonly office: Office = new Office(this, (continuing) => new Dc(this.setup.uuid(), this, continuing));
   readonly requests = new ClientRequests(this);
@@ -74,22 +72,12 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     this.inbox = new Inbox(this, loads);
     this.nodes = new ClusterNodes(configured, time);
     this.ledger = new FencingLedger(this.nodes);
-    this.standing = new Standing(this.nodes, this.ledger);
+    this.standing = new Standing(this.ledger);
     this.view = { sequence: 0, members: [self], quorate: false };
     this.nodes.see(this.view);
     this.self = this.nodes.get(self.id) as NodeRecord;
     this.resources = new HostedResources(self, this.options, this.emit, time, (answer) => this.answer(answer));
-    // Its effects need not follow the resource history, so they do not flush that.
-    this.interlock = new Interlock({
-      self: { node: String(self.id), boot: setup.boot },
-      registry: this.nodes.registry,
-      now: () => this.now,
-      connections: () => this.resources.remotes.connected,
-      send: (entries) => this.effects.push({ kind: 'send', message: { kind: 'interlock', boot: setup.boot, entries } }),
-      perform: (effect) => this.effects.push(effect),
-      isAwaited: ({ userData }) => this.resources.isAwaiting(userData),
-      refuse: (action, obstacles) => this.refuse(action, obstacles),
-    });
+    this.operations.history.hasUnknownPast = this.hasServed;
   }
 
   get dc(): Dc | undefined {
@@ -122,6 +110,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
       this.join.deadline,
       this.dc?.deadline,
       this.candidacy.deadline,
+      this.notices.deadline,
       this.resources.local.batch.deadline,
     );
   }
@@ -131,13 +120,8 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
   }
 
   readonly emit = (effect: ControllerEffect): void => {
-    if (followsHistory(effect)) {
-      this.interlock.flush();
-      this.resources.local.batch.flush();
-    }
-    if (effect.kind === 'execute' || effect.kind === 'cancel' || effect.kind === 'forget')
-      this.interlock.request(effect);
-    else this.effects.push(effect);
+    if (followsHistory(effect)) this.resources.local.batch.flush();
+    this.effects.push(effect);
   };
 
   readonly log: Log = (level, text, event) => this.emit({ kind: 'log', level, text, event });
@@ -168,10 +152,17 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     }
     this.join.proceed();
     this.departure.proceed();
+    this.notices.proceed(this.wait, this.dc?.refusals.notices ?? []);
     this.resources.local.batch.proceed(now);
-    this.interlock.proceed();
     this.check();
     return this.effects;
+  }
+
+  private get wait(): PeerWait | undefined {
+    const { awaited } = this.candidacy;
+    const ids = awaited.length > 0 ? awaited : (this.dc?.integration.awaited ?? []);
+    const nodes = ids.map((id) => this.nodes.get(id)?.name ?? String(id));
+    return ids.length > 0 ? { phase: awaited.length > 0 ? 'election' : 'join', nodes } : undefined;
   }
 
   private check(): void {
@@ -180,6 +171,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     invariant(!isDc || this.dcNode === this.self.id, 'only the elected node acts as DC');
     invariant(this.state !== 'S_NOT_DC' || this.join.term !== undefined, 'a joined node follows a term');
     this.nodes.check();
+    this.ledger.check();
   }
 
   private tick(): void {
@@ -234,8 +226,6 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
         this.ledger.setPending(event.actions);
         return;
       case 'operation':
-        if (event.event.kind === 'ended') this.interlock.ended(event.event.result);
-        if (event.event.kind === 'refused') this.interlock.withdraw(event.event.action);
         this.operate(event.event, event.node);
         return;
       case 'remote-leaves':
@@ -275,16 +265,14 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     const joined = this.nodes.appear(members);
     // A node that was frozen sees the others leave and return in one change, and never a loss of quorum.
     if (left.length * 2 > this.candidacy.groupSize) this.standing.enteredMinority();
-    if (joined.length > 0) this.candidacy.controllersArrived();
+    this.candidacy.controllersChanged(
+      joined.length > 0,
+      left.map(({ id }) => id),
+    );
     for (const node of left) {
       this.log('info', `Node ${node.name} is no longer a peer`);
       this.requests.lose(node);
-      if (node.expected === 'down') this.interlock.repeatDown(String(node.id));
     }
-    this.interlock.controllersChanged(
-      joined.length > 0,
-      left.map(({ id }) => String(id)),
-    );
     this.dc?.controllersChanged(joined, left);
     if (left.length > 0) this.resources.withdrawHeld();
     if (this.state === 'S_STARTING') {
@@ -311,9 +299,12 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
       isEstablished: this.standing.isEstablished,
       hasServed: this.hasServed,
       isLeaving: this.departure.isLeaving,
-      isUnfit: this.state === 'S_STOPPING' || this.ledger.pendingFor(this.self.name).length > 0,
+      isUnfit:
+        this.state === 'S_STOPPING' ||
+        this.ledger.pendingFor(this.self.name).length > 0 ||
+        this.dc?.heartbeat.isOverdue === true,
       fencingTargets: this.ledger.pendingTargets,
-      testimonies: this.interlock.holdings.testimonies,
+      hasTimeouts: true,
     };
   }
 
@@ -344,13 +335,6 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
   /** @param remote node behind this one */
   operate(event: OperationEvent, remote?: string): void {
     this.resources.operate(event, remote);
-  }
-
-  private refuse(action: ResourceAction, obstacles: readonly Holder[]): void {
-    const holders = obstacles.map(({ node }) => this.nodes.registry.byCibId(node)?.name ?? node);
-    const { resource, node: target = this.self.name } = action;
-    announceRefusal(this, { action: action.action, resource, target, holders });
-    this.operate({ kind: 'withdrawn', action, reason: INTERLOCKED }, action.node);
   }
 
   private answer(answer: Answer): void {

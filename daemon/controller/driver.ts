@@ -314,7 +314,13 @@ export class ControllerDriver implements Service {
         this.write(effect.request, (error) => machine.post({ kind: 'dc-written', ...ticketOf(effect), error }));
         return;
       case 'flush':
-        void Promise.all(this.writes).then(() => machine.post({ kind: 'flushed', id: effect.id }));
+        // A node whose CIB manager hangs must not join, even if it has nothing to write.
+        void Promise.all([...this.writes, this.pingCib()]).then(() => machine.post({ kind: 'flushed', id: effect.id }));
+        return;
+      case 'ping':
+        void Promise.allSettled([this.pingCib(), this.fencer.ping()]).then(() =>
+          machine.post({ kind: 'pinged', ...ticketOf(effect) }),
+        );
         return;
       case 'schedule':
         this.do(this.schedule(ticketOf(effect)));
@@ -399,6 +405,11 @@ export class ControllerDriver implements Service {
       .then(() => ended(), ended)
       .catch(this.crash);
     this.writes.add(writing);
+  }
+
+  /** An error is an answer too. */
+  private pingCib(): Promise<unknown> {
+    return this.world.cib.call({ operation: 'query', xpath: '/cib', options: { noChildren: true } }).catch(toError);
   }
 
   private async schedule(ticket: Ticket): Promise<void> {

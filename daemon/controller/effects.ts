@@ -20,6 +20,7 @@ export interface Ticket {
 export type DcReply = Ticket &
   (
     | { readonly kind: 'dc-written'; readonly error: CibError | undefined }
+    | { readonly kind: 'pinged' }
     /** The scheduler's input was read, and holds every change reported so far. */
     | { readonly kind: 'queried' }
     | { readonly kind: 'scheduled'; readonly graph: TransitionGraph; readonly inputFile: string | undefined }
@@ -84,6 +85,8 @@ export type ControllerEffect =
   /** Whether the CIB reports the daemons' status changes, which only the DC needs. */
   | { readonly kind: 'watch-status'; readonly isOn: boolean }
   | (Ticket & { readonly kind: 'dc-write'; readonly request: Request })
+  /** Ask the local CIB manager and fencer for any answer. */
+  | (Ticket & { readonly kind: 'ping' })
   /** Calculate a transition from the CIB as it is after all earlier writes. */
   | (Ticket & { readonly kind: 'schedule' })
   | (Ticket & { readonly kind: 'fence'; readonly request: FencingRequest })

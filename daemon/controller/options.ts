@@ -32,18 +32,20 @@ export interface ControllerSetup {
 export const CONTROLLER_OPTIONS = [
   'cluster-recheck-interval',
   'dc-deadtime',
+  'election-timeout',
   'fence-reaction',
   'fencing-action',
   'fencing-max-attempts',
   'fencing-reaction',
   'fencing-watchdog-timeout',
+  'join-finalization-timeout',
+  'join-integration-timeout',
   'load-threshold',
   'no-quorum-policy',
   'node-action-limit',
   'node-pending-timeout',
   'shutdown-escalation',
   'shutdown-lock',
-  'start-interlock',
   'stonith-action',
   'stonith-max-attempts',
   'stonith-watchdog-timeout',
@@ -90,6 +92,21 @@ export class ControllerOptions {
     return this.duration('dc-deadtime', 20_000);
   }
 
+  /** Milliseconds that a controller may take to answer an election. */
+  get electionTimeout(): number {
+    return this.duration('election-timeout', 0) || 2 * 60_000;
+  }
+
+  /** Milliseconds that a joining node may take to write its resource history. */
+  get integrationTimeout(): number {
+    return this.duration('join-integration-timeout', 0) || 3 * 60_000;
+  }
+
+  /** Milliseconds that the DC may take to record a change in the CIB. */
+  get finalizationTimeout(): number {
+    return this.duration('join-finalization-timeout', 0) || 30 * 60_000;
+  }
+
   /** Milliseconds that a node may take to get rid of its resources. */
   get shutdownEscalation(): number {
     return this.duration('shutdown-escalation', 20 * 60_000);
@@ -110,19 +127,11 @@ export class ControllerOptions {
     return isTrue(this.get('shutdown-lock'));
   }
 
-  get hasInterlock(): boolean {
-    return isTrue(this.get('start-interlock') ?? 'true');
-  }
-
   /** Failures to fence a node after which nobody tries any more. */
   get fencingAttempts(): number {
     const text = this.get('fencing-max-attempts') ?? this.get('stonith-max-attempts');
     const count = text === undefined ? undefined : parseScore(text);
     return count !== undefined && count > 0 ? count : 10;
-  }
-
-  get fencingAction(): string {
-    return this.get('fencing-action') ?? this.get('stonith-action') ?? 'reboot';
   }
 
   /** The exit status of a controller that learns of its own fencing. */

@@ -46,6 +46,8 @@ export class Reality {
   /** The action that an agent is performing, by `NODE RESOURCE`. */
   readonly performing = new Map<string, string>();
   onBegin = (_node: string, _action: ResourceAction): void => {};
+  /** An action on a remote connection begins. */
+  onConnection = (_action: ResourceAction): void => {};
   private readonly endWatchers: EndWatcher[] = [];
   private readonly off = new Set<string>();
 
@@ -73,6 +75,7 @@ export class Reality {
   /** The power is off. */
   clear(node: string): void {
     this.of(node).clear();
+    for (const key of this.performing.keys()) if (key.startsWith(`${node} `)) this.performing.delete(key);
   }
 
   powerOff(node: string): void {
@@ -138,7 +141,10 @@ class SimulatedAgents implements Agents {
   metadata = async (): Promise<string> => METADATA;
 
   start(action: ResourceAction): RunningOperation {
-    if (this.nodes && isRemoteNode(action.agent)) return this.nodes.start(action);
+    if (this.nodes && isRemoteNode(action.agent)) {
+      this.reality.onConnection(action);
+      return this.nodes.start(action);
+    }
     const fault = this.fault(this.node, action);
     const key = `${this.node} ${action.resource}`;
     this.reality.onBegin(this.node, action);

@@ -34,13 +34,9 @@ export class PowerTwin {
   readonly switched: { readonly target: string; readonly action: string; readonly at: number }[] = [];
   /** Milliseconds between switching and answering, where a scenario sets them. */
   answerDelay: number | undefined;
-  /** Agents that will switch, or have switched and not answered yet. */
-  readonly switching = new Set<{ readonly target: string; readonly fencer: Host }>();
   onSwitchedOn = (_target: string): void => {};
   /** @returns whether the target loses power */
   switch = (_device: string, action: string, _target: string): boolean => action !== 'on';
-  /** An agent begins to fence a node that another is fencing. */
-  onOverlap = (_target: string): void => {};
   /** A request that has timed out takes effect. */
   onLateSwitch = (_target: string): void => {};
 
@@ -48,12 +44,8 @@ export class PowerTwin {
     private readonly random: Random,
     private readonly faults: Faults,
     /** What happens to a node that is switched off. */
-    private readonly cut: (target: string, fencer: Host, device: string) => void,
+    private readonly cut: (target: string) => void,
   ) {}
-
-  isSwitching(target: string): boolean {
-    return [...this.switching].some((agent) => agent.target === target && !agent.fencer.hasCrashed);
-  }
 
   run({ device, parameters, timeout }: AgentRun, host: Host): Promise<DeviceResult> {
     const { random } = this;
@@ -74,19 +66,16 @@ export class PowerTwin {
     }
     const delay = random.between(10, 2000);
     if (random.chance(failing)) return answer(1, delay);
-    const agent = { target, fencer: host };
-    if (fences && this.isSwitching(target)) this.onOverlap(target);
-    if (fences) this.switching.add(agent);
     // The node is off before the device says so.
     host.after(delay, () => {
       const losesPower = (fences || action === 'on') && this.switch(device, action, target);
       if (action === 'on') this.onSwitchedOn(target);
       if (!losesPower) return;
       this.switched.push({ target, action, at: host.timeline.now });
-      this.cut(target, host, device);
+      this.cut(target);
     });
     const lag = slow > 0 && random.chance(slow) ? random.between(1, 15_000) : 1;
-    return answer(0, delay + (this.answerDelay ?? lag)).finally(() => this.switching.delete(agent));
+    return answer(0, delay + (this.answerDelay ?? lag));
   }
 }
 

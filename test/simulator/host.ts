@@ -1,6 +1,9 @@
 import type { Cancel, Clock } from '../../daemon/host/time/clock.js';
 import type { Timeline } from './timeline.js';
 
+/** The wall clock when a simulation begins. */
+export const EPOCH_MS = Date.UTC(2026, 0, 1);
+
 /**
  * A simulated machine, as long as it runs: a machine that starts again is another. What is to happen
  * on it goes through `after`: it waits while the machine is frozen, and is forgotten once it has crashed.
@@ -14,7 +17,7 @@ export class Host {
   constructor(
     readonly timeline: Timeline,
     /** Wall clock at the beginning, in milliseconds since 1970. */
-    private readonly epoch = Date.UTC(2026, 0, 1),
+    private readonly epoch = EPOCH_MS,
   ) {}
 
   get isRunning(): boolean {

@@ -8,23 +8,14 @@ import { PLAIN } from './stack/features.js';
 register('./broken-modules.js', import.meta.url);
 
 /**
- * Mutants that run a resource twice in their scenarios. Not among them are those with a fencing result that is void or
- * names no boot, which the interlock has to believe, and those that act in another partition.
+ * Mutants that run a resource twice in their scenarios, although the resource history shows the first copy. The
+ * interlock cannot stop those that lose a history, or that erase it after a false fencing result.
  */
 const MUTANTS = [
-  'a node is unfenced before it has joined',
+  'recovery does not wait for fencing',
   "a resource's priority defeats an abort",
-  'a promotion does not wait for probes',
   'on-fail=ignore applies to probes',
-  'record-pending=false applies to starts',
   'results of two nodes are ordered by their clocks',
-  'a late fencing result hits a later boot',
-  'a member counts as self-fenced',
-  'a virtual machine without history is presumed stopped',
-  'a guest that migrates is not probed',
-  'a guest is never a lost source',
-  'a blocked instance of unknown role counts as unpromoted',
-  'a target that was cut off never hears of a migration',
 ];
 const RECOVERY_MS = 60_000;
 
@@ -38,18 +29,11 @@ async function play(name: string, seed: number, hasInterlock: boolean) {
   const run = new Run(seed, { ...PLAIN, ...scenario.features, options });
   const { oracle, site } = run;
   oracle.allowsRefusals = true;
-  // A false fencing result is the mutant's fault. What counts here is whether a second copy follows.
-  site.onFencingResult = () => {};
-  const { onLogged } = site;
-  site.onLogged = (line) => {
-    onLogged(line);
-    // The mutant has lost track of a node that runs the resource, so only another fencing can stop that.
-    const [, holder] = /(?:Node|unfencing of) (\w+)(?: will be fenced: the interlock|: \w+ may still)/.exec(line) ?? [];
-    if (holder !== undefined && site.reality.of(holder).size > 0) oracle.allowances.grant(holder);
-  };
   const script = async () => {
     // A scenario's own assertions are about the fix. Only the oracle counts here.
     await scenario.play(run).catch(() => {});
+    // A refused move is never completed.
+    if (oracle.violation?.includes('timed out waiting')) oracle.violation = undefined;
     await run.pass(RECOVERY_MS);
   };
   const error = await run.play(script).catch((error: Error) => error.message);
@@ -73,8 +57,7 @@ for (const name of MUTANTS)
       t.match(without.error, /^SEED=\d+ after \d+ ms: \w+ (?:runs|is promoted) on \w+ and \w+/);
       const { error, refusals, isServing } = await play(name, seed, true);
       t.same({ error, isServing }, { error: undefined, isServing: true }, `SEED=${seed}`);
-      // An unfencing is planned again until its node has left.
-      t.ok(refusals === 1 || (refusals > 1 && name.includes('unfenced')), `${refusals} refusals`);
+      t.ok(refusals > 0, `${refusals} refusals`);
     }
     t.ok(doubleRuns > 0, 'the mutant runs a resource twice without the interlock');
   });

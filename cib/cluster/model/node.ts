@@ -35,6 +35,8 @@ export interface Node {
   /** Guest whose container must be recovered, or remote node that must be fenced. */
   remoteReset: boolean;
   remoteFenced: boolean;
+  /** It was fenced from its disk, has not rebooted, and may still run resources. */
+  staysFenced: boolean;
   remoteMaintenance: boolean;
   historyUnpacked: boolean;
   /** Resources that an unfinished migration may have left on this remote node, noted before its state was known. */

@@ -53,7 +53,9 @@ export class Calculation {
   /** No node is fenced, or left without resources, for being a little late. */
   private get heldUntil(): number {
     const { nodes, startedAt, options } = this.host;
-    const missing = nodes.seen().filter(({ online, expected }) => online === 0 && expected !== 'down');
+    const missing = nodes
+      .seen()
+      .filter(({ online, controller, expected }) => (online === 0 || controller === 'silent') && expected !== 'down');
     const hasUnseen = nodes.unseen().some(({ expected }) => expected === undefined);
     return Math.max(
       this.notBefore,
@@ -66,7 +68,10 @@ export class Calculation {
   /** @param isReady the CIB is up to date, and no transition is running */
   proceed(isReady: boolean): void {
     const { now, emit } = this.host;
-    if (this.request && now >= this.request.timeoutAt) this.failed(this.request.id, 'timed out');
+    if (this.request && now >= this.request.timeoutAt) {
+      this.host.resign('the scheduler does not answer');
+      return;
+    }
     this.deadline = this.request?.timeoutAt;
     if (this.request || !this.isDue || !isReady) return;
     this.deadline = this.heldUntil;

@@ -7,7 +7,7 @@ import type { DcReply } from '../effects.js';
 import type { Candidate } from '../election/election.js';
 import { isRivalClaim } from '../election/term.js';
 import type { NodeRecord } from '../nodes/nodes.js';
-import { type Answer, INTERLOCKED } from '../operations/effects.js';
+import type { Answer } from '../operations/effects.js';
 import { recordLost } from '../operations/lost.js';
 import { type CompletionAction, TransitionExecution } from '../transition/execution.js';
 import type { GraphAction, TransitionGraph } from '../transition/graph.js';
@@ -17,12 +17,14 @@ import { observe } from '../transition/observation.js';
 import { describeLateness } from '../transition/result.js';
 import { Calculation } from './calculation.js';
 import { Dispatcher } from './dispatch.js';
-import { type FencingOrder, FencingRequests } from './fencing.js';
+import { FencingRequests } from './fencing.js';
+import { Heartbeat } from './heartbeat.js';
 import type { DcHost } from './host.js';
 import { Integration } from './integration.js';
 import { CibObserver } from './observer.js';
 import { Outbox } from './outbox.js';
 import { Rechecks } from './rechecks.js';
+import { unfenced } from './records.js';
 import { Refusals } from './refusals.js';
 
 /**
@@ -32,13 +34,14 @@ import { Refusals } from './refusals.js';
 export class Dc {
   /** The running transition, or else the last one. */
   execution: TransitionExecution | undefined;
+  readonly integration: Integration;
+  readonly refusals: Refusals;
+  readonly heartbeat: Heartbeat;
   private readonly outbox: Outbox;
-  private readonly integration: Integration;
   private readonly calculation: Calculation;
   private readonly dispatcher: Dispatcher;
   private readonly fencing: FencingRequests;
   private readonly observer: CibObserver;
-  private readonly refusals: Refusals;
   private readonly transitionLog: TransitionLog;
   private readonly rechecks = new Rechecks();
   /** Controllers have arrived, one of which may win the election: this DC writes and starts nothing meanwhile. */
@@ -51,12 +54,12 @@ export class Dc {
     private readonly host: DcHost,
     continuing: readonly number[],
   ) {
-    this.outbox = new Outbox(host.self.id, term, host.emit);
+    this.outbox = new Outbox(host, term);
+    this.heartbeat = new Heartbeat(host, this.outbox, term);
     this.fencing = new FencingRequests(
       host,
       term,
       (action, completion) => this.fencingEnded(action, completion),
-      (id) => this.integration.nodeFenced(id),
       (reason) => this.recalculate(reason),
     );
     const isBeingFenced = ({ name }: { readonly name: string }) =>
@@ -65,24 +68,17 @@ export class Dc {
     this.calculation = new Calculation(host, term);
     this.dispatcher = new Dispatcher(host, this.outbox);
     this.observer = new CibObserver(this, host);
-    this.refusals = new Refusals(host, {
-      probe: (action) => this.dispatcher.begin(action, this.keyOf(action)),
-      fence: (node) => {
-        const order = { id: 0, node, parameters: { CRM_meta_stonith_action: host.options.fencingAction } };
-        if (!isBeingFenced(node)) this.fencing.begin(order, this.execution?.graph.fencingTimeout ?? 0);
-      },
-      recalculate: (reason) => this.recalculate(reason),
-    });
+    this.refusals = new Refusals(host);
     this.transitionLog = new TransitionLog(term);
     this.transitionLog.because('DC election');
     this.rechecks.awaitControllers(host.nodes.all(), host.options.nodePendingTimeout, host.now);
   }
 
   get deadline(): number | undefined {
-    const { rechecks, execution, integration, calculation, refusals } = this;
+    const { rechecks, execution, integration, calculation, heartbeat } = this;
     return earliest(
       rechecks.deadline,
-      refusals.deadline,
+      heartbeat.deadline,
       execution?.deadline,
       integration.deadline,
       calculation.deadline,
@@ -104,9 +100,7 @@ export class Dc {
   }
 
   synced(node: number, term: string, round: number): void {
-    if (term !== this.term) return;
-    this.fencing.nodeJoined(node);
-    this.integration.synced(node, round);
+    if (term === this.term) this.integration.synced(node, round);
   }
 
   /** Every change of a node's state is recorded, and followed by a transition. */
@@ -136,7 +130,8 @@ export class Dc {
       log('warning', `Fencing/shutdown of node ${node.name} was not expected`);
       this.abort('Node failure');
       // If the executor died too, an agent may still be running unobserved; only fencing is safe then.
-      if (node.member > 0 && !running?.isBusy(node.name)) this.calculation.awaitRespawn(node);
+      const mayReturn = node.controller === 'silent' || !running?.isBusy(node.name);
+      if (node.member > 0 && mayReturn) this.calculation.awaitRespawn(node);
     }
     const lost = running?.loseNode({ id: String(node.id), name: node.name }) ?? [];
     for (const { id, key } of lost) log('notice', `Action ${id} (${key}) was pending on ${node.name} (offline)`);
@@ -163,13 +158,26 @@ export class Dc {
 
   nodeFenced(node: NodeIdentity, action: FencingAction): void {
     this.host.emit({ kind: 'send', message: { kind: 'fenced', term: this.term, action } });
-    this.integration.nodeFenced(node.id);
+    this.recordFencing(node.id);
     if (this.fencing.targets(node.name)) this.recalculate('Node fenced');
     else this.abort('External Fencing Operation');
     this.fencing.nodeFenced(node.name);
   }
 
-  private fencingEnded({ id }: FencingOrder, completion: CompletionAction): void {
+  private recordFencing(id: string): void {
+    this.integration.nodeFenced(id);
+    this.execution?.interlock.release(id);
+  }
+
+  /** At anyone's request: an operator's unfencing says that the fenced boot runs nothing. */
+  nodeUnfenced(name: string): void {
+    const node = this.host.nodes.byName(name);
+    if (!node) return;
+    this.outbox.write([unfenced(String(node.id))], 'optional');
+    this.recalculate('Node unfenced');
+  }
+
+  private fencingEnded({ id }: GraphAction, completion: CompletionAction): void {
     this.execution?.confirm(id, completion === 'done');
     if (completion !== 'done') this.abort('Stonith failed', '', completion);
   }
@@ -178,6 +186,9 @@ export class Dc {
     switch (reply.kind) {
       case 'dc-written':
         this.integration.written(reply.id, reply.error);
+        return;
+      case 'pinged':
+        this.heartbeat.answered();
         return;
       case 'queried':
         this.calculation.queried(reply.id);
@@ -198,10 +209,7 @@ export class Dc {
     const { running } = this;
     if (!parts || parts.term !== this.term || parts.transition !== running?.graph.id) return;
     const succeeded = refused === undefined && exitStatus === parts.expected;
-    if (!running.confirm(parts.action, succeeded) || succeeded) return;
-    const isInterlocked = refused === INTERLOCKED;
-    this.abort(isInterlocked ? 'Interlock refusal' : 'Event failed');
-    if (isInterlocked) this.refusals.add(running.action(parts.action) as GraphAction);
+    if (running.confirm(parts.action, succeeded) && !succeeded) this.abort('Event failed');
   }
 
   /** Calculate another transition once the running one has finished. @param path of the change in the CIB */
@@ -229,15 +237,17 @@ export class Dc {
       this.outbox.write(recordLost(action, this.keyOf(action), this.host.time()));
       this.abort('Action lost');
     }
-    if (now >= (integration.deadline ?? Infinity)) integration.deadline = undefined;
     if (this.rechecks.take(now)) this.recalculate('Recheck timer');
+    this.heartbeat.tick();
+    const silent = integration.tick();
+    for (const { name } of silent) log('error', `Node ${name} did not join within join-integration-timeout`);
+    this.controllersChanged([], silent);
   }
 
   proceed(): void {
     const { host, integration, calculation } = this;
     this.handOverIfFenced();
     this.fencing.proceed();
-    this.refusals.proceed();
     const isJoining = this.isContested || integration.isJoining;
     if (isJoining && host.state !== 'S_INTEGRATION') {
       this.abort('Node join');
@@ -297,9 +307,9 @@ export class Dc {
   private endTransition(execution: TransitionExecution): void {
     const { host } = this;
     host.emit(this.transitionLog.end(execution));
-    // The scheduler's orderings can form a loop, which the state reached by now may no longer have.
-    if (execution.completion === 'done' && execution.isStuck && execution.hasProgressed)
-      this.abort('Transition terminated');
+    // The state reached by now may no longer have the cause of a refusal, or of a loop in the scheduler's orderings.
+    const isUnfinished = this.refusals.transitionEnded() || execution.isStuck;
+    if (execution.completion === 'done' && isUnfinished && execution.hasProgressed) this.abort('Transition terminated');
     execution.release();
     if (execution.completion === 'restart') this.calculation.markDue();
     const { recheckBy } = execution.graph;
@@ -318,16 +328,16 @@ export class Dc {
       // A guest node is fenced by the stop of its virtual machine or container, or by the fencing of its host.
       const guest = task === 'stonith' && node ? ledger.markFenced(node.name) : undefined;
       if (guest) {
-        this.integration.nodeFenced(guest.id);
+        this.recordFencing(guest.id);
         this.integration.proceed();
       }
       this.dispatcher.setMaintenance(action);
     } else if (task === 'do_shutdown' && node?.id === String(self.id)) execution.requestCompletion('shutdown');
+    else if (this.refusals.refuses(action, execution.interlock)) execution.confirm(action.id, false);
     else {
-      const isBlocked = this.refusals.blocks(action) || this.fencing.keepsOut(action);
-      const outcome = isBlocked ? 'failed' : this.dispatcher.begin(action, this.keyOf(action));
+      const outcome = this.fencing.keepsOut(action) ? 'failed' : this.dispatcher.begin(action, this.keyOf(action));
       if (outcome !== 'sent') execution.confirm(action.id, outcome === 'succeeded');
-      // The node's join or loss, or the holder's release, starts the next transition; one now would only repeat the action.
+      // The node's join or loss starts the next transition; one now would only repeat the action.
       if (outcome === 'failed') this.recalculate('Action failed', '', 'wait');
     }
   }

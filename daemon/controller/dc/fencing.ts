@@ -4,22 +4,12 @@ import { isRemoteNode } from '../../clients/executor/executor.js';
 import { type FencingAction, type FencingRequest, UNSEEN_BOOT } from '../../clients/fencer/fencer.js';
 import { isSameName } from '../../clients/membership/registry.js';
 import { invariant } from '../../host/invariant.js';
-import { hasMissedFencing } from '../fencing/admission.js';
-import { isPowerOff } from '../fencing/ledger.js';
-import { announceRefusal } from '../interlock/refusal.js';
-import type { NodeRecord } from '../nodes/nodes.js';
 import type { CompletionAction } from '../transition/execution.js';
 import type { GraphAction } from '../transition/graph.js';
 import type { DcHost } from './host.js';
 
-/** How long the fencing of a remote node also answers further requests of the scheduler. */
-const REMOTE_FENCING_VALIDITY_MS = 60_000;
-
-/** A fencing action of a transition, or one with the id 0 that no transition has. */
-export type FencingOrder = Pick<GraphAction, 'id' | 'node' | 'parameters'>;
-
 interface Attempt {
-  readonly action: FencingOrder;
+  readonly action: GraphAction;
   readonly request: FencingRequest;
   /** False while it waits for an equal action that a former DC or an operator requested. */
   isSent: boolean;
@@ -34,74 +24,32 @@ export class FencingRequests {
   private readonly failures = new Map<string, number>();
   /** Remote nodes that were not connected because they are being fenced. */
   private readonly keptOut = new Set<string>();
-  /** When each node was last fenced in this term. */
-  private readonly fencedAt = new Map<string, number>();
 
-  /**
-   * @param ended is called with `done` on success, else with what is to follow the transition
-   * @param recordAgain erases the history that a fenced node has gained since, as another fencing would
-   */
+  /** @param ended is called with `done` on success, else with what is to follow the transition */
   constructor(
     private readonly host: DcHost,
     private readonly term: string,
-    private readonly ended: (action: FencingOrder, completion: CompletionAction) => void,
-    private readonly recordAgain: (id: string) => void,
+    private readonly ended: (action: GraphAction, completion: CompletionAction) => void,
     private readonly recalculate: (reason: string) => void,
   ) {}
 
   /** @param timeout milliseconds */
-  begin(action: FencingOrder, timeout: number): void {
+  begin(action: GraphAction, timeout: number): void {
     const { node, parameters } = action;
     invariant(node, 'a fencing action has a target');
     const record = this.host.nodes.byName(node.name);
-    const isUnfencing = parameters['CRM_meta_stonith_action'] === 'on';
-    const remedy = isUnfencing && record ? this.checkUnfencing(record) : undefined;
-    const wanted = remedy === 'fence' ? this.host.options.fencingAction : parameters['CRM_meta_stonith_action'];
+    const wanted = parameters['CRM_meta_stonith_action'];
     const request: FencingRequest = {
       target: node.name,
       action: wanted === 'off' || wanted === 'on' ? wanted : 'reboot',
       timeout,
       delay: Number(parameters['CRM_meta_priority_fencing_delay'] ?? 0) * 1000 || 0,
-      boot: record?.servingBoot,
+      boot: this.host.ledger.servingBoot(record),
     };
     this.attempts.set(++this.lastId, { action, request, isSent: false });
-    if (remedy === 'wait') this.end(this.lastId, 'wait');
-    else if (this.isRepetition(request)) {
-      this.host.log('notice', `Not fencing ${node.name} again: it has not been connected since it was fenced`);
-      this.recordAgain(node.id);
-      this.recalculate('Node fenced');
-      this.end(this.lastId, 'done');
-    } else if (this.isInProgress(request))
+    if (this.isInProgress(request))
       this.host.log('notice', `Waiting for the fencing of ${node.name} that is in progress`);
     else this.send(this.lastId);
-  }
-
-  /**
-   * A node that was fenced from its disk may still be a member, and run its resources.
-   * @returns what to do instead of unfencing it, if anything
-   */
-  private checkUnfencing(node: NodeRecord): 'wait' | 'fence' | undefined {
-    const { log, interlock, options } = this.host;
-    const { id, name, boot } = node;
-    if (node.controller !== 'joined') {
-      log('notice', `Not unfencing ${name}: it has not joined the cluster`);
-      return 'wait';
-    }
-    if (hasMissedFencing(node)) {
-      log('warning', `Node ${name} will be fenced again: it has kept running since it was fenced`);
-      return 'fence';
-    }
-    const [resource] = options.hasInterlock ? interlock.fencedBoots.resourcesOn({ node: String(id), boot }) : [];
-    if (resource === undefined) return undefined;
-    announceRefusal(this.host, { action: 'unfencing', resource, target: name, holders: [name] });
-    return 'fence';
-  }
-
-  /** Fencing a remote node breaks its connection. If no node can host that, the scheduler wants it fenced for this, too. */
-  private isRepetition({ target, action }: FencingRequest): boolean {
-    const { now, ledger } = this.host;
-    if (action === 'on' || now > (this.fencedAt.get(target) ?? -Infinity) + REMOTE_FENCING_VALIDITY_MS) return false;
-    return ledger.fencedNodes.some(({ kind, name }) => kind !== 'cluster' && name === target);
   }
 
   private isInProgress({ target, action }: FencingRequest): boolean {
@@ -149,16 +97,8 @@ export class FencingRequests {
   /** A node was fenced, at anyone's request. */
   nodeFenced(name: string): void {
     this.failures.delete(name);
-    this.fencedAt.set(name, this.host.now);
     for (const [id, { request, isSent }] of this.attempts)
       if (!isSent && isSameName(request.target, name)) this.end(id, request.action === 'on' ? 'restart' : 'done');
-  }
-
-  /** A node that has missed its fencing brings back the attribute that says that it is unfenced. */
-  nodeJoined(id: number): void {
-    const node = this.host.nodes.get(id);
-    if (node && hasMissedFencing(node))
-      this.host.emit({ kind: 'attributes', updates: [{ node: node.name, name: UNFENCED, value: undefined }] });
   }
 
   /** A joining node may reach a device that the others could not. */
@@ -174,11 +114,10 @@ export class FencingRequests {
     else if (result.state !== 'success') this.fail(id, attempt, result.reason ?? 'unknown reason');
     else {
       invariant(isSameName(result.target, request.target), 'a fencing reply is about the requested target');
-      if (isPowerOff(result)) this.host.noteFencing(result);
-      else this.markUnfenced(request.target, action.parameters);
+      this.host.noteFencing(result);
+      if (result.action === 'on') this.markUnfenced(request.target, action.parameters);
       this.failures.delete(request.target);
-      const wasUnfencing = isPowerOff(result) && action.parameters['CRM_meta_stonith_action'] === 'on';
-      this.end(id, !wasUnfencing && this.host.ledger.isConclusive(result) ? 'done' : 'restart');
+      this.end(id, this.host.ledger.isConclusive(result) ? 'done' : 'restart');
     }
   }
 

@@ -2,7 +2,6 @@ import type { FencingAction } from '../../clients/fencer/fencer.js';
 import type { Log } from '../../host/logging/log.js';
 import type { Emit } from '../effects.js';
 import type { FencingLedger } from '../fencing/ledger.js';
-import type { Interlock } from '../interlock/interlock.js';
 import type { ClusterNodes, NodeRecord } from '../nodes/nodes.js';
 import type { ControllerOptions } from '../options.js';
 import type { ControllerState } from '../states.js';
@@ -12,7 +11,6 @@ import type { GraphAction } from '../transition/graph.js';
 export interface DcHost {
   readonly nodes: ClusterNodes;
   readonly ledger: FencingLedger;
-  readonly interlock: Interlock;
   readonly self: NodeRecord;
   readonly options: ControllerOptions;
   readonly emit: Emit;

@@ -1,5 +1,6 @@
 import type { CibError } from '../../../cib/result/error.js';
-import { blocksScheduling } from '../fencing/admission.js';
+import { earliest } from '../../host/machine.js';
+import { INHERITED_ACTION_TIMEOUT_MS } from '../nodes/join.js';
 import type { NodeRecord } from '../nodes/nodes.js';
 import type { DcHost } from './host.js';
 import type { Outbox } from './outbox.js';
@@ -17,6 +18,8 @@ export class Integration {
   private claim: 'due' | 'sent' | 'held' = 'due';
   /** The round of each node's sync; `done` once its history is in the CIB. */
   private readonly syncs = new Map<number, number | 'done'>();
+  /** By node, when the sync that it owes is overdue. A further round does not extend its time. */
+  private readonly dueAt = new Map<number, number>();
   /** Nodes whose history is in this CIB from the previous term, and needs no rewrite. */
   private readonly continuing: Set<number>;
   /** Ids of nodes whose fencing is in the CIB. */
@@ -27,7 +30,7 @@ export class Integration {
   private owesWelcome = false;
   private failures = 0;
   /** When the CIB is claimed again after a failed write. */
-  deadline: number | undefined;
+  private retryAt: number | undefined;
 
   /** @param isBeingFenced such a node does not join, or it would get resources that its fencing then declares stopped */
   constructor(
@@ -37,6 +40,31 @@ export class Integration {
     continuing: readonly number[],
   ) {
     this.continuing = new Set(continuing);
+  }
+
+  get deadline(): number | undefined {
+    return earliest(this.retryAt, this.writeDueAt, ...this.dueAt.values());
+  }
+
+  private get writeDueAt(): number | undefined {
+    const { writingSince } = this.outbox;
+    return writingSince === undefined ? undefined : writingSince + this.host.options.finalizationTimeout;
+  }
+
+  /** Ids of the nodes that owe a sync. */
+  get awaited(): number[] {
+    return [...this.dueAt.keys()];
+  }
+
+  /** If the DC's own join is late, the CIB is at fault. @returns the nodes that have missed the join timeout */
+  tick(): NodeRecord[] {
+    const { host } = this;
+    if (host.now >= (this.retryAt ?? Infinity)) this.retryAt = undefined;
+    const late = [...this.dueAt].filter(([, at]) => at <= host.now).map(([id]) => id);
+    const isOwnFault = late.length > 0 && this.dueAt.has(host.self.id);
+    if (!isOwnFault && host.now < (this.writeDueAt ?? Infinity)) return host.nodes.silence(late);
+    host.resign('the CIB manager does not answer');
+    return [];
   }
 
   get holdsClaim(): boolean {
@@ -51,6 +79,7 @@ export class Integration {
   restart(): void {
     this.claim = 'due';
     this.syncs.clear();
+    this.dueAt.clear();
     this.continuing.clear();
     this.recorded.clear();
     this.nodesChanged();
@@ -82,6 +111,7 @@ export class Integration {
   synced(node: number, round: number): void {
     if (this.syncs.get(node) !== round) return;
     this.syncs.set(node, 'done');
+    this.dueAt.delete(node);
     this.owesWelcome = true;
     this.nodesChanged();
   }
@@ -100,7 +130,7 @@ export class Integration {
     host.log('notice', `Could not update the CIB (will retry): ${reason}`);
     if (this.claim === 'due') return;
     this.restart();
-    if (++this.failures > 1) this.deadline = host.now + RETRY_INTERVAL_MS;
+    if (++this.failures > 1) this.retryAt = host.now + RETRY_INTERVAL_MS;
     if (this.failures >= MAX_WRITE_FAILURES) host.resign(`could not update the CIB: ${reason}`);
   }
 
@@ -118,14 +148,15 @@ export class Integration {
   /** @returns whether the CIB is up to date, so that a transition can be calculated */
   proceed(): boolean {
     const { host, outbox } = this;
-    if (this.claim === 'due' && this.deadline === undefined) {
+    for (const id of this.awaited) if (!this.admissible().some((node) => node.id === id)) this.dueAt.delete(id);
+    if (this.claim === 'due' && this.retryAt === undefined) {
       this.claim = 'sent';
       outbox.claim();
     }
     if (!this.holdsClaim) return false;
     if (this.owesPresence) this.writePresence();
     // A fenced node's old history is erased before the node writes its new one.
-    if (outbox.isWriting) return false;
+    if (outbox.writingSince !== undefined) return false;
     this.requestSyncs();
     if (this.isJoining) return false;
     if (this.owesConfiguration) {
@@ -136,7 +167,20 @@ export class Integration {
     if (this.owesWelcome) outbox.order({ kind: 'welcome', nodes: this.admissible().map(({ id }) => id) });
     this.owesWelcome = false;
     this.failures = 0;
-    return !blocksScheduling(host.self, host.nodes, host.ledger);
+    return !this.awaitsFencing;
+  }
+
+  /**
+   * Whether the DC must wait for a fencing result before it calculates a transition:
+   *
+   * - for its own, if no other node could take over, since it joined itself unchecked when it booted;
+   * - for that of a node that is kept out, unless it is known to run nothing. To the scheduler it would be merely
+   *   pending, which does not prevent the promotion of another instance.
+   */
+  private get awaitsFencing(): boolean {
+    const { self, nodes, ledger } = this.host;
+    const mayRunResources = ({ controller, expected }: NodeRecord) => controller === 'joining' && expected !== 'down';
+    return ledger.pendingFor(self.name).length > 0 || nodes.all().some(mayRunResources);
   }
 
   private writePresence(): void {
@@ -165,7 +209,12 @@ export class Integration {
       .filter((id) => !this.syncs.has(id));
     if (nodes.length === 0) return;
     const round = ++this.round;
-    for (const id of nodes) this.syncs.set(id, round);
+    for (const id of nodes) {
+      this.syncs.set(id, round);
+      // A build that names no boot first waits for its operations in flight.
+      const extra = this.host.nodes.get(id)?.boot === undefined ? INHERITED_ACTION_TIMEOUT_MS : 0;
+      if (!this.dueAt.has(id)) this.dueAt.set(id, this.host.now + this.host.options.integrationTimeout + extra);
+    }
     const rewrite = nodes.filter((id) => !this.continuing.has(id));
     this.outbox.order({ kind: 'sync', round, nodes, rewrite, fencings: this.host.ledger.recent, awaitsInFlight: true });
   }

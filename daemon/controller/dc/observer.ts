@@ -38,12 +38,19 @@ export class CibObserver {
       case 'refreshed':
         for (const { entry, node } of observation.results) this.takeResult(entry, node);
         return;
-      case 'forgotten': {
-        const action = this.dc.execution?.cancellation(observation.entry, observation.node);
-        if (action) this.dc.execution?.confirm(action.id, true);
-        else this.dc.abort('Resource operation removal', observation.path);
-      }
+      case 'forgotten':
+        this.takeErasure(observation);
     }
+  }
+
+  private takeErasure({ entry, node, path }: Extract<Observation, { kind: 'forgotten' }>): void {
+    const { dc } = this;
+    const cancellation = dc.execution?.cancellation(entry, node);
+    const failed = /^(.*)_last_failure_0$/.exec(entry)?.[1];
+    if (cancellation) dc.execution?.confirm(cancellation.id, true);
+    // A node erases an outdated failure as it begins an action. An abort would change the order of the remaining ones.
+    else if (failed && dc.execution?.isOperating(node, failed)) dc.recalculate('Resource operation removal', path);
+    else dc.abort('Resource operation removal', path);
   }
 
   private takeRemoval({ node, reason, path }: Extract<Observation, { kind: 'removed' }>): void {
@@ -57,7 +64,8 @@ export class CibObserver {
     const verdict = judgeResult(entry, node, this.dc.execution, this.dc.term);
     if (!verdict) return;
     const { ends, abort, failure } = verdict;
-    if (ends) this.dc.execution?.confirm(ends.action.id, ends.succeeded);
+    if (ends && this.dc.execution?.confirm(ends.action.id, ends.succeeded))
+      this.dc.execution.interlock.ended(ends.action, ends.succeeded, verdict.exit);
     const name = this.host.nodes.get(Number(node))?.name ?? node;
     if (failure) {
       const updates = countFailure(failure, name, this.host.time(), this.dc.execution?.graph);

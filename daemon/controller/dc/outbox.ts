@@ -1,49 +1,50 @@
 import type { Request } from '../../../cib/operations/request.js';
-import type { Emit } from '../effects.js';
 import { claim, withinTerm } from '../election/term.js';
 import type { DcOrder } from '../protocol/messages.js';
+import type { DcHost } from './host.js';
 
 /** `optional`: there may be nothing to change, or no quorum to change it. */
 export type WritePurpose = 'claim' | 'status' | 'optional';
 
 /** The DC's only way to the CIB and to other controllers: it adds the term to all that it sends. */
 export class Outbox {
-  private readonly writes = new Map<number, WritePurpose>();
+  private readonly writes = new Map<number, { readonly purpose: WritePurpose; readonly sentAt: number }>();
   private lastWrite = 0;
 
   constructor(
-    private readonly node: number,
+    private readonly host: Pick<DcHost, 'self' | 'now' | 'emit'>,
     private readonly term: string,
-    private readonly emit: Emit,
   ) {}
 
   order(order: DcOrder): void {
-    this.emit({ kind: 'send', message: { ...order, term: this.term } });
+    this.host.emit({ kind: 'send', message: { ...order, term: this.term } });
   }
 
   /** Earlier writes no longer matter: all status is rewritten after a claim. */
   claim(): void {
     this.writes.clear();
-    this.submit(claim(this.node, this.term), 'claim');
+    this.submit(claim(this.host.self.id, this.term), 'claim');
   }
 
   write(requests: readonly Request[], purpose: Exclude<WritePurpose, 'claim'> = 'status'): void {
-    if (requests.length > 0) this.submit(withinTerm(this.node, this.term, requests), purpose);
+    if (requests.length > 0) this.submit(withinTerm(this.host.self.id, this.term, requests), purpose);
   }
 
   private submit(request: Request, purpose: WritePurpose): void {
-    this.writes.set(++this.lastWrite, purpose);
-    this.emit({ kind: 'dc-write', term: this.term, id: this.lastWrite, request });
+    this.writes.set(++this.lastWrite, { purpose, sentAt: this.host.now });
+    this.host.emit({ kind: 'dc-write', term: this.term, id: this.lastWrite, request });
   }
 
   /** @returns the purpose of a write that has ended; undefined if it was superseded */
   written(id: number): WritePurpose | undefined {
-    const purpose = this.writes.get(id);
+    const purpose = this.writes.get(id)?.purpose;
     this.writes.delete(id);
     return purpose;
   }
 
-  get isWriting(): boolean {
-    return this.writes.size > 0;
+  /** When the oldest unanswered write was sent. */
+  get writingSince(): number | undefined {
+    const [oldest] = this.writes.values();
+    return oldest?.sentAt;
   }
 }

@@ -1,9 +1,11 @@
 /** The CIB changes by which the DC records nodes. */
+import { BOOT, FENCED_BOOT } from '../../../cib/cluster/fenced-boot.js';
 import type { Request } from '../../../cib/operations/request.js';
 import { Element } from '../../../cib/xml/element.js';
 import { xpathLiteral } from '../../../cib/xpath/literal.js';
-import { isSameName, type NodeIdentity } from '../../clients/membership/registry.js';
-import type { ClusterNodes, NodeRecord } from '../nodes/nodes.js';
+import { isSameName } from '../../clients/membership/registry.js';
+import type { FencedNode } from '../fencing/ledger.js';
+import { type ClusterNodes, NO_TIME, type NodeRecord } from '../nodes/nodes.js';
 import { remoteState, removeHistory, statePath } from '../operations/cib-requests.js';
 
 /** Where Pacemaker's own options are. */
@@ -16,7 +18,10 @@ function merge(section: string, input: Element): Request {
 const remove = (xpath: string): Request => ({ operation: 'delete', xpath });
 
 /** @param inWords as Pacemaker before 2.1.7. A pending node keeps its timestamp, for `node-pending-timeout`. */
-function membership({ member, online }: NodeRecord, inWords: boolean): { in_ccm: string; crmd: string } {
+function membership(node: NodeRecord, inWords: boolean): { in_ccm: string; crmd: string } {
+  // A silent node that is down would otherwise be pending, and hold up every start until it was probed.
+  const silent = { member: node.expected === 'down' ? 0 : Math.min(node.member, NO_TIME), online: 0 };
+  const { member, online } = node.controller === 'silent' ? silent : node;
   if (!inWords) return { in_ccm: String(member), crmd: String(online) };
   const isPending = member > 0 && online === 0;
   return { in_ccm: String(isPending ? member : member > 0), crmd: online > 0 ? 'online' : 'offline' };
@@ -30,9 +35,8 @@ function nodeState(node: NodeRecord, inWords: boolean): Element {
     ...membership(node, inWords),
     'crm-debug-origin': 'peer_update_callback',
   });
-  // A lost node with join=down would count as fenced on request.
-  const isLost = controller === 'absent' && expected === 'member';
-  state.set('join', controller === 'joined' || isLost ? 'member' : 'down');
+  state.set('join', controller === 'joined' ? 'member' : 'down');
+  if (controller !== 'absent') state.set(BOOT, node.boot ?? '');
   return expected === undefined ? state : state.set('expected', expected);
 }
 
@@ -71,13 +75,21 @@ export const absence = (node: NodeRecord, inWords: boolean): Request => ({
 export const withoutAttributes = (id: string): Request => remove(`${statePath(id)}/transient_attributes`);
 
 /** A fenced node runs nothing. @param time seconds since 1970-01-01 UTC */
-export function fenced({ id, name, kind }: NodeIdentity, time: number): Request[] {
+export function fenced({ id, name, kind, boot }: FencedNode, time: number): Request[] {
   // Its `terminate` attribute would fence the node again.
   const erasure = [...removeHistory(id, false), withoutAttributes(id)];
-  if (kind === 'cluster') return erasure;
+  if (kind === 'cluster')
+    return boot === undefined
+      ? erasure
+      : [merge('status', new Element('node_state', { id, [FENCED_BOOT]: boot })), ...erasure];
   const state = { in_ccm: '0', crmd: '0', join: 'down', expected: 'down', node_fenced: String(time) };
   return [remoteState(name, state), ...erasure];
 }
+
+export const unfenced = (id: string): Request => ({
+  ...remove(`${statePath(id)}/@${FENCED_BOOT}`),
+  options: { multiple: true },
+});
 
 /** The options and `node` entries that the DC maintains. Unseen nodes are listed for `startup-fencing`. */
 export function configuration(about: Readonly<Record<string, string>>, nodes: ClusterNodes): Request[] {

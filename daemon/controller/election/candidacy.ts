@@ -1,50 +1,112 @@
 import type { GroupMember } from '../../clients/membership/membership.js';
+import { earliest } from '../../host/machine.js';
 import type { Emit } from '../effects.js';
-import { type Candidate, Electorate } from './election.js';
+import type { ControllerOptions } from '../options.js';
+import type { Hello } from '../protocol/messages.js';
+import { type Candidate, groupName } from './election.js';
 
 /** Between a resignation and the election, so that a fault on all nodes causes no election storm. */
 const REELECTION_DELAY_MS = 1000;
 /** How long other nodes are preferred as DC after a resignation. */
 const UNFIT_PERIOD_MS = 60_000;
+/** Three heartbeats of the DC. An election is harmless if the DC was only slow. */
+const DC_SILENCE_MS = 30_000;
 
 interface CandidacyHost {
   readonly emit: Emit;
   readonly now: number;
+  readonly options: ControllerOptions;
   /** This controller as a candidate, apart from its resignations. */
   readonly candidate: Candidate;
 }
 
-/** One controller's part in elections: when it calls one, what it sends, and which nodes carry on from the last term. */
+export interface ElectionResult {
+  readonly candidates: readonly Candidate[];
+  /** Ids of the nodes that did not answer in time. */
+  readonly silent: readonly number[];
+}
+
+/** One controller's part in elections: when it calls one, what it sends, and when it has heard enough. */
 export class Candidacy {
-  /** When this node calls an election. */
-  deadline: number | undefined;
-  private readonly electorate = new Electorate();
+  private members: readonly GroupMember[] = [];
+  private readonly candidates = new Map<number, Candidate>();
+  /** By node, since when it owes a candidacy. A further election does not extend its time. */
+  private readonly owedSince = new Map<number, number>();
+  /** `closing`: this node has proposed to go on without the missing ones. */
+  private phase: 'open' | 'closing' | 'over' = 'over';
+  private own: Candidate | undefined;
+  /** When this node calls an election: after it has resigned, or if the DC stays silent. */
+  private callAt: number | undefined;
   private unfitUntil = 0;
   /** No controller has arrived since this node last joined a DC. */
   private isGroupUnmixed = false;
 
   constructor(private readonly host: CandidacyHost) {}
 
+  get deadline(): number | undefined {
+    return earliest(this.callAt, this.timeoutAt);
+  }
+
   /** Controllers in the last election. */
   get groupSize(): number {
-    return this.electorate.size;
+    return this.members.length;
   }
 
-  /** @param members the group, if it has changed */
-  begin(members?: readonly GroupMember[]): void {
+  /** Ids of the nodes that the election is waiting for. */
+  get awaited(): number[] {
+    return this.phase === 'over' ? [] : this.missing;
+  }
+
+  private get missing(): number[] {
+    return this.members.map(({ node }) => node).filter((node) => !this.candidates.has(node));
+  }
+
+  /** A controller of an older build would go on waiting, and then be fenced for not joining. */
+  private get timeoutAt(): number | undefined {
+    if (this.phase !== 'open' || !this.own || !this.candidates.has(this.own.node)) return undefined;
+    if (![...this.candidates.values()].every(({ hasTimeouts }) => hasTimeouts)) return undefined;
+    return Math.max(...this.missing.map((node) => this.owedSince.get(node) ?? 0)) + this.host.options.electionTimeout;
+  }
+
+  /** All members send their candidacy again. @param members the group, if it has changed */
+  begin(members: readonly GroupMember[] = this.members): void {
     const { candidate, now, emit } = this.host;
-    const isUnfit = candidate.isUnfit || now < this.unfitUntil;
-    const group = this.electorate.begin(members);
-    emit({ kind: 'send', message: { kind: 'hello', group, candidate: { ...candidate, isUnfit } } });
+    this.members = members;
+    this.phase = 'open';
+    this.callAt = undefined;
+    this.candidates.clear();
+    for (const { node } of members) if (!this.owedSince.has(node)) this.owedSince.set(node, now);
+    this.own = { ...candidate, isUnfit: candidate.isUnfit || now < this.unfitUntil };
+    emit({ kind: 'send', message: { kind: 'hello', group: groupName(members), candidate: this.own } });
   }
 
-  /** @returns all candidates, once each controller of the current group has sent its candidacy */
-  receive(group: string, from: number, candidate: Candidate): readonly Candidate[] | undefined {
-    return this.electorate.hear(group, from, candidate);
+  /** @returns the result, at the same place in the message order on all controllers */
+  receive({ group, candidate, silent = [] }: Hello, from: number): ElectionResult | undefined {
+    const isCurrent = group === groupName(this.members);
+    this.owedSince.delete(from);
+    if (!isCurrent) {
+      this.owedSince.set(from, this.host.now);
+      return undefined;
+    }
+    // An election that has ended without the sender is repeated, since an older build draws its own conclusion.
+    if (this.phase === 'over' && !this.candidates.has(from)) this.callAt = this.host.now;
+    if (this.phase === 'over' && (silent.length > 0 || !this.candidates.has(from))) return undefined;
+    this.candidates.set(from, candidate);
+    const { missing } = this;
+    if (!missing.every((node) => silent.includes(node))) return undefined;
+    this.phase = 'over';
+    return { candidates: [...this.candidates.values()], silent: missing };
   }
 
-  controllersArrived(): void {
-    this.isGroupUnmixed = false;
+  /** This node follows a DC that has just been elected, or has sent a heartbeat. */
+  heardDc(node: number): void {
+    if (this.phase === 'over' && this.candidates.get(node)?.hasTimeouts) this.callAt = this.host.now + DC_SILENCE_MS;
+  }
+
+  /** @param left ids of nodes */
+  controllersChanged(hasArrivals: boolean, left: readonly number[]): void {
+    if (hasArrivals) this.isGroupUnmixed = false;
+    for (const node of left) this.owedSince.delete(node);
   }
 
   joinedDc(): void {
@@ -54,7 +116,7 @@ export class Candidacy {
   resigned(): void {
     this.isGroupUnmixed = false;
     this.unfitUntil = this.host.now + UNFIT_PERIOD_MS;
-    this.deadline = this.host.now + REELECTION_DELAY_MS;
+    this.callAt = this.host.now + REELECTION_DELAY_MS;
   }
 
   /** The nodes whose resource history is in the CIB from the last term that this node joined. */
@@ -63,8 +125,14 @@ export class Candidacy {
   }
 
   tick(): void {
-    if (this.host.now < (this.deadline ?? Infinity)) return;
-    this.deadline = undefined;
-    this.host.emit({ kind: 'send', message: { kind: 'elect' } });
+    const { now, emit } = this.host;
+    if (this.own && now >= (this.timeoutAt ?? Infinity)) {
+      this.phase = 'closing';
+      const group = groupName(this.members);
+      emit({ kind: 'send', message: { kind: 'hello', group, candidate: this.own, silent: this.missing } });
+    }
+    if (now < (this.callAt ?? Infinity)) return;
+    this.callAt = undefined;
+    emit({ kind: 'send', message: { kind: 'elect' } });
   }
 }

@@ -1,6 +1,5 @@
 import type { GroupMember } from '../../clients/membership/membership.js';
 import { isSameName } from '../../clients/membership/registry.js';
-import type { Testimony } from '../interlock/holdings.js';
 
 /** What a controller says of itself when the group changes. */
 export interface Candidate {
@@ -18,12 +17,12 @@ export interface Candidate {
   /** It may be running resources. */
   readonly hasServed: boolean;
   readonly isLeaving: boolean;
-  /** It is exiting, is being fenced, or has just resigned as DC. */
+  /** It is exiting, is being fenced, has just resigned as DC, or is a DC whose daemons hang. */
   readonly isUnfit: boolean;
   /** The targets of the pending fencing that it knows of, which may not know it yet. Absent from older builds. */
   readonly fencingTargets?: readonly string[] | undefined;
-  /** Its interlock's state of lost and remote nodes. Absent from builds that have no interlock. */
-  readonly testimonies?: readonly Testimony[] | undefined;
+  /** It ends an election without silent controllers, and sends heartbeats as DC. Absent from older builds. */
+  readonly hasTimeouts?: boolean | undefined;
 }
 
 function compareVersions(a: string, b: string): number {
@@ -63,32 +62,8 @@ export function elect(candidates: readonly Candidate[]): Candidate | undefined {
 }
 
 /** Names a group by its members, so that what is said of one is never taken for another. */
-const groupName = (members: readonly GroupMember[]): string =>
+export const groupName = (members: readonly GroupMember[]): string =>
   members
     .map(({ node, pid }) => `${node}.${pid}`)
     .sort()
     .join(' ');
-
-/** The controllers of a group, and what they have said of themselves since it last changed. */
-export class Electorate {
-  private members: readonly GroupMember[] = [];
-  private readonly candidates = new Map<number, Candidate>();
-
-  get size(): number {
-    return this.members.length;
-  }
-
-  /** Begin an election: all members send their candidacy again. @returns the name of the group */
-  begin(members: readonly GroupMember[] = this.members): string {
-    this.members = members;
-    this.candidates.clear();
-    return groupName(members);
-  }
-
-  /** @returns all candidates once everybody has spoken; undefined before, and for what was said to another group */
-  hear(group: string, from: number, candidate: Candidate): readonly Candidate[] | undefined {
-    if (group !== groupName(this.members)) return undefined;
-    this.candidates.set(from, candidate);
-    return this.members.every(({ node }) => this.candidates.has(node)) ? [...this.candidates.values()] : undefined;
-  }
-}

@@ -1,11 +1,10 @@
 import type { Dc } from '../dc/dc.js';
 import type { DcHost } from '../dc/host.js';
-import { noteServing } from '../fencing/admission.js';
 import type { Join } from '../nodes/join.js';
 import type { Standing } from '../nodes/standing.js';
 import type { HostedResources } from '../operations/hosted.js';
 import type { ControllerState } from '../states.js';
-import type { Candidacy } from './candidacy.js';
+import type { Candidacy, ElectionResult } from './candidacy.js';
 import { type Candidate, elect } from './election.js';
 
 export interface OfficeHost extends DcHost {
@@ -31,20 +30,26 @@ export class Office {
   ) {}
 
   /** All controllers get here with the same candidates, at the same place in the message order. */
-  finishElection(candidates: readonly Candidate[]): void {
-    const { nodes, ledger, self, state, log } = this.host;
+  finishElection({ candidates, silent }: ElectionResult): void {
+    const { nodes, ledger, candidacy, self, state, log } = this.host;
     const winner = elect(candidates);
     if (!winner || state === 'S_STOPPING') return;
-    for (const { node, hasServed } of candidates) if (hasServed) noteServing(nodes.get(node), ledger);
+    for (const { node, hasServed } of candidates) if (hasServed) ledger.noteServing(nodes.get(node));
+    const silenced = nodes.silence(silent);
+    for (const { name } of silenced)
+      log('error', `Node ${name} did not answer the DC election within election-timeout`);
     if (winner.node === self.id) {
       if (this.dc) this.dc.reelected(candidates);
       else this.takeOver(candidates);
-    } else if (winner.node !== this.dcNode) {
-      if (this.dc) log('notice', `Another DC detected: ${winner.name}`);
-      log('info', `Set DC to ${winner.name} (${winner.featureSet})`);
-      this.endTerm('S_PENDING', 'I_JOIN_OFFER');
-      this.dcNode = winner.node;
+      this.dc?.controllersChanged([], silenced);
+      return;
     }
+    candidacy.heardDc(winner.node);
+    if (winner.node === this.dcNode) return;
+    if (this.dc) log('notice', `Another DC detected: ${winner.name}`);
+    log('info', `Set DC to ${winner.name} (${winner.featureSet})`);
+    this.endTerm('S_PENDING', 'I_JOIN_OFFER');
+    this.dcNode = winner.node;
   }
 
   private takeOver(candidates: readonly Candidate[]): void {

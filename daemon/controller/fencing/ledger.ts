@@ -1,24 +1,28 @@
 import { type FencingAction, mayBeSameBoot } from '../../clients/fencer/fencer.js';
 import { isSameName, type NodeIdentity } from '../../clients/membership/registry.js';
-import { type ClusterNodes, NO_TIME } from '../nodes/nodes.js';
+import { invariant } from '../../host/invariant.js';
+import type { Candidate } from '../election/election.js';
+import { type ClusterNodes, NO_TIME, type NodeRecord } from '../nodes/nodes.js';
 
 /** Action ids that are remembered; the fencer's own history is no longer. */
 const MAX_REMEMBERED = 500;
 const MAX_RECENT = 32;
 
-export const isPowerOff = ({ state, action }: FencingAction): boolean => state === 'success' && action !== 'on';
-
-/** A fencing result, for the log. */
-export function fencingText({ target, action, delegate, client, origin, state, reason }: FencingAction): string {
-  const [was, how] = state === 'success' ? ['was', 'OK'] : ['was not', reason ?? 'Error'];
-  if (action === 'on')
-    return `${target} ${was} unfenced by ${delegate ?? 'the cluster'} at the request of ${client}@${origin}: ${how}`;
-  return `Peer ${target} ${was} terminated (${action}) by ${delegate ?? 'the cluster'} on behalf of ${client}@${origin}: ${how}`;
+export interface FencedNode extends NodeIdentity {
+  /** The boot that was fenced, unless the node had shut down cleanly. */
+  readonly boot: string | undefined;
 }
 
 /**
- * Which nodes are being fenced, and which were fenced and have not joined since. Every controller keeps it, so that
- * a result is not lost with the DC that requested it.
+ * Which boot of each node may be running resources, and which nodes are being fenced. The CIB says what they run.
+ * Every controller keeps a ledger, so that a fencing result is not lost with the DC that requested it.
+ *
+ * A successful fencing declares all of its target's resources stopped. The result can arrive after the target has
+ * booted again, so two independent rules keep it from hitting resources that started later:
+ *
+ * - A result counts only for the boot that it names (`isConclusive`).
+ * - A node does not join while its fencing may be pending (`admit`). This also covers results that name no boot, and
+ *   keeps resources off a node that a device is about to switch off.
  */
 export class FencingLedger {
   /** False while the fencer cannot tell which actions are pending. The last known ones still count. */
@@ -26,7 +30,10 @@ export class FencingLedger {
   private pending: readonly FencingAction[] = [];
   /** Ids of the actions whose results have been accounted for. */
   private readonly known = new Set<string>();
-  private readonly fenced = new Map<string, NodeIdentity>();
+  /** By CIB id, the nodes that were fenced and have not joined since. */
+  private readonly fenced = new Map<string, FencedNode>();
+  /** By node id, the last boot that may have run resources, unless it has been fenced since. */
+  private readonly serving = new Map<number, string | undefined>();
 
   constructor(private readonly nodes: ClusterNodes) {}
 
@@ -43,14 +50,56 @@ export class FencingLedger {
     return this.pending.map(({ target }) => target);
   }
 
-  mayBePending(name: string): boolean {
-    return !this.isCurrent || this.pendingFor(name).length > 0;
+  servingBoot(node: NodeRecord | undefined): string | undefined {
+    return node && this.serving.get(node.id);
+  }
+
+  /** A controller has sent its candidacy. @returns whether its boot is not the one that was known */
+  noteBoot(node: NodeRecord, { boot, hasServed }: Candidate): boolean {
+    const isOther = !mayBeSameBoot(boot, node.boot);
+    const hasRebooted = node.expected === 'member' && !mayBeSameBoot(boot, this.servingBoot(node));
+    if (hasRebooted && !hasServed) node.hasStaleAttributes ??= true;
+    node.boot = boot;
+    // A node that has just booted may have joined itself before its first candidacy reached this one.
+    if (node.controller === 'joined') this.serving.set(node.id, boot);
+    return isOther;
+  }
+
+  /**
+   * A node that has not joined this partition has run resources elsewhere: it must be fenced if it is lost, unless that
+   * boot is fenced already.
+   */
+  noteServing(node: NodeRecord | undefined): void {
+    if (node?.controller !== 'joining') return;
+    if (node.boot !== undefined && node.boot === this.fenced.get(String(node.id))?.boot) return;
+    this.expectMember(node);
+    this.serving.set(node.id, node.boot);
+  }
+
+  /**
+   * A node has joined a DC, and takes its orders.
+   * @param isOurDc false for the DC of another term, as when a booting node first joins itself
+   */
+  admit(node: NodeRecord, isOurDc: boolean): void {
+    // Our DC has erased them, and the next must not erase the new ones.
+    if (isOurDc) node.hasStaleAttributes = undefined;
+    if (node.controller !== 'joining') return;
+    this.expectMember(node);
+    if (!isOurDc && (!this.isCurrent || this.pendingFor(node.name).length > 0)) return;
+    this.serving.set(node.id, node.boot);
+    node.controller = 'joined';
+    node.hasStaleAttributes = undefined;
+  }
+
+  private expectMember(node: NodeRecord): void {
+    node.expected = 'member';
+    this.clear(String(node.id));
   }
 
   /** Whether a success shows that the target runs nothing. It says nothing of a later boot that has joined since. */
   isConclusive({ target, boot }: FencingAction): boolean {
     const node = this.nodes.byName(target);
-    return mayBeSameBoot(boot, node?.servingBoot) || boot === node?.boot;
+    return mayBeSameBoot(boot, this.servingBoot(node)) || boot === node?.boot;
   }
 
   /** Note a result, which may arrive by several routes. @returns whether it is new */
@@ -83,20 +132,39 @@ export class FencingLedger {
   /** @returns the node; undefined if the name is not one of this cluster */
   markFenced(name: string, boot?: string): NodeIdentity | undefined {
     const identity = this.nodes.registry.resolve(name);
-    if (identity) this.fenced.set(identity.id, identity);
+    if (!identity) return undefined;
     const node = this.nodes.byName(name);
-    if (node) Object.assign(node, { expected: 'down', servingBoot: undefined, fencedBoot: boot });
+    // A second fencing keeps the boot of the first, which the DC may not have recorded yet.
+    const active = node?.expected === 'down' ? this.fenced.get(identity.id)?.boot : boot;
+    this.fenced.set(identity.id, { ...identity, boot: active });
+    if (node) node.expected = 'down';
+    this.serving.delete(Number(identity.id));
     if (node?.controller === 'absent' && node.member > 0) node.member = NO_TIME;
     if (node?.controller === 'joined') node.controller = 'expelled';
     return identity;
   }
 
-  get fencedNodes(): readonly NodeIdentity[] {
+  get fencedNodes(): readonly FencedNode[] {
     return [...this.fenced.values()];
   }
 
-  /** A node may run resources again, or it is no longer known that it does not. */
+  /** A node may run resources again. */
   clear(id: string): void {
     this.fenced.delete(id);
+  }
+
+  /** Another partition may have fenced the absent nodes, or started resources on them. */
+  forgetAbsentNodes(): void {
+    this.fenced.clear();
+    for (const node of this.nodes.all().filter(({ online }) => online === 0)) {
+      node.expected = undefined;
+      this.serving.delete(node.id);
+    }
+  }
+
+  check(): void {
+    for (const { id } of this.fenced.values())
+      invariant(this.nodes.get(Number(id))?.controller !== 'joined', 'a fenced node has not joined');
+    for (const { id } of this.pending) invariant(!this.known.has(id), 'a fencing action that has ended is not pending');
   }
 }

@@ -64,6 +64,11 @@ export class FencerLink {
     this.fencer = undefined;
   }
 
+  /** Settles unless the fencer hangs. */
+  async ping(): Promise<void> {
+    await (await this.host.fencer()).devices();
+  }
+
   /**
    * A request is never held back for a later connection: by then its target may have rejoined, or the term ended.
    * @throws CibError `ENOTCONN` once the fencer is back or has stayed away too long, so that the DC decides again

@@ -1,17 +1,22 @@
-import type { FencingAction } from '../../clients/fencer/fencer.js';
+import { type FencingAction, mayBeSameBoot } from '../../clients/fencer/fencer.js';
 import { isSameName } from '../../clients/membership/registry.js';
 import type { Dc } from '../dc/dc.js';
 import type { DcHost } from '../dc/host.js';
 import type { HostedResources } from '../operations/hosted.js';
-import { survivesFencing } from './admission.js';
-import { fencingText, isPowerOff } from './ledger.js';
 
-export interface ResultHost extends Pick<DcHost, 'self' | 'ledger' | 'interlock' | 'options' | 'emit' | 'log'> {
+export interface ResultHost extends Pick<DcHost, 'self' | 'ledger' | 'options' | 'emit' | 'log'> {
   readonly dc: Dc | undefined;
   readonly resources: HostedResources;
   readonly boot: string | undefined;
   readonly hasServed: boolean;
   readonly followedTerm: string | undefined;
+}
+
+function fencingText({ target, action, delegate, client, origin, state, reason }: FencingAction): string {
+  const [was, how] = state === 'success' ? ['was', 'OK'] : ['was not', reason ?? 'Error'];
+  if (action === 'on')
+    return `${target} ${was} unfenced by ${delegate ?? 'the cluster'} at the request of ${client}@${origin}: ${how}`;
+  return `Peer ${target} ${was} terminated (${action}) by ${delegate ?? 'the cluster'} on behalf of ${client}@${origin}: ${how}`;
 }
 
 /** A result from the local fencer. The DC's own fencer may be down, so every controller passes it on. */
@@ -33,7 +38,11 @@ export function takeRepeatedResult(host: ResultHost, action: FencingAction, isFr
 /** Act on a result once, by whichever route it comes first. @returns whether another node now counts as fenced */
 export function takeFencingResult(host: ResultHost, action: FencingAction): boolean {
   const { ledger, dc } = host;
-  if (!ledger.end(action.id) || !isPowerOff(action)) return false;
+  if (!ledger.end(action.id) || action.state !== 'success') return false;
+  if (action.action === 'on') {
+    dc?.nodeUnfenced(action.target);
+    return false;
+  }
   if (isSameName(action.target, host.self.name)) {
     reactToOwnFencing(host, action);
     return false;
@@ -45,14 +54,14 @@ export function takeFencingResult(host: ResultHost, action: FencingAction): bool
   }
   const node = ledger.markFenced(action.target, action.boot);
   if (!node) return false;
-  host.interlock.fenced({ node: node.id, boot: action.boot }, action.assumed === true);
   dc?.nodeFenced(node, action);
   host.resources.nodeFenced(node);
   return true;
 }
 
 function reactToOwnFencing({ boot, hasServed, options, emit, log }: ResultHost, action: FencingAction): void {
-  if (survivesFencing(action, boot, hasServed)) {
+  // The result is about an earlier boot, or this one has run nothing.
+  if (!mayBeSameBoot(action.boot, boot) || (action.action === 'reboot' && !hasServed)) {
     log('notice', 'This node has restarted since it was fenced; joining the cluster');
     emit({ kind: 'send', message: { kind: 'rejoin' } });
     return;

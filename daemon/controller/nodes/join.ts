@@ -2,9 +2,10 @@ import type { CibError } from '../../../cib/result/error.js';
 import type { Log } from '../../host/logging/log.js';
 import type { Emit } from '../effects.js';
 import type { HostedResources } from '../operations/hosted.js';
+import type { Notices } from './notices.js';
 
 /** How long a join waits for a former DC's stops, if the new DC is of a build that does not wait for them itself. */
-const INHERITED_ACTION_TIMEOUT_MS = 20_000;
+export const INHERITED_ACTION_TIMEOUT_MS = 20_000;
 const RETRY_INTERVAL_MS = 1000;
 const MAX_WRITE_FAILURES = 60;
 
@@ -13,6 +14,7 @@ interface JoinHost {
   readonly log: Log;
   readonly now: number;
   readonly resources: HostedResources;
+  readonly notices: Pick<Notices, 'requests'>;
 }
 
 interface Sync {
@@ -77,7 +79,8 @@ export class Join {
     if (!sync || sync.flush !== undefined) return;
     if (host.now < sync.dueAt && (sync.isRetry || host.resources.isBusyForOtherTerm(sync.term))) return;
     if (this.isHistoryStale) {
-      host.emit({ kind: 'write', request: { operation: 'transaction', requests: host.resources.history() } });
+      const requests = [...host.resources.history(), ...host.notices.requests()];
+      host.emit({ kind: 'write', request: { operation: 'transaction', requests } });
       host.resources.remotes.failUnwritten(sync.term);
     }
     this.isHistoryStale = false;

@@ -12,16 +12,15 @@ export interface NodeRecord {
   member: number;
   /** Since when its controller is in the process group; 0 if it is not. */
   online: number;
-  /** `expelled`: it was fenced while joined, and is about to leave. */
-  controller: 'absent' | 'joining' | 'joined' | 'expelled' | 'exiting';
+  /**
+   * `expelled`: it was fenced while joined, and is about to leave. `silent`: it has missed the election or join
+   * timeout, and counts as absent until it answers.
+   */
+  controller: 'absent' | 'joining' | 'joined' | 'expelled' | 'exiting' | 'silent';
   /** Whether it must be fenced once it is gone. Undefined if only the CIB knows. */
   expected: 'member' | 'down' | undefined;
-  /** The boot that its controller announced last. Undefined, like the next, if unknown or on a build that has none. */
+  /** The boot that its controller announced last. Undefined if unknown, or on a build that has none. */
   boot?: string | undefined;
-  /** The last boot that may have run resources, unless it has been fenced since. */
-  servingBoot?: string | undefined;
-  /** The boot that was fenced last, until the node has shown that it runs nothing from before. */
-  fencedBoot?: string | undefined;
   /** It has rebooted without being fenced, so the CIB may still have the attributes of its last boot. */
   hasStaleAttributes?: boolean | undefined;
   /** It has been a member since this controller started. */
@@ -140,6 +139,16 @@ export class ClusterNodes {
       node.controller = 'absent';
       node.online = 0;
       if (node.member !== 0) node.member = NO_TIME;
+    }
+    return nodes;
+  }
+
+  /** Controllers have not answered in time. They may run anything. @returns the nodes for which that is new */
+  silence(ids: readonly number[]): NodeRecord[] {
+    const nodes = ids.map((id) => this.recordOf(id)).filter(({ controller }) => controller !== 'silent');
+    for (const node of nodes) {
+      if (node.controller === 'joining') node.expected = 'member';
+      node.controller = 'silent';
     }
     return nodes;
   }

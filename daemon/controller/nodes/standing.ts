@@ -1,5 +1,4 @@
 import type { FencingLedger } from '../fencing/ledger.js';
-import type { ClusterNodes } from './nodes.js';
 
 /**
  * Whether this controller's knowledge of absent nodes can be trusted. While it was in a minority, the quorate
@@ -11,10 +10,7 @@ export class Standing {
   isEstablished = false;
   private hasForeignCib = false;
 
-  constructor(
-    private readonly nodes: ClusterNodes,
-    private readonly ledger: FencingLedger,
-  ) {}
+  constructor(private readonly ledger: FencingLedger) {}
 
   joined(isQuorate: boolean): void {
     this.isEstablished = isQuorate;
@@ -23,18 +19,11 @@ export class Standing {
 
   enteredMinority(): void {
     this.isEstablished = false;
-    if (this.hasForeignCib) this.forgetAbsentNodes();
+    if (this.hasForeignCib) this.ledger.forgetAbsentNodes();
   }
 
   adoptedCib(): void {
     this.hasForeignCib = true;
-    if (!this.isEstablished) this.forgetAbsentNodes();
-  }
-
-  private forgetAbsentNodes(): void {
-    for (const { id } of this.ledger.fencedNodes) this.ledger.clear(id);
-    for (const node of this.nodes.all())
-      if (node.online === 0)
-        Object.assign(node, { expected: undefined, servingBoot: undefined, fencedBoot: undefined });
+    if (!this.isEstablished) this.ledger.forgetAbsentNodes();
   }
 }

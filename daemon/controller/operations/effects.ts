@@ -56,8 +56,7 @@ interface OnNode {
 
 export type OperationEffect =
   | ({ readonly kind: 'describe'; readonly agent: AgentReference } & OnNode)
-  /** `limit`: for the interlock, as in the transition. */
-  | { readonly kind: 'execute'; readonly action: ResourceAction; readonly limit?: number | undefined }
+  | { readonly kind: 'execute'; readonly action: ResourceAction }
   | ({ readonly kind: 'cancel'; readonly request: Cancellation } & OnNode)
   | ({ readonly kind: 'forget'; readonly resource: string } & OnNode)
   /**
@@ -71,9 +70,6 @@ export type OperationEffect =
   /** Report a result to the DC that leaves no history entry. */
   | { readonly kind: 'answer'; readonly answer: Answer }
   | LogEffect;
-
-/** The reason in the answer to an action that the interlock has refused. */
-export const INTERLOCKED = 'the interlock refused it';
 
 /** The end of an action that leaves no trace in the CIB. */
 export interface Answer {

@@ -64,10 +64,6 @@ export class HostedResources {
     return this.nodes.every(({ operations }) => operations.isQuiet);
   }
 
-  isAwaiting(key: string): boolean {
-    return this.nodes.some(({ operations }) => operations.isAwaiting(key));
-  }
-
   /** Whether a stop, demotion or migration of another term is still running. */
   isBusyForOtherTerm(term: string): boolean {
     return this.nodes.some(({ operations }) => operations.isBusyForOtherTerm(term));

@@ -13,7 +13,7 @@ import { Element } from '../../../cib/xml/element.js';
 import { xpathLiteral } from '../../../cib/xpath/literal.js';
 import { isRemoteNode, type ResourceAction } from '../../clients/executor/executor.js';
 import { isSameName } from '../../clients/membership/registry.js';
-import type { GraphAction, GraphNode } from '../transition/graph.js';
+import type { GraphAction, GraphNode, GraphResource } from '../transition/graph.js';
 import { readKey } from '../transition/key.js';
 import { historyPath, migrationTargetsPath, pendingMigrationsPath } from './cib-requests.js';
 import type { Answer, MigrationObsolete, OperationEffect } from './effects.js';
@@ -23,6 +23,7 @@ import {
   callOf,
   dateAfterEarlierResults,
   followRole,
+  isStopped,
   outdatesFailure,
   type ResourceHistory,
   resourceElement,
@@ -45,12 +46,18 @@ export class NodeHistory {
   private readonly resources = new Map<string, ResourceHistory>();
   /** By entry id, the transition key of the recurring operation that `forget` has ended. */
   private readonly forgotten = new Map<string, string | undefined>();
+  /** Clone instances that this controller has seen promoted, or has promoted. A refresh does not change that. */
+  private readonly promoted = new Set<string>();
+  /** Resources may have been promoted here before this controller began to follow them. */
+  hasUnknownPast: boolean;
 
   constructor(
     private readonly node: GraphNode,
     private readonly kind: NodeKind,
     private readonly emit: (effect: OperationEffect) => void,
-  ) {}
+  ) {
+    this.hasUnknownPast = kind !== 'cluster';
+  }
 
   get isEmpty(): boolean {
     return this.resources.size === 0;
@@ -58,6 +65,12 @@ export class NodeHistory {
 
   of(resource: string): Readonly<ResourceHistory> | undefined {
     return this.resources.get(resource);
+  }
+
+  /** An instance that was started while its clone was unique keeps that name, which the agent knows it by. */
+  nameOf({ id, longId = id }: GraphResource): string {
+    const [plain, numbered] = [this.resources.get(id), this.resources.get(longId)];
+    return numbered && (!plain || (isStopped(plain, id) && !isStopped(numbered, longId))) ? longId : id;
   }
 
   /** The transition keys of all entries. */
@@ -101,7 +114,7 @@ export class NodeHistory {
     const { resource, action, interval, parameters } = request;
     const history = this.open(request);
     const entries = historyEntries(result, this.node.name, traits, 'controld_update_resource_history');
-    followRole(history, result, entries);
+    followRole(this.promoted, this.hasUnknownPast, result, entries);
     if (status !== 'pending') {
       history.lastCall = Math.max(history.lastCall, call);
       const expected = readKey(request.userData)?.expected ?? Exit.ok;

@@ -114,10 +114,6 @@ export class NodeOperations {
     return keys;
   }
 
-  isAwaiting(key: string): boolean {
-    return this.pending.has(key);
-  }
-
   /** Whether an action of another term is running that takes a resource away from this node. */
   isBusyForOtherTerm(term: string): boolean {
     return [...this.pending].some(([key, { action }]) => RELEASING.has(action) && readKey(key)?.term !== term);
@@ -135,16 +131,18 @@ export class NodeOperations {
     this.effects.push({ kind: 'log', level, text });
   }
 
-  private ask(asked: Ordered): void {
-    const { task, resource } = asked.action;
-    invariant(resource, 'an action for the executor has a resource');
+  private ask({ action, key }: Ordered): void {
+    invariant(action.resource, 'an action for the executor has a resource');
+    const { task } = action;
+    const resource = { ...action.resource, id: this.history.nameOf(action.resource) };
+    const asked = { action: { ...action, resource }, key };
     if (task === 'cancel') this.cancel(asked);
     else if (task === 'clear_failcount') this.history.clearFailure(resource.id);
-    else if (task === 'delete') this.history.forget(resource.id, { key: asked.key, exitStatus: Exit.ok });
+    else if (task === 'delete') this.history.forget(resource.id, { key, exitStatus: Exit.ok });
     else if (this.isStopping && task === 'start') {
       const refused = 'Not attempting start due to shutdown in progress';
       this.log('notice', `Not requesting local execution of start operation for ${resource.id}: ${refused}`);
-      this.effects.push({ kind: 'answer', answer: { key: asked.key, exitStatus: Exit.error, refused } });
+      this.effects.push({ kind: 'answer', answer: { key, exitStatus: Exit.error, refused } });
     } else if (!this.metadata.holds(asked, resource)) this.begin(asked);
   }
 
@@ -165,7 +163,7 @@ export class NodeOperations {
       this.record(pending, changesState(request) || action.parameters['CRM_meta_record_pending'] !== 'false');
     }
     if (!isPostponed(request)) this.pending.set(key, request);
-    this.effects.push({ kind: 'execute', action: request, ...(action.limit !== undefined && { limit: action.limit }) });
+    this.effects.push({ kind: 'execute', action: request });
     if (isPostponed(request)) {
       const exitStatus = action.expected;
       this.effects.push({ kind: 'answer', answer: { key, exitStatus } });

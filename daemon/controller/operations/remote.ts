@@ -27,12 +27,15 @@ interface RemoteHost {
 interface RemoteConnection {
   /** Or the probe that may find it. */
   readonly start: GraphAction;
-  /** `handed over`: another node takes it over, so its end here is not that of the remote node. */
-  state: 'probing' | 'opening' | 'up' | 'failed' | 'handed over';
+  /**
+   * `handed over`: another node takes it over, so its end here is not that of the remote node. `detached`: the node has
+   * left or was lost in maintenance mode, which is no failure.
+   */
+  state: 'probing' | 'opening' | 'up' | 'failed' | 'handed over' | 'detached';
   /** The last result of its monitor, if that was a success. */
   health?: ActionResult | undefined;
-  /** It is up, and no action on it has been ordered since. */
-  isUnmonitored?: boolean;
+  /** The task of the last order for it. */
+  lastOrder?: string;
   /** It was migrated here without a break, so the earlier history is only in the CIB. */
   isInherited?: boolean;
   /** The remote node has asked to shut down. */
@@ -91,12 +94,6 @@ export class RemoteNodes {
     return this.byName.values();
   }
 
-  /** The nodes whose connections work and stay here, each with its launcher if it is a guest. */
-  get connected(): Map<string, string | undefined> {
-    const working = [...this.connections].filter(([, { state }]) => state === 'up');
-    return new Map(working.map(([node, { start }]) => [node, start.parameters['CRM_meta_container']]));
-  }
-
   /** The writes that restore the state and history of the connected nodes. */
   history(): Request[] {
     return [...this.connections].flatMap(([node, connection]) => {
@@ -120,15 +117,18 @@ export class RemoteNodes {
 
   /** A connection is a resource of this node, and its state is that of the remote node. */
   stepConnection(event: OperationEvent): void {
-    if (event.kind === 'ended') this.takeResult(event.result);
-    else if (event.kind === 'asked') this.takeOrder(event.action);
+    if (event.kind === 'ended') {
+      const { resource, interval } = event.result.request;
+      if (interval > 0 && this.connections.get(resource)?.state === 'detached') return;
+      this.takeResult(event.result);
+    } else if (event.kind === 'asked') this.takeOrder(event.action);
     this.host.local.step(event);
   }
 
   private takeOrder(action: GraphAction): void {
     const node = action.resource?.id ?? '';
     const connection = this.connections.get(node);
-    if (connection) connection.isUnmonitored = false;
+    if (connection) connection.lastOrder = action.task;
     if (!connection && isProbe(action.task, action.interval))
       this.connections.set(node, { start: action, state: 'probing' });
     if (!isOpening(action.task)) return;
@@ -154,7 +154,7 @@ export class RemoteNodes {
     if (!isWell) return;
     // Any other migration has found the node restarted, or without its former host and so without monitors.
     const isInherited = action === 'migrate_from' && result.output === ConnectionOutput.handedOver;
-    if (connection && isOpening(action)) Object.assign(connection, { state: 'up', isUnmonitored: true, isInherited });
+    if (connection && isOpening(action)) Object.assign(connection, { state: 'up', isInherited });
     if (action === 'migrate_to' && connection) connection.state = 'handed over';
     else if (isOpening(action) && !isInherited) this.arrive(node, result.output === ConnectionOutput.resumed);
     else if (action === 'stop') {
@@ -206,14 +206,26 @@ export class RemoteNodes {
   /** Fail the actions that a lost connection carried, unless a recurring monitor is about to. */
   lose(node: string): void {
     const connection = this.connections.get(node);
+    // The DC cancels the monitor for maintenance mode, which may have begun before this controller could hear of that.
+    if (connection?.state === 'up' && (this.inMaintenance.has(node) || connection.lastOrder === 'cancel')) {
+      this.step(node, { kind: 'disconnected' });
+      this.detach(connection);
+    }
     if (connection?.health) return;
     this.step(node, { kind: 'disconnected' });
     // Its first monitor may be ordered after actions that now fail, so nothing else would report the loss.
     const resource = connection?.start.resource;
-    if (!resource || !connection.isUnmonitored) return;
+    if (!resource || connection.state !== 'up' || connection.lastOrder !== undefined) return;
     markFailed(connection);
-    connection.isUnmonitored = false;
     this.host.local.step({ kind: 'fail', resource: node, agent: resource.agent, reason: REMOTE_CONNECTION_LOST });
+  }
+
+  /** Record the connection as stopped. After the maintenance, the scheduler connects again and probes. */
+  private detach(connection: RemoteConnection): void {
+    const { start } = connection;
+    const key = writeKey({ action: start.id, transition: -1, expected: Exit.ok, term: NO_TERM });
+    connection.state = 'detached';
+    this.stepConnection({ kind: 'asked', action: { ...start, task: 'stop' }, key });
   }
 
   /** A node without power does not close its connection, and the next monitor may be a long way off. */
@@ -241,10 +253,8 @@ export class RemoteNodes {
   leave(node: string): void {
     const connection = this.connections.get(node);
     if (connection) connection.isLeaving = true;
-    const start = connection?.start;
-    if (start && this.inMaintenance.has(node)) {
-      const key = writeKey({ action: start.id, transition: -1, expected: Exit.ok, term: NO_TERM });
-      this.stepConnection({ kind: 'asked', action: { ...start, task: 'stop' }, key });
+    if (connection && this.inMaintenance.has(node)) {
+      this.detach(connection);
       return;
     }
     this.host.emit({

@@ -19,8 +19,6 @@ export interface ResourceHistory {
   obsoleteMigration?: Element;
   /** Id of the node that is migrating the resource here; empty once an operation here has followed. */
   migrationSource?: string;
-  /** It was promoted, or its probe failed, and no later result shows it unpromoted. */
-  mayBePromoted?: boolean;
   container: string | undefined;
   /** Seconds since 1970-01-01 UTC; 0 once the lock is lifted, which must be written to the CIB too. */
   lockedAt: number | undefined;
@@ -28,6 +26,12 @@ export interface ResourceHistory {
 
 /** -1 while it is pending. */
 export const callOf = (entry: Element | undefined): number => int(entry?.get('call-id'), -1);
+
+/** Whether the last operation was a successful stop, or a probe that found nothing. */
+export function isStopped({ entries }: ResourceHistory, resource: string): boolean {
+  const last = entries.get(`${resource}_last_0`);
+  return last?.get('rc-code') === String(last?.get('operation') === 'stop' ? Exit.ok : Exit.notRunning);
+}
 
 export function resourceElement(id: string, history: ResourceHistory, entries: readonly Element[]): Element {
   const { agent, container, lockedAt, migrationSource } = history;
@@ -53,16 +57,24 @@ export function settle(history: ResourceHistory, action: string, parameters: Rea
 const UNPROMOTED_EXITS = new Set<number>([Exit.ok, Exit.degraded, Exit.notRunning]);
 const PROMOTED_EXITS = new Set<number>([Exit.runningPromoted, Exit.degradedPromoted, Exit.failedPromoted]);
 
-/** Follow a clone instance's role, and tell the scheduler of a doubt when its stop fails. */
-export function followRole(history: ResourceHistory, result: OperationResult, entries: readonly Element[]): void {
-  const { request, status, exitStatus } = result;
-  const { action, interval, parameters } = request;
+/**
+ * Follow a clone instance's role, and tell the scheduler of a doubt when its stop fails.
+ * @param promoted the instances that may be promoted
+ * @param hasUnknownPast a failed probe may then hide a promotion. Otherwise it is of an instance that never ran.
+ */
+export function followRole(
+  promoted: Set<string>,
+  hasUnknownPast: boolean,
+  { request, status, exitStatus }: OperationResult,
+  entries: readonly Element[],
+): void {
+  const { resource, action, interval, parameters } = request;
   if (parameters['CRM_meta_clone_max'] === undefined || status === 'pending') return;
   const isUnpromoted = status === 'done' && UNPROMOTED_EXITS.has(exitStatus);
-  if (action === 'promote') history.mayBePromoted = true;
-  else if (isUnpromoted && /^(?:monitor|demote|stop)$/.test(action)) history.mayBePromoted = false;
-  else if (action === 'monitor') history.mayBePromoted ||= interval === 0 || PROMOTED_EXITS.has(exitStatus);
-  else if (action === 'stop' && history.mayBePromoted) for (const entry of entries) entry.set(MAY_BE_PROMOTED, 'true');
+  const isDoubtful = PROMOTED_EXITS.has(exitStatus) || (interval === 0 && hasUnknownPast);
+  if (isUnpromoted && /^(?:monitor|demote|stop)$/.test(action)) promoted.delete(resource);
+  else if (action === 'promote' || (action === 'monitor' && isDoubtful)) promoted.add(resource);
+  else if (action === 'stop' && promoted.has(resource)) for (const entry of entries) entry.set(MAY_BE_PROMOTED, 'true');
 }
 
 /**

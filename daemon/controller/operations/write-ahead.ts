@@ -1,7 +1,7 @@
 import type { ResourceAction } from '../../clients/executor/executor.js';
 import type { OperationEffect } from './effects.js';
 
-export type ExecutorEffect = Extract<OperationEffect, { kind: 'execute' | 'cancel' | 'forget' }>;
+type ExecutorEffect = Extract<OperationEffect, { kind: 'execute' | 'cancel' | 'forget' }>;
 
 const ACTIVATING = new Set(['start', 'promote', 'migrate_to', 'migrate_from']);
 

@@ -1,14 +1,11 @@
-import { mayBeSameBoot } from '../../clients/fencer/fencer.js';
 import type { ClientRequests } from '../clients/requests.js';
 import type { Dc } from '../dc/dc.js';
-import type { Candidate } from '../election/election.js';
 import type { Office, OfficeHost } from '../election/office.js';
-import { admit, noteBoot } from '../fencing/admission.js';
 import { type ResultHost, takeRepeatedResult } from '../fencing/results.js';
 import type { NodeLoads } from '../nodes/load.js';
 import type { NodeRecord } from '../nodes/nodes.js';
 import type { MigrationAnnouncements } from '../operations/announcements.js';
-import type { ControllerMessage, DcOrder } from './messages.js';
+import type { ControllerMessage, DcOrder, Hello } from './messages.js';
 
 interface InboxHost extends OfficeHost, ResultHost {
   readonly dc: Dc | undefined;
@@ -33,17 +30,15 @@ export class Inbox {
     if (!sender?.online) return;
     switch (message.kind) {
       case 'hello':
-        this.hear(sender, message.group, message.candidate);
+        this.hear(sender, message);
         return;
       case 'interlock':
-        host.interlock.receive(message.entries, { node: String(from), boot: message.boot });
         return;
       case 'elect':
         host.candidacy.begin();
         return;
       case 'synced':
-        admit(sender, ledger, message.term === (dc?.term ?? host.followedTerm));
-        dc?.synced(from, message.term, message.round);
+        this.noteJoin(sender, message.term, message.round);
         return;
       case 'rejoin':
         this.readmit(sender);
@@ -78,37 +73,44 @@ export class Inbox {
         this.loads?.update(sender.name, message.load);
         return;
       default:
-        this.obey(message, message.term);
+        this.obey(message, message.term, from);
     }
   }
 
-  private hear(sender: NodeRecord, group: string, candidate: Candidate): void {
-    const { interlock, candidacy, office, resources } = this.host;
-    if (!mayBeSameBoot(sender.boot, candidate.boot)) resources.endMigrationsFrom(String(sender.id));
-    noteBoot(sender, candidate);
-    interlock.heard(candidate);
-    const candidates = candidacy.receive(group, sender.id, candidate);
-    if (!candidates) return;
-    interlock.elected(candidates);
-    office.finishElection(candidates);
+  private hear(sender: NodeRecord, hello: Hello): void {
+    const { ledger, candidacy, office, resources } = this.host;
+    if (ledger.noteBoot(sender, hello.candidate)) resources.endMigrationsFrom(String(sender.id));
+    if (sender.controller === 'silent') this.readmit(sender);
+    const result = candidacy.receive(hello, sender.id);
+    if (result) office.finishElection(result);
+  }
+
+  private noteJoin(node: NodeRecord, term: string, round: number): void {
+    const { ledger, dc, followedTerm } = this.host;
+    if (node.controller === 'silent') this.readmit(node);
+    else ledger.admit(node, term === (dc?.term ?? followedTerm));
+    dc?.synced(node.id, term, round);
   }
 
   private readmit(node: NodeRecord): void {
-    if (node.controller === 'expelled') node.controller = 'joining';
-    node.fencedBoot = undefined;
-    this.host.interlock.fencedBoots.clear(String(node.id));
+    if (node.controller === 'expelled' || node.controller === 'silent') node.controller = 'joining';
     this.host.dc?.resync(node.id);
   }
 
   private noteExit(node: NodeRecord, isClean: boolean): void {
-    const { self, interlock, dc } = this.host;
     node.controller = 'exiting';
     if (isClean) node.expected = 'down';
-    if (isClean && node !== self) interlock.nodeDown({ node: String(node.id), boot: node.boot });
-    dc?.nodesChanged([node]);
+    this.host.dc?.nodesChanged([node]);
   }
 
-  private obey(order: DcOrder, term: string): void {
+  private followDc(joined: readonly number[], dcNode: number): void {
+    const { candidacy, nodes, ledger } = this.host;
+    candidacy.heardDc(dcNode);
+    // Those that joined before this node did must not be kept out if it becomes the DC.
+    for (const node of nodes.all()) if (joined.includes(node.id)) ledger.admit(node, true);
+  }
+
+  private obey(order: DcOrder, term: string, from: number): void {
     const { host } = this;
     const { self, ledger, join, resources } = host;
     switch (order.kind) {
@@ -121,8 +123,7 @@ export class Inbox {
         join.begin(term, order.round, order.awaitsInFlight === true);
         return;
       case 'welcome':
-        // Those that joined before this node did must not be kept out if it becomes the DC.
-        if (!host.dc) for (const node of host.nodes.all()) if (order.nodes.includes(node.id)) admit(node, ledger, true);
+        if (!host.dc) this.followDc(order.nodes, from);
         if (order.nodes.includes(self.id)) host.finishJoin();
         return;
       case 'ask':

@@ -2,7 +2,6 @@ import type { ControllerRequest } from '../../clients/controller/controller.js';
 import type { FencingAction } from '../../clients/fencer/fencer.js';
 import type { RequestResult } from '../clients/requests.js';
 import type { Candidate } from '../election/election.js';
-import type { Entry } from '../interlock/holdings.js';
 import type { NodeLoad } from '../nodes/load.js';
 import type { Answer, MigrationObsolete } from '../operations/effects.js';
 import type { GraphAction } from '../transition/graph.js';
@@ -20,7 +19,7 @@ export type DcOrder =
       /** The DC's scheduler waits for operations in flight, so a node need not. Absent from older builds. */
       readonly awaitsInFlight?: boolean | undefined;
     }
-  /** Join acknowledgement: the CIB lists these nodes as members. */
+  /** Join acknowledgement: the CIB lists these nodes as members. Without nodes it is the DC's heartbeat. */
   | { readonly kind: 'welcome'; readonly nodes: readonly number[] }
   /** Execute an action; the key pairs the result with it. */
   | { readonly kind: 'ask'; readonly to: number; readonly action: GraphAction; readonly key: string }
@@ -29,12 +28,21 @@ export type DcOrder =
   /** The node's resources have stopped: it may shut down. */
   | { readonly kind: 'stop'; readonly node: number };
 
+/** Sent by all when an election begins. */
+export interface Hello {
+  readonly kind: 'hello';
+  /** Names the electorate. */
+  readonly group: string;
+  readonly candidate: Candidate;
+  /** In a repetition after `election-timeout`: the election is to end without these nodes. */
+  readonly silent?: readonly number[] | undefined;
+}
+
 /** Controller messages reach all controllers, in the same order. */
 export type ControllerMessage =
   | (DcOrder & { readonly term: string })
-  /** Sent by all when an election begins; `group` names the electorate. */
-  | { readonly kind: 'hello'; readonly group: string; readonly candidate: Candidate }
-  /** The DC has resigned, or is being fenced. */
+  | Hello
+  /** The DC has resigned, is being fenced, or is silent. */
   | { readonly kind: 'elect' }
   /** Reply to `sync`: the sender's history is in the CIB, and it takes orders from now on. */
   | { readonly kind: 'synced'; readonly term: string; readonly round: number }
@@ -62,7 +70,7 @@ export type ControllerMessage =
   /** A client of the sender asks another node's controller. */
   | { readonly kind: 'request'; readonly to: number; readonly id: number; readonly request: ControllerRequest }
   | { readonly kind: 'response'; readonly to: number; readonly id: number; readonly outcome: RequestResult }
-  /** Sent only while all controllers have an interlock, which their candidacies show. */
-  | { readonly kind: 'interlock'; readonly boot?: string | undefined; readonly entries: readonly Entry[] }
+  /** Release 0.3.0 sends these until it has our candidacy. They are ignored. */
+  | { readonly kind: 'interlock'; readonly boot?: string | undefined; readonly entries: readonly object[] }
   /** How busy the sender's node is. */
   | { readonly kind: 'load'; readonly load: NodeLoad };

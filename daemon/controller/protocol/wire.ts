@@ -24,24 +24,6 @@ const ACTION = {
   limit: maybe('number'),
 } as const;
 
-const HOLDER = { node: 'string', resource: 'string' } as const;
-const HOLDING = { ...HOLDER, role: 'string', launcher: maybe('string') } as const;
-const ENTRIES = {
-  claim: { ...HOLDING, limit: 'number', source: maybe('string'), key: 'string' },
-  report: HOLDING,
-  migration: HOLDER,
-  down: { node: 'string', boot: maybe('string') },
-} as const;
-
-const TESTIMONY = {
-  node: 'string',
-  boot: maybe('string'),
-  isRemote: 'boolean',
-  launcher: maybe('string'),
-  started: ['string'],
-  promoted: ['string'],
-} as const;
-
 const CANDIDATE = {
   node: 'number',
   name: 'string',
@@ -55,7 +37,7 @@ const CANDIDATE = {
   isLeaving: 'boolean',
   isUnfit: 'boolean',
   fencingTargets: maybe(['string']),
-  testimonies: maybe([TESTIMONY]),
+  hasTimeouts: maybe('boolean'),
 } as const;
 
 const node = maybe('string');
@@ -90,7 +72,7 @@ export const CONTROLLER_PROTOCOL: GroupProtocol<ControllerMessage> = {
       fenced: { term: 'string', action: FENCING_ACTION },
       maintenance: { term: 'string', node: 'string', isOn: 'boolean' },
       stop: { term: 'string', node: 'number' },
-      hello: { group: 'string', candidate: CANDIDATE },
+      hello: { group: 'string', candidate: CANDIDATE, silent: maybe(['number']) },
       elect: {},
       synced: { term: 'string', round: 'number' },
       rejoin: {},
@@ -109,7 +91,7 @@ export const CONTROLLER_PROTOCOL: GroupProtocol<ControllerMessage> = {
         id: 'number',
         outcome: { value: 'any', error: maybe({ code: 'string', message: 'string' }) },
       },
-      interlock: { boot: maybe('string'), entries: [{ $kinds: ENTRIES }] },
+      interlock: { boot: maybe('string'), entries: [{ kind: 'string' }] },
       load: { load: { strain: 'string', capacity: 'number', limit: maybe('number') } },
     },
   },

@@ -1,6 +1,7 @@
 import { isRemoteNode } from '../../clients/executor/executor.js';
 import { invariant } from '../../host/invariant.js';
 import type { GraphAction, Synapse, TransitionGraph } from './graph.js';
+import { Interlock } from './interlock.js';
 import { ReadyQueue } from './ready-queue.js';
 
 /** A transition's completion action; of several requests, the last in this list wins. */
@@ -72,6 +73,7 @@ export class TransitionExecution {
   completion: CompletionAction = 'done';
   abortReason: string | undefined;
   isComplete = false;
+  interlock: Interlock;
   private readonly jobs: Job[];
   private readonly byId: Map<number, Job>;
   private readonly dependents = new Map<number, Job[]>();
@@ -91,6 +93,7 @@ export class TransitionExecution {
     public graph: TransitionGraph,
     private readonly limits: LoadLimits = NO_LIMITS,
   ) {
+    this.interlock = new Interlock(graph.holdings);
     this.jobs = graph.synapses.map((synapse, place) => {
       return {
         place,
@@ -220,6 +223,14 @@ export class TransitionExecution {
     return (this.load.get(name)?.jobs ?? 0) > 0;
   }
 
+  /** Whether an action of that resource is running on the node with this id. */
+  isOperating(node: string, resource: string): boolean {
+    return [...this.timed].some(
+      ({ synapse: { action } }) =>
+        action.node?.id === node && (action.resource?.id === resource || action.resource?.longId === resource),
+    );
+  }
+
   isConfirmed(id: number): boolean {
     return this.byId.get(id)?.state === 'confirmed';
   }
@@ -310,15 +321,20 @@ export class TransitionExecution {
   /** Whether it has changed the resource history, so that the scheduler would not repeat it. */
   get hasProgressed(): boolean {
     return this.jobs.some(
-      ({ state, synapse: { action } }) =>
-        state === 'confirmed' && action.kind === 'resource' && action.task !== 'notify' && action.task !== 'cancel',
+      ({ state, hasFailed, synapse: { action } }) =>
+        state === 'confirmed' &&
+        !hasFailed &&
+        action.kind === 'resource' &&
+        action.task !== 'notify' &&
+        action.task !== 'cancel',
     );
   }
 
   /** Free a complete transition's actions, but for those that late changes of the CIB are matched with. */
   release(): void {
     invariant(this.isComplete, 'only a complete transition is released');
-    this.graph = { ...this.graph, synapses: [] };
+    this.graph = { ...this.graph, synapses: [], holdings: [] };
+    this.interlock = new Interlock([]);
     this.jobs.length = 0;
     this.byId.clear();
     this.dependents.clear();

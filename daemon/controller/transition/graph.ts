@@ -23,6 +23,15 @@ export interface TransitionGraph {
   /** Seconds since 1970-01-01 UTC: time alone changes something then; 0 for never. */
   readonly recheckBy: number;
   readonly synapses: readonly Synapse[];
+  /** What was active when the transition was calculated. Empty unless an action has a limit. */
+  readonly holdings: readonly Holding[];
+}
+
+/** A resource, by its name in the history, that is active on the node with this id. */
+export interface Holding {
+  readonly node: string;
+  readonly resource: string;
+  readonly isPromoted: boolean;
 }
 
 /** An action, and what must be done before it. */
@@ -98,8 +107,15 @@ export function readGraph(root: Element): TransitionGraph {
     failedStopOffset: root.get('failed-stop-offset') ?? 'INFINITY',
     recheckBy: int(root.get('recheck-by'), 0),
     synapses: root.elements('synapse').map(readSynapse),
+    holdings: root.child('interlock')?.elements('holding').map(readHolding) ?? [],
   };
 }
+
+const readHolding = (element: Element): Holding => ({
+  node: element.get('node') ?? '',
+  resource: element.get('resource') ?? '',
+  isPromoted: element.get('role') === 'promoted',
+});
 
 function duration(text: string | undefined, otherwise: number): number {
   try {

@@ -1,4 +1,4 @@
-import type { Refusal } from '../../../cib/document/refusals.js';
+import type { Refusal } from '../../../cib/document/blocks.js';
 import { LogFile } from './log-file.js';
 import { LogOutput } from './output.js';
 

@@ -118,7 +118,9 @@ function handleConfig(resource: Resource, node: Node, operation: Element): boole
   }
   const restarted = intervalMs === 0 && /^(?:monitor|migrate_from|promote)$/.test(task) ? 'start' : task;
   const digest = compareDigests(resource, node, operation);
-  const { verdict } = digest;
+  // The executor reports only changes, so a monitor whose failure has expired unrecovered must report anew. Pacemaker
+  // intends that too, but misses it once it has calculated the digest for the monitor's earlier success.
+  const verdict = cluster.safeguards && cluster.expiredOperations.has(operation) ? 'restart' : digest.verdict;
   if (cluster.run.sanitized && verdict !== 'match' && digest.secure !== undefined) {
     if (digest.secure === operation.get('op-secure-digest')) {
       const text = `Only 'private' parameters to ${formatInterval(intervalMs)}-interval ${restarted} for ${resource.id} on ${node.name} changed: ${operation.get('transition-magic')}`;

@@ -38,14 +38,15 @@ export function fenceAction(node: Node, cluster: Cluster, fencing: Fencing): Act
   if (cluster.options.priorityFencingDelayMs > 0 && (priorityDelay || action.meta.has(DELAY))) {
     action.setMeta(DELAY, String(priorityDelaySeconds(node, cluster)));
   }
-  if (!optional && canFence(cluster, node) && (operation !== 'on' || mayUnfence(cluster))) action.optional = false;
+  if (!optional && canFence(cluster, node) && (operation !== 'on' || mayUnfence(cluster, node)))
+    action.optional = false;
   action.reason ??= reason;
   return action;
 }
 
 /** Without quorum, unfencing may undo the work of the quorate partition. Pacemaker unfences all the same. */
-export const mayUnfence = (cluster: Cluster): boolean =>
-  cluster.quorate || cluster.options.noQuorumPolicy === 'ignore' || !cluster.safeguards;
+export const mayUnfence = (cluster: Cluster, node: Node): boolean =>
+  !node.staysFenced && (cluster.quorate || cluster.options.noQuorumPolicy === 'ignore' || !cluster.safeguards);
 
 /** It turns out that a node must be fenced: mark it so, and make the action at once, to come before all later ones. */
 export function scheduleFencing(node: Node, cluster: Cluster, reason: string): void {

@@ -26,7 +26,7 @@ export function orderAfterUnfencing(resource: Resource, node: Node, action: Acti
   const unfence = fenceAction(node, cluster, { operation: 'on', optional: true });
   orderActions(unfence, action, flags);
   if (isUnfenced(node) || !cluster.enableUnfencing || !canBeUnfenced(node)) return;
-  if (!mayUnfence(cluster)) action.runnable = false;
+  if (!mayUnfence(cluster, node)) action.runnable = false;
   const reason = `required by ${id} ${action.task}`;
   fenceAction(node, cluster, { operation: 'on', optional: false, reason });
 }

@@ -3,6 +3,7 @@ import { note } from '../../../cib/cluster/log.js';
 import type { Candidates } from '../../../cib/cluster/model/candidates.js';
 import { forbidEverywhere } from '../../../cib/cluster/model/candidates.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
+import { within } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import type { Cause } from '../../../cib/cluster/model/score-trace.js';
 import { INFINITY_SCORE } from '../../../cib/number/score.js';
@@ -31,13 +32,18 @@ export function assignInstances(collective: Resource, instances: readonly Resour
     const node = instance.unassigned ? nodeToStayOn(instance, optimal) : undefined;
     if (node && stayOn(instance, node, limits.perNode, limits.total - assigned)) assigned++;
   }
-  for (const instance of instances) {
+  // A blocked instance cannot leave its node. Pacemaker relies on its fail count to keep a spare one away, but that
+  // may arrive after the failure.
+  const blocked = collective.cluster.safeguards ? instances.filter(isBlocked) : [];
+  for (const instance of [...blocked, ...instances]) {
     if (!instance.unassigned) continue;
     noteForbiddenNode(instance);
     if (assigned >= limits.total) forbidEverywhere(instance, { source: 'limit', id: 'total' });
     else if (assignInstance(instance, undefined, limits.perNode)) assigned++;
   }
 }
+
+const isBlocked = (instance: Resource): boolean => [...within(instance)].some(({ blocked }) => blocked);
 
 /** The node that a healthy instance is active on, unless that has its share of instances. */
 function nodeToStayOn(instance: Resource, optimal: number): Node | undefined {

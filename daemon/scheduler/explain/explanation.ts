@@ -72,6 +72,8 @@ export interface Obstacle {
     | 'fencing'
     /** A node that is joining may run it already. */
     | 'joining'
+    /** One of `blocksOf`. */
+    | 'safeguard'
     | 'no-node';
   readonly resource?: string;
   readonly text: string;

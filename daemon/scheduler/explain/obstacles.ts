@@ -1,3 +1,4 @@
+import { blocksOf } from '../../../cib/cluster/blocks.js';
 import { type Action, OrderingFlag } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
@@ -16,6 +17,7 @@ import { blockedStopOf, destinationOf } from './subject.js';
 /** What keeps a resource from running, or the cluster from touching it; not what scores of nodes say. */
 export function obstaclesOf({ primitives, resource }: Subject): Obstacle[] {
   const found = [...clusterObstacles(resource.cluster), ...deadlocks(resource.cluster, primitives)];
+  found.push(...safeguardObstacles(resource.cluster, primitives));
   for (const each of primitives) found.push(...ownObstacles(each));
   const seen = new Set<string>();
   return found.filter(({ text }) => !seen.has(text) && seen.add(text));
@@ -40,6 +42,12 @@ function* clusterObstacles(cluster: Cluster): IterableIterator<Obstacle> {
     const text = 'fencing is enabled, but no fencing device is configured: nothing is started, stopped or moved';
     yield { kind: 'no-fencing-device', text };
   }
+}
+
+function* safeguardObstacles(cluster: Cluster, primitives: readonly Primitive[]): IterableIterator<Obstacle> {
+  for (const { resource, text, release } of blocksOf(cluster))
+    if (resource === undefined || primitives.some(({ xml }) => xml.id === resource))
+      yield { kind: 'safeguard', ...(resource !== undefined && { resource }), text: `${text}. ${release}` };
 }
 
 /** A cycle is reported even while its resources run: they will not come back after their next stop. */

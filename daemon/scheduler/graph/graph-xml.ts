@@ -7,6 +7,7 @@ import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { Element } from '../../../cib/xml/element.js';
 import { actionAttributes, attributesElement } from './attributes.js';
 import { nodesToMaintain } from './graph.js';
+import { holdingsXml } from './holdings.js';
 import { graphKey } from './key.js';
 import { interlockLimits } from './limits.js';
 
@@ -25,7 +26,10 @@ export function graphXml(cluster: Cluster, { synapses }: Graph, transitionId = 1
   if (Number.parseInt(option('migration-limit'), 10) > 0) root.set('migration-limit', option('migration-limit'));
   if (cluster.recheckBy > 0) root.set('recheck-by', String(cluster.recheckBy));
   const limitOf = interlockLimits(cluster);
-  for (const synapse of synapses) root.append(synapseXml(cluster, synapse, limitOf(synapse.action)));
+  const limits = synapses.map(({ action }) => limitOf(action));
+  for (const [at, synapse] of synapses.entries()) root.append(synapseXml(cluster, synapse, limits[at]));
+  if (limits.some((limit) => limit !== undefined))
+    root.append(holdingsXml(cluster.cib, (id) => cluster.nodesById.has(id)));
   return root;
 }
 

@@ -33,10 +33,11 @@ export function awaitOperationsInFlight(cluster: Cluster): void {
 }
 
 /**
- * The stops of dependants that prepare a stop of the resource. Its state is not final, so they may be needless: during
- * the stop on a migration's source, it counts as active on both nodes.
+ * The stops of dependants that prepare a stop of a migrating resource. They may be needless: until the stop on the
+ * source has ended, it counts as active on both nodes. No other stop or demotion is held back.
  */
-function stopsLeadingTo({ actions }: Resource): Set<Action> {
+function needlessStops({ actions, activeNodes }: Resource, task: string): Set<Action> {
+  if (!task.startsWith('migrate_') && (task !== 'stop' || activeNodes.length < 2)) return new Set();
   const isStop = ({ task, optional }: Action): boolean => !optional && STOPPING.has(task);
   const stops = new Set(actions.filter(isStop));
   for (const stop of stops)
@@ -44,13 +45,13 @@ function stopsLeadingTo({ actions }: Resource): Set<Action> {
   return stops;
 }
 
-function waitingFor({ actions }: Cluster, { resource, target }: OperationInFlight): Set<Action> {
+function waitingFor({ actions }: Cluster, { resource, task, target }: OperationInFlight): Set<Action> {
   // The history of a migration's target does not show the resource yet.
-  const takesTargetDown = ({ task, node, resource: stopped, optional }: Action): boolean =>
-    task === 'do_shutdown' ? node === target : task === 'stop' && !optional && stopped === target?.remote;
+  const takesTargetDown = ({ task: action, node, resource: stopped, optional }: Action): boolean =>
+    action === 'do_shutdown' ? node === target : action === 'stop' && !optional && stopped === target?.remote;
   const waiting = new Set([
     ...resource.actions,
-    ...stopsLeadingTo(resource),
+    ...needlessStops(resource, task),
     ...(target ? actions.filter(takesTargetDown) : []),
   ]);
   for (const action of waiting)

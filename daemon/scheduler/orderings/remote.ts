@@ -136,6 +136,9 @@ function orderOnce(action: Action, node: Node, connection: Resource, state: Conn
 
 function orderOnGuest(action: Action, node: Node, connection: Resource, launcher: Resource): void {
   if (launcher.failed) scheduleFencing(node, connection.cluster, 'container failed');
+  // No node could pass it on. Pacemaker leaves it in the graph, where it fails.
+  if (connection.cluster.safeguards && !connection.assigned && connection.activeNodes.length === 0)
+    action.runnable = false;
   const task = kindOfTask(action.task);
   switch (task) {
     case 'start':

@@ -1,6 +1,5 @@
 import { droppedWarnings } from '../../../cib/document/dropped.js';
 import { noticeTime } from '../../../cib/document/notices.js';
-import { REFUSAL_PATH, readRefusals, refusalWarnings } from '../../../cib/document/refusals.js';
 import { readStorageFailures, STORAGE_FAILURE, storageWarnings } from '../../../cib/document/storage.js';
 import { failureNotice, type Trial, trialWarnings } from '../../../cib/document/trial.js';
 import { UNWATCHED_PATH, unwatchedWarnings } from '../../../cib/options/self-fencing.js';
@@ -9,6 +8,7 @@ import { Element } from '../../../cib/xml/element.js';
 import { readCompatibility } from '../../../daemon/clients/cib/compatibility.js';
 import { pendingTrial } from '../../../daemon/clients/cib/trial.js';
 import { droppedChanges, failedRollbacks, visibleElements } from '../../../tools/configuration/journal/dropped.js';
+import { queryBlocks } from '../../../tools/status/blocks.js';
 import { SIMULATION_OUTPUT, STATUS_OUTPUT } from '../../answer/tools.js';
 import { many, word } from '../../grammar/argument.js';
 import { oneOf } from '../../grammar/expectation.js';
@@ -42,18 +42,18 @@ const wordsOf = (text: string): readonly string[] => (Object.hasOwn(WORDS, text)
 const FOR_PROGRAMS = ['html', 'xml', 'simple'];
 
 /**
- * Report storage failures, dropped changes, a pending `commit confirm`, failed rollbacks, the interlock's refusals and
+ * Report storage failures, dropped changes, a pending `commit confirm`, failed rollbacks, the safeguards' blocks and
  * nodes that sbd does not watch: as a section of the text, or else as a warning.
  */
 async function showNotices(session: Session, isText: boolean): Promise<void> {
   // crm_mon has already reported a CIB that cannot be opened.
   const client = await session.cib().catch(() => undefined);
   if (client?.backend !== 'live') return;
-  const [dropped, trial, failures, refusals, storage, unwatched] = await Promise.all([
+  const [dropped, trial, failures, blocks, storage, unwatched] = await Promise.all([
     droppedChanges(client),
     pendingTrial(client),
     failedRollbacks(client),
-    visibleElements(client, REFUSAL_PATH).then(readRefusals),
+    queryBlocks(client, session.now().getTime()),
     visibleElements(client, `/cib/status/${STORAGE_FAILURE}`).then(readStorageFailures),
     visibleElements(client, UNWATCHED_PATH),
   ]);
@@ -64,7 +64,9 @@ async function showNotices(session: Session, isText: boolean): Promise<void> {
       ...answer.elements,
       ...(trial ? [trialElement(trial, now)] : []),
       ...failures.map(failureNotice),
-      ...refusals.map((notice) => new Element('interlock_refusal', { ...notice, holders: notice.holders.join(' ') })),
+      ...blocks.refusals.map(
+        (notice) => new Element('interlock_refusal', { ...notice, holders: notice.holders.join(' ') }),
+      ),
       ...storage.map((failure) => new Element(STORAGE_FAILURE, { ...failure })),
     ];
   }
@@ -73,7 +75,7 @@ async function showNotices(session: Session, isText: boolean): Promise<void> {
     ...storageWarnings(storage),
     ...droppedWarnings(dropped),
     ...trialWarnings(trial, failures, now),
-    ...refusalWarnings(refusals),
+    ...blocks.warnings,
     ...(cib ? unwatchedWarnings(cib, now) : []),
   ].join('\n');
   if (text === '') return;

@@ -129,12 +129,20 @@ t.test('a violated invariant ends the term, and neither the process nor a resour
   t.equal(node.controller.dcName, 'node4');
 });
 
-t.test('a failed or silent scheduler is asked again, until the DC resigns', async (t) => {
+t.test('the DC resigns if its scheduler is silent', async (t) => {
   const node = new Bench();
   node.group([1, 2, 3]);
-  node.wait(120_000);
-  t.equal(node.ticket('schedule').id, 2);
-  for (let attempt = 2; attempt <= 5; attempt++) {
+  node.wait(119_000);
+  t.equal(node.controller.state, 'S_POLICY_ENGINE');
+  node.wait(1000);
+  node.wait();
+  t.equal(node.controller.dcName, 'node2');
+});
+
+t.test('a failed scheduler is asked again, until the DC resigns', async (t) => {
+  const node = new Bench();
+  node.group([1, 2, 3]);
+  for (let attempt = 1; attempt <= 5; attempt++) {
     t.equal(node.controller.state, 'S_POLICY_ENGINE');
     node.step({ kind: 'unscheduled', ...node.ticket('schedule'), error: new CibError('ENOTCONN') });
     node.wait();

@@ -1,7 +1,6 @@
 import t from 'tap';
 import type { FencingAction } from '../../../daemon/clients/fencer/fencer.js';
 import type { Candidate } from '../../../daemon/controller/election/election.js';
-import { admit, noteBoot, noteServing } from '../../../daemon/controller/fencing/admission.js';
 import { FencingLedger } from '../../../daemon/controller/fencing/ledger.js';
 import { ClusterNodes, type NodeRecord } from '../../../daemon/controller/nodes/nodes.js';
 
@@ -20,10 +19,11 @@ t.test("fencing names the new boot of a node whose join came before that boot's 
   const nodes = new ClusterNodes([{ id: 1, name: 'node1' }], () => 100);
   const [node] = nodes.appear([{ node: 1, pid: 7 }]) as [NodeRecord];
   node.boot = 'old';
-  admit(node, new FencingLedger(nodes), false);
-  noteBoot(node, { boot: 'new', hasServed: false } as Candidate);
-  t.match(node, { servingBoot: 'new', hasStaleAttributes: true });
-  admit(node, new FencingLedger(nodes), true);
+  const ledger = new FencingLedger(nodes);
+  ledger.admit(node, false);
+  ledger.noteBoot(node, { boot: 'new', hasServed: false } as Candidate);
+  t.same([ledger.servingBoot(node), node.hasStaleAttributes], ['new', true]);
+  ledger.admit(node, true);
   t.notOk(node.hasStaleAttributes, 'a later DC keeps the attributes of the new boot');
 });
 
@@ -36,8 +36,8 @@ t.test('a candidacy that the fencing of its boot has overtaken causes no second 
     const ledger = new FencingLedger(nodes);
     const [node] = nodes.appear([{ node: 1, pid: 7 }]) as [NodeRecord];
     ledger.markFenced('node1', 'fenced');
-    noteBoot(node, { boot, hasServed: true } as Candidate);
-    noteServing(node, ledger);
+    ledger.noteBoot(node, { boot, hasServed: true } as Candidate);
+    ledger.noteServing(node);
     t.equal(node.expected, expected, `the ${boot} boot`);
   }
 });

@@ -13,9 +13,13 @@ t.test("the DC's actions are recognised without decoding", async (t) => {
   const start = '<rsc_op id="1" operation="start" on_node="b"/>';
   const graph = `<transition_graph><synapse><action_set>${start}</action_set></synapse></transition_graph>`;
   const to = 4_294_967_295;
-  const host = { log() {}, nodes: { byName: () => ({ id: to, name: 'b', controller: 'joined' }) } };
   const effects: ControllerEffect[] = [];
-  const dispatcher = new Dispatcher(host as unknown as DcHost, new Outbox(1, 'term', (effect) => effects.push(effect)));
+  const host = {
+    log() {},
+    emit: (effect: ControllerEffect) => effects.push(effect),
+    nodes: { byName: () => ({ id: to, name: 'b', controller: 'joined' }) },
+  };
+  const dispatcher = new Dispatcher(host as unknown as DcHost, new Outbox(host as unknown as DcHost, 'term'));
   for (const { action } of readGraph(parseXml(graph)).synapses) dispatcher.begin(action, 'key');
   const bodies = effects.flatMap((effect) => (effect.kind === 'send' ? [encode(effect.message)] : []));
   t.same(

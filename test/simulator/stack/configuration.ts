@@ -34,7 +34,7 @@ function operation(id: string, name: string, seconds: number, attributes: Settin
 const monitor = (id: string, seconds: number, attributes?: Settings): string =>
   operation(id, 'monitor', seconds, { timeout: '20s', ...attributes });
 
-function service({ operations }: Features, id: string, inside = ''): string {
+export function service({ operations, instances }: Features, id: string, inside = ''): string {
   const { monitor: recurring, promote, ...once } = operations;
   const promoted = [
     monitor(id, 9, { ...recurring, ...promote, role: 'Promoted' }),
@@ -43,7 +43,7 @@ function service({ operations }: Features, id: string, inside = ''): string {
   const all = [
     monitor(id, 10, recurring),
     ...Object.entries(once).map(([name, attributes]) => operation(id, name, 0, attributes)),
-    ...(id === 'db' ? promoted : []),
+    ...(id === 'db' || (id === 'u' && instances?.['promotable'] === 'true') ? promoted : []),
   ];
   return primitive(id, `${inside}<operations>${all.join('')}</operations>`);
 }
@@ -71,17 +71,20 @@ function topologyOf({ levels }: Features): string {
 
 const needsTicket = ({ lossPolicy }: Features): boolean => lossPolicy !== undefined && lossPolicy !== 'demote';
 
+export const CONNECTION = `<primitive id="${REMOTE}" class="ocf" provider="pacemaker" type="remote"><operations>${monitor(REMOTE, 10)}</operations></primitive>`;
+
 function servicesOf(features: Features): string[] {
   const { isGrouped, clone, promotionScores, promotableMeta, hasVm, remote, guest } = features;
   const one = (id: string, settings?: Settings) => service(features, id, settings && meta(id, settings));
   const promotion = meta('db-clone', { promotable: 'true', ...promotableMeta });
-  const connection = `<operations>${monitor(REMOTE, 10)}</operations>`;
   return [
     isGrouped ? `<group id="g">${one('a')}${one('b')}</group>` : one('a') + one('b'),
     clone && `<clone id="c-clone">${meta('c-clone', clone)}${one('c')}</clone>`,
     promotionScores && `<clone id="db-clone">${promotion}${one('db')}</clone>`,
+    features.instances && `<clone id="u-clone">${meta('u-clone', features.instances)}${one('u')}</clone>`,
+    features.hasExtra && one('x'),
     hasVm && one('vm', { 'allow-migrate': 'true' }),
-    remote && `<primitive id="${REMOTE}" class="ocf" provider="pacemaker" type="remote">${connection}</primitive>`,
+    remote && CONNECTION,
     remote && one('r'),
     guest && one(LAUNCHER, { 'remote-node': GUEST, ...guest }) + one('w'),
     needsTicket(features) && one('t'),
@@ -90,6 +93,17 @@ function servicesOf(features: Features): string[] {
 
 const prefers = (id: string, node: string, score: number | string, more = ''): string =>
   `<rsc_location id="${id}-${node}" rsc="${id}" node="${node}" score="${score}" ${more}/>`;
+
+function instanceConstraints(features: Features): string[] {
+  const { instances, hasExtra } = features;
+  if (!instances) return [];
+  const promotable = instances['promotable'] === 'true' ? hostsOf(features) : [];
+  return [
+    ...[REMOTE, GUEST].map((node) => prefers('u-clone', node, '-INFINITY')),
+    ...promotable.map((node, at) => prefers('u-clone', node, 10 + at, 'role="Promoted"')),
+    ...(hasExtra ? ['<rsc_order id="x-after" first="u-clone" then="x" symmetrical="false"/>'] : []),
+  ];
+}
 
 function constraintsOf(features: Features): string[] {
   const { isGrouped, promotionScores = [], agentSetsScores, remote, guest, lossPolicy } = features;
@@ -100,6 +114,7 @@ function constraintsOf(features: Features): string[] {
     ...(isGrouped ? [] : ['<rsc_order id="after" first="a" then="b"/>']),
     ...(isGrouped ? [] : ['<rsc_colocation id="with" rsc="b" with-rsc="a" score="INFINITY"/>']),
     ...scores.map((score, at) => prefers('db-clone', `node${at + 1}`, score, 'role="Promoted"')),
+    ...instanceConstraints(features),
     ...(remote ? [prefers('r', REMOTE, 1000)] : []),
     ...(remote === 'pinned' ? others.map((node) => prefers(REMOTE, node, '-INFINITY')) : []),
     ...(guest ? [prefers('w', GUEST, 1000)] : []),

@@ -2,9 +2,8 @@ import type { ResourceAction } from '../../../daemon/clients/executor/executor.j
 import { fencerOver } from '../../../daemon/clients/fencer/live.js';
 import type { Member } from '../../../daemon/clients/membership/membership.js';
 import type { Fault } from '../agents.js';
-import type { Allowances } from './allowances.js';
-import { REMOTE } from './configuration.js';
 import { featureFaults } from './feature-faults.js';
+import type { FencingRules } from './fencing-rules.js';
 import { DAEMONS, type Daemon } from './machine.js';
 import {
   clusterOption,
@@ -23,10 +22,12 @@ import type { Site } from './site.js';
 /** The loss of these takes the controller with it, for which a node may be fenced. */
 const VITAL: readonly Daemon[] = ['cib', 'executor', 'controller'];
 
-/** Injects faults and operator actions, and tells the oracle which fencing each one justifies. */
+/** Injects faults and operator actions, and tells the oracle which nodes they make unhealthy. */
 export class Faults {
   /** Most fenced nodes boot again by themselves. */
   rebootsFencedNodes = true;
+  /** A watchdog script such as `fence_scsi_check` resets a node that was fenced from its disk. */
+  resetsRevokedNodes = true;
   private agentFault: ReturnType<Fault> = false;
   private onSlowOperation: ((node: string) => void) | undefined;
   /** By `RESOURCE ACTION`, what happens when that slow operation begins. */
@@ -37,16 +38,16 @@ export class Faults {
   private readonly failingStops = new Set<string>();
   /** Never with shutdowns: a node that shuts down in maintenance mode leaves its resources running by design. */
   private readonly usesMaintenance: boolean;
-  private readonly allowances: Allowances;
+  private readonly rules: FencingRules;
 
   constructor(
     private readonly site: Site,
     private readonly oracle: Oracle,
   ) {
-    this.allowances = oracle.allowances;
+    this.rules = oracle.fencing;
     this.usesMaintenance = site.random.chance(0.2);
     site.fault = (node, action) => this.faultOf(node, action);
-    site.onFenced = (name, isUnwitnessed) => this.fenced(name, isUnwitnessed);
+    site.onFenced = (name) => this.fenced(name);
     site.onReset = (name) => this.reset(name);
     site.power.onSwitchedOn = (name) => {
       if (site.configuration.fencing === 'disk') site.reality.unfence(name);
@@ -55,16 +56,14 @@ export class Faults {
     site.power.onLateSwitch = (name) => this.reset(name);
     if (site.qdevice)
       site.qdevice.onOutvoted = (names) => {
-        for (const name of names) this.blame(name);
+        for (const name of names) this.rules.blame(name);
       };
   }
 
-  private fenced(name: string, isUnwitnessed: boolean): void {
+  private fenced(name: string): void {
     const { site } = this;
     site.note(`*** ${name} is fenced`);
     this.oracle.switchedOff(name);
-    // The node fenced itself, or another partition did it: the DC cannot learn the result.
-    if (this.allowances.isResultLost(name) || isUnwitnessed) this.allowances.grant(name);
     if (site.configuration.fencing === 'disk') {
       this.revoke(name);
       return;
@@ -75,11 +74,20 @@ export class Faults {
     else if (this.rebootsFencedNodes && site.random.chance(0.7)) this.bootSoon(name);
   }
 
-  /** The host runs on without its disk, until a watchdog script such as `fence_scsi_check` notices. */
+  /** The host runs on without its disk. */
   private revoke(name: string): void {
     const { site } = this;
+    // A fenced DC that fences its peers erases all knowledge of its own fencing. As in Pacemaker, only a reset ends that.
+    const isUnaware = ({ id, name }: Member) =>
+      site.isInFencedBoot(name) && site.machines.get(id)?.controller?.controller.dc !== undefined;
+    const unaware = site.hosts.filter((node) => node.name !== name && isUnaware(node)).map((node) => node.name);
+    site.revoke(name);
+    if (this.resetsRevokedNodes || unaware.length > 0) for (const node of [name, ...unaware]) this.resetIfRevoked(node);
+  }
+
+  private resetIfRevoked(name: string): void {
+    const { site } = this;
     const boot = site.bootOf(name);
-    site.reality.revoked.add(name);
     site.timeline.after(site.random.between(3000, 10_000), () => {
       if (site.bootOf(name) === boot && site.reality.revoked.has(name)) this.reset(name);
     });
@@ -94,7 +102,7 @@ export class Faults {
 
   private bootCorosync(node: Member): void {
     this.site.boot(node, false);
-    if (this.site.configuration.options['node-pending-timeout']) this.allowances.grant(node.name);
+    if (this.site.configuration.options['node-pending-timeout']) this.rules.blame(node.name);
   }
 
   /** Often sooner than the token timeout. */
@@ -131,10 +139,7 @@ export class Faults {
     if (!fault || (fault === 'lies' && action !== 'start' && interval === 0)) return false;
     this.oracle.checksDependencies = false;
     const blocks = agent.standard === 'ocf' && this.site.configuration.operations['stop']?.['on-fail'] === 'block';
-    if (action !== 'stop' || blocks) return fault;
-    this.allowances.grant(node);
-    // The remote node goes with the host of its connection, if no other node can take that over.
-    if (this.site.remote.lastHost === node) this.allowances.grant(REMOTE);
+    if (action === 'stop' && !blocks) this.rules.blame(node);
     return fault;
   }
 
@@ -184,7 +189,6 @@ export class Faults {
       cut: () => this.cut(node),
       'a partition that only this node sees': () => {
         this.blameSplit(node.name);
-        this.allowances.fencersLost();
         site.membership.stray(node.id);
       },
       heal: () => this.heal(),
@@ -207,8 +211,13 @@ export class Faults {
       'agents become slow': () => (this.agentFault = 'is slow'),
       'agents change': () => (this.agentFault = random.pick([false, true, 'hangs', 'lies'] as const)),
       'switches misbehave': () => Object.assign(site.switchFaults, { failing: 0.3, late: 0.05, slow: 0.5 }),
-      ...(this.usesMaintenance ? this.maintenanceChoices(node) : { shutdown: () => machine?.shutDown() }),
+      ...(this.usesMaintenance ? this.maintenanceChoices(node) : { shutdown: () => this.shutDown(node) }),
     };
+  }
+
+  private shutDown({ id }: Member): void {
+    this.rules.isTakeoverInDoubt = true;
+    this.site.machines.get(id)?.shutDown();
   }
 
   private maintenanceChoices({ id }: Member): Record<string, () => unknown> {
@@ -267,7 +276,7 @@ export class Faults {
   }
 
   crash(name: string): void {
-    this.blame(name);
+    this.rules.blame(name);
     this.site.powerOff(name);
   }
 
@@ -282,16 +291,11 @@ export class Faults {
     });
   }
 
-  private blame(name: string): void {
-    this.allowances.grant(name);
-    this.allowances.nodeLost(name);
-  }
-
   /** Each of two nodes takes the other for lost, unless a quorum device decides. */
   private blameSplit(name: string): void {
     const { nodelist, qdevice } = this.site;
     const isEven = nodelist.length === 2 && !qdevice;
-    for (const node of nodelist) if (node.name === name || isEven) this.blame(node.name);
+    for (const node of nodelist) if (node.name === name || isEven) this.rules.blame(node.name);
   }
 
   private freeze({ id, name }: Member): void {
@@ -318,7 +322,7 @@ export class Faults {
   cutOff(side: readonly Member[]): void {
     const { site } = this;
     const tied = site.qdevice ? [] : site.nodelist;
-    for (const { name } of side.length * 2 === site.nodelist.length ? tied : side) this.blame(name);
+    for (const { name } of side.length * 2 === site.nodelist.length ? tied : side) this.rules.blame(name);
     site.cutOff = side.map(({ id }) => id);
     site.rewire();
   }
@@ -332,27 +336,30 @@ export class Faults {
     const process = this.site.machines.get(id)?.processes.get(daemon);
     process?.freeze();
     this.site.timeline.after(hangsFor, () => {
-      if (VITAL.includes(daemon)) this.blame(name);
-      else if (daemon === 'fencer') this.allowances.fencerLost(name);
+      if (VITAL.includes(daemon)) this.rules.blame(name);
       process?.crash();
     });
+  }
+
+  /** These daemons and the launcher stop responding for good, as on a hung disk. Corosync keeps running. */
+  hang({ id, name }: Member, daemons: readonly Daemon[]): void {
+    const machine = this.site.machines.get(id);
+    if (!machine) return;
+    this.rules.blame(name);
+    machine.isHung = true;
+    for (const daemon of daemons) machine.processes.get(daemon)?.freeze();
   }
 
   /** As `stonith_admin --reboot`. @param delay milliseconds */
   fence({ name }: Member, delay = 0, origin = this.site.random.pick(this.site.nodelist)): void {
     const machine = this.site.machines.get(origin.id);
     const request = { target: name, action: 'reboot', timeout: 60_000, delay } as const;
-    this.allowances.grantRequest(name);
-    if (this.site.configuration.options['fencing-action'] === 'off') this.allowances.grant(name);
-    // A lone fencer may not know the target's boot, and then its result does not count.
-    const isLone = !this.site.isInMajority(origin.name);
+    this.rules.requested(name);
     machine
       ?.connect(machine.system, 'fencer', 'stonith_admin')
       .then((connection) => fencerOver(connection).fence(request))
       .then(({ state }) => {
-        if (state !== 'success') return;
-        this.allowances.requestSucceeded(name);
-        if (isLone) this.allowances.grant(name);
+        if (state === 'success') this.rules.requestSucceeded(name);
       })
       .catch(() => {});
   }

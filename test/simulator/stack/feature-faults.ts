@@ -1,7 +1,7 @@
 import type { Member } from '../../../daemon/clients/membership/membership.js';
 import { GUEST, REMOTE } from './configuration.js';
 import type { Faults } from './faults.js';
-import { move, targetRole, ticket } from './operator.js';
+import { move, replaceExtra, targetRole, ticket } from './operator.js';
 import type { Oracle } from './oracle.js';
 import type { Site } from './site.js';
 
@@ -29,7 +29,7 @@ export function featureFaults(site: Site, oracle: Oracle, faults: Faults, node: 
         return site.change(machine, targetRole('r', 'Stopped'));
       },
       'the remote node reboots': () => {
-        oracle.allowances.grant(REMOTE);
+        oracle.fencing.blame(REMOTE);
         site.powerOff(REMOTE);
         faults.bootSoon(REMOTE);
       },
@@ -50,6 +50,11 @@ export function featureFaults(site: Site, oracle: Oracle, faults: Faults, node: 
     }),
     ...(promotionScores &&
       agentSetsScores && { 'its promotion score changes': () => site.scores.set(node.name, 10 + random.below(200)) }),
+    ...(configuration.hasExtra && {
+      'delete x': () => site.change(machine, replaceExtra(configuration, undefined)),
+      'rename x to y': () => site.change(machine, replaceExtra(configuration, 'y')),
+      'add x again': () => site.change(machine, replaceExtra(configuration, 'x')),
+    }),
     ...(site.qdevice && { 'the quorum device fails or returns': () => site.switchQdevice(!site.qdevice?.isUp) }),
     ...(oldNodes.length > 0 && {
       'reboot into the other build': () => {

@@ -30,6 +30,10 @@ export interface Features {
   readonly isGrouped: boolean;
   /** Meta attributes of the clone of `c`, if there is one. */
   readonly clone: Settings | undefined;
+  /** Meta attributes of the clone of `u`, if there is one. They set its numbers of instances. */
+  readonly instances: Settings | undefined;
+  /** `x` is a resource that operators delete, rename and move by hand. */
+  readonly hasExtra: boolean;
   /** `db`, with its promotion score on each node. */
   readonly promotionScores: readonly number[] | undefined;
   /** Its agent sets these scores as node attributes. Otherwise they are constraints. */
@@ -61,6 +65,8 @@ export const PLAIN: Features = {
   clockOffsets: [],
   isGrouped: false,
   clone: undefined,
+  instances: undefined,
+  hasExtra: false,
   promotionScores: undefined,
   agentSetsScores: false,
   promotableMeta: {},
@@ -100,6 +106,20 @@ function drawHardware(random: Random, hasFencing: boolean): Hardware {
   };
 }
 
+function drawInstances(random: Random): Settings {
+  const isUnique = random.chance(0.6);
+  const isPromotable = random.chance(0.5);
+  const perNode = isUnique ? random.pick([1, 1, 2]) : 1;
+  return {
+    'globally-unique': String(isUnique),
+    'clone-max': random.pick([2, 3]),
+    'clone-node-max': perNode,
+    'clone-min': random.pick([1, 2]),
+    promotable: String(isPromotable),
+    ...(isPromotable && { 'promoted-max': random.pick([1, 1, 2]), 'promoted-node-max': random.pick([1, perNode]) }),
+  };
+}
+
 export function drawFeatures(random: Random, hasFencing: boolean): Features {
   const hardware = drawHardware(random, hasFencing);
   const { fencing, nodes } = hardware;
@@ -112,6 +132,8 @@ export function drawFeatures(random: Random, hasFencing: boolean): Features {
     ...hardware,
     isGrouped: random.chance(0.5),
     clone: random.chance(0.2) ? draw({ ...CLONE_CHOICES, ...SHARED_CLONE_CHOICES }) : undefined,
+    instances: hasFencing && random.chance(0.15) ? drawInstances(random) : undefined,
+    hasExtra: hasFencing && random.chance(0.25),
     promotionScores: isPromotable ? Array.from({ length: nodes + 1 }, () => 10 + random.below(90)) : undefined,
     agentSetsScores: random.chance(0.5),
     promotableMeta: { ...draw(CLONE_CHOICES), notify: String(random.chance(0.6)) },

@@ -2,7 +2,7 @@
 import { parseXml } from '../../../cib/xml/parse.js';
 import { type GraphAction, readGraph } from '../../../daemon/controller/transition/graph.js';
 import { meta } from '../../harness/cib.js';
-import { GUEST, REMOTE } from './configuration.js';
+import { REMOTE } from './configuration.js';
 import { calculate } from './machine.js';
 
 /**
@@ -47,9 +47,6 @@ export function overlookedWork({ cib, now, hasGivenUp, hasJoined }: IdleDc): Gra
   // Probes behind a failed remote connection wait for a restart that is not in the graph.
   const isBehindConnection = work.every(({ task, node }) => task === 'monitor' && node?.name === REMOTE);
   if (isInMaintenance && isBehindConnection && cib.includes(`${REMOTE}_last_failure_0`)) return [];
-  const isUnrouted = ({ task, node, router = GUEST }: GraphAction) =>
-    task === 'monitor' && node?.name === GUEST && !hasJoined(router);
-  if (isInMaintenance && work.every(isUnrouted)) return [];
   // An instance whose promotion failed is preferred again once it has restarted. Acting on that at once would loop.
   const isFailback = work.every(({ key }) => /^db_(?:monitor|demote|promote)/.test(key));
   if (isFailback && cib.includes('fail-count-db#promote_0') && work.some(({ task }) => task === 'demote')) return [];

@@ -35,38 +35,27 @@ export const DAEMONS = ['cib', 'fencer', 'executor', 'attributes', 'scheduler', 
 export type Daemon = (typeof DAEMONS)[number];
 
 export function calculate({ cib, now, transition }: SchedulingRequest): string {
-  const cluster = schedule(parseXml(cib), { now, noCounts: true });
+  const cluster = schedule(parseXml(cib), { now, noCounts: true, safeguards: true });
   return serialize(graphXml(cluster, cluster.graph ?? { synapses: [] }, transition));
 }
 
-/** @param met gets the id of every node that shares a group with the process */
-function watchGroups(membership: Membership, met: Set<number>): Membership {
-  const join: Membership['join'] = (name, listener) =>
-    membership.join(name, {
-      ...listener,
-      changed(members, joined, left) {
-        if (name !== PRESENCE_GROUP) for (const { node } of members) met.add(node);
-        listener.changed(members, joined, left);
-      },
-    });
-  return Object.create(membership, { join: { value: join } });
-}
-
-/** One boot of a cluster node: the real daemons, each in a process of its own, and a launcher that respawns them. */
+/** A cluster node from the start of Corosync to its end: the real daemons, each in a process of its own, and a launcher that respawns them. */
 export class Machine {
   /** Corosync, the launcher and operators' tools. */
   readonly system: Process;
   readonly bootId: string;
+  /** The CIB manager keeps the status section only within one start of the cluster. */
+  private readonly runId: string;
   readonly processes = new Map<Daemon, Process>();
   controller: ControllerDriver | undefined;
   isShuttingDown = false;
   /** A daemon has asked for the host to be reset. */
   hasPanicked = false;
+  /** The launcher does not answer sbd. */
+  isHung = false;
   private readonly services = new Map<Daemon, Service>();
   private cib: Driver | undefined;
   private launcher: Membership | undefined;
-  /** Ids of the nodes that have been in a group with the current fencer. */
-  private metByFencer = new Set<number>();
   private lastPid = 0;
   private lastClient = 0;
   private readonly isOld: boolean;
@@ -78,6 +67,7 @@ export class Machine {
   ) {
     this.system = this.newProcess();
     this.bootId = `boot-${site.bootOf(node.name)}`;
+    this.runId = `${this.bootId}-${site.timeline.now}`;
     this.isOld = site.oldNodes.has(node.name);
   }
 
@@ -98,10 +88,6 @@ export class Machine {
   /** Its controller has executed an action. */
   get hasHistory(): boolean {
     return this.controller?.controller.operations.history.isEmpty === false;
-  }
-
-  fencerHasMet(name: string): boolean {
-    return this.site.hosts.some((host) => host.name === name && this.metByFencer.has(host.id));
   }
 
   startDaemons(): void {
@@ -180,7 +166,7 @@ export class Machine {
     switch (daemon) {
       case 'cib': {
         const [membership, health] = [this.membership(process, pid), site.diskFaults.of(node.name)];
-        this.cib = (await startCib(process, random, this.disk, this.bootId, membership, pid, log, health)).driver;
+        this.cib = (await startCib(process, random, this.disk, this.runId, membership, pid, log, health)).driver;
         return undefined;
       }
       case 'fencer':
@@ -221,8 +207,7 @@ export class Machine {
     const { fencing, cib } = site.configuration;
     await this.requireCib(process, 'pacemaker-fenced');
     const membership = this.membership(process, pid);
-    this.metByFencer = new Set();
-    const fencer = await FencerTwin.start(process, watchGroups(membership, this.metByFencer), site.random, site.power, {
+    const fencer = await FencerTwin.start(process, membership, site.random, site.power, {
       describe: async () => (fencing === 'disk' ? { ...TRAITS, unfences: true, onTarget: ['on'] } : TRAITS),
       boot: this.isOld ? undefined : this.bootId,
       panic: () => this.panic(),

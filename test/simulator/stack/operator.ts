@@ -3,12 +3,15 @@ import type { Request } from '../../../cib/operations/request.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { attributesOver } from '../../../daemon/clients/attributes/live.js';
 import type { Member } from '../../../daemon/clients/membership/membership.js';
+import { blocksIn } from '../../../tools/status/blocks.js';
 import { meta, pairs } from '../../harness/cib.js';
-import { TICKET } from './configuration.js';
+import { EPOCH_MS } from '../host.js';
+import { service, TICKET } from './configuration.js';
+import type { Features } from './features.js';
 import type { Settings } from './options.js';
 import type { Site } from './site.js';
 
-function merge(section: string, xml: string): Request {
+export function merge(section: string, xml: string): Request {
   return { operation: 'modify', section, input: parseXml(xml), options: { canCreate: true } };
 }
 
@@ -39,6 +42,28 @@ export const targetRole = (id: string, role: string): Request => metaAttributes(
 export const parameter = (id: string, value: number): Request =>
   changeResource(id, pairs('instance_attributes', `${id}-parameters`, { state: value }));
 
+export const remove = (element: string, id: string): Request => ({
+  operation: 'delete',
+  xpath: `/cib/configuration//${element}[@id='${id}']`,
+  options: { multiple: true },
+});
+
+/** Give `x` this name, or delete it. */
+export const replaceExtra = (features: Features, id: 'x' | 'y' | undefined): Request => ({
+  operation: 'transaction',
+  requests: [
+    ...['x', 'y'].filter((other) => other !== id).map((other) => remove('primitive', other)),
+    ...(id ? [merge('resources', `<resources>${service(features, id)}</resources>`)] : []),
+  ],
+});
+
+/** Reboot the nodes for which `crm status` advises that. */
+export async function rebootAsAdvised(site: Site, reboot: (node: string) => void): Promise<void> {
+  const cib = await site.query(site.dc);
+  const { warnings = [] } = cib === undefined ? {} : blocksIn(parseXml(cib), EPOCH_MS);
+  for (const { name } of site.nodelist) if (warnings.some((text) => text.startsWith(`Reboot ${name},`))) reboot(name);
+}
+
 /** As `cibadmin --delete`; the node's controller has to write it again. */
 export const eraseHistory = ({ id }: Member): Request => ({
   operation: 'delete',
@@ -65,7 +90,7 @@ export async function cleanUp(site: Site): Promise<void> {
 /** As `crm_resource --refresh`, on one node or on all. A cleanup keeps the history of a working connection. */
 export function refresh(site: Site, resource: string, only?: Member, isCleanup = false): void {
   for (const { node, controller, processes } of site.machines.values()) {
-    const failureOnly = isCleanup && controller?.controller.resources.remotes.connected.has(resource) === true;
+    const failureOnly = isCleanup && site.remotes.get(resource)?.isConnectedTo(node.name) === true;
     if (only && node !== only) continue;
     const remotes = [...site.remotes.values()].filter(({ host }) => host === node.name).map(({ name }) => name);
     for (const remote of [undefined, ...remotes])

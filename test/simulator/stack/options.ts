@@ -12,10 +12,7 @@ const BOOLEANS = ['true', 'false'];
 
 /** By reason, the options and single values that no seed sets. */
 export const EXCLUDED: Readonly<Record<string, readonly string[]>> = {
-  'permits a second copy by design': [
-    ...['no-quorum-policy=ignore', 'startup-fencing', 'enable-startup-probes'],
-    ...['promoted-max', 'promoted-node-max', 'clone-node-max', 'globally-unique'],
-  ],
+  'permits a second copy by design': ['no-quorum-policy=ignore', 'startup-fencing', 'enable-startup-probes'],
   'leaves the recovery to an operator, who is not simulated': [
     'multiple-active=block',
     'multiple-active=stop_only',
@@ -24,19 +21,12 @@ export const EXCLUDED: Readonly<Record<string, readonly string[]>> = {
   'affects only placement, which the scheduler tests cover': [
     ...['symmetric-cluster', 'placement-strategy', 'allow-unhealthy-nodes', 'container-attribute-target'],
     ...['strategy', 'base', 'green', 'yellow', 'red'].map((name) => `node-health-${name}`),
-    ...['clone-max', 'clone-min'],
-  ],
-  'applies to deleted resources and operations, and no seed deletes one': [
-    'stop-removed-resources',
-    'cancel-removed-actions',
   ],
   'depends on CPU load, which is not simulated': ['load-threshold'],
   'is another form of one that is drawn': [
     ...['no-quorum-policy=suicide', 'requires=unfencing', 'interval-origin', 'master-max', 'master-node-max'],
   ],
-  'is accepted and has no effect': [
-    ...['election-timeout', 'join-integration-timeout', 'join-finalization-timeout', 'cluster-ipc-limit'],
-  ],
+  'is accepted and has no effect': ['cluster-ipc-limit'],
   'is written by the cluster': ['dc-version', 'cluster-infrastructure', 'have-watchdog', 'clone-state'],
   'does not affect recovery': [
     ...['cluster-name', 'enable-acl', 'remote-addr', 'remote-port', 'description'],
@@ -60,6 +50,10 @@ function allValuesOf(...names: string[]): Choices {
 export const CLUSTER_CHOICES: Choices = {
   ...allValuesOf('no-quorum-policy', 'shutdown-lock', 'start-failure-is-fatal', 'fence-remote-without-quorum'),
   ...allValuesOf('fencing-action', 'fencing-reaction', 'concurrent-fencing', 'start-interlock'),
+  ...allValuesOf('stop-removed-resources', 'cancel-removed-actions'),
+  'election-timeout': ['30s'],
+  'join-integration-timeout': ['40s'],
+  'join-finalization-timeout': ['1min'],
   'dc-deadtime': ['10s', '15s'],
   'cluster-recheck-interval': ['0', '1min'],
   'shutdown-escalation': ['5min'],

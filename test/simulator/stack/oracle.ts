@@ -1,18 +1,18 @@
+import type { Request } from '../../../cib/operations/request.js';
 import type { Execution } from '../../../daemon/agents/execute.js';
 import type { ResourceAction } from '../../../daemon/clients/executor/executor.js';
 import type { FencingAction } from '../../../daemon/clients/fencer/fencer.js';
 import type { Member } from '../../../daemon/clients/membership/membership.js';
 import { readKey } from '../../../daemon/controller/transition/key.js';
-import { Allowances } from './allowances.js';
 import { REMOTE } from './configuration.js';
+import { FencingRules } from './fencing-rules.js';
 import { overlookedWork } from './idle.js';
+import { InstanceRules } from './instances.js';
 import type { Site } from './site.js';
 import { TicketRules } from './ticket.js';
 
 /** How long an idle DC may take to notice work: a slow notification, or a timer that counts whole seconds. */
 const NOTICE_TIMEOUT_MS = 3000;
-/** How long a result may take to reach the CIB. */
-const RECORDING_MS = 1000;
 const MAX_LOG_LINES = 20_000;
 
 /** Judges a simulation run from outside, by what really runs and which hosts are really switched off. */
@@ -22,27 +22,29 @@ export class Oracle {
   checksDependencies = true;
   /** The interlock is a second line of defence, so its action shows a fault in the first. */
   allowsRefusals = false;
-  readonly allowances: Allowances;
+  readonly fencing: FencingRules;
+  readonly instances: InstanceRules;
   readonly ticket: TicketRules;
   /** A DC has reached `fencing-max-attempts` since the cluster last recovered. */
   hasGivenUp = false;
-  /** Fenced since the cluster last recovered. */
-  private readonly fenced = new Set<string>();
-  /** Reports of fencing whose fencer was lost or has restarted; every node logs each. */
-  private readonly orphaned = new Set<string>();
-  /** By `NODE BOOT RESOURCE`, while restarts are forbidden. */
+  /** By `NODE BOOT PEERS RESOURCE`, while restarts are forbidden. */
   private readonly stopped = new Set<string>();
   private isHealthy = (_node: string, _resource: string): boolean => false;
-  /** By node, when its last action ended. */
-  private readonly resultAt = new Map<string, number>();
+  /** By resource, both ends of a migration that has begun and not ended. */
+  private readonly migrations = new Map<string, readonly string[]>();
+  /** An action has failed under `on-fail=block` since the last cleanup. */
+  mayBeBlocked = false;
+  private isConnectingInVain = false;
   /** By `NODE RESOURCE`, when its last recurring monitor began. */
   private readonly monitoredAt = new Map<string, number>();
-  private stateChanges = 0;
 
   constructor(private readonly site: Site) {
-    this.allowances = new Allowances(site);
-    this.ticket = new TicketRules(site, this.allowances);
-    site.onStopped = (name) => this.allowances.fencerLost(name);
+    this.fencing = new FencingRules(site);
+    this.instances = new InstanceRules(site);
+    this.ticket = new TicketRules(site, this.fencing);
+    site.onQuorumLost = (name) => this.quorumLost(name);
+    site.onChange = (request) => this.operatorActs(request);
+    site.reality.onConnection = ({ action }) => this.connectionChanges(action);
     site.onFencingResult = (action) => this.checkFencingResult(action);
     site.reality.onEnd((node, action, execution) => this.actionEnded(node, action, execution));
     site.reality.onBegin = (node, action) => this.checkAction(node, action);
@@ -50,64 +52,30 @@ export class Oracle {
     site.onLogged = (line) => this.read(line);
   }
 
+  /** The log only shows that the product has given up or has a bug. It never justifies anything else. */
   private read(line: string): void {
-    const node = line.slice(0, line.indexOf(' '));
-    if (line.includes('State transition')) this.stateChanged(line);
-    if (line.includes('Quorum lost')) this.quorumLost(node);
-    if (line.includes('Shutdown complete')) this.allowances.witnesses.noteDown(node);
-    if (line.includes(' fencer ')) this.followFencer(line);
-    if (line.includes('was not terminated')) this.fencingFailed(line);
-    // The loss of a node can redirect a resource that has stopped for a move.
-    if (line.includes('is no longer a peer')) this.stopped.clear();
-    if (line.includes(`operation for ${REMOTE} on`)) this.followConnection(node, line);
-    if (line.includes(`(${REMOTE}_migrate_from_0) was pending`)) this.allowances.grantOnce(REMOTE);
     this.hasGivenUp ||= line.includes('Too many failures');
     if (this.site.log.length === MAX_LOG_LINES) this.fail('the cluster is in a busy loop');
     if (/Invariant violated|internal error|did not send .* result/.test(line)) this.fail(line);
     if (line.includes('Interlock refused') && !this.allowsRefusals) this.fail(line);
   }
 
-  private stateChanged(line: string): void {
-    const [, joined] = /^(\S+) .*-> S_(?:NOT_DC|POLICY_ENGINE)/.exec(line) ?? [];
-    this.stateChanges++;
-    if (!joined) return;
-    this.allowances.witnesses.join(joined);
-    // It was fenced from its disk, and has joined without having heard of that.
-    if (this.site.reality.revoked.has(joined) && this.fenced.has(joined)) this.allowances.grantOnce(joined);
-  }
-
   private quorumLost(name: string): void {
     const { options } = this.site.configuration;
-    this.allowances.witnesses.lose(name);
-    if (options['no-quorum-policy'] === 'fence') this.allowances.grant(name);
-    if (options['fence-remote-without-quorum'] === 'true') this.allowances.grant(REMOTE);
+    this.fencing.lostQuorum();
+    if (options['no-quorum-policy'] === 'fence') this.fencing.blame(name);
+    if (options['fence-remote-without-quorum'] === 'true') this.fencing.blame(REMOTE);
   }
 
-  private followConnection(source: string, line: string): void {
-    if (line.includes('execution of migrate_to')) this.allowances.migrations.set(REMOTE, { source });
+  private operatorActs({ input }: Request): void {
+    const restricts = input?.some((pair) => /^(?:standby|stop-all-resources)$/.test(pair.get('name') ?? ''));
+    if (restricts) this.fencing.isTakeoverInDoubt = true;
+  }
+
+  private connectionChanges(action: string): void {
+    if (action === 'migrate_to') this.fencing.isTakeoverInDoubt = true;
     // Each attempt to connect to a remote node that is off plans a placement, and its failure another.
-    if (line.includes('error: Result of start')) this.stopped.clear();
-    if (/Result of (?:migrate_from|stop)/.test(line)) this.allowances.migrations.delete(REMOTE);
-  }
-
-  private followFencer(line: string): void {
-    const order = /^(\S+) .*Requesting that (\S+) perform '(?:off|reboot)' action targeting (\S+) .*id=(\w+)/.exec(
-      line,
-    );
-    const [, owner = '', delegate = '', target = '', id] = order ?? [];
-    if (id) this.allowances.ordered(id, target, owner, delegate);
-    const [, reported] = /Operation '\w+' targeting \S+ (?:by|for) .*id=(\w+)/.exec(line) ?? [];
-    if (reported) this.allowances.reported(reported);
-    if (line.includes('was in another partition')) this.allowances.fencersLost();
-  }
-
-  /** The device may have switched, but nobody is left to learn the result. */
-  private fencingFailed(line: string): void {
-    const [report = '', target = ''] =
-      /Peer (\S+) was not terminated .*(?:Fencer of \S+ was lost|earlier fencer process)/.exec(line) ?? [];
-    const mayHaveSwitched = this.fenced.has(target) || this.site.power.isSwitching(target);
-    if (mayHaveSwitched && !this.orphaned.has(report)) this.allowances.grant(target);
-    this.orphaned.add(report);
+    if (action === 'start' && !this.site.remote.isUp) this.isConnectingInVain = true;
   }
 
   fail(what: string): void {
@@ -116,14 +84,8 @@ export class Oracle {
   }
 
   switchedOff(name: string): void {
-    if (!this.allowances.take(name))
-      this.fail(this.fenced.has(name) ? `${name} was fenced twice for one fault` : `healthy ${name} was fenced`);
-    if (name !== REMOTE && this.site.isServing(name)) this.allowances.nodeLost(name);
-    else this.allowances.fencerLost(name);
-    const isRecording = this.site.timeline.now < (this.resultAt.get(name) ?? -Infinity) + RECORDING_MS;
-    if (isRecording && this.site.configuration.fencing === 'disk') this.allowances.grantOnce(name);
-    this.allowances.witnesses.noteDown(name);
-    this.fenced.add(name);
+    const violation = this.fencing.check(name);
+    if (violation) this.fail(violation);
   }
 
   /** Whatever the devices and levels, a success means that the boot it names can do no more harm. */
@@ -134,22 +96,21 @@ export class Oracle {
   }
 
   private actionEnded(node: string, { action, interval, userData }: ResourceAction, end: Execution): void {
-    const { configuration, reality } = this.site;
-    this.resultAt.set(node, this.site.timeline.now);
-    // A result that is recorded after the fencing makes the node look active again.
-    if (reality.revoked.has(node) && this.fenced.has(node)) this.allowances.grantOnce(node);
+    const { configuration } = this.site;
     const isProbe = action === 'monitor' && interval === 0;
     const hasFailed = end.status !== 'cancelled' && end.exit !== readKey(userData)?.expected;
     // A demotion takes the `on-fail` of the promoted role's monitor.
     const onFail = configuration.operations[action === 'demote' ? 'monitor' : action]?.['on-fail'];
-    if (hasFailed && !isProbe && onFail === 'fence') this.allowances.grantWithRemote(node);
+    if (!hasFailed || isProbe) return;
+    if (onFail === 'fence') this.fencing.blame(node);
+    if (onFail === 'standby') this.fencing.isTakeoverInDoubt = true;
+    if (onFail === 'block') this.mayBeBlocked = true;
   }
 
   /** The cluster has recovered from all faults so far. */
   recovered(): void {
-    this.allowances.clear();
-    this.fenced.clear();
-    this.orphaned.clear();
+    this.fencing.recovered();
+    this.isConnectingInVain = false;
     this.ticket.recovered();
     this.hasGivenUp = false;
     this.checksDependencies = true;
@@ -163,22 +124,22 @@ export class Oracle {
   private checkAction(node: string, request: ResourceAction): void {
     const { reality, configuration } = this.site;
     const { resource, action, parameters } = request;
-    const key = `${node} ${this.site.bootOf(node)} ${resource}`;
+    // The loss of a further node can redirect a resource that has stopped for a move.
+    const key = `${node} ${this.site.bootOf(node)} ${this.site.peersOf(node)} ${resource}`;
     const violation = this.ticket.checkAction(node, request);
     if (violation) this.fail(violation);
     if (request.interval > 0) this.monitoredAt.set(`${node} ${resource}`, this.site.timeline.now);
-    if (action === 'start' && this.site.isInMajority(node)) this.allowances.joined(node);
-    const { migrations } = this.allowances;
-    const { source, target } = migrations.get(resource) ?? {};
+    this.fencing.agentRuns(node);
+    const { migrations } = this;
     // An interrupted migration to or from a remote node is stopped on both ends.
-    const isInterrupted = [source, target].some((end) => end !== undefined && this.site.remotes.has(end));
+    const isInterrupted = migrations.get(resource)?.some((end) => this.site.remotes.has(end));
     const stopsHealthy = action === 'stop' && reality.of(node).has(resource) && this.isHealthy(node, resource);
-    if (stopsHealthy && !isInterrupted) this.stopped.add(key);
-    if (action === 'migrate_to')
-      migrations.set(resource, { source: node, target: parameters['CRM_meta_migrate_target'] });
+    if (stopsHealthy && !isInterrupted && !this.instances.mayRestart(resource)) this.stopped.add(key);
+    if (action === 'migrate_to') migrations.set(resource, [node, parameters['CRM_meta_migrate_target'] ?? '']);
     if (action === 'migrate_from' || action === 'start') migrations.delete(resource);
     if (action !== 'start') return;
-    if (this.stopped.has(key) && this.isHealthy(node, resource)) this.fail(`healthy ${resource} restarts on ${node}`);
+    const restarts = this.stopped.has(key) && !this.isConnectingInVain;
+    if (restarts && this.isHealthy(node, resource)) this.fail(`healthy ${resource} restarts on ${node}`);
     if (!this.checksDependencies || configuration.fencing === 'none') return;
     for (const [first, then] of configuration.dependencies) {
       const other = reality.performing.get(`${node} ${first}`);
@@ -207,6 +168,8 @@ export class Oracle {
       const places = this.promoted(resource);
       if (places.length > 1) this.fail(`${resource} is promoted on ${places.join(' and ')}`);
     }
+    const violation = this.instances.check();
+    if (violation) this.fail(violation);
     if (!this.checksDependencies) return;
     for (const [first, then] of configuration.dependencies)
       for (const place of this.places(then))
@@ -220,7 +183,8 @@ export class Oracle {
       dependencies.every(([first, then]) => this.places(first)[0] === this.places(then)[0]) &&
       cloned.every((resource) => nodes.every(({ name }) => this.places(resource).includes(name))) &&
       promotable.every((resource) => this.ticket.isExpected(resource, this.promoted(resource).length)) &&
-      this.isBestPromoted
+      this.isBestPromoted &&
+      this.instances.areAsConfigured(nodes.length)
     );
   }
 
@@ -233,16 +197,16 @@ export class Oracle {
   get isAsConfigured(): boolean {
     const { reality, nodelist, isIdle } = this.site;
     // A node is unfenced only for an action that needs its disk.
-    const isDiskless = ({ name }: Member) => reality.revoked.has(name) && reality.of(name).size > 0;
+    const isDiskless = ({ name }: Member) =>
+      reality.revoked.has(name) && (reality.of(name).size > 0 || this.site.isInFencedBoot(name));
     return isIdle && !nodelist.some(isDiskless) && this.runsAsConfigured(nodelist);
   }
 
   /** A monitor that only the CIB knows of would miss a failure. @param since when the cluster has been settled */
   checkMonitors(since: number): void {
-    const { exclusive, cloned, operations } = this.site.configuration;
+    const { exclusive, cloned } = this.site.configuration;
     // A resource that is blocked, by a failure or by an operation in flight, gets no new monitor.
-    const mayBlock = Object.values(operations).some((attributes) => attributes['on-fail'] === 'block');
-    if (mayBlock || [...this.site.reality.performing.values()].some((action) => action !== 'monitor')) return;
+    if (this.mayBeBlocked || [...this.site.reality.performing.values()].some((action) => action !== 'monitor')) return;
     for (const resource of [...exclusive, ...cloned])
       for (const node of this.places(resource))
         if ((this.monitoredAt.get(`${node} ${resource}`) ?? 0) < since)
@@ -256,12 +220,12 @@ export class Oracle {
     const isKeptOut = ({ name }: Member) =>
       dc?.controller?.controller.ledger.pendingFor(name).length && !this.site.isServing(name);
     if (!dc || !isIdle() || this.site.nodelist.some(isKeptOut)) return;
-    const before = this.stateChanges;
+    const before = dc.controller?.controller.dc?.execution;
     const now = dc.system.clock.now();
     let cib: string | undefined;
     void this.site.query(dc).then((text) => (cib = text));
     await timeline.play(NOTICE_TIMEOUT_MS);
-    if (cib === undefined || this.stateChanges !== before || !isIdle()) return;
+    if (cib === undefined || dc.controller?.controller.dc?.execution !== before || !isIdle()) return;
     const hasJoined = (name: string) => dc.controller?.controller.nodes.byName(name)?.controller === 'joined';
     const work = overlookedWork({ cib, now, hasJoined, hasGivenUp: this.hasGivenUp });
     if (work.length === 0) return;

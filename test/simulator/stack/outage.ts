@@ -1,7 +1,8 @@
 import { fencerOver } from '../../../daemon/clients/fencer/live.js';
 import type { Member } from '../../../daemon/clients/membership/membership.js';
-import { REMOTE } from './configuration.js';
+import { GUEST, REMOTE } from './configuration.js';
 import type { Faults } from './faults.js';
+import { DAEMONS } from './machine.js';
 import { ticket } from './operator.js';
 import type { Oracle } from './oracle.js';
 import type { Site } from './site.js';
@@ -9,13 +10,18 @@ import type { Site } from './site.js';
 /** Detection, an election, a delayed or watchdog fencing, a monitor interval and the recovery itself. */
 export const OUTAGE_DEADLINE_MS = 60_000;
 const RETRY_INTERVAL_MS = 5000;
+/** For the others to notice that the DC is silent. */
+const SILENCE_MS = 40_000;
 
 /** A fault that nobody repairs. The nodes that are left have quorum and can fence, so they must restore all services. */
 export class Outage {
+  /** By when the services must be restored. */
+  deadline = OUTAGE_DEADLINE_MS;
   private readonly lost = new Set<string>();
   /** Nodes and resources whose restart is in order. */
   private readonly disturbed = new Set<string>();
   private isRevoking = false;
+  private isHanging = false;
 
   constructor(
     private readonly site: Site,
@@ -40,6 +46,8 @@ export class Outage {
     if (configuration.lossPolicy && random.chance(0.7)) this.revokeTicket();
     else if (configuration.fencing === 'power' && restartsFailed && random.chance(0.25))
       this.hangFencing(this.pickVictim());
+    // Older builds wait for a hung node for ever.
+    else if (configuration.oldNodes.length === 0 && random.chance(0.25)) this.hang(this.pickVictim());
     else if ((nodelist.length > 2 || qdevice) && random.chance(0.4)) this.cut(this.pickVictim());
     else this.powerOff(this.pickVictim());
   }
@@ -68,7 +76,7 @@ export class Outage {
   worsen(): void {
     const { nodelist, qdevice } = this.site;
     const votes = this.survivors.length - 1 + (qdevice ? 1 : 0);
-    if (this.lost.size > 0 && !this.isRevoking && votes * 2 > nodelist.length + (qdevice ? 1 : 0))
+    if (this.lost.size > 0 && !this.isRevoking && !this.isHanging && votes * 2 > nodelist.length + (qdevice ? 1 : 0))
       this.powerOff(this.pickVictim());
   }
 
@@ -85,6 +93,29 @@ export class Outage {
     if (this.site.remote.host === node.name) this.disturbed.add(REMOTE);
     if (this.site.qdevice) this.site.qdevice.reachesCutOff = false;
     this.faults.cutOff([node]);
+  }
+
+  /** Some of a node's daemons hang for good. Unless it is the DC, that shows only at the next election. */
+  hang(victim: Member): void {
+    const { site, faults } = this;
+    const { random, configuration } = site;
+    const isDc = victim === site.dc?.node;
+    const vital = isDc ? random.pick(['controller', 'cib'] as const) : 'controller';
+    const daemons = DAEMONS.filter((daemon) => daemon === vital || random.chance(0.4));
+    const timeoutOf = (option: string, usual: number) =>
+      1000 * Number.parseInt(String(configuration.options[option] ?? usual), 10);
+    const timeout = daemons.includes('controller')
+      ? timeoutOf('election-timeout', 120)
+      : timeoutOf('join-integration-timeout', 180);
+    site.note(`*** ${victim.name}: ${daemons.join(', ')} hang for good`);
+    this.deadline += SILENCE_MS + timeout;
+    this.lost.add(victim.name);
+    this.isHanging = true;
+    faults.hang(victim, daemons);
+    if (isDc && random.chance(0.5)) return;
+    const other = random.pick(this.survivors);
+    for (const name of [other.name, REMOTE, GUEST]) this.disturbed.add(name);
+    faults.kill(other, 'controller', 0);
   }
 
   /** An operator's reboot of a healthy node hangs, and a service fails meanwhile. */
@@ -110,7 +141,7 @@ export class Outage {
 
   get isOver(): boolean {
     const { dc, reality } = this.site;
-    const isAbandoned = [...this.lost].every((name) => reality.of(name).size === 0);
+    const isAbandoned = [...this.lost].every((name) => reality.of(name).size === 0 || reality.revoked.has(name));
     return (
       !this.isRevoking &&
       isAbandoned &&

@@ -10,6 +10,7 @@ import type { Site } from './site.js';
 export class RemoteHost {
   private running: { readonly process: Process; readonly service: RemoteService } | undefined;
 
+  private isOpen = false;
   private client: Process | undefined;
   /** The cluster node that has connected last to this boot, whether it still runs or not. */
   lastHost: string | undefined;
@@ -25,10 +26,19 @@ export class RemoteHost {
     return this.running !== undefined;
   }
 
+  /** Its `pacemaker-remoted`, while that runs. */
+  get daemon(): Process | undefined {
+    return this.running?.process;
+  }
+
   /** The cluster node that has connected last, while its executor runs. */
   get host(): string | undefined {
     return [...this.site.machines.values()].find(({ processes }) => processes.get('executor') === this.client)?.node
       .name;
+  }
+
+  isConnectedTo(host: string): boolean {
+    return this.isOpen && this.isUp && this.host === host;
   }
 
   boot(): void {
@@ -36,6 +46,7 @@ export class RemoteHost {
     const process = new Process(this.site.timeline);
     this.site.powerOn(this.name);
     this.lastHost = undefined;
+    this.isOpen = false;
     this.running = { process, service: new RemoteService(executorDriver(this.name, process, this.site), () => {}) };
   }
 
@@ -52,6 +63,12 @@ export class RemoteHost {
     const connection = connect(client, this.running.process, this.running.service, this.site.random);
     const ping = () => connection.request<void>({ kind: 'agent', resource: '' });
     const greeting = await connection.request<RemoteGreeting>({ kind: 'greet' });
-    return { ...executorOver(connection), ...greeting, ping, onShutdown() {} };
+    const executor = executorOver(connection);
+    const close = () => {
+      if (this.client === client) this.isOpen = false;
+      executor.close();
+    };
+    this.isOpen = true;
+    return { ...executor, ...greeting, ping, close, onShutdown() {} };
   }
 }

@@ -3,12 +3,23 @@ import { loadEngine } from '../../../cib/xpath/select.js';
 import { fencerOver } from '../../../daemon/clients/fencer/live.js';
 import type { Member } from '../../../daemon/clients/membership/membership.js';
 import { Random } from '../random.js';
+import { choresOf } from './chores.js';
 import { Faults } from './faults.js';
 import { drawFeatures, type Features } from './features.js';
 import type { Machine } from './machine.js';
-import { cleanUp, clearFailCounts, clusterOption, metaAttributes, refresh, standby, ticket } from './operator.js';
+import {
+  cleanUp,
+  clearFailCounts,
+  clusterOption,
+  metaAttributes,
+  rebootAsAdvised,
+  refresh,
+  replaceExtra,
+  standby,
+  ticket,
+} from './operator.js';
 import { Oracle } from './oracle.js';
-import { OUTAGE_DEADLINE_MS, Outage } from './outage.js';
+import { Outage } from './outage.js';
 import { Site } from './site.js';
 
 const RECOVERY_TIMEOUT_MS = 400_000;
@@ -85,8 +96,10 @@ export class Run {
   private async injectFaults(): Promise<void> {
     const { site, oracle, faults } = this;
     const { random } = site;
+    faults.resetsRevokedNodes = random.chance(0.5);
     for (let burst = 0; burst < 2; burst++) {
       if (site.nodelist.length > 2 && !site.qdevice && random.chance(0.15)) await this.changeNodelist();
+      if (choresOf(this).length > 0 && random.chance(0.3)) await this.doChore(random.pick(choresOf(this)));
       // Without a pause, each fault follows some step of the reaction to the last one.
       const pause = random.pick([0, 0, 0, 1000, 5000, 25_000]);
       for (let count = 1 + random.below(7); count > 0; count--) {
@@ -103,6 +116,13 @@ export class Run {
     await this.sufferOutage();
   }
 
+  async doChore(chore: (run: Run) => Promise<void>): Promise<void> {
+    await this.clearFailures();
+    this.site.note(`*** ${chore.name}`);
+    await chore(this);
+    await this.recover();
+  }
+
   private async sufferOutage(): Promise<void> {
     const { site, oracle } = this;
     const outage = new Outage(site, oracle, this.faults);
@@ -112,7 +132,7 @@ export class Run {
     await this.passSteps(1 + site.random.below(12));
     if (site.random.chance(0.5)) outage.worsen();
     const goal = 'the remaining nodes run all resources';
-    await this.until(goal, () => outage.isOver || outage.isRemoteOff, OUTAGE_DEADLINE_MS);
+    await this.until(goal, () => outage.isOver || outage.isRemoteOff, outage.deadline);
     await this.until(goal, () => outage.isOver);
     await oracle.checkIdle();
   }
@@ -129,6 +149,7 @@ export class Run {
       await this.until('the cluster has settled', () => oracle.isAsConfigured);
       // The restart of a guest node after its cleanup can itself leave a failure.
     } while (site.log.slice(read).some((line) => line.includes('error: Result of')));
+    oracle.mayBeBlocked = false;
   }
 
   private async passSteps(count: number): Promise<void> {
@@ -150,6 +171,7 @@ export class Run {
       ...site.nodelist.map((node) => standby(node, false)),
       ...site.configuration.exclusive.map((resource) => metaAttributes(resource, MANAGED)),
       ...(site.configuration.lossPolicy ? [ticket(true)] : []),
+      ...(site.configuration.hasExtra ? (replaceExtra(site.configuration, 'x').requests ?? []) : []),
     ];
     let isReleased = false;
     let unsettledAt = site.timeline.now;
@@ -164,10 +186,10 @@ export class Run {
       const ledger = site.dc?.controller?.controller.ledger;
       const isFencing = site.nodelist.some(({ name }) => ledger?.pendingFor(name).length);
       if (!isReleased || isFencing || !oracle.isAsConfigured) unsettledAt = site.timeline.now;
-      const needsOperator = site.configuration.needsCleanup || oracle.hasGivenUp;
-      if (needsOperator && site.timeline.now > cleanupAt && unsettledAt === site.timeline.now) {
+      if (site.timeline.now > cleanupAt && unsettledAt === site.timeline.now) {
         cleanupAt = site.timeline.now + CLEANUP_INTERVAL_MS;
-        void cleanUp(site);
+        if (site.configuration.needsCleanup || oracle.hasGivenUp) void cleanUp(site);
+        void rebootAsAdvised(site, (name) => this.faults.crash(name));
         // Any transition makes a DC that has given up try again.
         if (oracle.hasGivenUp) refresh(site, 'a');
       }

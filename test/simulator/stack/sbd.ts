@@ -20,7 +20,7 @@ export function watchBySbd(site: Site, machine: Machine): void {
     if (site.unwatched.has(node.name) || site.bootOf(node.name) !== boot || (system.hasCrashed && !isServing)) return;
     const isQuorate = system.isRunning && membership.view.quorate;
     hadQuorum ||= isQuorate;
-    if (!machine.hasPanicked && system.isRunning && (isQuorate || !hadQuorum)) fedAt = timeline.now;
+    if (!machine.hasPanicked && !machine.isHung && system.isRunning && (isQuorate || !hadQuorum)) fedAt = timeline.now;
     if (timeline.now - fedAt >= SBD_WATCHDOG_TIMEOUT_MS) site.onReset(node.name);
     else timeline.after(POLL_INTERVAL_MS, poll);
   };

@@ -2,13 +2,20 @@
 import assert from 'node:assert/strict';
 import { PLAIN } from './features.js';
 import { Run } from './run.js';
+import { AVAILABILITY } from './scenarios/availability.js';
 import { FENCER } from './scenarios/fencer.js';
 import { FENCING } from './scenarios/fencing.js';
 import { OPERATIONS } from './scenarios/operations.js';
 import { REMOTE_NODES } from './scenarios/remote-nodes.js';
 import type { Scenario } from './scenarios/steps.js';
 
-export const SCENARIOS: Readonly<Record<string, Scenario>> = { ...REMOTE_NODES, ...FENCING, ...FENCER, ...OPERATIONS };
+export const SCENARIOS: Readonly<Record<string, Scenario>> = {
+  ...REMOTE_NODES,
+  ...FENCING,
+  ...FENCER,
+  ...OPERATIONS,
+  ...AVAILABILITY,
+};
 
 export function playScenario(name: string, seed: number): Promise<void> {
   const scenario = SCENARIOS[name];

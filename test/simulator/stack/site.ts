@@ -11,13 +11,15 @@ import { type Configuration, configure, GUEST, LAUNCHER, REMOTE } from './config
 import { DiskFaults } from './disk-faults.js';
 import type { Features } from './features.js';
 import { Machine } from './machine.js';
-import { OUTLETS, Outlets } from './outlets.js';
+import { Outlets } from './outlets.js';
 import { Qdevice } from './qdevice.js';
 import { RemoteHost } from './remote.js';
 import { watchBySbd } from './sbd.js';
 import { AgentScores } from './scores.js';
 
 const GUEST_BOOT_MS = 3000;
+/** Not the pid of a daemon. */
+const OBSERVER_PID = 2_000_000;
 /** Until Corosync has the quorum device's new vote. */
 const VOTE_DELAY_MS = 5000;
 
@@ -52,17 +54,22 @@ export class Site {
   /** Ids of the nodes behind a network cut; they still reach each other. */
   cutOff: readonly number[] = [];
   fault: Fault = () => false;
-  onFenced = (_name: string, _isUnwitnessed: boolean): void => {};
+  onFenced = (_name: string): void => {};
   /** A node's watchdog has expired. */
   onReset = (_name: string): void => {};
-  /** A node's daemons are about to exit in order. */
-  onStopped = (_name: string): void => {};
+  onQuorumLost = (_name: string): void => {};
+  /** An operator's tool is about to change the CIB. */
+  onChange = (_request: Request): void => {};
   /** A fencer reports a result. */
   onFencingResult = (_action: FencingAction): void => {};
   onLogged = (_line: string): void => {};
   private isLauncherRunning = false;
   private cancelGuestBoot = (): void => {};
   private readonly boots = new Map<string, number>();
+  /** Hosts that have power, with or without a cluster running. */
+  private readonly powered = new Set<string>();
+  /** By node, the boot that was last fenced from the shared disk. */
+  private readonly revokedBoots = new Map<string, number>();
   private readonly disks = new Map<number, Disk>();
   readonly diskFaults = new DiskFaults(this);
   /** With two nodes, those that have seen the other since they booted (`wait_for_all`). */
@@ -87,15 +94,7 @@ export class Site {
       synchronisation: this.random.pick([5, 100, 1500]),
       isQuorate: (members) => this.isQuorate(members),
     });
-    this.power = new PowerTwin(this.random, this.switchFaults, (name, fencer, device) => {
-      const by = [...this.machines.values()].find(({ processes }) => processes.get('fencer') === fencer);
-      // If the second outlet was off already, the level can still fail.
-      const isEarly = device === OUTLETS[0];
-      this.onFenced(
-        name,
-        isEarly || !by || by.node.name === name || !this.isInMajority(by.node.name) || this.hasRival(by, name),
-      );
-    });
+    this.power = new PowerTwin(this.random, this.switchFaults, (name) => this.onFenced(name));
     this.power.switch = (device, action, target) => this.outlets.switch(device, action, target);
     this.reality.onChange(() => this.followLauncher());
     this.reality.reaches = (from, to) => this.isCutOff(from) === this.isCutOff(to) && !this.isBooting(to);
@@ -122,10 +121,10 @@ export class Site {
     return isLargeEnough && this.machineOf(node)?.controller?.controller.isQuorate() === true;
   }
 
-  /** Whether a node other than the target has quorum in another partition, as after the split of two nodes. */
-  private hasRival({ controller }: Machine, target: string): boolean {
-    const isApart = ({ id }: Member) => controller?.controller.nodes.get(id)?.online === 0;
-    return this.nodelist.some((node) => node.name !== target && isApart(node) && this.isInMajority(node.name));
+  /** How many controllers a node's own controller sees, or that of its connection's host. */
+  peersOf(node: string): number | undefined {
+    const controller = this.machineOf(this.remotes.get(node)?.host ?? node)?.controller?.controller;
+    return controller?.nodes.all().filter(({ online }) => online > 0).length;
   }
 
   /** Hosts boot at once here. A real one takes too long to accept a migration that was ordered before it went down. */
@@ -145,7 +144,17 @@ export class Site {
 
   powerOn(name: string): void {
     this.boots.set(name, this.bootOf(name) + 1);
+    this.powered.add(name);
     this.reality.powerOn(name);
+  }
+
+  revoke(name: string): void {
+    this.reality.revoked.add(name);
+    this.revokedBoots.set(name, this.bootOf(name));
+  }
+
+  isInFencedBoot(name: string): boolean {
+    return this.reality.revoked.has(name) && this.revokedBoots.get(name) === this.bootOf(name);
   }
 
   /** Whether a node is up, has been probed, and is neither leaving nor fenced from its disk. */
@@ -189,25 +198,46 @@ export class Site {
     this.onLogged(text);
   }
 
-  /** @param withDaemons false starts only Corosync */
+  /**
+   * Where only the cluster was stopped, it is mostly started again in the same boot, beside whatever was left.
+   * @param withDaemons false starts only Corosync
+   */
   boot(node: Member, withDaemons = true): void {
+    const isStopped = this.powered.has(node.name) && !this.machines.has(node.id);
+    this.start(node, withDaemons, isStopped && this.random.chance(0.7));
+  }
+
+  /** Start the cluster on a host that is still up. */
+  restart(node: Member): void {
+    this.start(node, true, true);
+  }
+
+  private start(node: Member, withDaemons: boolean, isRestart: boolean): void {
     if (!this.nodelist.includes(node) || this.outlets.isDark(node.name)) return;
     let machine = this.machines.get(node.id);
     if (!machine) {
-      this.note(`${node.name} boots`);
+      this.note(`${node.name} ${isRestart ? 'starts the cluster again' : 'boots'}`);
+      if (!isRestart) this.reality.clear(node.name);
       const disk = this.disks.get(node.id) ?? new Disk();
       if (!this.disks.has(node.id)) disk.put('/var/lib/pacemaker/cib/cib.xml', this.configuration.cib);
       this.disks.set(node.id, disk);
-      // Unfencing would give the disk back to whatever a failed shutdown has left running.
-      if (this.configuration.fencing === 'disk') this.reality.clear(node.name);
-      this.powerOn(node.name);
+      if (!isRestart) this.powerOn(node.name);
       machine = new Machine(node, this, disk);
       this.machines.set(node.id, machine);
       this.membership.start(node.id, machine.system);
       this.rewire();
+      this.watchQuorum(machine);
       if (this.configuration.fencing === 'watchdog') watchBySbd(this, machine);
     }
     if (withDaemons && machine.system.isRunning) machine.startDaemons();
+  }
+
+  private watchQuorum({ node, system }: Machine): void {
+    let hadQuorum = false;
+    this.membership.connect(node.id, OBSERVER_PID, system).onView(({ quorate }) => {
+      if (hadQuorum && !quorate) this.onQuorumLost(node.name);
+      hadQuorum = quorate;
+    });
   }
 
   /** An operator switches on whatever is off. */
@@ -218,6 +248,7 @@ export class Site {
   }
 
   powerOff(name: string): void {
+    this.powered.delete(name);
     this.remotes.get(name)?.powerOff();
     this.reality.powerOff(name);
     this.followLauncher();
@@ -229,7 +260,6 @@ export class Site {
     // Corosync leaves in order: it first delivers what the daemons have sent.
     machine.system.after(this.random.between(100, 1500), () => {
       if (!this.membership.isDrained(machine.node.id)) return this.stopCluster(machine);
-      this.onStopped(machine.node.name);
       this.halt(machine);
     });
   }
@@ -261,6 +291,7 @@ export class Site {
 
   /** An operator's tool changes the CIB. @returns whether the change was acknowledged */
   async change(machine: Machine | undefined, request: Request): Promise<boolean> {
+    this.onChange(request);
     const reply = await machine
       ?.openCib(machine.system, 'cibadmin')
       .then((cib) => cib.call(request))
@@ -277,8 +308,8 @@ export class Site {
   }
 
   get dc(): Machine | undefined {
-    return [...this.machines.values()].find(({ controller }) => {
-      return controller?.controller.ownTerm !== undefined && controller.controller.isQuorate();
+    return [...this.machines.values()].find(({ controller, isHung }) => {
+      return !isHung && controller?.controller.ownTerm !== undefined && controller.controller.isQuorate();
     });
   }
 

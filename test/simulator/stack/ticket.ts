@@ -1,5 +1,5 @@
 import type { ResourceAction } from '../../../daemon/clients/executor/executor.js';
-import type { Allowances } from './allowances.js';
+import type { FencingRules } from './fencing-rules.js';
 import type { Site } from './site.js';
 
 /** An order that was sent before the revocation may still arrive. */
@@ -14,7 +14,7 @@ export class TicketRules {
 
   constructor(
     private readonly site: Site,
-    private readonly allowances: Allowances,
+    private readonly fencing: FencingRules,
   ) {}
 
   get isLost(): boolean {
@@ -36,7 +36,7 @@ export class TicketRules {
   }
 
   private allowFencing(node: string): void {
-    if (this.site.configuration.lossPolicy === 'fence') this.allowances.grantWithRemote(node);
+    if (this.site.configuration.lossPolicy === 'fence') this.fencing.blame(node);
   }
 
   /** @returns the violation, if this action is one */

@@ -1,11 +1,11 @@
 import { droppedWarnings, noticesIn, unresolvedChanges } from '../../../cib/document/dropped.js';
-import { refusalsIn, refusalWarnings } from '../../../cib/document/refusals.js';
 import { storageFailuresIn, storageWarnings } from '../../../cib/document/storage.js';
 import { failedRollbacksIn, type Trial, trialWarnings } from '../../../cib/document/trial.js';
 import { unwatchedWarnings } from '../../../cib/options/self-fencing.js';
 import { evaluateRule } from '../../../cib/rules/rule.js';
 import { fromEpoch } from '../../../cib/time/arithmetic.js';
 import type { Element } from '../../../cib/xml/element.js';
+import { blocksIn } from '../../status/blocks.js';
 import { listed } from '../output/text.js';
 
 /** What `pcs status` warns of. */
@@ -16,7 +16,7 @@ export const warningsOf = (cib: Element, now: Date, trial?: Trial): string[] => 
   ...storageWarnings(storageFailuresIn(cib)),
   ...droppedWarnings(unresolvedChanges(noticesIn(cib))),
   ...trialWarnings(trial, failedRollbacksIn(cib), now.getTime()),
-  ...refusalWarnings(refusalsIn(cib)),
+  ...blocksIn(cib, now.getTime()).warnings,
 ];
 
 /** Agents for which nothing else makes sense. */

@@ -1,4 +1,4 @@
-import { describeRefusal } from '../../../cib/document/refusals.js';
+import { describeRefusal } from '../../../cib/document/blocks.js';
 import type { ClusterEvent } from '../../../daemon/host/logging/events.js';
 
 /** What an event is to people who look for what went wrong. */

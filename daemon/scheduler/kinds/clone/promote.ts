@@ -1,9 +1,10 @@
+import { mayHidePromotion } from '../../../../cib/cluster/blocks.js';
 import { currentRole } from '../../../../cib/cluster/kinds/status.js';
 import { configError, note } from '../../../../cib/cluster/log.js';
 import { forbidEverywhere } from '../../../../cib/cluster/model/candidates.js';
 import type { Location } from '../../../../cib/cluster/model/constraint.js';
 import type { Candidate, Node } from '../../../../cib/cluster/model/node.js';
-import { topResource, within } from '../../../../cib/cluster/model/relations.js';
+import { topResource } from '../../../../cib/cluster/model/relations.js';
 import type { Clone, Resource } from '../../../../cib/cluster/model/resource.js';
 import { Role } from '../../../../cib/cluster/model/role.js';
 import { addScores, INFINITY_SCORE } from '../../../../cib/number/score.js';
@@ -41,7 +42,7 @@ export function chooseRoles(clone: Clone): void {
   for (const candidate of clone.candidates.values()) candidate.count = 0;
   for (const instance of clone.children) setPriority(instance, clone);
   rankInstances(clone);
-  const doubtful = clone.children.filter(isDoubtful).length;
+  const doubtful = clone.children.filter(mayHidePromotion).length;
   let promoted = 0;
   for (const instance of clone.children) {
     // A doubt is no reason to demote another instance.
@@ -49,11 +50,6 @@ export function chooseRoles(clone: Clone): void {
     if (setRole(instance, clone, taken)) promoted++;
   }
 }
-
-/** A blocked instance that may be promoted, although it does not count as such. Pacemaker promotes another. */
-const isDoubtful = (instance: Resource): boolean =>
-  currentRole(instance) !== Role.promoted &&
-  [...within(instance)].some(({ blocked, mayBePromoted }) => blocked && mayBePromoted);
 
 /** How much an assigned instance is worth to be promoted. */
 function setPriority(instance: Resource, clone: Clone): void {

@@ -1,5 +1,4 @@
 import t from 'tap';
-import { refusalsIn, refusalWarnings } from '../../../../cib/document/refusals.js';
 import { parseXml } from '../../../../cib/xml/parse.js';
 import { meta, pairs } from '../../../harness/cib.js';
 import { device, prefers, Scene, service } from '../scene.js';
@@ -32,50 +31,32 @@ async function mislead(scene: Scene): Promise<void> {
 
 const MISLED = { constraints: prefers('a', 'node1') + location('a', 'node2', 50) };
 
-t.test('a second start is refused, and the probe of the holder leads to an orderly move', async (t) => {
-  const scene = await Scene.of(MISLED);
-  let most = 0;
-  scene.reality.onChange(() => (most = Math.max(most, scene.reality.places('a').length)));
-  await mislead(scene);
-  const log = await scene.pass(5);
-  t.match(log, /Interlock refused[\s\S]*probe operation for a on node1: OK[\s\S]*stop operation for a on node1: OK/);
-  t.same([log.match(REFUSED)?.length, most, scene.reality.places('a')], [1, 1, ['node2']]);
-  t.notMatch(scene.text, 'fail-count');
-  t.match(
-    scene.events.filter(({ kind }) => kind === 'refusal'),
-    [{ resource: 'a', target: 'node2', holders: ['node1'] }],
-  );
-  t.match(refusalWarnings(refusalsIn(scene.cib.root)), [
-    /^At \S+Z the interlock refused the start of a on node2: the resource may still be active on node1$/,
-    /attrd_updater --node node2 /,
-  ]);
-});
-
-t.test('a holder on which the resource was stopped by hand is released by its probe', async (t) => {
+t.test('a refresh releases a holding, and no probe runs where it is forbidden', async (t) => {
   const scene = await Scene.of(MISLED);
   await mislead(scene);
   scene.reality.set('node1', 'a', undefined);
-  t.match(await scene.pass(3), /Interlock refused[\s\S]*probe operation for a on node1: Not running/);
-  t.same(scene.reality.places('a'), ['node2']);
+  t.notMatch(await scene.pass(5), /Interlock refused|operation for a on node1/);
+  t.same([scene.reality.places('a'), scene.fenced], [['node2'], []]);
 });
 
-t.test('a lost holder that the scheduler does not fence is fenced, or confirmed to be down', async (t) => {
-  const scene = await Scene.of({ ...MISLED, fences: () => false });
-  await scene.set({ 'startup-fencing': 'false', 'stonith-max-attempts': 1 });
-  scene.crash(1);
+t.test('a remote node that was renamed in maintenance mode holds nothing', async (t) => {
+  const connection = (id: string) => `<primitive id="${id}" class="ocf" provider="pacemaker" type="remote"/>`;
+  const resources = (id: string) => device() + service('a') + connection(id);
+  const scene = await Scene.of({ resources: resources('old'), constraints: prefers('a', 'old') });
+  await scene.set({ 'maintenance-mode': 'true' });
+  await scene.pass(5);
+  scene.reality.disconnections.get('old')?.();
+  await scene.pass(5);
+  scene.reality.clear('old');
+  scene.reality.set('new', 'a', 'started');
+  const input = parseXml(`<resources>${resources('new')}</resources>`);
+  await scene.cib.perform({ operation: 'replace', section: 'resources', input });
+  await scene.cib.perform({ operation: 'delete', xpath: "/cib/status/node_state[@id='old']" });
+  await scene.set({ 'maintenance-mode': 'false' });
   await scene.pass();
-  // Neither the new DC nor the CIB knows of the node, but the interlock's state has passed on.
-  for (const id of [2, 3]) {
-    const node = scene.running.get(id)?.driver?.controller.nodes.get(1);
-    if (node) node.expected = undefined;
-  }
-  await scene.cib.perform({ operation: 'delete', xpath: "/cib/status/node_state[@id='1']" });
-  const log = await scene.pass(35);
-  t.same([log.match(REFUSED)?.length, scene.reality.places('a')], [1, []]);
-  t.match(log, 'node1 will be fenced: the interlock');
-  t.ok((log.match(/Processing graph/g)?.length ?? 0) < 12, 'the DC does not loop');
-  scene.announce({ target: 'node1', action: 'off', origin: 'node2', client: 'stonith_admin' });
-  await scene.pass(2);
+  await scene.modify(location('a', 'old', 0).replace('node="old" score="0"', 'node="node2" score="INFINITY"'));
+  await scene.pass();
+  t.notMatch(scene.log.join('\n'), REFUSED);
   t.same(scene.reality.places('a'), ['node2']);
 });
 
@@ -179,12 +160,9 @@ t.test('nothing is refused: the host of a guest node is lost', async (t) => {
     constraints: prefers('vm', 'node1') + location('a', 'guest', 1000),
   });
   t.same(scene.reality.places('a'), ['guest']);
-  const holders = () => scene.running.get(2)?.driver?.controller.interlock.holdings.nodesOf('a');
-  t.same(holders(), ['guest']);
   await scene.modify(location('a', 'guest', '-INFINITY'));
   scene.crash(1);
   scene.reality.clear('guest');
   t.notMatch(await scene.pass(30), REFUSED, "the host's fencing ends the guest's holdings");
   t.match(scene.reality.places('a').join(), /^node[23]$/);
-  t.match(holders()?.join(), /^[23]$/);
 });

@@ -38,7 +38,7 @@ function answersAtJoin(isConnectionLost: boolean, term: string): string[] {
   end({ resource: 'far', agent: CONNECTION, action: 'start' });
   end({ resource: 'a', agent: { standard: 'lsb', type: 'a' }, action: 'stop', node: 'far', userData: KEY });
   if (isConnectionLost) end({ resource: 'far', agent: CONNECTION, action: 'monitor', interval: 1000 }, 1);
-  const join = new Join({ emit, log() {}, now: 0, resources });
+  const join = new Join({ emit, log() {}, now: 0, resources, notices: { requests: () => [] } });
   join.begin(term, 1, true);
   join.proceed();
   return answers;

@@ -53,8 +53,9 @@ t.test('a resource is probed again when its only entry is a monitor that was can
 });
 
 t.test('a failed stop says whether its instance may still be promoted', async (t) => {
+  let kind: NodeKind = 'cluster';
   const isMarkedAfter = (...steps: readonly (readonly [string, number])[]) => {
-    const history = new NodeHistory({ id: '1', name: 'n1' }, 'cluster', () => {});
+    const history = new NodeHistory({ id: '1', name: 'n1' }, kind, () => {});
     for (const [action, exitStatus] of [...steps, ['stop', 1] as const]) {
       const agent = { standard: 'lsb', type: 'db' };
       const parameters = { CRM_meta_clone_max: '3' };
@@ -75,9 +76,12 @@ t.test('a failed stop says whether its instance may still be promoted', async (t
     }
     return history.of('db')?.entries.get('db_last_0')?.get('may-be-promoted') === 'true';
   };
-  t.ok(isMarkedAfter(['monitor', 1]), 'a failed probe');
+  t.notOk(isMarkedAfter(['monitor', 1]), 'a failed probe of an instance that never ran');
+  t.ok(isMarkedAfter(['promote', 0], ['monitor', 1]), 'a failed probe of a primary');
   t.ok(isMarkedAfter(['monitor', 8], ['demote', 1]), 'a failed demotion');
   t.ok(isMarkedAfter(['start', 0], ['promote', 1], ['demote', 1]));
   t.notOk(isMarkedAfter(['promote', 0], ['demote', 0]));
   t.notOk(isMarkedAfter(['monitor', 7], ['start', 1]));
+  kind = 'remote';
+  t.ok(isMarkedAfter(['monitor', 1]), 'a failed probe on a node whose past is unknown');
 });

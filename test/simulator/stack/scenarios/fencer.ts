@@ -10,20 +10,13 @@ import type { Machine } from '../machine.js';
 import { OUTAGE_DEADLINE_MS } from '../outage.js';
 import { OUTLETS } from '../outlets.js';
 import type { Run } from '../run.js';
-import { place, rolesOf, type Scenario } from './steps.js';
+import { keepFencerDown, place, rolesOf, type Scenario } from './steps.js';
 
 const fencerOf = ({ site }: Run, { id }: Member) => site.machines.get(id)?.processes.get('fencer');
 
 async function connectFencer({ site }: Run, { id }: Member) {
   const machine = site.machines.get(id) as Machine;
   return fencerOver(await machine.connect(machine.system, 'fencer', 'stonith_admin'));
-}
-
-/** The fencer exits, and its successor hangs before it joins the group. */
-async function keepFencerDown(run: Run, node: Member): Promise<void> {
-  run.faults.kill(node, 'fencer', 0);
-  await run.pass(10);
-  fencerOf(run, node)?.freeze();
 }
 
 /** sbd does not watch the node, and the fencers read the attribute that its launcher has set. */

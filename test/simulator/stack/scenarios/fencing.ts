@@ -1,15 +1,17 @@
 import assert from 'node:assert/strict';
 import type { Member } from '../../../../daemon/clients/membership/membership.js';
+import { pairs } from '../../../harness/cib.js';
 import { REMOTE } from '../configuration.js';
-import { targetRole } from '../operator.js';
+import { merge, targetRole } from '../operator.js';
 import { OUTAGE_DEADLINE_MS, Outage } from '../outage.js';
 import { OUTLETS } from '../outlets.js';
 import type { Run } from '../run.js';
-import { after, logOf, place, rolesOf, type Scenario } from './steps.js';
+import { after, keepFencerDown, logOf, place, rolesOf, type Scenario } from './steps.js';
 
 export const FENCING: Readonly<Record<string, Scenario>> = {
-  'a node that is fenced from its disk is not unfenced before it has joined again': {
-    features: { fencing: 'disk' },
+  'a node of protocol 1 that is fenced from its disk is not unfenced before it has joined again': {
+    // It names no boot.
+    features: { fencing: 'disk', oldNodes: ['node2', 'node3'] },
     async play(run) {
       const { site, faults } = run;
       const [dc, , victim] = rolesOf(site);
@@ -72,11 +74,14 @@ export const FENCING: Readonly<Record<string, Scenario>> = {
     async play(run) {
       const { site, faults } = run;
       const [dc, owner, victim] = rolesOf(site);
+      await place(run, 'a', victim);
       faults.rebootsFencedNodes = false;
       site.power.answerDelay = 10_000;
+      site.machines.get(dc.id)?.processes.get('fencer')?.freeze();
       faults.fence(victim, 0, owner);
       await run.until('the node is off', () => !site.machines.has(victim.id));
-      site.machines.get(dc.id)?.processes.get('fencer')?.freeze();
+      // The device does not work a second time.
+      site.switchFaults.failing = 1;
       await run.pass(15_000);
       faults.kill(dc, 'fencer', 0);
       await run.pass(30_000);
@@ -126,11 +131,10 @@ export const FENCING: Readonly<Record<string, Scenario>> = {
       const [dc, owner, victim] = rolesOf(site);
       await place(run, 'a', victim);
       // The DC does not hear of the request, so it cannot keep the node out.
-      const fencer = site.machines.get(dc.id)?.processes.get('fencer');
-      fencer?.freeze();
+      await keepFencerDown(run, dc);
+      await run.pass(60_000);
       await rebootUnconfirmed(run, victim, owner);
       await run.until('the new boot runs a', () => run.oracle.isAsConfigured);
-      fencer?.thaw();
       assert.doesNotMatch(await logOf(run, 45_000), /operation for a/);
       assert(run.oracle.isAsConfigured);
     },
@@ -225,6 +229,28 @@ export const FENCING: Readonly<Record<string, Scenario>> = {
       );
       faults.repair();
       await run.recover();
+    },
+  },
+  "a lost node's resources start elsewhere only after its fencing": {
+    features: { options: { 'no-quorum-policy': 'freeze' }, device: { pcmk_delay_base: '5s' } },
+    async play(run) {
+      const [, , victim] = rolesOf(run.site);
+      await place(run, 'a', victim);
+      run.faults.rebootsFencedNodes = false;
+      run.faults.cutOff([victim]);
+      await run.until('a has moved', () => run.site.reality.places('a').some((node) => node !== victim.name));
+    },
+  },
+  'a lost node is fenced although its termination was requested': {
+    features: { options: { 'transition-delay': '8s' } },
+    async play(run) {
+      const { site, faults } = run;
+      const [, , victim] = rolesOf(site);
+      const terminate = pairs('instance_attributes', 'terminate', { terminate: 'true' });
+      faults.rebootsFencedNodes = false;
+      void site.change(site.dc, merge('nodes', `<node id="${victim.id}" uname="${victim.name}">${terminate}</node>`));
+      faults.cutOff([victim]);
+      assert.match(await logOf(run, 30_000), new RegExp(`${victim.name} is fenced`));
     },
   },
   'a service is recovered while a requested reboot of the DC hangs': {

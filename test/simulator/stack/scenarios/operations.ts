@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { clearFailCounts, move, parameter, refresh, standby, targetRole, ticket } from '../operator.js';
+import { clearFailCounts, merge, move, parameter, refresh, standby, targetRole, ticket } from '../operator.js';
 import { OUTAGE_DEADLINE_MS } from '../outage.js';
 import type { Run } from '../run.js';
 import { after, logOf, nodeOf, place, rolesOf, type Scenario, slowDown, untilPerforming } from './steps.js';
@@ -220,11 +220,14 @@ export const OPERATIONS: Readonly<Record<string, Scenario>> = {
       const { site, faults } = run;
       const [dc, target, source] = rolesOf(site);
       await place(run, 'vm', source);
+      await place(run, 'a', target);
+      void site.change(site.dc, merge('constraints', '<rsc_order id="vm-a" first="vm" then="a"/>'));
+      await run.pass(2000);
       slowDown(site, 'vm', 'stop');
       void site.change(site.dc, move('vm', target));
       await untilPerforming(run, source.name, 'vm', 'stop');
       faults.crash(dc.name);
-      assert.doesNotMatch(await logOf(run, 50_000), /execution of (?:start|stop) operation for vm/);
+      assert.doesNotMatch(await logOf(run, 50_000), /execution of (?:start|stop) operation for (?:vm|a) /);
       assert.deepEqual(site.reality.places('vm'), [target.name]);
     },
   },

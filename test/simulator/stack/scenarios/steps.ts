@@ -58,3 +58,10 @@ export function slowDown(site: Site, resource: string, task: string): void {
 export async function untilPerforming(run: Run, node: string, resource: string, task: string): Promise<void> {
   await run.until(`${task} of ${resource} runs`, () => run.site.reality.performing.get(`${node} ${resource}`) === task);
 }
+
+/** The fencer exits, and its successor hangs before it joins the group. */
+export async function keepFencerDown(run: Run, node: Member): Promise<void> {
+  run.faults.kill(node, 'fencer', 0);
+  await run.pass(10);
+  run.site.machines.get(node.id)?.processes.get('fencer')?.freeze();
+}

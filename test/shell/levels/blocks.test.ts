@@ -3,13 +3,13 @@ import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import t from 'tap';
+import { REFUSALS_ATTRIBUTE, refusalsValue, WAIT_ATTRIBUTE, waitValue } from '../../../cib/document/blocks.js';
 import { updateNotices } from '../../../cib/document/notices.js';
-import { REFUSAL_ATTRIBUTE, refusalValue } from '../../../cib/document/refusals.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { DaemonProcess } from '../../daemon/cib/process.js';
 import { MAIN } from '../../harness/crm.js';
 
-t.test("crm status and pcs status show the interlock's last refusal", async (t) => {
+t.test('crm status and pcs status name what the DC holds back, and the command that ends it', async (t) => {
   const home = mkdtempSync(join(tmpdir(), 'metronome-refusal-'));
   t.teardown(() => rmSync(home, { recursive: true, force: true }));
   mkdirSync(join(home, 'daemon'));
@@ -19,15 +19,23 @@ t.test("crm status and pcs status show the interlock's last refusal", async (t) 
   const output = (...args: string[]) => spawnSync(process.execPath, [MAIN, ...args], { env, encoding: 'utf8' }).stdout;
 
   const notice = { time: '2026-01-01T00:00:00Z', node: 'n1', action: 'promote', resource: 'db', target: 'far' };
-  const value = refusalValue({ ...notice, holders: ['n2', 'n3'] });
-  const pair = `<instance_attributes id="s"><nvpair id="p" name="${REFUSAL_ATTRIBUTE}" value="${value}"/></instance_attributes>`;
-  const state = `<node_state id="1" uname="n1"><transient_attributes id="1">${pair}</transient_attributes></node_state>`;
+  const refusals = `${REFUSALS_ATTRIBUTE}="${refusalsValue([{ ...notice, holders: ['n2', 'n3'] }])}"`;
+  const wait = (node: string) => `${WAIT_ATTRIBUTE}="${waitValue({ phase: 'join', nodes: [node] })}"`;
+  const states = [
+    `<node_state id="1" uname="n1" crmd="1700000000" ${refusals} ${wait('n3')}/>`,
+    `<node_state id="2" uname="n2" crmd="0" ${wait('n4')}/>`,
+  ];
   const client = await daemon.connect();
-  await client.call(updateNotices([parseXml(state)]));
+  await client.call(updateNotices(states.map((state) => parseXml(state))));
   await client.close();
 
-  for (const program of ['crm', 'pcs'])
-    t.match(output(program, 'status'), 'promote of db on far: the resource may still be promoted on n2, n3', program);
+  for (const program of ['crm', 'pcs']) {
+    const text = output(program, 'status');
+    t.match(text, 'promote of db on far: the resource may still be promoted on n2, n3', program);
+    t.match(text, 'crm_resource --refresh --resource db --node n2');
+    t.match(text, 'The DC is waiting for n3 to join');
+    t.notMatch(text, 'n4', 'the notice of a node that has left is void');
+  }
   const { result } = JSON.parse(output('crm', '-o', 'json', 'status'));
   t.same(result.interlock_refusal, [{ ...notice, holders: 'n2 n3' }]);
 });

@@ -1,0 +1,85 @@
+/** All that the cluster's safeguards are holding back, each with the command that ends it. */
+import { describeRefusal, describeWait, readRefusals, readWaits } from '../document/blocks.js';
+import { currentRole } from './kinds/status.js';
+import type { Cluster } from './model/cluster.js';
+import { within } from './model/relations.js';
+import type { Resource } from './model/resource.js';
+import { Role } from './model/role.js';
+
+export interface Block {
+  readonly kind: 'peer' | 'interlock' | 'fenced-boot' | 'promotion' | 'in-flight';
+  /** Without an instance number. Undefined if it concerns all resources. */
+  readonly resource?: string;
+  readonly text: string;
+  /** When and how it ends. */
+  readonly release: string;
+}
+
+const nameOf = (resource: string): string => resource.replace(/:\d+$/, '');
+
+/** A blocked instance that may be promoted, although it does not count as such. Pacemaker promotes another. */
+export const mayHidePromotion = (instance: Resource): boolean =>
+  currentRole(instance) !== Role.promoted &&
+  [...within(instance)].some(({ blocked, mayBePromoted }) => blocked && mayBePromoted);
+
+export const blocksOf = (cluster: Cluster): Block[] => [
+  ...controllerBlocks(cluster),
+  ...fencedBoots(cluster),
+  ...doubtfulPromotions(cluster),
+  ...operationsInFlight(cluster),
+];
+
+export const blockWarnings = (cluster: Cluster): string[] =>
+  blocksOf(cluster).flatMap(({ text, release }) => [text, release]);
+
+function* controllerBlocks({ cib }: Cluster): IterableIterator<Block> {
+  const states = cib.child('status')?.elements('node_state') ?? [];
+  for (const wait of readWaits(states)) {
+    const option = wait.phase === 'election' ? 'election-timeout' : 'join-integration-timeout';
+    const commands = wait.nodes.map((node) => `stonith_admin --reboot ${node}`).join('; ');
+    yield { kind: 'peer', text: describeWait(wait), release: `The wait ends after ${option}, or with: ${commands}` };
+  }
+  for (const refusal of readRefusals(states)) {
+    const resource = nameOf(refusal.resource);
+    const commands = refusal.holders.map((node) => `crm_resource --refresh --resource ${resource} --node ${node}`);
+    yield {
+      kind: 'interlock',
+      resource,
+      text: `At ${refusal.time} the interlock refused the ${describeRefusal(refusal)}`,
+      release: `Once it is stopped there, run: ${commands.join('; ')} (for a node that is off: stonith_admin --confirm)`,
+    };
+  }
+}
+
+function* fencedBoots({ nodes }: Cluster): IterableIterator<Block> {
+  for (const { name } of nodes.filter(({ staysFenced }) => staysFenced))
+    yield {
+      kind: 'fenced-boot',
+      text: `${name} stays fenced and in standby: it has not rebooted since its fencing, and may still run resources`,
+      release: `Reboot ${name}, or stop its services and run: stonith_admin --unfence ${name}`,
+    };
+}
+
+function* doubtfulPromotions({ resources }: Cluster): IterableIterator<Block> {
+  for (const clone of resources.filter(({ promotable }) => promotable))
+    for (const instance of clone.children.filter(mayHidePromotion))
+      for (const { id, activeNodes } of [...within(instance)].filter(({ mayBePromoted }) => mayBePromoted)) {
+        const [resource, node] = [nameOf(id), activeNodes[0]?.name];
+        yield {
+          kind: 'promotion',
+          resource,
+          text: `No other instance of ${resource} is promoted: it failed to stop on ${node}, and may be promoted there`,
+          release: `Fence ${node}, or repair the instance and run: crm_resource --cleanup --resource ${resource} --node ${node}`,
+        };
+      }
+}
+
+function* operationsInFlight({ inFlight }: Cluster): IterableIterator<Block> {
+  for (const { resource, task, node } of inFlight.filter(({ node }) => node.online && !node.unclean))
+    yield {
+      kind: 'in-flight',
+      resource: nameOf(resource.id),
+      text: `Actions that depend on the ${task} of ${resource.id} on ${node.name} are waiting for its result`,
+      release: `The wait ends with that operation or its timeout, or with: stonith_admin --reboot ${node.name}`,
+    };
+}

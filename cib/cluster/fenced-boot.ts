@@ -1,0 +1,30 @@
+/**
+ * Fencing from a disk stops nothing. If the node rejoins without a reboot, unfencing it would give the disk back to
+ * whatever still runs there, beside the copy that the cluster has started since. Pacemaker unfences it.
+ */
+import type { Element } from '../xml/element.js';
+import { UNFENCED } from './attributes.js';
+import { note } from './log.js';
+import type { Cluster } from './model/cluster.js';
+import type { Node } from './model/node.js';
+
+/** Attributes of a `node_state`: the boot that is up, and the last boot that was fenced and not unfenced since. */
+export const BOOT = 'boot-id';
+export const FENCED_BOOT = 'fenced-boot-id';
+
+export const isInFencedBoot = (state: Element): boolean =>
+  state.has(FENCED_BOOT) && state.get(FENCED_BOOT) === state.get(BOOT);
+
+/** Keep such a node fenced until its history shows that it runs nothing. Called once that history is unpacked. */
+export function judgeFencedBoot(cluster: Cluster, node: Node, state: Element): void {
+  if (!cluster.safeguards || !cluster.enableUnfencing || !node.online || !isInFencedBoot(state)) return;
+  // A node that has missed its fencing brings this attribute back.
+  node.attributes.delete(UNFENCED);
+  // A controller that has restarted knows nothing, and a probe without the disk may fail.
+  const hasHistory = state.some(({ name }) => name === 'lrm_rsc_op');
+  if (hasHistory && node.running.every(({ fenceDevice }) => fenceDevice)) return;
+  node.staysFenced = true;
+  node.standby = true;
+  node.probesAllowed = false;
+  note(cluster, 'warning', 'judgeFencedBoot', `Not unfencing ${node.name}: it has not rebooted since it was fenced`);
+}

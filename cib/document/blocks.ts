@@ -1,0 +1,68 @@
+/** What a controller is holding back. It keeps that in attributes of its own `node_state`, for the status displays. */
+import type { Element } from '../xml/element.js';
+
+export const WAIT_ATTRIBUTE = 'awaiting';
+export const REFUSALS_ATTRIBUTE = 'interlock-refusals';
+
+/** Controllers that owe an answer, without which the DC schedules nothing. */
+export interface PeerWait {
+  readonly phase: 'election' | 'join';
+  readonly nodes: readonly string[];
+}
+
+export interface Refusal {
+  /** An operation of the resource. Event logs of release 0.3.0 also have `unfencing` of the target. */
+  readonly action: string;
+  readonly resource: string;
+  /** Node names. */
+  readonly target: string;
+  readonly holders: readonly string[];
+}
+
+export interface RefusalNotice extends Refusal {
+  /** ISO 8601. */
+  readonly time: string;
+  /** The DC. */
+  readonly node: string;
+}
+
+export const waitValue = ({ phase, nodes }: PeerWait): string => [phase, ...nodes].join(' ');
+
+export const refusalsValue = (notices: readonly RefusalNotice[]): string =>
+  notices
+    .map(({ time, node, action, resource, target, holders }) => [time, node, action, resource, target, ...holders])
+    .map((words) => words.join(' '))
+    .join(',');
+
+/** A controller that has left could not withdraw its notices. */
+const valuesOf = (states: readonly Element[], attribute: string): string[] =>
+  states.flatMap((state) => (/^(?:0|offline)$/.test(state.get('crmd') ?? '') ? [] : state.get(attribute) || []));
+
+/** @param states `node_state` elements */
+export function readWaits(states: readonly Element[]): PeerWait[] {
+  return [...new Set(valuesOf(states, WAIT_ATTRIBUTE))].flatMap((value) => {
+    const [phase, ...nodes] = value.split(' ');
+    return phase === 'election' || phase === 'join' ? [{ phase, nodes }] : [];
+  });
+}
+
+/** @param states `node_state` elements */
+export function readRefusals(states: readonly Element[]): RefusalNotice[] {
+  return valuesOf(states, REFUSALS_ATTRIBUTE)
+    .flatMap((value) => value.split(','))
+    .flatMap((text) => {
+      const [time = '', node = '', action = '', resource = '', target = '', ...holders] = text.split(' ');
+      return holders.length > 0 ? [{ time, node, action, resource, target, holders }] : [];
+    });
+}
+
+export function describeWait({ phase, nodes }: PeerWait): string {
+  const what = phase === 'election' ? 'The DC election' : 'The DC';
+  return `${what} is waiting for ${nodes.join(', ')} to ${phase === 'election' ? 'answer' : 'join'}`;
+}
+
+export function describeRefusal({ action, resource, target, holders }: Refusal): string {
+  if (action === 'unfencing') return `unfencing of ${target}: ${resource} may still be running there`;
+  const role = action === 'promote' ? 'promoted' : 'active';
+  return `${action} of ${resource} on ${target}: the resource may still be ${role} on ${holders.join(', ')}`;
+}

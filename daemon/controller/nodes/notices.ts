@@ -1,0 +1,50 @@
+import {
+  describeWait,
+  type PeerWait,
+  REFUSALS_ATTRIBUTE,
+  type RefusalNotice,
+  refusalsValue,
+  WAIT_ATTRIBUTE,
+  waitValue,
+} from '../../../cib/document/blocks.js';
+import type { Request } from '../../../cib/operations/request.js';
+import { Element } from '../../../cib/xml/element.js';
+import type { DcHost } from '../dc/host.js';
+import { addHistory, statePath } from '../operations/cib-requests.js';
+
+/** An ordinary election or join is over long before this. */
+const WAIT_NOTICE_DELAY_MS = 5000;
+
+/** Keeps what this controller is holding back in its `node_state`. */
+export class Notices {
+  /** When the current wait is to be published. */
+  deadline: number | undefined;
+  private waitingSince: number | undefined;
+  private readonly values = { [WAIT_ATTRIBUTE]: '', [REFUSALS_ATTRIBUTE]: '' };
+
+  constructor(private readonly host: Pick<DcHost, 'self' | 'now' | 'emit' | 'log'>) {}
+
+  /** Called after every event. */
+  proceed(wait: PeerWait | undefined, refusals: readonly RefusalNotice[]): void {
+    const { now, emit, log } = this.host;
+    this.waitingSince = wait && (this.waitingSince ?? now);
+    const dueAt = (this.waitingSince ?? Infinity) + WAIT_NOTICE_DELAY_MS;
+    this.deadline = wait && now < dueAt ? dueAt : undefined;
+    const awaiting = wait && now >= dueAt ? waitValue(wait) : '';
+    const refused = refusalsValue(refusals);
+    if (awaiting === this.values[WAIT_ATTRIBUTE] && refused === this.values[REFUSALS_ATTRIBUTE]) return;
+    if (wait && awaiting) log('warning', describeWait(wait));
+    Object.assign(this.values, { [WAIT_ATTRIBUTE]: awaiting, [REFUSALS_ATTRIBUTE]: refused });
+    emit({ kind: 'write', request: { operation: 'transaction', requests: this.requests() } });
+  }
+
+  /** They also replace the notices of an earlier controller of this node. */
+  requests(): Request[] {
+    const { id, name } = this.host.self;
+    return Object.entries(this.values).map(([attribute, value]) =>
+      value === ''
+        ? { operation: 'delete', xpath: `${statePath(String(id))}/@${attribute}`, options: { multiple: true } }
+        : addHistory(new Element('node_state', { id: String(id), uname: name, [attribute]: value })),
+    );
+  }
+}

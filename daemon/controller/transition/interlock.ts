@@ -1,0 +1,73 @@
+import { Exit } from '../../../cib/cluster/history/operation.js';
+import { invariant } from '../../host/invariant.js';
+import type { GraphAction, GraphResource, Holding } from './graph.js';
+
+const ACTIVATING = new Set(['start', 'migrate_from', 'promote']);
+
+/** The instances of a clone share their name up to the number. */
+const familyOf = (resource: string): string => resource.replace(/:\d+$/, '');
+
+const isNamed = ({ id, longId }: GraphResource, { resource }: Holding): boolean =>
+  resource === id || resource === longId;
+
+/**
+ * Counts the copies of each resource during one transition, and refuses one beyond the limit. It starts from the CIB's
+ * holdings and keeps nothing afterwards, so whatever erases a history also releases its holding.
+ */
+export class Interlock {
+  private readonly families = new Map<string, readonly Holding[]>();
+
+  constructor(holdings: readonly Holding[]) {
+    for (const holding of holdings) this.update(holding.resource, (others) => [...others, holding]);
+  }
+
+  private update(resource: string, change: (holdings: readonly Holding[]) => readonly Holding[]): void {
+    const family = familyOf(resource);
+    this.families.set(family, change(this.families.get(family) ?? []));
+  }
+
+  /** @param isPromoted undefined if the resource is stopped */
+  private set({ node, resource }: GraphAction, isPromoted: boolean | undefined): void {
+    invariant(node && resource, 'a resource action has a node and a resource');
+    this.update(resource.id, (holdings) => [
+      ...holdings.filter((holding) => holding.node !== node.id || !isNamed(resource, holding)),
+      ...(isPromoted === undefined ? [] : [{ node: node.id, resource: resource.id, isPromoted }]),
+    ]);
+  }
+
+  /**
+   * An action is about to be sent. Its node holds the role from then on, whatever the result.
+   * @param source id of the node from which the resource migrates, which does not count
+   * @returns the ids of the nodes that leave no room for it; none if it may run
+   */
+  admit(action: GraphAction, source?: string): string[] {
+    const { kind, task, node, resource, limit = Number.POSITIVE_INFINITY } = action;
+    if (kind !== 'resource' || !resource || !ACTIVATING.has(task)) return [];
+    const isPromotion = task === 'promote';
+    // Only an anonymous clone's actions have a long id. A unique clone's instances share nothing but `promoted-max`.
+    const competes = (holding: Holding): boolean =>
+      isPromotion ? holding.isPromoted : resource.longId !== undefined || holding.resource === resource.id;
+    const rivals = (this.families.get(familyOf(resource.id)) ?? []).filter(
+      (holding) =>
+        competes(holding) && holding.node !== source && !(holding.node === node?.id && isNamed(resource, holding)),
+    );
+    if (rivals.length >= limit) return [...new Set(rivals.map((holding) => holding.node))];
+    this.set(action, isPromotion);
+    return [];
+  }
+
+  /** @param hasSucceeded as the transition counts it, so also with `on-fail=ignore` */
+  ended(action: GraphAction, hasSucceeded: boolean, exit: number): void {
+    const { task } = action;
+    if (task === 'stop' && hasSucceeded) this.set(action, undefined);
+    else if (task === 'demote' && hasSucceeded) this.set(action, false);
+    else if (task === 'monitor' && (exit === Exit.ok || exit === Exit.runningPromoted))
+      this.set(action, exit === Exit.runningPromoted);
+  }
+
+  /** The node with this id was fenced. */
+  release(node: string): void {
+    for (const family of this.families.keys())
+      this.update(family, (holdings) => holdings.filter((holding) => holding.node !== node));
+  }
+}

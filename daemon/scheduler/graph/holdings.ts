@@ -1,0 +1,66 @@
+/**
+ * Where resources are active, for the DC's interlock. This is a second opinion, so it reads the history entries itself
+ * and uses nothing that `unpack` has concluded from them. It counts only positive evidence: a false holding would keep
+ * a service down.
+ */
+import { MIGRATION_SOURCE } from '../../../cib/cluster/history/order.js';
+import { Element } from '../../../cib/xml/element.js';
+
+type Role = 'started' | 'promoted';
+
+/** By operation and exit status. A pending operation has the status 193. */
+const ROLES: ReadonlyMap<string, Role> = new Map([
+  ['start 0', 'started'],
+  ['start 193', 'started'],
+  ['migrate_from 0', 'started'],
+  ['demote 0', 'started'],
+  ['monitor 0', 'started'],
+  ['monitor 190', 'started'],
+  ['promote 0', 'promoted'],
+  ['promote 193', 'promoted'],
+  ['monitor 8', 'promoted'],
+  ['monitor 191', 'promoted'],
+]);
+
+const outcomeOf = (entry: Element): string => `${entry.get('operation')} ${entry.get('rc-code')}`;
+
+/** The entries of the last call. A recurring monitor's success and its failure share one. */
+function newestEntries(history: Element): Element[] {
+  const entries = history.elements('lrm_rsc_op');
+  const callOf = (entry: Element): number => {
+    const call = Number(entry.get('call-id'));
+    return call < 0 && entry.id?.endsWith('_last_0') ? Number.POSITIVE_INFINITY : call;
+  };
+  const newest = Math.max(0, ...entries.map(callOf));
+  return entries.filter((entry) => callOf(entry) === newest);
+}
+
+function roleIn(history: Element): Role | undefined {
+  const [role, ...others] = newestEntries(history).map((entry) => ROLES.get(outcomeOf(entry)));
+  return others.every((other) => other === role) ? role : undefined;
+}
+
+const historiesOn = (state: Element | undefined): Element[] =>
+  state?.child('lrm')?.child('lrm_resources')?.elements('lrm_resource') ?? [];
+
+/** Between the halves of a migration, only the source's history shows that the resource has arrived. */
+function hasArrived(history: Element, status: Element): boolean {
+  const source = history.get(MIGRATION_SOURCE);
+  const there = source && historiesOn(status.child('node_state', source)).find(({ id }) => id === history.id);
+  return !!there && there.elements('lrm_rsc_op').some((entry) => outcomeOf(entry) === 'migrate_to 0');
+}
+
+/** @param isConfigured whether a node id is one of this cluster: removing a node says that it is gone */
+export function holdingsXml(cib: Element, isConfigured: (node: string) => boolean): Element {
+  const holdings = new Element('interlock');
+  const status = cib.child('status');
+  if (!status) return holdings;
+  for (const state of status.elements('node_state')) {
+    const node = state.id ?? '';
+    for (const history of isConfigured(node) ? historiesOn(state) : []) {
+      const role = roleIn(history) ?? (hasArrived(history, status) ? 'started' : undefined);
+      if (role) holdings.append(new Element('holding', { node, resource: history.id ?? '', role }));
+    }
+  }
+  return holdings;
+}
