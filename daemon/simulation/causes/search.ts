@@ -16,6 +16,7 @@ export type Causes = readonly (readonly Difference[])[];
 
 /** Of the conditions that a decision needs together. */
 const MAX_CONDITIONS = 4;
+const MAX_SINGLE_REPLAYS = 20;
 
 class OutOfReplays extends Error {}
 
@@ -69,6 +70,10 @@ export class CauseSearch {
         const condition = minimalSubset(rest, isChanged);
         found.push(condition);
         rest = rest.filter((difference) => !condition.includes(difference));
+      }
+      // Without all of them, the same action can be needed for another reason.
+      for (const difference of found.length === 0 ? external.slice(0, MAX_SINGLE_REPLAYS) : []) {
+        if (isChanged([difference])) found.push([difference]);
       }
       const all = [...progress, ...external];
       if (found.length === 0 && progress.length > 0 && isChanged(all)) found.push(minimalSubset(all, isChanged));

@@ -3,7 +3,7 @@ import { isTrue } from '../../../cib/options/boolean.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { Difference, Presence, RecordedOperation } from './difference.js';
 import { historyDifferences, isFailureAttribute, type Progress } from './history.js';
-import { attributesOf, nodeStatesOf, restoreAttribute } from './node-state.js';
+import { attributesOf, historiesOf, nodeStatesOf, restoreAttribute } from './node-state.js';
 
 export function statusDifferences(before: Element, after: Element): Difference[] {
   const found = [...quorumDifference(before, after), ...ticketDifferences(before, after)];
@@ -13,7 +13,7 @@ export function statusDifferences(before: Element, after: Element): Difference[]
     const [was, is] = [earlier.get(node), later.get(node)];
     const presence = presenceOf(is);
     if (!was || !is || presenceOf(was) !== presence) {
-      const undo: Difference['undo'] = ({ cib }) => restore(cib.child('status'), nodeStatesOf(cib).get(node), was);
+      const undo: Difference['undo'] = ({ cib }) => restoreNode(cib, node, was, presence);
       // The state of a remote node is a result of its connection's actions.
       if (isRemote(is ?? was)) progress.push({ resource: node, operations: [], undo });
       else found.push({ kind: 'membership', node, presence, undo });
@@ -30,6 +30,15 @@ export function statusDifferences(before: Element, after: Element): Difference[]
 function restore(parent: Element | undefined, present: Element | undefined, earlier: Element | undefined): void {
   present?.remove();
   if (earlier) parent?.append(earlier.clone());
+}
+
+/** A node that has left keeps its history until it is fenced, and that has results which the earlier one lacks. */
+function restoreNode(cib: Element, node: string, earlier: Element | undefined, presence: Presence): void {
+  const present = nodeStatesOf(cib).get(node);
+  const state = earlier?.clone();
+  const hasLeft = presence === 'lost' || presence === 'down';
+  if (hasLeft && historiesOf(present).size > 0) restore(state, state?.child('lrm'), present?.child('lrm'));
+  restore(cib.child('status'), present, state);
 }
 
 const isRemote = (state: Element | undefined): boolean => isTrue(state?.get('remote_node'));
