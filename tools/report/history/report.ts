@@ -43,12 +43,17 @@ const LOGS = [
   ...['ha-log.txt', 'messages', 'ha-log', 'pacemaker.log.extract.txt'],
   ...['pacemaker.log', 'cluster-log.txt', 'journal.log'],
 ];
+/** sos runs `crm_report` for one node, and copies the logs itself. */
+const SOS_REPORT = 'sos_commands/pacemaker/crm_report';
+const SOS_LOG_DIRECTORIES = ['var/log/pacemaker', 'var/log'];
 const ARCHIVE = /\.tar\.(bz2|gz|xz)$/;
 const DESCRIPTIONS = ['description.txt', 'report.summary'];
 
 /** @param name by which the user calls it @throws CibError if it is neither a report nor an archive of one */
 export function openReport(source: string, name = source): Report {
-  const directory = statSync(source).isDirectory() ? source : unpacked(source);
+  const top = statSync(source).isDirectory() ? source : unpacked(source);
+  const isSos = existsSync(join(top, SOS_REPORT));
+  const directory = isSos ? join(top, SOS_REPORT) : top;
   const description = DESCRIPTIONS.map((name) => join(directory, name)).find((file) => existsSync(file));
   if (!description) throw new CibError('EINVAL', `${source}: Invalid report: No description found`);
   const about = readFileSync(description, 'utf8');
@@ -63,7 +68,7 @@ export function openReport(source: string, name = source): Report {
     source: name,
     directory,
     nodes,
-    logs: logsOf(directory, nodes),
+    logs: (isSos && sosLogs(top, nodes)) || logsOf(directory, nodes),
     events: eventsOf(directory, nodes),
     created: field('Date') ?? written.toString(),
     creator: field('By') ?? 'unknown',
@@ -106,6 +111,11 @@ function logsOf(directory: string, nodes: readonly string[]): Log[] {
     ...log,
     lines: linesOf(log.file),
   }));
+}
+
+function sosLogs(top: string, [node = '']: readonly string[]): Log[] | undefined {
+  const file = SOS_LOG_DIRECTORIES.map((name) => logOf(join(top, name))).find((each) => each !== undefined);
+  return file === undefined ? undefined : [{ file, node, lines: linesOf(file) }];
 }
 
 function eventsOf(directory: string, nodes: readonly string[]): Map<string, readonly EventRecord[]> {

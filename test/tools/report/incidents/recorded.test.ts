@@ -2,7 +2,16 @@
  * Reports of staged incidents. `test/long/incidents.test.ts` records the lab's with UPDATE_GOLDEN=1. The other is what
  * crmsh collected from Pacemaker 2.1.5 with the same services, without the lines of level info.
  */
-import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  copyFileSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import t from 'tap';
@@ -162,6 +171,28 @@ for (const [name, filesOf] of Object.entries(FORMS)) {
     t.same([causesOf(found), lengthsOf(found)], [causesOf(pacemaker), lengthsOf(pacemaker)]);
   });
 }
+
+t.test('a sos report is read like a report of its one node', async (t) => {
+  for (const node of ['node2', 'node3']) {
+    const removeOthers = (directory: string): void => {
+      for (const other of NODES) if (other !== node) rmSync(join(directory, other), { recursive: true });
+    };
+    const alone = await incidentsIn('pacemaker', removeOthers);
+    const found = await incidentsIn('pacemaker', (directory) => {
+      removeOthers(directory);
+      const names = readdirSync(directory);
+      const [report, logs] = [
+        join(directory, 'sos_commands/pacemaker/crm_report'),
+        join(directory, 'var/log/pacemaker'),
+      ];
+      for (const path of [report, logs]) mkdirSync(path, { recursive: true });
+      renameSync(join(directory, node, 'ha-log.txt'), join(logs, 'pacemaker.log'));
+      for (const name of names) renameSync(join(directory, name), join(report, name));
+    });
+    t.ok(alone.length > 0, node);
+    t.same(found, alone, node);
+  }
+});
 
 t.test('the node that crashed need not be in the report', async (t) => {
   const found = await incidentsIn('pacemaker', (directory) => rmSync(join(directory, 'node1'), { recursive: true }));
