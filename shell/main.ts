@@ -109,11 +109,13 @@ async function run(session: Session, { words, file, cib }: CommandLine): Promise
     if (quits || !ok || session.stack.length === 1) return status;
   }
   if (file === undefined && isTerminal(0) && isTerminal(1)) {
-    const [{ converse }, { openHistory }] = await Promise.all([
+    const [{ converse }, { openHistory }, { secretNames }] = await Promise.all([
       import('./terminal/repl.js'),
       import('./terminal/history.js'),
+      import('./levels/secrets.js'),
     ]);
-    return converse(session, { input: process.stdin, output: process.stdout }, openHistory(session.env));
+    const history = openHistory(session.env, await secretNames(session));
+    return converse(session, { input: process.stdin, output: process.stdout }, history);
   }
   const { runScript } = await import('./batch.js');
   return runScript(session, file);

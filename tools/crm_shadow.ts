@@ -18,6 +18,7 @@ import { type Args, UsageError } from '../daemon/host/options/parse.js';
 import { type CommandResult, command } from './command/command.js';
 import type { Context } from './command/context.js';
 import { impactText } from './configuration/impact/impact.js';
+import { SECRET_NAMES } from './configuration/secrets.js';
 import { type Shadow, ShadowStore } from './configuration/shadow/store.js';
 
 /** What a query or command on a shadow copy has to show. */
@@ -263,9 +264,6 @@ async function commit(run: Run): Promise<CommandResult<Value>> {
   );
   return committed(run, warnings);
 }
-
-/** As `crm` does by default, hide these values in conflicts. */
-const SECRET_NAMES = /^passw/;
 
 async function merge(run: Run): Promise<CommandResult<Value>> {
   run.mustExist();

@@ -1,5 +1,6 @@
 import { appendFileSync, mkdirSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { maskedLine } from '../../tools/configuration/secrets.js';
 
 const LENGTH = 1000;
 
@@ -16,13 +17,18 @@ function pathFor(env: Environment): string | undefined {
   return base === undefined ? undefined : `${base}/crmsh/history`;
 }
 
-export function openHistory(env: Environment): HistoryFile {
+/** A line with a secret is not saved: masked, it would set the placeholder when it is recalled. */
+const hasSecret = (line: string, secret: RegExp | undefined): boolean =>
+  maskedLine(line, secret) !== line || /\bsecret\s+\S+\s+set\s/.test(line);
+
+/** @param secret the names of the attributes whose values must not reach the file */
+export function openHistory(env: Environment, secret?: RegExp): HistoryFile {
   const path = pathFor(env);
   let last = '';
   return {
     lines: path === undefined ? [] : read(path),
     add(line) {
-      if (path === undefined || line === last || line.trim() === '') return;
+      if (path === undefined || line === last || line.trim() === '' || hasSecret(line, secret)) return;
       last = line;
       try {
         mkdirSync(dirname(path), { recursive: true });

@@ -11,6 +11,7 @@ import { quoteWords } from '../../tools/command/quote.js';
 import { editedCopy } from '../../tools/configuration/impact/preview.js';
 import { readJournal, revisionOf } from '../../tools/configuration/journal/past.js';
 import { undoEdits } from '../../tools/configuration/journal/undo.js';
+import { maskedLine, SECRET_NAMES } from '../../tools/configuration/secrets.js';
 import { run, runOn } from './commands.js';
 import { checkOperation, operationOf } from './operations.js';
 import type { Draft, Previews } from './previews.js';
@@ -116,7 +117,8 @@ async function draftOf(
     for (const line of request.lines) {
       const words = splitWords(line).map(({ text }) => text);
       const said = await runOn(file, words, now);
-      remarks.push(...said.remarks, ...said.output.split('\n').filter(Boolean));
+      const output = said.output.split('\n').filter(Boolean);
+      remarks.push(...said.remarks, ...output.map((each) => maskedLine(each, SECRET_NAMES)));
     }
   });
   return { commands, remarks, edits: { base, cib } };

@@ -1,4 +1,5 @@
 /** The web UI's part in a commit. The preview is a dry run of the steps that apply the change. */
+
 import { createHash } from 'node:crypto';
 import { configurationOf } from '../../cib/merge/configuration.js';
 import type { Version } from '../../cib/operations/request.js';
@@ -14,6 +15,7 @@ import { commitReviewed } from '../../tools/configuration/commit/commit.js';
 import type { Edits } from '../../tools/configuration/commit/conflicts.js';
 import type { Reviewer } from '../../tools/configuration/commit/review.js';
 import type { Impact } from '../../tools/configuration/impact/impact.js';
+import { maskedPatch, SECRET_NAMES } from '../../tools/configuration/secrets.js';
 import { overlapWarning } from '../../tools/configuration/trial/overlap.js';
 import { defaultChecks, type Verdict } from '../../tools/configuration/workspace/verify.js';
 import type { Draft } from './previews.js';
@@ -109,5 +111,6 @@ function changesOf({ base, cib }: Edits): string[] {
     for (const name of BOOKKEEPING) copy.unset(name);
     return copy;
   };
-  return describePatchset({ changes: diff(comparable(base), comparable(cib)).changes });
+  const { changes } = diff(comparable(base), comparable(cib));
+  return maskedPatch(describePatchset({ changes }), cib, SECRET_NAMES);
 }

@@ -2,6 +2,7 @@ import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import { agentName, agentText } from '../../daemon/agents/name.js';
 import type { CibClient } from '../../daemon/clients/cib/client.js';
+import { maskedValue, SECRET_NAMES } from '../../tools/configuration/secrets.js';
 
 /** How a resource is configured, as far as a form can change it. */
 export interface Configured {
@@ -31,5 +32,8 @@ const pairsIn = (element: Element, block: string): Record<string, string> =>
     element
       .child(block)
       ?.elements('nvpair')
-      .map((pair) => [pair.get('name') ?? '', pair.get('value') ?? '']) ?? [],
+      .map((pair) => {
+        const name = pair.get('name') ?? '';
+        return [name, maskedValue(name, pair.get('value') ?? '', SECRET_NAMES)];
+      }) ?? [],
   );

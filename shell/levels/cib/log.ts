@@ -111,7 +111,8 @@ const SELECTION: Grammar<Selection> = {
 /** Oldest first. @throws CibError if the object is neither configured nor in the history */
 async function selected(session: Session, client: LiveClient, { id, count }: Selection): Promise<LoggedChange[]> {
   const { pastChanges } = await import('../../../tools/configuration/journal/objects.js');
-  const journal = await readJournal(client, { configuration: true, ...(id === undefined && { last: count }) });
+  const range = { configuration: true, ...(id === undefined && { last: count }) };
+  const journal = await readJournal(client, range, await secretNames(session));
   const isConfigured = journal.cib.some((element) => element.id === id || element.get('uname') === id);
   const changes: LoggedChange[] = [];
   for (const change of pastChanges(journal, id)) {

@@ -4,6 +4,7 @@ import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
 import { configurationAt } from '../../../tools/configuration/journal/past.js';
+import { maskedPatch } from '../../../tools/configuration/secrets.js';
 import { list, text } from '../../answer/shape.js';
 import { choice, optional, sequence, word } from '../../grammar/argument.js';
 import { free } from '../../grammar/expectation.js';
@@ -62,9 +63,7 @@ export const DIFF = command({
   grammar: sequence({ from: optional(word(REVISION)), to: optional(word(REVISION)) }),
   async run({ from, to }, session) {
     if (from === undefined) {
-      const text = session.isOnTerminal
-        ? await commitPreview(session)
-        : await crmShadow(session, ['--diff'], 'there is no shadow copy to compare');
+      const text = session.isOnTerminal ? await commitPreview(session) : await shadowPatch(session);
       return { value: text.split('\n').slice(0, -1) };
     }
     const client = await journalOf(session);
@@ -74,11 +73,17 @@ export const DIFF = command({
       const text = planText(await planOf(before, after, await secretNames(session)), session.console.paint);
       return { value: text.split('\n').slice(0, -1) };
     }
-    return { value: describePatchset(diff(before, after, { ignoreVersion: true })) };
+    const lines = describePatchset(diff(before, after, { ignoreVersion: true }));
+    return { value: maskedPatch(lines, after, await secretNames(session)) };
   },
   output: list('line', text(), 'Lines that describe the patchset'),
   render: { text: (lines: readonly string[]) => lines.map((line) => `${line}\n`).join('') },
 });
+
+async function shadowPatch(session: Session): Promise<string> {
+  const text = await crmShadow(session, ['--diff'], 'there is no shadow copy to compare');
+  return maskedPatch([text], await currentOf(session), await secretNames(session)).join('');
+}
 
 function withoutStatus(cib: Element): Element {
   for (const element of [...cib.elements('status')]) element.children.length = 0;

@@ -1,6 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import { type Blamed, blame } from '../../../tools/configuration/journal/blame.js';
 import { readJournal } from '../../../tools/configuration/journal/past.js';
+import { maskedValue } from '../../../tools/configuration/secrets.js';
 import { Configuration } from '../../../tools/configuration/workspace/configuration.js';
 import { list, maybe, object, text } from '../../answer/shape.js';
 import { word } from '../../grammar/argument.js';
@@ -8,6 +9,7 @@ import { fromWorld } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
 import { loadTables, table } from '../../terminal/table.js';
 import { journalOf } from '../cib/log.js';
+import { secretNames } from '../secrets.js';
 
 export const BLAME = command({
   name: 'blame',
@@ -16,11 +18,14 @@ export const BLAME = command({
   examples: ['blame vip'],
   grammar: word(fromWorld('<id>', (world) => world.ids())),
   async run(id, session) {
-    const journal = await readJournal(await journalOf(session));
+    const secret = await secretNames(session);
+    const journal = await readJournal(await journalOf(session), {}, secret);
     const found = new Configuration(journal.cib).find(id);
     if (!found) throw new CibError('ENXIO', `object ${id} does not exist`);
     await loadTables(session);
-    return { value: blame(found.element, journal) };
+    const masked = (part: Blamed): Blamed =>
+      part.value === undefined ? part : { ...part, value: maskedValue(part.name ?? '', part.value, secret) };
+    return { value: blame(found.element, journal).map(masked) };
   },
   output: list(
     'part',

@@ -1,5 +1,6 @@
 import { describePatchset } from '../../../cib/patch/describe.js';
 import { diff } from '../../../cib/patch/diff.js';
+import { maskedPatch } from '../../../tools/configuration/secrets.js';
 import { list, maybe, object, text } from '../../answer/shape.js';
 import { choice, optional } from '../../grammar/argument.js';
 import { command } from '../../level.js';
@@ -20,8 +21,11 @@ export const CHANGES = command({
   grammar: optional(choice('xml')),
   async run(form, session): Promise<{ value: Edits }> {
     const { base, cib } = await (await import('../../following.js')).pendingCommit(session);
-    if (form === 'xml') return { value: { patch: describePatchset(diff(base, cib, { ignoreVersion: true })) } };
-    return { value: { changes: await planOf(base, cib, await secretNames(session)) } };
+    const secret = await secretNames(session);
+    if (form === 'xml') {
+      return { value: { patch: maskedPatch(describePatchset(diff(base, cib, { ignoreVersion: true })), cib, secret) } };
+    }
+    return { value: { changes: await planOf(base, cib, secret) } };
   },
   output: object({
     changes: maybe(list('change', PLANNED_CHANGE)),

@@ -6,6 +6,7 @@ import { diff } from '../../../cib/patch/diff.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
+import { maskedPatch, SECRET_NAMES } from '../secrets.js';
 import type { Impact } from './impact.js';
 import { predict } from './predict.js';
 
@@ -25,7 +26,11 @@ export async function preview(base: Element, now: number, edit: (file: string) =
   const cib = await editedCopy(base, edit);
   const { changes } = diff(base, cib, { ignoreVersion: true });
   if (changes.length === 0) return { cib, changes: [], impact: { effects: [], interrupts: false } };
-  return { cib, changes: describePatchset({ changes }), impact: await predict(base, cib, now) };
+  return {
+    cib,
+    changes: maskedPatch(describePatchset({ changes }), cib, SECRET_NAMES),
+    impact: await predict(base, cib, now),
+  };
 }
 
 /** A CIB after an edit of its private temporary copy. */

@@ -4,6 +4,7 @@ import { CibError } from '../../../cib/result/error.js';
 import { Element, equal } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import type { CibClient, HistoryRange, JournalEntry, LiveClient } from '../../../daemon/clients/cib/client.js';
+import { maskedEntry, SECRET_NAMES } from '../secrets.js';
 
 export const revisionOf = (version: JournalEntry['to']): string => Object.values(version).join('.');
 
@@ -13,7 +14,8 @@ export const revisionIn = (cib: Element): string => VERSION_ATTRIBUTES.map((name
 export async function changesSince(client: CibClient, since: string): Promise<readonly JournalEntry[]> {
   if (client.backend !== 'live') return [];
   try {
-    return await (client as LiveClient).history({ since, configuration: true });
+    const entries = await (client as LiveClient).history({ since, configuration: true });
+    return entries.map((entry) => maskedEntry(entry, SECRET_NAMES));
   } catch (error) {
     if (error instanceof CibError && (error.code === 'EACCES' || error.code === 'EIO')) return [];
     throw error;
@@ -46,10 +48,15 @@ export interface Journal {
   readonly entries: readonly JournalEntry[];
 }
 
-export async function readJournal(client: LiveClient, range: HistoryRange = {}): Promise<Journal> {
+/** @param secret the names whose values are masked in the recorded commands */
+export async function readJournal(
+  client: LiveClient,
+  range: HistoryRange = {},
+  secret = SECRET_NAMES,
+): Promise<Journal> {
   const { output: current } = await client.call({ operation: 'query' });
   if (!current) throw new CibError('ENXIO', 'No CIB!');
-  const entries = await client.history(range);
+  const entries = (await client.history(range)).map((entry) => maskedEntry(entry, secret));
   // Changes may have been made between the two requests.
   const last = entries.findLastIndex(({ from }) => revisionOf(from) === revisionIn(current));
   const isNewest = entries.slice(last + 1).every(({ to }) => revisionOf(to) !== revisionIn(current));
