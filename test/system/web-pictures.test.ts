@@ -24,6 +24,7 @@ colocation website-with-address inf: website address
 order address-first Mandatory: address website
 colocation backup-apart -100: backup databases:Promoted
 location website-home website 50: node2
+fencing_topology node1: power
 `;
 
 /** Chains of five on node3; one cannot start, and four also wait for the website. */
@@ -128,5 +129,21 @@ t.test('pictures', { skip: !CHROMIUM && 'chromium is not installed' }, async (t)
       await inBothThemes(t, page, `timeline-${count}`, ['.span.operation', '.span.fencing', '.span.down']);
     });
   }
+  await t.test('the constraint form, fencing and revisions', async (t) => {
+    await page.getByRole('link', { name: 'Constraints' }).click();
+    const form = page.getByRole('form', { name: 'New constraint' });
+    await form.getByLabel('Resource', { exact: true }).selectOption('backup');
+    await form.getByLabel('Relation').selectOption('runs apart from');
+    await form.getByLabel('Other resource').selectOption('website');
+    await form.getByRole('button').click();
+    await page.getByRole('button', { name: 'Apply' }).click();
+    await page.getByText('backup is anti-colocated with website', { exact: true }).last().waitFor();
+    await page.getByRole('link', { name: 'Fencing' }).click();
+    await page.getByRole('heading', { name: 'Devices' }).waitFor();
+    t.match(await page.locator('main').innerText(), /stonith:fence_lab.*node1, level 1\s+power/s);
+    await inBothThemes(t, page, 'fencing', ['.verdict.compact']);
+    await page.getByRole('link', { name: 'History' }).click();
+    t.match(await page.locator('.history li').first().innerText(), /pcs constraint colocation.*Revision 0\.\d+/s);
+  });
   t.same(errors, [], 'no errors in the console');
 });

@@ -1,23 +1,50 @@
 import t from 'tap';
+import { unpack } from '../../cib/cluster/unpack.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import type { Step } from '../../tools/report/incidents/incident.js';
 import { constraintViews } from '../../web/view/constraints.js';
 import { componentsOf } from '../../web/view/graph.js';
+import { rowsOf } from '../../web/view/resources.js';
 import { laneOf } from '../../web/view/timeline.js';
-import { cibWith } from '../harness/cib.js';
+import { cibWith, meta, pairs } from '../harness/cib.js';
 
 const set = (ids: string, attributes = ''): string =>
   `<resource_set id="set-${ids}" ${attributes}>${[...ids].map((id) => `<resource_ref id="${id}"/>`).join('')}</resource_set>`;
 
-t.test('arrows point to the dependent resource, also in sets', async (t) => {
+t.test('arrows read as sentences, also in sets', async (t) => {
   const constraints = `
     <rsc_order id="o">${set('ab', 'sequential="false"')}${set('cd')}</rsc_order>
     <rsc_colocation id="c" score="INFINITY">${set('ef')}${set('g')}</rsc_colocation>
     <rsc_location id="l" rsc="h" node="n1" score="-INFINITY"/>`;
   const components = componentsOf({ resources: [], constraints: constraintViews(parseXml(cibWith({ constraints }))) });
-  const arrows = components.map(({ edges }) => edges.map(({ from, to, label }) => `${to} ${label} ${from}`));
-  t.same(arrows, [['c after a', 'c after b', 'd after c'], ['e with g', 'f with e'], []]);
+  const arrows = components.map(({ edges }) => edges.map(({ from, to, label }) => `${from} ${label} ${to}`));
+  t.same(arrows, [
+    ['c starts after a', 'c starts after b', 'd starts after c'],
+    ['e runs with g', 'f runs with e'],
+    [],
+  ]);
   t.equal(components[2]?.vertices[0]?.lines[1], 'avoids n1');
+});
+
+t.test('rules and serialized orders are spelled out', async (t) => {
+  const constraints = `
+    <rsc_location id="l" rsc="a"><rule id="r" score="-INFINITY">
+      <expression id="e" attribute="rack" operation="eq" value="7"/></rule></rsc_location>
+    <rsc_order id="o" first="a" then="b" kind="Serialize"/>`;
+  const texts = constraintViews(parseXml(cibWith({ constraints }))).map(({ text }) => text);
+  t.same(texts, ['a avoids nodes where rack eq 7', 'b is serialized with a']);
+});
+
+t.test('a node on which the migration-threshold is reached is marked', async (t) => {
+  const state = (id: number, count: string): string =>
+    `<node_state id="${id}" uname="n${id}" in_ccm="true" crmd="online" join="member" expected="member">
+      <transient_attributes id="${id}">${pairs('instance_attributes', `s${id}`, { 'fail-count-a#monitor_1000': count })}</transient_attributes></node_state>`;
+  const cib = cibWith({
+    nodes: '<node id="1" uname="n1"/><node id="2" uname="n2"/>',
+    resources: `<primitive id="a" class="ocf" provider="test" type="A">${meta('a', { 'migration-threshold': '2' })}</primitive>`,
+    status: state(1, '1') + state(2, '2'),
+  });
+  t.same(rowsOf(unpack(parseXml(cib), { now: 0 }).resources)[0]?.excluded, ['n2']);
 });
 
 t.test('a crowded lane keeps its failures', async (t) => {

@@ -93,7 +93,7 @@ function Body({ view, place: { tab, subject }, isOld }: BodyProps) {
   return (
     <main class={isOld ? 'stale' : ''}>
       <Trials view={view} />
-      <Verdict view={view} />
+      <Verdict view={view} isCompact={tab !== 'cluster'} />
       {tab === 'cluster' && (
         <div class={resource || node || subject?.kind === 'new' ? 'beside' : ''}>
           <Grid view={view} />

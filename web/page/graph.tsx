@@ -52,7 +52,7 @@ export function ConstraintGraph({ view }: { readonly view: ClusterView }) {
         <span class="key failed">failed or unknown</span>
         <span class="key stopped">stopped</span>
         <span class="key off">disabled</span>
-        <span>An arrow points to the resource that depends on the other.</span>
+        <span>Read each arrow as a sentence, from its tail to its head.</span>
       </figcaption>
     </figure>
   );

@@ -118,7 +118,7 @@ interface RowProps {
 }
 
 function Row({ resource, names, folding }: RowProps) {
-  const { id, depth, agent, kind, state, places, flags } = resource;
+  const { id, depth, agent, kind, state, places, flags, excluded = [] } = resource;
   const at = new Map(places.map((place) => [place.node, place]));
   return (
     <tr class={`resource ${state} depth${Math.min(depth, 3)}`}>
@@ -132,15 +132,20 @@ function Row({ resource, names, folding }: RowProps) {
       {places.length === 0 ? (
         <td class="nowhere" colSpan={names.size}>
           {state === 'off' ? 'Disabled' : 'Stopped'}
+          {excluded.length > 0 && ` (migration-threshold reached on ${excluded.join(', ')})`}
         </td>
       ) : (
-        [...names].map(([node, name]) => <Cell key={node} name={name} place={at.get(node)} />)
+        [...names].map(([node, name]) => (
+          <Cell key={node} name={name} place={at.get(node) ?? (excluded.includes(node) ? EXCLUDED : undefined)} />
+        ))
       )}
     </tr>
   );
 }
 
-const Cell = ({ name, place }: { readonly name: string; readonly place: Place | undefined }) => (
+const EXCLUDED = { state: 'excluded', text: 'Banned by failures' } as const;
+
+const Cell = ({ name, place }: { readonly name: string; readonly place: Place | typeof EXCLUDED | undefined }) => (
   <td class={place ? '' : 'empty'}>
     {place && (
       <span class={`place ${place.state}`} data-node={name}>

@@ -23,7 +23,7 @@ export function History({ view }: { readonly view: ClusterView }) {
             <code>{command}</code>
             {comment !== undefined && <p>{comment}</p>}
             <p class="soft">
-              {new Date(time).toLocaleString()} · {user}
+              <b>Revision {at}</b> · {new Date(time).toLocaleString()} · {user}
               {node !== undefined && ` on ${node}`}
               {objects.length > 0 && ` · ${objects.join(', ')}`}
             </p>

@@ -1,7 +1,9 @@
 import type { ClusterView } from '../view/view.js';
 import { useCommands } from './change.js';
+import { ConstraintForm } from './constraint-form.js';
 import { ConstraintGraph } from './graph.js';
 import { Pairs } from './node.js';
+import { linkTo } from './place.js';
 
 /** Constraints, tickets and cluster options. */
 export function Constraints({ view }: { readonly view: ClusterView }) {
@@ -10,6 +12,7 @@ export function Constraints({ view }: { readonly view: ClusterView }) {
   return (
     <>
       <ConstraintGraph view={view} />
+      <ConstraintForm view={view} />
       <ul class="cards">
         {constraints.map(({ id, kind, text, temporary }) => (
           <li key={id}>
@@ -37,16 +40,39 @@ export function Constraints({ view }: { readonly view: ClusterView }) {
 
 const STATES = { success: 'Done', failed: 'Failed', pending: 'Pending' } as const;
 
-/** Which nodes were fenced. */
-export const Fencing = ({ view: { fencing } }: { readonly view: ClusterView }) => (
-  <ul class="cards">
-    {fencing.map(({ id, state, text, settled }) => (
-      <li key={id} class={settled ? 'success' : state}>
-        <div>
-          <b>{STATES[state]}</b> {text}
-        </div>
-      </li>
-    ))}
-    {fencing.length === 0 && <li class="soft">No node has been fenced.</li>}
-  </ul>
-);
+/** Fence devices, fencing levels and the fencing history. */
+export function Fencing({ view: { fencing, resources, summary } }: { readonly view: ClusterView }) {
+  const devices = resources.filter(({ agent }) => agent?.startsWith('stonith:'));
+  const levels = summary[0]?.fencingLevels ?? [];
+  return (
+    <>
+      <h3>Devices</h3>
+      <ul class="cards">
+        {devices.map(({ id, agent, state, places, flags }) => (
+          <li key={id} class={state}>
+            <div>
+              <a href={linkTo('resource', id)}>
+                <b>{id}</b>
+              </a>{' '}
+              <span class="soft">{[agent, ...flags].join(', ')}</span>
+            </div>
+            {places.map(({ text, node }) => `${text} on ${node}`).join(', ') || 'Stopped'}
+          </li>
+        ))}
+        {devices.length === 0 && <li class="soft">No fence device is configured.</li>}
+      </ul>
+      {levels.length > 0 && <Pairs title="Levels" pairs={levels} />}
+      <h3>Actions</h3>
+      <ul class="cards">
+        {fencing.map(({ id, state, text, settled }) => (
+          <li key={id} class={settled ? 'success' : state}>
+            <div>
+              <b>{STATES[state]}</b> {text}
+            </div>
+          </li>
+        ))}
+        {fencing.length === 0 && <li class="soft">The fencing history is empty. It is lost when all nodes restart.</li>}
+      </ul>
+    </>
+  );
+}

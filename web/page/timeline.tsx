@@ -3,6 +3,7 @@ import { downText, longestFirst, secondsText } from '../../tools/report/incident
 import { type Axis, axisOf, laneOf } from '../view/timeline.js';
 
 const MAX_RESOURCES = 6;
+const MAX_LABELS = 6;
 
 interface Props {
   readonly incident: Incident;
@@ -44,6 +45,7 @@ export function Timeline({ incident, nodes }: Props) {
                   ))}
                 </div>
               ))}
+              <StepList steps={rows.flat()} />
               {hidden > 0 && <span class="soft more">and {hidden} concurrent operations</span>}
             </div>
           </div>
@@ -70,14 +72,23 @@ function extent(axis: Axis, start: number, end: number) {
   return { left: `${left}%`, width: `${axis.percent(end) - left}%` };
 }
 
+const labelOf = ({ kind, node, text }: Step): string =>
+  kind === 'fencing' ? kind : text.replace(` on ${node}`, '').replace(' of ', ' ');
+
+/** Most bars are too narrow for their labels. */
+function StepList({ steps }: { readonly steps: readonly Step[] }) {
+  const labels = steps.toSorted((a, b) => a.start.localeCompare(b.start)).map(labelOf);
+  const text = labels.slice(0, MAX_LABELS).join(', ') + (labels.length > MAX_LABELS ? ', …' : '');
+  return <div class="soft more">{text}</div>;
+}
+
 function StepBar({ step, axis }: { readonly step: Step; readonly axis: Axis }) {
-  const { kind, node, text, failed } = step;
+  const { kind, text, failed } = step;
   const [start, end] = [Date.parse(step.start), Date.parse(step.end)];
   const title = `${text}: ${secondsText((end - start) / 1000)}${failed ? ', failed' : ''}`;
-  const label = kind === 'fencing' ? kind : text.replace(` on ${node}`, '').replace(' of ', ' ');
   return (
     <span class={`span ${failed ? 'failed' : kind}`} style={extent(axis, start, end)} title={title}>
-      <span>{label}</span>
+      <span>{labelOf(step)}</span>
     </span>
   );
 }

@@ -5,14 +5,14 @@ import { linkTo } from './place.js';
 /** Problems that are listed at first. */
 const FIRST = 5;
 
-/** What matters most, large enough to be read across a room. */
-export function Verdict({ view }: { readonly view: ClusterView }) {
+/** What matters most, large enough to be read across a room; one line if it is compact. */
+export function Verdict({ view, isCompact }: { readonly view: ClusterView; readonly isCompact: boolean }) {
   const { level, headline, worst, rest } = verdictOn(view);
   return (
-    <section class={`verdict ${level}`} aria-live="polite">
+    <section class={`verdict ${level}${isCompact ? ' compact' : ''}`} aria-live="polite">
       <h1>{worst ? <Subject problem={worst} /> : headline}</h1>
       <p class="counts">{countsOf(view)}</p>
-      {rest.length > 0 && (
+      {rest.length > 0 && !isCompact && (
         <ul>
           {rest.slice(0, FIRST).map((problem) => (
             <Line key={problem.text} problem={problem} />

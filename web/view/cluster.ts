@@ -7,6 +7,7 @@ import { int } from '../../cib/number/int.js';
 import { isTrue } from '../../cib/options/boolean.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { FencingAction } from '../../daemon/clients/fencer/fencer.js';
+import { maskedValue, SECRET_NAMES } from '../../tools/configuration/secrets.js';
 import { fencingText, laterSuccess } from '../../tools/fencing/history.js';
 import { connectivityText, shownAttributes } from '../../tools/status/attributes.js';
 import { shownFailures } from '../../tools/status/failures.js';
@@ -51,14 +52,31 @@ function summaryOf({ cib, options, dc, quorate, haveFencing }: Cluster): Summary
     stopAll: options.stopAll,
     fencing: !options.fencingEnabled ? 'disabled' : haveFencing ? 'ready' : 'no device',
     revision: `${cib.get('admin_epoch') ?? 0}.${cib.get('epoch') ?? 0}`,
-    options: pairs.map((pair) => ({ name: pair.get('name') ?? '', value: pair.get('value') ?? '' })),
+    options: pairs.map((pair) => pairOf(pair.get('name') ?? '', pair.get('value') ?? '')),
+    fencingLevels: fencingLevelsOf(cib),
   };
+}
+
+const pairOf = (name: string, value: string): Pair => ({ name, value: maskedValue(name, value, SECRET_NAMES) });
+
+function fencingLevelsOf(cib: Element): Pair[] {
+  const levels = cib.child('configuration')?.child('fencing-topology')?.elements('fencing-level') ?? [];
+  return levels
+    .map((level) => {
+      const pattern = level.get('target-pattern');
+      const nodes = pattern
+        ? `matching ${pattern}`
+        : `with ${level.get('target-attribute')}=${level.get('target-value')}`;
+      const name = `${level.get('target') ?? `nodes ${nodes}`}, level ${level.get('index')}`;
+      return { name, value: level.get('devices')?.replaceAll(',', ', ') ?? '' };
+    })
+    .sort((a, b) => a.name.localeCompare(b.name, 'en', NUMERIC));
 }
 
 function nodeView(cluster: Cluster, node: Node): NodeView {
   const attributes = shownAttributes(node).map((shown): Pair => {
     const note = connectivityText(shown);
-    return { name: shown.name, value: shown.value, ...(note !== '' && { note }) };
+    return { ...pairOf(shown.name, shown.value), ...(note !== '' && { note }) };
   });
   return {
     id: node.name,

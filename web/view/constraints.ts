@@ -9,6 +9,14 @@ import { isNegative, withoutSign } from '../../tools/pcs/constraint/show.js';
 import { unjudged } from '../../tools/pcs/rules/data.js';
 import type { ConstraintLink, ConstraintView } from './view.js';
 
+const VERBS: Readonly<Record<string, string>> = {
+  start: 'starts',
+  stop: 'stops',
+  promote: 'is promoted',
+  demote: 'is demoted',
+};
+const SERIALIZED = 'is serialized with';
+
 type Kind = ConstraintView['kind'];
 
 type Drawn = Pick<ConstraintView, 'links' | 'note'>;
@@ -40,7 +48,9 @@ export function constraintViews(cib: Element): ConstraintView[] {
       links: setLinks(sets.toReversed(), colocationLabel(score)),
     })),
     ...found.order.map(order),
-    ...withSets('order', found.order_set, ', then ', (sets) => ({ links: setLinks(sets, 'after') })),
+    ...withSets('order', found.order_set, ', then ', (sets, { kind }) => ({
+      links: setLinks(sets, kind === 'Serialize' ? SERIALIZED : 'starts after'),
+    })),
     ...found.ticket.map(({ resource_id, role, attributes: { ticket, constraint_id } }) =>
       view('ticket', constraint_id, `${named(resource_id, role)} needs ticket ${ticket}`, [resource_id], needs(ticket)),
     ),
@@ -57,9 +67,16 @@ export function constraintViews(cib: Element): ConstraintView[] {
 function location({ resource_id, resource_pattern, role, attributes }: Constraints['location'][number]) {
   const { node, score, rules, constraint_id } = attributes;
   const who = named(resource_id ?? `resources matching ${resource_pattern}`, role);
-  const where = rules.length > 0 ? 'is placed by a rule' : `${isNegative(score) ? 'avoids' : 'prefers'} ${node}`;
+  const where =
+    rules.length > 0 ? rules.map(ruleText).join('; ') : `${isNegative(score) ? 'avoids' : 'prefers'} ${node}`;
   const note = where + strength(score);
   return view('location', constraint_id, `${who} ${note}`, [resource_id], { note });
+}
+
+function ruleText({ options, as_string }: Constraints['location'][number]['attributes']['rules'][number]): string {
+  const { score = null, 'score-attribute': attribute } = options;
+  if (attribute !== undefined) return `scores nodes by ${attribute} where ${as_string}`;
+  return `${isNegative(score) ? 'avoids' : 'prefers'} nodes where ${as_string}${strength(score)}`;
 }
 
 function colocation(constraint: Constraints['colocation'][number]) {
@@ -73,11 +90,16 @@ function colocation(constraint: Constraints['colocation'][number]) {
 
 function order({ attributes, ...constraint }: Constraints['order'][number]) {
   const { first_resource_id: first, then_resource_id: then, first_action: action } = constraint;
+  if (attributes.kind === 'Serialize') {
+    const links = [{ from: first, to: then, label: SERIALIZED }];
+    return view('order', attributes.constraint_id, `${then} ${SERIALIZED} ${first}`, [first, then], { links });
+  }
+  const verb = VERBS[constraint.then_action ?? action ?? 'start'];
   const isOptional = attributes.kind === 'Optional' || attributes.score === '0';
   const text = `${action ?? 'start'} ${first}, then ${constraint.then_action ?? action ?? 'start'} ${then}`;
   const optional = isOptional ? ' (optional)' : '';
   const links = [
-    { from: first, to: then, label: `after${action && action !== 'start' ? ` ${action}` : ''}${optional}` },
+    { from: first, to: then, label: `${verb} after${action && action !== 'start' ? ` ${action} of` : ''}${optional}` },
   ];
   return view('order', attributes.constraint_id, text + optional, [first, then], { links });
 }
@@ -104,7 +126,7 @@ const withSets = <Attributes extends { readonly constraint_id: string }>(
 const needs = (ticket: string): Drawn => ({ note: `needs ticket ${ticket}` });
 
 const colocationLabel = (score: string | null, role: string | null = null): string =>
-  `${isNegative(score) ? 'apart from' : 'with'}${role === null ? '' : ` ${role.toLowerCase()}`}${strength(score)}`;
+  `runs ${isNegative(score) ? 'apart from' : 'with'}${role === null ? '' : ` ${role.toLowerCase()}`}${strength(score)}`;
 
 /** Each member of a sequential set depends on the one before it, and each set on the one before it. */
 function setLinks(sets: readonly SetOfResources[], label: string): ConstraintLink[] {

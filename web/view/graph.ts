@@ -9,7 +9,7 @@ export interface Vertex {
   readonly lines: readonly string[];
 }
 
-/** From a resource to one that depends on it; all constraints between the two share it. */
+/** It reads as a sentence: `from`, `label`, `to`. All constraints between the two share it. */
 export interface Edge {
   readonly from: string;
   readonly to: string;
@@ -89,14 +89,16 @@ function edgesOf({ resources, constraints }: Shown, vertices: ReadonlyMap<string
     if (known) edges.set(key, { from, to, label: `${known.label}\n${label}`, title: `${known.title}\n${title}` });
     else edges.set(key, { from, to, label, title });
   };
-  for (const { links = [], text } of constraints) for (const link of links) add(link, text);
+  for (const { links = [], text } of constraints) {
+    for (const { from, to, label } of links) add({ from: to, to: from, label }, text);
+  }
   const members = new Map<string, string>();
   for (const { id, parent } of resources) {
     if (parent === undefined || !vertices.has(id)) continue;
     const before = members.get(parent);
-    if (vertices.has(parent)) add({ from: parent, to: id, label: 'contains' }, `${id} is a member of ${parent}`);
+    if (vertices.has(parent)) add({ from: id, to: parent, label: 'is a member of' }, `${id} is a member of ${parent}`);
     else if (before)
-      add({ from: before, to: id, label: `in ${parent}` }, `${before} and ${id} are members of ${parent}`);
+      add({ from: id, to: before, label: `follows in ${parent}` }, `${before} and ${id} are members of ${parent}`);
     members.set(parent, id);
   }
   return [...edges.values()];

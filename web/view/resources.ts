@@ -2,6 +2,7 @@ import { contentOf, instancesOf, isClone, isGroup, isPrimitive } from '../../cib
 import type { Resource } from '../../cib/cluster/model/resource.js';
 import { Role } from '../../cib/cluster/model/role.js';
 import { isDisabled } from '../../cib/cluster/target-role.js';
+import { hasReachedThreshold } from '../../daemon/scheduler/assignment/criteria.js';
 import { agentText, flagsOf, stateText } from '../../tools/status/primitive.js';
 import type { Place, ResourceState, ResourceView } from './view.js';
 
@@ -23,8 +24,8 @@ function rows(instances: readonly Resource[], depth: number, parent: string | un
   const [only, ...others] = inside;
   // A clone, or bundle, of one primitive: people think of it as one thing.
   if (only?.agent !== undefined && others.length === 0 && isClone(first)) {
-    const { agent, state, places, flags } = only;
-    return [{ ...base, kind: first.kind, agent, child: only.id, state, places, flags }];
+    const { agent, state, places, flags, excluded } = only;
+    return [{ ...base, kind: first.kind, agent, child: only.id, state, places, flags, ...(excluded && { excluded }) }];
   }
   const direct = inside.filter((row) => row.parent === id);
   return [
@@ -49,7 +50,7 @@ function partsOf(instances: readonly Resource[]): Resource[][] {
   return [...parts.values()];
 }
 
-type Condition = Pick<ResourceView, 'state' | 'places' | 'flags' | 'description'>;
+type Condition = Pick<ResourceView, 'state' | 'places' | 'flags' | 'description' | 'excluded'>;
 
 function conditionOf(instances: readonly Resource[]): Condition {
   const primitives = instances.filter(isPrimitive);
@@ -68,7 +69,16 @@ function conditionOf(instances: readonly Resource[]): Condition {
         : isWanted
           ? 'stopped'
           : 'off';
-  return { state, places, flags, ...(description !== undefined && { description }) };
+  const [first] = primitives;
+  const excluded =
+    first?.cluster.nodes.filter((node) => hasReachedThreshold(first, node)).map(({ name }) => name) ?? [];
+  return {
+    state,
+    places,
+    flags,
+    ...(description !== undefined && { description }),
+    ...(excluded.length > 0 && { excluded }),
+  };
 }
 
 const removedFlag = ({ removed }: Resource): string[] => (removed ? ['removed'] : []);

@@ -36,6 +36,8 @@ export interface Summary extends Entry {
   readonly revision: string;
   /** Cluster options that are set. */
   readonly options: readonly Pair[];
+  /** The devices of each target and level. Absent from the view of an older pcsd. */
+  readonly fencingLevels?: readonly Pair[];
 }
 
 export interface Pair {
@@ -81,6 +83,8 @@ export interface ResourceView extends Entry {
   readonly agent?: string;
   readonly state: ResourceState;
   readonly places: readonly Place[];
+  /** Nodes on which its fail count has reached the `migration-threshold`. */
+  readonly excluded?: readonly string[];
   /** `disabled`, `unmanaged`, `blocked` … */
   readonly flags: readonly string[];
   /** Others can be put into it. */
