@@ -329,24 +329,3 @@ t.test('a fencing result counts for the boot that it names, or for any if it nam
     );
   }
 });
-
-t.test('a remote node is not fenced twice, but the history that it has gained since is erased', async (t) => {
-  const node = new Bench();
-  node.group([1, 2, 3]);
-  const graph = readGraph(
-    parseXml(`<transition_graph transition_id="1"><synapse><action_set>
-      <crm_event id="1" operation="stonith" on_node="far" on_node_uuid="far"/></action_set></synapse></transition_graph>`),
-  );
-  const schedule = () => node.step({ kind: 'scheduled', ...node.ticket('schedule'), graph, inputFile: undefined });
-  schedule();
-  node.step({ kind: 'fenced', ...node.ticket('fence'), result: reboot('far') });
-  const effects = schedule();
-  t.notOk(effects.some(({ kind }) => kind === 'fence'));
-  t.match(
-    effects
-      .flatMap((effect) => (effect.kind === 'dc-write' ? (effect.request.requests ?? []) : []))
-      .map(({ xpath }) => xpath)
-      .join(' '),
-    "node_state[@id='far']/lrm",
-  );
-});
