@@ -2,6 +2,8 @@ import t from 'tap';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { predict } from '../../../tools/configuration/impact/predict.js';
 
+const NOW = Date.UTC(2026, 0, 1);
+
 /** A promotable clone as schemas up to 3.x have it, found running by a probe. */
 const cib = (maintenance: boolean) =>
   parseXml(`<cib validate-with="pacemaker-3.0" epoch="1" num_updates="0" admin_epoch="0" have-quorum="1" dc-uuid="1">
@@ -19,14 +21,23 @@ const cib = (maintenance: boolean) =>
       <nvpair id="score" name="master-db" value="10"/>
     </instance_attributes></transient_attributes>
     <lrm id="1"><lrm_resources><lrm_resource id="db" class="ocf" provider="pacemaker" type="Stateful">
-      <lrm_rsc_op id="db_last_0" operation_key="db_monitor_0" operation="monitor" transition-key="1:1:7:a" transition-magic="0:8;1:1:7:a" call-id="1" rc-code="8" op-status="0" interval="0"/>
+      <lrm_rsc_op id="db_last_0" operation_key="db_monitor_0" operation="monitor" transition-key="1:1:7:a" transition-magic="0:8;1:1:7:a" call-id="1" rc-code="8" op-status="0" interval="0" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8"/>
     </lrm_resource></lrm_resources></lrm>
   </node_state></status>
 </cib>`);
 
 t.test('a configuration of an older schema is understood', async (t) => {
-  const { effects, interrupts, unknown } = await predict(cib(true), cib(false), 0);
+  const { effects, interrupts, unknown } = await predict(cib(true), cib(false), NOW);
   t.equal(unknown, undefined);
   t.same(effects, [], 'who is promoted stays so');
   t.notOk(interrupts);
+});
+
+t.test('a plan says that a promotion may follow from scores that agents have yet to set', async (t) => {
+  const after = cib(false);
+  const clone = `<master id="queues"><primitive id="queue" class="ocf" provider="pacemaker" type="Stateful"/></master>`;
+  after.child('configuration')?.child('resources')?.append(parseXml(clone));
+  const { effects, unknown } = await predict(cib(false), after, NOW);
+  t.match(effects, [{ what: 'Start', subject: 'queue:0' }]);
+  t.equal(unknown, 'agents will set promotion scores for queues; promotions and their dependants may follow');
 });

@@ -1,6 +1,8 @@
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { TransitionChange, Verb } from '../../../cib/cluster/model/graph.js';
+import { within } from '../../../cib/cluster/model/relations.js';
+import { Role } from '../../../cib/cluster/model/role.js';
 import { CibError } from '../../../cib/result/error.js';
 import { upgradeConfigured } from '../../../cib/upgrade/configured.js';
 import type { Element } from '../../../cib/xml/element.js';
@@ -30,21 +32,34 @@ export const predict: Predict = async (given, changed, now) => {
     }
     const interrupts = effects.some((effect) => effect.interrupts && !effect.blocked);
     const isNewStall = stall && before && !stallOf(before);
-    return isNewStall ? { effects, interrupts: true, stalled: stall.text } : { effects, interrupts };
+    if (isNewStall) return { effects, interrupts: true, stalled: stall.text };
+    const unscored = clonesAwaitingScores(after, effects).join(', ');
+    const unknown = `agents will set promotion scores for ${unscored}; promotions and their dependants may follow`;
+    return unscored === '' ? { effects, interrupts } : { effects, interrupts, unknown };
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
     return { effects: [], interrupts: false, unknown: error.message };
   }
 };
 
+/** Promotable clones that are left without a primary while an instance starts, since agents set their scores only then. */
+function clonesAwaitingScores({ resources }: Cluster, effects: readonly Effect[]): string[] {
+  const starts = effects.filter(({ what, blocked }) => what === 'Start' && !blocked);
+  const starting = new Set(starts.map(({ subject }) => subject));
+  return resources
+    .filter((clone) => clone.promotable && [...within(clone)].some(({ id }) => starting.has(id)))
+    .filter((clone) => ![...within(clone)].some(({ nextRole }) => nextRole === Role.promoted))
+    .map(({ id }) => id);
+}
+
 /** The scheduler knows the latest series of schemas, and clusters may have an older one for years. */
 export const scheduleConfigured = async (cib: Element, now: number): Promise<Cluster> =>
   schedule((await upgradeConfigured(cib)).root, { now });
 
 function primitivesIn(cib: Element): Set<string | undefined> {
-  const within = (parent: Element | undefined): Element[] =>
-    parent?.elements().flatMap((each) => (each.name === 'primitive' ? each : within(each))) ?? [];
-  return new Set(within(cib.child('configuration')?.child('resources')).map(({ id }) => id));
+  const below = (parent: Element | undefined): Element[] =>
+    parent?.elements().flatMap((each) => (each.name === 'primitive' ? each : below(each))) ?? [];
+  return new Set(below(cib.child('configuration')?.child('resources')).map(({ id }) => id));
 }
 
 /** Is all of it about resources that the change itself creates? That spares a second scheduler run. */
