@@ -38,7 +38,14 @@ Object.assign(env, {
   CIB_shadow_dir: at('.lab', 'shadow'),
 });
 if (isNew) {
-  crm(['-w', 'configure', 'load', 'update', at('build', 'examples', 'lab.crm')]);
+  // The instance that sets its score first would be promoted. The README expects the website on node1.
+  const script = [
+    `load update "${at('build', 'examples', 'lab.crm')}"`,
+    'location first-primary databases rule $role=Promoted -inf: #uname ne node1',
+    'commit',
+  ];
+  crm(['-w', 'configure'], { input: `${script.join('\n')}\n`, stdio: ['pipe', 'inherit', 'inherit'] });
+  crm(['-w', 'configure', 'delete', 'first-primary'], { stdio: ['ignore', 'ignore', 'inherit'] });
 }
 
 if (process.stdin.isTTY && process.stdout.isTTY) {
