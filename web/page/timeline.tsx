@@ -45,7 +45,7 @@ export function Timeline({ incident, nodes }: Props) {
                   ))}
                 </div>
               ))}
-              <StepList steps={rows.flat()} />
+              {hidden === 0 && <StepList steps={rows.flat()} />}
               {hidden > 0 && <span class="soft more">and {hidden} concurrent operations</span>}
             </div>
           </div>
