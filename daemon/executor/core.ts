@@ -1,9 +1,11 @@
-import type {
-  ActionResult,
-  AgentReference,
-  ExecutionOptions,
-  ExecutionStatus,
-  ResourceAction,
+import { failIgnoreLimit } from '../../cib/options/fail-ignore.js';
+import {
+  type ActionResult,
+  type AgentReference,
+  type ExecutionOptions,
+  type ExecutionStatus,
+  isRemoteNode,
+  type ResourceAction,
 } from '../clients/executor/executor.js';
 import { Heap } from '../host/heap.js';
 import { invariant } from '../host/invariant.js';
@@ -56,6 +58,15 @@ export type CoreEffect =
   /** End a run early; it still posts `ended`. */
   | { readonly kind: 'kill'; readonly run: number }
   | { readonly kind: 'answer'; readonly request: number; readonly found: boolean }
+  /** A failure within `max-fail-ignore`, the `count`-th in a row. */
+  | {
+      readonly kind: 'ignored';
+      readonly action: ResourceAction;
+      readonly outcome: RunResult;
+      readonly count: number;
+      readonly limit: number;
+      readonly tookMs: number;
+    }
   /** To one client, or to all. */
   | { readonly kind: 'tell'; readonly client: number | undefined; readonly result: ActionResult };
 
@@ -76,6 +87,8 @@ interface Call {
   exitStatus: number;
   /** What clients know of it; undefined if nothing. */
   told: string | undefined;
+  /** Consecutive runs that ended with a timeout or a generic error. */
+  failures: number;
 }
 
 interface Resource {
@@ -98,6 +111,7 @@ interface Timer {
   readonly resource: Resource;
 }
 
+const OCF = { success: 0, genericError: 1, notRunning: 7, promoted: 8 } as const;
 const CANCELLED: RunResult = { status: 'cancelled', exitStatus: 0, exitReason: '', output: '' };
 
 const sameAgent = (a: AgentReference, b: AgentReference) =>
@@ -165,7 +179,7 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
         const fresh = { cancelled: false, startedAt: 0, ranAt: 0, changedAt: 0, exitStatus: 0, told: undefined };
         const times = { queuedAt: now, notBefore: now + action.startDelay };
         const resource = this.register(action.resource, action.agent, now);
-        this.accept(resource, { call, client, action, options, ...times, ...fresh }, now);
+        this.accept(resource, { call, client, action, options, ...times, ...fresh, failures: 0 }, now);
         return;
       }
       case 'cancel': {
@@ -264,12 +278,15 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
       this.tell(call, { ...CANCELLED, exitStatus: call.exitStatus }, now);
       return;
     }
-    const { outcome, startedAt, endedAt } = event;
-    if (call.ranAt === 0) call.changedAt = startedAt;
-    else if (outcome.exitStatus !== call.exitStatus) call.changedAt = endedAt;
-    call.ranAt = startedAt;
-    call.exitStatus = outcome.exitStatus;
-    this.tell(call, outcome, now);
+    const { startedAt, endedAt } = event;
+    const outcome = this.resultToReport(call, event.outcome, now);
+    if (outcome) {
+      if (call.ranAt === 0) call.changedAt = startedAt;
+      else if (outcome.exitStatus !== call.exitStatus) call.changedAt = endedAt;
+      call.ranAt = startedAt;
+      call.exitStatus = outcome.exitStatus;
+      this.tell(call, outcome, now);
+    }
     if (call.action.interval === 0) return;
     call.notBefore = now + call.action.interval;
     invariant(
@@ -277,6 +294,18 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
       'a recurring action is scheduled once',
     );
     resource.resting.push(call);
+  }
+
+  /** Applies `max-fail-ignore`. @returns undefined if the last reported result stands */
+  private resultToReport(call: Call, outcome: RunResult, now: number): RunResult | undefined {
+    const { action } = call;
+    const limit = ignoredFailuresOf(action);
+    call.failures = isIgnorable(outcome) ? call.failures + 1 : 0;
+    if (call.failures === 0 || call.failures > limit) return outcome;
+    const tookMs = Math.round(now - call.startedAt);
+    this.effects.push({ kind: 'ignored', action, outcome, count: call.failures, limit, tookMs });
+    // A transition waits for the first result. The start, promotion or probe before it has established the role.
+    return call.told === undefined ? expectedResult(action) : undefined;
   }
 
   private tell(call: Call, outcome: RunResult, now: number): void {
@@ -327,6 +356,21 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
     this.byRun.set(this.lastRun, resource);
     this.effects.push({ kind: 'run', run: this.lastRun, call: next.call, action: next.action });
   }
+}
+
+/** A remote connection is closed at a timeout, and a fence device's errors are not OCF's. */
+function ignoredFailuresOf({ action, interval, agent, parameters }: ResourceAction): number {
+  if (action !== 'monitor' || interval === 0 || isRemoteNode(agent) || agent.standard === 'stonith') return 0;
+  return failIgnoreLimit(parameters['CRM_meta_max_fail_ignore']);
+}
+
+const isIgnorable = ({ status, exitStatus }: RunResult): boolean =>
+  status === 'timeout' || (status === 'done' && exitStatus === OCF.genericError);
+
+function expectedResult({ parameters }: ResourceAction): RunResult {
+  const role = parameters['CRM_meta_role'] ?? '';
+  const running = /^(?:promoted|master)$/i.test(role) ? OCF.promoted : OCF.success;
+  return { status: 'done', exitStatus: /^stopped$/i.test(role) ? OCF.notRunning : running, exitReason: '', output: '' };
 }
 
 /** Calls that wait for no other. A monitor may be hours from its first run (`interval-origin`): it holds up nothing. */

@@ -2,6 +2,7 @@ import { CibError } from '../../cib/result/error.js';
 import { alreadyEnded, failureOf, type RunningOperation } from '../agents/execute.js';
 import type { AgentReference, AlertRun, Executor, ResourceAction } from '../clients/executor/executor.js';
 import type { ExecutorEvent, ExecutorRequest } from '../clients/executor/live.js';
+import { describeIgnored } from '../host/logging/events.js';
 import type { Log } from '../host/logging/log.js';
 import { printable } from '../host/logging/printable.js';
 import { type Running, runMachine } from '../host/machine.js';
@@ -170,6 +171,9 @@ export class ExecutorDriver implements Service {
       case 'kill':
         this.runs.get(effect.run)?.kill();
         return;
+      case 'ignored':
+        this.logIgnored(effect);
+        return;
       case 'answer':
         this.requests.get(effect.request)?.(effect.found);
         this.requests.delete(effect.request);
@@ -180,6 +184,13 @@ export class ExecutorDriver implements Service {
           if (effect.client === undefined || effect.client === number) caller.send(event);
       }
     }
+  }
+
+  private logIgnored({ action, outcome, count, limit, tookMs }: CoreEffect & { readonly kind: 'ignored' }): void {
+    const { resource, interval } = action;
+    const result = outcome.status === 'timeout' ? 'timed out' : outcome.exitReason || 'generic error';
+    const event = { kind: 'ignored', resource, interval, result, count, limit, took: tookMs } as const;
+    this.options.log('warning', describeIgnored(event), event);
   }
 
   private start(action: ResourceAction): RunningOperation {

@@ -5,6 +5,7 @@ import type { Node } from '../../cib/cluster/model/node.js';
 import { bundleOf, cloneOf, isPrimitive, within } from '../../cib/cluster/model/relations.js';
 import type { Primitive } from '../../cib/cluster/model/resource.js';
 import { Role } from '../../cib/cluster/model/role.js';
+import { toleratingMonitors } from '../../cib/cluster/operations/tolerance.js';
 import type { Element } from '../../cib/xml/element.js';
 import { destinationOf, hostName } from '../scheduler/explain/subject.js';
 import { stallOf } from '../scheduler/graph/stall.js';
@@ -34,6 +35,8 @@ export interface Consequence {
   readonly stalled?: string;
   /** Of the resources that are recovered after a node fails. */
   readonly downtime: readonly Downtime[];
+  /** Seconds until the failure of a resource counts, if its monitor has `max-fail-ignore`. */
+  readonly detection?: number;
 }
 
 interface Shift {
@@ -140,7 +143,9 @@ function failResource(baseline: Baseline, cluster: Cluster, primitive: Primitive
     const result = { ...failure, expected: primitive.role === Role.promoted ? 8 : 0, node: node.name, reason: '' };
     if (history) recordResult(history, result, baseline.simulated.now);
   });
-  return compare({ kind: 'resource', resource: primitive.id, node: node.name }, baseline.before, after);
+  const consequence = compare({ kind: 'resource', resource: primitive.id, node: node.name }, baseline.before, after);
+  const bounds = toleratingMonitors(primitive).map(({ detectionMs }) => detectionMs / 1000);
+  return bounds.length > 0 ? { ...consequence, detection: Math.max(...bounds) } : consequence;
 }
 
 function monitorInterval({ operations }: Primitive): number {
@@ -263,13 +268,14 @@ function without(list: readonly string[], others: readonly string[]): string[] {
 
 /** A line for what fails, and one for each consequence. */
 export function consequenceText(consequence: Consequence): string {
-  const { failure, down, fewer, unpromoted, promoted, moved, fenced, downtime, stalled } = consequence;
+  const { failure, down, fewer, unpromoted, promoted, moved, fenced, downtime, stalled, detection } = consequence;
   const what =
     failure.kind === 'node'
       ? `node ${failure.node} fails`
       : `resource ${failure.resource} keeps failing on ${failure.node}`;
   const lines = [
     ...(stalled === undefined ? [] : [`  ${stalled}`]),
+    ...(detection === undefined ? [] : [`  with max-fail-ignore, detection takes up to ${detection}s`]),
     ...down.map((resource) => `  ${resource} is not recovered`),
     ...unpromoted.map((resource) => `  ${resource} has no promoted instance`),
     ...promoted.map(

@@ -53,6 +53,7 @@ export const CODES = {
   'commit-unconfirmed': ['configuration', 'warning'],
   'rollback-failed': ['configuration', 'error'],
 
+  'monitor-tolerance': ['downtime', 'ok'],
   downtime: ['downtime', 'ok'],
 } as const satisfies Record<string, readonly [area: string, severity: Severity]>;
 

@@ -48,6 +48,7 @@ export type ClusterEvent =
       /** Milliseconds. */
       readonly took: number;
     }
+  | IgnoredFailure
   | {
       readonly kind: 'fencing';
       readonly target: string;
@@ -93,6 +94,21 @@ export type ClusterEvent =
   | { readonly kind: 'daemon'; readonly daemon: string; readonly end: string }
   /** What is no other event, and was logged as a warning or worse. */
   | { readonly kind: 'problem'; readonly level: string; readonly text: string };
+
+/** A monitor on this node has failed for the `count`-th time in a row, within its `max-fail-ignore`. */
+export interface IgnoredFailure {
+  readonly kind: 'ignored';
+  readonly resource: string;
+  /** Milliseconds, as is `took`. */
+  readonly interval: number;
+  readonly took: number;
+  readonly result: string;
+  readonly count: number;
+  readonly limit: number;
+}
+
+export const describeIgnored = ({ resource, result, count, limit }: IgnoredFailure): string =>
+  `monitor failure of ${resource} ignored (${count} of max-fail-ignore=${limit}): ${result}`;
 
 interface TransitionOf {
   readonly transition: number;

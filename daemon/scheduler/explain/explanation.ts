@@ -18,6 +18,8 @@ export interface Explanation {
   readonly chain: readonly Link[];
   /** The smallest single change known to make it otherwise. Of a healthy resource, only if a node was asked about. */
   readonly remedy?: Remedy;
+  /** Monitors with `max-fail-ignore` and their ignored failures. A front end adds them from the nodes' logs. */
+  readonly tolerance?: readonly string[];
 }
 
 /** Where a primitive, or an instance of one, is and will be. */

@@ -12,6 +12,8 @@ export function explanationText(explanation: Explanation): string {
   // Who asks why it does not run wants to read that first, however many parts it has.
   if (noted.length > 0 && !runs)
     paragraphs.splice(0, 1, [verdict(explanation)], ['Blocked by:', ...noted], ['State:', ...states]);
+  if (explanation.tolerance)
+    paragraphs.push(['Ignored failures:', ...explanation.tolerance.map((line) => `  ${line}`)]);
   const links = explanation.chain.flatMap(({ text, reasons }) => [
     `  ${text}`,
     ...reasons.map((reason) => `    ${reason}`),

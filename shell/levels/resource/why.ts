@@ -58,6 +58,7 @@ const EXPLANATION = object({
     }),
     'Dependencies, nearest first',
   ),
+  tolerance: maybe(list('line', text(), 'Monitors with max-fail-ignore, and their latest ignored failures')),
   remedy: maybe(
     object({
       change: text('The smallest single change found that alters the placement'),
@@ -79,7 +80,10 @@ export const WHY = command({
       scheduleNow(session, { explain: true }),
       import('../../../daemon/scheduler/explain/explain.js'),
     ]);
-    return { value: explain(cluster, id, name) };
+    const explanation = explain(cluster, id, name);
+    const { ignoredFailures } = await import('../../../tools/resources/why/ignored.js');
+    const tolerance = await ignoredFailures(session, cluster, explanation);
+    return { value: { ...explanation, ...(tolerance.length > 0 && { tolerance }) } };
   },
   output: EXPLANATION,
   render: { text: (explanation: Explanation) => explanationText(explanation) },

@@ -43,6 +43,7 @@ export const AUDIT = command({
       fenced: list('node', text()),
       stalled: maybe(text('Why the recovery would not complete')),
       downtime: list('resource', DOWNTIME, 'Empty unless a node fails'),
+      detection: maybe(number('Seconds until a failure counts, if the monitor has max-fail-ignore')),
     }),
   ),
   async run(given, session) {

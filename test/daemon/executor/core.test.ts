@@ -36,6 +36,7 @@ class Story {
     if (effect.kind === 'answer') this.found.push(effect.found);
     else if (effect.kind === 'tell') this.tell(effect.result);
     else if (effect.kind === 'kill') this.end(effect.run, 1);
+    else if (effect.kind === 'ignored') this.diary.push(`${this.timeline.now} ignored ${effect.count}`);
     else {
       this.diary.push(`${this.timeline.now} ${effect.action.action}`);
       this.began.push({ call: effect.call, at: this.timeline.now });
@@ -85,6 +86,27 @@ t.test('a monitor recurs until the resource stops, and tells what is new', async
     ...['340 monitor', '350 monitor: done 7', '450 monitor'],
     ...['500 monitor: cancelled 7', '500 stop', '510 stop: done 0'],
   ]);
+});
+
+t.test('max-fail-ignore', async (t) => {
+  const reported = (exits: number[], meta: Record<string, string> = {}, more: Partial<ResourceAction> = {}) => {
+    const story = new Story();
+    const parameters = { CRM_meta_max_fail_ignore: '2', ...meta };
+    const remaining = [...exits];
+    story.exit = () => remaining.shift() ?? 0;
+    story.execute(action('monitor', { interval: 90, parameters, ...more }));
+    story.timeline.run(100 * exits.length - 50);
+    return story.told.map(({ exitStatus }) => exitStatus);
+  };
+  t.same(reported([0, 1, 1, 0, 1, 1]), [0], 'a success resets the count');
+  t.same(reported([0, 1, 1, 1]), [0, 1], 'the third failure in a row counts');
+  for (const exit of [2, 3, 4, 5, 6, 7, 8, 9]) t.same(reported([0, exit]), [0, exit], `exit status ${exit} counts`);
+  t.same(reported([1], { CRM_meta_role: 'Promoted' }), [8], 'the first run reports the expected role');
+  t.same(reported([1, 1, 1]), [0, 1], 'the first run is one of the ignored failures');
+  t.same(reported([1], {}, { interval: 0 }), [1], 'a probe counts');
+  t.same(reported([0, 1], { CRM_meta_max_fail_ignore: 'many' }), [0, 1], 'an invalid value ignores nothing');
+  const agent = { standard: 'ocf', provider: 'pacemaker', type: 'remote' };
+  t.same(reported([0, 1], {}, { agent }), [0, 1], 'a remote connection counts');
 });
 
 t.test('what is delayed holds up what comes after it, and can be taken back', async (t) => {

@@ -3,6 +3,7 @@ import type { ConfiguredObject } from '../objects.js';
 import type { Workspace } from '../workspace/workspace.js';
 import { checkAliases } from './aliases.js';
 import { checkDurations, checkNames } from './attributes.js';
+import { checkFailIgnore } from './fail-ignore.js';
 import type { CheckFinding } from './finding.js';
 import { checkReferences } from './references.js';
 
@@ -28,7 +29,12 @@ export async function check(
   const ids = new Set(objects.filter(({ kind }) => kind.name === 'primitive').map(({ id }) => id));
   if (byAgents && !isLocal && ids.size > 0) findings.push(...(await byAgents.checkUnique(workspace, ids, env)));
   for (const object of [...objects].sort((a, b) => (a.id < b.id ? -1 : a.id > b.id ? 1 : 0))) {
-    findings.push(...checkNames(object), ...checkDurations(object), ...checkAliases(object));
+    findings.push(
+      ...checkNames(object),
+      ...checkDurations(object),
+      ...checkAliases(object),
+      ...checkFailIgnore(object),
+    );
     if (!isLocal) findings.push(...checkReferences(workspace, object));
     if (byAgents && ['primitive', 'rsc_template'].includes(object.kind.name)) {
       findings.push(...(await byAgents.checkAgent(workspace, object, options)));

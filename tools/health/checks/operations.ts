@@ -3,6 +3,7 @@ import { bundleOf, cloneOf } from '../../../cib/cluster/model/relations.js';
 import type { Primitive } from '../../../cib/cluster/model/resource.js';
 import { findConfig } from '../../../cib/cluster/operations/config.js';
 import { operationMeta } from '../../../cib/cluster/operations/meta.js';
+import { toleranceText, toleratingMonitors } from '../../../cib/cluster/operations/tolerance.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { primitivesOf } from '../../../daemon/simulation/audit.js';
 import { shellLine } from '../../setup/remote/runner.js';
@@ -17,6 +18,9 @@ const TIGHT = 0.75;
 export function* checkOperations({ cluster, durations }: Survey): Iterable<HealthFinding> {
   for (const primitive of primitivesOf(cluster)) {
     if (primitive.removed) continue;
+    const resource = configuredId(primitive);
+    for (const each of toleratingMonitors(primitive))
+      yield finding('monitor-tolerance', toleranceText(resource, each), { resource });
     const slowest = new Map<string, RecordedDuration>();
     for (const each of durations.of(primitive.id)) {
       const key = `${each.action} ${each.intervalMs}`;

@@ -40,7 +40,7 @@ export function durationsIn(log: string): RecordedDuration[] {
 }
 
 /** The first line of a log's tail is cut, and a crash can cut any other. */
-function parseEvent(line: string): EventRecord[] {
+export function parseEvent(line: string): EventRecord[] {
   try {
     return line.startsWith('{') ? [JSON.parse(line) as EventRecord] : [];
   } catch {

@@ -23,7 +23,7 @@ const TOGETHER = 10_000;
 /** Of what happens at the same time, causes come first. */
 const ORDER: readonly ClusterEvent['kind'][] = [
   ...(['started', 'stopping', 'daemon', 'lost', 'left', 'member', 'quorum', 'coordinator', 'configuration'] as const),
-  ...(['transition', 'fencing', 'fenced', 'refusal', 'action', 'problem', 'attribute'] as const),
+  ...(['transition', 'fencing', 'fenced', 'refusal', 'ignored', 'action', 'problem', 'attribute'] as const),
   ...(['transition-end', 'stopped'] as const),
 ];
 

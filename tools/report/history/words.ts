@@ -1,5 +1,5 @@
 import { describeRefusal } from '../../../cib/document/blocks.js';
-import type { ClusterEvent } from '../../../daemon/host/logging/events.js';
+import { type ClusterEvent, describeIgnored } from '../../../daemon/host/logging/events.js';
 
 /** What an event is to people who look for what went wrong. */
 
@@ -33,6 +33,8 @@ export function eventText(event: ClusterEvent): string {
     }
     case 'action':
       return actionText(event);
+    case 'ignored':
+      return describeIgnored(event);
     case 'fencing':
       return `${event.client} requested fencing of ${event.target} (${event.action})`;
     case 'fenced': {
@@ -98,7 +100,8 @@ const OF_ITS_NODE: ReadonlySet<ClusterEvent['kind']> = new Set([
 
 /** What it is about: a node, a resource, or neither. */
 export function subjectsOf(event: ClusterEvent, node: string): { readonly node?: string; readonly resource?: string } {
-  if (event.kind === 'action' || event.kind === 'refusal') return { resource: event.resource };
+  if (event.kind === 'action' || event.kind === 'ignored' || event.kind === 'refusal')
+    return { resource: event.resource };
   if (event.kind === 'attribute') {
     const resource = /^(?:fail-count|last-failure)-(.*?)(?:#.*)?$/.exec(event.name)?.[1];
     return resource === undefined ? { node: event.target } : { resource };

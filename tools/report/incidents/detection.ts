@@ -1,7 +1,7 @@
 /** How long an outage can have lasted before the cluster noticed it. */
 import type { Element } from '../../../cib/xml/element.js';
 import { historiesOf, nodeStatesOf } from '../../../daemon/simulation/causes/node-state.js';
-import { beginOf, type Evidence, type Operation, pendingFencing } from './evidence.js';
+import { beginOf, type Evidence, type FactOf, type Operation, ofKind, pendingFencing } from './evidence.js';
 import { isOrdered, type Outage } from './outages.js';
 import { lastEntryOf } from './restarts.js';
 import type { Transitions } from './transitions.js';
@@ -29,6 +29,8 @@ export async function detectionMs(
     return onset.kind === 'lost' ? evidence.detectionMs : undefined;
   }
   if (isOrdered(onset)) return 0;
+  const ignored = firstIgnoredBefore(evidence, onset);
+  if (ignored) return onset.at - ignored.at + sincePreviousMonitor(ignored.interval, ignored.took);
   const transition = transitions.of(onset);
   const isOfThisMonitor = lastSeen?.interval === onset.interval && transitions.of(lastSeen) === transition;
   // A monitor's first result follows no other, as after maintenance.
@@ -37,6 +39,17 @@ export async function detectionMs(
   }
   const alive = await lastMonitored(evidence, transitions, onset, lastSeen);
   return alive === undefined ? undefined : start - alive;
+}
+
+/** The first of the failures that `max-fail-ignore` hid directly before this one. */
+function firstIgnoredBefore({ facts }: Evidence, onset: Operation): FactOf<'ignored'> | undefined {
+  const ignored = ofKind(facts, 'ignored').filter(
+    ({ resource, node, interval, at }) =>
+      resource === onset.resource && node === onset.target && interval === onset.interval && at <= onset.at,
+  );
+  // A successful run in between would have taken a second interval.
+  const isAdjacent = beginOf(onset) - (ignored.at(-1)?.at ?? -Infinity) < 2 * onset.interval;
+  return isAdjacent ? ignored.findLast(({ count }) => count === 1) : undefined;
 }
 
 /** The latest time at which a resource is known to have run, before a probe or a new monitor found it down. */

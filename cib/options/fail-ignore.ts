@@ -1,0 +1,7 @@
+/** The operation meta attribute `max-fail-ignore`, apart from the cluster model so that the executor stays small. */
+export const MAX_FAIL_IGNORE = 'max-fail-ignore';
+
+export const isFailIgnoreLimit = (value: string): boolean => /^\s*\d{1,6}\s*$/.test(value);
+
+/** An invalid value ignores no failure. */
+export const failIgnoreLimit = (value = ''): number => (isFailIgnoreLimit(value) ? Number(value) : 0);

@@ -1,0 +1,19 @@
+/** A misplaced or invalid `max-fail-ignore` would silently ignore nothing. */
+import { isFailIgnoreLimit, MAX_FAIL_IGNORE } from '../../../cib/options/fail-ignore.js';
+import { type ConfiguredObject, enclosingObject } from '../objects.js';
+import { type CheckFinding, error, warning } from './finding.js';
+
+export function checkFailIgnore({ id, element }: ConfiguredObject): CheckFinding[] {
+  const pairs = [...element.walk()].filter(
+    (each) => each.name === 'nvpair' && each.get('name') === MAX_FAIL_IGNORE && enclosingObject(each)?.id === id,
+  );
+  return pairs.flatMap((pair) => {
+    const [set, value = ''] = [pair.parent, pair.get('value')];
+    if (set?.name !== 'meta_attributes' || !['op', 'op_defaults'].includes(set.parent?.name ?? '')) {
+      const hint = `write 'op monitor ... op_meta ${MAX_FAIL_IGNORE}=${value}'`;
+      return { ...warning(`${id}: ${MAX_FAIL_IGNORE} has an effect only as a meta attribute of an operation`), hint };
+    }
+    if (isFailIgnoreLimit(value)) return [];
+    return { ...error(`${id}: invalid value '${value}' for ${MAX_FAIL_IGNORE}`), hint: 'expected a count such as 2' };
+  });
+}
