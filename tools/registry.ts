@@ -18,6 +18,7 @@ export const TOOLS: Readonly<Record<string, Load>> = {
   crm_attribute: () => load(import('./crm_attribute.js'), 'crmAttribute'),
   crm_diff: () => load(import('./crm_diff.js'), 'crmDiff'),
   crm_error: () => load(import('./crm_error.js'), 'crmError'),
+  crm_exporter: () => load(import('./crm_exporter.js'), 'crmExporter'),
   crm_failcount: () => load(import('./crm_failcount.js'), 'crmFailcount'),
   crm_master: () => load(import('./crm_master.js'), 'crmMaster'),
   crm_mon: () => load(import('./crm_mon.js'), 'crmMon'),

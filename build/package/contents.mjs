@@ -30,7 +30,7 @@ const OCF = '/usr/lib/ocf/resource.d';
 /** Commands for labs and tests, and those whose names belong to other packages. `metronome NAME` runs them. */
 const PRIVATE_COMMAND = /^(?:corosync|ipvsadm|fence_lab|cts-exec-helper)/;
 /** The programs that the units start. */
-const SERVICES = ['ldirectord', 'pacemaker-remoted', 'pacemakerd', 'pcsd'];
+const SERVICES = ['crm_exporter', 'ldirectord', 'pacemaker-remoted', 'pacemakerd', 'pcsd'];
 
 /** DLM's package has files of the same names. */
 export const DLM_FILES = ['sbin/dlm_stonith', 'share/man/man8/dlm_stonith.8.gz'];

@@ -133,7 +133,7 @@ after_install() {
 }
 
 before_removal() {
-    service_manager disable --now pacemaker pacemaker_remote pcsd ldirectord
+    service_manager disable --now pacemaker pacemaker_remote pcsd ldirectord crm_exporter
 }
 
 after_removal() {

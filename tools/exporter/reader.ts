@@ -1,0 +1,112 @@
+/** Reads the cluster for the exporter. Requests share reads, so their number does not load the daemons. */
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import { unpack } from '../../cib/cluster/unpack.js';
+import type { Trial } from '../../cib/document/trial.js';
+import { CibError } from '../../cib/result/error.js';
+import { upgradeConfigured } from '../../cib/upgrade/configured.js';
+import { parseXml } from '../../cib/xml/parse.js';
+import type { CibClient, ClientEnvironment } from '../../daemon/clients/cib/client.js';
+import { openCib } from '../../daemon/clients/cib/open.js';
+import { pendingTrial } from '../../daemon/clients/cib/trial.js';
+import { type ControllerClient, connectController } from '../../daemon/clients/controller/controller.js';
+import type { FencingAction } from '../../daemon/clients/fencer/fencer.js';
+import { connectFencer } from '../../daemon/clients/fencer/live.js';
+import type { Clock } from '../../daemon/host/time/clock.js';
+
+const PROGRAM = 'crm_exporter';
+const READ_SPACING_MS = 100;
+const ANSWER_TIMEOUT_MS = 2000;
+/** Rules and failure timeouts depend on the time, so an unchanged CIB is also unpacked again. */
+const UNPACK_LIFETIME_MS = 10_000;
+
+export interface Snapshot {
+  readonly cluster: Cluster;
+  /** The name of this node in the cluster. */
+  readonly node: string;
+  readonly isQuorate: boolean;
+  readonly trial: Trial | undefined;
+}
+
+/**
+ * Lets concurrent callers share one read. A caller never gets a read that began before its call: a cached role could
+ * have moved to another node.
+ * @returns a function whose result is undefined if the read fails or is late
+ */
+export function sharedReads<Value>(clock: Clock, read: () => Promise<Value>): () => Promise<Value | undefined> {
+  type Waiter = (value: Value | undefined) => void;
+  let waiting = new Set<Waiter>();
+  let isReading = false;
+  const serve = async (): Promise<void> => {
+    isReading = true;
+    while (waiting.size > 0) {
+      const served = waiting;
+      waiting = new Set();
+      const value = await read().catch((error) => {
+        if (!(error instanceof CibError)) throw error;
+        return undefined;
+      });
+      for (const waiter of served) waiter(value);
+      await new Promise<void>((resolve) => clock.after(READ_SPACING_MS, resolve));
+    }
+    isReading = false;
+  };
+  return () =>
+    new Promise((resolve) => {
+      const waiter: Waiter = (value) => {
+        cancel();
+        waiting.delete(waiter);
+        resolve(value);
+      };
+      const cancel = clock.after(ANSWER_TIMEOUT_MS, () => waiter(undefined));
+      waiting.add(waiter);
+      if (!isReading) void serve();
+    });
+}
+
+/** Keeps its connections, and opens new ones after an error. */
+export class ClusterReader {
+  private cib: CibClient | undefined;
+  private controller: ControllerClient | undefined;
+  private last: { readonly text: string; readonly cluster: Cluster; readonly at: number } | undefined;
+
+  constructor(
+    private readonly env: ClientEnvironment,
+    private readonly clock: Clock,
+  ) {}
+
+  /** @throws CibError */
+  async snapshot(): Promise<Snapshot> {
+    try {
+      this.cib ??= await openCib(this.env, PROGRAM);
+      this.controller ??= await connectController(this.env, PROGRAM);
+      const trial = await pendingTrial(this.cib);
+      const cluster = await this.unpacked(await this.cib.queryText({ operation: 'query' }));
+      const { self, isQuorate } = await this.controller.nodes();
+      return { cluster, node: self.name, isQuorate: isQuorate && cluster.quorate, trial };
+    } catch (error) {
+      this.controller?.close();
+      await this.cib?.close().catch(() => {});
+      this.cib = this.controller = undefined;
+      throw error;
+    }
+  }
+
+  /** @throws CibError */
+  async fencingHistory(): Promise<readonly FencingAction[]> {
+    const fencer = await connectFencer(this.env, PROGRAM);
+    try {
+      return await fencer.history();
+    } finally {
+      fencer.close();
+    }
+  }
+
+  private async unpacked(text: string): Promise<Cluster> {
+    const at = this.clock.monotonic();
+    if (this.last?.text !== text || at - this.last.at > UNPACK_LIFETIME_MS) {
+      const { root } = await upgradeConfigured(parseXml(text));
+      this.last = { text, at, cluster: unpack(root, { now: this.clock.now() }) };
+    }
+    return this.last.cluster;
+  }
+}
