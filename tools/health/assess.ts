@@ -2,7 +2,7 @@
 
 import type { Trial } from '../../cib/document/trial.js';
 import type { Element } from '../../cib/xml/element.js';
-import { checkAgents } from './checks/agents.js';
+import { checkAgents, checkDrill } from './checks/agents.js';
 import { checkFailover } from './checks/failover.js';
 import { checkFencing } from './checks/fencing.js';
 import { checkOperations } from './checks/operations.js';
@@ -28,6 +28,7 @@ const CHECKS = [
   checkFencing,
   checkQuorum,
   checkAgents,
+  checkDrill,
   checkOrderings,
   checkFailover,
 ];

@@ -76,6 +76,14 @@ export interface AgentFacts {
   readonly state: 'installed' | 'missing' | 'masked' | 'enabled';
 }
 
+/** Whether a resource that does not run on the node could start there. */
+export interface DrillResult {
+  readonly resource: string;
+  readonly verdict: 'passed' | 'failed' | 'unchecked' | 'no-mount-point';
+  /** For `no-mount-point`, the directory. */
+  readonly reason: string;
+}
+
 export interface NodeFacts {
   readonly node: string;
   readonly basic?: BasicFacts | undefined;
@@ -84,6 +92,8 @@ export interface NodeFacts {
   readonly durations?: readonly RecordedDuration[] | undefined;
   readonly rehearsal?: readonly DeviceRehearsal[] | undefined;
   readonly agents?: readonly AgentFacts[] | undefined;
+  /** Only with `--drill`. */
+  readonly drill?: readonly DrillResult[] | undefined;
   /** What could not be collected, and why. */
   readonly gaps: readonly { readonly subject: string; readonly reason: string }[];
 }
@@ -128,6 +138,7 @@ const NODE_FACTS = record({
     }),
   ),
   agents: optional(records({ agent: isText, state: isText })),
+  drill: optional(records({ resource: isText, verdict: isText, reason: isText })),
   gaps: records({ subject: isText, reason: isText }),
 });
 

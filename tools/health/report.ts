@@ -8,11 +8,13 @@ import type { Element } from '../../cib/xml/element.js';
 import { isBound } from '../../daemon/clients/cib/guard.js';
 import { openLive } from '../../daemon/clients/cib/live.js';
 import { pendingTrial } from '../../daemon/clients/cib/trial.js';
+import { isLab } from '../../daemon/host/lab.js';
 import type { SetupContext } from '../setup/context.js';
 import { clusterNodes } from '../setup/remote/members.js';
 import { assess } from './assess.js';
 import { basicChecks, verifyConfiguration } from './basic.js';
 import { finding, type HealthFinding } from './codes.js';
+import { drill } from './collect/drill.js';
 import { localFacts, timingFacts } from './collect/local.js';
 import { remoteFacts } from './collect/remote.js';
 import type { NodeFacts } from './facts.js';
@@ -25,6 +27,7 @@ export interface HealthRequest {
   readonly local: boolean;
   readonly cibOnly: boolean;
   readonly fix: boolean;
+  readonly drill: boolean;
   progress(node: string): void;
 }
 
@@ -56,12 +59,21 @@ export async function healthReport(context: SetupContext, request: HealthRequest
 }
 
 /** What this node answers when another one runs the check. */
-export async function ownFacts(context: SetupContext, node: string): Promise<NodeFacts> {
+export async function ownFacts(context: SetupContext, node: string, isDrill: boolean): Promise<NodeFacts> {
   const obstacle = await whyNoFacts(context);
   if (obstacle !== undefined) throw new CibError('EACCES', `Cannot collect facts: ${obstacle}`);
   const cluster = await readCluster(context);
   if (!cluster.nodes.some(({ name }) => name === node)) throw new CibError('ENXIO', `Unknown node '${node}'`);
-  return localFacts(context, cluster, node);
+  return factsHere(context, cluster, node, isDrill);
+}
+
+async function factsHere(context: SetupContext, cluster: Cluster, node: string, isDrill: boolean): Promise<NodeFacts> {
+  const facts = await localFacts(context, cluster, node);
+  if (!isDrill) return facts;
+  // For another user, agents would fail on files that the cluster can read.
+  if (process.getuid?.() === 0 || isLab(context.env))
+    return { ...facts, drill: await drill(cluster, node, context.env) };
+  return { ...facts, drill: [], gaps: [...facts.gaps, { subject: 'resources', reason: 'the drill needs root' }] };
 }
 
 /** What `crm audit` can learn about votes and durations without contacting other nodes. */
@@ -99,7 +111,8 @@ async function collect(context: SetupContext, cluster: Cluster, request: HealthR
     const isLocal = isThisHost(context, name);
     if (!online || (request.local && !isLocal)) continue;
     request.progress(name);
-    facts.push(isLocal ? await localFacts(context, cluster, name) : await remoteFacts(context, name));
+    const { drill } = request;
+    facts.push(await (isLocal ? factsHere(context, cluster, name, drill) : remoteFacts(context, name, drill)));
   }
   return facts;
 }

@@ -61,7 +61,7 @@ async function removeNodes(form: Form, host: PcsdHost): Promise<Answer> {
 async function healthFacts(form: Form, host: PcsdHost, { name }: User): Promise<Answer> {
   const node = form.get('node') ?? '';
   if (!/^\w[\w.:-]*$/.test(node)) throw new BadRequest("'node' must be a node name");
-  const args = ['cluster', 'health', `--facts=${node}`];
+  const args = ['cluster', 'health', `--facts=${node}`, ...(form.get('drill') ? ['--drill'] : [])];
   const { status, output, answer } = await host.run('crm', args, name === SUPERUSER ? {} : { user: name });
   return status === 0 ? ok(answer ?? output) : refused(output);
 }

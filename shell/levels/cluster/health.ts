@@ -10,6 +10,7 @@ import { DOWNTIME } from '../root/audit.js';
 const OPTIONS = {
   local: { flags: ['-l', '--local'], summary: 'check this node only' },
   fix: { flags: ['-f', '--fix'], summary: 'enable pacemaker at boot where it is disabled' },
+  drill: { flags: ['--drill'], summary: 'run validate-all for each resource on each node that may take it over' },
   strict: { flags: ['--strict'], summary: 'fail on any warning or error' },
   cibOnly: { flags: ['--cib-only'], summary: 'contact no node and no fence device' },
   facts: { flags: ['--facts'], value: 'NAME', summary: 'print the raw facts of this node, named NAME (internal)' },
@@ -21,7 +22,7 @@ export const HEALTH = command({
   name: 'health',
   summary: 'Check that the cluster is ready to fail over',
   help: `The basic checks cover services, disk space, corosync.conf and the validity of the CIB; an error there fails the command.\n\nThe readiness check compares timeouts, rehearses fencing without fencing a node, checks that every node can take over, and predicts downtime. Its findings have a code in brackets, and fail the command only with --strict.\n\n${optionsHelp(OPTIONS)}`,
-  examples: ['health', 'health --strict', 'health --local'],
+  examples: ['health', 'health --strict', 'health --local', 'health --drill'],
   grammar: withOptions(OPTIONS, oneWordOf('<component>', COMPONENTS)),
   async run({ options, words: [component] }, session): Promise<CommandResult<HealthFinding[]>> {
     if (component !== undefined) {
@@ -32,7 +33,7 @@ export const HEALTH = command({
     }
     const { healthReport, ownFacts } = await import('../../../tools/health/report.js');
     if (options.facts !== undefined) {
-      session.console.out(`${JSON.stringify(await ownFacts(session, options.facts))}\n`);
+      session.console.out(`${JSON.stringify(await ownFacts(session, options.facts, options.drill))}\n`);
       return {};
     }
     const progress = (node: string): void => {

@@ -207,6 +207,11 @@ export const BROKEN: Broken = {
   ...BROKEN_IN_CIB,
   'an unconfirmed commit': [{ trial: { revision: '0.2.0', user: 'root', deadline: 0 } }, 'commit-unconfirmed'],
   'a failed rollback': [{ notices: '<failed_rollback id="f" revision="0.2.0"/>' }, 'rollback-failed'],
+  'a failed drill': [{ facts: { drill: [{ resource: 'web', verdict: 'failed', reason: 'no file' }] } }, 'drill-failed'],
+  'a missing mount point': [
+    { facts: { drill: [{ resource: 'web', verdict: 'no-mount-point', reason: '/srv' }] } },
+    'mount-point-missing',
+  ],
   'a short token': [{ membership: { token: 300 } }, 'token-short'],
   'consensus below token': [{ membership: { consensus: 2000 } }, 'consensus-short'],
   'a short sync_timeout': [{ membership: { qdevice: { ...QDEVICE, syncTimeout: 5000 } } }, 'qdevice-sync-short'],

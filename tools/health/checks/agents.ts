@@ -46,11 +46,27 @@ export function* checkAgents({ cluster, facts }: Survey): Iterable<HealthFinding
   }
 }
 
+export function* checkDrill({ facts }: Survey): Iterable<HealthFinding> {
+  for (const { node, drill = [] } of facts.values()) {
+    for (const { resource, verdict, reason } of drill) {
+      const about = { node, resource };
+      if (verdict === 'passed') yield finding('drill-passed', `${resource} passes validate-all`, about);
+      else if (verdict === 'failed') yield finding('drill-failed', `${resource} fails validate-all: ${reason}`, about);
+      else if (verdict === 'unchecked')
+        yield finding('drill-not-checked', `cannot check ${resource}: ${reason}`, about);
+      else {
+        const fix = onNode(node, 'mkdir', '-p', '--', reason);
+        yield finding('mount-point-missing', `the mount point ${reason} of ${resource} is missing`, { ...about, fix });
+      }
+    }
+  }
+}
+
 /** Connections are built in, and a bundle's primitive brings its agent in the image. */
-const runsOnHost = (primitive: Primitive): boolean =>
+export const runsOnHost = (primitive: Primitive): boolean =>
   !primitive.isRemoteConnection && !(bundleOf(primitive) && cloneOf(primitive));
 
-function mayRun(primitive: Primitive, node: Node): boolean {
+export function mayRun(primitive: Primitive, node: Node): boolean {
   if (node.kind !== 'cluster' && (primitive.fenceDevice || primitive.launched.length > 0)) return false;
   return isAllowed(primitive, node, new Set());
 }

@@ -9,14 +9,14 @@ const TIMEOUT_SECONDS = 300;
 /** Exit status of timeout(1). */
 const TIMED_OUT = 124;
 
-export async function remoteFacts(context: SetupContext, node: string): Promise<NodeFacts> {
+export async function remoteFacts(context: SetupContext, node: string, isDrill = false): Promise<NodeFacts> {
   const reasons: string[] = [];
   for (const transport of [throughPcsd, throughSsh]) {
     try {
-      const answer = await transport(context, node);
+      const answer = await transport(context, node, isDrill);
       if (answer === undefined) continue;
       const facts = parseFacts(answer);
-      if (facts?.node === node) return facts;
+      if (facts?.node === node && (facts.drill || !isDrill)) return facts;
       reasons.push('invalid answer; does it run the same version?');
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
@@ -26,19 +26,21 @@ export async function remoteFacts(context: SetupContext, node: string): Promise<
   return { node, gaps: [{ subject: 'this node', reason: reasons.join('; ') }] };
 }
 
-async function throughPcsd(context: SetupContext, node: string): Promise<string | undefined> {
+async function throughPcsd(context: SetupContext, node: string, isDrill: boolean): Promise<string | undefined> {
   const hosts = readKnownHosts(context).known_hosts;
   const known = Object.hasOwn(hosts, node) ? hosts[node] : undefined;
   const destination = known?.dest_list[0];
   if (!destination) return undefined;
-  const reply = await ask(destination, 'health_facts', { node }, { ...known, seconds: TIMEOUT_SECONDS });
+  const form = { node, ...(isDrill && { drill: '1' }) };
+  const reply = await ask(destination, 'health_facts', form, { ...known, seconds: TIMEOUT_SECONDS });
   const problem = problemOf(node, reply);
   if (reply.kind === 'answered' && problem === undefined) return reply.body;
   throw new CibError('ENOTCONN', problem);
 }
 
-async function throughSsh(context: SetupContext, node: string): Promise<string> {
+async function throughSsh(context: SetupContext, node: string, isDrill: boolean): Promise<string> {
   const argv = ['timeout', String(TIMEOUT_SECONDS), 'crm', 'cluster', 'health', `--facts=${node}`];
+  if (isDrill) argv.push('--drill');
   const { status, stdout, stderr } = await (await context.runner()).run(node, argv);
   if (status === 0) return stdout;
   if (status === TIMED_OUT) throw new CibError('ETIME', `no answer within ${TIMEOUT_SECONDS} seconds`);
