@@ -73,6 +73,7 @@ async function perform(session: Session, text: string): Promise<LineResult> {
   const { level, isConfiguring } = session;
   const depth = session.stack.length;
   session.command = '';
+  session.commandArguments = [];
   session.errors = [];
   session.dropStaleWorkspace();
   session.mayBeStale = true;
@@ -197,12 +198,25 @@ async function runCommand(session: Session, command: Command, words: readonly Wo
     report(session, fromFileError(error));
     return { failed: true, ...(command.misuse !== undefined && { status: command.misuse }) };
   }
+  if ((session.prompter || session.line > 0) && !command.isStatement) {
+    session.commandArguments = await recordedArguments(session, words);
+  }
   session.debug(`running ${session.command}`);
   const result = (await command.run(input, session)) ?? {};
   throwIfInterrupted();
   await show(session, command, result);
   if (result.failed || !command.waits || !session.options.wait) return result;
   return { ...result, failed: !(await (await import('./settle.js')).settle(session)) };
+}
+
+/** The arguments up to one that names a secret, whose value may follow. A commit's comment is recorded by itself. */
+async function recordedArguments(session: Session, [name, ...words]: readonly Word[]): Promise<string[]> {
+  if (name?.text === 'commit' || words.length === 0) return [];
+  const texts = words.map(({ text }) => text);
+  if (name?.text === 'secret') return texts.slice(0, 3);
+  const secret = await (await import('./levels/secrets.js')).secretNames(session);
+  const at = texts.findIndex((text) => [text, ...text.split(/\W+/)].some((part) => secret?.test(part)));
+  return at < 0 ? texts : [...texts.slice(0, at), '...'];
 }
 
 async function help(session: Session, command: Command): Promise<void> {

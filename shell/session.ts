@@ -95,6 +95,8 @@ export class Session implements SetupContext {
   mayBeStale = false;
   /** Where what is said about a line goes, if a program reads it. */
   answer: Answer | undefined;
+  /** The arguments of the command being run, as the cluster's journal records them. */
+  commandArguments: readonly string[] = [];
   /** Name of the command being run, with its levels, for messages. */
   command = '';
   /** What the command line asks for, and the user's options. */
@@ -164,7 +166,8 @@ export class Session implements SetupContext {
     const { SteadyClient } = await import('../daemon/clients/cib/steady.js');
     const { watchingTrials } = await import('../tools/configuration/trial/watch.js');
     const client = new SteadyClient(first as LiveClient, open as () => Promise<LiveClient>);
-    const subcommand = () => (this.prompter || this.line > 0 ? this.command.replaceAll('.', ' ') : undefined);
+    const subcommand = () =>
+      this.prompter || this.line > 0 ? [...this.command.split('.'), ...this.commandArguments].join(' ') : undefined;
     return watchingTrials(
       noting(client, () => ({ subcommand: subcommand() })),
       this.now,

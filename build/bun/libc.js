@@ -16,6 +16,8 @@ export async function loadLibc() {
     sched_setscheduler: { args: [int, int, 'ptr'], returns: int },
     sendto: { args: [int, 'ptr', 'usize', int, 'ptr', 'u32'], returns: 'i64' },
     socket: { args: [int, int, int], returns: int },
+    tcgetattr: { args: [int, 'ptr'], returns: int },
+    tcsetattr: { args: [int, int, 'ptr'], returns: int },
     waitpid: { args: [int, 'ptr', int], returns: int },
   }).symbols;
 }

@@ -16,15 +16,24 @@ xpath.XNodeSet.prototype.addArray = function (nodes) {
  * @throws CibError `E2BIG` if that would take too long
  */
 export function evaluate(root: Element, expression: string): Match[] {
-  let result: unknown;
-  try {
-    result = xpath.parse(expression).evaluate({ node: new FacadeDocument(root, expression) });
-  } catch (error) {
-    if (error instanceof CibError) throw error;
-    return [];
-  }
+  const result = resultOf(root, expression);
   if (!isNodeSet(result)) return [];
   return (result.toUnsortedArray() as FacadeNode[]).sort(inOrder).map((node) => node.match);
+}
+
+/** The number, string or boolean that an expression gives; undefined for one that is wrong or selects nodes. */
+export function scalarOf(root: Element, expression: string): string | undefined {
+  const result = resultOf(root, expression);
+  return result === undefined || isNodeSet(result) ? undefined : String(result);
+}
+
+function resultOf(root: Element, expression: string): unknown {
+  try {
+    return xpath.parse(expression).evaluate({ node: new FacadeDocument(root, expression) });
+  } catch (error) {
+    if (error instanceof CibError) throw error;
+    return undefined;
+  }
 }
 
 function isNodeSet(value: unknown): value is { toUnsortedArray(): unknown[] } {

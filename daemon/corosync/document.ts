@@ -33,7 +33,7 @@ export function parseDocument(text: string, file?: string): Section {
   const root: Section = { kind: 'section', name: '', entries: [] };
   const open = [root];
   const place = file === undefined ? {} : { file };
-  for (const [index, raw] of text.replace(/\n$/, '').split('\n').entries()) {
+  for (const [index, raw] of text.replace(/\r\n?/g, '\n').replace(/\n$/, '').split('\n').entries()) {
     const line = raw.trim();
     const fail = (problem: string): never => {
       throw new CibError('EINVAL', problem, { line: index + 1, ...place });

@@ -41,7 +41,7 @@ async function ask(question: string): Promise<boolean> {
 /** Ask until the answer matches. @returns undefined after Ctrl-C, or if the terminal has gone */
 async function prompt(question: string, isAnswer: (line: string) => boolean): Promise<string | undefined> {
   const { Editor } = await import('./editor/editor.js');
-  const editor = new Editor(process.stdin, process.stdout);
+  const editor = new Editor(process.stdin, process.stdout, process.env);
   try {
     for (;;) {
       const answer = await editor.read(question);

@@ -7,7 +7,7 @@ import { checkSkill, type LineResult } from '../run.js';
 import { type Console, redirected, type Session } from '../session.js';
 import { PLAIN } from '../syntax/paint.js';
 import { targetOf } from '../target.js';
-import { type Route, routeOf } from './route.js';
+import { type IsResource, type Route, routeOf } from './route.js';
 
 export interface Pipeline {
   readonly route: Route;
@@ -24,18 +24,18 @@ const XPATH_OPERAND = /^\s*(\.?\/\/|\(|id\(|(\.?\/)?(cib\b|\*|[\w-]+::))/;
  * A bar is a pipe if it is unquoted, follows a command that prints, and has a space beside it or follows the name of
  * the command. So the bars of patterns (`a|b`), of statements and of XPath expressions are text.
  */
-export async function pipelineOf(stack: readonly Level[], line: string): Promise<Pipeline> {
+export async function pipelineOf(stack: readonly Level[], line: string, isResource?: IsResource): Promise<Pipeline> {
   for (const { 0: token, index } of line.matchAll(BARS)) {
     if (token !== '|') continue;
     const [before, after] = [line.slice(0, index), line.slice(index + 1)];
-    const route = await routeOf(stack, before);
+    const route = await routeOf(stack, before, isResource);
     const { command, words } = await targetOf(route.level, route.line);
     if (!command?.output || command.raw || (command.isStatement && words.length > 1)) continue;
     if (words.length > 1 && !/\s$/.test(before) && !/^(\s|$)/.test(after)) continue;
     if (command.split && (XPATH_OPERAND.test(after) || tokenize(`${before}#`).at(-1)?.depth)) continue;
     return { route, program: after.trim() };
   }
-  return { route: await routeOf(stack, line) };
+  return { route: await routeOf(stack, line, isResource) };
 }
 
 /**

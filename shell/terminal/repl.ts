@@ -1,5 +1,6 @@
 import { CibError } from '../../cib/result/error.js';
-import { printable } from '../../daemon/host/logging/printable.js';
+import { harmless, printable } from '../../daemon/host/logging/printable.js';
+import { RESOURCES } from '../../tools/configuration/elements.js';
 import { Interrupted, interruptible, throwIfInterrupted } from '../interruption.js';
 import type { LineResult } from '../run.js';
 import type { Session } from '../session.js';
@@ -31,12 +32,12 @@ const HUNG_UP = 129;
  * @returns the exit status
  */
 export async function converse(session: Session, { input, output }: Streams, history: HistoryFile): Promise<number> {
-  const editor = new Editor(input, output);
+  const editor = new Editor(input, output, session.env);
   const observer = new Observer(session, {
     changed: () => editor.refresh(),
     announce(first = '', ...more) {
       editor.announce(`${clockText(session.now())} ${session.console.paint.state.warn('NOTICE')}: ${printable(first)}`);
-      for (const line of more) editor.announce(printable(line));
+      for (const line of more) editor.announce(harmless(line));
     },
   });
   session.editor = editor;
@@ -94,7 +95,7 @@ function promptOf(session: Session, observer: Observer, editor: Editor): () => s
 
 /** What only the prompt accepts: a command of another level, and a pipe. */
 async function runTyped(session: Session, line: string): Promise<LineResult> {
-  const { route, program } = await pipelineOf(session.stack, line);
+  const { route, program } = await pipelineOf(session.stack, line, (id) => isResource(session, id));
   if (route.inferred) session.say('info', `running "${route.inferred}"`);
   if (program === undefined) return runRouted(session, route);
   try {
@@ -106,6 +107,16 @@ async function runTyped(session: Session, line: string): Promise<LineResult> {
     if (!(error instanceof CibError)) throw error;
     session.say('error', error.located);
     return { ok: false, status: 1 };
+  }
+}
+
+async function isResource(session: Session, id: string): Promise<boolean> {
+  try {
+    session.mayBeStale = true;
+    return RESOURCES.has((await session.workspace()).findResource(id)?.element.name ?? '');
+  } catch (error) {
+    if (error instanceof CibError) return false;
+    throw error;
   }
 }
 

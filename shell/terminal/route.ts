@@ -20,11 +20,16 @@ export interface Route {
   readonly inferred?: string;
 }
 
+export type IsResource = (id: string) => Promise<boolean>;
+
 /** They leave levels, which must include those that a route skips. */
 const LEAVING = ['cd', 'up', 'back', 'quit'];
 
-/** The current level goes first, then those around it, then the top level, then the only other that has the name. */
-export async function routeOf(stack: readonly Level[], line: string): Promise<Route> {
+/**
+ * The current level goes first, then those around it, then the top level, then the only other that has the name.
+ * Of several others, `resource` takes a command whose first argument is a resource.
+ */
+export async function routeOf(stack: readonly Level[], line: string, isResource?: IsResource): Promise<Route> {
   const at = (depth: number, text: string): Route => ({ depth, level: stack[depth - 1] as Level, line: text });
   const [here, root] = [at(stack.length, line), stack[0] as Level];
   const [first, second] = scanWords(line);
@@ -35,7 +40,10 @@ export async function routeOf(stack: readonly Level[], line: string): Promise<Ro
   if (!isOfTop && entryOf(here.level, first.text)) return here;
   const around = stack.findLastIndex(({ entries }) => entries.some((entry) => isNamed(entry, first.text)));
   if (around > 0 || around === stack.length - 1) return at(around + 1, line);
-  const [place, ...others] = isAbsolute ? [] : await placesOf(root, first.text);
+  const places = isAbsolute ? [] : await placesOf(root, first.text);
+  const ofResource = places.filter(({ path }) => path[0] === 'resource');
+  const isDecided = places.length > 1 && ofResource.length === 1 && second && (await isResource?.(second.text));
+  const [place, ...others] = isDecided ? ofResource : places;
   if (!isAbsolute && (!place || others.length > 0)) return here;
   const omitted = place?.path.slice(0, -1) ?? [];
   const absolute = isAbsolute ? line.slice(second.start) : [...omitted, line].join(' ');

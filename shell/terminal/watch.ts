@@ -33,7 +33,7 @@ export async function watch(session: Session, line: string): Promise<void> {
   }
   if (!isReadOnly(target))
     throw new CibError('EINVAL', `cannot repeat '${line}': expected a command that only reports`);
-  const editor = session.editor ?? new Editor(process.stdin, process.stdout);
+  const editor = session.editor ?? new Editor(process.stdin, process.stdout, session.env);
   const events = new Events(session);
   try {
     await events.connect();

@@ -14,6 +14,8 @@ export interface Libc {
   sched_setscheduler(pid: number, policy: number, parameters: Int32Array): number;
   sendto(fd: number, data: Buffer, size: number, flags: number, address: Buffer, addressSize: number): unknown;
   socket(domain: number, type: number, protocol: number): number;
+  tcgetattr(fd: number, termios: Uint32Array): number;
+  tcsetattr(fd: number, when: number, termios: Uint32Array): number;
   waitpid(pid: number, status: Int32Array, options: number): number;
 }
 
@@ -40,6 +42,8 @@ export async function loadLibc(): Promise<Libc> {
       'long sendto(int fd, const void *data, size_t size, int flags, const void *address, uint32_t length)',
     ),
     socket: libc.func('int socket(int domain, int type, int protocol)'),
+    tcgetattr: libc.func('int tcgetattr(int fd, void *termios)'),
+    tcsetattr: libc.func('int tcsetattr(int fd, int when, const void *termios)'),
     waitpid: libc.func('int waitpid(int pid, void *status, int options)'),
   };
 }

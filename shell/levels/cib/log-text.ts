@@ -8,8 +8,8 @@ const MARKS = { create: '+', update: '~', delete: '-' } as const;
 /** Objects that are named before the rest is counted. */
 const NAMED_OBJECTS = 8;
 
-const objectText = ({ change, id, renamedFrom }: LoggedObject): string =>
-  `${MARKS[change]}${renamedFrom === undefined ? '' : `${renamedFrom}->`}${id}`;
+const objectText = ({ change, id, name = id, renamedFrom }: LoggedObject): string =>
+  `${MARKS[change]}${renamedFrom === undefined ? '' : `${renamedFrom}->`}${name}`;
 
 function objectsText(objects: readonly LoggedObject[] = []): string {
   const more = objects.length - NAMED_OBJECTS;

@@ -22,6 +22,8 @@ export interface LoggedObject {
   readonly change: 'create' | 'update' | 'delete';
   readonly kind: string;
   readonly id: string;
+  /** Of a node, whose id is usually a number. */
+  readonly name?: string;
   readonly renamedFrom?: string;
 }
 
@@ -63,12 +65,22 @@ function rollbackOf(
   return failure ? { rollbackFailure: failure.reason } : {};
 }
 
-function logged({ entry, objects }: PastChange): LoggedChange {
+function nodeNames({ versions }: PastChange): Map<string | undefined, string> {
+  const nodes = Object.values(versions ?? {}).flatMap(
+    (cib) => cib.child('configuration')?.child('nodes')?.elements() ?? [],
+  );
+  return new Map(nodes.map((node) => [node.id, node.get('uname') ?? node.id ?? '']));
+}
+
+function logged(past: PastChange): LoggedChange {
+  const { entry, objects } = past;
+  const names = nodeNames(past);
   const { to, time, user, client, command, node, comment, shadow } = entry;
   const loggedObjects = objects?.map(({ change, kind, id, earlier }) => ({
     change,
     kind: kind.name,
     id,
+    ...(kind.name === 'node' && { name: names.get(id) ?? id }),
     ...(earlier && earlier.id !== id && { renamedFrom: earlier.id }),
   }));
   return {
@@ -158,6 +170,7 @@ export const LOG = command({
             change: oneOf(['create', 'update', 'delete']),
             kind: text('Object type'),
             id: text(),
+            name: maybe(text('Name of a node')),
             renamedFrom: maybe(text('Former ID')),
           }),
           'Absent if the history cannot tell',

@@ -40,7 +40,7 @@ const APPLIED: Grammar<Apply> = {
     const words: string[] = [];
     let plan = false;
     while (!reader.done) {
-      if (reader.next === '--plan' && words.length > 0) {
+      if (reader.next === '--plan') {
         reader.any({ title: '--plan' });
         plan = true;
       } else words.push(reader.any(words.length === 0 ? FILE : SELECTOR));

@@ -3,22 +3,39 @@ import { positionOf } from '../../../cib/xml/element.js';
 import { constraintsOn } from '../../../tools/configuration/workspace/constraints.js';
 import { isOnlyMember } from '../../../tools/configuration/workspace/remove.js';
 import { choice, optional, sequence, word } from '../../grammar/argument.js';
-import { fromWorld } from '../../grammar/expectation.js';
+import { type Expectation, fromWorld } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
 
 const GROUP = fromWorld('<group>', (world) => world.ids('group'));
-const PRIMITIVE = fromWorld('<primitive>', (world) => world.ids('primitive'));
+const FREE = fromWorld('<primitive>', (world) =>
+  world.idsWhere(({ name, parent }) => name === 'primitive' && parent?.name === 'resources'),
+);
+const memberOf = (group: string): Expectation =>
+  fromWorld('<primitive>', (world) => world.idsWhere(({ parent }) => parent?.id === group));
+
+const argumentsFor = (members: Expectation, primitives: Expectation) =>
+  sequence({
+    group: word(GROUP),
+    action: choice('add', 'remove'),
+    primitive: word(primitives),
+    place: optional(sequence({ where: choice('after', 'before'), member: word(members) })),
+  });
+
+/** The group and the action decide which primitives are completed. */
+const GRAMMAR: ReturnType<typeof argumentsFor> = {
+  ...argumentsFor(FREE, FREE),
+  read(reader, session) {
+    const [group = '', action] = reader.words.slice(reader.at).map(({ text }) => text);
+    const members = memberOf(group);
+    return argumentsFor(members, action === 'remove' ? members : FREE).read(reader, session);
+  },
+};
 
 export const MODGROUP = command({
   name: 'modgroup',
   summary: 'Add or remove a group member',
   examples: ['modgroup web add fs before apache', 'modgroup web remove fs'],
-  grammar: sequence({
-    group: word(GROUP),
-    action: choice('add', 'remove'),
-    primitive: word(PRIMITIVE),
-    place: optional(sequence({ where: choice('after', 'before'), member: word(PRIMITIVE) })),
-  }),
+  grammar: GRAMMAR,
   async run({ group, action, primitive, place }, session) {
     const workspace = await session.workspace();
     workspace.editInPlace((editor) => {

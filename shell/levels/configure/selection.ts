@@ -80,6 +80,9 @@ function matches(workspace: Workspace, selector: string, hasAgent: AgentTest): r
         ];
     }
   }
+  if (selector.startsWith('>')) {
+    throw new CibError('EINVAL', 'cannot redirect output with >: use `save FILE`, or at the prompt `| cat > FILE`');
+  }
   const found = byPattern(workspace, selector);
   if (found.length === 0) throw new CibError('ENXIO', `object ${selector} does not exist`);
   return found;

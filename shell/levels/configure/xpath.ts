@@ -1,10 +1,12 @@
 import { CibError } from '../../../cib/result/error.js';
+import { versionOf } from '../../../cib/schema/versions.js';
 import { Comment, Element, type Node } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { pathOf } from '../../../cib/xml/path.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
 import { tokenize } from '../../../cib/xpath/diagnose.js';
-import { isPlain, loadEngine } from '../../../cib/xpath/select.js';
+import { isPlain, loadEngine, select } from '../../../cib/xpath/select.js';
+import { nearest } from '../../../tools/command/suggest.js';
 import { HIDDEN } from '../../../tools/configuration/workspace/hidden.js';
 import type { Workspace } from '../../../tools/configuration/workspace/workspace.js';
 import {
@@ -91,7 +93,7 @@ function splitArguments(words: readonly Word[], line: string): readonly Word[] {
 export const XPATH = command({
   name: 'xpath',
   summary: 'Show or edit the parts of the configuration that an XPath expression selects',
-  help: '`show` prints the matches. `set` sets XML attributes on every matching element. `delete` removes matching attributes, or matching elements with their contents and whatever refers to them. `edit` opens the matches in an editor. Changes are staged like any other edit. An expression that matches nothing is an error. The status section is not searched.',
+  help: '`show` prints the matches, or the value of an expression such as count(//op). `set` sets XML attributes on every matching element. `delete` removes matching attributes, or matching elements with their contents and whatever refers to them. `edit` opens the matches in an editor. Changes are staged like any other edit. An expression that matches nothing is an error. The status section is not searched.',
   examples: [
     "xpath show //primitive[@type='IPaddr2']/@id",
     "xpath set //op[@name='monitor'] timeout=60s",
@@ -104,14 +106,20 @@ export const XPATH = command({
     const { action, expression } = request;
     if (!isPlain(expression)) await loadEngine();
     const workspace = await session.workspace();
-    const found = matchesOf(workspace.cib, expression);
     const secret = await secretNames(session);
+    const scalar = await scalarIn(workspace.cib, expression, secret);
+    if (scalar !== undefined) {
+      if (action !== 'show') throw new CibError('EINVAL', `cannot ${action} ${expression}: it is a value, not a path`);
+      return { value: { action, count: 1, matches: [{ path: expression, text: scalar }] } };
+    }
+    const found = matchesOf(workspace.cib, expression);
     const matches = found.map((match) => ({
       path: pathTo(match),
       ...(action === 'show' && { text: shown(match, secret) }),
     }));
     if (action !== 'show') {
       checkEditable(found);
+      await checkAttributeNames(workspace.cib, found, [...request.attributes.keys()]);
       await change(session, workspace, request);
     }
     return { value: { action, count: matches.length, matches } };
@@ -133,6 +141,33 @@ export const XPATH = command({
     },
   },
 });
+
+/** The value of an expression such as `count(//op)`, in a configuration whose secrets are masked. */
+async function scalarIn(cib: Element, expression: string, secret: RegExp | undefined): Promise<string | undefined> {
+  if (isPlain(expression) || select(cib, expression).length > 0) return undefined;
+  const masked = cib.clone();
+  if (secret) hide(masked, secret);
+  return (await import('../../../cib/xpath/engine.js')).scalarOf(masked, expression);
+}
+
+/** The validator's errors at the commit would not name a mistyped attribute. */
+async function checkAttributeNames(
+  cib: Element,
+  matches: readonly XpathMatch[],
+  names: readonly string[],
+): Promise<void> {
+  const version = versionOf(cib.get('validate-with'));
+  if (version === undefined || names.length === 0) return;
+  const { allowedAttributes } = await import('../../../cib/schema/attributes.js');
+  for (const element of new Set(matches.map((match) => ownerOf(match).name))) {
+    const allowed = allowedAttributes(version, element);
+    const invalid = allowed && names.find((name) => !allowed.includes(name));
+    if (!allowed || invalid === undefined) continue;
+    const near = nearest(invalid, allowed);
+    const hint = near === undefined ? `expected ${allowed.join(', ') || 'none'}` : `did you mean ${near}?`;
+    throw new CibError('EINVAL', `invalid attribute '${invalid}' for <${element}> (${hint})`);
+  }
+}
 
 function pathTo(match: XpathMatch): string {
   if (match.kind === 'element') return pathOf(match);

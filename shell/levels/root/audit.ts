@@ -64,7 +64,7 @@ export const AUDIT = command({
       consequences.push(each);
       if (showsProgress) session.console.err(`\r${consequences.length} simulated`);
     }
-    if (showsProgress) session.console.err('\r\x1b[K');
+    if (showsProgress) session.console.err(`\r${' '.repeat(`${consequences.length} simulated`.length)}\r`);
     if (isText) {
       const harmfulFirst = consequences.toSorted((a, b) => Number(isHarmful(b)) - Number(isHarmful(a)));
       session.console.out(auditSummary(consequences, faults) + harmfulFirst.map(consequenceText).join(''));

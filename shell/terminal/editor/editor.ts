@@ -4,6 +4,7 @@ import type { Key } from './keys.js';
 import { BLANK, changed, type Editing, EMPTY, edited, insert, type Line, lineOf } from './line.js';
 import { type Menu, menuRows, moved, narrowed, type Size } from './menu.js';
 import { PastedLines } from './pasted.js';
+import { PlainView } from './plain-view.js';
 import { Recall, Search } from './recall.js';
 import { View } from './view.js';
 import { drawable, placeAfter } from './width.js';
@@ -37,25 +38,31 @@ type Frame = readonly [prompt: string, line: Line, below?: readonly string[]];
 export class Editor {
   private readonly keyboard: Keyboard;
   private readonly pasted = new PastedLines();
-  private readonly view: View;
+  private readonly view: View | PlainView;
   private editing: Editing = BLANK;
   private prompt = (): string => '';
   private paint = PLAIN;
   private menu: Menu | undefined;
   /** Shown instead of the line being edited. */
   private overlay: (() => Frame) | undefined;
+  /** The next SIGCONT follows our own Ctrl-Z, after which the line has been drawn already. */
+  private wasSuspended = false;
   private drawn: Frame = ['', EMPTY];
   private readonly announcements: string[] = [];
 
   constructor(
     input: Input,
     private readonly output: Output,
+    env: Readonly<Record<string, string | undefined>>,
   ) {
+    const isDumb = env['TERM'] === 'dumb';
+    const isUtf8 = /utf-?8/i.test(env['LC_ALL'] || env['LC_CTYPE'] || env['LANG'] || '');
     const write = (text: string): void => {
-      if (!this.ended) output.write(text);
+      // An 8-bit terminal would draw the mark of clipped text three columns wide.
+      if (!this.ended) output.write(isUtf8 ? text : text.replaceAll('…', '~'));
     };
-    this.keyboard = new Keyboard(input, write);
-    this.view = new View(write, () => this.size.columns);
+    this.keyboard = new Keyboard(input, write, !isDumb);
+    this.view = new (isDumb ? PlainView : View)(write, () => this.size.columns);
     output.on('resize', this.resized).on('error', this.keyboard.end);
     process.on('SIGCONT', this.resumed);
   }
@@ -97,7 +104,11 @@ export class Editor {
 
   /** After Ctrl-Z, the user's shell has had the terminal. */
   private readonly resumed = (): void => {
-    if (this.keyboard.isHeld) this.begin();
+    const { wasSuspended } = this;
+    this.wasSuspended = false;
+    if (!this.keyboard.isHeld) return;
+    if (wasSuspended) this.keyboard.hold();
+    else this.begin();
   };
 
   private begin(): void {
@@ -115,6 +126,7 @@ export class Editor {
     this.prompt = typeof prompt === 'string' ? () => prompt : prompt;
     this.paint = help?.paint ?? PLAIN;
     this.editing = { ...BLANK, killed: this.editing.killed };
+    await this.keyboard.prepare();
     this.begin();
     try {
       return await this.answer(help);
@@ -130,6 +142,7 @@ export class Editor {
       const [first = '', ...below] = rows();
       return [first, EMPTY, below];
     };
+    await this.keyboard.prepare();
     this.begin();
     try {
       for (let key = await this.keyboard.next(); key; key = await this.keyboard.next()) {
@@ -242,6 +255,7 @@ export class Editor {
 
   private suspend(): void {
     this.keyboard.release();
+    this.wasSuspended = true;
     process.kill(0, 'SIGTSTP');
     // Who leads a session of their own is not stopped.
     this.begin();

@@ -1,7 +1,9 @@
+import type { KeepFlowControl } from './flow-control.js';
 import { ESCAPE, type Key, KeyDecoder } from './keys.js';
 
 export interface Input extends NodeJS.ReadableStream {
   readonly isTTY?: boolean;
+  readonly fd?: number;
   setRawMode?(raw: boolean): unknown;
 }
 
@@ -20,11 +22,13 @@ export class Keyboard {
   /** Ctrl-C while it is not held. */
   onInterrupt: (() => void) | undefined;
   private readonly decoder = new KeyDecoder();
+  private keepFlowControl: KeepFlowControl | undefined;
   private wake: (() => void) | undefined;
 
   constructor(
     private readonly input: Input,
     private readonly write: (text: string) => void,
+    private readonly marksPastes: boolean,
   ) {
     input.on('data', this.take).on('end', this.end).on('error', this.end).pause();
   }
@@ -52,16 +56,25 @@ export class Keyboard {
     this.wake?.();
   };
 
+  /** Load what `hold` needs on a real terminal. */
+  async prepare(): Promise<void> {
+    const { isTTY, fd } = this.input;
+    if (!isTTY || fd === undefined) return;
+    // The shell also works where the C library cannot be loaded.
+    this.keepFlowControl ??= await (await import('./flow-control.js')).flowControlOf(fd).catch(() => undefined);
+  }
+
   hold(): void {
     this.isHeld = true;
-    this.raw(true);
-    if (this.input.isTTY) this.write(PASTE_ON);
+    if (this.keepFlowControl) this.keepFlowControl(() => this.raw(true));
+    else this.raw(true);
+    if (this.input.isTTY && this.marksPastes) this.write(PASTE_ON);
     this.input.resume();
   }
 
   release(): void {
     this.isHeld = false;
-    if (this.input.isTTY) this.write(PASTE_OFF);
+    if (this.input.isTTY && this.marksPastes) this.write(PASTE_OFF);
     this.raw(false);
     if (this.input.isTTY) this.input.pause();
   }

@@ -8,6 +8,7 @@ export interface Key {
 }
 
 export const ESCAPE = '\u001b';
+const UNKNOWN: Key = { name: 'unknown', text: '' };
 const PASTE_END = `${ESCAPE}[201~`;
 
 /** Final letters of sequences, and numbers of those that end in a tilde. */
@@ -31,8 +32,11 @@ const NUMBERS: Record<string, string> = {
 };
 const CONTROLS: Record<string, string> = { '\r': 'enter', '\n': 'enter', '\t': 'tab', '\u007f': 'backspace' };
 
-const SEQUENCE = /^\u001b(?:\[\[?([\d;]*)([@-~])|O([\d;]*)([A-Za-z]))/;
-const UNFINISHED = /^\u001b(?:\[\[?[\d;]*|O[\d;]*)?$/;
+/** A control sequence as in ECMA-48 5.4, or one of the keypad. Some terminals put an Escape before it for Alt. */
+const SEQUENCE = /^(\u001b)?\u001b(?:\[([0-?]*[ -/]*)([@-~])|O([\d;]*)([A-Za-z]))/;
+/** Function keys of the Linux console and shifted keys of rxvt, which break that syntax, and a terminal's reports. */
+const IGNORED = /^\u001b(?:\[\[[A-Z]|\[\d+\$|[\]P_^][^\u0007\u001b]*(?:\u0007|\u001b\\))/;
+const UNFINISHED = /^\u001b{1,2}(?:\[\[|\[[0-?]*[ -/]*|O[\d;]*)?$/;
 
 /** Turns the bytes that a terminal sends into keys; what is not complete yet waits for the rest. */
 export class KeyDecoder {
@@ -68,12 +72,18 @@ export class KeyDecoder {
       this.left = left.slice(character.length);
       return plain(character);
     }
+    const ignored = IGNORED.exec(left);
+    if (ignored) {
+      this.left = left.slice(ignored[0].length);
+      return UNKNOWN;
+    }
+    if (UNFINISHED.test(left)) return undefined;
     const sequence = SEQUENCE.exec(left);
     if (sequence) {
       this.left = left.slice(sequence[0].length);
-      return special(sequence[1] ?? sequence[3] ?? '', sequence[2] ?? sequence[4] ?? '');
+      const key = special(sequence[2] ?? sequence[4] ?? '', sequence[3] ?? sequence[5] ?? '');
+      return sequence[1] && /^(?:left|right)$/.test(key.name) ? { name: `alt-${key.name}`, text: '' } : key;
     }
-    if (UNFINISHED.test(left)) return undefined;
     // Escape before a key is the same as Alt with it.
     const character = String.fromCodePoint(left.codePointAt(1) as number);
     this.left = left.slice(1 + character.length);
@@ -93,6 +103,7 @@ function plain(character: string): Key {
 
 /** Modifiers come as a second number: 3 for Alt, 5 for Ctrl. */
 function special(numbers: string, letter: string): Key {
+  if (!/^[\d;]*$/.test(numbers)) return UNKNOWN;
   const [number = '', modifier] = numbers.split(';');
   if (letter === '~' && number === '200') return { name: 'paste-start', text: '' };
   const name = letter === '~' ? NUMBERS[number] : LETTERS[letter];

@@ -35,11 +35,12 @@ t.test('errors show their position and change nothing', async (t) => {
     ["delete //primitive[@id='x']/operations", `nothing matches [@id='x'] at column 12`],
     ['show //op/nope', 'ERROR:   //op/nope\nERROR:       ^\n'],
     ['show //op[@name=monitor]', 'a string needs quotes'],
-    ['show count(//op)', 'nothing matches'],
+    ['delete count(//op)', 'it is a value, not a path'],
     ['set /cib epoch=1', 'cannot edit /cib'],
     ['delete /', 'cannot edit /cib'],
     ['set //op', 'Expected <name>=<value>'],
-    ['set //op nonsense=1', 'failed to validate'],
+    ['set //op nonsense=1', 'invalid attribute'],
+    ['delete //op/@name', 'failed to validate'],
     ["set //primitive[@id='web'] id=www", "refers to 'web', which does not exist"],
   ] as const) {
     t.notOk(await run(`configure xpath ${line}`), line);

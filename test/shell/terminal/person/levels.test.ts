@@ -53,9 +53,10 @@ for (const size of SIZES) {
     const run = (line: string) => outputOf(terminal, line);
     t.match(await run('primitive x Thing ip=1'), 'use `crm configure primitive`');
     t.match(await run('standby'), 'use `crm node standby`');
-    t.match(await run('stop vip'), 'use `crm cluster stop` or `crm lab stop` or `crm resource stop`');
+    t.match(await run('stop alpha'), 'use `crm cluster stop` or `crm lab stop` or `crm resource stop`');
     await terminal.dialogue([`configure${ENTER}`, CONFIGURE], [`primitive x Thing ip=1${ENTER}`, CONFIGURE]);
     t.match(await run('status'), 'Node List:');
+    t.match(await run('why vip'), 'INFO: running "resource why"');
     t.equal(await run('locate vip'), 'INFO: running "resource locate"\nresource vip is running on: alpha');
     await run('resource unmanage vip');
     t.match(person.saved, 'is-managed');

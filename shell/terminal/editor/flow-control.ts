@@ -1,0 +1,23 @@
+import { loadLibc } from '../../../daemon/host/ffi/libc.js';
+
+/** Wraps a switch to raw mode. */
+export type KeepFlowControl = (makeRaw: () => void) => void;
+
+const IXON = process.arch === 'ppc64' ? 0x200 : 0x400;
+const TCSANOW = 0;
+/** More than a `struct termios` takes. Its first field has the input flags. */
+const TERMIOS_WORDS = 32;
+
+/** Raw mode turns XON/XOFF off, without which a slow serial terminal loses output. This keeps it as it was set. */
+export async function flowControlOf(fd: number): Promise<KeepFlowControl> {
+  const libc = await loadLibc();
+  const termios = new Uint32Array(TERMIOS_WORDS);
+  const flags = (): number => termios[0] ?? 0;
+  return (makeRaw) => {
+    const wasOn = libc.tcgetattr(fd, termios) === 0 && (flags() & IXON) !== 0;
+    makeRaw();
+    if (!wasOn || libc.tcgetattr(fd, termios) !== 0) return;
+    termios[0] = flags() | IXON;
+    libc.tcsetattr(fd, TCSANOW, termios);
+  };
+}
