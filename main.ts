@@ -5,6 +5,7 @@ import { basename } from 'node:path';
  * `metronome NAME ARG…` does the same under any name.
  */
 import { onUnstoredChange } from './daemon/clients/cib/unstored.js';
+import { allowPacemaker } from './daemon/clients/pacemaker/fallback.js';
 import { writeAll } from './daemon/host/stdio.js';
 
 /** `exe`: `crm cluster upgrade` asks /proc/PID/exe which build a daemon runs. */
@@ -42,6 +43,8 @@ const NO_REMOTE_CIB =
 /** The exit status of Pacemaker's tools when they cannot reach the remote CIB. */
 const NOT_CONNECTED = 102;
 
+const WORKS_ON_PACEMAKER = new Set(['complete', 'crm', 'pcs']);
+
 const ATTRIBUTE_TOOLS = new Set(['crm_attribute', 'crm_master']);
 
 async function main(): Promise<number> {
@@ -51,6 +54,8 @@ async function main(): Promise<number> {
     const [first = '', ...rest] = args;
     [name, args] = [basename(first), rest];
   }
+  // The name of crm in metronome-tools, which installs beside crmsh.
+  if (name === 'mcrm') name = 'crm';
   const broken = args.findIndex((arg) => arg.includes(UNREADABLE));
   if (broken >= 0) {
     writeAll(2, `${name}: argument ${broken + 1} is not valid UTF-8\n`);
@@ -71,6 +76,7 @@ async function main(): Promise<number> {
     writeAll(2, `${name}: ${NO_REMOTE_CIB}\n`);
     return name === 'crm' || name === 'pcs' ? 1 : NOT_CONNECTED;
   }
+  if (WORKS_ON_PACEMAKER.has(name)) allowPacemaker();
   let isUnstored = false;
   onUnstoredChange((message) => {
     writeAll(2, `${name}: ${message}\n`);

@@ -1,5 +1,6 @@
 import type { ClientEnvironment } from '../cib/client.js';
 import { type Connection, connectDaemon } from '../connection.js';
+import { oursOrPacemakers } from '../pacemaker/fallback.js';
 import type { Attributes, AttributeUpdate, FailureFilter, SyncPoint } from './attributes.js';
 
 /** What clients ask the attribute manager. Only a query has an answer worth reading. */
@@ -12,7 +13,10 @@ export type AttributesRequest =
 
 /** The attribute manager of this host. @throws CibError as `connectDaemon` */
 export async function connectAttributes(env: ClientEnvironment, program: string): Promise<Attributes> {
-  return attributesOver(await connectDaemon('attributes', env, program));
+  const ours = connectDaemon('attributes', env, program).then(attributesOver);
+  return oursOrPacemakers(env, ours, async (commands) =>
+    (await import('../pacemaker/daemons.js')).pacemakerAttributes(commands),
+  );
 }
 
 /** An attribute manager at the other end of a connection. */

@@ -7,6 +7,7 @@ import { socketPaths } from '../../ipc/location.js';
 import { readError } from '../../ipc/message.js';
 import type { Stream } from '../daemon-stream.js';
 import { connectToDaemon } from '../listener.js';
+import { oursOrPacemakers } from '../pacemaker/fallback.js';
 import type {
   ClientEnvironment,
   HistoryRange,
@@ -36,6 +37,13 @@ export interface About {
  * @throws CibError `ENOTCONN` if no daemon listens, `EACCES` if it does not accept this user
  */
 export async function openLive(env: ClientEnvironment, program: string, about: About = {}): Promise<LiveClient> {
+  return oursOrPacemakers(env, openOurs(env, program, about), async (commands) => {
+    const { PacemakerCib } = await import('../pacemaker/cib.js');
+    return new PacemakerCib(commands);
+  });
+}
+
+async function openOurs(env: ClientEnvironment, program: string, about: About): Promise<LiveClient> {
   const { stream, path } = await connectToDaemon(socketPaths('cib', env));
   const client = new Connection(stream, path);
   client.introduce(env, program, about);

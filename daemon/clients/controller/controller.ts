@@ -1,6 +1,7 @@
 import type { ClientEnvironment } from '../cib/client.js';
 import { type Connection, connectDaemon } from '../connection.js';
 import type { AgentReference } from '../executor/executor.js';
+import { oursOrPacemakers } from '../pacemaker/fallback.js';
 
 /** What a controller says of itself (`crmadmin --status`). */
 export interface ControllerStatus {
@@ -66,7 +67,10 @@ export interface ControllerClient {
 
 /** @throws CibError as `connectDaemon` */
 export async function connectController(env: ClientEnvironment, program: string): Promise<ControllerClient> {
-  return controllerOver(await connectDaemon('controller', env, program));
+  const ours = connectDaemon('controller', env, program).then(controllerOver);
+  return oursOrPacemakers(env, ours, async (commands) =>
+    (await import('../pacemaker/daemons.js')).pacemakerController(commands),
+  );
 }
 
 export function controllerOver(connection: Connection): ControllerClient {

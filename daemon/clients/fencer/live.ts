@@ -1,5 +1,6 @@
 import type { ClientEnvironment } from '../cib/client.js';
 import { type Connection, connectDaemon } from '../connection.js';
+import { oursOrPacemakers } from '../pacemaker/fallback.js';
 import type { Fencer, FencingDevice, FencingEvent, FencingLevel, FencingRequest, LevelTarget } from './fencer.js';
 
 /** What clients ask the fencer; the answers are those of the methods of the same names. */
@@ -24,7 +25,10 @@ export type FencerRequest =
 
 /** The fencer of this host. @throws CibError as `connectDaemon` */
 export async function connectFencer(env: ClientEnvironment, program: string): Promise<Fencer> {
-  return fencerOver(await connectDaemon('fencer', env, program));
+  const ours = connectDaemon('fencer', env, program).then(fencerOver);
+  return oursOrPacemakers(env, ours, async (commands) =>
+    (await import('../pacemaker/daemons.js')).pacemakerFencer(commands),
+  );
 }
 
 /** A fencer at the other end of a connection. */

@@ -1,0 +1,89 @@
+/** A journal made from the CIBs that Pacemaker archives. It writes them asynchronously, and can skip revisions. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { isPrivileged, type Version } from '../../../cib/operations/request.js';
+import { diff } from '../../../cib/patch/diff.js';
+import { writePatchset } from '../../../cib/patch/patchset.js';
+import { CibError, fromFileError } from '../../../cib/result/error.js';
+import { backupsNewestFirst, CIB_DIRECTORY, CIB_FILE } from '../../../cib/store/disk.js';
+import { Element } from '../../../cib/xml/element.js';
+import { parseXml } from '../../../cib/xml/parse.js';
+import { serialize } from '../../../cib/xml/serialize.js';
+import type { HistoryRange, JournalEntry } from '../cib/client.js';
+
+interface Revision {
+  readonly version: Version;
+  /** Parses the file: most requests need few of them. */
+  load(): Element;
+}
+
+const compare = (a: Version, b: Version): number => a.adminEpoch - b.adminEpoch || a.epoch - b.epoch;
+
+const versionIn = (root: Element): Version => ({
+  adminEpoch: Number(root.get('admin_epoch') ?? 0),
+  epoch: Number(root.get('epoch') ?? 0),
+  numUpdates: 0,
+});
+
+function readRevision(file: string): Revision[] {
+  let text: string;
+  try {
+    text = readFileSync(file, 'utf8');
+  } catch (error) {
+    // Pacemaker is replacing it.
+    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return [];
+    throw error;
+  }
+  const tag = /<cib [^>]*>/.exec(text)?.[0];
+  return tag ? [{ version: versionIn(parseXml(`${tag}</cib>`)), load: () => parseXml(text) }] : [];
+}
+
+function readArchive(): Revision[] {
+  try {
+    const names = [CIB_FILE, ...backupsNewestFirst(readdirSync(CIB_DIRECTORY), 0)];
+    return names.flatMap((name) => readRevision(join(CIB_DIRECTORY, name)));
+  } catch (error) {
+    throw fromFileError(error);
+  }
+}
+
+/** @throws CibError `EACCES` for a user whom ACLs may restrict */
+export function archivedChanges(current: Element, range: HistoryRange, user: string | undefined): JournalEntry[] {
+  if (!isPrivileged(user)) throw new CibError('EACCES');
+  const newest = { version: versionIn(current), load: () => current };
+  const older = readArchive().filter(({ version }) => compare(version, newest.version) < 0);
+  const distinct = new Map(older.map((each) => [`${each.version.adminEpoch}.${each.version.epoch}`, each]));
+  const revisions = [...distinct.values(), newest].sort((a, b) => compare(a.version, b.version));
+  const [adminEpoch = 0, epoch = 0] = range.since?.split('.').map(Number) ?? [];
+  const next = revisions.findIndex(({ version }) => compare(version, { adminEpoch, epoch, numUpdates: 0 }) > 0);
+  if (next < 0) return [];
+  const first = Math.max(0, next - 1, revisions.length - 1 - (range.last ?? Infinity));
+  const cibs = revisions.slice(first).map(({ load }) => load());
+  return cibs.slice(1).map((after, at) => entryOf(cibs[at] as Element, after));
+}
+
+function patchBetween(before: Element, after: Element): string {
+  const bare = (cib: Element): Element => {
+    const root = new Element('cib');
+    root.children.push(...cib.elements('configuration'));
+    return root;
+  };
+  return serialize(writePatchset(diff(bare(before), bare(after), { exact: true })));
+}
+
+function entryOf(before: Element, after: Element): JournalEntry {
+  const [from, to] = [versionIn(before), versionIn(after)];
+  const missing = from.adminEpoch === to.adminEpoch ? to.epoch - from.epoch - 1 : 0;
+  const node = after.get('update-origin');
+  return {
+    time: Date.parse(after.get('cib-last-written') ?? '') || 0,
+    user: after.get('update-user') ?? '',
+    client: after.get('update-client') ?? '',
+    ...(node !== undefined && { node }),
+    ...(missing > 0 && { comment: `includes ${missing} earlier revision(s) missing from Pacemaker's archive` }),
+    from,
+    to,
+    patch: patchBetween(before, after),
+    undo: patchBetween(after, before),
+  };
+}

@@ -1,0 +1,137 @@
+import { Cib } from '../../../cib/document/cib.js';
+import { perform } from '../../../cib/operations/perform.js';
+import type { Request } from '../../../cib/operations/request.js';
+import { isChange } from '../../../cib/operations/table.js';
+import { diff } from '../../../cib/patch/diff.js';
+import { writePatchset } from '../../../cib/patch/patchset.js';
+import { CibError } from '../../../cib/result/error.js';
+import { Element } from '../../../cib/xml/element.js';
+import { parseXml } from '../../../cib/xml/parse.js';
+import { serialize, serializePretty } from '../../../cib/xml/serialize.js';
+import type { HistoryRange, JournalEntry, LiveClient, Notification, Reply } from '../cib/client.js';
+import { fileEnvironment } from '../cib/file-environment.js';
+import type { Commands } from './commands.js';
+import { conditionalPatch } from './patch.js';
+
+const POLL_INTERVAL_MS = 500;
+const MAX_WRITE_ATTEMPTS = 200;
+
+const NO_ROLLBACK = "commit confirm needs metronome's daemons, and Pacemaker runs this node; nothing was changed";
+const NO_UPGRADE = "cannot upgrade the schema while Pacemaker runs: use its 'cibadmin --upgrade'";
+
+/**
+ * The CIB of a running Pacemaker, through its `cibadmin`. A request is performed on a snapshot, and the difference is
+ * sent as one conditional patch. Pacemaker validates that and applies its ACLs.
+ */
+export class PacemakerCib implements LiveClient {
+  readonly backend = 'live';
+  readonly location = 'cibadmin';
+  private last: { readonly text: string; readonly root: Element } | undefined;
+  private readonly listeners = new Set<(change: Notification) => void>();
+  private readonly ends: (() => void)[] = [];
+  private timer: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(private readonly commands: Commands) {}
+
+  async call(request: Request): Promise<Reply> {
+    const { operation, confirmWithin } = request;
+    if (operation === 'confirm' || confirmWithin !== undefined) throw new CibError('ENOTSUP', NO_ROLLBACK);
+    if (operation === 'upgrade') throw new CibError('ENOTSUP', NO_UPGRADE);
+    if (isChange(operation)) return this.change(request);
+    if (operation === 'trial') return { version: new Cib(this.last?.root ?? (await this.snapshot())).version };
+    const { output, version } = await perform(new Cib(await this.snapshot()), request, { now: Date.now() });
+    return { output: output?.clone(), version };
+  }
+
+  async queryText(request: Request): Promise<string> {
+    const { output } = await this.call(request);
+    return output ? serializePretty(output) : '';
+  }
+
+  async history(range: HistoryRange): Promise<readonly JournalEntry[]> {
+    const { archivedChanges } = await import('./archive.js');
+    return range.dropped ? [] : archivedChanges(await this.snapshot(), range, this.commands.user);
+  }
+
+  /** Changes between two polls arrive as one. */
+  async subscribe(listener: (change: Notification) => void): Promise<() => void> {
+    const root = await this.snapshot();
+    this.listeners.add(listener);
+    if (!this.timer) this.pollAfter(root);
+    return () => {
+      this.listeners.delete(listener);
+      if (this.listeners.size === 0) this.stopPolling();
+    };
+  }
+
+  onClosed(listener: () => void): void {
+    this.ends.push(listener);
+  }
+
+  async close(): Promise<void> {
+    this.listeners.clear();
+    this.stopPolling();
+  }
+
+  /** The result is shared: callers must not change it. */
+  private async snapshot(): Promise<Element> {
+    const text = await this.commands.run('cibadmin', ['--query']).catch(async (error: unknown) => {
+      // Subscribers would miss changes, and after a migration the next connection is to our own daemon.
+      await this.close();
+      for (const listener of this.ends.splice(0)) listener();
+      throw error;
+    });
+    if (text === this.last?.text) return this.last.root;
+    const root = parseXml(text);
+    if (!root.child('status')) root.append(new Element('status'));
+    this.last = { text, root };
+    return root;
+  }
+
+  private async change(request: Request): Promise<Reply> {
+    const now = Date.now();
+    const environment = request.options?.dryRun ? fileEnvironment(now, [], undefined) : { now };
+    for (let attempt = 1; ; attempt++) {
+      const before = await this.snapshot();
+      const cib = new Cib(before.clone());
+      const { from, version } = await perform(cib, { ...request, origin: undefined }, environment);
+      const patch = conditionalPatch(before, cib.root);
+      if (!patch) return { version: request.options?.dryRun ? version : from };
+      try {
+        await this.commands.run('cibadmin', ['--patch', '--xml-pipe'], { input: serialize(patch) });
+        // A transaction raises our copy's epoch for each of its parts, a patch raises Pacemaker's once.
+        return { version: { ...version, epoch: Math.min(version.epoch, from.epoch + 1) } };
+      } catch (error) {
+        if (!(error instanceof CibError)) throw error;
+        if (error.code !== 'old_data' || attempt === MAX_WRITE_ATTEMPTS) throw withOutcome(error);
+      }
+    }
+  }
+
+  private pollAfter(before: Element): void {
+    const timer = setTimeout(async () => {
+      const root = await this.snapshot().catch((error: unknown) => {
+        if (!(error instanceof CibError)) throw error;
+      });
+      if (!root || this.timer !== timer) return;
+      this.pollAfter(root);
+      if (root === before) return;
+      const patch = writePatchset(diff(before, root));
+      const change = { patch, user: root.get('update-user') ?? '', client: root.get('update-client') ?? '' };
+      for (const listener of this.listeners) listener(change);
+    }, POLL_INTERVAL_MS);
+    this.timer = timer;
+  }
+
+  private stopPolling(): void {
+    clearTimeout(this.timer);
+    this.timer = undefined;
+  }
+}
+
+/** Without Pacemaker's refusal, the patch may have reached the other nodes. */
+function withOutcome({ code, message, details }: CibError): CibError {
+  const isRefusal = ['EACCES', 'EINVAL', 'ENOENT', 'old_data', 'schema_validation'].includes(code);
+  const outcome = isRefusal ? 'nothing was changed' : "the change may have been applied: see 'crm cib log'";
+  return new CibError(code, `${message}; ${outcome}`, {}, details);
+}

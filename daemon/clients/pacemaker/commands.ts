@@ -1,0 +1,67 @@
+/** Finds a running Pacemaker, and runs its commands. */
+import { execFile } from 'node:child_process';
+import { existsSync, readFileSync, realpathSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { EXIT } from '../../../cib/result/codes.js';
+import { CibError, type ErrorCode } from '../../../cib/result/error.js';
+import type { ClientEnvironment } from '../cib/client.js';
+
+export interface Commands {
+  /** The user whom Pacemaker is asked to act as, if not the caller. */
+  readonly user: string | undefined;
+  /** @returns the standard output @throws CibError with the command's message */
+  run(name: string, args: readonly string[], options?: RunOptions): Promise<string>;
+}
+
+interface RunOptions {
+  readonly input?: string;
+  readonly timeoutMs?: number;
+}
+
+const DIRECTORIES = ['/usr/sbin', '/usr/local/sbin'];
+const TIMEOUT_MS = 120_000;
+const MAX_OUTPUT_BYTES = 512 * 1024 * 1024;
+
+/** Whether /proc/net/unix lists Pacemaker's CIB manager and executor. Our launcher serves sbd under the former's name. */
+export const listsPacemaker = (sockets: string): boolean =>
+  ['cib_rw', 'lrmd'].every((name) => new RegExp(` @${name}@*$`, 'm').test(sockets));
+
+/** Our commands, and those that a migration has redirected, are links to a file of another name. */
+const isPacemakers = (file: string): boolean => existsSync(file) && basename(realpathSync(file)) === basename(file);
+
+/** Undefined unless Pacemaker runs on this host, and the environment selects no lab or socket. */
+export function findPacemaker(env: ClientEnvironment): Commands | undefined {
+  if (env.METRONOME_DIR || env.PCMK_cib_socket) return undefined;
+  const directory = DIRECTORIES.find((each) => isPacemakers(join(each, 'cibadmin')));
+  if (!directory || !existsSync('/proc/net/unix')) return undefined;
+  if (!listsPacemaker(readFileSync('/proc/net/unix', 'utf8'))) return undefined;
+  const user = env.CIB_user || undefined;
+  return { user, run: (name, args, options = {}) => run(join(directory, name), args, user, options) };
+}
+
+const CODES: ReadonlyMap<unknown, ErrorCode> = new Map([
+  [EXIT.INVALID_PARAM.number, 'EINVAL'],
+  [EXIT.INSUFFICIENT_PRIV.number, 'EACCES'],
+  [EXIT.USAGE.number, 'EINVAL'],
+  [EXIT.CONFIG.number, 'schema_validation'],
+  [EXIT.DISCONNECT.number, 'ENOTCONN'],
+  [EXIT.OLD.number, 'old_data'],
+  [EXIT.NOSUCH.number, 'ENXIO'],
+  [EXIT.TIMEOUT.number, 'ETIME'],
+] as const);
+
+function run(file: string, args: readonly string[], user: string | undefined, options: RunOptions): Promise<string> {
+  if (!isPacemakers(file)) return Promise.reject(new CibError('ENOENT', `Pacemaker's ${file} is not installed`));
+  // Not the caller's environment, whose CIB_file or CIB_shadow would redirect the command.
+  const env = { PATH: '/usr/sbin:/usr/bin:/sbin:/bin', LC_ALL: 'C', ...(user && { CIB_user: user }) };
+  const settings = { env, timeout: options.timeoutMs ?? TIMEOUT_MS, maxBuffer: MAX_OUTPUT_BYTES };
+  return new Promise((resolve, reject) => {
+    const child = execFile(file, args, settings, (error, stdout, stderr) => {
+      if (!error) return resolve(stdout);
+      const code = error.killed ? 'ETIME' : (CODES.get(error.code) ?? 'EIO');
+      const [reason = new CibError(code).message, ...details] = stderr.split('\n').filter(Boolean);
+      reject(new CibError(code, `Pacemaker's ${basename(file)} failed: ${reason}`, {}, details));
+    });
+    child.stdin?.on('error', () => {}).end(options.input ?? '');
+  });
+}
