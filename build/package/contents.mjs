@@ -146,6 +146,33 @@ export const contents = (build, conventions) => [
   { path: 'share/doc/metronome/copyright', content: template('copyright') },
 ];
 
+export const TOOLS_SUMMARY = "metronome's crm and pcs for a cluster that runs Pacemaker";
+export const TOOLS_DESCRIPTION = `Provides "mcrm" and "metronome pcs", which work through Pacemaker's own
+commands. It installs beside Pacemaker, crmsh and pcs, and has no services.`;
+
+const TOOLS_LIBRARY = 'lib/metronome-tools';
+
+/** The package metronome-tools: nothing in it has a name of Pacemaker, crmsh or pcs. */
+export function toolsContents(build, { zshDirectory = 'site-functions' }) {
+  const shared = (path) => readFileSync(join(build.directory, 'share', path), 'utf8');
+  const completion = (from, to) => ({ path: `share/${to}`, content: shared(from).replace(/(?<![a-z])crm\b/g, 'mcrm') });
+  const manual = (from, to) => ({
+    path: `share/man/man8/${to}.8.gz`,
+    content: gzipSync(shared(`man/man8/${from}.8`), { level: 9 }),
+  });
+  return [
+    ...compiledProgram(build).map((entry) => ({ ...entry, path: entry.path.replace(LIBRARY, TOOLS_LIBRARY) })),
+    ...['metronome', 'mcrm'].map((name) => ({ path: `bin/${name}`, link: `../${TOOLS_LIBRARY}/metronome` })),
+    completion('bash-completion/completions/crm', 'bash-completion/completions/mcrm'),
+    completion('zsh/site-functions/_crm', `zsh/${zshDirectory}/_mcrm`),
+    completion('fish/vendor_completions.d/crm.fish', 'fish/vendor_completions.d/mcrm.fish'),
+    manual('crm', 'mcrm'),
+    manual('pcs', 'metronome-pcs'),
+    ...tree(at('docs'), 'share/doc/metronome-tools'),
+    { path: 'share/doc/metronome-tools/copyright', content: template('copyright') },
+  ];
+}
+
 export const isConfiguration = ({ path, link }) => path.startsWith('/etc/') && !link;
 
 /** Writes entries: those with an absolute path below `root`, the others below `prefix`. */

@@ -20,7 +20,10 @@ import {
   SUMMARY,
   shellScript,
   stage,
+  TOOLS_DESCRIPTION,
+  TOOLS_SUMMARY,
   template,
+  toolsContents,
   UNITS,
 } from './contents.mjs';
 
@@ -95,8 +98,8 @@ Depends: libc6 (>= 2.28), libstdc++6, libpam0g, libpam-runtime, corosync (>= 3.0
 Recommends: fence-agents, logrotate, openssh-client, openssh-server, pacemaker-common, resource-agents-extra | resource-agents
 Suggests: booth, corosync-qdevice, ipvsadm | nftables, sbd
 Provides: ${PROVIDED}
-Conflicts: ${REPLACED}
-Replaces: ${REPLACED}, pacemaker-common
+Conflicts: ${REPLACED}, metronome-tools
+Replaces: ${REPLACED}, pacemaker-common, metronome-tools
 Section: admin
 Priority: optional
 Description: ${SUMMARY}
@@ -159,6 +162,25 @@ export function writeDeb(build, { scratch, output, fast }) {
     })),
   ];
   return pack(root, metadata, join(output, `metronome_${build.id}_${ARCHITECTURES[build.arch]}.deb`), fast);
+}
+
+const toolsControl = ({ id, arch }) => `Package: metronome-tools
+Version: ${id}
+Architecture: ${ARCHITECTURES[arch]}
+Maintainer: ${MAINTAINER}
+Depends: libc6 (>= 2.28), libstdc++6
+Recommends: bzip2, pacemaker-cli-utils
+Section: admin
+Priority: optional
+Description: ${TOOLS_SUMMARY}
+${TOOLS_DESCRIPTION.replace(/^/gm, ' ')}
+`;
+
+export function writeToolsDeb(build, { scratch, output, fast }) {
+  const root = join(scratch, 'root');
+  stage([...toolsContents(build, CONVENTIONS), changelog('metronome-tools', build)], root);
+  const file = join(output, `metronome-tools_${build.id}_${ARCHITECTURES[build.arch]}.deb`);
+  return pack(root, [{ path: 'control', content: toolsControl(build) }], file, fast);
 }
 
 export const writeDebAliases = (build, { scratch, output, fast }) =>

@@ -8,20 +8,21 @@ import { at, bootstrap, requirePinnedBun } from '../bootstrap.mjs';
 import { buildRelease } from '../compile.mjs';
 import { readBuild } from './contents.mjs';
 import { ARCHITECTURES, crossCompile } from './cross.mjs';
-import { writeDeb, writeDebAliases } from './deb.mjs';
-import { writeRpm, writeRpmAliases } from './rpm.mjs';
-import { writeTarball } from './tarball.mjs';
+import { writeDeb, writeDebAliases, writeToolsDeb } from './deb.mjs';
+import { writeRpm, writeRpmAliases, writeToolsRpm } from './rpm.mjs';
+import { writeTarball, writeToolsTarball } from './tarball.mjs';
 
 const FORMATS = {
-  deb: { tool: 'dpkg-deb', write: writeDeb, writeAliases: writeDebAliases },
-  rpm: { tool: 'rpmbuild', write: writeRpm, writeAliases: writeRpmAliases },
-  tar: { tool: 'tar', write: writeTarball, writeAliases: () => [] },
+  deb: { tool: 'dpkg-deb', full: writeDeb, tools: writeToolsDeb, writeAliases: writeDebAliases },
+  rpm: { tool: 'rpmbuild', full: writeRpm, tools: writeToolsRpm, writeAliases: writeRpmAliases },
+  tar: { tool: 'tar', full: writeTarball, tools: writeToolsTarball, writeAliases: () => [] },
 };
 
 const USAGE = `Usage: npm run package -- [OPTION...]
 
   --format deb|rpm|tar   only this format; may be repeated
   --arch x64|arm64       only this architecture; may be repeated
+  --package full|tools   only metronome, or only metronome-tools
   --fast                 do not compress
   --from DIR             package the build in DIR instead of building
   --output DIR           default: dist/packages`;
@@ -29,6 +30,7 @@ const USAGE = `Usage: npm run package -- [OPTION...]
 const OPTIONS = {
   format: { type: 'string', multiple: true, default: Object.keys(FORMATS) },
   arch: { type: 'string', multiple: true, default: ARCHITECTURES },
+  package: { type: 'string', multiple: true, default: ['full', 'tools'] },
   fast: { type: 'boolean' },
   from: { type: 'string' },
   output: { type: 'string', default: at('dist', 'packages') },
@@ -37,7 +39,7 @@ const OPTIONS = {
 
 function readOptions() {
   const { values } = parseArgs({ options: OPTIONS });
-  for (const name of ['format', 'arch']) {
+  for (const name of ['format', 'arch', 'package']) {
     const known = OPTIONS[name].default;
     const invalid = values[name].find((value) => !known.includes(value));
     if (invalid !== undefined) throw new Error(`invalid --${name} '${invalid}': expected ${known.join(' or ')}`);
@@ -67,11 +69,17 @@ async function writePackages(options) {
   for (const arch of options.arch) {
     const build = arch === native.arch ? native : crossCompile(native, arch, temporary);
     for (const format of formats) {
-      const scratch = mkdtempSync(join(temporary, format));
-      console.log(FORMATS[format].write(build, { scratch, output, fast: options.fast }));
-      rmSync(scratch, { recursive: true });
+      for (const kind of options.package) {
+        const scratch = mkdtempSync(join(temporary, format));
+        // The two conflict, so `./metronome*.deb` must not match both.
+        const directory = kind === 'tools' ? join(output, 'tools') : output;
+        mkdirSync(directory, { recursive: true });
+        console.log(FORMATS[format][kind](build, { scratch, output: directory, fast: options.fast }));
+        rmSync(scratch, { recursive: true });
+      }
     }
   }
+  if (!options.package.includes('full')) return;
   for (const format of formats) {
     const scratch = mkdtempSync(join(temporary, format));
     for (const file of FORMATS[format].writeAliases(native, { scratch, output, fast: options.fast })) console.log(file);

@@ -20,6 +20,9 @@ import {
   SUMMARY,
   shellScript,
   stage,
+  TOOLS_DESCRIPTION,
+  TOOLS_SUMMARY,
+  toolsContents,
 } from './contents.mjs';
 
 const ARCHITECTURES = { x64: 'x86_64', arm64: 'aarch64' };
@@ -142,6 +145,33 @@ export function writeRpm(build, options) {
   stage(entries, root);
   const arch = ARCHITECTURES[build.arch];
   return pack(spec(build, entries, root), `metronome-${build.id}-1.${arch}.rpm`, arch, options);
+}
+
+const toolsSpec = ({ id }, entries, root) => `Name: metronome-tools
+Version: ${id}
+Release: 1
+Summary: ${TOOLS_SUMMARY}
+License: GPL-2.0-or-later
+AutoReqProv: no
+Requires: glibc >= 2.28, libstdc++.so.6()(64bit)
+Recommends: bzip2
+
+%description
+${TOOLS_DESCRIPTION}
+
+${installSection(root)}
+
+%files
+%defattr(-,root,root,-)
+${fileList(entries)}
+`;
+
+export function writeToolsRpm(build, options) {
+  const root = join(options.scratch, 'root');
+  const entries = toolsContents(build, {});
+  stage(entries, root);
+  const arch = ARCHITECTURES[build.arch];
+  return pack(toolsSpec(build, entries, root), `metronome-tools-${build.id}-1.${arch}.rpm`, arch, options);
 }
 
 export const writeRpmAliases = (_build, options) =>

@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { at } from '../bootstrap.mjs';
-import { contents, shellScript, stage } from './contents.mjs';
+import { contents, shellScript, stage, toolsContents } from './contents.mjs';
 
 export const installScript = () => shellScript(readFileSync(at('build', 'package', 'scripts', 'install.sh'), 'utf8'));
 
@@ -18,10 +18,22 @@ export function stageTarball(build, directory) {
   stage(extras, directory);
 }
 
-export function writeTarball(build, { scratch, output, fast }) {
-  const name = `metronome-${build.id}-linux-${build.arch}`;
-  stageTarball(build, join(scratch, name));
+function pack(name, { scratch, output, fast }) {
   const file = join(output, fast ? `${name}.tar` : `${name}.tar.gz`);
   execFileSync('tar', ['--owner=0', '--group=0', '--sort=name', '-C', scratch, '-caf', file, name]);
   return file;
+}
+
+export function writeTarball(build, options) {
+  const name = `metronome-${build.id}-linux-${build.arch}`;
+  stageTarball(build, join(options.scratch, name));
+  return pack(name, options);
+}
+
+/** It needs no installation: `bin/mcrm` runs where it is unpacked. */
+export function writeToolsTarball(build, options) {
+  const name = `metronome-tools-${build.id}-linux-${build.arch}`;
+  const directory = join(options.scratch, name);
+  stage([...toolsContents(build, {}), { path: 'LICENSE', source: at('LICENSE') }], directory, directory);
+  return pack(name, options);
 }

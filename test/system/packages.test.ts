@@ -13,7 +13,18 @@ const skip = missing('/usr/bin/lintian', '/usr/bin/qemu-aarch64', '/usr/aarch64-
 t.test('the debs of both architectures pass lintian, and arm64 runs under emulation', { skip }, async (t) => {
   const output = mkdtempSync(join(tmpdir(), 'packages-'));
   t.teardown(() => rmSync(output, { recursive: true }));
-  const args = ['build/package/main.mjs', '--format', 'deb', '--fast', '--from', 'dist', '--output', output];
+  const args = [
+    'build/package/main.mjs',
+    '--package',
+    'full',
+    '--format',
+    'deb',
+    '--fast',
+    '--from',
+    'dist',
+    '--output',
+    output,
+  ];
   const built = spawnSync(process.execPath, args, { cwd: ROOT, encoding: 'utf8' });
   t.match(built, { status: 0, stdout: /amd64\.deb\n.*arm64\.deb\n/, stderr: /smoke test passed.* 65536 bytes/ });
   // These follow from --fast

@@ -12,11 +12,11 @@ type Format = 'deb' | 'rpm' | 'tar';
  * Packages the current build in `dist` for this machine, in the /run of the test's namespace.
  * @returns metronome's file, then those of its aliases
  */
-export function buildPackages(format: Format, from = join(ROOT, 'dist')): string[] {
+export function buildPackages(format: Format, from = join(ROOT, 'dist'), kind = 'full'): string[] {
   const output = mkdtempSync('/run/package-');
   const options = ['--format', format, '--arch', process.arch, '--fast', '--from', from, '--output', output];
   const script = join(ROOT, 'build', 'package', 'main.mjs');
-  return execFileSync(process.execPath, [script, ...options], { encoding: 'utf8' })
+  return execFileSync(process.execPath, [script, '--package', kind, ...options], { encoding: 'utf8' })
     .trim()
     .split('\n');
 }

@@ -2,18 +2,11 @@
 import './release.js';
 import t from 'tap';
 import { buildPackage, shareSshKey, waitForNodes } from '../../harness/debian/cluster.js';
-import { addressOf, type DebianHosts, withDebianHosts } from '../../harness/debian/hosts.js';
+import { type DebianHosts, withDebianHosts } from '../../harness/debian/hosts.js';
+import { corosyncConf, PACKAGES } from '../../harness/debian/pacemaker.js';
 import { runStages, type Stage } from '../../harness/debian/scenario.js';
 
-const PACKAGES = ['crmsh', 'pacemaker', 'pacemaker-cli-utils', 'pcs'];
 const OUR_CRM = '/opt/metronome/sbin/crm';
-
-const corosyncConf = (nodes: readonly string[]): string => {
-  const entries = nodes.map(
-    (name, at) => `node {\nname: ${name}\nnodeid: ${at + 1}\nring0_addr: ${addressOf(name)}\n}`,
-  );
-  return `totem {\nversion: 2\ncluster_name: web\n}\nquorum {\nprovider: corosync_votequorum\n}\nnodelist {\n${entries.join('\n')}\n}\n`;
-};
 
 const CONFIGURATION = `primitive power stonith:fence_power
 primitive vip IPaddr2 params ip=192.168.1.100 op monitor interval=10s
