@@ -16,6 +16,9 @@ type Command = readonly [file: string, ...args: string[]];
 /** Whether this runs as JavaScript instead of as the executable. */
 export const isScript = (): boolean => /^(?:node|bun)/.test(basename(process.execPath));
 
+/** The name of our `crm` on other nodes. Where metronome-tools is installed, `crm` is crmsh. */
+export const crmOnPeers = (): string => (basename(dirname(process.execPath)) === 'metronome-tools' ? 'mcrm' : 'crm');
+
 /** Beside `PREFIX/lib/metronome`: the installer keeps a copy of each recent build there, under its id. */
 export const RETAINED_BUILDS = 'metronome-builds';
 

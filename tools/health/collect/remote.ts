@@ -1,7 +1,9 @@
 /** Fetches the facts of another node: through pcsd if `pcs host auth` has authenticated it, otherwise through ssh. */
+
 import { CibError } from '../../../cib/result/error.js';
 import { readKnownHosts } from '../../../daemon/clients/pcsd/known-hosts-file.js';
 import { ask, problemOf } from '../../../daemon/clients/pcsd/request.js';
+import { crmOnPeers } from '../../../daemon/host/processes/subdaemon.js';
 import type { SetupContext } from '../../setup/context.js';
 import { type NodeFacts, parseFacts } from '../facts.js';
 
@@ -39,7 +41,7 @@ async function throughPcsd(context: SetupContext, node: string, isDrill: boolean
 }
 
 async function throughSsh(context: SetupContext, node: string, isDrill: boolean): Promise<string> {
-  const argv = ['timeout', String(TIMEOUT_SECONDS), 'crm', 'cluster', 'health', `--facts=${node}`];
+  const argv = ['timeout', String(TIMEOUT_SECONDS), crmOnPeers(), 'cluster', 'health', `--facts=${node}`];
   if (isDrill) argv.push('--drill');
   const { status, stdout, stderr } = await (await context.runner()).run(node, argv);
   if (status === 0) return stdout;

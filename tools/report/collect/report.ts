@@ -4,6 +4,7 @@ import { gunzipSync, gzipSync } from 'node:zlib';
 import { CibError, fromSystemError } from '../../../cib/result/error.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { writeDurably } from '../../../daemon/host/fs/write.js';
+import { crmOnPeers } from '../../../daemon/host/processes/subdaemon.js';
 import { nodeError, onEach } from '../../setup/remote/fanout.js';
 import { clusterNodes } from '../../setup/remote/members.js';
 import type { Runner } from '../../setup/remote/runner.js';
@@ -86,7 +87,12 @@ async function filesOf(context: ReportContext, runner: Runner, node: string, opt
   if (verbose) context.say('info', `Collecting from ${node}`);
   const part: GatherOptions = { from, to, extra, without, quick, ...(log === undefined ? {} : { log }) };
   if (node === context.host) return gather(context, part, (text) => context.say('warning', text));
-  const { status, stdout, stderr } = await runner.run(node, ['crm', 'report', '__collector', encodeOptions(part)]);
+  const { status, stdout, stderr } = await runner.run(node, [
+    crmOnPeers(),
+    'report',
+    '__collector',
+    encodeOptions(part),
+  ]);
   const line = stdout.split('\n').find((each) => each.startsWith(MARK));
   if (status !== 0 || line === undefined) {
     throw new CibError('EIO', `${node}: collection failed: ${stderr.trim().split('\n').at(-1) || `status ${status}`}`);
