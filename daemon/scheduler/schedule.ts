@@ -4,6 +4,7 @@
  * `decide` is a pass; what it leaves in the cluster is what the next ones read.
  */
 
+import { recheckFencedBoots } from '../../cib/cluster/fenced-boot.js';
 import type { Cluster, RunOptions } from '../../cib/cluster/model/cluster.js';
 import { unpack } from '../../cib/cluster/unpack.js';
 import type { Element } from '../../cib/xml/element.js';
@@ -53,5 +54,6 @@ export function decide(cluster: Cluster): Cluster {
   awaitOperationsInFlight(cluster);
   cluster.changes = nameChanges(cluster);
   cluster.graph = makeGraph(cluster);
+  recheckFencedBoots(cluster, cluster.graph);
   return cluster;
 }
