@@ -42,7 +42,7 @@ export function chooseRoles(clone: Clone): void {
   for (const candidate of clone.candidates.values()) candidate.count = 0;
   for (const instance of clone.children) setPriority(instance, clone);
   rankInstances(clone);
-  const doubtful = clone.children.filter(mayHidePromotion).length;
+  const doubtful = clone.children.filter((each) => mayHidePromotion(each) || isUncountedPrimary(each)).length;
   let promoted = 0;
   for (const instance of clone.children) {
     // A doubt is no reason to demote another instance.
@@ -50,6 +50,14 @@ export function chooseRoles(clone: Clone): void {
     if (setRole(instance, clone, taken)) promoted++;
   }
 }
+
+/** A promoted instance beyond `clone-max` that the cluster may not stop. Pacemaker promotes another beside it. */
+const isUncountedPrimary = (instance: Resource): boolean =>
+  instance.cluster.safeguards &&
+  instance.removed &&
+  !instance.managed &&
+  instance.promotionPriority < 0 &&
+  currentRole(instance) === Role.promoted;
 
 /** How much an assigned instance is worth to be promoted. */
 function setPriority(instance: Resource, clone: Clone): void {
