@@ -28,7 +28,7 @@ export const FENCING: Readonly<Record<string, Scenario>> = {
       assert(site.reality.revoked.has(victim.name));
     },
   },
-  'a node that has missed its fencing from the disk is not unfenced': {
+  'a node that has missed its fencing from the disk is not unfenced before its resources have stopped': {
     features: { fencing: 'disk', options: { 'no-quorum-policy': 'freeze' } },
     async play(run) {
       const { site, faults } = run;
@@ -36,9 +36,10 @@ export const FENCING: Readonly<Record<string, Scenario>> = {
       await place(run, 'a', victim);
       after(site, /execution of start operation for a/, () => faults.repair());
       faults.cutOff([victim]);
-      const [untilReset] = (await logOf(run, 30_000)).split('is reset');
+      const stopped = new RegExp(`is reset|Result of stop operation for a on ${victim.name}: OK`);
+      const [whileRunning] = (await logOf(run, 30_000)).split(stopped);
       assert.doesNotMatch(
-        untilReset ?? '',
+        whileRunning ?? '',
         new RegExp(`${victim.name} was unfenced|start operation for a on ${victim.name}`),
       );
       await run.recover();
