@@ -40,7 +40,7 @@ export function examplesOf(path: string): Example[] {
 export const stable = (text: string): string =>
   text
     .replace(/\d+\.\d+\.\d+/g, 'REVISION')
-    .replace(/\(\S+ by (.*) on [\d :-]+\)/g, '(USER by $1 on TIME)')
+    .replace(/\(\S+ by (.*) on [\d :-]+([,)])/g, '(USER by $1 on TIME$2')
     .replace(/^ERROR: lab: .*\n/m, '')
     .replace(/ (on|Started) node\d/g, ' $1 NODE');
 
