@@ -26,15 +26,16 @@ if (inNamespace(PROGRAMS))
         await site.whole(t);
       });
 
-    await t.test('a node that sbd does not watch runs no resources', async (t) => {
-      const log = 'cat /var/log/pacemaker/pacemaker.log';
+    await t.test('a node that sbd does not watch keeps its resources', async (t) => {
+      const exempt = 'crm_attribute --node node3 --name sbd-unwatched --query --quiet --default false';
       const runs = 'test -e /run/Dummy-web.state && echo runs';
       t.match(await site.until('node3', runs, /runs/), /runs/);
       t.notMatch(site.on('node3', 'crm cluster health --local'), /sbd-not-watching/);
       site.must(t, 'node3', 'kill $(cat /run/sbd.pid)');
-      t.match(await site.until('node1', runs, /runs/), /runs/, 'node3 shuts down when sbd has exited');
-      t.match(site.on('node3', log), /Shutting down: this node counts as self-fencing/);
+      t.match(await site.until('node1', exempt, /true/), /true/, 'node3 reports that sbd has exited');
+      t.match(site.on('node3', runs), /runs/);
       site.must(t, 'node3', 'systemctl stop corosync', 'systemctl start pacemaker');
+      t.match(await site.until('node1', exempt, /false/), /false/, 'sbd watches it again after a restart');
       t.same(site.reset, []);
       await site.whole(t);
     });
