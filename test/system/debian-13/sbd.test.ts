@@ -46,7 +46,7 @@ const STAGES: Record<string, Stage> = {
     await hosts.until('node1', 'crm status', /sbd does not watch node3/);
     await hosts.until('node3', RUNS);
     hosts.cut('node3');
-    await hosts.until('node1', 'stonith_admin --history node3', /failed/);
+    await hosts.until('node1', 'stonith_admin --history node3 --verbose', /failed/);
     t.not((await hosts.attempt('node1', RUNS)).status, 0);
     await hosts.crash('node3');
     await hosts.run('node1', 'stonith_admin --confirm node3');
