@@ -1,5 +1,6 @@
 /** All that the cluster's safeguards are holding back, each with the command that ends it. */
 import { describeRefusal, describeWait, readRefusals, readWaits } from '../document/blocks.js';
+import { withoutInstance } from './find.js';
 import { currentRole } from './kinds/status.js';
 import type { Cluster } from './model/cluster.js';
 import { within } from './model/relations.js';
@@ -14,8 +15,6 @@ export interface Block {
   /** When and how it ends. */
   readonly release: string;
 }
-
-const nameOf = (resource: string): string => resource.replace(/:\d+$/, '');
 
 /** A blocked instance that may be promoted, although it does not count as such. Pacemaker promotes another. */
 export const mayHidePromotion = (instance: Resource): boolean =>
@@ -40,7 +39,7 @@ function* controllerBlocks({ cib }: Cluster): IterableIterator<Block> {
     yield { kind: 'peer', text: describeWait(wait), release: `The wait ends after ${option}, or with: ${commands}` };
   }
   for (const refusal of readRefusals(states)) {
-    const resource = nameOf(refusal.resource);
+    const resource = withoutInstance(refusal.resource);
     const commands = refusal.holders.map((node) => `crm_resource --refresh --resource ${resource} --node ${node}`);
     yield {
       kind: 'interlock',
@@ -64,7 +63,7 @@ function* doubtfulPromotions({ resources }: Cluster): IterableIterator<Block> {
   for (const clone of resources.filter(({ promotable }) => promotable))
     for (const instance of clone.children.filter(mayHidePromotion))
       for (const { id, activeNodes } of [...within(instance)].filter(({ mayBePromoted }) => mayBePromoted)) {
-        const [resource, node] = [nameOf(id), activeNodes[0]?.name];
+        const [resource, node] = [withoutInstance(id), activeNodes[0]?.name];
         yield {
           kind: 'promotion',
           resource,
@@ -78,7 +77,7 @@ function* operationsInFlight({ inFlight }: Cluster): IterableIterator<Block> {
   for (const { resource, task, node } of inFlight.filter(({ node }) => node.online && !node.unclean))
     yield {
       kind: 'in-flight',
-      resource: nameOf(resource.id),
+      resource: withoutInstance(resource.id),
       text: `Actions that depend on the ${task} of ${resource.id} on ${node.name} are waiting for its result`,
       release: `The wait ends with that operation or its timeout, or with: stonith_admin --reboot ${node.name}`,
     };
