@@ -6,7 +6,7 @@ import { fenceAgent } from './fencing/agent.js';
 const OLD_NAMES: Readonly<Record<string, string>> = { reboot: 'reset', poweron: 'on', poweroff: 'off' };
 /** Parameters that are not the plugin's. */
 const OWN: ReadonlySet<string> = new Set(['plugin', 'option', 'action', 'nodename', 'stonith', 'agent']);
-const PATIENCE = 600_000;
+const PLUGIN_TIMEOUT_MS = 600_000;
 
 /** The way from fence agents to the older plugins of cluster-glue, which its `stonith` command runs. */
 export const fenceLegacy = fenceAgent({
@@ -29,7 +29,7 @@ export const fenceLegacy = fenceAgent({
     const parameters = Object.fromEntries([...given].filter(([name]) => !OWN.has(name)));
     const ended = await startProgram(program, ['-t', plugin, '-E', ...(asked ?? ['-T', what, node])], {
       env: { ...env, ...parameters },
-      timeout: PATIENCE,
+      timeout: PLUGIN_TIMEOUT_MS,
     }).ended;
     if (ended.kind === 'refused') throw new CibError('ENOENT', `${program} cannot be run: ${ended.code}`);
     const isGood = ended.kind === 'exited' && ended.status === 0;

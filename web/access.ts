@@ -14,12 +14,16 @@ export interface ClusterAccess {
 }
 
 /** Milliseconds after which a daemon that says nothing is taken to hang, or its node. */
-const PATIENCE = 5000;
+const ANSWER_TIMEOUT_MS = 5000;
 
 /** What is asked for, unless it takes so long that nobody will answer any more. @throws CibError `ETIME` */
-export function answered<Answer>(answer: Promise<Answer>, clock: Clock, patience = PATIENCE): Promise<Answer> {
+export function answered<Answer>(
+  answer: Promise<Answer>,
+  clock: Clock,
+  timeoutMs = ANSWER_TIMEOUT_MS,
+): Promise<Answer> {
   return new Promise((resolve, reject) => {
-    const cancel = clock.after(patience, () => reject(new CibError('ETIME', 'the cluster is not responding')));
+    const cancel = clock.after(timeoutMs, () => reject(new CibError('ETIME', 'the cluster is not responding')));
     answer.then(resolve, reject).finally(cancel);
   });
 }

@@ -5,7 +5,7 @@ import { startCluster } from '../daemon/pcsd/cluster.js';
 import { PATHS, type PcsdHost, type Ran } from '../daemon/pcsd/host.js';
 
 /** Seconds that another host may take to start its cluster. */
-const PATIENCE = 60;
+const START_TIMEOUT_SECONDS = 60;
 
 /** Start the cluster on this host, or on another by its pcsd, which may be the one of pcs. */
 export async function startNode(node: string | undefined, host: PcsdHost): Promise<Ran> {
@@ -15,7 +15,7 @@ export async function startNode(node: string | undefined, host: PcsdHost): Promi
   const [destination] = known?.dest_list ?? [];
   if (!known || !destination)
     return { status: 1, output: `Not authenticated to ${node}. On this host, run: pcs host auth ${node}` };
-  const reply = await ask(destination, 'cluster_start', {}, { ...known, seconds: PATIENCE });
+  const reply = await ask(destination, 'cluster_start', {}, { ...known, seconds: START_TIMEOUT_SECONDS });
   const problem = problemOf(node, reply);
   return { status: problem === undefined ? 0 : 1, output: problem ?? '' };
 }

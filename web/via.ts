@@ -13,7 +13,7 @@ import { failure } from './reply.js';
  */
 
 /** Milliseconds that a host may take to connect. */
-const PATIENCE = 10_000;
+const CONNECT_TIMEOUT_MS = 10_000;
 /** Of a request, what the other host has to know; no cookie of the browser is among them. */
 const FORWARDED = ['accept', 'accept-encoding', 'content-type', 'last-event-id'];
 /** The health check waits for every node and fence device. */
@@ -43,9 +43,11 @@ export async function forward(exchange: Exchange, { name, groups }: User): Promi
     `CIB_user_groups=${Buffer.from(groups.join(' ')).toString('base64')}`,
   ];
   const query = request.url?.split('?')[1];
-  const connection = await connectPinned(destination, known.fingerprints, AbortSignal.timeout(PATIENCE)).catch(
-    (error: Error) => error,
-  );
+  const connection = await connectPinned(
+    destination,
+    known.fingerprints,
+    AbortSignal.timeout(CONNECT_TIMEOUT_MS),
+  ).catch((error: Error) => error);
   if (!('socket' in connection)) return failure(502, `Request to ${to} failed: ${connection.message}`);
   return new Promise((resolve) => {
     const sent = ask({
@@ -55,7 +57,7 @@ export async function forward(exchange: Exchange, { name, groups }: User): Promi
       path: query === undefined ? rest : `${rest}?${query}`,
       headers: { ...headers, Cookie: cookies.join('; '), 'Content-Length': Buffer.byteLength(body) },
       createConnection: () => connection.socket,
-    }).setTimeout(HEALTH_PATHS.includes(rest) ? HEALTH_TIMEOUT_MS : PATIENCE);
+    }).setTimeout(HEALTH_PATHS.includes(rest) ? HEALTH_TIMEOUT_MS : CONNECT_TIMEOUT_MS);
     sent.on('response', (answer) => {
       sent.setTimeout(0);
       response.writeHead(answer.statusCode ?? 502, answer.headers);

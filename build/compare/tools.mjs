@@ -47,7 +47,7 @@ const inputs = readdirSync(values.inputs)
   .filter((name) => name.endsWith('.xml'))
   .filter((name) => values.bundles || !readFileSync(join(values.inputs, name), 'utf8').includes('<bundle '));
 const PARTS = ['status', 'stdout', 'stderr', 'cib'];
-const PATIENCE_MS = 60_000;
+const COMMAND_TIMEOUT_MS = 60_000;
 const DAY_S = 86_400;
 
 /** Run one side in a folder of its own, where the CIB is cib.xml. */
@@ -71,7 +71,7 @@ function run(side, folder, tool, words, input) {
         result[name] += text;
       });
     }
-    const timer = setTimeout(() => child.kill('SIGKILL'), PATIENCE_MS);
+    const timer = setTimeout(() => child.kill('SIGKILL'), COMMAND_TIMEOUT_MS);
     child.on('close', (code, signal) => {
       clearTimeout(timer);
       done({ ...result, status: String(code ?? signal), cib: readFileSync(join(cwd, 'cib.xml'), 'utf8'), folder: cwd });

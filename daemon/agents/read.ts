@@ -9,7 +9,7 @@ import { pluginMetadata } from './plugins.js';
 import { scriptMetadata, unitMetadata } from './service-metadata.js';
 
 /** Milliseconds an agent may take to answer. */
-const PATIENCE = 30_000;
+const AGENT_TIMEOUT_MS = 30_000;
 
 /** An answer without it is not reused: an agent may print nothing while a disk is full, and still exit with 0. */
 const COMPLETE = '</resource-agent>';
@@ -56,7 +56,7 @@ export async function readMetadata(agent: AgentName, env: Environment): Promise<
 }
 
 async function ask(file: string, args: readonly string[], env: Environment, input?: string): Promise<string> {
-  const end = await startProgram(file, args, { env, timeout: PATIENCE, input }).ended;
+  const end = await startProgram(file, args, { env, timeout: AGENT_TIMEOUT_MS, input }).ended;
   if (end.kind === 'exited' && end.status === 0) return end.stdout;
   throw new CibError('EIO', `${[file, ...args].join(' ')} failed: ${endText(end)}`);
 }
@@ -64,7 +64,7 @@ async function ask(file: string, args: readonly string[], env: Environment, inpu
 /** On standard input, as Pacemaker asks. Release 0.1.0 asked by option, which is all that some agents may know. */
 async function askFenceAgent(file: string, env: Environment): Promise<string> {
   const input = 'action=metadata\n';
-  const end = await startProgram(file, [], { env, timeout: PATIENCE, input }).ended;
+  const end = await startProgram(file, [], { env, timeout: AGENT_TIMEOUT_MS, input }).ended;
   if (end.kind !== 'exited') throw new CibError('EIO', `${file} failed: ${endText(end)}`);
   if (end.status === 0 && end.stdout.includes('<resource-agent')) return end.stdout;
   return ask(file, ['-o', 'metadata'], env, input);

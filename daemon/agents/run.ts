@@ -14,7 +14,7 @@ export interface AgentRun {
 /**
  * Run an operation of an agent on this host.
  * @param parameters of the resource
- * @param patience milliseconds it may take
+ * @param timeoutMs milliseconds it may take
  * @throws CibError `ENOENT` if there is no such agent, `ENOTSUP` if we cannot run agents of its class,
  * `ETIME` if it takes too long
  */
@@ -23,7 +23,7 @@ export async function runAgent(
   action: string,
   parameters: Iterable<readonly [string, string]>,
   env: Environment,
-  { instance = agent.type, patience = 60_000 } = {},
+  { instance = agent.type, timeoutMs = 60_000 } = {},
 ): Promise<AgentRun> {
   const name = agentText(agent);
   if (agent.standard !== 'ocf' && agent.standard !== 'lsb') {
@@ -41,7 +41,7 @@ export async function runAgent(
     OCF_RESOURCE_PROVIDER: agent.provider,
   };
   for (const [key, value] of parameters) surroundings[`OCF_RESKEY_${key}`] = value;
-  const end = await startProgram(file, [action], { env: surroundings, timeout: patience, mergesOutput: true }).ended;
+  const end = await startProgram(file, [action], { env: surroundings, timeout: timeoutMs, mergesOutput: true }).ended;
   if (end.kind !== 'exited')
     throw new CibError(end.kind === 'timeout' ? 'ETIME' : 'EIO', `${name}: ${action} ${endText(end)}`);
   return { status: end.status, lines: end.stdout.split('\n').filter(Boolean) };

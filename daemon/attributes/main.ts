@@ -5,7 +5,7 @@ import { type Recipient, readRecipients } from '../agents/alerts/recipients.js';
 import { guarded } from '../clients/cib/guard.js';
 import { connectExecutor } from '../clients/executor/live.js';
 import { openMembership } from '../clients/membership/open.js';
-import { reconnecting, untilThere } from '../clients/patience.js';
+import { reconnecting, untilThere } from '../clients/retry.js';
 import { systemAccounts } from '../host/accounts.js';
 import { runDaemon } from '../host/processes/lifetime.js';
 import { systemClock } from '../host/time/clock.js';

@@ -2,7 +2,7 @@ import { hostname } from 'node:os';
 import { CibError } from '../../cib/result/error.js';
 import type { Membership } from '../clients/membership/membership.js';
 import { openMembership } from '../clients/membership/open.js';
-import { untilThere } from '../clients/patience.js';
+import { untilThere } from '../clients/retry.js';
 import { ownName, systemAccounts } from '../host/accounts.js';
 import { lockDirectory } from '../host/fs/directory-lock.js';
 import { systemFiles } from '../host/fs/files.js';

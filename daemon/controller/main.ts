@@ -7,7 +7,7 @@ import { openLive } from '../clients/cib/live.js';
 import { connectExecutor } from '../clients/executor/live.js';
 import { connectFencer } from '../clients/fencer/live.js';
 import { openMembership } from '../clients/membership/open.js';
-import { reconnecting, untilThere } from '../clients/patience.js';
+import { reconnecting, untilThere } from '../clients/retry.js';
 import { connectScheduler } from '../clients/scheduler/live.js';
 import { systemAccounts } from '../host/accounts.js';
 import { runDaemon } from '../host/processes/lifetime.js';

@@ -17,7 +17,7 @@ import { TableWriter } from './writer.js';
 type Environment = Readonly<Record<string, string | undefined>>;
 
 /** Milliseconds for commands of the configuration. */
-const PATIENCE = 60_000;
+const COMMAND_TIMEOUT_MS = 60_000;
 
 /** Read a configuration file. @throws CibError with the file and the line */
 export async function loadConfiguration(file: string): Promise<{ text: string; configuration: Configuration }> {
@@ -190,7 +190,7 @@ export class DirectorDriver {
 
   private run(command: string, words: readonly string[]): void {
     const [file = '', ...first] = command.split(/\s+/);
-    void startProgram(file, [...first, ...words], { env: this.env, timeout: PATIENCE }).ended.then((end) => {
+    void startProgram(file, [...first, ...words], { env: this.env, timeout: COMMAND_TIMEOUT_MS }).ended.then((end) => {
       if (end.kind !== 'exited' || end.status !== 0)
         this.log(`${command} ${words.join(' ')} failed: ${end.stderr.trim()}`);
     });

@@ -6,7 +6,7 @@ import { writeAll } from '../host/stdio.js';
 
 export type Write = (text: string) => void;
 
-const PATIENCE = 10_000;
+const COMMAND_TIMEOUT_MS = 10_000;
 
 /** A moment as C's `ctime` writes it, in local time. */
 export function writeMoment(now: number): string {
@@ -37,7 +37,7 @@ export function openDirectorLog(target: string | undefined, name: string, now: (
         appendFileSync(target, `[${writeMoment(now())}|${name}|${process.pid}] ${told}\n`, { mode: 0o640 });
       else {
         const words = ['-t', `ldirectord[${process.pid}]`, '-p', `${target}.info`, '--', told];
-        startProgram('logger', words, { env: process.env, timeout: PATIENCE });
+        startProgram('logger', words, { env: process.env, timeout: COMMAND_TIMEOUT_MS });
       }
     } catch {
       // Losing a line is no reason to stop.

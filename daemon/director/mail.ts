@@ -3,7 +3,7 @@ import { Conversation } from './checks/conversation.js';
 import type { ServiceConfiguration } from './configuration/configuration.js';
 
 /** Milliseconds until a mail is given up. */
-const PATIENCE = 30_000;
+const MAIL_TIMEOUT_MS = 30_000;
 const SMTP = 25;
 
 /** Tell people of a change. @throws if nobody takes the mail */
@@ -30,7 +30,7 @@ export async function sendAlert(
   }
   const end = await startProgram('sendmail', ['-t'], {
     env: { ...env, PATH: `${env['PATH'] ?? ''}:/usr/sbin:/usr/lib` },
-    timeout: PATIENCE,
+    timeout: MAIL_TIMEOUT_MS,
     input: `${lines.join('\n')}\n`,
   }).ended;
   if (end.kind !== 'exited' || end.status !== 0) throw new Error(`sendmail: ${end.stderr.trim() || end.kind}`);
@@ -39,7 +39,7 @@ export async function sendAlert(
 const addressIn = (text: string): string => /<([^>]+)>/.exec(text)?.[1] ?? text.trim();
 
 async function deliver(server: string, from: string, to: string, lines: readonly string[]): Promise<void> {
-  const talk = await Conversation.open({ address: server, port: SMTP }, AbortSignal.timeout(PATIENCE));
+  const talk = await Conversation.open({ address: server, port: SMTP }, AbortSignal.timeout(MAIL_TIMEOUT_MS));
   const order = async (text: string, answer: RegExp) => {
     talk.send(`${text}\r\n`);
     let line = await talk.expect(answer);

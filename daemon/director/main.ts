@@ -8,7 +8,7 @@ import type { Instance } from './instance.js';
 import { openDirectorLog } from './log.js';
 
 /** Milliseconds that the directors which `execute` names get to stop. */
-const PATIENCE = 10_000;
+const STOP_TIMEOUT_MS = 10_000;
 
 /**
  * Spread connections as a configuration says, until a signal ends it.
@@ -45,7 +45,7 @@ export async function runDirector({ file, name, pidFile }: Instance, shown: bool
   ready();
   await driver.ended;
   // A restart would otherwise find them running, just before they end
-  await Promise.race([Promise.all(stopping), pause(PATIENCE)]);
+  await Promise.race([Promise.all(stopping), pause(STOP_TIMEOUT_MS)]);
   if (!shown) rmSync(pidFile, { force: true });
   // Checks of servers that are silent would keep it until their time is over
   process.exit();

@@ -12,7 +12,7 @@ const NO_FENCER: Execution = { status: 'error', exit: 1, reason: 'No connection 
 
 /** Milliseconds between two tries to reach a fencer that is just starting, and until it is given up. */
 const RETRY = 200;
-const PATIENCE = 5000;
+const CONNECT_TIMEOUT_MS = 5000;
 
 /**
  * Fence devices as resources. To start one is to make it known to the fencer and to see that it
@@ -98,7 +98,7 @@ export class FenceDevices {
   }
 
   private async tryToConnect(): Promise<Fencer | undefined> {
-    for (const end = this.clock.monotonic() + PATIENCE; ; ) {
+    for (const end = this.clock.monotonic() + CONNECT_TIMEOUT_MS; ; ) {
       try {
         const fencer = await this.connect();
         fencer.onClosed(() => {

@@ -5,7 +5,7 @@ import { guarded } from '../clients/cib/guard.js';
 import { openLive } from '../clients/cib/live.js';
 import { concerns } from '../clients/cib/touches.js';
 import { openMembership } from '../clients/membership/open.js';
-import { untilThere } from '../clients/patience.js';
+import { untilThere } from '../clients/retry.js';
 import { systemAccounts } from '../host/accounts.js';
 import { InvariantViolation } from '../host/invariant.js';
 import type { Log } from '../host/logging/log.js';

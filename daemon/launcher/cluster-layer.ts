@@ -1,7 +1,7 @@
 import { CibError } from '../../cib/result/error.js';
 import { PRESENCE_GROUP } from '../clients/launcher/presence.js';
 import type { Membership } from '../clients/membership/membership.js';
-import { untilThere } from '../clients/patience.js';
+import { untilThere } from '../clients/retry.js';
 import type { Log } from '../host/logging/log.js';
 import type { Clock } from '../host/time/clock.js';
 

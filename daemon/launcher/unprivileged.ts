@@ -1,7 +1,7 @@
 import { dirname, join } from 'node:path';
 import { CibError } from '../../cib/result/error.js';
 import { openAdministration } from '../clients/membership/open.js';
-import { untilThere } from '../clients/patience.js';
+import { untilThere } from '../clients/retry.js';
 import { type Account, daemonAccount } from '../host/accounts.js';
 import { isLogUnwanted, logFile, nodeDirectories } from '../host/fs/directories.js';
 import { isLab } from '../host/lab.js';

@@ -9,7 +9,7 @@ export type CheckPassword = (user: string, password: string) => Promise<boolean>
 /** What follows `pcsd` where it is started only to check a password. */
 export const LOGIN = 'login';
 /** Milliseconds that a check may take. */
-const PATIENCE = 30_000;
+const LOGIN_TIMEOUT_MS = 30_000;
 
 /**
  * By the system's accounts (PAM), in a process of its own: a wrong password takes seconds, and the modules that
@@ -19,7 +19,7 @@ export const checkBySystem: CheckPassword = async (user, password) => {
   const [file, ...args] = commandFor('pcsd');
   const { METRONOME_ARGV0: _, ...env } = process.env;
   const input = JSON.stringify([user, password]);
-  const end = await startProgram(file, [...args, LOGIN], { env, timeout: PATIENCE, input }).ended;
+  const end = await startProgram(file, [...args, LOGIN], { env, timeout: LOGIN_TIMEOUT_MS, input }).ended;
   return end.kind === 'exited' && end.status === 0;
 };
 

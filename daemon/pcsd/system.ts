@@ -11,7 +11,7 @@ import { type Services, servicesBy } from '../host/processes/services.js';
 import { ON_BEHALF, type PcsdHost, type RunOptions, type ServiceName } from './host.js';
 
 /** Milliseconds that a program may take; a cluster may need long to stop. */
-const PATIENCE = 600_000;
+const COMMAND_TIMEOUT_MS = 600_000;
 /** The pcsd whose interface this is. Hosts of one cluster have to say the same: older ones need PCSD_VERSION. */
 const VERSION = '0.12.3';
 
@@ -23,7 +23,7 @@ export function systemHost(env: Environment, now: () => number, log: Log): PcsdH
     const problem = withheld(env, program);
     if (problem !== undefined) return { status: 127, stdout: '', stderr: problem };
     const own = { ...env, LC_ALL: 'C', ...(user !== undefined && { CIB_user: user, [ON_BEHALF]: 'true' }) };
-    const end = await startProgram(program, args, { env: own, timeout: PATIENCE, input }).ended;
+    const end = await startProgram(program, args, { env: own, timeout: COMMAND_TIMEOUT_MS, input }).ended;
     if (end.kind === 'exited') return end;
     const reason = end.kind === 'refused' ? `${program}: ${end.code}` : `${program}: ${end.kind}`;
     return { status: 127, stdout: end.stdout, stderr: `${end.stderr}${reason}` };

@@ -10,7 +10,7 @@ import { repository } from '../harness/repository.js';
 export const BIN = fileURLToPath(new URL('../../../bin', import.meta.url));
 export const UNITS = join(repository(dirname(fileURLToPath(import.meta.url))), 'build', 'systemd');
 /** Milliseconds until something is given up that has to come. */
-const PATIENCE = 240_000;
+const WAIT_TIMEOUT_MS = 240_000;
 
 /** The distribution's script waits for five seconds, whatever it has started. */
 const START = `#!/bin/sh
@@ -77,7 +77,7 @@ export class Site {
 
   /** Wait until a line says what is expected. @returns what it said last */
   async until(host: string, line: string, expected: RegExp): Promise<string> {
-    for (const end = performance.now() + PATIENCE; ; await sleep(250)) {
+    for (const end = performance.now() + WAIT_TIMEOUT_MS; ; await sleep(250)) {
       const said = this.on(host, line);
       if (expected.test(said) || performance.now() > end) return said;
     }

@@ -10,7 +10,7 @@ import { Site } from './site.js';
 export const NODES = Object.keys(HOSTS);
 export const PROGRAMS = ['systemctl', 'corosync', 'sbd', 'sshd'];
 const UNITS = join(repository(dirname(fileURLToPath(import.meta.url))), 'build', 'systemd');
-/** Milliseconds in which sbd resets a host that it has no good news of: 4 s of patience, 5 s of watchdog, and some. */
+/** Milliseconds in which sbd resets a host that it has no good news of: 4 s of retries, 5 s of watchdog, and some. */
 const RESET_TIME = 15_000;
 
 /**

@@ -11,7 +11,7 @@ import { corosyncConfiguration } from './corosync.js';
 const ADDRESS = '10.9.8.1';
 const CLONE_NEWNET = 0x40000000;
 /** Milliseconds to wait for what must come. */
-const PATIENCE = 60_000;
+const WAIT_TIMEOUT_MS = 60_000;
 
 const networkOf = (node: number): string => `node${node}`;
 
@@ -71,7 +71,7 @@ export class CorosyncNodes {
       ({ join }: Membership): Membership['join'] =>
       (...group) =>
         this.inNetwork(node, () => join(...group));
-    for (const end = Date.now() + PATIENCE; ; await pause(20)) {
+    for (const end = Date.now() + WAIT_TIMEOUT_MS; ; await pause(20)) {
       const membership = await open().catch(() => undefined);
       // Before that it has no configuration yet.
       if (membership && membership.view.members.length > 0)
@@ -96,7 +96,7 @@ export class CorosyncNodes {
   }
 
   async until(what: string, holds: () => boolean): Promise<void> {
-    for (const end = Date.now() + PATIENCE; !holds(); await pause(5))
+    for (const end = Date.now() + WAIT_TIMEOUT_MS; !holds(); await pause(5))
       if (Date.now() > end) throw new Error(`never came: ${what}`);
   }
 

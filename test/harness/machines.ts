@@ -28,7 +28,7 @@ const OWN = [
 const CHANGED = ['/etc', '/usr/bin', '/usr/sbin'];
 const PROJECT = repository(import.meta.dirname);
 /** Milliseconds that a command may take. */
-const PATIENCE = 300_000;
+const COMMAND_TIMEOUT_MS = 300_000;
 
 /**
  * Machines on one network, each with processes, files and a name of its own: for what has fixed places,
@@ -97,7 +97,7 @@ export class Machines {
 
   /** Run a command to its end. */
   run(name: string, command: readonly string[]): Ran {
-    const done = spawnSync('nsenter', this.words(name, command), { encoding: 'utf8', timeout: PATIENCE });
+    const done = spawnSync('nsenter', this.words(name, command), { encoding: 'utf8', timeout: COMMAND_TIMEOUT_MS });
     return { status: done.status ?? 128, output: `${done.stdout}${done.stderr}` };
   }
 

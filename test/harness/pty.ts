@@ -13,7 +13,7 @@ export interface TerminalOptions {
 }
 
 /** So long may it take until the screen shows what is waited for, on the slowest machine. */
-const PATIENCE = 20_000;
+const WAIT_TIMEOUT_MS = 20_000;
 
 const PYTHON = 'import os,pty,sys; sys.exit(os.waitstatus_to_exitcode(pty.spawn(["/bin/sh", "-c", sys.argv[1]])))';
 
@@ -151,11 +151,11 @@ export class Terminal {
       !this.screen.modes.synchronizedOutputMode &&
       (!this.below || this.shown.includes('\n')) &&
       (typeof wanted === 'string' ? this.shown.includes(wanted) : wanted.test(this.shown));
-    const late = setTimeout(() => this.waiting?.(), PATIENCE);
+    const late = setTimeout(() => this.waiting?.(), WAIT_TIMEOUT_MS);
     const started = process.hrtime.bigint();
     try {
       while (!found()) {
-        const over = process.hrtime.bigint() - started > BigInt(PATIENCE - 1000) * 1_000_000n;
+        const over = process.hrtime.bigint() - started > BigInt(WAIT_TIMEOUT_MS - 1000) * 1_000_000n;
         if (this.exited || over) throw new Error(`waited for ${wanted}, but the screen shows\n${this.everything}`);
         await new Promise<void>((resolve) => {
           this.waiting = resolve;

@@ -257,10 +257,10 @@ export class SimulatedCluster {
   }
 
   /** Let time pass until something holds, which is asked after each step. @returns milliseconds that it took */
-  async until(what: string, holds: () => boolean, patience = 120_000, step = 5): Promise<number> {
+  async until(what: string, holds: () => boolean, timeoutMs = 120_000, step = 5): Promise<number> {
     const began = this.timeline.now;
     while (!holds()) {
-      if (this.timeline.now - began > patience)
+      if (this.timeline.now - began > timeoutMs)
         throw new Error(`seed ${this.options.seed}: never came: ${what}\n${this.log.slice(-60).join('\n')}`);
       await this.timeline.play(step);
     }

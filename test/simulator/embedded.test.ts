@@ -6,7 +6,7 @@ import { Random } from './random.js';
 import { Timeline } from './timeline.js';
 
 const NODES = [1, 2, 3].map((id) => ({ id, name: `node${id}` }));
-const PATIENCE = 60_000;
+const WAIT_TIMEOUT_MS = 60_000;
 
 async function start(): Promise<TestCluster> {
   const timeline = new Timeline();
@@ -18,7 +18,7 @@ async function start(): Promise<TestCluster> {
     while (!closed) await timeline.play(1);
   })();
   const until = async (what: string, holds: () => boolean) => {
-    for (const end = timeline.now + PATIENCE; !holds(); await new Promise((resolve) => setImmediate(resolve)))
+    for (const end = timeline.now + WAIT_TIMEOUT_MS; !holds(); await new Promise((resolve) => setImmediate(resolve)))
       if (timeline.now > end) throw new Error(`never came: ${what}`);
   };
   for (const { id } of NODES) cluster.start(id, new Host(timeline));

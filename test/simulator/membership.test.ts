@@ -5,13 +5,13 @@ import { Random } from './random.js';
 import { Timeline } from './timeline.js';
 
 const NODES = [1, 2, 3].map((id) => ({ id, name: `node${id}` }));
-const PATIENCE = 60_000;
+const WAIT_TIMEOUT_MS = 60_000;
 
 async function start(seed: number): Promise<TestCluster> {
   const timeline = new Timeline();
   const twin = new MembershipTwin(timeline, new Random(seed), NODES);
   const until = async (what: string, holds: () => boolean) => {
-    for (const end = timeline.now + PATIENCE; !holds(); await timeline.play(1))
+    for (const end = timeline.now + WAIT_TIMEOUT_MS; !holds(); await timeline.play(1))
       if (timeline.now > end) throw new Error(`seed ${seed}: never came: ${what}`);
   };
   for (const { id } of NODES) twin.start(id, new Host(timeline));

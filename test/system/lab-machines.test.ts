@@ -16,7 +16,7 @@ const NEEDED = [
 const missing = NEEDED.find((file) => !existsSync(file));
 const skip = process.getuid?.() !== 0 ? 'needs root' : missing !== undefined && `needs ${missing}`;
 
-const PATIENTLY = '--silent --show-error --max-time 2 --retry 60 --retry-delay 1 --retry-all-errors'.split(' ');
+const RETRYING = '--silent --show-error --max-time 2 --retry 60 --retry-delay 1 --retry-all-errors'.split(' ');
 const WEBSITE = `property stonith-enabled=true
 primitive power stonith:fence_lab
 primitive address IPaddr2 params ip=192.0.2.100 cidr_netmask=24 op monitor interval=5s
@@ -40,7 +40,7 @@ function labFor(t: Test) {
 async function moveWebsite(t: Test, engine: string): Promise<void> {
   const { directory, lab, onNode1 } = labFor(t);
   /** As the client sees it, as soon as it answers. */
-  const visit = () => lab('sh', 'client', 'curl', ...PATIENTLY, 'http://192.0.2.100/');
+  const visit = () => lab('sh', 'client', 'curl', ...RETRYING, 'http://192.0.2.100/');
 
   await lab('up', '3', '--netns', '--engine', engine);
   writeFileSync(join(directory, 'website'), WEBSITE);

@@ -7,7 +7,7 @@ import t from 'tap';
 import { MAIN, runCrm } from '../harness/crm.js';
 
 const CHROMIUM = ['/usr/bin/chromium', '/usr/bin/chromium-browser', '/usr/bin/google-chrome'].find(existsSync);
-const PATIENCE = 60_000;
+const WAIT_TIMEOUT_MS = 60_000;
 const directory = mkdtempSync(join(tmpdir(), 'metronome-page-'));
 
 async function lab(...words: readonly string[]): Promise<string> {
@@ -29,7 +29,7 @@ t.test('the page of a cluster', { skip: !CHROMIUM && 'chromium is not installed'
   await pcs('property set stonith-enabled=false');
   browser = await chromium.launch({ executablePath: CHROMIUM as string, args: ['--no-sandbox'] });
   const page = await browser.newPage();
-  page.setDefaultTimeout(PATIENCE);
+  page.setDefaultTimeout(WAIT_TIMEOUT_MS);
   const complaints: string[] = [];
   page.on('console', (message) => complaints.push(message.text()));
   page.on('pageerror', (error) => complaints.push(String(error)));

@@ -263,8 +263,8 @@ export class Lab {
   }
 
   /** Wait until all nodes take part and have nothing left to do. @throws CibError `ETIME` */
-  async settled(patience: number): Promise<void> {
-    for (const end = clock.monotonic() + patience; clock.monotonic() < end; ) {
+  async settled(timeoutMs: number): Promise<void> {
+    for (const end = clock.monotonic() + timeoutMs; clock.monotonic() < end; ) {
       const states = (await this.status()).map(({ controller }) => controller?.state);
       const isSettled = states.every((state) => state === 'S_IDLE' || state === 'S_NOT_DC');
       // A node that has not found the others yet coordinates itself.
@@ -274,7 +274,7 @@ export class Lab {
     const states = (await this.status()).map(({ node, state, controller }) => `${node}: ${controller?.state ?? state}`);
     throw new CibError(
       'ETIME',
-      `the lab did not become idle within ${patience / 1000} s (${states.join(', ')}): see the logs in ` +
+      `the lab did not become idle within ${timeoutMs / 1000} s (${states.join(', ')}): see the logs in ` +
         `${this.layout.directory}`,
     );
   }

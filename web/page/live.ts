@@ -15,7 +15,7 @@ export interface Live {
 }
 
 /** Milliseconds of silence after which what is shown is doubted; the server says something every five seconds. */
-const PATIENCE = 12_000;
+const SILENCE_TIMEOUT_MS = 12_000;
 
 const certain = ({ view, version }: Live): Live => ({ view, ...(version !== undefined && { version }) });
 
@@ -39,7 +39,7 @@ export function useLive(first: Update, ended: () => void): Live {
     /** Something was heard. */
     const listen = (): void => {
       clearTimeout(silence);
-      silence = setTimeout(doubt, PATIENCE);
+      silence = setTimeout(doubt, SILENCE_TIMEOUT_MS);
     };
     const open = (): void => {
       events = new EventSource(address(`events?since=${version ?? ''}`));

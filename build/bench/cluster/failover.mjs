@@ -14,7 +14,7 @@ import { at } from '../../bootstrap.mjs';
 import { options, until as waitUntil } from './common.mjs';
 
 /** Milliseconds until what has to come is given up, and until daemons have given back the memory of their start. */
-const PATIENCE = 60_000;
+const WAIT_TIMEOUT_MS = 60_000;
 const REST = 15_000;
 const SERVICE = `property stonith-enabled=false
 primitive service ocf:metronome:Dummy meta resource-stickiness=100 op monitor interval=5s
@@ -38,13 +38,13 @@ const crm = ({ layout }, words, input) =>
 const places = ({ nodes, layout }) =>
   nodes.filter((node) => existsSync(join(layout.nodeDirectory(node), 'run', 'resource-agents', 'Dummy-service.state')));
 
-const until = (what, holds) => waitUntil(what, holds, { interval: 2, timeout: PATIENCE });
+const until = (what, holds) => waitUntil(what, holds, { interval: 2, timeout: WAIT_TIMEOUT_MS });
 
 /** @returns the node of the service, when all nodes are there and it runs on one */
 async function whole(lab) {
   crm(lab, 'up');
   await until('the service runs once', () => places(lab).length === 1);
-  await lab.settled(PATIENCE);
+  await lab.settled(WAIT_TIMEOUT_MS);
   return places(lab)[0];
 }
 

@@ -7,7 +7,7 @@ import { at } from '../../bootstrap.mjs';
 
 /** How many at once. */
 const WIDTH = 2;
-const PATIENCE_MS = 120_000;
+const COMMAND_TIMEOUT_MS = 120_000;
 
 /** The shell sees `pcs` as a client of the file. */
 const PRELUDE = 'pcs() { command pcs -f cib.xml "$@"; }\n';
@@ -28,7 +28,7 @@ function runLine({ start, line }, home) {
     CIB_shadow_dir: join(folder, 'shadow'),
   };
   return new Promise((resolve) => {
-    const options = { cwd: folder, env, timeout: PATIENCE_MS, maxBuffer: 2 ** 26 };
+    const options = { cwd: folder, env, timeout: COMMAND_TIMEOUT_MS, maxBuffer: 2 ** 26 };
     const child = execFile('/bin/bash', ['-c', PRELUDE + line], options, (error, stdout, stderr) => {
       const result = { folder, status: error ? (error.code ?? error.signal) : 0, stdout, stderr, cib: '' };
       result.cib = readFileSync(cib, 'utf8');

@@ -5,12 +5,12 @@ import { readCommand, writeCommand } from './commands.js';
 import type { Engine } from './engine.js';
 
 /** Milliseconds until the command is given up. */
-const PATIENCE = 10_000;
+const COMMAND_TIMEOUT_MS = 10_000;
 
 /** The kernel's own load balancer, by the command that belongs to it. @param program path of `ipvsadm` */
 export function ipvsEngine(program: string, env: Readonly<Record<string, string | undefined>>): Engine {
   const run = async (args: readonly string[], input?: string): Promise<string> => {
-    const end = await startProgram(program, args, { env, timeout: PATIENCE, input }).ended;
+    const end = await startProgram(program, args, { env, timeout: COMMAND_TIMEOUT_MS, input }).ended;
     // The status of -R is that of its last line alone
     if (end.kind === 'exited' && end.status === 0 && end.stderr === '') return end.stdout;
     throw new CibError('EIO', `${program} ${args.join(' ')}: ${reasonOf(end)}`);

@@ -9,7 +9,7 @@ import { type NftablesEngine, nftablesEngine, type PacketFilter } from './nftabl
 type Environment = Readonly<Record<string, string | undefined>>;
 
 /** Milliseconds until a command is given up. */
-const PATIENCE = 10_000;
+const COMMAND_TIMEOUT_MS = 10_000;
 const FORWARDING = { 4: '/proc/sys/net/ipv4/ip_forward', 6: '/proc/sys/net/ipv6/conf/all/forwarding' } as const;
 const CONNECTIONS = '/proc/net/nf_conntrack';
 const ADMINISTRATION = ['/sbin', '/usr/sbin'];
@@ -26,7 +26,7 @@ export const PROBE = { variable: 'METRONOME_IPVS_PROBE', status: 69 } as const;
 
 /** The command of IPVS, if it is installed and this kernel has any. */
 export async function findIpvs(env: Environment): Promise<string | undefined> {
-  const options = { env: { ...env, [PROBE.variable]: '1' }, timeout: PATIENCE };
+  const options = { env: { ...env, [PROBE.variable]: '1' }, timeout: COMMAND_TIMEOUT_MS };
   for (const program of findPrograms('ipvsadm', env)) {
     // It also loads the module, if there is one
     const end = await startProgram(program, ['-L', '-n'], options).ended;
@@ -51,7 +51,7 @@ export async function openEngine(env: Environment): Promise<Engine> {
 
 function packetFilter(nft: string, env: Environment): PacketFilter {
   const run = (args: readonly string[], input?: string) =>
-    startProgram(nft, args, { env, timeout: PATIENCE, input }).ended;
+    startProgram(nft, args, { env, timeout: COMMAND_TIMEOUT_MS, input }).ended;
   return {
     async list(table) {
       // Without the clients in the sets, who may be many thousands

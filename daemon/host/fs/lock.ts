@@ -5,7 +5,7 @@ import { CibError } from '../../../cib/result/error.js';
 import { startOf } from '../processes/process.js';
 
 const RETRY_MS = 10;
-const PATIENCE_MS = 30_000;
+const LOCK_TIMEOUT_MS = 30_000;
 
 /**
  * Run something while no other of our processes runs such a thing for the same file. The lock is a
@@ -19,7 +19,8 @@ export async function withLock<T>(path: string, run: () => Promise<T>): Promise<
   const locks = placesFor(target);
   let lock: string | undefined;
   for (let waited = 0; (lock = acquire(locks, own)) === undefined; waited += RETRY_MS) {
-    if (waited >= PATIENCE_MS) throw new CibError('EBUSY', `${path} is locked by another process`, { file: locks[0] });
+    if (waited >= LOCK_TIMEOUT_MS)
+      throw new CibError('EBUSY', `${path} is locked by another process`, { file: locks[0] });
     await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
   }
   try {
@@ -83,7 +84,7 @@ function isStale(lock: string, other: string): boolean {
   if (!(Number(pid) > 0)) return true;
   // Of processes in other containers only the age of their lock can be told: no change takes that long.
   if (space !== processSpace())
-    return Date.now() - (lstatSync(lock, { throwIfNoEntry: false })?.mtimeMs ?? 0) > PATIENCE_MS;
+    return Date.now() - (lstatSync(lock, { throwIfNoEntry: false })?.mtimeMs ?? 0) > LOCK_TIMEOUT_MS;
   if (start !== '') return startOf(pid) !== start;
   try {
     process.kill(Number(pid), 0);

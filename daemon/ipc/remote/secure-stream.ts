@@ -7,7 +7,7 @@ import { type Ciphers, Handshake, MAX_PLAIN } from './noise.js';
 const PROLOGUE = Buffer.from('metronome remote 1');
 const LENGTH_SIZE = 2;
 /** Milliseconds in which the other side has to prove that it has the key. */
-const PATIENCE = 10_000;
+const HANDSHAKE_TIMEOUT_MS = 10_000;
 /** Milliseconds of silence after which the system asks whether the other side is still there. */
 const KEEP_ALIVE = 5000;
 
@@ -25,7 +25,7 @@ export async function secure(socket: Socket, key: Buffer, side: 'initiator' | 'r
   socket.on('error', () => socket.destroy());
   socket.setNoDelay(true);
   socket.setKeepAlive(true, KEEP_ALIVE);
-  const late = setTimeout(() => socket.destroy(new Error('peer is not responding')), PATIENCE);
+  const late = setTimeout(() => socket.destroy(new Error('peer is not responding')), HANDSHAKE_TIMEOUT_MS);
   try {
     const messages = new Messages(socket);
     const handshake = new Handshake(sharedKey(key), randomBytes(32), PROLOGUE);

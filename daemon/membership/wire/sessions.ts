@@ -14,7 +14,7 @@ const NUMBER = 16;
 const SESSION = 8;
 
 /** Between two questions to the same node, in milliseconds. */
-const PATIENCE = 20;
+const RETRY_INTERVAL_MS = 20;
 
 interface Session {
   readonly name: string;
@@ -78,7 +78,9 @@ export class Sessions {
     if (!content || !session.window.accept(envelope.counter)) return NOTHING;
     if (content[0] === CHALLENGE) return this.answer(content);
     const asked =
-      session === known ? known : { ...session, number: this.random(NUMBER), askedAt: -PATIENCE, last: undefined };
+      session === known
+        ? known
+        : { ...session, number: this.random(NUMBER), askedAt: -RETRY_INTERVAL_MS, last: undefined };
     this.unproven.set(from, asked);
     if (content[0] === PROOF && content.subarray(1).equals(asked.number)) {
       this.proven.set(from, session);
@@ -86,7 +88,7 @@ export class Sessions {
       return asked.last ? { content: asked.last } : NOTHING;
     }
     if (content[0] === DATA) asked.last = content.subarray(1);
-    if (now - asked.askedAt < PATIENCE) return NOTHING;
+    if (now - asked.askedAt < RETRY_INTERVAL_MS) return NOTHING;
     asked.askedAt = now;
     return { reply: this.close(CHALLENGE, Buffer.concat([Buffer.from(asked.name, 'hex'), asked.number])) };
   }

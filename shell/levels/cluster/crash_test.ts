@@ -31,7 +31,7 @@ const testsIn = (options: Options): boolean[] =>
   [...CASES.map((name) => options[name]), options.fence !== undefined, options.split].filter(Boolean);
 
 /** How often a process may come back before a loop of kills gives up, and how long it may take. */
-const [MOST_KILLS, PATIENCE, STEP] = [20, 60_000, 2000];
+const [MOST_KILLS, FENCING_TIMEOUT_MS, STEP] = [20, 60_000, 2000];
 
 export const CRASH_TEST = command({
   name: 'crash_test',
@@ -89,7 +89,7 @@ async function killed(session: Session, name: string, options: Options): Promise
 
 /** Wait until a process is there again. @throws CibError `ETIME` */
 async function returned(session: Session, name: string, before: string): Promise<string> {
-  const end = session.now().getTime() + PATIENCE;
+  const end = session.now().getTime() + FENCING_TIMEOUT_MS;
   for (;;) {
     const now = await processOf(session, name);
     if (now !== undefined && now !== before) return now;
@@ -122,8 +122,8 @@ async function split(session: Session, options: Options): Promise<CommandResult<
       const { status, stderr } = await runner.run(undefined, ['iptables', '-w', '-I', ...rule]);
       if (status !== 0) throw new CibError('EIO', `iptables failed: ${stderr.trim()}`);
     }
-    session.say('info', `Isolated from ${others.join(', ')} for ${PATIENCE / 1000} seconds`);
-    await session.sleep(PATIENCE);
+    session.say('info', `Isolated from ${others.join(', ')} for ${FENCING_TIMEOUT_MS / 1000} seconds`);
+    await session.sleep(FENCING_TIMEOUT_MS);
   } finally {
     for (const rule of rules) await runner.run(undefined, ['iptables', '-w', '-D', ...rule]);
   }

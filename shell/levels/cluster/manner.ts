@@ -30,8 +30,9 @@ export async function setupFor(session: Session, { quiet, yes, inLab }: Manner):
     );
   }
   const [runner, preferences] = await Promise.all([session.runner(), session.preferences()]);
-  const patience = Number(preferences.get('core.lock_timeout'));
-  if (!(patience >= 0)) throw new CibError('EINVAL', 'Invalid core.lock_timeout: expected a number of seconds');
+  const lockTimeoutSeconds = Number(preferences.get('core.lock_timeout'));
+  if (!(lockTimeoutSeconds >= 0))
+    throw new CibError('EINVAL', 'Invalid core.lock_timeout: expected a number of seconds');
   const { runInTerminal } = session.console;
   return {
     context: session,
@@ -41,7 +42,7 @@ export async function setupFor(session: Session, { quiet, yes, inLab }: Manner):
       if (!quiet) session.say('info', text);
     },
     confirm: async (question) => yes || session.ask(question),
-    patience,
+    lockTimeoutSeconds,
     makesKeys: !preferences.isOn('core.no_generating_ssh_key'),
     ...(runInTerminal && {
       runWithPassword: (node: string, argv: readonly string[]) =>

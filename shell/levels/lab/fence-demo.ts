@@ -6,7 +6,7 @@ import { remarks } from '../../result.js';
 import { labNode, openLab } from './open.js';
 
 /** Milliseconds until the cluster should have dealt with it. */
-const PATIENCE = 60_000;
+const FENCING_TIMEOUT_MS = 60_000;
 
 export const FENCE_DEMO = command({
   name: 'fence-demo',
@@ -34,7 +34,7 @@ export const FENCE_DEMO = command({
           if (event.kind === 'fenced' && event.action.target === target && event.action.state === 'success')
             resolve(event.action.delegate ?? witness);
         });
-        setTimeout(() => reject(new CibError('ETIME', `${target} was not fenced`)), PATIENCE).unref();
+        setTimeout(() => reject(new CibError('ETIME', `${target} was not fenced`)), FENCING_TIMEOUT_MS).unref();
       });
       session.narrate(`${target} is frozen: it is unresponsive and may still hold its resources\n`);
       lab.freeze(target);
@@ -43,7 +43,7 @@ export const FENCE_DEMO = command({
     } finally {
       fencer.close();
     }
-    await lab.settled(PATIENCE);
+    await lab.settled(FENCING_TIMEOUT_MS);
     return remarks(`${target} was fenced and has rejoined`);
   },
 });

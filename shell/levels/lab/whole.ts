@@ -8,7 +8,7 @@ import { remarks } from '../../result.js';
 import { chosenLab, openLab } from './open.js';
 
 /** Milliseconds that a lab may take to settle: a busy host is slow. */
-const PATIENCE = 60_000;
+const IDLE_TIMEOUT_MS = 60_000;
 const MOST_NODES = 32;
 
 const KIND = {
@@ -50,7 +50,7 @@ ${optionsHelp(KIND)}`,
   async run({ count, kind }, session) {
     const lab = chosenLab(session);
     const nodes = await lab.up(count, kind);
-    await lab.settled(PATIENCE);
+    await lab.settled(IDLE_TIMEOUT_MS);
     const isLarger = count !== undefined && nodes.length > count;
     return remarks(
       `${nodes.join(', ')}: online, cluster is idle`,
@@ -67,7 +67,7 @@ export const ADD = command({
   async run(_, session) {
     const lab = openLab(session);
     const nodes = await lab.up(lab.nodes.length + 1);
-    await lab.settled(PATIENCE);
+    await lab.settled(IDLE_TIMEOUT_MS);
     return remarks(`${nodes.at(-1)} has been added`);
   },
 });

@@ -33,7 +33,7 @@ export async function runAction(
   const agent = agentOf(resource);
   if (!(await knows(agent, action, session))) return failure(`action '${action}' not supported by ${agentText(agent)}`);
   if (agent.standard !== 'ocf') return runEverywhere(resource, action, session, [session.host]);
-  const options = { instance: resource.id ?? '', patience: Math.max(MIN_TIMEOUT_MS, timeoutOf(resource, action)) };
+  const options = { instance: resource.id ?? '', timeoutMs: Math.max(MIN_TIMEOUT_MS, timeoutOf(resource, action)) };
   const { status, lines } = await runAgent(agent, action, agentParameters(resource, action), session.env, options);
   const state = status === 0 ? 'ok' : action === 'monitor' ? STATES[status] : undefined;
   const value = { ...(state === undefined ? {} : { state }), status, lines };

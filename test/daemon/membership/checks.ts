@@ -3,12 +3,12 @@ import type { GroupMember } from '../../../daemon/clients/membership/membership.
 import type { Chapter, Run, Story } from './story.js';
 
 /** Milliseconds after the last fault until all are together. */
-const PATIENCE = 10_000;
+const WAIT_TIMEOUT_MS = 10_000;
 
 /** Tell a whole story. @returns what is wrong; nothing, if all is well */
 export function judge(story: Story, minutes: number): string[] {
   story.tell(minutes);
-  const isWhole = story.settle(PATIENCE);
+  const isWhole = story.settle(WAIT_TIMEOUT_MS);
   const isSteady = !isWhole || story.isSteady();
   const wrong = findViolations(story.runs);
   if (!isWhole) wrong.push('not all come together');

@@ -11,7 +11,7 @@ import type { Membership } from '../../../daemon/clients/membership/membership.j
 
 const COROSYNC = [process.execPath, fileURLToPath(new URL('../../../main.js', import.meta.url)), 'corosync'];
 /** Milliseconds to wait for what must come; only a machine that is very busy needs them. */
-const PATIENCE = 60_000;
+const WAIT_TIMEOUT_MS = 60_000;
 
 export interface ProcessOptions {
   readonly nodes?: number;
@@ -125,7 +125,7 @@ export class Processes {
   }
 
   async until(what: string, holds: () => boolean): Promise<void> {
-    for (const end = Date.now() + PATIENCE; !holds(); await pause(5))
+    for (const end = Date.now() + WAIT_TIMEOUT_MS; !holds(); await pause(5))
       if (Date.now() > end) throw new Error(`never came: ${what}`);
   }
 

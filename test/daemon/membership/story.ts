@@ -88,7 +88,7 @@ export class Story {
   }
 
   /** End all faults, and wait until everybody who runs is in one view. @returns whether that came in time */
-  settle(patience: number): boolean {
+  settle(timeoutMs: number): boolean {
     const { timeline, network } = this;
     network.heal();
     network.weather = FAIR;
@@ -97,7 +97,7 @@ export class Story {
       // A ring of different timeouts need not hold when packets are lost.
       this.cluster.post(node, { kind: 'configure', settings: this.cluster.settings(node) });
     }
-    const end = timeline.now + patience;
+    const end = timeline.now + timeoutMs;
     do {
       for (; !this.isWhole; timeline.run(10)) if (timeline.now > end) return false;
       // What was sent meanwhile arrives; and who was about to be given up is missed only now.

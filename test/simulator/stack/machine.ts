@@ -11,7 +11,7 @@ import { executorOver } from '../../../daemon/clients/executor/live.js';
 import { fencerOver } from '../../../daemon/clients/fencer/live.js';
 import { PRESENCE_GROUP } from '../../../daemon/clients/launcher/presence.js';
 import type { Member, Membership } from '../../../daemon/clients/membership/membership.js';
-import { reconnecting, untilThere } from '../../../daemon/clients/patience.js';
+import { reconnecting, untilThere } from '../../../daemon/clients/retry.js';
 import type { SchedulingRequest } from '../../../daemon/clients/scheduler/scheduler.js';
 import { ControllerDriver } from '../../../daemon/controller/driver.js';
 import { readConfiguration } from '../../../daemon/fencer/configuration.js';

@@ -12,7 +12,7 @@ const BIN = fileURLToPath(new URL('../../../../bin', import.meta.url));
 const AGENTS = '/usr/lib/ocf/resource.d/heartbeat';
 const MODULES = '/usr/lib/apache2/modules';
 const VIRTUAL = '10.9.0.100';
-const PATIENCE = 60_000;
+const WAIT_TIMEOUT_MS = 60_000;
 
 const DIRECTORS = { dir1: '10.9.0.1', dir2: '10.9.0.2' } as const;
 const WEB = { web1: '10.9.0.11', web2: '10.9.0.12', web3: '10.9.0.13' } as const;
@@ -114,7 +114,7 @@ class Site {
     const ask = `import { get } from 'node:http';
       import { text } from 'node:stream/consumers';
       import { setTimeout } from 'node:timers/promises';
-      const end = performance.now() + ${PATIENCE};
+      const end = performance.now() + ${WAIT_TIMEOUT_MS};
       const fetched = () => new Promise((resolve, reject) =>
         get('http://${VIRTUAL}/', { agent: false, signal: AbortSignal.timeout(1000) }, resolve).on('error', reject));
       let seen = '';
@@ -136,7 +136,7 @@ const missing = [`${AGENTS}/ldirectord`, `${AGENTS}/IPaddr2`, MODULES, `${BIN}/l
 if (missing) t.test('a site', { skip: `${missing} is missing` }, async () => {});
 else if (inNamespace(['nft', 'apache2'])) {
   t.test('connections go to who answers, also when the director is lost', async (t) => {
-    t.setTimeout(10 * PATIENCE);
+    t.setTimeout(10 * WAIT_TIMEOUT_MS);
     // Sockets take short paths
     const directory = mkdtempSync(join(tmpdir(), 'site-'));
     chmodSync(directory, 0o755);
@@ -176,7 +176,7 @@ else if (inNamespace(['nft', 'apache2'])) {
 
 /** Repeat what fails until the cluster is there. */
 async function configured(configure: () => void): Promise<void> {
-  for (const end = performance.now() + PATIENCE; ; await sleep(500)) {
+  for (const end = performance.now() + WAIT_TIMEOUT_MS; ; await sleep(500)) {
     try {
       configure();
       return;

@@ -12,7 +12,7 @@ import { membersOf } from '../corosync/facts.js';
 import { hasConfiguration, readCorosync } from '../corosync/file.js';
 import { listed } from '../output/text.js';
 import { isPort } from '../validation/values.js';
-import { askHosts, demand, patienceOf } from './client.js';
+import { askHosts, demand, requestTimeoutOf } from './client.js';
 import { writeKnownHosts } from './known.js';
 import { labOf } from './lab.js';
 
@@ -79,7 +79,7 @@ function withToken(hosts: ReadonlyMap<string, Destination>, file: string): Recor
 async function logIn(context: PcsContext, hosts: ReadonlyMap<string, Destination>): Promise<Record<string, KnownHost>> {
   const { reports } = context;
   const [username, password] = await credentials(context);
-  const seconds = patienceOf(context);
+  const seconds = requestTimeoutOf(context);
   const added: Record<string, KnownHost> = {};
   const { known_hosts: known } = readKnownHosts(context);
   const logins = [...hosts].map(async ([name, destination]) => {

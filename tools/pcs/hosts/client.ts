@@ -9,9 +9,9 @@ import { askNode, checkNodes, labOf } from './lab.js';
 /** Requests to pcsd on several hosts, with pcs's options and reports. */
 
 /** Seconds that a host may take to answer, if --request-timeout says nothing else. */
-const PATIENCE = 60;
+const REQUEST_TIMEOUT_SECONDS = 60;
 /** @throws Refused if --request-timeout is no number */
-export function patienceOf(context: PcsContext, seconds = PATIENCE): number {
+export function requestTimeoutOf(context: PcsContext, seconds = REQUEST_TIMEOUT_SECONDS): number {
   const given = context.value('request-timeout');
   if (given === undefined) return seconds;
   if (!/^[1-9]\d*$/.test(given)) {
@@ -22,7 +22,7 @@ export function patienceOf(context: PcsContext, seconds = PATIENCE): number {
 
 /**
  * Ask hosts for the same, all at once.
- * @param patience seconds that one may take, if --request-timeout says nothing else
+ * @param defaultSeconds the timeout of each request, unless --request-timeout is given
  * @returns their replies by name, in the order of the names
  * @throws Refused if one is not known here
  */
@@ -31,9 +31,9 @@ export async function askHosts(
   names: readonly string[],
   action: string,
   form: Form = {},
-  patience?: number,
+  defaultSeconds?: number,
 ): Promise<ReadonlyMap<string, Reply>> {
-  const seconds = patienceOf(context, patience);
+  const seconds = requestTimeoutOf(context, defaultSeconds);
   const lab = labOf(context);
   if (lab) return askLab(context, lab, names, action, form, seconds);
   const { known_hosts: known } = readKnownHosts(context);

@@ -6,7 +6,7 @@ import type { PcsContext } from '../cli/context.js';
 import { setting } from './settings.js';
 
 /** Milliseconds that a program may take which a setting names. */
-const PATIENCE = 60_000;
+const COMMAND_TIMEOUT_MS = 60_000;
 
 /**
  * Run one of the cluster's tools on the CIB at hand: `crm_resource --list-agents ocf:heartbeat`. It runs in
@@ -47,7 +47,7 @@ async function outside(program: string, args: readonly string[], env: PcsContext
   const problem = withheld(env, program);
   if (problem !== undefined) return { status: 127, output: '', complaints: problem };
   const { startProgram } = await import('../../../daemon/host/processes/program.js');
-  const end = await startProgram(program, args, { env, timeout: PATIENCE }).ended;
+  const end = await startProgram(program, args, { env, timeout: COMMAND_TIMEOUT_MS }).ended;
   if (end.kind === 'refused') throw new CibError('ENOENT', `${program}: ${end.code}`);
   return { status: end.kind === 'exited' ? end.status : 1, output: end.stdout, complaints: end.stderr };
 }

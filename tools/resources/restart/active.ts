@@ -18,7 +18,7 @@ export const without = (all: readonly string[], some: readonly string[]): string
   all.filter((id) => !some.includes(id));
 
 /** Seconds that stopping any one of some resources may take, roughly. */
-export function patienceFor(cluster: Cluster, ids: readonly string[]): number {
+export function stopTimeoutFor(cluster: Cluster, ids: readonly string[]): number {
   const timeouts = ids.map((id) => {
     const resource = lookup(cluster, id, 'history');
     return resource ? stopTimeout(resource) : 0;

@@ -15,7 +15,7 @@ import { sendAll } from '../locations/commands.js';
 import { banRequests, clearRequests } from '../locations/constrain.js';
 import { endOf } from '../locations/lifetime.js';
 import { isRunningOn } from '../why/why.js';
-import { activeOn, patienceFor, toSeconds, without } from './active.js';
+import { activeOn, stopTimeoutFor, toSeconds, without } from './active.js';
 import { Hold } from './hold.js';
 
 /** The state of a cluster once it has done what it will do now. @param root the CIB; it is changed */
@@ -81,7 +81,7 @@ class Restarter {
   private readonly byBan: boolean;
   private readonly hold: Hold;
   /** Seconds that are left of those given. */
-  private patience: number;
+  private secondsLeft: number;
   private current: readonly string[] = [];
 
   constructor(
@@ -97,7 +97,7 @@ class Restarter {
     const plain = clone?.unique ? resource.id : withoutInstance(resource.id);
     this.name = this.byBan && clone && !whole ? clone.id : plain;
     this.hold = new Hold(job.client, [resource.xml.id ?? plain]);
-    this.patience = toSeconds(request.timeoutMs);
+    this.secondsLeft = toSeconds(request.timeoutMs);
   }
 
   async run(): Promise<void> {
@@ -188,7 +188,7 @@ class Restarter {
     let seen = cluster;
     while (goesOn()) {
       const before = delta.length;
-      const seconds = request.timeoutMs === 0 ? patienceFor(seen, delta) : this.patience;
+      const seconds = request.timeoutMs === 0 ? stopTimeoutFor(seen, delta) : this.secondsLeft;
       const end = this.seconds() + seconds;
       while (this.seconds() < end && goesOn()) {
         await this.change();
@@ -220,6 +220,6 @@ class Restarter {
     const begun = this.seconds();
     report.flush(context);
     await this.changes.next();
-    this.patience = Math.max(0, this.patience - (this.seconds() - begun));
+    this.secondsLeft = Math.max(0, this.secondsLeft - (this.seconds() - begun));
   }
 }

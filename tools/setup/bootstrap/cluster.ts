@@ -13,7 +13,7 @@ const MANAGER = 'pacemaker';
 /** How they are run by hand. */
 const DAEMONS = { [MEMBERSHIP]: 'corosync -f', [MANAGER]: 'pacemakerd' } as const;
 const STEP = 2000;
-const PATIENCE = 120_000;
+const ELECTION_TIMEOUT_MS = 120_000;
 
 /** Ports that have to be open: of remote nodes, of the tools of the cluster. */
 const PORTS = ['2224/tcp', '3121/tcp', '5403/tcp', '9929/tcp', '9929/udp', '21064/tcp', '5404-5412/udp'];
@@ -62,10 +62,10 @@ async function awaitStart({ services, context }: Setup, service: keyof typeof DA
 /** Wait until there is a coordinator. @throws CibError `ETIME` */
 export async function waitForCluster({ context, note }: Setup): Promise<void> {
   note('Waiting for cluster');
-  const end = context.now().getTime() + PATIENCE;
+  const end = context.now().getTime() + ELECTION_TIMEOUT_MS;
   while ((await context.coordinator()) === undefined) {
     if (context.now().getTime() >= end) {
-      throw new CibError('ETIME', `No DC elected within ${PATIENCE / 1000} seconds; see pacemaker.log`);
+      throw new CibError('ETIME', `No DC elected within ${ELECTION_TIMEOUT_MS / 1000} seconds; see pacemaker.log`);
     }
     await context.sleep(STEP);
   }

@@ -7,16 +7,16 @@ const STEP_SECONDS = 10;
 
 /**
  * Change the membership while no other node does.
- * @throws CibError `EBUSY` if another is still at it after as many seconds as the setup has patience
+ * @throws CibError `EBUSY` if another node still holds the lock after `lockTimeoutSeconds`
  */
 export async function locked<T>(setup: Setup, host: string, task: () => Promise<T>): Promise<T> {
-  const { context, runner, note, patience } = setup;
-  const end = context.now().getTime() + patience * 1000;
+  const { context, runner, note, lockTimeoutSeconds } = setup;
+  const end = context.now().getTime() + lockTimeoutSeconds * 1000;
   while ((await runner.run(host, ['mkdir', DIRECTORY])).status !== 0) {
     if (context.now().getTime() >= end) {
       throw new CibError(
         'EBUSY',
-        `Timed out after ${patience} seconds. Cannot continue since the lock directory exists at the node(${host}:${DIRECTORY})`,
+        `Timed out after ${lockTimeoutSeconds} seconds. Cannot continue since the lock directory exists at the node(${host}:${DIRECTORY})`,
       );
     }
     note(`Other nodes are changing the membership: waiting for ${host}`);

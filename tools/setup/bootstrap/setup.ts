@@ -13,7 +13,7 @@ export interface Setup {
   /** Yes or no; --yes says yes to all. */
   confirm(question: string): Promise<boolean>;
   /** Seconds to wait for other nodes that change the membership. */
-  readonly patience: number;
+  readonly lockTimeoutSeconds: number;
   /** A key for ssh is made if there is none. */
   readonly makesKeys: boolean;
   /** Runs a command on a node; ssh prompts for the password. Absent if there is no terminal. */

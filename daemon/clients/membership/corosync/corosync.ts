@@ -1,7 +1,7 @@
 import { CibError } from '../../../../cib/result/error.js';
 import { DescriptorWatch } from '../../../host/ffi/descriptor-watch.js';
 import type { Clock } from '../../../host/time/clock.js';
-import { untilThere } from '../../patience.js';
+import { untilThere } from '../../retry.js';
 import { LargeMessages } from '../large-messages.js';
 import type { Group, GroupListener, Member, Membership, MembershipView } from '../membership.js';
 import { CorosyncGroup, listProcesses } from './group.js';

@@ -90,7 +90,7 @@ export class ClusterTwin {
       services: servicesBy(runner),
       note: (text) => this.said.push(text),
       confirm: async () => true,
-      patience: 0,
+      lockTimeoutSeconds: 0,
       makesKeys: false,
     };
   }

@@ -2,21 +2,21 @@ import { CibError } from '../../cib/result/error.js';
 import type { Clock } from '../host/time/clock.js';
 
 /** Milliseconds between attempts, and until a daemon that does not come is given up. */
-const PAUSE = 50;
-const PATIENCE = 30_000;
+const RETRY_INTERVAL_MS = 50;
+const CONNECT_TIMEOUT_MS = 30_000;
 /** It does not listen yet, or is busy with its own start. */
 const COMING: readonly string[] = ['ENOTCONN', 'EAGAIN'];
 
 /** Connect to a daemon that may still be starting. @throws CibError the last attempt's */
 export async function untilThere<Client>(connect: () => Promise<Client>, clock: Clock): Promise<Client> {
-  const end = clock.monotonic() + PATIENCE;
+  const end = clock.monotonic() + CONNECT_TIMEOUT_MS;
   for (;;) {
     try {
       return await connect();
     } catch (error) {
       if (!(error instanceof CibError) || !COMING.includes(error.code) || clock.monotonic() > end) throw error;
     }
-    await new Promise<void>((resolve) => clock.after(PAUSE, resolve));
+    await new Promise<void>((resolve) => clock.after(RETRY_INTERVAL_MS, resolve));
   }
 }
 

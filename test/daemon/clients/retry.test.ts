@@ -1,6 +1,6 @@
 import t from 'tap';
 import { CibError, type ErrorCode } from '../../../cib/result/error.js';
-import { untilThere } from '../../../daemon/clients/patience.js';
+import { untilThere } from '../../../daemon/clients/retry.js';
 import type { Clock } from '../../../daemon/host/time/clock.js';
 
 /** Time passes only when somebody waits for it. */
