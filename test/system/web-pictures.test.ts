@@ -38,8 +38,9 @@ const MORE = Array.from({ length: 39 }, (_, chain) => {
   ].join('\n');
 }).join('\n');
 
-const boxesOf = async (elements: Locator) =>
-  (await Promise.all((await elements.all()).map((each) => each.boundingBox()))).filter((box) => box !== null);
+/** Measured in one step, because the page moves components when their state changes. */
+const boxesOf = (elements: Locator): Promise<{ x: number; y: number; width: number; height: number }[]> =>
+  elements.evaluateAll((all) => all.map((each) => each.getBoundingClientRect().toJSON()));
 
 async function overlaps(elements: Locator): Promise<number> {
   const boxes = await boxesOf(elements);
@@ -107,7 +108,8 @@ t.test('pictures', { skip: !CHROMIUM && 'chromium is not installed' }, async (t)
       t.equal(await overlaps(page.locator('.vertex')), 0, 'no two resources overlap');
       await page.locator('.vertex.running', { hasText: /^databasespromoted on node\d/ }).waitFor();
       t.equal(await page.locator('.edge', { hasText: 'after promote' }).count(), 1, 'two constraints share an arrow');
-      if (count > 5) t.match(await page.locator('.component').first().innerText(), 'server-21', 'trouble comes first');
+      // Trouble comes first. The page may still show the chains that were recovered.
+      if (count > 5) await page.locator('.component:first-child', { hasText: 'server-21' }).waitFor();
       const states = count === 5 ? ['running', 'off'] : ['running', 'off', 'stopped'];
       await inBothThemes(
         t,
