@@ -1,4 +1,4 @@
-import type { AttributeValue, SyncPoint } from '../clients/attributes/attributes.js';
+import type { AttributeValue } from '../clients/attributes/attributes.js';
 import type { AttributesRequest } from '../clients/attributes/live.js';
 import { type GroupMember, type Member, type MemberKey, memberKey } from '../clients/membership/membership.js';
 import { invariant } from '../host/invariant.js';
@@ -14,6 +14,7 @@ import {
   toSent,
   unsetNames,
 } from './attribute.js';
+import { Confirmations, type WaitingClient } from './confirmations.js';
 import { Gathering } from './gathering.js';
 import { merge } from './merge.js';
 import type { ChangeMessage, Contribution, Message } from './messages.js';
@@ -69,16 +70,6 @@ export interface AttributesSettings {
 
 /** Beyond this many, unset attributes are forgotten, with their dampening and set. */
 const MAX_UNSET = 100;
-/** How long a client that waits for the whole cluster waits for its peers. */
-const CONFIRMATION_TIMEOUT_MS = 15_000;
-
-interface Waiting {
-  readonly until: SyncPoint;
-  readonly client: string;
-  /** Who has not confirmed yet. */
-  missing: Set<MemberKey>;
-  deadline?: number;
-}
 
 /**
  * The attribute manager: every node's holds the same values, as all carry out the same changes in
@@ -107,7 +98,7 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
   private hasTakenPart = false;
   /** Changes that came while members gather. */
   private held: { readonly message: ChangeMessage; readonly from: GroupMember }[] = [];
-  private readonly waiting = new Map<number, Waiting>();
+  private readonly confirmations = new Confirmations();
   private effects: AttributesEffect[] = [];
 
   constructor(private readonly settings: AttributesSettings) {
@@ -132,9 +123,8 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
   }
 
   get deadline(): number | undefined {
-    const [oldest] = this.waiting.values();
     const { deadline } = this.writer === this.self ? this.writes : this.watch;
-    return earliest(this.gathering.deadline, deadline, oldest?.deadline);
+    return earliest(this.gathering.deadline, deadline, this.confirmations.deadline);
   }
 
   /** Values of an attribute, by node; of all nodes if none is named. Undefined if there is no such attribute. */
@@ -195,9 +185,7 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
       this.send({ kind: 'go-on', members: this.gathering.key });
     }
     if (this.writer !== this.self) this.watchWriter(now);
-    for (const [ticket, { deadline, missing }] of this.waiting) {
-      if (deadline === undefined || deadline > now) continue;
-      this.waiting.delete(ticket);
+    for (const { ticket, missing } of this.confirmations.expire(now)) {
       const error = `Timed out waiting for confirmation from ${[...missing].map((key) => this.nameOf(key)).join(', ')}`;
       this.log('warning', error);
       this.effects.push({ kind: 'reply', ticket, error, isTimeout: true });
@@ -221,7 +209,6 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
   }
 
   private ask({ ticket, client, isPrivileged, request }: ClientRequest): void {
-    invariant(!this.waiting.has(ticket), 'each request has its own ticket');
     const given = request.kind === 'update' ? request.updates : [];
     const updates = given.map((update) => ({ ...update, node: this.hostOf(update.node) }));
     const excess = this.quota.check(this.table, updates, isPrivileged);
@@ -249,7 +236,7 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
     }
     // After sending: if this process dies in between, the client must see an error and retry.
     if (until === 'no') this.effects.push({ kind: 'reply', ticket });
-    else this.waiting.set(ticket, { until, client, missing: new Set() });
+    else this.confirmations.add(ticket, client, until);
   }
 
   private hostOf(node = 'localhost'): string {
@@ -267,8 +254,7 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
       const isGone = !members.some((member) => member.node === node);
       if (isGone && alike.some((member) => member.node === node)) this.departed.add(node);
     }
-    for (const [ticket, { missing }] of this.waiting)
-      for (const member of left) if (missing.delete(memberKey(member))) this.checkConfirmed(ticket);
+    for (const member of left) this.answer(this.confirmations.left(memberKey(member)));
     if (left.some((member) => memberKey(member) === this.writer)) {
       this.log('notice', `Lost attribute writer ${this.nameOf(this.writer)}`);
       this.appoint(this.gathering.alike[0], now);
@@ -310,7 +296,7 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
       case 'confirmed':
         if (message.to !== this.self) return;
         if (message.ticket === PROBE_TICKET && memberKey(from) === this.writer) this.watch.confirmed();
-        if (this.waiting.get(message.ticket)?.missing.delete(memberKey(from))) this.checkConfirmed(message.ticket);
+        this.answer(this.confirmations.confirmed(message.ticket, memberKey(from)));
         return;
       default:
         if (this.gathering.isUnderWay) this.held.push({ message, from });
@@ -469,20 +455,16 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
   private done(ticket: number, from: GroupMember, confirm: boolean | undefined, now: number): void {
     const own = memberKey(from) === this.self;
     if (confirm && !own) this.send({ kind: 'confirmed', to: memberKey(from), ticket });
-    const waiting = own ? this.waiting.get(ticket) : undefined;
-    if (!waiting) return;
-    if (waiting.until === 'cluster') waiting.missing = new Set(this.members.map(memberKey));
-    waiting.missing.delete(this.self);
-    waiting.deadline = now + CONFIRMATION_TIMEOUT_MS;
-    this.checkConfirmed(ticket);
+    if (!own) return;
+    const peers = this.members.map(memberKey).filter((key) => key !== this.self);
+    this.answer(this.confirmations.applied(ticket, peers, now));
   }
 
-  private checkConfirmed(ticket: number): void {
-    const waiting = this.waiting.get(ticket);
-    if (!waiting || waiting.missing.size > 0) return;
-    this.waiting.delete(ticket);
-    this.log('notice', `Alerting client ${waiting.client} for reached ${waiting.until} sync point`);
-    this.effects.push({ kind: 'reply', ticket });
+  private answer(clients: readonly WaitingClient[]): void {
+    for (const { ticket, client, until } of clients) {
+      this.log('notice', `Alerting client ${client} for reached ${until} sync point`);
+      this.effects.push({ kind: 'reply', ticket });
+    }
   }
 
   /** Nodes whose manager is gone and that are gone themselves have no attributes; the first member and the writer say it. */

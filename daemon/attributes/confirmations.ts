@@ -1,0 +1,57 @@
+import type { SyncPoint } from '../clients/attributes/attributes.js';
+import type { MemberKey } from '../clients/membership/membership.js';
+import { invariant } from '../host/invariant.js';
+
+/** How long a client that waits for the whole cluster waits for its peers. */
+const CONFIRMATION_TIMEOUT_MS = 15_000;
+
+export interface WaitingClient {
+  readonly ticket: number;
+  readonly client: string;
+  readonly until: SyncPoint;
+  /** The members that have not confirmed yet. */
+  missing: Set<MemberKey>;
+  deadline?: number;
+}
+
+/** Clients that wait for their update to be applied. The methods return those whose wait has ended. */
+export class Confirmations {
+  private readonly waiting = new Map<number, WaitingClient>();
+
+  get deadline(): number | undefined {
+    const [oldest] = this.waiting.values();
+    return oldest?.deadline;
+  }
+
+  add(ticket: number, client: string, until: SyncPoint): void {
+    invariant(!this.waiting.has(ticket), 'each request has its own ticket');
+    this.waiting.set(ticket, { ticket, client, until, missing: new Set() });
+  }
+
+  /** The update has been applied on this node. @param peers the other members of the group */
+  applied(ticket: number, peers: readonly MemberKey[], now: number): WaitingClient[] {
+    const waiting = this.waiting.get(ticket);
+    if (!waiting) return [];
+    if (waiting.until === 'cluster') waiting.missing = new Set(peers);
+    waiting.deadline = now + CONFIRMATION_TIMEOUT_MS;
+    return this.remove(waiting.missing.size === 0 ? [waiting] : []);
+  }
+
+  confirmed(ticket: number, peer: MemberKey): WaitingClient[] {
+    const waiting = this.waiting.get(ticket);
+    return this.remove(waiting?.missing.delete(peer) && waiting.missing.size === 0 ? [waiting] : []);
+  }
+
+  left(peer: MemberKey): WaitingClient[] {
+    return [...this.waiting.keys()].flatMap((ticket) => this.confirmed(ticket, peer));
+  }
+
+  expire(now: number): WaitingClient[] {
+    return this.remove([...this.waiting.values()].filter(({ deadline }) => deadline !== undefined && deadline <= now));
+  }
+
+  private remove(ended: WaitingClient[]): WaitingClient[] {
+    for (const { ticket } of ended) this.waiting.delete(ticket);
+    return ended;
+  }
+}
