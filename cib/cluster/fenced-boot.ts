@@ -4,10 +4,8 @@
  */
 import type { Element } from '../xml/element.js';
 import { UNFENCED } from './attributes.js';
-import { epoch, recheckBy } from './context.js';
 import { note } from './log.js';
 import type { Cluster } from './model/cluster.js';
-import type { Graph } from './model/graph.js';
 import type { Node } from './model/node.js';
 
 /** Attributes of a `node_state`: the boot that is up, and the last boot that was fenced and not unfenced since. */
@@ -29,12 +27,4 @@ export function judgeFencedBoot(cluster: Cluster, node: Node, state: Element): v
   node.standby = true;
   node.probesAllowed = false;
   note(cluster, 'warning', 'judgeFencedBoot', `Not unfencing ${node.name}: it has not rebooted since it was fenced`);
-}
-
-/** The stops on such a node release it, and expected results start no transition by themselves. */
-export function recheckFencedBoots(cluster: Cluster, { synapses }: Graph): void {
-  const isReleasing = synapses.some(
-    ({ action }) => action.task === 'stop' && !action.pseudo && action.node?.staysFenced,
-  );
-  if (isReleasing) recheckBy(cluster, epoch(cluster) + 1);
 }

@@ -4,8 +4,9 @@
  * `decide` is a pass; what it leaves in the cluster is what the next ones read.
  */
 
-import { recheckFencedBoots } from '../../cib/cluster/fenced-boot.js';
+import { epoch, recheckBy } from '../../cib/cluster/context.js';
 import type { Cluster, RunOptions } from '../../cib/cluster/model/cluster.js';
+import type { Graph } from '../../cib/cluster/model/graph.js';
 import { unpack } from '../../cib/cluster/unpack.js';
 import type { Element } from '../../cib/xml/element.js';
 import { createActions } from './actions/actions.js';
@@ -56,4 +57,12 @@ export function decide(cluster: Cluster): Cluster {
   cluster.graph = makeGraph(cluster);
   recheckFencedBoots(cluster, cluster.graph);
   return cluster;
+}
+
+/** The stops on a node that stays fenced release it, and expected results start no transition by themselves. */
+function recheckFencedBoots(cluster: Cluster, { synapses }: Graph): void {
+  const isReleasing = synapses.some(
+    ({ action }) => action.task === 'stop' && !action.pseudo && action.node?.staysFenced,
+  );
+  if (isReleasing) recheckBy(cluster, epoch(cluster) + 1);
 }

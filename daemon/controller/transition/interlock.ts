@@ -1,11 +1,9 @@
+import { withoutInstance } from '../../../cib/cluster/find.js';
 import { Exit } from '../../../cib/cluster/history/operation.js';
 import { invariant } from '../../host/invariant.js';
 import type { GraphAction, GraphResource, Holding } from './graph.js';
 
 const ACTIVATING = new Set(['start', 'migrate_from', 'promote']);
-
-/** The instances of a clone share their name up to the number. */
-const familyOf = (resource: string): string => resource.replace(/:\d+$/, '');
 
 const isNamed = ({ id, longId }: GraphResource, { resource }: Holding): boolean =>
   resource === id || resource === longId;
@@ -22,7 +20,7 @@ export class Interlock {
   }
 
   private update(resource: string, change: (holdings: readonly Holding[]) => readonly Holding[]): void {
-    const family = familyOf(resource);
+    const family = withoutInstance(resource);
     this.families.set(family, change(this.families.get(family) ?? []));
   }
 
@@ -47,7 +45,7 @@ export class Interlock {
     // Only an anonymous clone's actions have a long id. A unique clone's instances share nothing but `promoted-max`.
     const competes = (holding: Holding): boolean =>
       isPromotion ? holding.isPromoted : resource.longId !== undefined || holding.resource === resource.id;
-    const rivals = (this.families.get(familyOf(resource.id)) ?? []).filter(
+    const rivals = (this.families.get(withoutInstance(resource.id)) ?? []).filter(
       (holding) =>
         competes(holding) && holding.node !== source && !(holding.node === node?.id && isNamed(resource, holding)),
     );
