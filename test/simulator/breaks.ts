@@ -387,6 +387,14 @@ export const BREAKS: readonly Break[] = [
     to: 'true',
   },
   {
+    name: 'a fenced boot is not rechecked after its stops',
+    story: 'stack',
+    seed: 4100076,
+    file: 'daemon/scheduler/schedule.js',
+    from: 'if (isReleasing)',
+    to: 'if (false)',
+  },
+  {
     name: 'a partition without quorum unfences',
     story: 'stack',
     scenario: 'a partition without quorum does not undo its fencing from the disk',
@@ -433,6 +441,14 @@ export const BREAKS: readonly Break[] = [
     file: 'cib/cluster/blocks.js',
     from: 'blocked && mayBePromoted',
     to: 'false',
+  },
+  {
+    name: 'an unmanaged surplus primary is not counted',
+    story: 'stack',
+    scenario: 'no instance is promoted beside a surplus primary on a node in maintenance',
+    file: 'daemon/scheduler/kinds/clone/promote.js',
+    from: '|| isUncountedPrimary(each)',
+    to: '',
   },
   {
     name: 'a guest is never a lost source',

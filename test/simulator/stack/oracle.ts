@@ -202,6 +202,13 @@ export class Oracle {
     return isIdle && !nodelist.some(isDiskless) && this.runsAsConfigured(nodelist);
   }
 
+  /** All services run, and a node that runs none is still fenced from its disk. Pacemaker leaves it so too. */
+  get awaitsOnlyUnfencing(): boolean {
+    const { site } = this;
+    const isIdleAndFenced = ({ name }: Member) => site.isInFencedBoot(name) && site.reality.of(name).size === 0;
+    return site.nodelist.some(isIdleAndFenced) && this.runsAsConfigured(site.nodelist);
+  }
+
   /** A monitor that only the CIB knows of would miss a failure. @param since when the cluster has been settled */
   checkMonitors(since: number): void {
     const { exclusive, cloned } = this.site.configuration;

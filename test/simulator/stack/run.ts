@@ -190,8 +190,8 @@ export class Run {
         cleanupAt = site.timeline.now + CLEANUP_INTERVAL_MS;
         if (site.configuration.needsCleanup || oracle.hasGivenUp) void cleanUp(site);
         void rebootAsAdvised(site, (name) => this.faults.crash(name));
-        // Any transition makes a DC that has given up try again.
-        if (oracle.hasGivenUp) refresh(site, 'a');
+        // Any transition makes a DC that has given up try again, and a probe has an idle node unfenced.
+        if (oracle.hasGivenUp || oracle.awaitsOnlyUnfencing) refresh(site, 'a');
       }
       return site.timeline.now - unsettledAt > QUIET_PERIOD_MS;
     });

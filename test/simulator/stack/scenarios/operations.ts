@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { meta, pairs } from '../../../harness/cib.js';
 import { clearFailCounts, merge, move, parameter, refresh, standby, targetRole, ticket } from '../operator.js';
 import { OUTAGE_DEADLINE_MS } from '../outage.js';
 import type { Run } from '../run.js';
@@ -90,6 +91,22 @@ export const OPERATIONS: Readonly<Record<string, Scenario>> = {
       refresh(site, 'db');
       assert.match(await logOf(run, 20_000), /Result of stop operation for db on node1: Error/);
       assert.equal(site.reality.of('node1').get('db'), 'promoted');
+    },
+  },
+  'no instance is promoted beside a surplus primary on a node in maintenance': {
+    features: { promotionScores: [40, 50, 90] },
+    async play(run) {
+      const { site } = run;
+      const { id, name } = nodeOf(site, 'node3');
+      const maintenance = pairs('instance_attributes', `n${id}`, { maintenance: 'true' });
+      const requests = [
+        merge('nodes', `<node id="${id}" uname="${name}">${maintenance}</node>`),
+        merge('constraints', `<rsc_location id="ban" rsc="db-clone" node="${name}" score="-INFINITY"/>`),
+        merge('resources', `<clone id="db-clone">${meta('db-clone', { 'clone-max': '2' })}</clone>`),
+      ];
+      void site.change(site.dc, { operation: 'transaction', requests });
+      await run.pass(20_000);
+      assert.equal(site.reality.of(name).get('db'), 'promoted');
     },
   },
   'a monitor that keeps failing under on-fail=ignore is restarted once per failure-timeout': {
