@@ -124,7 +124,7 @@ export class Alignment {
       theirs: matchObjects(objects.base, objects.theirs, this.recorded.theirs ?? []),
     };
     for (const party of this.guesses ? [] : PARTIES) {
-      suspectRenames(objects.base, objects[party], matched[party], matched[otherParty(party)]);
+      suspectRenames(objects.base, matched[party], matched[otherParty(party)]);
     }
     const matches = { mine: matched.mine.matches, theirs: matched.theirs.matches };
     const units = this.link(objects, matches, (mine, theirs) => {

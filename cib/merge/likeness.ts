@@ -29,7 +29,7 @@ export const isTelling = (feature: string): boolean => !feature.endsWith(COMMONP
 export function featuresOf(object: Element, reader: Reader): Set<string> {
   const features = membersOf(object, reader);
   if (ruleOf(object).unit === 'whole') {
-    for (const id of partsOf(object).flatMap(targetsOf)) features.push(reader.target(id));
+    for (const id of referencesIn(object)) features.push(reader.target(id));
     for (const [name, value] of object.attributes()) {
       if (name === 'id' || referenceAttributes(object).includes(name)) continue;
       features.push(`${name}=${value}${name === 'ticket' || name === 'rsc-pattern' ? '' : COMMONPLACE}`);
@@ -57,13 +57,12 @@ const partsOf = (object: Element): Element[] => [
 export const innerIds = (object: Element): string[] =>
   partsOf(object).flatMap((part) => (part === object ? [] : (ownId(part) ?? [])));
 
+/** The ids that an object refers to. */
+export const referencesIn = (object: Element): string[] => partsOf(object).flatMap(targetsOf);
+
 /** For each object that is referred to, the names of the objects that do so. */
 export function referrersOf(objects: readonly Element[]): [Element, string][] {
-  const references = objects.flatMap((object) =>
-    partsOf(object)
-      .flatMap(targetsOf)
-      .map((id) => ({ id, object })),
-  );
+  const references = objects.flatMap((object) => referencesIn(object).map((id) => ({ id, object })));
   const byTarget = groupBy(references, ({ id }) => id);
   return objects.flatMap((object): [Element, string][] => {
     const names = byTarget.get(nameOf(object))?.map((each) => objectKeyOf(each.object));

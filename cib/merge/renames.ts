@@ -8,6 +8,7 @@ import {
   isSimilar,
   isTelling,
   membersOf,
+  referencesIn,
   referrersOf,
 } from './likeness.js';
 import { readerOf } from './meaning.js';
@@ -18,6 +19,8 @@ import { hasDerivedId, labelOf, NVSETS, nameOf, type Reader, ruleOf } from './ta
 
 /** How the objects of two versions correspond. */
 export interface MatchedObjects {
+  /** Those of the later version. */
+  readonly objects: readonly Element[];
   /** The earlier version of each object that has one. */
   readonly matches: Map<Element, Match<Element>>;
   /** Objects that are recorded as deleted or as new, so they are not part of a rename. */
@@ -37,7 +40,7 @@ export function matchObjects(before: readonly Element[], after: readonly Element
   }
   pairing.exclude(settled);
   if (pairing.added.some(canBeRenamed)) new Inference(pairing, before, after, settled).find();
-  return { matches: pairing.matches, settled };
+  return { objects: after, matches: pairing.matches, settled };
 }
 
 /** Pair the objects of recorded renames. A record that does not fit the versions is ignored. */
@@ -59,18 +62,21 @@ function followRecord(pairing: Pairing<Element>, recorded: Renames): Set<Element
 }
 
 /**
- * A rename together with an edit can leave no trace. That matters if the other side has deleted or renamed the
- * object: it would return, or exist twice. So there, any new object of its kind may be it.
+ * A rename together with an edit can leave no trace. That matters if the other side has touched the object or a
+ * reference to it: it would return, or exist twice. So there, any new object of its kind may be it.
  */
-export function suspectRenames(
-  base: readonly Element[],
-  objects: readonly Element[],
-  { matches, settled }: MatchedObjects,
-  other: MatchedObjects,
-): void {
+export function suspectRenames(base: readonly Element[], own: MatchedObjects, other: MatchedObjects): void {
+  const { objects, matches, settled } = own;
   const kept = new Set([...matches.values()].map(({ earlier }) => earlier));
   if (kept.size === base.length || matches.size === objects.length) return;
-  for (const [later, { earlier }] of other.matches) if (nameOf(later) === nameOf(earlier)) kept.add(earlier);
+  const isUnchanged = (later: Element): boolean => {
+    const earlier = other.matches.get(later)?.earlier;
+    return earlier !== undefined && equal(earlier, later);
+  };
+  const newlyUsed = new Set(other.objects.filter((object) => !isUnchanged(object)).flatMap(referencesIn));
+  for (const [later, { earlier }] of other.matches) {
+    if (isUnchanged(later) && !newlyUsed.has(nameOf(later))) kept.add(earlier);
+  }
   const kindOf = (object: Element): string | undefined =>
     canBeRenamed(object) && !settled.has(object) && !hasDerivedId(object) ? labelOf(object) : undefined;
   const pairing = new Pairing(
