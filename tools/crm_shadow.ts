@@ -17,8 +17,8 @@ import { flag, value } from '../daemon/host/options/option.js';
 import { type Args, UsageError } from '../daemon/host/options/parse.js';
 import { type CommandResult, command } from './command/command.js';
 import type { Context } from './command/context.js';
+import { configuredSecrets } from './configuration/crm-conf.js';
 import { impactText } from './configuration/impact/impact.js';
-import { SECRET_NAMES } from './configuration/secrets.js';
 import { type Shadow, ShadowStore } from './configuration/shadow/store.js';
 
 /** What a query or command on a shadow copy has to show. */
@@ -276,7 +276,7 @@ async function merge(run: Run): Promise<CommandResult<Value>> {
   let lines: string[] = [];
   const { warnings } = await run.real(async (client) =>
     commitByMerge(await Branch.require(await run.readWithBase(), client), {
-      secret: SECRET_NAMES,
+      secret: configuredSecrets(),
       advice: `Resolve the conflicts with: crm cib rebase ${run.instance}`,
       reviewer: {
         checks: defaultChecks(context.env),

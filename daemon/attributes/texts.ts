@@ -1,10 +1,12 @@
+import { maskedValue, SECRET_NAMES } from '../../cib/options/secrets.js';
 import { posixPattern } from '../../cib/posix/pattern.js';
 import { formatInterval } from '../../cib/time/interval.js';
 import type { AttributesRequest } from '../clients/attributes/live.js';
 import type { ClusterEvent } from '../host/logging/events.js';
 import type { AttributeChange, AttributeTable } from './attribute.js';
 
-const shown = (value: string | undefined): string => value ?? '(unset)';
+const masked = (name: string, value: string | undefined): string | undefined =>
+  value && maskedValue(name, value, SECRET_NAMES);
 
 /** The lines by which people and scripts follow attributes in the log. */
 export function changeText(
@@ -18,15 +20,17 @@ export function changeText(
     return `Update attribute ${name} delay to ${dampening}ms (${dampening / 1000})`;
   }
   const delay = dampening === 0 ? 'no' : formatInterval(dampening);
-  const what = `Setting ${name}[${change.node}] in ${setType}: ${shown(change.before)} -> ${shown(change.after)}`;
+  const [before, after] = [change.before, change.after].map((value) => masked(name, value) ?? '(unset)');
+  const what = `Setting ${name}[${change.node}] in ${setType}: ${before} -> ${after}`;
   return `${what} | from ${source} with ${delay} write delay and node XML ID ${idOf(change.node) ?? 'unknown'}`;
 }
 
 /** The same as data; undefined if it is no value that has changed. */
-export const changeEvent = (change: AttributeChange): ClusterEvent | undefined =>
-  change.kind === 'value'
-    ? { kind: 'attribute', name: change.attribute.name, target: change.node, value: change.after }
-    : undefined;
+export function changeEvent(change: AttributeChange): ClusterEvent | undefined {
+  if (change.kind !== 'value') return undefined;
+  const { name } = change.attribute;
+  return { kind: 'attribute', name, target: change.node, value: masked(name, change.after) };
+}
 
 export interface Refusal {
   text(client: string): string;

@@ -1,5 +1,5 @@
+import { glob } from '../../tools/configuration/glob.js';
 import type { Session } from '../session.js';
-import { glob } from './configure/selection.js';
 
 /**
  * Names of attributes whose values are not shown: those that a command names, otherwise those of the

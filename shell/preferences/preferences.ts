@@ -1,15 +1,11 @@
-import { existsSync } from 'node:fs';
 import { CibError } from '../../cib/result/error.js';
 import { readValues, type Values, writeValues } from '../../tools/command/sections.js';
 import { isYes } from '../../tools/configuration/boolean.js';
+import { systemFile, userFile } from '../../tools/configuration/crm-conf.js';
 import { checkValue, defaultOf, type Preference } from './preference.js';
-import { userFile } from './startup.js';
 import { PREFERENCES } from './table.js';
 
 type Environment = Readonly<Record<string, string | undefined>>;
-
-/** Options for all users; crmsh called it by the second name before 2.2. */
-const SYSTEM_FILES = ['/etc/crm/crm.conf', '/etc/crm/crmsh.conf'];
 
 /** The user's options: of the user's file, else of the system's, else the defaults. */
 export class Preferences {
@@ -23,8 +19,7 @@ export class Preferences {
 
   /** @param tell takes what is wrong with the files: then the defaults count, and nothing is written over them */
   static load(env: Environment, tell: (fault: CibError) => void): Preferences {
-    const given = env['CRM_SYSTEM_CONFIG_FILE'];
-    const file = given ? given : SYSTEM_FILES.find((name) => existsSync(name));
+    const file = systemFile(env);
     try {
       return new Preferences(env, file === undefined ? new Map() : readValues(file), readValues(userFile(env)));
     } catch (error) {

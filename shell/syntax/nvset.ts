@@ -1,5 +1,5 @@
+import { HIDDEN } from '../../cib/options/secrets.js';
 import { Element } from '../../cib/xml/element.js';
-import { HIDDEN } from '../../tools/configuration/workspace/hidden.js';
 import { type Expectation, free } from '../grammar/expectation.js';
 import type { Reader } from '../grammar/reader.js';
 import type { ParseContext } from './kind.js';

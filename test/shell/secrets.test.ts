@@ -1,9 +1,8 @@
 /** Plants a password by every route on a lab, and searches every output that `configure show` is a model for. */
-import { readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
 import { openHistory } from '../../shell/terminal/history.js';
-import { SECRET_NAMES } from '../../tools/configuration/secrets.js';
 import { startLab } from '../harness/lab-shell.js';
 
 const PASSWORD = /hunter/;
@@ -22,6 +21,8 @@ const ROUTES = [
   'crm -w resource stop a; crm -w resource start a',
   'crm_attribute -v hunter10 -n passwd',
   'crm node attribute node1 set password hunter11',
+  'attrd_updater -n password -U hunter14; crm node status-attr node1 set password hunter15',
+  'crm -F resource param a set token hunter16; crm_attribute -N node1 -n token -v hunter17',
   'crm cib new s; crm -c s resource param a set password hunter12; crm resource param a set password hunter13',
 ];
 
@@ -33,6 +34,8 @@ const COMMANDS = [
 t.test('no output has a password', async (t) => {
   const { directory, lab, sh } = await startLab(t, 1);
   writeFileSync(join(directory, 'load.crm'), 'primitive a ocf:metronome:Dummy params password=hunter9\n');
+  mkdirSync(join(directory, '.config/crm'), { recursive: true });
+  writeFileSync(join(directory, '.config/crm/crm.conf'), '[core]\nobscure_pattern = passw* tok*\n');
   await sh('crm configure property stonith-enabled=false');
   const first = (await sh('crm cib log 1')).output.split(' ')[0];
   for (const route of ROUTES) t.match(await sh(`${route}; crm_resource --wait`), { status: 0 }, route);
@@ -68,7 +71,7 @@ t.test('no output has a password', async (t) => {
 
 t.test("the shell's history file leaves out lines with a password", async (t) => {
   const home = t.testdir();
-  const history = openHistory({ XDG_DATA_HOME: home }, SECRET_NAMES);
+  const history = openHistory({ XDG_DATA_HOME: home }, /^passw|^tok/);
   for (const line of [
     ...ROUTES.filter((route) => PASSWORD.test(route) && !route.includes('hunter6')),
     'secret a set key hunter',

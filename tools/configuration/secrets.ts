@@ -1,15 +1,10 @@
-/** Masks secret values in recorded command lines, patchsets and name-value pairs. */
+/** Masks secret values in recorded command lines and patchsets. */
+
+import { HIDDEN } from '../../cib/options/secrets.js';
 import type { Element } from '../../cib/xml/element.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import { serialize } from '../../cib/xml/serialize.js';
 import type { JournalEntry } from '../../daemon/clients/cib/client.js';
-import { HIDDEN } from './workspace/hidden.js';
-
-/** The default of `core.obscure_pattern`, for the front ends that have no preferences. */
-export const SECRET_NAMES = /^passw/;
-
-export const maskedValue = (name: string, value: string, secret: RegExp | undefined): string =>
-  secret?.test(name) ? HIDDEN : value;
 
 /** A name can also follow a short option without a space, or end a path or an ID. */
 function isSecretName(word: string, secret: RegExp): boolean {

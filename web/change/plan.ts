@@ -8,10 +8,11 @@ import type { Element } from '../../cib/xml/element.js';
 import type { LiveClient } from '../../daemon/clients/cib/client.js';
 import { splitWords } from '../../shell/grammar/words.js';
 import { quoteWords } from '../../tools/command/quote.js';
+import { configuredSecrets } from '../../tools/configuration/crm-conf.js';
 import { editedCopy } from '../../tools/configuration/impact/preview.js';
 import { readJournal, revisionOf } from '../../tools/configuration/journal/past.js';
 import { undoEdits } from '../../tools/configuration/journal/undo.js';
-import { maskedLine, SECRET_NAMES } from '../../tools/configuration/secrets.js';
+import { maskedLine } from '../../tools/configuration/secrets.js';
 import { run, runOn } from './commands.js';
 import { checkOperation, operationOf } from './operations.js';
 import type { Draft, Previews } from './previews.js';
@@ -118,7 +119,8 @@ async function draftOf(
       const words = splitWords(line).map(({ text }) => text);
       const said = await runOn(file, words, now);
       const output = said.output.split('\n').filter(Boolean);
-      remarks.push(...said.remarks, ...output.map((each) => maskedLine(each, SECRET_NAMES)));
+      const secret = configuredSecrets();
+      remarks.push(...said.remarks, ...output.map((each) => maskedLine(each, secret)));
     }
   });
   return { commands, remarks, edits: { base, cib } };

@@ -14,8 +14,9 @@ import { pendingTrialContent } from '../../daemon/clients/cib/trial.js';
 import { commitReviewed } from '../../tools/configuration/commit/commit.js';
 import type { Edits } from '../../tools/configuration/commit/conflicts.js';
 import type { Reviewer } from '../../tools/configuration/commit/review.js';
+import { configuredSecrets } from '../../tools/configuration/crm-conf.js';
 import type { Impact } from '../../tools/configuration/impact/impact.js';
-import { maskedPatch, SECRET_NAMES } from '../../tools/configuration/secrets.js';
+import { maskedPatch } from '../../tools/configuration/secrets.js';
 import { overlapWarning } from '../../tools/configuration/trial/overlap.js';
 import { defaultChecks, type Verdict } from '../../tools/configuration/workspace/verify.js';
 import type { Draft } from './previews.js';
@@ -112,5 +113,5 @@ function changesOf({ base, cib }: Edits): string[] {
     return copy;
   };
   const { changes } = diff(comparable(base), comparable(cib));
-  return maskedPatch(describePatchset({ changes }), cib, SECRET_NAMES);
+  return maskedPatch(describePatchset({ changes }), cib, configuredSecrets());
 }

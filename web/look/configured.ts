@@ -1,8 +1,9 @@
+import { maskedValue } from '../../cib/options/secrets.js';
 import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import { agentName, agentText } from '../../daemon/agents/name.js';
 import type { CibClient } from '../../daemon/clients/cib/client.js';
-import { maskedValue, SECRET_NAMES } from '../../tools/configuration/secrets.js';
+import { configuredSecrets } from '../../tools/configuration/crm-conf.js';
 
 /** How a resource is configured, as far as a form can change it. */
 export interface Configured {
@@ -21,19 +22,19 @@ export async function configured(client: CibClient, id: string): Promise<Configu
     ...(standard !== undefined && {
       agent: agentText(agentName(standard, found.get('provider'), found.get('type') ?? '')),
     }),
-    parameters: pairsIn(found, 'instance_attributes'),
-    meta: pairsIn(found, 'meta_attributes'),
+    parameters: pairsIn(found, 'instance_attributes', configuredSecrets()),
+    meta: pairsIn(found, 'meta_attributes', configuredSecrets()),
   };
 }
 
 /** Of the first set, which is the one that commands change. */
-const pairsIn = (element: Element, block: string): Record<string, string> =>
+const pairsIn = (element: Element, block: string, secret: RegExp): Record<string, string> =>
   Object.fromEntries(
     element
       .child(block)
       ?.elements('nvpair')
       .map((pair) => {
         const name = pair.get('name') ?? '';
-        return [name, maskedValue(name, pair.get('value') ?? '', SECRET_NAMES)];
+        return [name, maskedValue(name, pair.get('value') ?? '', secret)];
       }) ?? [],
   );

@@ -5,9 +5,10 @@ import type { Node } from '../../cib/cluster/model/node.js';
 import { failedRollbacksIn, type Trial } from '../../cib/document/trial.js';
 import { int } from '../../cib/number/int.js';
 import { isTrue } from '../../cib/options/boolean.js';
+import { maskedValue } from '../../cib/options/secrets.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { FencingAction } from '../../daemon/clients/fencer/fencer.js';
-import { maskedValue, SECRET_NAMES } from '../../tools/configuration/secrets.js';
+import { configuredSecrets } from '../../tools/configuration/crm-conf.js';
 import { fencingText, laterSuccess } from '../../tools/fencing/history.js';
 import { connectivityText, shownAttributes } from '../../tools/status/attributes.js';
 import { shownFailures } from '../../tools/status/failures.js';
@@ -23,9 +24,16 @@ import type { ClusterView, FailureView, FencingView, NodeState, NodeView, Pair, 
 const MOST_FENCING = 50;
 
 /** What there is to see of a cluster. @param fencing newest first */
-export const viewOf = (cluster: Cluster, fencing: readonly FencingAction[], trial?: Trial): ClusterView => ({
-  summary: [summaryOf(cluster)],
-  nodes: cluster.nodes.map((node) => nodeView(cluster, node)).sort((a, b) => a.id.localeCompare(b.id, 'en', NUMERIC)),
+export const viewOf = (
+  cluster: Cluster,
+  fencing: readonly FencingAction[],
+  trial?: Trial,
+  secret = configuredSecrets(),
+): ClusterView => ({
+  summary: [summaryOf(cluster, secret)],
+  nodes: cluster.nodes
+    .map((node) => nodeView(cluster, node, secret))
+    .sort((a, b) => a.id.localeCompare(b.id, 'en', NUMERIC)),
   resources: rowsOf(cluster.resources),
   failures: shownFailures(cluster, { onlyNodes: ALL, onlyResources: ALL }).flatMap(failureView),
   constraints: constraintViews(cluster.cib),
@@ -40,7 +48,7 @@ export const viewOf = (cluster: Cluster, fencing: readonly FencingAction[], tria
 
 const NUMERIC = { numeric: true } as const;
 
-function summaryOf({ cib, options, dc, quorate, haveFencing }: Cluster): Summary {
+function summaryOf({ cib, options, dc, quorate, haveFencing }: Cluster, secret: RegExp): Summary {
   const set = cib.child('configuration')?.child('crm_config')?.walk() ?? [];
   const pairs = [...set].filter(({ name }) => name === 'nvpair');
   return {
@@ -52,12 +60,15 @@ function summaryOf({ cib, options, dc, quorate, haveFencing }: Cluster): Summary
     stopAll: options.stopAll,
     fencing: !options.fencingEnabled ? 'disabled' : haveFencing ? 'ready' : 'no device',
     revision: `${cib.get('admin_epoch') ?? 0}.${cib.get('epoch') ?? 0}`,
-    options: pairs.map((pair) => pairOf(pair.get('name') ?? '', pair.get('value') ?? '')),
+    options: pairs.map((pair) => pairOf(pair.get('name') ?? '', pair.get('value') ?? '', secret)),
     fencingLevels: fencingLevelsOf(cib),
   };
 }
 
-const pairOf = (name: string, value: string): Pair => ({ name, value: maskedValue(name, value, SECRET_NAMES) });
+const pairOf = (name: string, value: string, secret: RegExp): Pair => ({
+  name,
+  value: maskedValue(name, value, secret),
+});
 
 function fencingLevelsOf(cib: Element): Pair[] {
   const levels = cib.child('configuration')?.child('fencing-topology')?.elements('fencing-level') ?? [];
@@ -73,10 +84,10 @@ function fencingLevelsOf(cib: Element): Pair[] {
     .sort((a, b) => a.name.localeCompare(b.name, 'en', NUMERIC));
 }
 
-function nodeView(cluster: Cluster, node: Node): NodeView {
+function nodeView(cluster: Cluster, node: Node, secret: RegExp): NodeView {
   const attributes = shownAttributes(node).map((shown): Pair => {
     const note = connectivityText(shown);
-    return { ...pairOf(shown.name, shown.value), ...(note !== '' && { note }) };
+    return { ...pairOf(shown.name, shown.value, secret), ...(note !== '' && { note }) };
   });
   return {
     id: node.name,

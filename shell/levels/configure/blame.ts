@@ -1,7 +1,7 @@
+import { maskedValue } from '../../../cib/options/secrets.js';
 import { CibError } from '../../../cib/result/error.js';
 import { type Blamed, blame } from '../../../tools/configuration/journal/blame.js';
 import { readJournal } from '../../../tools/configuration/journal/past.js';
-import { maskedValue } from '../../../tools/configuration/secrets.js';
 import { Configuration } from '../../../tools/configuration/workspace/configuration.js';
 import { list, maybe, object, text } from '../../answer/shape.js';
 import { word } from '../../grammar/argument.js';

@@ -1,5 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
+import { glob } from '../../../tools/configuration/glob.js';
 import { NODE, OBJECT_KINDS, TAG } from '../../../tools/configuration/kinds.js';
 import type { ConfiguredObject } from '../../../tools/configuration/objects.js';
 import { resourcesOf } from '../../../tools/configuration/workspace/constraints.js';
@@ -94,19 +95,6 @@ function byPattern(workspace: Workspace, pattern: string): ConfiguredObject[] {
   return workspace.objects.filter(
     ({ kind, id, element }) => wanted.test(id) || (kind === NODE && wanted.test(element.get('uname') ?? '')),
   );
-}
-
-/** A shell pattern: `*`, `?` and `[…]`. */
-export function glob(pattern: string): RegExp {
-  const source = pattern
-    .replace(/[.+^${}()|\\]/g, '\\$&')
-    .replaceAll('*', '.*')
-    .replaceAll('?', '.');
-  try {
-    return new RegExp(`^${source.replace(/\[!/g, '[^')}$`, 's');
-  } catch {
-    return new RegExp(`^${pattern.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')}$`);
-  }
 }
 
 function taggedBy(workspace: Workspace, tag: string): ConfiguredObject[] {

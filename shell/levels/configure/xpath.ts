@@ -1,3 +1,4 @@
+import { HIDDEN } from '../../../cib/options/secrets.js';
 import { CibError } from '../../../cib/result/error.js';
 import { versionOf } from '../../../cib/schema/versions.js';
 import { Comment, Element, type Node } from '../../../cib/xml/element.js';
@@ -7,7 +8,6 @@ import { serializePretty } from '../../../cib/xml/serialize.js';
 import { tokenize } from '../../../cib/xpath/diagnose.js';
 import { isPlain, loadEngine, select } from '../../../cib/xpath/select.js';
 import { nearest } from '../../../tools/command/suggest.js';
-import { HIDDEN } from '../../../tools/configuration/workspace/hidden.js';
 import type { Workspace } from '../../../tools/configuration/workspace/workspace.js';
 import {
   checkEditable,

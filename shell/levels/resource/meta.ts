@@ -1,6 +1,7 @@
 import { canonicalValue } from '../../../cib/merge/equivalence.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { RESOURCES_AND_TEMPLATES } from '../../../tools/configuration/elements.js';
+import { glob } from '../../../tools/configuration/glob.js';
 import type { ConfiguredObject } from '../../../tools/configuration/objects.js';
 import {
   clearCloned,
@@ -14,7 +15,6 @@ import {
 } from '../../../tools/configuration/workspace/meta.js';
 import type { Workspace } from '../../../tools/configuration/workspace/workspace.js';
 import type { Session } from '../../session.js';
-import { glob } from '../configure/selection.js';
 import { editNow } from '../edits.js';
 
 /**

@@ -6,7 +6,8 @@ import { diff } from '../../../cib/patch/diff.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
-import { maskedPatch, SECRET_NAMES } from '../secrets.js';
+import { configuredSecrets } from '../crm-conf.js';
+import { maskedPatch } from '../secrets.js';
 import type { Impact } from './impact.js';
 import { predict } from './predict.js';
 
@@ -28,7 +29,7 @@ export async function preview(base: Element, now: number, edit: (file: string) =
   if (changes.length === 0) return { cib, changes: [], impact: { effects: [], interrupts: false } };
   return {
     cib,
-    changes: maskedPatch(describePatchset({ changes }), cib, SECRET_NAMES),
+    changes: maskedPatch(describePatchset({ changes }), cib, configuredSecrets()),
     impact: await predict(base, cib, now),
   };
 }

@@ -4,7 +4,8 @@ import { CibError } from '../../../cib/result/error.js';
 import { Element, equal } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import type { CibClient, HistoryRange, JournalEntry, LiveClient } from '../../../daemon/clients/cib/client.js';
-import { maskedEntry, SECRET_NAMES } from '../secrets.js';
+import { configuredSecrets } from '../crm-conf.js';
+import { maskedEntry } from '../secrets.js';
 
 export const revisionOf = (version: JournalEntry['to']): string => Object.values(version).join('.');
 
@@ -15,7 +16,8 @@ export async function changesSince(client: CibClient, since: string): Promise<re
   if (client.backend !== 'live') return [];
   try {
     const entries = await (client as LiveClient).history({ since, configuration: true });
-    return entries.map((entry) => maskedEntry(entry, SECRET_NAMES));
+    const secret = configuredSecrets();
+    return entries.map((entry) => maskedEntry(entry, secret));
   } catch (error) {
     if (error instanceof CibError && (error.code === 'EACCES' || error.code === 'EIO')) return [];
     throw error;
@@ -52,7 +54,7 @@ export interface Journal {
 export async function readJournal(
   client: LiveClient,
   range: HistoryRange = {},
-  secret = SECRET_NAMES,
+  secret = configuredSecrets(),
 ): Promise<Journal> {
   const { output: current } = await client.call({ operation: 'query' });
   if (!current) throw new CibError('ENXIO', 'No CIB!');

@@ -1,11 +1,9 @@
+import { HIDDEN } from '../../../cib/options/secrets.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { pathOf } from '../../../cib/xml/path.js';
 import { addTo } from '../lists.js';
 import type { Configuration } from './configuration.js';
-
-/** What is shown in the place of a password: no value that anybody wants. */
-export const HIDDEN = '******';
 
 /**
  * Put the values that are stored back where a text only has what was shown for them.

@@ -1,5 +1,6 @@
 import type { Conflict, ConflictKind, Side } from '../../../cib/merge/conflict.js';
 import { isHolder } from '../../../cib/merge/table.js';
+import { HIDDEN } from '../../../cib/options/secrets.js';
 import { REFERENCE_ELEMENTS } from '../../../cib/references/targets.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
@@ -9,7 +10,6 @@ import { changedIds } from '../journal/changed-ids.js';
 import { changesSince, revisionIn } from '../journal/past.js';
 import { kindOf } from '../kinds.js';
 import { enclosingObject, objectName } from '../objects.js';
-import { HIDDEN } from './hidden.js';
 
 /** Others changed what the edits change, too. Unlike other `old_data` errors, this does not pass on a retry. */
 export class Conflicting extends CibError {

@@ -3,6 +3,7 @@
  * to an action; the logs then say who or what made each. If that was the cluster itself, its action is traced in turn.
  */
 import { withoutInstance } from '../../../../cib/cluster/find.js';
+import { HIDDEN } from '../../../../cib/options/secrets.js';
 import type { Difference, DifferenceOf } from '../../../../daemon/simulation/causes/difference.js';
 import { configurationText, resourcesOf } from '../../../../daemon/simulation/causes/text.js';
 import {
@@ -223,12 +224,13 @@ export class Causes {
     const { at } = turn.transition;
     if (name === 'shutdown' && value !== undefined && value !== '0')
       return this.nodes.shutdown(node, at + CLOCK_ERROR_MS);
-    const shown = this.context.isSecret(name) ? '******' : value;
+    const shown = this.context.isSecret(name) ? HIDDEN : value;
     const text = `attribute ${name} of ${node} was ${value === undefined ? 'deleted' : `set to ${shown}`}`;
     if (value === undefined && this.nodes.hasStarted(node, turn.before.now, at))
       return extend(this.nodes.join(node, at), text);
     const fact = ofKind(this.events, 'attribute').findLast((each) => {
-      return each.target === node && each.name === name && each.value === value && each.at <= at + CLOCK_ERROR_MS;
+      const isSame = each.value === value || (value !== undefined && each.value === HIDDEN);
+      return each.target === node && each.name === name && isSame && each.at <= at + CLOCK_ERROR_MS;
     });
     // An agent sets its promotion score, also as a part of a start or stop.
     const operation =
