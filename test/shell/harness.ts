@@ -62,6 +62,8 @@ export interface BenchOptions {
   /** The same, if it goes on. */
   readonly clock?: () => number;
   readonly outside?: Outside;
+  /** The output goes to a terminal of this height. */
+  readonly rows?: number;
 }
 
 /** What is kept is kept there. What agents there are here must not make a difference, nor that there are none. */
@@ -73,7 +75,7 @@ function settingsFor(directory: string, given: ShellOptions['settings']): NonNul
 /** A session on a CIB in a file of a directory. */
 export function bench(
   directory: string,
-  { cib = SMALL, options, env, answers, edit, now = 0, clock, outside }: BenchOptions = {},
+  { cib = SMALL, options, env, answers, edit, now = 0, clock, outside, rows }: BenchOptions = {},
 ): Bench {
   const file = join(directory, 'cib.xml');
   let passed = 0;
@@ -105,6 +107,7 @@ export function bench(
       err: write,
       paint: PLAIN,
       color: false,
+      ...(rows ? { rows } : {}),
       ...(answers ? { ask } : {}),
       ...(edit
         ? {

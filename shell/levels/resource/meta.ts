@@ -96,6 +96,8 @@ async function setOne(
     setAttribute(target, 'meta_attributes', [name, value], used);
     return [id];
   });
+  // crmsh prints nothing here, and scripts compare its text.
+  if (session.options.format === 'text' && !session.isOnTerminal) return;
   for (const text of overridesIn(workspace.findResource(id)?.element as Element, name, value))
     session.say('warning', text);
 }
