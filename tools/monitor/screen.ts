@@ -31,6 +31,7 @@ function expanded(line: string): string {
 
 /** This process's terminal. A pipe or file gets the same output, but no stream, which would make it non-blocking. */
 export function processTerminal(): Terminal {
+  const isDumb = process.env['TERM'] === 'dumb';
   const stdin = isTerminal(0) ? process.stdin : undefined;
   const stdout = isTerminal(1) ? process.stdout : undefined;
   const write = (text: string): unknown => (stdout ? stdout.write(text) : writeAll(1, text));
@@ -42,7 +43,7 @@ export function processTerminal(): Terminal {
   };
   return {
     enter(onKey, onResize) {
-      write(SAVE);
+      if (!isDumb) write(SAVE);
       stdin?.setRawMode(true);
       stdin?.setEncoding('utf8');
       stdin?.on('data', (text) => {
@@ -53,18 +54,21 @@ export function processTerminal(): Terminal {
       for (const stream of [stdin, stdout]) stream?.on('error', () => onKey('quit'));
       stdin?.resume();
       stdout?.on('resize', () => {
-        draw();
+        if (!isDumb) draw();
         onResize();
       });
     },
     show(text) {
+      const isNew = text !== shown;
       shown = text;
-      draw();
+      if (!isDumb) draw();
+      // Without escape sequences nothing can be overwritten, so each screen follows the last.
+      else if (isNew) write(`${fitted(text, Infinity, Infinity).join('\r\n')}\r\n\r\n`);
     },
     leave() {
       stdin?.setRawMode(false);
       stdin?.pause();
-      write(RESTORE);
+      if (!isDumb) write(RESTORE);
     },
   };
 }

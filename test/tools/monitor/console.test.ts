@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import t from 'tap';
 import { helpText, press, screenOf } from '../../../tools/monitor/keys.js';
 import type { Choice } from '../../../tools/monitor/look.js';
@@ -61,5 +62,17 @@ t.test('when to look again', (t) => {
 t.test('what fits on a screen', (t) => {
   t.same(fitted('abcdef\ng\th\ni\n', 2, 4), ['abcd', 'g   ']);
   t.same(fitted('a\tb\n', 5, 80), ['a       b']);
+  t.end();
+});
+
+t.test('a dumb terminal gets each new screen below the last, without escape sequences', (t) => {
+  const script = `const terminal = (await import(process.argv[1])).processTerminal();
+    terminal.enter(() => {}, () => {});
+    for (const text of ['a\\nb\\n', 'a\\nb\\n', 'c\\n']) terminal.show(text);
+    terminal.leave();`;
+  const args = ['--input-type=module', '-e', script, import.meta.resolve('../../../tools/monitor/screen.js')];
+  const shownOn = (TERM: string): string => execFileSync(process.execPath, args, { env: { TERM }, encoding: 'utf8' });
+  t.equal(shownOn('dumb'), 'a\r\nb\r\n\r\nc\r\n\r\n');
+  t.match(shownOn('xterm'), '\u001b[H');
   t.end();
 });
