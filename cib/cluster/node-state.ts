@@ -57,6 +57,21 @@ function noteState(cluster: Cluster, node: Node): void {
   }
 }
 
+/** Whether a node_state has its node as a member of the cluster layer. */
+export const isMember = (state: Element | undefined): boolean => (memberTime(state?.get('in_ccm') ?? '0') ?? 0) > 0;
+
+/** Whether a node_state has its node's controller in the process group. */
+export const isControllerOnline = (state: Element | undefined): boolean => (onlineTime(state?.get('crmd')) ?? 0) > 0;
+
+/** Older releases write words where newer ones write a time. @returns undefined if the value is invalid */
+function timeIn(text: string, yes: RegExp, no: RegExp): number | undefined {
+  const time = yes.test(text) ? 1 : no.test(text) ? 0 : int(text, undefined);
+  return time !== undefined && time >= 0 ? time : undefined;
+}
+
+const memberTime = (text: string): number | undefined => timeIn(text, TRUE, FALSE);
+const onlineTime = (text = 'offline'): number | undefined => timeIn(text, /^online$/i, /^offline$/i);
+
 function readMembership(cluster: Cluster, state: Element): Membership {
   return {
     member: memberSince(cluster, state.get('in_ccm')),
@@ -68,20 +83,15 @@ function readMembership(cluster: Cluster, state: Element): Membership {
 
 function memberSince(cluster: Cluster, text: string | undefined): number {
   if (text === undefined) return -1;
-  if (TRUE.test(text)) return epoch(cluster);
-  if (FALSE.test(text)) return 0;
-  const time = int(text, undefined);
-  if (time !== undefined && time >= 0) return time;
+  const time = TRUE.test(text) ? epoch(cluster) : memberTime(text);
+  if (time !== undefined) return time;
   note(cluster, 'warning', 'unpack_node_member', `Unrecognized value '${text}' for in_ccm in node_state entry`);
   return -1;
 }
 
 function onlineSince(cluster: Cluster, text: string | undefined): number {
-  const word = text?.toLowerCase();
-  if (text === undefined || word === 'offline') return 0;
-  if (word === 'online') return 1;
-  const time = int(text, undefined);
-  if (time !== undefined && time >= 0) return time;
+  const time = onlineTime(text);
+  if (time !== undefined) return time;
   const warning = `Unrecognized value '${text}' for crmd in node_state entry, assuming offline`;
   note(cluster, 'warning', 'unpack_node_online', warning);
   return 0;

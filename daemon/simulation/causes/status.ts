@@ -1,4 +1,5 @@
 /** The differences between the status sections of two CIBs. */
+import { isControllerOnline, isMember } from '../../../cib/cluster/node-state.js';
 import { isTrue } from '../../../cib/options/boolean.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { Difference, Presence, RecordedOperation } from './difference.js';
@@ -45,9 +46,8 @@ const isRemote = (state: Element | undefined): boolean => isTrue(state?.get('rem
 
 /** Each DC writes its own times for the same membership, so only the meaning is compared. */
 function presenceOf(state: Element | undefined): Presence {
-  const has = (name: string): boolean => !['0', 'false', 'offline', undefined].includes(state?.get(name));
-  if (isRemote(state)) return has('in_ccm') ? 'online' : has('node_fenced') ? 'down' : 'lost';
-  if (has('in_ccm') && has('crmd')) return state?.get('join') === 'member' ? 'online' : 'pending';
+  if (isRemote(state)) return isMember(state) ? 'online' : Number(state?.get('node_fenced')) > 0 ? 'down' : 'lost';
+  if (isMember(state) && isControllerOnline(state)) return state?.get('join') === 'member' ? 'online' : 'pending';
   return state?.get('expected') === 'member' ? 'lost' : 'down';
 }
 
