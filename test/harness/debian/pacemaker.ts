@@ -1,7 +1,7 @@
 /** metronome-tools on a cluster that Debian's Pacemaker runs. Pacemaker's own commands judge every result. */
 import type { Test } from 'tap';
 import { scaled } from '../scale.js';
-import { buildPackages, waitForNodes } from './cluster.js';
+import { buildPackages, shareSshKey, waitForNodes } from './cluster.js';
 import { addressOf, type DebianHosts } from './hosts.js';
 import { runStages, type Stage } from './scenario.js';
 
@@ -32,6 +32,7 @@ let original = '';
 
 const STAGES: Record<string, Stage> = {
   async 'a Pacemaker that is installed but stopped is not used'(t, hosts) {
+    await shareSshKey(hosts);
     const [file = ''] = buildPackages('deb', undefined, 'tools');
     await hosts.each(async (host) => {
       await hosts.run(host, 'systemctl stop pacemaker corosync; rm -f /var/lib/pacemaker/cib/*');
@@ -108,7 +109,7 @@ const STAGES: Record<string, Stage> = {
       [],
     );
   },
-  async 'a node is fenced'(t, hosts) {
+  async 'a fencing is requested, and explained from the logs of all nodes'(t, hosts) {
     await hosts.run('node1', 'mcrm configure primitive power stonith:fence_power');
     await hosts.run('node1', 'mcrm configure property stonith-enabled=true; mcrm -w resource move app node3');
     hosts.bootsAfterFencing = false;
@@ -116,6 +117,7 @@ const STAGES: Record<string, Stage> = {
     await hosts.until('node1', 'crm_resource --wait; crm_resource --locate -r app', /on: node[12]/);
     t.same(hosts.fenced, ['reboot node3']);
     t.match(await hosts.run('node1', 'metronome pcs stonith history'), /reboot of node3 successful/);
+    t.match(await hosts.run('node2', 'mcrm history why app'), /app moved from node3 to node[12]\nCause: .*node3/);
   },
   async 'removing the package leaves the host as it was'(t, hosts) {
     await hosts.run('node1', 'dpkg -r metronome-tools');

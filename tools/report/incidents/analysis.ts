@@ -180,7 +180,18 @@ export class Analysis {
   private async downtime(outage: Outage, end: Operation) {
     const detection = await detectionMs(this.evidence, this.transitions, outage);
     const { start } = outage;
-    return downtimeOf(start, Math.max(start, end.at), await this.spansOf(outage), detection, end.action !== 'monitor');
+    const isEndExact = end.action !== 'monitor' && !this.mayHaveRunUnseen(outage, end);
+    return downtimeOf(start, Math.max(start, end.at), await this.spansOf(outage), detection, isEndExact);
+  }
+
+  /** The scheduler's inputs show the operations of a node without a log, but those that it saved as DC are missing. */
+  private mayHaveRunUnseen({ onset, start }: Outage, end: Operation): boolean {
+    const { unobservedNodes, facts } = this.evidence;
+    if (unobservedNodes.length === 0 || onset.kind !== 'action') return false;
+    if (onset.coordinator !== undefined && onset.coordinator === end.coordinator) return false;
+    return ofKind(facts, 'lost').some(
+      ({ target, at }) => unobservedNodes.includes(target) && start < at && at < end.at,
+    );
   }
 
   /** What went wrong during the recovery. */
@@ -240,9 +251,8 @@ export class Analysis {
   }
 
   private timingGaps({ resource, onset, end }: Outage): string[] {
-    const { nodesWithoutLog } = this.evidence;
     const isOneTransition = onset.kind === 'action' && isOrdered(onset) && onset.transition === end?.transition;
-    const unseen = nodesWithoutLog.filter(
+    const unseen = this.evidence.unobservedNodes.filter(
       (node) => onset.kind === 'action' || onset.kind === 'started' || node !== onset.target,
     );
     return [

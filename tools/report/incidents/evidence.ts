@@ -20,6 +20,8 @@ export interface Evidence {
   readonly facts: readonly Fact[];
   readonly inputs: SavedInputs;
   readonly nodesWithoutLog: readonly string[];
+  /** Those of them whose operations are not in the other nodes' logs either. */
+  readonly unobservedNodes: readonly string[];
   /** The longest time that the membership timeouts allow from a node's failure to its detection. */
   readonly detectionMs: number | undefined;
   /** The resource whose failure takes a remote or guest node down, by node. */

@@ -13,7 +13,7 @@ export interface Restart {
 const PRESENCE: readonly Fact['kind'][] = ['member', 'lost', 'left'];
 
 /** The embedded engine and CIBs do not show that a node's daemons were running. */
-const isSignOfLife = ({ program, isCoarse }: Fact): boolean => program !== 'corosync' && !isCoarse;
+const isSignOfLife = ({ program }: Fact): boolean => program !== 'corosync' && program !== 'cib';
 
 /** The last log entry of a node before a time. */
 export const lastEntryOf = (facts: readonly Fact[], node: string, time: number): Fact | undefined =>

@@ -4,6 +4,7 @@ import type { ClusterEvent } from '../../../../daemon/host/logging/events.js';
 import { Analysis } from '../../../../tools/report/incidents/analysis.js';
 import type { Evidence, Fact, Inventory, Standing } from '../../../../tools/report/incidents/evidence.js';
 import { survivorsView } from '../../../../tools/report/incidents/membership.js';
+import { cibChangesIn } from '../../../../tools/report/incidents/read/cib-changes.js';
 import { pacemakerEvents } from '../../../../tools/report/incidents/read/pacemaker-log.js';
 import { incidentsText, interruptionText } from '../../../../tools/report/incidents/text.js';
 
@@ -31,7 +32,7 @@ const fencing = (begin: number, end: number, node: string, target: string, succe
 
 function analyse(facts: readonly Fact[], more: Partial<Evidence> = {}): Analysis {
   const inputs = { of: async () => undefined, beforeLogs: async () => undefined };
-  const rest = { inputs, nodesWithoutLog: [], present: undefined, hosts: new Map() };
+  const rest = { inputs, nodesWithoutLog: [], unobservedNodes: [], present: undefined, hosts: new Map() };
   const sorted = [operation(1, 'a', 'start'), ...facts].sort((a, b) => a.at - b.at);
   return new Analysis({ facts: survivorsView(sorted), detectionMs: 3000, ...rest, ...more });
 }
@@ -179,6 +180,16 @@ const LISTS: readonly (readonly [name: string, facts: readonly Fact[], list: str
       'monitor of mail on b failed: Not running; mail down 2.0s to 14.0s restarted on b',
     { hosts: new Map([['far', { resource: 'web', isGuest: false }]]) },
   ],
+  [
+    'it may have run on a DC whose log is missing',
+    [
+      operation(10, 'a', 'stop', 'web', { coordinator: 'first' }),
+      lost(50, 'a', 'b'),
+      operation(60, 'a', 'start', 'web', { coordinator: 'second' }),
+    ],
+    'cause unknown; web down up to 51.0s restarted on a',
+    { nodesWithoutLog: ['b'], unobservedNodes: ['b'] },
+  ],
   ['a deleted resource', [lost(10, 'b', 'a')], 'a was lost; web deleted stopped on a', { present: new Map() }],
 ];
 
@@ -229,4 +240,52 @@ t.test("results in other forms of Pacemaker's log", async (t) => {
       text,
     );
   }
+});
+
+const NOW = new Date(2026, 11, 31);
+const logOf = (node: string, daemon: string, texts: readonly string[]) => ({
+  node,
+  lines: texts.map((text) => `2026-03-22T10:00:06.5+00:00 ${node} pacemaker-${daemon} [4] (f) \tinfo: ${text}`),
+});
+
+t.test("a new DC's transition is not taken for the earlier DC's with the same number", async (t) => {
+  const executed = logOf('a', 'controld', [
+    'Requesting local execution of stop operation for web on a | transition_key=5:1:0:first',
+    'Result of stop operation for web on a: ok',
+  ]);
+  const elected = logOf('b', 'controld', ['Registering TE UUID: second']);
+  elected.lines.push(
+    ...logOf('b', 'schedulerd', ['Calculated transition 1, saving inputs in /x/pe-input-7.bz2']).lines,
+  );
+  t.match(pacemakerEvents([executed, elected], NOW), [{ coordinator: 'first' }, { coordinator: 'second' }]);
+});
+
+t.test("the CIB manager's log has commits, and the operations of other nodes", async (t) => {
+  const history = "/cib/status/node_state[@id='3']/lrm[@id='3']/lrm_resources";
+  const entry = `${history}/lrm_resource[@id='web']/lrm_rsc_op[@id='web_last_0']`;
+  const { commits, operations } = cibChangesIn(
+    logOf('a', 'based', [
+      'Diff: +++ 0.7.0 (null)',
+      `+  /cib/configuration/resources/primitive[@id='web']/meta_attributes[@id='set']/nvpair[@id='role']:  @value=x`,
+      `-- /cib/configuration/constraints/rsc_location[@id='old']`,
+      '++ /cib/configuration/constraints:  <rsc_location id="new" rsc="web"/>',
+      '++                                    <rule id="rule" score="1"/>',
+      'Completed cib_apply_diff operation for section all: OK (rc=0, origin=b/cibadmin/2, version=0.7.0)',
+      'Diff: +++ 0.9.0 (null)',
+      `-- /cib/configuration/constraints/rsc_location[@id='new']`,
+      "Completed cib_replace operation for section 'all': OK (rc=0, origin=b/crmd/24, version=0.9.0)",
+      `+  ${entry}:  @transition-magic=0:0;4:1:0:term, @rc-code=0`,
+      `+  ${entry}:  @operation_key=web_start_0, @transition-magic=-1:193;5:2:0:term, @exec-time=0`,
+      `+  ${entry}:  @transition-magic=0:1;5:2:0:term, @exit-reason=full, really, @exec-time=70`,
+      `++ ${history}:  <lrm_resource id="mail"/>`,
+      '++    <lrm_rsc_op id="mail_last_0" operation_key="mail_start_0" transition-magic="0:0;1:1:0:x" last-rc-change="9"/>',
+    ]),
+    NOW,
+  );
+  t.same(
+    commits.map(({ version, node, client, changed }) => [version, node, client, changed]),
+    [['0.7.0', 'b', 'cibadmin', ['role', 'old', 'new', 'rule']]],
+  );
+  t.equal(operations.length, 1, 'not a result without its action, a pending one, or an old one');
+  t.match(operations[0], { node: '3', action: 'start', transition: 2, failed: true, reason: 'full, really', took: 70 });
 });

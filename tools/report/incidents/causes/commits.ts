@@ -31,12 +31,13 @@ export function commitOf(ids: readonly string[], turn: Turn, events: readonly Fa
   const suspects = commits.filter(({ changed }) => changed?.some((id) => ids.includes(id)) ?? true);
   const last = suspects.at(-1);
   const isComplete = hasAllLogs || (from[0] === to[0] && commits.length === to[1] - from[1]);
-  if (last && (last.changed || (suspects.length === 1 && isComplete)))
-    return described(last, revisionIn(last), last.at);
-  if (from[0] === to[0] && to[1] === from[1] + 1) {
-    const [user, client, node] = ['user', 'client', 'origin'].map((name) => after.cib.get(`update-${name}`));
-    return described({ user, client, node }, to, transition.at);
+  const [user, client, node] = ['user', 'client', 'origin'].map((name) => after.cib.get(`update-${name}`));
+  if (last && (last.changed || (suspects.length === 1 && isComplete))) {
+    // Pacemaker logs no user, but a CIB names the author of its own revision.
+    const isOwnRevision = last.user === '' && compare(revisionIn(last), to) === 0;
+    return described(isOwnRevision ? { user, client, node } : last, revisionIn(last), last.at);
   }
+  if (from[0] === to[0] && to[1] === from[1] + 1) return described({ user, client, node }, to, transition.at);
   const range =
     isComplete && last
       ? suspects.map((each) => revisionIn(each).join('.')).join(', ')
@@ -56,5 +57,5 @@ function described({ user, client, node, command, comment }: Author, number: Rev
   const author = `${user ? ` by ${user}` : ''}${node ? ` on ${node}` : ''}`;
   const tool = command || client;
   const text = `commit ${revision}${author}${tool ? ` (${tool})` : ''}${comment ? `: "${comment}"` : ''}`;
-  return origin('commit', at, text, { node, revision, user, comment });
+  return origin('commit', at, text, { node, revision, user: user || undefined, comment });
 }

@@ -1,5 +1,6 @@
 /** The operations that a CIB remembers: they stand in for logs that are missing or begin later. */
 import { executionText, exitText } from '../../../../cib/cluster/history/text.js';
+import { isMember } from '../../../../cib/cluster/node-state.js';
 import type { Element } from '../../../../cib/xml/element.js';
 import type { Operation } from '../evidence.js';
 import { timeText } from '../incident.js';
@@ -8,20 +9,25 @@ const ACTIVATING: ReadonlySet<string> = new Set(['start', 'promote', 'migrate_fr
 /** Exit codes of a probe that did not fail: OK, not running, promoted. */
 const PROBED: ReadonlySet<number> = new Set([0, 7, 8]);
 
+const isFailure = ({ id }: Element): boolean => id?.endsWith('_last_failure_0') === true;
+
 /** @param wasUp whether a node that the CIB has as down was up while the logs were written */
 export function recordedOperations(cib: Element, wasUp: (node: string) => boolean): Operation[] {
   return [...(cib.child('status')?.elements('node_state') ?? [])].flatMap((state) => {
     const node = state.get('uname') ?? '';
     // Without fencing, the history of a lost node is never erased.
-    if (['false', '0'].includes(state.get('in_ccm') ?? '') && !wasUp(node)) return [];
+    if (state.has('in_ccm') && !isMember(state) && !wasUp(node)) return [];
     const resources = [...(state.child('lrm')?.child('lrm_resources')?.elements('lrm_resource') ?? [])];
     return resources.flatMap((resource) =>
-      [...resource.elements('lrm_rsc_op')].flatMap((entry) => operationOf(entry, resource.id ?? '', node) ?? []),
+      [...resource.elements('lrm_rsc_op')].flatMap((entry) => {
+        const operation = operationOf(entry, resource.id ?? '', node);
+        return operation && (operation.interval === 0 || isFailure(entry)) ? operation : [];
+      }),
     );
   });
 }
 
-function operationOf(entry: Element, resource: string, node: string): Operation | undefined {
+export function operationOf(entry: Element, resource: string, node: string): Operation | undefined {
   const numberOf = (name: string): number => Number(entry.get(name) ?? 0);
   const [action = '', interval, exit, status] = [
     entry.get('operation'),
@@ -29,18 +35,17 @@ function operationOf(entry: Element, resource: string, node: string): Operation 
     numberOf('rc-code'),
     numberOf('op-status'),
   ];
-  const isFailure = entry.id?.endsWith('_last_failure_0') === true;
   const took = numberOf('exec-time');
   // The CIB has the second in which it began. Rounding starts up and the rest down keeps a stop before its start.
   const at = 1000 * numberOf('last-rc-change') + took + (ACTIVATING.has(action) ? 999 : 0);
-  if (status < 0 || (interval > 0 && !isFailure) || Number.isNaN(new Date(at).getTime())) return undefined;
-  const [, transition, , coordinator] = entry.get('transition-key')?.split(':') ?? [];
+  if (status < 0 || Number.isNaN(new Date(at).getTime())) return undefined;
+  const [, transition, expected = '0', coordinator] = entry.get('transition-key')?.split(':') ?? [];
   const isProbe = action === 'monitor' && interval === 0;
   return {
     ...{ kind: 'action', at, time: timeText(at), node, program: 'cib', isCoarse: true },
     ...{ resource, action, interval, target: node, took, transition: Number(transition), coordinator },
     result: status === 0 ? exitText(exit) : executionText(status),
     reason: entry.get('exit-reason') || undefined,
-    failed: status !== 0 || (isProbe ? !PROBED.has(exit) : exit !== 0 || isFailure),
+    failed: status !== 0 || (isProbe ? !PROBED.has(exit) : exit !== Number(expected) || isFailure(entry)),
   };
 }

@@ -8,6 +8,8 @@ import { timeText } from '../incident.js';
 interface Pending {
   readonly operations: Map<string, Request>;
   reasons: string[];
+  /** The UUID of the node's term as DC, unless that began before the log. */
+  term?: string;
 }
 
 interface Request {
@@ -44,12 +46,19 @@ const RULES: readonly Rule[] = [
     /Transition \d+ aborted.*: (?<reason>[^:|]+?)(?: \||$)/,
     ({ reason = '' }, { pending }) => void pending.reasons.push(reason),
   ],
+  [
+    'controld',
+    /Registering TE UUID: (?<term>[\w-]+)/,
+    ({ term = '' }, { pending }) => {
+      pending.term = term;
+    },
+  ],
   ['schedulerd', /Calculated transition (?<number>\d+).*saving inputs in \S*\/(?<input>\S+)/, calculated],
   [
     'controld',
     /Transition (?<number>\d+) \(Complete=.*\): (?<outcome>\w+)/,
-    ({ number, outcome }, { node }) => ({
-      ...{ kind: 'transition-end', transition: Number(number), coordinator: node, actions: 0 },
+    ({ number, outcome }, { node, pending }) => ({
+      ...{ kind: 'transition-end', transition: Number(number), coordinator: pending.term ?? node, actions: 0 },
       outcome: outcome === 'Complete' ? 'complete' : 'stopped',
     }),
   ],
@@ -127,9 +136,9 @@ function finished(groups: Groups, { at, pending }: Line): ClusterEvent | undefin
 }
 
 function calculated({ number, input = '' }: Groups, { node, pending }: Line): ClusterEvent {
-  const { reasons } = pending;
+  const { reasons, term = node } = pending;
   pending.reasons = [];
-  return { kind: 'transition', transition: Number(number), coordinator: node, actions: 0, input, reasons };
+  return { kind: 'transition', transition: Number(number), coordinator: term, actions: 0, input, reasons };
 }
 
 const PROGRAM = /\s(?:pacemaker-(\w+)|(pacemakerd))\s*[[:]/;
@@ -163,17 +172,19 @@ export function pacemakerEvents(
 /** The first operation of a transition begins within this time of it, on any node's clock. */
 const SAME_TRANSITION_MS = 60_000;
 
-/** Only operations name the DC's term: a transition gets that of the nearest operation with its number. */
+/** A transition whose term began before the log gets that of the nearest operation with its number. */
 function withTerms(events: readonly EventRecord[]): EventRecord[] {
+  const known = new Set(events.flatMap((event) => (event.kind === 'transition' ? event.coordinator : [])));
   const requests = new Map<number | undefined, { at: number; coordinator: string }[]>();
   for (const event of events) {
-    if (event.kind !== 'action' || event.coordinator === undefined) continue;
+    if (event.kind !== 'action' || event.coordinator === undefined || known.has(event.coordinator)) continue;
     const request = { at: Date.parse(event.time) - event.took, coordinator: event.coordinator };
     if (!requests.get(event.transition)?.push(request)) requests.set(event.transition, [request]);
   }
   const terms = new Map<string, string>();
   return events.map((event) => {
     if (event.kind !== 'transition' && event.kind !== 'transition-end') return event;
+    if (event.coordinator !== event.node) return event;
     const key = `${event.node} ${event.transition}`;
     if (event.kind === 'transition') {
       const distance = ({ at }: { at: number }): number => Math.abs(at - Date.parse(event.time));

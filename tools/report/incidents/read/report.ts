@@ -10,10 +10,11 @@ import { totemSettings } from '../../../../daemon/membership/totem/settings.js';
 import type { Input } from '../../../../daemon/simulation/causes/difference.js';
 import { lineTime } from '../../collect/logs.js';
 import { clockErrors } from '../../history/clocks.js';
-import type { Report } from '../../history/report.js';
-import { type Evidence, type Fact, type NodeHost, type Operation, ofKind } from '../evidence.js';
+import type { Log, Report } from '../../history/report.js';
+import { type Evidence, type Fact, type NodeHost, type Operation, ofKind, type Transition } from '../evidence.js';
 import { survivorsView } from '../membership.js';
 import { inventoryOf } from '../replay/inventory.js';
+import { cibChangesIn } from './cib-changes.js';
 import { recordedOperations } from './cib-history.js';
 import { ReportInputs, readCib } from './inputs.js';
 import { pacemakerEvents } from './pacemaker-log.js';
@@ -30,7 +31,7 @@ export interface Reading {
 }
 
 export async function readEvidence(report: Report): Promise<Reading> {
-  const { logged, clocks } = loggedFacts(report);
+  const { logged, clocks, commits, observed } = loggedFacts(report);
   const seen = survivorsView(logged);
   const transitions = ofKind(seen, 'transition');
   const inputs = new ReportInputs(report, transitions, seen[0]?.at ?? 0);
@@ -46,15 +47,35 @@ export async function readEvidence(report: Report): Promise<Reading> {
   const lost = new Set([...ofKind(seen, 'lost'), ...ofKind(seen, 'fenced')].map(({ target }) => target));
   const historyOf = (input: Input | undefined): Operation[] =>
     input ? recordedOperations(input.cib, (node) => lost.has(node)) : [];
-  const histories = [historyOf(first), historyOf(current)];
-  for (const transition of recent) histories.push(historyOf(await inputs.of(transition)));
-  const facts = [...unlogged(histories.flat(), seen, nodesWithoutLog), ...seen].sort((a, b) => a.at - b.at);
+  const histories = [historyOf(first)];
+  for (const transition of recent) histories.push(endedBefore(transition, historyOf(await inputs.of(transition))));
+  const names = new Map(clusters.flatMap((cluster) => cluster?.nodes.map(({ id, name }) => [id, name] as const) ?? []));
+  const named = observed.flatMap((operation): Operation[] => {
+    const node = names.get(operation.node) ?? '';
+    return nodesWithoutLog.includes(node) ? [{ ...operation, node, target: node }] : [];
+  });
+  const others = unlogged([...named, ...histories.flat(), ...historyOf(current)], seen, nodesWithoutLog);
+  const facts = [...others, ...commits, ...seen].sort((a, b) => a.at - b.at);
   const present = clusters[1] && inventoryOf(clusters[1]);
-  return { evidence: { facts, inputs, nodesWithoutLog, detectionMs: detectionMs(report), hosts, present }, clocks };
+  const unobservedNodes = observed.length > 0 ? [] : nodesWithoutLog;
+  const evidence = {
+    facts,
+    inputs,
+    nodesWithoutLog,
+    unobservedNodes,
+    detectionMs: detectionMs(report),
+    hosts,
+    present,
+  };
+  return { evidence, clocks };
 }
 
+/** Rounding must not put a result after a transition that knew it. */
+const endedBefore = ({ at }: Transition, operations: readonly Operation[]): Operation[] =>
+  operations.map((operation) => (operation.at < at ? operation : { ...operation, at: at - 1 }));
+
 /** Event logs, and text logs for the nodes and times that have none. */
-function loggedFacts({ events, logs, year }: Report): { logged: Fact[]; clocks: Reading['clocks'] } {
+function loggedFacts({ events, logs, year }: Report) {
   const now = new Date(year, 11, 31);
   const coveredFrom = (node: string): number =>
     Date.parse(events.get(node)?.[0]?.time ?? '') - 1000 || Number.POSITIVE_INFINITY;
@@ -78,7 +99,22 @@ function loggedFacts({ events, logs, year }: Report): { logged: Fact[]; clocks: 
       fencedAt.set(key, fact.at);
       return true;
     });
-  return { logged, clocks };
+  return { logged, clocks, ...changesOfCib(uncovered, clocks, now) };
+}
+
+/** Every member logs each change; the earliest line counts. */
+function changesOfCib(logs: readonly Pick<Log, 'node' | 'lines'>[], clocks: Reading['clocks'], now: Date) {
+  const [commits, observed] = [new Map<string, Fact>(), [] as Operation[]];
+  for (const log of logs) {
+    const error = Math.round(clocks.get(log.node) ?? 0);
+    const changes = cibChangesIn(log, now);
+    for (const operation of changes.operations) observed.push({ ...operation, at: operation.at - error });
+    for (const commit of changes.commits) {
+      const [key, at] = [`${commit.node} ${commit.version}`, Date.parse(commit.time) - error];
+      if (at < (commits.get(key)?.at ?? Number.POSITIVE_INFINITY)) commits.set(key, { ...commit, at });
+    }
+  }
+  return { commits: commits.values(), observed: observed.sort((a, b) => a.at - b.at) };
 }
 
 /** The operations in CIBs that no log has: from before the logs, or on a node without one. */
