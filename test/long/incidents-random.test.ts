@@ -1,59 +1,13 @@
-/**
- * Random steps on a lab: `crm history incidents` against the steps, and against what the agents recorded.
- * With INCIDENT_DAYS=DIR the data of each seed is kept there, and a later run judges it again without a lab.
- */
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+/** The causes of incidents, after random steps on a lab. */
 import t from 'tap';
-import { runCrm } from '../harness/crm.js';
 import { inNamespace } from '../harness/namespace.js';
-import { FIRST_SEED, seedsOr } from '../simulator/seeds.js';
-import { playDay } from './incidents/random/day.js';
-import { FINDINGS, type Finding, judge, type Reported } from './incidents/random/oracle.js';
+import { seedsOr } from '../simulator/seeds.js';
+import { testDays } from './incidents/random/days.js';
+import { LabSite } from './incidents/random/lab-site.js';
 
-const STEPS = Number(process.env['STEPS'] ?? 25);
 const MAX_UNKNOWN_SHARE = 0.02;
 
-async function judgeDay(directory: string) {
-  const steps = JSON.parse(readFileSync(join(directory, 'steps.json'), 'utf8'));
-  const words = ['-H', join(directory, 'report'), '-o', 'json', 'history', 'incidents'];
-  const incidents: { interruptions: Reported[] }[] = JSON.parse(
-    (await runCrm({ HOME: directory }, words)).stdout,
-  ).result;
-  const reports = incidents
-    .flatMap(({ interruptions }) => interruptions)
-    .sort((a, b) => a.start.localeCompare(b.start));
-  const findings = judge(steps, readFileSync(join(directory, 'records/log'), 'utf8'), reports);
-  return { steps: steps.length - 1, interruptions: reports.length, findings };
-}
-
 if (inNamespace(['mount'])) {
-  const kept = process.env['INCIDENT_DAYS'];
-  const top = kept ?? mkdtempSync(join(tmpdir(), 'days-'));
-  if (kept === undefined) t.teardown(() => rmSync(top, { recursive: true, force: true }));
-  const total = { steps: 0, interruptions: 0, findings: [] as Finding[] };
-  for (let seed = FIRST_SEED; seed < FIRST_SEED + seedsOr(6); seed++) {
-    await t.test(`SEED=${seed}`, async (t) => {
-      const directory = join(top, String(seed));
-      if (!existsSync(join(directory, 'steps.json'))) {
-        rmSync(directory, { recursive: true, force: true });
-        mkdirSync(directory, { recursive: true });
-        await playDay(directory, seed, STEPS);
-      }
-      const { steps, interruptions, findings } = await judgeDay(directory);
-      total.steps += steps;
-      total.interruptions += interruptions;
-      total.findings.push(...findings);
-      for (const { kind, text } of findings) t.comment(`${kind}: ${text}`);
-      t.equal(findings.filter(({ kind }) => kind !== 'unknown').length, 0, 'false statements');
-    });
-  }
-  const count = (kind: string): number => total.findings.filter((each) => each.kind === kind).length;
-  const counts = FINDINGS.map((kind) => `${kind}: ${count(kind)}`).join(', ');
-  t.comment(`${total.steps} steps, ${total.interruptions} interruptions; ${counts}`);
-  t.ok(
-    total.interruptions > 0 && count('unknown') <= MAX_UNKNOWN_SHARE * total.interruptions,
-    'few causes are unknown',
-  );
+  const unknown = await testDays(t, seedsOr(6), (directory) => new LabSite(directory));
+  t.ok(unknown <= MAX_UNKNOWN_SHARE, 'few causes are unknown');
 }

@@ -3,12 +3,11 @@ import { join } from 'node:path';
 import { Random } from '../../../simulator/random.js';
 import type { PlayedStep } from './oracle.js';
 import { TICKET } from './services.js';
-import { Site } from './site.js';
+import type { Site } from './site.js';
 import { addService, comeBack, type Day, nextStep, replacement, type Step } from './steps.js';
 
-/** Plays the steps of a seed on a new lab. It leaves `steps.json`, `records/log` and `report/` in the directory. */
-export async function playDay(directory: string, seed: number, count: number): Promise<void> {
-  const site = new Site(directory);
+/** Plays the steps of a seed on a new site. It leaves `steps.json`, `records/log` and `report/` in its directory. */
+export async function playDay(site: Site, seed: number, count: number): Promise<void> {
   const day: Day = { site, random: new Random(seed), services: [], relations: [], settings: new Map(), number: 0 };
   for (const shape of ['primitive', 'primitive', 'member', 'member', 'clone', 'promotable'] as const) {
     addService(day, shape);
@@ -16,9 +15,11 @@ export async function playDay(directory: string, seed: number, count: number): P
   const played: PlayedStep[] = [];
   const play = async ({ text, causes, act }: Step): Promise<void> => {
     const promotable = day.services.filter(({ shape }) => shape === 'promotable').map(({ id }) => id);
-    played.push({ text, causes, configured: day.services.map(({ id }) => id), promotable, start: Date.now() });
+    const [configured, start] = [day.services.map(({ id }) => id), Date.now()];
     await act();
     await site.waitForIdle();
+    const made = causes.flatMap((cause) => (cause.comment === undefined ? cause : site.commitsOf(cause.comment)));
+    played.push({ text, causes: made, configured, promotable, start });
     day.number++;
   };
   // A delay makes the changes of a step, and the unrelated ones around them, share a transition.
@@ -31,8 +32,8 @@ export async function playDay(directory: string, seed: number, count: number): P
     while (day.number <= count) await play(nextStep(day));
     const last = comeBack(day);
     if (last) await play(last);
-    await site.sh(`crm report -f 2H -d ${join(directory, 'report')}`);
-    writeFileSync(join(directory, 'steps.json'), JSON.stringify(played, undefined, 1));
+    await site.collectReport();
+    writeFileSync(join(site.directory, 'steps.json'), JSON.stringify(played, undefined, 1));
   } finally {
     await site.down();
   }

@@ -6,6 +6,7 @@ export interface TrueCause {
   readonly node?: string;
   readonly resource?: string;
   readonly comment?: string;
+  readonly revision?: string;
   readonly text?: string;
 }
 
@@ -22,6 +23,7 @@ export interface PlayedStep {
 /** An interruption in the JSON of `crm history incidents`. */
 export interface Reported {
   readonly resource: string;
+  readonly change: string;
   readonly start: string;
   readonly end?: string;
   readonly deleted?: boolean;
@@ -126,12 +128,13 @@ export function judge(steps: readonly PlayedStep[], log: string, reports: readon
   };
   const listed = new Set<Gap>();
   for (const report of reports) {
-    const { resource, cause, downtime, otherCauses = [] } = report;
+    const { resource, change, cause, downtime, otherCauses = [] } = report;
     const [start, end] = [Date.parse(report.start), report.end === undefined ? NEVER : Date.parse(report.end)];
     // A service that is moved by hand runs again before a probe finds that it was down.
     const earliest = Math.min(start - 1000 * (downtime?.detection ?? 0), steps[stepAt(steps, start)]?.start ?? start);
     const distance = (gap: Gap): number => Math.abs(gap.start - start);
     const [gap] = gaps
+      .filter(({ role }) => change === 'recovery' || (change === 'demotion') === (role === 'Promoted'))
       .filter(
         (each) => each.name === resource && each.start <= (report.deleted ? start + 5000 : end) && each.end >= earliest,
       )

@@ -102,14 +102,15 @@ const commitOf = ({ number }: Day): TrueCause => ({ kind: 'commit', comment: `st
 function run({ site, random, number }: Day, script: string): Promise<string> {
   const unrelated = (name: string): string =>
     `CIB_comment=unrelated crm_attribute -N ${random.pick(NODES)} -n ${name} -v ${number} -l ${random.pick(['forever', 'forever', 'reboot'])}`;
-  const own = `export CIB_comment="step ${number}"; ${script}`;
+  const own = site.labelled(script, `step ${number}`);
   return site.sh(random.chance(0.5) ? `${unrelated('rack')}; ${own}; ${unrelated('row')}` : own);
 }
 
 /** A script that replaces the resources and constraints in one commit. */
 export function replacement({ site, services, relations }: Day): string {
-  const file = join(site.directory, 'sections.xml');
-  writeFileSync(file, `${sectionsXml(services, relations, site.records)}\n`);
+  const xml = sectionsXml(services, relations, join(site.directoryOnNodes, 'records'));
+  writeFileSync(join(site.directory, 'sections.xml'), `${xml}\n`);
+  const file = join(site.directoryOnNodes, 'sections.xml');
   const kept = 'cibadmin -Q -o crm_config; cibadmin -Q -o nodes';
   return `{ echo '<configuration>'; ${kept}; cat ${file}; echo '</configuration>'; } | cibadmin -R -o configuration -p`;
 }
@@ -305,8 +306,11 @@ const SERVICE_FAULTS: readonly Kind[] = [
         return pause(DETECTION_MS);
       };
       const text = `${name} dies on ${node}`;
-      if (day.random.chance(0.2)) return inMaintenance(day, text, [], die);
-      return { text, causes: [], act: () => Promise.all([die(), run(day, 'true')]) };
+      const step = day.random.chance(0.2)
+        ? inMaintenance(day, text, [], die)
+        : { text, causes: [], act: () => Promise.all([die(), run(day, 'true')]) };
+      // No history can list an outage that no agent will ever look at.
+      return { ...step, act: async () => (await day.site.isStillMonitored(instance)) && step.act() };
     },
   ],
   [
@@ -362,7 +366,7 @@ function onVictim(text: string, kind: string, act: NodeAction): Kind[1] {
 
 const cut = onVictim('is cut off', 'node-lost', async (site, node) => {
   site.away.add(node);
-  await site.lab('cut', node);
+  await site.cut(node);
   site.record(node, '*', 'cut');
 });
 
@@ -374,7 +378,7 @@ const NODE_FAULTS: readonly Kind[] = [
     onVictim('is shut down', 'shutdown', (site, node) => {
       site.away.add(node);
       // An unmanaged resource can block the shutdown.
-      return Promise.race([site.lab('stop', node), pause(15_000)]);
+      return Promise.race([site.shutDown(node), pause(15_000)]);
     }),
   ],
   [14, comeBack],
@@ -394,9 +398,9 @@ const NODE_FAULTS: readonly Kind[] = [
     1,
     ({ site, random }) => {
       const [node, daemon] = [random.pick(site.members()), random.pick(['attrd', 'fenced', 'schedulerd'])];
-      const act = (): Promise<void> => {
-        site.killDaemon(node, `pacemaker-${daemon}`);
-        return pause(DETECTION_MS);
+      const act = async (): Promise<void> => {
+        await site.killDaemon(node, `pacemaker-${daemon}`);
+        await pause(DETECTION_MS);
       };
       return { text: `pacemaker-${daemon} crashes on ${node}`, causes: [{ kind: 'node-lost', node }], act };
     },
@@ -404,14 +408,11 @@ const NODE_FAULTS: readonly Kind[] = [
   [
     1,
     (day, service) => {
+      if (!day.site.whileDiskIsFull) return undefined;
       const node = day.random.pick(NODES);
       const { text, causes, act } = edit(day, `set a parameter of ${service.id} to ${++service.setting}`);
-      const onFullDisk = async (): Promise<void> => {
-        day.site.fillDisk(node);
-        await Promise.race([act(), pause(10_000)]);
-        await pause(DETECTION_MS);
-        day.site.freeDisks();
-      };
+      const work = () => Promise.race([act(), pause(10_000)]).then(() => pause(DETECTION_MS));
+      const onFullDisk = async () => day.site.whileDiskIsFull?.(node, work);
       return { text: `while the disk of ${node} is full, ${text}`, causes, act: onFullDisk };
     },
   ],
