@@ -1,0 +1,8 @@
+/** `history why` on a cluster that Debian 13's Pacemaker 3.0 runs. */
+import '../system/debian-13/release.js';
+import t from 'tap';
+import { withDebianHosts } from '../harness/debian/hosts.js';
+import { PACKAGES } from '../harness/debian/pacemaker.js';
+import { incidentsOnPacemaker } from './incidents/on-pacemaker.js';
+
+if (withDebianHosts(PACKAGES)) t.test('incidents on Pacemaker', incidentsOnPacemaker);
