@@ -3,7 +3,9 @@
  * then a node goes into standby. The scheduler's inputs and the logs are simulated. The time that collecting a report
  * from a live cluster takes is not included.
  *
- *   node build/bench/history.mjs [--resources N] [--keep DIRECTORY]
+ *   node build/bench/history.mjs [--resources N] [--keep DIRECTORY] [--incidents]
+ *
+ * `--incidents` also times `history incidents`, which replays every transition of the day.
  */
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -28,7 +30,9 @@ const COMMIT_INTERVAL_MS = 600_000;
 const STANDBY_EVERY = 24;
 const RUNS = 3;
 
-const { values } = parseArgs({ options: { resources: { type: 'string', default: '300' }, keep: { type: 'string' } } });
+const { values } = parseArgs({
+  options: { resources: { type: 'string', default: '300' }, keep: { type: 'string' }, incidents: { type: 'boolean' } },
+});
 const ids = Array.from({ length: Number(values.resources) }, (_, index) => `r${index}`);
 const directory = values.keep ?? mkdtempSync(join(tmpdir(), 'bench-history-'));
 
@@ -68,6 +72,7 @@ async function writeReport() {
   const log = (node, time, event) =>
     logs.get(node).push({ time: new Date(time).toISOString(), node, program: 'pacemaker-controld', ...event });
   const moved = [];
+  console.error(`Simulating ${COMMITS} commits in ${directory} …`);
   for (const node of NODES) mkdirSync(join(directory, node, 'pengine'), { recursive: true });
   for (let number = 0; number <= COMMITS; number++) {
     let now = Date.UTC(2026, 0, 1) + number * COMMIT_INTERVAL_MS;
@@ -101,9 +106,9 @@ async function writeReport() {
 }
 
 /** The best of some runs: seconds on the clock, and of CPU time. */
-function measure(command, expected) {
+function measure(command, expected, count = RUNS) {
   const env = { PATH: `${at('dist', 'bin')}:${process.env.PATH}`, HOME: directory };
-  const runs = Array.from({ length: RUNS }, () => {
+  const runs = Array.from({ length: count }, () => {
     const start = performance.now();
     const script = `crm -H ${directory} history ${command}; times`;
     const output = execFileSync('sh', ['-ec', script], { env, encoding: 'utf8' });
@@ -135,7 +140,7 @@ try {
   for (const [resource, comment] of [lastMoves[0], moved.at(-1)]) {
     console.log(`${measure(`why ${resource}`, `"${comment}"`)}  history why ${resource}`);
   }
-  console.log(`${measure('incidents', `"${moved.at(-1)[1]}"`)}  history incidents`);
+  if (values.incidents) console.log(`${measure('incidents', `"${moved.at(-1)[1]}"`, 1)}  history incidents`);
 } finally {
   if (values.keep === undefined) rmSync(directory, { recursive: true, force: true });
 }
