@@ -39,6 +39,11 @@ function restoreNode(cib: Element, node: string, earlier: Element | undefined, p
   const state = earlier?.clone();
   const hasLeft = presence === 'lost' || presence === 'down';
   if (hasLeft && historiesOf(present).size > 0) restore(state, state?.child('lrm'), present?.child('lrm'));
+  // Pacemaker may save no input between a loss and the node's return. Without the return, it would be fenced by now.
+  if (!hasLeft && state && !isRemote(state) && presenceOf(state) === 'lost') {
+    state.set('in_ccm', 'false').set('crmd', 'offline').set('join', 'down').set('expected', 'down');
+    state.child('lrm')?.remove();
+  }
   restore(cib.child('status'), present, state);
 }
 
