@@ -144,6 +144,12 @@ const LISTS: readonly (readonly [name: string, facts: readonly Fact[], list: str
     'a probe found web stopped on a; web down 2.0s to 52.0s restarted on a',
   ],
   [
+    "a probe finds it stopped, and the DC's inputs are missing",
+    [probe(50, 'a', 'Not running'), operation(52, 'a', 'start')],
+    'cause unknown; web down 2.0s to 52.0s restarted on a',
+    { nodesWithoutLog: ['b'] },
+  ],
+  [
     'it was moved by hand',
     [probe(50, 'b', 'OK'), probe(50.1, 'a', 'Not running')],
     'a probe found web stopped on a; web down up to 50.1s moved from a to b',

@@ -110,6 +110,12 @@ export class Causes {
     const { resource, target: node, at } = probe;
     const decision = await this.context.replays.decisionOf(this.context.transitions.of(probe));
     const change = foundStopped(probe) ? 'stopped' : 'demoted';
+    if (!decision && this.context.evidence.nodesWithoutLog.length > 0) {
+      return unknown(
+        at,
+        `A probe found ${resource} ${change} on ${node}; no input shows whether it was in maintenance`,
+      );
+    }
     const isInMaintenance = decision?.cluster.nodesByName.get(node)?.maintenance;
     if (isInMaintenance || decision?.inventory.get(resource)?.isManaged === false) {
       return origin(
