@@ -202,11 +202,11 @@ export class Oracle {
     return isIdle && !nodelist.some(isDiskless) && this.runsAsConfigured(nodelist);
   }
 
-  /** All services run, and a node that runs none is still fenced from its disk. Pacemaker leaves it so too. */
-  get awaitsOnlyUnfencing(): boolean {
+  /** The nodes that are still fenced from their disk and run nothing, while all services run. */
+  get idleFencedNodes(): Member[] {
     const { site } = this;
-    const isIdleAndFenced = ({ name }: Member) => site.isInFencedBoot(name) && site.reality.of(name).size === 0;
-    return site.nodelist.some(isIdleAndFenced) && this.runsAsConfigured(site.nodelist);
+    if (!this.runsAsConfigured(site.nodelist)) return [];
+    return site.nodelist.filter(({ name }) => site.isInFencedBoot(name) && site.reality.of(name).size === 0);
   }
 
   /** A monitor that only the CIB knows of would miss a failure. @param since when the cluster has been settled */

@@ -191,7 +191,10 @@ export class Run {
         if (site.configuration.needsCleanup || oracle.hasGivenUp) void cleanUp(site);
         void rebootAsAdvised(site, (name) => this.faults.crash(name));
         // Any transition makes a DC that has given up try again, and a probe has an idle node unfenced.
-        if (oracle.hasGivenUp || oracle.awaitsOnlyUnfencing) refresh(site, 'a');
+        const { idleFencedNodes } = oracle;
+        if (oracle.hasGivenUp || idleFencedNodes.length > 0) refresh(site, 'a');
+        // Protocol 1 names no boot, so the cluster cannot record that this one is fenced.
+        for (const { name } of idleFencedNodes) if (site.oldNodes.has(name)) this.faults.crash(name);
       }
       return site.timeline.now - unsettledAt > QUIET_PERIOD_MS;
     });
