@@ -3,12 +3,13 @@ import { isActive } from '../../../daemon/host/processes/services.js';
 import { RETAINED_BUILDS } from '../../../daemon/host/processes/subdaemon.js';
 import { SYSTEM_RUN_DIRECTORY } from '../../../daemon/ipc/location.js';
 import { must, type Setup } from '../bootstrap/setup.js';
-import { PATIENCE, PAUSE } from '../migration/charge.js';
+import { PATIENCE } from '../migration/charge.js';
 import { start, stop } from '../migration/daemons.js';
 import { redirectCommands, restoreCommands } from '../migration/redirect.js';
 import { selectStack } from '../migration/service.js';
 import type { Stack, StackTools } from '../migration/stack.js';
 import { everywhere } from '../remote/fanout.js';
+import { poll } from '../rolling/turns.js';
 import { FIRST_RELEASE, type NodeBuild } from './builds.js';
 
 /** The build to run, and the one that the last upgrade has replaced. */
@@ -44,16 +45,15 @@ export async function restartNodes(setup: Setup, nodes: readonly string[], chang
  * A node without daemons still runs its resources, so maintenance mode must not end before every node is back.
  * @throws CibError `EHOSTDOWN`
  */
-export async function waitUntilOnline(
-  { context, services }: Setup,
-  tools: StackTools,
-  nodes: readonly string[],
-): Promise<void> {
-  for (const deadline = context.now().getTime() + PATIENCE; ; await context.sleep(PAUSE)) {
+export async function waitUntilOnline(setup: Setup, tools: StackTools, nodes: readonly string[]): Promise<void> {
+  const { context, services } = setup;
+  const deadline = context.now().getTime() + PATIENCE;
+  await poll(setup, async () => {
     const seen = (await tools.state().catch(() => undefined))?.nodes ?? [];
     const missing = nodes.find((node) => !seen.some(({ name, online }) => name === node && online));
-    if (missing === undefined) return;
+    if (missing === undefined) return true;
     if (context.now().getTime() >= deadline || !(await isActive(services, missing, 'pacemaker')))
       throw new CibError('EHOSTDOWN', `${missing} did not rejoin the cluster; see its pacemaker.log`);
-  }
+    return false;
+  });
 }

@@ -8,6 +8,8 @@ import { restartPcsd, selectStack } from '../migration/service.js';
 import { type ClusterState, StackTools } from '../migration/stack.js';
 import { everywhere, onEach } from '../remote/fanout.js';
 import { namesInConfiguration } from '../remote/members.js';
+import { RollingLock } from '../rolling/lock.js';
+import { takeTurns, withResumeAdvice } from '../rolling/turns.js';
 import { checkSbdWatchers } from '../sbd/watchers.js';
 import {
   isExecutable,
@@ -17,7 +19,6 @@ import {
   savePreviousBuild,
   surveyNode,
 } from './builds.js';
-import { withUpgradeLock } from './lock.js';
 import { installedBuild, planRestarts } from './plan.js';
 import { restartNodes, type Switch, stackOf, waitUntilOnline } from './restart.js';
 
@@ -61,7 +62,9 @@ export async function upgrade(setup: Setup, request: UpgradeRequest): Promise<vo
   const unknown = request.nodes.find((node) => !members.includes(node));
   if (unknown !== undefined)
     throw new CibError('ENXIO', `Unknown node '${unknown}': expected one of ${members.join(', ')}`);
-  await withUpgradeLock(setup, first, () => checkAndRun(setup, request, members));
+  const lock = new RollingLock(setup, 'upgrade');
+  await lock.take([first]);
+  await checkAndRun(setup, request, members).finally(() => lock.release());
 }
 
 async function checkAndRun(setup: Setup, request: UpgradeRequest, members: readonly string[]): Promise<void> {
@@ -94,11 +97,10 @@ async function checkAndRun(setup: Setup, request: UpgradeRequest, members: reado
   if (request.isDryRun || !(await setup.confirm('Restart the cluster daemons? Resources keep running.'))) return;
   await tidy();
   const previous = isBack ? undefined : await rememberPrevious(setup, surveys, target);
-  await restartInTurn(setup, prefix, batches, { target, previous }, record).catch(async (error) => {
-    if (!(error instanceof CibError) || !(await openRecord(setup, tools))) throw error;
-    const advice = `The cluster stays in ${MAINTENANCE}. Resume with 'crm cluster upgrade', or revert with --back`;
-    throw new CibError(error.code, error.message, error.place, [...error.details, advice]);
-  });
+  const advice = `The cluster stays in ${MAINTENANCE}. Resume with 'crm cluster upgrade', or revert with --back`;
+  await withResumeAdvice(restartInTurn(setup, prefix, batches, { target, previous }, record), async () =>
+    (await openRecord(setup, tools)) ? [advice] : [],
+  );
   setup.note(`${target.id} runs on ${selected.join(', ')}`);
 }
 
@@ -119,13 +121,12 @@ async function restartInTurn(
     return services;
   };
   if (interrupted && batches.length === 0) await finish(interrupted, []);
-  for (const [index, batch] of batches.entries()) {
-    const progress = `[${index + 1}/${batches.length}] ${batch.join(', ')}`;
-    const record = (index === 0 && interrupted) || (await begin(setup, await localTools(setup, prefix)));
-    setup.note(`${progress}: restarting the daemons in maintenance mode`);
+  await takeTurns(setup, batches, async (batch, progress) => {
+    const record = (batch === batches[0] && interrupted) || (await begin(setup, await localTools(setup, prefix)));
+    progress('restarting the daemons in maintenance mode');
     await restartNodes(setup, batch, change);
-    setup.note(`${progress}: done; ${await finish(record, batch)} resources kept running`);
-  }
+    progress(`done; ${await finish(record, batch)} resources kept running`);
+  });
 }
 
 async function begin(setup: Setup, tools: StackTools): Promise<MigrationRecord> {
