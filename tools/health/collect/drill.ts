@@ -10,6 +10,7 @@ import { execute } from '../../../daemon/agents/execute.js';
 import type { Environment } from '../../../daemon/agents/name.js';
 import { revealSecrets } from '../../../daemon/agents/secrets.js';
 import { metaName } from '../../../daemon/scheduler/graph/attributes.js';
+import { kindOf } from '../../../daemon/scheduler/kinds/kind.js';
 import { schedule } from '../../../daemon/scheduler/schedule.js';
 import { primitivesOf } from '../../../daemon/simulation/audit.js';
 import { mayRun, runsOnHost } from '../checks/agents.js';
@@ -44,6 +45,9 @@ async function validate(primitive: Primitive, node: Node, env: Environment): Pro
   const { provider, type } = primitive.agent;
   const values = new Map(parameters(primitive, node));
   for (const [name, value] of primitive.meta) values.set(metaName(name), value);
+  // An agent may insist on the clone's limits, which are no meta attributes unless they are configured.
+  for (let each: Resource | undefined = primitive; each; each = each.parent)
+    kindOf(each).addMeta(each, (name, value) => values.set(name, value));
   values.set('CRM_meta_on_node', node.name).set('CRM_meta_timeout', String(VALIDATE_TIMEOUT_MS));
   values.set('crm_feature_set', FEATURE_SET);
   const [action, instance] = ['validate-all', configuredId(primitive)];
