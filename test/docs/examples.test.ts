@@ -29,6 +29,7 @@ const PAGES = [
   'docs/labs.md',
   'docs/node.md',
   'docs/operations.md',
+  'docs/patching.md',
   'docs/scripting.md',
   'docs/shell.md',
   'docs/troubleshooting.md',

@@ -4,6 +4,7 @@ import { COPY, DIFF, RUN } from './files.js';
 import { GEO_INIT, GEO_INIT_ARBITRATOR, GEO_JOIN } from './geo.js';
 import { HEALTH } from './health.js';
 import { MIGRATE } from './migrate.js';
+import { PATCH } from './patch.js';
 import { RENAME } from './rename.js';
 import { DISABLE, ENABLE, RESTART, START, STOP } from './services.js';
 import { INIT_COMMAND, JOIN_COMMAND, REMOVE_COMMAND } from './setup.js';
@@ -32,6 +33,7 @@ export const CLUSTER = level({
     RENAME,
     MIGRATE,
     UPGRADE,
+    PATCH,
     CRASH_TEST,
     GEO_INIT,
     GEO_JOIN,

@@ -42,7 +42,7 @@ export async function membershipFacts(engine: Engine, nodes: readonly Member[]):
   };
 }
 
-async function essentialNodes(engine: Engine, nodes: readonly Member[]): Promise<string[]> {
+export async function essentialNodes(engine: Engine, nodes: readonly Member[]): Promise<string[]> {
   const { members } = await engine.quorum();
   const setting = (await engine.get('quorum.auto_tie_breaker_node'))?.value ?? 'lowest';
   const ids = nodes.map(({ id }) => Number(id));

@@ -18,6 +18,10 @@ export const CLUSTER_ROWS: LevelRows = {
     copy: [{ run: 'cluster copy /no/such/file', fails: true, prints: /./ }],
     diff: [{ run: 'cluster diff /no/such/file', fails: true, prints: /./ }],
     upgrade: [{ run: 'cluster upgrade', fails: true, prints: /not part of an installation/ }],
+    patch: [
+      { run: 'cluster patch apt-get upgrade', fails: true, prints: /Expected one command, in quotes/ },
+      { run: 'cluster patch --abort true', fails: true, prints: /cannot be combined/ },
+    ],
     migrate: [{ run: 'cluster migrate', fails: true, prints: /./ }],
     rename: [{ run: 'cluster rename other', fails: true, prints: /./ }],
     crash_test: [{ run: 'cluster crash_test --kill-corosync', fails: true, prints: /./ }],

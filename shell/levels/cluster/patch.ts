@@ -1,0 +1,60 @@
+import { CibError } from '../../../cib/result/error.js';
+import { isLab } from '../../../daemon/host/lab.js';
+import { free } from '../../grammar/expectation.js';
+import { optionsHelp, withOptions } from '../../grammar/options.js';
+import { type CommandResult, command } from '../../level.js';
+import { remarks } from '../../result.js';
+import { setupFor } from './manner.js';
+import { MANNER } from './setup.js';
+
+const DEFAULT_TIMEOUT_SECONDS = 1800;
+
+const OPTIONS = {
+  ...MANNER,
+  reboot: { flags: ['--reboot'], summary: 'reboot each node after the command' },
+  dryRun: { flags: ['--dry-run'], summary: 'run the checks, and show the order and the predicted interruptions' },
+  timeout: {
+    flags: ['--timeout'],
+    value: 'SECONDS',
+    number: true,
+    summary: `limit for each step except the command (default: ${DEFAULT_TIMEOUT_SECONDS})`,
+  },
+  status: { flags: ['--status'], summary: 'show the progress of an unfinished run' },
+  abort: { flags: ['--abort'], summary: 'end an unfinished run, and return its current node to service' },
+} as const;
+
+export const PATCH = command({
+  name: 'patch',
+  summary: 'Run a command on one drained node at a time',
+  help: `For each cluster and remote node: checks that the others keep quorum and can run its resources, puts it in standby, stops the cluster there, runs the shell command as root, reboots it if asked, starts the cluster, restores its standby state, and waits until all resources and replicas are back. The order is chosen to interrupt services as seldom as possible.
+
+Quote the command; it gets no input. All nodes must be online and reachable as root by SSH. The run stops at the first failure. To resume, run the same command again on any node.
+
+${optionsHelp(OPTIONS)}`,
+  examples: ["patch --reboot 'apt-get -y upgrade'", 'patch --dry-run true', 'patch --status', 'patch --abort'],
+  grammar: { ...withOptions(OPTIONS, free('<command>')), usage: '[<option> ...] [<command>]' },
+  misuse: 2,
+  skill: 'expert',
+  async run({ options, words }, session): Promise<CommandResult<never>> {
+    const { status, abort, dryRun, reboot } = options;
+    const [line = ''] = words;
+    const { env } = session;
+    const timeoutSeconds = Number(options.timeout ?? DEFAULT_TIMEOUT_SECONDS);
+    if ((status || abort) && (words.length > 0 || reboot || status === abort))
+      throw new CibError('EINVAL', '--status and --abort cannot be combined with a command, --reboot or each other');
+    if (!status && !abort && (words.length !== 1 || line.trim() === ''))
+      throw new CibError('EINVAL', "Expected one command, in quotes: crm cluster patch 'apt-get -y upgrade'");
+    if (timeoutSeconds === 0) throw new CibError('EINVAL', "Invalid timeout '0': expected at least 1 second");
+    if (env['CIB_file'] || env['CIB_shadow'])
+      throw new CibError('ENOTSUP', 'Patching works on the live cluster, not on a shadow copy or a CIB file');
+    if (isLab(env) && !env['METRONOME_LAB'])
+      throw new CibError('ENOTSUP', 'METRONOME_DIR is set without METRONOME_LAB, so the nodes cannot be reached');
+    const { patchCluster, patchStatus } = await import('../../../tools/patch/patch.js');
+    const setup = await setupFor(session, { ...options, yes: options.yes || status || dryRun, inLab: true });
+    if (status) return remarks(...(await patchStatus(setup)));
+    const patch = abort ? undefined : { command: line, isReboot: reboot };
+    await patchCluster(setup, { patch, isDryRun: dryRun, timeoutSeconds });
+    await session.disconnect();
+    return {};
+  },
+});

@@ -1,0 +1,92 @@
+/**
+ * Reads and changes the cluster with the commands of a node that is in it. So the driving node can be stopped, the
+ * patch can replace the cluster stack, and the stack can be Pacemaker.
+ */
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import { CibError } from '../../cib/result/error.js';
+import { Element } from '../../cib/xml/element.js';
+import { parseXml } from '../../cib/xml/parse.js';
+import { serialize } from '../../cib/xml/serialize.js';
+import { openAdministration } from '../../daemon/clients/membership/open.js';
+import { scheduleConfigured } from '../configuration/impact/predict.js';
+import { essentialNodes } from '../health/collect/membership.js';
+import { must, type Setup } from '../setup/bootstrap/setup.js';
+import { namesInConfiguration } from '../setup/remote/members.js';
+import type { Host } from '../setup/remote/runner.js';
+import { membersOf } from './nodes.js';
+import { type PatchRecord, RECORD, recordXml } from './record.js';
+
+/** Undefined if the operation fails in an expected way. */
+export async function attempt<Value>(operation: Promise<Value>): Promise<Value | undefined> {
+  try {
+    return await operation;
+  } catch (error) {
+    if (error instanceof CibError) return undefined;
+    throw error;
+  }
+}
+
+export class ClusterAccess {
+  /** The node that answered last; at first this one. */
+  private witness: Host;
+  private members: readonly string[];
+
+  constructor(private readonly setup: Setup) {
+    this.members = namesInConfiguration(setup.context);
+  }
+
+  /**
+   * Prefers a node with quorum, since one that has just started may have an old CIB.
+   * @returns undefined if no node has a DC
+   */
+  async read(): Promise<Cluster | undefined> {
+    let best: { host: Host; cib: Element } | undefined;
+    for (const host of new Set([this.witness, ...this.members])) {
+      const cib = await attempt(must(this.setup, host, ['cibadmin', '--query']).then((text) => parseXml(text)));
+      if (!cib?.get('dc-uuid')) continue;
+      const isQuorate = ['1', 'true'].includes(cib.get('have-quorum') ?? '');
+      if (isQuorate || !best) best = { host, cib };
+      if (isQuorate) break;
+    }
+    if (!best) return undefined;
+    const cluster = await scheduleConfigured(best.cib, this.setup.context.now().getTime());
+    this.witness = best.host;
+    this.members = membersOf(cluster).map(({ name }) => name);
+    return cluster;
+  }
+
+  /** The nodes without which there is no quorum. @throws CibError unless Corosync runs on this node */
+  async essential(cluster: Cluster): Promise<string[]> {
+    const engine = await openAdministration(this.setup.context.env, 'crm');
+    try {
+      return await essentialNodes(engine, membersOf(cluster));
+    } finally {
+      engine.close();
+    }
+  }
+
+  async save(record: PatchRecord): Promise<void> {
+    const xml = serialize(new Element('crm_config', {}, [recordXml(record)]));
+    await must(this.setup, this.witness, ['cibadmin', '--modify', '--scope', 'crm_config', '--xml-pipe'], xml);
+  }
+
+  async removeRecord(): Promise<void> {
+    const xml = serialize(new Element('cluster_property_set', { id: RECORD }));
+    await must(this.setup, this.witness, ['cibadmin', '--delete', '--scope', 'crm_config', '--xml-text', xml]);
+  }
+
+  /** @param value null deletes the attribute */
+  async setStandby(node: string, lifetime: 'forever' | 'reboot', value: string | null): Promise<void> {
+    const attribute = [`--node=${node}`, `--lifetime=${lifetime}`, '--name=standby'];
+    await must(this.setup, this.witness, ['crm_attribute', ...attribute, value ? `--update=${value}` : '--delete']);
+  }
+
+  /** @param role null deletes the meta attribute */
+  async setTargetRole(resource: string, role: string | null): Promise<void> {
+    const change = role
+      ? ['--set-parameter=target-role', `--parameter-value=${role}`]
+      : ['--delete-parameter=target-role'];
+    // --force keeps it from changing the group that the resource may be in.
+    await must(this.setup, this.witness, ['crm_resource', `--resource=${resource}`, '--meta', '--force', ...change]);
+  }
+}

@@ -1,0 +1,168 @@
+/** Drives the state machine of a node's turn: observes the cluster and the node, and performs the effects. */
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import type { Node } from '../../cib/cluster/model/node.js';
+import { CibError } from '../../cib/result/error.js';
+import { crmOnPeers } from '../../daemon/host/processes/subdaemon.js';
+import type { Setup } from '../setup/bootstrap/setup.js';
+import type { RollingLock } from '../setup/rolling/lock.js';
+import { type Progress, poll } from '../setup/rolling/turns.js';
+import { attempt, type ClusterAccess } from './cluster.js';
+import { reboot, stackState, startStack, stopStack } from './host.js';
+import { JOB_DIRECTORY, Job } from './jobs.js';
+import { type Action, advance, type Effect, type Observation, type TurnState } from './machine.js';
+import { addressOf, attributePair, isUp, membersOf } from './nodes.js';
+import type { FormerState, Patch, PatchRecord } from './record.js';
+
+export interface Run {
+  readonly setup: Setup;
+  readonly access: ClusterAccess;
+  readonly lock: RollingLock;
+  /** Undefined for `--abort`. */
+  readonly patch: Patch | undefined;
+  readonly timeoutSeconds: number;
+  /** The node whose reboot would end this process. */
+  readonly ownNode: string | undefined;
+  /** As last saved. */
+  record: PatchRecord;
+}
+
+const PROGRESS: Readonly<Record<Action, string>> = {
+  drain: 'putting the node in standby',
+  disconnect: 'disabling the remote connection',
+  stop: 'stopping the cluster services',
+  run: 'running the command',
+  reboot: 'rebooting',
+  start: 'starting the cluster services',
+  reconnect: 'enabling the remote connection',
+  restore: 'restoring the standby state',
+};
+
+export function takeLock(lock: RollingLock, cluster: Cluster): Promise<void> {
+  const names = (nodes: readonly Node[]) => nodes.map(({ name }) => name);
+  const members = membersOf(cluster);
+  return lock.take(names(members.filter(isUp)), names(members.filter((node) => !isUp(node))));
+}
+
+/** @throws CibError */
+export async function driveTurn(run: Run, node: Node, progress: Progress): Promise<void> {
+  const { setup, patch, record } = run;
+  const job = new Job(setup, addressOf(node), 'command', record.id);
+  let state: TurnState = {
+    node: node.name,
+    isReboot: patch?.isReboot ?? false,
+    timeoutMs: run.timeoutSeconds * 1000,
+    former: record.former,
+    isAborted: !patch,
+  };
+  let awaited = '';
+  await poll(setup, async () => {
+    const seen = await observe(run, node, job, progress);
+    const { state: next, effect } = advance(state, seen);
+    if (next.failure && !state.failure) progress(`${next.failure}; returning the node to service`);
+    state = next;
+    if (effect.kind === 'wait') {
+      if (effect.reason !== awaited) progress(`waiting for ${effect.reason}`);
+      awaited = effect.reason;
+      return false;
+    }
+    if (effect.kind === 'fail') throw new CibError('EIO', `Cannot patch ${node.name}: ${effect.failure}`);
+    const cluster = seen.cluster as Cluster;
+    // Ctrl-C at the shell's prompt takes effect in a sleep.
+    await setup.context.sleep(0);
+    await takeLock(run.lock, cluster);
+    if (effect.kind === 'act') {
+      progress(PROGRESS[effect.action]);
+      await perform(run, effect.action, { cluster, node, job, former: state.former as FormerState });
+    } else await recordProgress(run, node.name, effect);
+    return effect.kind === 'end';
+  });
+}
+
+/** The host comes first: the CIB is then at least as recent as the state of its services. */
+async function observe({ setup, access }: Run, node: Node, job: Job, progress: Progress): Promise<Observation> {
+  const result = await attempt(job.inspect());
+  for (const line of result?.output ?? []) progress(`| ${line}`);
+  const stack = result && (await attempt(stackState(setup, node)));
+  const cluster = await access.read();
+  return {
+    now: setup.context.now().getTime(),
+    cluster,
+    host: result && stack && { stack, job: result.state, awaitsReboot: result.isSameBoot },
+    essential: cluster && (await attempt(access.essential(cluster))),
+  };
+}
+
+async function recordProgress(run: Run, node: string, effect: Effect & { kind: 'begin' | 'end' }): Promise<void> {
+  const { done, pending } = run.record;
+  const isPatched = effect.kind === 'end' && run.patch && !effect.failure;
+  const record = {
+    ...run.record,
+    ...(isPatched && { done: [...done, node], pending: pending.slice(1) }),
+    former: effect.kind === 'begin' ? effect.former : undefined,
+  };
+  await run.access.save(record);
+  run.record = record;
+  if (effect.kind === 'end' && effect.failure) throw new CibError('EIO', `Cannot patch ${node}: ${effect.failure}`);
+}
+
+interface Target {
+  readonly cluster: Cluster;
+  readonly node: Node;
+  readonly job: Job;
+  readonly former: FormerState;
+}
+
+async function perform(run: Run, action: Action, { cluster, node, job, former }: Target): Promise<void> {
+  const { setup, access, patch } = run;
+  const { name } = node;
+  switch (action) {
+    case 'drain':
+      await access.setStandby(name, 'forever', 'on');
+      // It would override the permanent one.
+      if (attributePair(cluster.cib, name, 'standby', 'reboot')) await access.setStandby(name, 'reboot', null);
+      return;
+    case 'disconnect':
+      return access.setTargetRole(name, 'Stopped');
+    case 'stop':
+      return stopStack(setup, node);
+    case 'run':
+      return job.start(['sh', '-c', (patch as Patch).command]);
+    case 'reboot':
+      return name === run.ownNode ? handOver(run, cluster, patch as Patch) : reboot(setup, node);
+    case 'start':
+      return startStack(setup, node);
+    case 'reconnect':
+      return access.setTargetRole(name, former.targetRole);
+    case 'restore':
+      if (former.transientStandby) await access.setStandby(name, 'reboot', former.transientStandby);
+      return access.setStandby(name, 'forever', former.standby);
+  }
+}
+
+/** Lets another node resume the run and reboot this one, and shows its output until the reboot ends this process. */
+async function handOver(run: Run, cluster: Cluster, { command }: Patch): Promise<never> {
+  const { setup, record } = run;
+  const online = membersOf(cluster).flatMap((node) => (isUp(node) ? node.name : []));
+  const successor = online.find((node) => record.done.includes(node)) ?? online[0];
+  if (!successor) throw new CibError('EHOSTDOWN', 'No other node is online to reboot this one');
+  setup.note(`${successor} continues the run, and logs to ${JOB_DIRECTORY}/driver.log`);
+  setup.note("This node reboots now. To follow the run: 'crm cluster patch --status' on any node");
+  const job = new Job(setup, successor, 'driver', record.id);
+  await run.lock.release();
+  await job.start([
+    crmOnPeers(),
+    'cluster',
+    'patch',
+    '-y',
+    '--reboot',
+    `--timeout=${run.timeoutSeconds}`,
+    '--',
+    command,
+  ]);
+  await poll(setup, async () => {
+    const { state, output } = await job.inspect();
+    for (const line of output) setup.note(`${successor}: | ${line}`);
+    return state !== 'running';
+  });
+  throw new CibError('EIO', `${successor} stopped before it had rebooted this node`);
+}

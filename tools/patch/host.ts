@@ -1,0 +1,68 @@
+/** The services and the power of a node that is patched. */
+import type { Node } from '../../cib/cluster/model/node.js';
+import { CibError } from '../../cib/result/error.js';
+import { isLab } from '../../daemon/host/lab.js';
+import { isDeviceConfigured } from '../setup/bootstrap/qdevice.js';
+import { must, type Setup } from '../setup/bootstrap/setup.js';
+import type { SetupContext } from '../setup/context.js';
+import type { HostState } from './machine.js';
+import { addressOf } from './nodes.js';
+
+const QDEVICE = 'corosync-qdevice';
+const STOPPED = ['inactive', 'failed', 'unknown'];
+/** The nodes of a lab share the kernel of their host, which must never be rebooted. */
+const REBOOT = '[ -z "$METRONOME_DIR$METRONOME_NODE" ] && [ -d /run/systemd/system ] && systemctl reboot';
+const IDENTIFY = 'id -u; uname -n; [ -d /run/systemd/system ]; echo $?; command -v flock && command -v setsid';
+
+/** On loopback, or on machines of their own. */
+export const runsInLab = ({ env }: SetupContext): boolean =>
+  isLab(env) || Boolean(env['METRONOME_LAB'] && env['METRONOME_FENCE_AGENTS']);
+
+/**
+ * Checks that a node can be patched with the caller's own rights.
+ * @returns its host name @throws CibError
+ */
+export async function checkHost({ context, runner }: Setup, node: Node, isReboot: boolean): Promise<string> {
+  const { status, stdout } = await runner.run(addressOf(node), ['sh', '-c', IDENTIFY]);
+  const [uid, hostname = '', lacksSystemd] = stdout.split('\n');
+  if (uid !== '0' && !isLab(context.env))
+    throw new CibError('EPERM', `${node.name}: patching requires root, but commands run there as user ${uid}`);
+  if (status !== 0) throw new CibError('ENOENT', `${node.name}: flock or setsid not found: install util-linux`);
+  if (isReboot && lacksSystemd !== '0' && !runsInLab(context))
+    throw new CibError('ENOTSUP', `${node.name}: --reboot requires systemd`);
+  return hostname;
+}
+
+/** In the order in which they start. */
+const stackOf = ({ remote }: Node): string[] => (remote ? ['pacemaker_remote'] : ['corosync', 'pacemaker']);
+
+export async function stackState({ services }: Setup, node: Node): Promise<HostState['stack']> {
+  const states = await Promise.all(stackOf(node).map((service) => services.state(addressOf(node), service)));
+  if (states.every(({ active }) => active === 'active')) return 'running';
+  return states.every(({ active }) => STOPPED.includes(active)) ? 'stopped' : 'partial';
+}
+
+export async function stopStack(setup: Setup, node: Node): Promise<void> {
+  const { services } = setup;
+  const host = addressOf(node);
+  for (const service of withQdevice(setup, node).reverse())
+    if (!STOPPED.includes((await services.state(host, service)).active)) await services.stop(host, service);
+}
+
+export async function startStack(setup: Setup, node: Node): Promise<void> {
+  for (const service of withQdevice(setup, node)) await setup.services.start(addressOf(node), service);
+}
+
+const withQdevice = (setup: Setup, node: Node): string[] =>
+  !node.remote && isDeviceConfigured(setup) ? stackOf(node).toSpliced(1, 0, QDEVICE) : stackOf(node);
+
+/** Returns once the reboot is requested. */
+export async function reboot(setup: Setup, node: Node): Promise<void> {
+  try {
+    if (runsInLab(setup.context)) await must(setup, undefined, ['fence_lab', '--action=reboot', `--plug=${node.name}`]);
+    else await must(setup, addressOf(node), ['sh', '-c', REBOOT]);
+  } catch (error) {
+    // The node may close the connection before it answers.
+    if (!(error instanceof CibError) || error.code !== 'ENOTCONN') throw error;
+  }
+}

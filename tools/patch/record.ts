@@ -1,0 +1,92 @@
+/**
+ * The record of an unfinished patch run, kept in the CIB so that any node can resume it.
+ *
+ * It never holds the command. Users who may read the CIB would see it, and those who may write cluster properties
+ * could have root run a command of their own. Whoever resumes gives the command again.
+ */
+import { createHash } from 'node:crypto';
+import { CibError } from '../../cib/result/error.js';
+import { Element } from '../../cib/xml/element.js';
+import type { Baseline } from './services.js';
+
+/** The id of its property set, and the name of the property. */
+export const RECORD = 'cluster-patch';
+
+/** The state to restore at the end of a node's turn. Null stands for an attribute that was not set. */
+export interface FormerState {
+  readonly standby: string | null;
+  /** Set only if the node was in standby until its next restart. */
+  readonly transientStandby: string | null;
+  /** Of a remote node's connection. */
+  readonly targetRole: string | null;
+  readonly baseline: Baseline;
+}
+
+export interface PatchRecord {
+  /** When the run began. It tells this run's results on the nodes from those of earlier runs. */
+  readonly id: string;
+  readonly digest: string;
+  readonly done: readonly string[];
+  readonly pending: readonly string[];
+  /** Set once the turn of the first pending node has begun. */
+  readonly former?: FormerState | undefined;
+}
+
+export interface Patch {
+  readonly command: string;
+  readonly isReboot: boolean;
+}
+
+export const digestOf = (id: string, { command, isReboot }: Patch): string =>
+  createHash('sha256')
+    .update(JSON.stringify([id, command, isReboot]))
+    .digest('hex');
+
+export function newRecord(patch: Patch, now: Date, pending: readonly string[]): PatchRecord {
+  const id = now.toISOString();
+  return { id, digest: digestOf(id, patch), done: [], pending };
+}
+
+export const recordXml = (record: PatchRecord): Element =>
+  new Element('cluster_property_set', { id: RECORD }, [
+    new Element('nvpair', { id: `${RECORD}-record`, name: RECORD, value: JSON.stringify(record) }),
+  ]);
+
+/** @throws CibError `EINVAL` */
+export function recordIn(cib: Element): PatchRecord | undefined {
+  const set = cib.child('configuration')?.child('crm_config')?.child('cluster_property_set', RECORD);
+  const text = set?.child('nvpair', `${RECORD}-record`)?.get('value');
+  if (text === undefined) return undefined;
+  const record = parse(text);
+  if (record) return record;
+  throw new CibError('EINVAL', `Invalid property '${RECORD}': remove it with 'crm configure delete ${RECORD}'`);
+}
+
+function parse(text: string): PatchRecord | undefined {
+  const isText = (value: unknown) => typeof value === 'string';
+  const isFormer = ({ standby, transientStandby, targetRole, baseline }: FormerState) =>
+    [standby, transientStandby, targetRole].every((value) => value === null || isText(value)) &&
+    baseline.every(([name, { active, promoted, replicas, score }]) => {
+      return isText(name) && [active, promoted, replicas, score].every(Number.isInteger);
+    });
+  try {
+    const record = JSON.parse(text) as PatchRecord;
+    const { id, digest, done, pending, former } = record;
+    const isValid = /^[\w:.-]+$/.test(id) && [id, digest].every(isText) && done.every(isText) && pending.every(isText);
+    return isValid && (former === undefined || isFormer(former)) ? record : undefined;
+  } catch {
+    // It is no JSON, or lacks a list.
+    return undefined;
+  }
+}
+
+/**
+ * The record with which to continue. Removed nodes are dropped and new ones come last. Another command has not run
+ * on any node yet, so it starts over, beginning with the node whose turn it is.
+ */
+export function resumed(record: PatchRecord, patch: Patch, now: Date, nodes: readonly string[]): PatchRecord {
+  const base = record.digest === digestOf(record.id, patch) ? record : newRecord(patch, now, record.pending);
+  const all = new Set([...base.pending, ...nodes]);
+  const pending = [...all].filter((node) => nodes.includes(node) && !base.done.includes(node));
+  return { ...base, pending, former: pending[0] === record.pending[0] ? record.former : undefined };
+}
