@@ -13,6 +13,8 @@ export interface SourceLocation {
   readonly file?: string;
   /** XPath of the element at fault. */
   readonly path?: string;
+  /** The configuration object at fault, if the message names it and needs no further context. */
+  readonly object?: string;
 }
 
 /** An expected failure: what went wrong, where, and the code a caller or script sees. */

@@ -52,9 +52,10 @@ function kindOfDefaults(set: Element, { isOperationDefaults, vocabulary }: Parse
 
 /**
  * Read a whole text of commands. Lines that start with `#` are comments on the command after them.
+ * @param file names the text in errors
  * @throws CibError with line and column; what is wrong in other lines is in its details
  */
-export function readText(text: string, reading: ParseContext): PlacedDraft[] {
+export function readText(text: string, reading: ParseContext, file?: string): PlacedDraft[] {
   const drafts: PlacedDraft[] = [];
   const primitives = new Map<string | undefined, Element>();
   const errors: CibError[] = [];
@@ -80,7 +81,14 @@ export function readText(text: string, reading: ParseContext): PlacedDraft[] {
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
       const offset = error instanceof SyntaxFault ? error.offset : (error.place.column ?? 1) - 1;
-      errors.push(new CibError(error.code, error.message, line.place(offset), error.details));
+      errors.push(
+        new CibError(
+          error.code,
+          error.message,
+          { ...line.place(offset), ...(file !== undefined && { file }) },
+          error.details,
+        ),
+      );
     }
   }
   throwAll(errors);

@@ -1,10 +1,9 @@
 import { EXIT, type ExitCode, type ExitName } from '../../cib/result/codes.js';
 import { CibError } from '../../cib/result/error.js';
 import { forced } from '../../daemon/clients/cib/forced.js';
-import { type Args, parseArgs, UsageError } from '../../daemon/host/options/parse.js';
+import { type Args, OptionError, parseArgs, UsageError } from '../../daemon/host/options/parse.js';
 import type { Command, CommandResult, Format } from './command.js';
 import type { Context, LogLevel } from './context.js';
-import { getoptMessage } from './getopt.js';
 import { allOptions, helpText } from './help.js';
 import { renderText, renderXml } from './render.js';
 import { suggest } from './suggest.js';
@@ -50,8 +49,8 @@ export async function runCommand(
     });
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    if (command.script) return misuse(command, `${program}: ${getoptMessage(error.message)}`, streams);
-    streams.stderr(`${program}: ${error.message}${suggest(error.message, allOptions(command))}\n`);
+    if (command.script) return misuse(command, `${program}: ${getoptMessage(error)}`, streams);
+    streams.stderr(`${program}: ${error.message}${suggest(error, allOptions(command))}\n`);
     return EXIT.USAGE.number;
   }
   const format = (receiver?.format ?? args.value('output-as') ?? command.formats?.[0] ?? 'text') as Format;
@@ -97,6 +96,14 @@ export async function runCommand(
 
 const attachedText = (option: string, value: string): string =>
   `Deprecated argument format '${option}${value}' used.\nPlease use '${option} ${value}' instead.  Support will be removed in a future release.\n`;
+
+/** In the words of getopt(1), which Pacemaker's shell scripts use. */
+function getoptMessage(error: UsageError): string {
+  if (!(error instanceof OptionError)) return error.message;
+  const { fault, option, isLong } = error;
+  if (fault === 'unknown') return isLong ? `unrecognized option '${option}'` : `invalid option -- '${option.slice(1)}'`;
+  return isLong ? `option '${option}' requires an argument` : `option requires an argument -- '${option.slice(1)}'`;
+}
 
 function misuse(command: Command, message: string, streams: Streams): number {
   streams.stderr(`${message}\n`);

@@ -1,10 +1,10 @@
 import type { OptionTable } from '../../daemon/host/options/option.js';
+import { OptionError, type UsageError } from '../../daemon/host/options/parse.js';
 
 /** ` (did you mean --update?)` for an option that is not known, or ''. */
-export function suggest(message: string, table: OptionTable): string {
-  const word = /^Unknown option --([^=]+)/.exec(message)?.[1];
-  if (word === undefined) return '';
-  const near = nearest(word, Object.keys(table));
+export function suggest(error: UsageError, table: OptionTable): string {
+  if (!(error instanceof OptionError) || error.fault !== 'unknown' || !error.isLong) return '';
+  const near = nearest(error.option.slice(2), Object.keys(table));
   return near ? ` (did you mean --${near}?)` : '';
 }
 

@@ -1,3 +1,4 @@
+import { CibError } from '../../cib/result/error.js';
 import { Comment, Element, type Node } from '../../cib/xml/element.js';
 import { CONTAINERS, MEMBERS } from './elements.js';
 import { FENCING_TOPOLOGY, kindOf, OBJECT_KINDS, type ObjectKind } from './kinds.js';
@@ -170,3 +171,6 @@ export function enclosingObject(part: Element): ConfiguredObject | undefined {
 /** An object as messages name it: `primitive vip`, `node alpha`. */
 export const objectName = ({ kind, id, element }: ConfiguredObject): string =>
   `${kind.name} ${element.get('uname') ?? id}`;
+
+export const noSuchObject = (id: string): CibError =>
+  new CibError('ENXIO', `object ${id} does not exist`, { object: id });

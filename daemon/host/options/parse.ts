@@ -5,6 +5,22 @@ export class UsageError extends Error {
   override readonly name = 'UsageError';
 }
 
+/** An option that the table lacks, or that lacks its value. */
+export class OptionError extends UsageError {
+  /** @param option with its dashes @param word as it was typed, with any `=value` */
+  constructor(
+    readonly fault: 'unknown' | 'no-value',
+    readonly option: string,
+    word = option,
+  ) {
+    super(fault === 'unknown' ? `Unknown option ${word}` : `Missing argument for ${word}`);
+  }
+
+  get isLong(): boolean {
+    return this.option.startsWith('--');
+  }
+}
+
 export interface Occurrence<Name extends string = string> {
   readonly name: Name;
   /** Undefined for flags, and for optional values that were left out. */
@@ -100,13 +116,14 @@ export function parseArgs<T extends OptionTable>(
     }
     if (word.startsWith('--')) {
       const equals = word.indexOf('=');
-      const name = names.long.get(equals < 0 ? word.slice(2) : word.slice(2, equals));
-      if (name === undefined) throw new UsageError(`Unknown option ${word}`);
+      const option = equals < 0 ? word : word.slice(0, equals);
+      const name = names.long.get(option.slice(2));
+      if (name === undefined) throw new OptionError('unknown', option, word);
       const spec = table[name] as OptionSpec;
       if (spec.kind === 'flag' || spec.kind === 'count') {
-        if (equals >= 0) throw new UsageError(`Unknown option ${word}`);
+        if (equals >= 0) throw new OptionError('unknown', option, word);
         note(name);
-      } else if (equals >= 0) accept(name, word.slice(0, equals), word.slice(equals + 1));
+      } else if (equals >= 0) accept(name, option, word.slice(equals + 1));
       else if (spec.kind === 'optional') accept(name, word, takeIfValue());
       else accept(name, word, take(word));
       continue;
@@ -114,7 +131,7 @@ export function parseArgs<T extends OptionTable>(
     for (let at = 1; at < word.length; at++) {
       const letter = word[at] as string;
       const name = names.short.get(letter);
-      if (name === undefined) throw new UsageError(`Unknown option -${letter}`);
+      if (name === undefined) throw new OptionError('unknown', `-${letter}`);
       const { kind } = table[name] as OptionSpec;
       if (kind === 'flag' || kind === 'count') {
         note(name);
@@ -133,7 +150,7 @@ export function parseArgs<T extends OptionTable>(
     }
     function take(option: string): string {
       const next = argv[++i];
-      if (next === undefined) throw new UsageError(`Missing argument for ${option}`);
+      if (next === undefined) throw new OptionError('no-value', option);
       return next;
     }
   }

@@ -132,7 +132,7 @@ async function selected(session: Session, client: LiveClient, { id, count }: Sel
     if (changes.length === count) break;
   }
   if (id !== undefined && !isConfigured && changes.length === 0) {
-    throw new CibError('ENXIO', `object ${id} is neither configured nor in the history`);
+    throw new CibError('ENXIO', `object ${id} is neither configured nor in the history`, { object: id });
   }
   return changes;
 }

@@ -1,7 +1,7 @@
 import { maskedValue } from '../../../cib/options/secrets.js';
-import { CibError } from '../../../cib/result/error.js';
 import { type Blamed, blame } from '../../../tools/configuration/journal/blame.js';
 import { readJournal } from '../../../tools/configuration/journal/past.js';
+import { noSuchObject } from '../../../tools/configuration/objects.js';
 import { Configuration } from '../../../tools/configuration/workspace/configuration.js';
 import { list, maybe, object, text } from '../../answer/shape.js';
 import { word } from '../../grammar/argument.js';
@@ -21,7 +21,7 @@ export const BLAME = command({
     const secret = await secretNames(session);
     const journal = await readJournal(await journalOf(session), {}, secret);
     const found = new Configuration(journal.cib).find(id);
-    if (!found) throw new CibError('ENXIO', `object ${id} does not exist`);
+    if (!found) throw noSuchObject(id);
     await loadTables(session);
     const masked = (part: Blamed): Blamed =>
       part.value === undefined ? part : { ...part, value: maskedValue(part.name ?? '', part.value, secret) };

@@ -1,9 +1,9 @@
-import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
 import { type AgentMetadata, advised } from '../../../daemon/agents/metadata.js';
 import { agentText } from '../../../daemon/agents/name.js';
 import { agentOf, metadataOf } from '../../../tools/configuration/checks/agents.js';
 import { makeId } from '../../../tools/configuration/identity.js';
+import { noSuchObject } from '../../../tools/configuration/objects.js';
 import type { ConfigurationEditor } from '../../../tools/configuration/workspace/configuration.js';
 import { isPromotable } from '../../../tools/configuration/workspace/meta.js';
 import { withTemplate } from '../../../tools/configuration/workspace/template.js';
@@ -54,7 +54,7 @@ export const DEFAULT_TIMEOUTS = command({
 /** @returns whether anything was changed */
 function takeAdvice(editor: ConfigurationEditor, id: string, metadata: AgentMetadata): boolean {
   const primitive = editor.findResource(id)?.element;
-  if (!primitive) throw new CibError('ENXIO', `object ${id} does not exist`);
+  if (!primitive) throw noSuchObject(id);
   const needed = new Set(neededOperations(primitive));
   let changed = false;
   const own = primitive.child('operations');

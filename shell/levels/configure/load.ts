@@ -86,13 +86,4 @@ export const draftsIn = (
   file: string,
   xml: boolean,
   reading: Parameters<typeof readText>[1],
-): PlacedDraft[] => {
-  if (xml) return draftsOfXml(text, { file });
-  try {
-    return readText(text, reading);
-  } catch (error) {
-    if (!(error instanceof CibError)) throw error;
-    const details = error.details.map((line) => (/^\d+:\d+: /.test(line) ? `${file}:${line}` : line));
-    throw new CibError(error.code, error.message, { ...error.place, file }, details);
-  }
-};
+): PlacedDraft[] => (xml ? draftsOfXml(text, { file }) : readText(text, reading, file));

@@ -53,14 +53,17 @@ export const MODGROUP = command({
         editor.insert(editor.section('resources'), member.element);
         return [group, primitive];
       }
-      if (!member) throw new CibError('ENXIO', `${group} refers to missing object ${primitive}`);
+      if (!member) throw new CibError('ENXIO', `${group} refers to missing object ${primitive}`, { object: group });
       if (member.kind.name !== 'primitive') {
-        throw new CibError('EINVAL', `a group may contain only primitives; ${primitive} is ${member.kind.name}`);
+        throw new CibError('EINVAL', `a group may contain only primitives; ${primitive} is ${member.kind.name}`, {
+          object: primitive,
+        });
       }
       const { parent } = member.element;
       if (parent === found.element)
         throw new CibError('EINVAL', `child ${primitive} listed more than once in ${group}`);
-      if (parent?.name !== 'resources') throw new CibError('EINVAL', `${primitive} already in use at ${parent?.id}`);
+      if (parent?.name !== 'resources')
+        throw new CibError('EINVAL', `${primitive} already in use at ${parent?.id}`, { object: primitive });
       const beside = place && editor.findResource(place.member)?.element;
       if (place && beside?.parent !== found.element) {
         throw new CibError('EINVAL', `${place.member} is not member of ${group}`);

@@ -1,5 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
 import { makeId } from '../../../tools/configuration/identity.js';
+import { noSuchObject } from '../../../tools/configuration/objects.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import { type Monitor, newMonitor, readMonitor } from '../../syntax/monitor.js';
@@ -21,7 +22,7 @@ export const MONITOR = command({
     const workspace = await session.workspace();
     workspace.editInPlace((editor) => {
       const found = editor.findResource(resource);
-      if (!found) throw new CibError('ENXIO', `object ${resource} does not exist`);
+      if (!found) throw noSuchObject(resource);
       if (found.kind.name !== 'primitive') throw new CibError('EINVAL', `${resource} is not a primitive`);
       const op = newMonitor(found.element, monitor);
       op.set('id', makeId(op, resource, editor.ids));

@@ -119,7 +119,7 @@ async function checkSupport({ kind }: DraftObject, workspace: Workspace): Promis
   const { identifiersIn } = await import('../../../cib/schema/identifiers.js');
   const knownIn = (one: Version) => identifiersIn(one).has(kind.element);
   if (!knownIn(version) && ERAS.some(knownIn)) {
-    throw new CibError('ENOTSUP', `${kind.name} not supported by the RNG schema`);
+    throw new CibError('ENOTSUP', `${kind.name} not supported by the RNG schema`, { object: kind.name });
   }
 }
 

@@ -11,7 +11,7 @@ export const RENAME = command({
   examples: ['rename vip virtual-ip'],
   grammar: sequence({ from: word(fromWorld('<id>', (world) => world.ids())), to: word(free('<new id>')) }),
   async run({ from, to }, session) {
-    if (!isValidId(to)) throw new CibError('EINVAL', `${to}: invalid object id`);
+    if (!isValidId(to)) throw new CibError('EINVAL', `${to}: invalid object id`, { object: to });
     const workspace = await session.workspace();
     const { rename } = await import('../../../tools/configuration/workspace/remove.js');
     workspace.editInPlace((editor) => rename(editor, from, to, (remark) => session.say('info', remark)));

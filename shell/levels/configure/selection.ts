@@ -2,7 +2,7 @@ import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { glob } from '../../../tools/configuration/glob.js';
 import { NODE, OBJECT_KINDS, TAG } from '../../../tools/configuration/kinds.js';
-import type { ConfiguredObject } from '../../../tools/configuration/objects.js';
+import { type ConfiguredObject, noSuchObject } from '../../../tools/configuration/objects.js';
 import { resourcesOf } from '../../../tools/configuration/workspace/constraints.js';
 import type { Workspace } from '../../../tools/configuration/workspace/workspace.js';
 import { many, word } from '../../grammar/argument.js';
@@ -85,7 +85,7 @@ function matches(workspace: Workspace, selector: string, hasAgent: AgentTest): r
     throw new CibError('EINVAL', 'cannot redirect output with >: use `save FILE`, or at the prompt `| cat > FILE`');
   }
   const found = byPattern(workspace, selector);
-  if (found.length === 0) throw new CibError('ENXIO', `object ${selector} does not exist`);
+  if (found.length === 0) throw noSuchObject(selector);
   return found;
 }
 

@@ -23,7 +23,7 @@ export const DELETE = command({
     const name = await nodeName(session, given);
     const cib = await wholeCib(session);
     if (!nodesOf(cib).some((each) => each.get('uname') === name))
-      throw new CibError('ENXIO', `node ${name} not found in the CIB`);
+      throw new CibError('ENXIO', `node ${name} not found in the CIB`, { object: name });
     const { onlineNodes } = await import('../../../tools/nodes/online.js');
     if (onlineNodes(cib, session.now().getTime()).has(name) && !session.options.force) {
       throw new CibError('EBUSY', `node ${name} is still active`);

@@ -27,10 +27,7 @@ export function create(editor: ConfigurationEditor, { kind, element }: DraftObje
   const node = kind === NODE ? editor.findNode(id) : undefined;
   if (node) return addToNode(editor, node, element);
   const existing = kind === NODE ? undefined : editor.findResource(id);
-  if (existing) {
-    const problem = `Cannot create ${kind.name} with ID '${id}': Found existing ${existing.kind.name} with same ID.`;
-    throw new CibError('EEXIST', problem);
-  }
+  if (existing) throw idTaken(kind, id, existing);
   assignIds(element, undefined, editor.ids);
   return place(editor, { kind, element }, { parent: editor.section(kind.section), remark });
 }
@@ -51,9 +48,14 @@ export function replace(
   return place(editor, draft, { parent, old: element, remark });
 }
 
+function idTaken(kind: ObjectKind, id: string, existing: ConfiguredObject): CibError {
+  const problem = `Cannot create ${kind.name} with ID '${id}': Found existing ${existing.kind.name} with same ID.`;
+  return new CibError('EEXIST', problem, { object: id });
+}
+
 function checkedId(kind: ObjectKind, element: Element): string {
   const id = idOf(kind, element);
-  if (kind !== NODE && !isValidId(id)) throw new CibError('EINVAL', `${id}: invalid object id`);
+  if (kind !== NODE && !isValidId(id)) throw new CibError('EINVAL', `${id}: invalid object id`, { object: id });
   if (MERGED.has(kind.element)) element.set('id', id);
   return id;
 }
@@ -85,7 +87,7 @@ function checkConstraint(editor: ConfigurationEditor, id: string, constraint: El
   const missing = resourcesOf(constraint).filter((resource) => !editor.findResource(resource));
   if (missing.length === 0) return;
   const lines = missing.map((name) => `constraint ${id} references a resource ${name} which doesn't exist`);
-  throw new CibError('ENXIO', lines[0], {}, lines.slice(1));
+  throw new CibError('ENXIO', lines[0], { object: id }, lines.slice(1));
 }
 
 /** Move the resources that a container names into it. @returns their ids */
@@ -121,14 +123,13 @@ function gatherMembers(
 /** @throws CibError if there is no such resource, or the container cannot hold one of its kind */
 function memberNamed(editor: ConfigurationEditor, id: string, container: Element, name: string): ConfiguredObject {
   const member = editor.findResource(name);
-  if (!member) throw new CibError('ENXIO', `${id} refers to missing object ${name}`);
+  if (!member) throw new CibError('ENXIO', `${id} refers to missing object ${name}`, { object: id });
   const { element } = member;
   if (container.name === 'group' ? element.name === 'primitive' : MEMBERS.has(element.name)) return member;
-  const problem =
-    container.name === 'group'
-      ? `a group may contain only primitives; ${name} is ${member.kind.name}`
-      : `${container.name} may contain a primitive or a group; ${name} is ${member.kind.name}`;
-  throw new CibError('EINVAL', problem);
+  const found = `${name} is ${member.kind.name}`;
+  if (container.name === 'group')
+    throw new CibError('EINVAL', `a group may contain only primitives; ${found}`, { object: name });
+  throw new CibError('EINVAL', `${container.name} may contain a primitive or a group; ${found}`);
 }
 
 /** @throws CibError if a resource is in another container */
@@ -137,7 +138,7 @@ function checkFree(container: Element, { kind, id, element }: ConfiguredObject, 
   if (!holder || !CONTAINERS.has(holder.name) || holder === old) return;
   const place = `${holder.name}:${holder.get('id')}`;
   const problem = `Cannot create ${container.name}:${container.get('id')}: Child ${kind.name}:${id} already in ${place}`;
-  throw new CibError('EINVAL', problem);
+  throw new CibError('EINVAL', problem, { object: id });
 }
 
 /** Resources that a container no longer holds stand on their own. */
@@ -166,12 +167,7 @@ function addOptions(
   remark: Remark,
 ): string {
   const found = editor.findResource(id);
-  if (found && found.kind !== kind) {
-    throw new CibError(
-      'EEXIST',
-      `Cannot create ${kind.name} with ID '${id}': Found existing ${found.kind.name} with same ID.`,
-    );
-  }
+  if (found && found.kind !== kind) throw idTaken(kind, id, found);
   const set = found?.element ?? editor.insert(editor.section(kind.section), new Element(kind.element, { id }));
   for (const [name, value] of draft.attributes()) if (name !== 'id') editor.set(set, name, value);
   // A set has one rule at most.

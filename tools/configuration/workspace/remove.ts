@@ -3,7 +3,7 @@ import { CibError } from '../../../cib/result/error.js';
 import { type Element, positionOf } from '../../../cib/xml/element.js';
 import { CONTAINERS, RESOURCES_AND_TEMPLATES } from '../elements.js';
 import { kindOf, TEMPLATE } from '../kinds.js';
-import { type ConfiguredObject, enclosingObject, inDisplayOrder, objectAt } from '../objects.js';
+import { type ConfiguredObject, enclosingObject, inDisplayOrder, noSuchObject, objectAt } from '../objects.js';
 import type { ConfigurationEditor } from './configuration.js';
 import { constraintsOn, forgetIn, isPointless, renameIn, replaceByMembers } from './constraints.js';
 import { deleteThrough, referableIds } from './dependants.js';
@@ -21,7 +21,7 @@ export function remove(editor: ConfigurationEditor, ids: readonly string[], rema
   const doomed = new Set(ids);
   for (const id of ids) {
     const object = editor.find(id);
-    if (!object) throw new CibError('ENXIO', `object ${id} does not exist`);
+    if (!object) throw noSuchObject(id);
     for (const user of object.kind === TEMPLATE ? usersOf(editor, object.id) : []) {
       if (doomed.has(user.id)) continue;
       remark(hanging(user));
@@ -107,9 +107,9 @@ function dropReferences(editor: ConfigurationEditor, ids: readonly string[], rem
 
 /** Give an object another id, wherever it is referred to. @returns ids of what changed */
 export function rename(editor: ConfigurationEditor, from: string, to: string, remark: Remark): string[] {
-  if (editor.ids.has(to)) throw new CibError('EEXIST', `${to}: id is already in use`);
+  if (editor.ids.has(to)) throw new CibError('EEXIST', `${to}: id is already in use`, { object: to });
   const object = editor.find(from);
-  if (!object) throw new CibError('ENXIO', `object ${from} does not exist`);
+  if (!object) throw noSuchObject(from);
   if (object.kind.name === 'node') throw new CibError('EINVAL', 'cannot rename nodes');
   const changed = [to];
   // Told in the order in which they stand in the configuration.

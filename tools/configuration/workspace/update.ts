@@ -128,7 +128,7 @@ function located<T>(line: number, action: () => T): T {
     return action();
   } catch (error) {
     if (!(error instanceof CibError) || error.place.line !== undefined) throw error;
-    throw new CibError(error.code, error.message, { line }, error.details);
+    throw new CibError(error.code, error.message, { ...error.place, line }, error.details);
   }
 }
 
