@@ -44,6 +44,37 @@ const STAGES: Record<string, Stage> = {
     }
   },
 
+  async 'nodes that differ'(t, hosts) {
+    t.ok((await check(hosts)).some(({ code }) => code === 'single-link'));
+    const agent = '/usr/sbin/fence_power';
+    const corosync = '/usr/local/sbin/corosync';
+    await hosts.write('node2', corosync, `#!/bin/sh\necho "Corosync Cluster Engine, version '3.1.9'"\n`, '755');
+    await hosts.run('node2', `cp ${agent} /etc/hosts .; echo '# patched' >> ${agent}`);
+    await hosts.run('node2', `sed 's/.* node1$/192.0.2.9 node1/' hosts > /etc/hosts`);
+    t.same(
+      (await check(hosts)).filter(({ code, state }) => code && state !== 'ok').map(({ text }) => text),
+      [
+        'the version of Corosync differs: 3.1.7 on node1; 3.1.9 on node2',
+        'the agent stonith:fence_power differs: one version on node1; one version on node2',
+        'the name node1 resolves differently: 192.168.1.1 on node1; 192.0.2.9 on node2',
+      ],
+    );
+    await hosts.run('node2', `rm ${corosync}; mv fence_power ${agent}; cat hosts > /etc/hosts`);
+  },
+
+  async "the exporter's unit runs without root, also across a restart of the cluster"(t, hosts) {
+    const metrics = 'curl -s http://127.0.0.1:9665/metrics';
+    await hosts.run('node1', 'systemctl start crm_exporter');
+    t.match(await hosts.until('node1', metrics, /^metronome_up 1$/m), 'metronome_fencer_up 1\n');
+    t.equal(await hosts.run('node1', 'ps -o user:20= $(systemctl show -P MainPID crm_exporter)'), 'hacluster\n');
+    await hosts.run('node1', 'crm cluster stop');
+    t.match(await hosts.run('node1', metrics), 'metronome_up 0\n');
+    await hosts.run('node1', 'crm cluster start');
+    await hosts.until('node1', metrics, /^metronome_resource_active_instances\{resource="shop"\} 1$/m);
+    await hosts.run('node1', 'systemctl stop crm_exporter');
+    await waitForNodes(hosts);
+  },
+
   async 'a device that one node cannot use'(t, hosts) {
     await hosts.run('node2', 'mv /usr/sbin/fence_power .');
     const errors = (await check(hosts)).filter(({ state }) => state === 'error');
@@ -71,6 +102,16 @@ const STAGES: Record<string, Stage> = {
     t.same(problemCodes(await check(hosts)), []);
     t.match(await hosts.run('node2', 'crm cluster health'), 'node2: can be fenced through power from node1');
     t.same(hosts.fenced, [], 'no rehearsal has fenced a node');
+  },
+
+  async 'the drill reaches the other node through pcsd'(t, hosts) {
+    await hosts.run('node1', 'ln -s /usr/bin/sleep /usr/local/bin/app');
+    await hosts.run('node1', 'pcs resource create app ocf:heartbeat:anything binfile=/usr/local/bin/app --disabled');
+    const drilled = findingsIn(await hosts.run('node1', 'crm_resource --wait; crm -o json cluster health --drill'));
+    t.same(
+      drilled.filter(({ code }) => code?.startsWith('drill')).map(({ node, code }) => `${node} ${code}`),
+      ['node1 drill-passed', 'node2 drill-failed'],
+    );
   },
 };
 

@@ -3,6 +3,7 @@
 import type { Trial } from '../../cib/document/trial.js';
 import type { Element } from '../../cib/xml/element.js';
 import { checkAgents, checkDrill } from './checks/agents.js';
+import { checkNames, checkVersions } from './checks/consistency.js';
 import { checkFailover } from './checks/failover.js';
 import { checkFencing } from './checks/fencing.js';
 import { checkOperations } from './checks/operations.js';
@@ -29,6 +30,8 @@ const CHECKS = [
   checkQuorum,
   checkAgents,
   checkDrill,
+  checkVersions,
+  checkNames,
   checkOrderings,
   checkFailover,
 ];

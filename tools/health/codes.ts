@@ -36,6 +36,8 @@ export const CODES = {
 
   'quorum-at-risk': ['quorum', 'error'],
   'qdevice-no-vote': ['quorum', 'warning'],
+  // No warning: a bonded link is as good as two, and many hosts cannot have another.
+  'single-link': ['quorum', 'ok'],
 
   'agent-missing': ['takeover', 'error'],
   'software-missing': ['takeover', 'warning'],
@@ -54,6 +56,9 @@ export const CODES = {
   'recovery-blocked': ['takeover', 'error'],
   'no-failover': ['takeover', 'warning'],
 
+  'version-differs': ['configuration', 'warning'],
+  'agent-differs': ['configuration', 'warning'],
+  'name-differs': ['configuration', 'warning'],
   'commit-unconfirmed': ['configuration', 'warning'],
   'rollback-failed': ['configuration', 'error'],
 

@@ -17,6 +17,8 @@ export interface MembershipFacts {
   /** Members whose loss would leave the others without quorum. */
   readonly essential: readonly string[];
   readonly twoNode: boolean;
+  /** Corosync has one link between the nodes; absent on the embedded engine, which cannot have more. */
+  readonly hasSingleLink?: boolean | undefined;
   readonly qdevice?: { readonly timeout: number; readonly syncTimeout: number; readonly voting: boolean } | undefined;
 }
 
@@ -74,6 +76,21 @@ export interface AgentFacts {
   /** `class:provider:type` or `class:type`. */
   readonly agent: string;
   readonly state: 'installed' | 'missing' | 'masked' | 'enabled';
+  /** Of the agent's file, if that is a script. */
+  readonly digest?: string | undefined;
+}
+
+/** The installed versions; each is absent if its program did not report it. */
+export interface StackVersions {
+  /** metronome or Pacemaker. */
+  readonly manager?: string | undefined;
+  readonly corosync?: string | undefined;
+}
+
+export interface ResolvedName {
+  readonly name: string;
+  /** Empty if the name is unknown. */
+  readonly addresses: readonly string[];
 }
 
 /** Whether a resource that does not run on the node could start there. */
@@ -92,6 +109,10 @@ export interface NodeFacts {
   readonly durations?: readonly RecordedDuration[] | undefined;
   readonly rehearsal?: readonly DeviceRehearsal[] | undefined;
   readonly agents?: readonly AgentFacts[] | undefined;
+  /** Absent on a remote node, and on release 0.3.0 or older. */
+  readonly versions?: StackVersions | undefined;
+  /** The names of the cluster nodes, as this node resolves them. */
+  readonly names?: readonly ResolvedName[] | undefined;
   /** Only with `--drill`. */
   readonly drill?: readonly DrillResult[] | undefined;
   /** What could not be collected, and why. */
@@ -116,6 +137,7 @@ const NODE_FACTS = record({
       detection: isNumber,
       essential: listOf(isText),
       twoNode: isFlag,
+      hasSingleLink: optional(isFlag),
       qdevice: optional(record({ timeout: isNumber, syncTimeout: isNumber, voting: isFlag })),
     }),
   ),
@@ -137,7 +159,9 @@ const NODE_FACTS = record({
       targets: records({ target: isText, answer: isText, reason: isText, ms: isNumber }),
     }),
   ),
-  agents: optional(records({ agent: isText, state: isText })),
+  agents: optional(records({ agent: isText, state: isText, digest: optional(isText) })),
+  versions: optional(record({ manager: optional(isText), corosync: optional(isText) })),
+  names: optional(records({ name: isText, addresses: listOf(isText) })),
   drill: optional(records({ resource: isText, verdict: isText, reason: isText })),
   gaps: records({ subject: isText, reason: isText }),
 });

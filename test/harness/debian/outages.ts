@@ -56,10 +56,11 @@ export async function assertRecovered(
 }
 
 export async function assertHealthy(t: Test, hosts: DebianHosts): Promise<void> {
-  const { status, output } = await hosts.attempt('node1', 'crm cluster health');
+  const { status, output } = await hosts.attempt('node1', 'crm cluster health --drill');
   t.comment(output);
   t.equal(status, 0);
   t.notMatch(output, /^ERROR/m);
+  t.notMatch(output, /\[(?:mount-point-missing|\w+-differs)\]/, 'no false alarm');
 }
 
 const failover =

@@ -17,6 +17,8 @@ export interface Variation extends Partial<Situation> {
   readonly membership?: Partial<MembershipFacts>;
   /** Of every node. */
   readonly facts?: Partial<NodeFacts>;
+  /** Of n2, where it differs from the others. */
+  readonly onN2?: Partial<NodeFacts>;
   /** The status of n2 holds this result of probing web. */
   readonly probe?: number;
   readonly trial?: Trial;
@@ -71,7 +73,7 @@ export function cibFor({
     .replace('<lrm id="2"><lrm_resources>', probe ? `$&${probed}` : '$&');
 }
 
-export const factsFor = ({ nodes = NODES, membership, facts }: Variation): NodeFacts[] =>
+export const factsFor = ({ nodes = NODES, membership, facts, onN2 }: Variation): NodeFacts[] =>
   nodes
     .filter((node) => !node.startsWith('!'))
     .map((node) => ({
@@ -81,6 +83,7 @@ export const factsFor = ({ nodes = NODES, membership, facts }: Variation): NodeF
       rehearsal: [answers()],
       gaps: [],
       ...facts,
+      ...(node === 'n2' && onN2),
     }));
 
 export const PAIR: Variation = {
@@ -113,6 +116,12 @@ const unit = (state: 'enabled' | 'masked' | 'missing'): Variation => ({
   facts: { agents: [{ agent: 'systemd:nginx', state }] },
 });
 
+const VERSIONS = { manager: 'metronome-1.0.0', corosync: '3.1.7' };
+const dummy = (digest?: string): Partial<NodeFacts> => ({
+  agents: [{ agent: 'ocf:pacemaker:Dummy', state: 'installed', digest }],
+});
+const resolves = (name: string, ...addresses: string[]): Partial<NodeFacts> => ({ names: [{ name, addresses }] });
+
 export const HEALTHY: Readonly<Record<string, Variation>> = {
   'three nodes': {},
   'two nodes with a random delay': PAIR,
@@ -133,6 +142,15 @@ export const HEALTHY: Readonly<Record<string, Variation>> = {
     membership: { qdevice: QDEVICE },
   },
   'heuristics on the level of a real device': { ...HEURISTICS, topology: level(1, 'ping,power') },
+  'a single link': { membership: { hasSingleLink: true } },
+  'a version that a node could not read': {
+    facts: { versions: VERSIONS, basic: { checks: [] } },
+    onN2: { versions: {} },
+  },
+  'an agent that a node could not read': { facts: dummy('a'), onN2: dummy() },
+  "a node's own name on loopback": { facts: resolves('n2', '10.0.0.2'), onN2: resolves('n2', '127.0.1.1') },
+  'a name that only its own node knows': { facts: resolves('n2'), onN2: resolves('n2', '10.0.0.2') },
+  'a further address': { facts: resolves('n1', '10.0.0.1'), onN2: resolves('n1', 'fd00::1', '10.0.0.1') },
   'an expired ban': { constraints: banUntil('2020-01-01') },
   'a fail count below the threshold': { transient: { n2: { 'fail-count-web#monitor_10000': '1' } } },
   'software missing where the resource may not run': { probe: 5, constraints: ban('n2', 'never') },
@@ -212,6 +230,25 @@ export const BROKEN: Broken = {
     { facts: { drill: [{ resource: 'web', verdict: 'no-mount-point', reason: '/srv' }] } },
     'mount-point-missing',
   ],
+  'a newer release': [
+    { facts: { versions: VERSIONS }, onN2: { versions: { ...VERSIONS, manager: 'metronome-1.1.0' } } },
+    'version-differs',
+  ],
+  'a release that reports no version': [
+    { facts: { versions: VERSIONS, basic: { checks: [] } }, onN2: { versions: undefined } },
+    'version-differs',
+  ],
+  'a newer Corosync': [
+    { facts: { versions: VERSIONS }, onN2: { versions: { ...VERSIONS, corosync: '3.1.9' } } },
+    'version-differs',
+  ],
+  'a patched agent': [{ facts: dummy('a'), onN2: dummy('b') }, 'agent-differs'],
+  'an outdated address': [{ facts: resolves('n1', '10.0.0.1'), onN2: resolves('n1', '10.0.0.9') }, 'name-differs'],
+  "a node's own name on another address": [
+    { facts: resolves('n2', '10.0.0.2'), onN2: resolves('n2', '10.0.0.9') },
+    'name-differs',
+  ],
+  'a name that one node does not know': [{ facts: resolves('n1', '10.0.0.1'), onN2: resolves('n1') }, 'name-differs'],
   'a short token': [{ membership: { token: 300 } }, 'token-short'],
   'consensus below token': [{ membership: { consensus: 2000 } }, 'consensus-short'],
   'a short sync_timeout': [{ membership: { qdevice: { ...QDEVICE, syncTimeout: 5000 } } }, 'qdevice-sync-short'],

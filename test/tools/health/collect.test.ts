@@ -39,6 +39,7 @@ t.test('the nodes that quorum depends on', async (t) => {
     const engine = {
       self: 1,
       get: async (key: string) => (key.startsWith('runtime.') ? { type: 'u32' as const, value: '3000' } : undefined),
+      keys: async () => [],
       votes: async () => ({ votes: 1, expected: total, highestExpected: total, total, quorum, flags }),
       quorum: async () => ({ quorate: true, ring: { representative: 1, sequence: 1 }, members: [1, 2] }),
     };

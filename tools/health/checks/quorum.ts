@@ -19,6 +19,10 @@ export function* checkQuorum({ cluster, facts, membership }: Survey): Iterable<H
     });
   }
   const members = membersOf(cluster);
+  if (membership?.hasSingleLink && members.length > 1) {
+    const text = 'Corosync has a single link: unless that is bonded, one network fault can split the cluster';
+    yield finding('single-link', text, { inspect: crm('corosync', 'link', 'show') });
+  }
   if (!membership?.essential.length || members.length < 2 || cluster.options.noQuorumPolicy === 'ignore') return;
   const lacksTwoNode =
     members.length === 2 && !membership.twoNode && !membership.qdevice && !cluster.options.haveWatchdog;

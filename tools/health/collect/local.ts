@@ -14,6 +14,7 @@ import { hostFenceAgents } from '../../../daemon/fencer/agents.js';
 import { readConfiguration } from '../../../daemon/fencer/configuration.js';
 import { UNKNOWN_AGENT } from '../../../daemon/fencer/device.js';
 import { logFile } from '../../../daemon/host/fs/directories.js';
+import { isLab } from '../../../daemon/host/lab.js';
 import { EVENTS_FILE } from '../../../daemon/host/logging/events.js';
 import { findSbd, holdsWatchdog } from '../../../daemon/host/processes/panic.js';
 import { isActive, servicesBy } from '../../../daemon/host/processes/services.js';
@@ -34,6 +35,7 @@ import type {
 } from '../facts.js';
 import { agentSpec, fencingTargets, membersOf } from '../survey.js';
 import { durationsIn } from './events.js';
+import { resolveNames, scriptDigest, stackVersions } from './installation.js';
 import { membershipFacts } from './membership.js';
 import { rehearse } from './rehearsal.js';
 
@@ -77,7 +79,11 @@ export async function localFacts(context: SetupContext, cluster: Cluster, node: 
     : timing.sbd;
   const basic = await attempt(gaps, 'services', basicFacts(context, undefined, node, false));
   const rehearsal = await attempt(gaps, 'fence devices', askFencer(context, cluster, node));
-  return { ...timing, sbd, agents, basic, rehearsal, gaps };
+  const versions = (await attempt(gaps, 'versions', stackVersions(context))) ?? {};
+  // The nodes of a lab on loopback have no host names.
+  const hostNames = isLab(context.env) ? [] : membersOf(cluster).map(({ name }) => name);
+  const names = await attempt(gaps, 'node names', resolveNames(await context.runner(), hostNames));
+  return { ...timing, sbd, agents, basic, rehearsal, versions, names, gaps };
 }
 
 async function askEngine({ env }: SetupContext, cluster: Cluster): Promise<MembershipFacts> {
@@ -149,23 +155,23 @@ async function recordedDurations({ env }: SetupContext, runner: Runner): Promise
 async function agentFacts(context: SetupContext, cluster: Cluster): Promise<AgentFacts[]> {
   const agents = new Map([...primitivesOf(cluster)].map((each) => [agentSpec(each), each.agent]));
   const found: AgentFacts[] = [];
-  for (const [agent, name] of agents) found.push({ agent, state: await agentState(context, name) });
+  for (const [agent, name] of agents) found.push({ agent, ...(await inspectAgent(context, name)) });
   return found;
 }
 
-async function agentState(context: SetupContext, agent: Primitive['agent']): Promise<AgentFacts['state']> {
+async function inspectAgent(context: SetupContext, agent: Primitive['agent']): Promise<Omit<AgentFacts, 'agent'>> {
   const { class: standard, provider, type } = agent;
   const runner = await context.runner();
   if (['systemd', 'service', 'lsb'].includes(standard)) {
     const state = (await runner.run(undefined, ['systemctl', 'is-enabled', '--', unitName(type)])).stdout.trim();
-    if (state === 'enabled') return state;
-    if (standard === 'systemd' && state.startsWith('masked')) return 'masked';
-    if (standard !== 'lsb' && unitFile(type) !== undefined) return 'installed';
+    if (state === 'enabled') return { state };
+    if (standard === 'systemd' && state.startsWith('masked')) return { state: 'masked' };
+    if (standard !== 'lsb' && unitFile(type) !== undefined) return { state: 'installed' };
   }
-  if (type === WATCHDOG_AGENT) return 'installed';
+  if (type === WATCHDOG_AGENT) return { state: 'installed' };
   const file = agentFile({ standard, type, ...(provider !== undefined && { provider }) }, context.env);
-  if (file === undefined) return 'missing';
+  if (file === undefined) return { state: 'missing' };
   // A plugin of cluster-glue may be a library.
   const runs = standard === 'stonith' || (await runner.run(undefined, ['test', '-x', file])).status === 0;
-  return runs ? 'installed' : 'missing';
+  return runs ? { state: 'installed', digest: scriptDigest(file) } : { state: 'missing' };
 }

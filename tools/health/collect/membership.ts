@@ -8,7 +8,7 @@ import type { MembershipFacts } from '../facts.js';
 
 const QDEVICE_TIMEOUT_MS = 10_000;
 
-type Engine = Pick<Administration, 'self' | 'get' | 'votes' | 'quorum'>;
+type Engine = Pick<Administration, 'self' | 'get' | 'keys' | 'votes' | 'quorum'>;
 type Member = Pick<Node, 'id' | 'name'>;
 
 export async function membershipFacts(engine: Engine, nodes: readonly Member[]): Promise<MembershipFacts> {
@@ -34,6 +34,7 @@ export async function membershipFacts(engine: Engine, nodes: readonly Member[]):
       : totemSettings(nodes.length, { token: configured, tokenCoefficient }).silence,
     essential: await essentialNodes(engine, nodes),
     twoNode: votes?.flags.includes('2Node') ?? false,
+    hasSingleLink: isCorosync ? (await engine.keys('nodelist.node.0.ring')).length < 2 : undefined,
     qdevice: (await engine.get('quorum.device.model')) && {
       timeout: (await number('quorum.device.timeout')) ?? QDEVICE_TIMEOUT_MS,
       syncTimeout: (await number('quorum.device.sync_timeout')) ?? 1000 * DEVICE_SYNC,
