@@ -40,6 +40,7 @@ ${until('[ -e healthy ]')}`);
   t.match(await run('crm resource failcount db show node2'), 'value=0');
   const ignored = 'node2: monitor failure of db ignored (2 of max-fail-ignore=2): timed out';
   t.match(await run('crm resource why db'), ignored);
+  t.match(await run('pcs resource why db'), ignored);
   t.match(await run('crm history events'), ignored);
   t.match(await run('crm audit resources'), 'detection takes up to 9s');
   t.match(await run('crm cluster health --cib-only'), 'within 9s [monitor-tolerance]');

@@ -80,10 +80,8 @@ export const WHY = command({
       scheduleNow(session, { explain: true }),
       import('../../../daemon/scheduler/explain/explain.js'),
     ]);
-    const explanation = explain(cluster, id, name);
-    const { ignoredFailures } = await import('../../../tools/resources/why/ignored.js');
-    const tolerance = await ignoredFailures(session, cluster, explanation);
-    return { value: { ...explanation, ...(tolerance.length > 0 && { tolerance }) } };
+    const { withIgnoredFailures } = await import('../../../tools/resources/why/ignored.js');
+    return { value: await withIgnoredFailures(session, cluster, explain(cluster, id, name)) };
   },
   output: EXPLANATION,
   render: { text: (explanation: Explanation) => explanationText(explanation) },

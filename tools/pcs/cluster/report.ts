@@ -1,20 +1,17 @@
 import { existsSync } from 'node:fs';
-import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { CibError } from '../../../cib/result/error.js';
 import { nodeDirectories } from '../../../daemon/host/fs/directories.js';
 import { PATHS } from '../../../daemon/pcsd/host.js';
-import { insideLab } from '../../lab/reach.js';
 import { CRITICAL } from '../../report/collect/analysis.js';
 import { collectReport } from '../../report/collect/report.js';
 import type { ReportContext } from '../../report/context.js';
 import { parseMoment } from '../../report/moment.js';
-import { sshRunner } from '../../setup/remote/ssh.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { cibLines } from '../config/show.js';
 import { placeOf } from '../system/settings.js';
-import { runTool } from '../system/tool.js';
+import { setupContext } from '../system/setup-context.js';
 
 const DAY = 86_400_000;
 
@@ -43,25 +40,12 @@ export async function report([destination, ...others]: readonly string[], contex
 }
 
 async function reportContext(context: PcsContext): Promise<ReportContext> {
-  const { env, world, reports } = context;
-  const host = env['METRONOME_NODE'] ?? hostname();
+  const { env, reports } = context;
   const cibDirectory = placeOf(env, 'cib_dir', PATHS.state);
   const configuration = await configured(context, join(cibDirectory, 'cib.xml'));
   return {
-    ...{ env, host, cibDirectory, inputDirectory: nodeDirectories(env).inputs, daemonUser: 'hacluster', alone: false },
-    now: () => world.now(),
-    sleep: (milliseconds) => new Promise((resolve) => setTimeout(resolve, milliseconds)),
-    cib: () => context.cib(),
-    runner: async (login) =>
-      sshRunner({
-        ...{ self: [host, 'localhost'], env, users: [], disabled: false, interactive: world.terminal },
-        ...{ ...insideLab(env), ...login },
-      }),
-    runTool: (name, args) => runTool(context, name, args),
-    async coordinator() {
-      const { status, output } = await runTool(context, 'crmadmin', ['--dc_lookup', '--quiet']);
-      return status === 0 ? output.trim() : undefined;
-    },
+    ...setupContext(context),
+    ...{ cibDirectory, inputDirectory: nodeDirectories(env).inputs, daemonUser: 'hacluster', alone: false },
     say: (level, text) => reports[level](text),
     show: () => configuration,
   };

@@ -53,7 +53,12 @@ export const why: PcsCommand = {
     if (!output) throw new CommandLineError();
     const { root } = await upgradeConfigured(output);
     const cluster = schedule(root, { now: context.world.now().getTime(), explain: true });
-    const found = explain(cluster, id, node, { commandOf: pcsCommand });
+    const [{ withIgnoredFailures }, { setupContext }] = await Promise.all([
+      import('../../resources/why/ignored.js'),
+      import('../system/setup-context.js'),
+    ]);
+    const explanation = explain(cluster, id, node, { commandOf: pcsCommand });
+    const found = await withIgnoredFailures(setupContext(context), cluster, explanation);
     return { text: () => explanationText(found).trimEnd().split('\n'), json: () => found };
   },
 };

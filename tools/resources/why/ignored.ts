@@ -15,13 +15,13 @@ const READ_EVENTS = `directory=/var/log/pacemaker
 [ -z "$METRONOME_DIR" ] || directory=\${METRONOME_DIR%%:*}/log
 grep -aF '"kind":"ignored"' "$directory/${EVENTS_FILE}" || [ $? = 1 ]`;
 
-/** Lines on the tolerance of each active primitive of an explanation, and on its latest ignored failures. */
-export async function ignoredFailures(
+/** Adds lines on the tolerance of each primitive of an explanation, and on its latest ignored failures. */
+export async function withIgnoredFailures(
   context: SetupContext,
   cluster: Cluster,
-  { standings }: Explanation,
-): Promise<string[]> {
-  const ids = new Set(standings.map(({ resource }) => withoutInstance(resource)));
+  explanation: Explanation,
+): Promise<Explanation> {
+  const ids = new Set(explanation.standings.map(({ resource }) => withoutInstance(resource)));
   const lines: string[] = [];
   for (const primitive of primitivesOf(cluster)) {
     const id = withoutInstance(primitive.id);
@@ -30,7 +30,7 @@ export async function ignoredFailures(
     if (monitors.length === 0 || (await context.cib()).backend !== 'live') continue;
     for (const { name } of primitive.activeNodes) lines.push(...(await failuresOn(context, name, id)));
   }
-  return [...new Set(lines)];
+  return lines.length > 0 ? { ...explanation, tolerance: [...new Set(lines)] } : explanation;
 }
 
 async function failuresOn(context: SetupContext, node: string, resource: string): Promise<string[]> {

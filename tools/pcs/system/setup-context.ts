@@ -1,0 +1,29 @@
+import { hostname } from 'node:os';
+import { insideLab } from '../../lab/reach.js';
+import type { SetupContext } from '../../setup/context.js';
+import { sshRunner } from '../../setup/remote/ssh.js';
+import type { PcsContext } from '../cli/context.js';
+import { runTool } from './tool.js';
+
+/** For code that pcs shares with crm, which reaches other nodes through ssh. */
+export function setupContext(context: PcsContext): SetupContext {
+  const { env, world } = context;
+  const host = env['METRONOME_NODE'] ?? hostname();
+  return {
+    env,
+    host,
+    now: () => world.now(),
+    sleep: (milliseconds) => new Promise((resolve) => setTimeout(resolve, milliseconds)),
+    cib: () => context.cib(),
+    runner: async (login) =>
+      sshRunner({
+        ...{ self: [host, 'localhost'], env, users: [], disabled: false, interactive: world.terminal },
+        ...{ ...insideLab(env), ...login },
+      }),
+    runTool: (name, args) => runTool(context, name, args),
+    async coordinator() {
+      const { status, output } = await runTool(context, 'crmadmin', ['--dc_lookup', '--quiet']);
+      return status === 0 ? output.trim() : undefined;
+    },
+  };
+}
