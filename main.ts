@@ -43,7 +43,7 @@ const NO_REMOTE_CIB =
 /** The exit status of Pacemaker's tools when they cannot reach the remote CIB. */
 const NOT_CONNECTED = 102;
 
-const WORKS_ON_PACEMAKER = new Set(['complete', 'crm', 'pcs']);
+const WORKS_ON_PACEMAKER = new Set(['complete', 'crm', 'crm_exporter', 'pcs']);
 
 const ATTRIBUTE_TOOLS = new Set(['crm_attribute', 'crm_master']);
 

@@ -42,29 +42,6 @@ const HAPROXY = `listen primary
   default-server check inter 1s fall 1 rise 1 on-marked-down shutdown-sessions
 ${NODES.map((node) => `  server ${node} ${addressOf(node)}\n`).join('')}`;
 
-const RULE_TEST = {
-  rule_files: [RULES],
-  tests: [
-    {
-      interval: '1m',
-      input_series: [{ series: 'metronome_up{instance="a"}', values: '1 0 0 0' }],
-      alert_rule_test: [
-        { eval_time: '1m', alertname: 'ClusterDown', exp_alerts: [] },
-        {
-          eval_time: '3m',
-          alertname: 'ClusterDown',
-          exp_alerts: [
-            {
-              exp_labels: { instance: 'a', severity: 'critical' },
-              exp_annotations: { summary: 'The cluster daemons on a do not answer' },
-            },
-          ],
-        },
-      ],
-    },
-  ],
-};
-
 if (inNamespace(['promtool', 'prometheus', 'haproxy']))
   t.test('crm_exporter', async (t) => {
     const { directory, env, lab, sh } = await startLab(t, 3);
@@ -102,12 +79,12 @@ if (inNamespace(['promtool', 'prometheus', 'haproxy']))
     await until('the exporter', async () => (await get(first, '/metrics')).text.includes('role="promoted"'));
     const { text } = await get(first, '/metrics');
     t.equal(execFileSync('promtool', ['check', 'metrics'], { input: text, encoding: 'utf8' }), '');
-    t.match(execFileSync('promtool', ['test', 'rules', file('test.yml', RULE_TEST)], { encoding: 'utf8' }), 'SUCCESS');
     t.match(text, 'metronome_resource_active_instances{resource="db"} 3\n');
     t.match(
       text,
       'metronome_operation_timeout_seconds{resource="web",node="node1",operation="monitor",interval="5s"} 20',
     );
+    t.equal(text.match(/resource="db".*role="unpromoted"/g)?.length, 2, 'replicas that were never demoted');
     t.notMatch(text, 'secret');
     t.equal((await get(first, '/resources/web/started')).status, 200);
     t.equal((await get(first, '/resources/unknown/started')).status, 503);

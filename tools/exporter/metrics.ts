@@ -12,6 +12,7 @@ import { failedRollbacksIn } from '../../cib/document/trial.js';
 import type { FencingAction } from '../../daemon/clients/fencer/fencer.js';
 import { primitivesOf } from '../../daemon/simulation/audit.js';
 import type { HealthFinding } from '../health/codes.js';
+import { displayRole } from '../status/primitive.js';
 import type { Snapshot } from './reader.js';
 
 /** All are gauges, with the prefix `metronome_`. */
@@ -101,8 +102,9 @@ function addResource(metrics: Metrics, primitive: Primitive): void {
   metrics.add('resource_active_instances', { resource }, nodes.length);
   metrics.add('resource_failed', { resource }, failed);
   metrics.add('resource_blocked', { resource }, blocked && primitive.failed);
+  const role = roleName(displayRole(primitive)).toLowerCase();
   for (const node of nodes) {
-    metrics.add('resource_role', { resource, node: node.name, role: roleName(primitive.role).toLowerCase() }, 1);
+    metrics.add('resource_role', { resource, node: node.name, role }, 1);
     addOperations(metrics, primitive, node);
   }
 }

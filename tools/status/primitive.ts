@@ -24,7 +24,7 @@ export const pendingAction = ({ pendingAction: task }: Resource): string | undef
   task === 'monitor' ? 'Monitoring' : undefined;
 
 /** A promotable resource that is started is unpromoted. */
-const displayRole = (resource: Resource): Role =>
+export const displayRole = (resource: Resource): Role =>
   resource.role === Role.started && topResource(resource).promotable ? Role.unpromoted : resource.role;
 
 /** Its role, or what it is about to do. */
