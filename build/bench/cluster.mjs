@@ -5,6 +5,7 @@
  *   load [--resources 300]              three busy nodes on Corosync, beside the host's Pacemaker
  *   growth                              cost per operation at 300 and 3,000 resources, and on 16 nodes
  *   soak [--minutes 30]                 memory, descriptors, threads and files under constant change
+ *   scrape                              crm_exporter with 1,000 resources
  *
  * The default is `failover load`. All but `failover` need root, corosync and pacemaker.
  */
@@ -12,7 +13,7 @@ import { spawnSync } from 'node:child_process';
 import { parseArgs } from 'node:util';
 import { at } from '../bootstrap.mjs';
 
-const PARTS = ['failover', 'load', 'growth', 'soak'];
+const PARTS = ['failover', 'load', 'growth', 'soak', 'scrape'];
 const DEFAULTS = { nodes: '3,5', runs: '3', resources: '300', minutes: '30' };
 
 const { values, positionals } = parseArgs({
