@@ -19,7 +19,7 @@ const web = (id: string) => resource(id, 'apache', { configfile: '/run/missing/h
 
 const RESOURCES = [
   `<group id="site">${address('vip', 'lo')}${web('no-config')}</group>`,
-  `<group id="stored">${mount('disk', '/run')}${web('on-disk')}</group>`,
+  `<group id="stored">${mount('disk', '/run')}${mount('nested', '/run/nested')}${mount('beside', '/missing')}${web('on-disk')}</group>`,
   resource('no-binary', 'anything', { binfile: '/run/missing/daemon' }),
   mount('no-directory', '/run/missing'),
   address('no-interface', 'missing0'),
@@ -44,6 +44,8 @@ if (inNamespace(['apache2', 'ocf-tester']))
       vip: 'drill-passed',
       'no-config': 'drill-failed',
       disk: 'drill-passed',
+      nested: 'drill-not-checked',
+      beside: 'mount-point-missing',
       'on-disk': 'drill-not-checked',
       'no-binary': 'drill-failed',
       'no-directory': 'mount-point-missing',

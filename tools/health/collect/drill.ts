@@ -1,5 +1,6 @@
 /** Asks the agents of this node, with `validate-all` only, whether the resources that run elsewhere could start here. */
 import { existsSync } from 'node:fs';
+import { join, normalize } from 'node:path';
 import { parameters } from '../../../cib/cluster/meta.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
@@ -34,7 +35,10 @@ export async function drill(cluster: Cluster, name: string, env: Environment): P
   for (const [resource, primitive] of primitives) {
     if (!node || running.has(resource) || primitive.agent.class !== 'ocf' || !mayRun(primitive, node)) continue;
     const result = await validate(primitive, node, env);
-    const absent = result.verdict === 'failed' ? providersOf(primitive).filter((id) => !running.has(id)) : [];
+    const explains = (id: string): boolean =>
+      result.verdict === 'failed' || isInside(result.reason, primitives.get(id), node);
+    const isFault = result.verdict === 'failed' || result.verdict === 'no-mount-point';
+    const absent = isFault ? providersOf(primitive).filter((id) => !running.has(id) && explains(id)) : [];
     const reason = `it depends on ${absent.join(', ')}, which this node does not run (${result.reason})`;
     results.push({ resource, ...(absent.length > 0 ? { verdict: 'unchecked', reason } : result) });
   }
@@ -60,9 +64,18 @@ async function validate(primitive: Primitive, node: Node, env: Environment): Pro
   if (exit === OCF_UNIMPLEMENTED) return { verdict: 'unchecked', reason: 'its agent has no validate-all' };
   if (exit !== 0)
     return { verdict: 'failed', reason: reason || stderr?.trim().split('\n').at(-1) || `exit status ${exit}` };
-  const directory = agentSpec(primitive) === 'ocf:heartbeat:Filesystem' ? values.get('directory') : undefined;
+  const directory = mountPointOf(primitive, node);
   if (directory && !existsSync(directory)) return { verdict: 'no-mount-point', reason: directory };
   return { verdict: 'passed', reason: '' };
+}
+
+const mountPointOf = (primitive: Primitive, node: Node): string | undefined =>
+  agentSpec(primitive) === 'ocf:heartbeat:Filesystem' ? parameters(primitive, node).get('directory') : undefined;
+
+/** Whether a directory lies in the file system that a resource mounts. */
+function isInside(directory: string, resource: Primitive | undefined, node: Node): boolean {
+  const mountPoint = resource && mountPointOf(resource, node);
+  return mountPoint !== undefined && normalize(directory).startsWith(join(mountPoint, '/'));
 }
 
 /** The primitives that it follows by groups, colocations and orderings, and that may provide something that it needs. */
