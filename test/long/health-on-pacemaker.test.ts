@@ -46,7 +46,6 @@ const STAGES: Record<string, Stage> = {
 
   async 'the drill finds the node without it'(t, hosts) {
     const findings = findingsIn((await hosts.attempt('node1', 'mcrm -o json cluster health --drill')).output);
-    for (const { node, state, text } of findings) t.comment(`${state} ${node}: ${text}`);
     const drilled = findings.filter(({ resource, code }) => resource === 'app' && code?.startsWith('drill'));
     t.same(
       drilled.map(({ node, code }) => `${node} ${code}`),

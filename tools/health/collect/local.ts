@@ -9,6 +9,7 @@ import { agentFile, unitFile, unitName } from '../../../daemon/agents/list.js';
 import { connectFencer } from '../../../daemon/clients/fencer/live.js';
 import { connectLauncher } from '../../../daemon/clients/launcher/launcher.js';
 import { openAdministration } from '../../../daemon/clients/membership/open.js';
+import { findPacemaker } from '../../../daemon/clients/pacemaker/commands.js';
 import { disklessSbd } from '../../../daemon/executor/watchdog/settings.js';
 import { hostFenceAgents } from '../../../daemon/fencer/agents.js';
 import { readConfiguration } from '../../../daemon/fencer/configuration.js';
@@ -146,6 +147,8 @@ async function sbdMonitoring(context: SetupContext): Promise<SbdMonitoring> {
 }
 
 async function recordedDurations({ env }: SetupContext, runner: Runner): Promise<RecordedDuration[]> {
+  // Pacemaker writes no event log, which leaves the durations in the CIB.
+  if (findPacemaker(env)) return [];
   const file = join(dirname(logFile(env)), EVENTS_FILE);
   const { status, stdout, stderr } = await runner.run(undefined, ['tail', '-c', String(EVENTS_TAIL_BYTES), file]);
   if (status !== 0) throw new CibError('EIO', stderr.trim());
