@@ -84,7 +84,6 @@ if (inNamespace(['promtool', 'prometheus', 'haproxy']))
       text,
       'metronome_operation_timeout_seconds{resource="web",node="node1",operation="monitor",interval="5s"} 20',
     );
-    t.equal(text.match(/resource="db".*role="unpromoted"/g)?.length, 2, 'replicas that were never demoted');
     t.notMatch(text, 'secret');
     t.equal((await get(first, '/resources/web/started')).status, 200);
     t.equal((await get(first, '/resources/unknown/started')).status, 503);

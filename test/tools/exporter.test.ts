@@ -6,6 +6,7 @@ import { parseXml } from '../../cib/xml/parse.js';
 import { schedule } from '../../daemon/scheduler/schedule.js';
 import { SimulatedCluster } from '../../daemon/simulation/simulated-cluster.js';
 import { simulateTransition } from '../../daemon/simulation/transition.js';
+import { metricsText } from '../../tools/exporter/metrics.js';
 import { type CheckedRole, servesRole } from '../../tools/exporter/roles.js';
 import { cibOf } from '../daemon/scheduler/placed.js';
 import { meta, primitive } from '../harness/cib.js';
@@ -57,7 +58,10 @@ t.test('a bundle has a role on the host of its container', async (t) => {
 });
 
 t.test('an instance that was started and never demoted is unpromoted', async (t) => {
-  t.same(serving(startedCluster(), 'cache', 'unpromoted'), ['n2', 'n3']);
+  const cib = startedCluster();
+  t.same(serving(cib, 'cache', 'unpromoted'), ['n2', 'n3']);
+  const snapshot = { cluster: unpack(cib, { now: NOW }), node: 'n1', isQuorate: true, trial: undefined };
+  t.match(metricsText(snapshot, []), 'metronome_resource_role{resource="cache",node="n2",role="unpromoted"} 1\n');
 });
 
 t.test('a replica does not serve while one of its parts has failed or is stopping', async (t) => {

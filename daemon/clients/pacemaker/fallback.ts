@@ -5,7 +5,7 @@ import type { Commands } from './commands.js';
 let isAllowed = false;
 
 /**
- * Let this process use a running Pacemaker. Only `crm`, `pcs` and completion do: a daemon must never talk to the other
+ * Let this process use a running Pacemaker. Only front ends and the exporter do: a daemon must never talk to the other
  * stack, and a migration tells the stacks apart by whose `crm_mon` answers.
  */
 export function allowPacemaker(): void {
