@@ -1,4 +1,6 @@
 /** Outages in a lab that the cluster does not see begin, against what the services recorded themselves. */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import type { Interruption } from '../../tools/report/incidents/incident.js';
 import { openStage, type Stage } from './incidents/stage.js';
@@ -47,10 +49,12 @@ t.test('outages that no monitor finds', async (t) => {
     const from = await primaryOf(stage);
     const to = stage.otherThan(from);
     await stage.run('crm -w configure property maintenance-mode=true');
-    const setRole = (node: string, role: string) => stage.run(`echo ${role} > $HA_RSCTMP/Service-database.state`, node);
+    const setRole = (node: string, role: string) =>
+      writeFileSync(join(stage.directory, 'lab', node, 'run/resource-agents/Service-database.state'), `${role}\n`);
     const down = Date.now();
-    await setRole(from, 'Started');
-    await setRole(to, 'Promoted');
+    setRole(from, 'Started');
+    await stage.waitForIdle();
+    setRole(to, 'Promoted');
     const up = Date.now();
     await stage.run('crm_resource --refresh -r databases; crm_resource --wait');
     t.match(await checkWhy(t, stage, { from, to }, down, up), { kind: 'maintenance' });
@@ -62,7 +66,7 @@ t.test('outages that no monitor finds', async (t) => {
     await stage.run('stonith_admin --reboot node2');
     const deviceSeconds = ((await off) - requested) / 1000;
     await stage.waitForIdle();
-    await stage.run('crm_resource --move -r queue -N node2; crm_resource --wait');
+    await stage.run('crm -w configure location home queue inf: node2');
     const report = await stage.run('crm cluster health || true');
     const predicted = Number(/queue is down for about .*, fencing ([\d.]+)s/.exec(report)?.[1]);
     t.ok(predicted <= deviceSeconds + TOLERANCE_SECONDS, `${predicted}s predicted, ${deviceSeconds}s measured`, {
