@@ -75,7 +75,7 @@ OrderWithRequires(post): selinux-policy-targeted
 Recommends: libknet1-plugins-all, logrotate, openssh-clients, openssh-server
 Provides: ${RPM_ALIASES.map(({ name, version }) => `${name} = ${version}`).join(', ')}
 Provides: pcmk-cluster-manager = 3.0.2, pacemaker-ticket-support = 2.0
-Conflicts: ${RPM_ALIASES.map(({ name }) => `${name} < ${EPOCH}:0`).join(', ')}
+Conflicts: ${RPM_ALIASES.map(({ name }) => `${name} < ${EPOCH}:0`).join(', ')}, metronome-tools
 
 %description
 ${DESCRIPTION}
