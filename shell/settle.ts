@@ -17,7 +17,8 @@ export async function settle(session: Session): Promise<boolean> {
   const listener = await openCib(session.env, 'crm');
   try {
     const changes = await Changes.of(listener, (time, signal) => session.sleep(time, signal));
-    while (!isSettled(await scheduleNow(session))) {
+    const installed = await listener.installedScheduler?.();
+    while (!(installed ? await installed.isIdle() : isSettled(await scheduleNow(session)))) {
       // Without a coordinator nothing is done, however long one waits.
       if (!(await hasDc(session))) {
         session.say('warning', "can't find DC");

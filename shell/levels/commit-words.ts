@@ -2,6 +2,7 @@
 import type { Party } from '../../cib/merge/conflict.js';
 import type { Note } from '../../cib/operations/request.js';
 import { CibError } from '../../cib/result/error.js';
+import { whyMissing } from '../../daemon/clients/cib/capabilities.js';
 import type { CibClient } from '../../daemon/clients/cib/client.js';
 import { free } from '../grammar/expectation.js';
 import type { Reader } from '../grammar/reader.js';
@@ -45,10 +46,13 @@ export function commitWords(reader: Reader, session: Session, allowed: readonly 
   }
 }
 
-export function checkConfirmable({ backend }: CibClient, { confirmWithin }: CommitWords): void {
-  if (confirmWithin === undefined || backend === 'live') return;
-  const hint = backend === 'shadow' ? '; for a shadow copy, use `cib commit confirm`' : '';
-  throw new CibError('ENOTSUP', `only a running cluster can roll back an unconfirmed commit${hint}`);
+/** Warns of a comment that will not be recorded. @throws CibError `ENOTSUP` if the commit could not be rolled back */
+export function checkCommitWords(session: Session, client: CibClient, { confirmWithin, note }: CommitWords): void {
+  const inShadow = (hint: string): string => (client.backend === 'shadow' ? `; ${hint}` : '');
+  const noRollback = confirmWithin !== undefined && whyMissing(client, 'rollback');
+  if (noRollback) throw new CibError('ENOTSUP', noRollback + inShadow('for a shadow copy, use `cib commit confirm`'));
+  const noComment = note && whyMissing(client, 'comments');
+  if (noComment) session.say('warning', noComment + inShadow('give it to `cib commit`'));
 }
 
 export function sayDeadline(session: Session, { confirmWithin }: CommitWords): void {

@@ -1,4 +1,5 @@
 import { Element } from '../../cib/xml/element.js';
+import type { InstalledScheduler } from '../../daemon/clients/cib/capabilities.js';
 import type { CibClient } from '../../daemon/clients/cib/client.js';
 import { writingState } from '../../daemon/clients/cib/guard.js';
 import { clearFailures, setMeta } from '../../daemon/scheduler/explain/edit.js';
@@ -11,7 +12,7 @@ interface Operation {
   /** The command of `pcs` that does it. */
   readonly words: readonly string[];
   /** What the cluster would do, by what its status would be then. */
-  foresee(cib: Element, now: number): Promise<Impact>;
+  foresee(cib: Element, now: number, installed: InstalledScheduler | undefined): Promise<Impact>;
 }
 
 const OPERATIONS: Readonly<Record<OperationName, (subject: string) => Operation>> = {
@@ -25,8 +26,8 @@ const OPERATIONS: Readonly<Record<OperationName, (subject: string) => Operation>
   }),
   restart: (resource) => ({
     words: ['resource', 'restart', resource],
-    async foresee(cib, now) {
-      const impact = await foreseen((copy) => setMeta(resource, 'target-role', 'Stopped').apply(copy))(cib, now);
+    async foresee(...args) {
+      const impact = await foreseen((copy) => setMeta(resource, 'target-role', 'Stopped').apply(copy))(...args);
       const effects = impact.effects.map((effect) =>
         effect.what === 'Stop' ? { ...effect, what: 'Restart' } : effect,
       );
@@ -39,11 +40,11 @@ export const operationOf = ({ name, subject }: ChangeRequest & { kind: 'operatio
   OPERATIONS[name](subject);
 
 const foreseen =
-  (edit: (copy: Element) => unknown) =>
-  (cib: Element, now: number): Promise<Impact> => {
+  (edit: (copy: Element) => unknown): Operation['foresee'] =>
+  (cib, now, installed) => {
     const copy = cib.clone();
     edit(copy);
-    return predict(cib, copy, now);
+    return predict(cib, copy, now, installed);
   };
 
 /** The transient attribute by which anybody can ask for a node to be fenced. */

@@ -100,7 +100,7 @@ async function planDraft(client: LiveClient, draft: Draft, { previews, now }: Pl
 async function planOperation(client: LiveClient, request: OperationRequest, now: () => number): Promise<Plan> {
   const cib = await readCib(client);
   await checkOperation(client, cib, request);
-  const impact = await operationOf(request).foresee(cib, now());
+  const impact = await operationOf(request).foresee(cib, now(), await client.installedScheduler?.());
   return { ...NOTHING, commands: commandsOf(request), ...impact, digest: digestOf(impact) };
 }
 

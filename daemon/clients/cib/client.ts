@@ -3,6 +3,7 @@ import type { UpgradeStep } from '../../../cib/upgrade/step.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { HistoryRange, JournalEntry } from '../../cib/store/entry.js';
 import type { LocationEnvironment } from '../../ipc/location.js';
+import type { InstalledScheduler, Missing } from './capabilities.js';
 
 /** What a performed request gives back. */
 export interface Reply {
@@ -19,6 +20,10 @@ export interface CibClient {
   readonly backend: 'file' | 'shadow' | 'live';
   /** Path of the file, or of the daemon's socket. */
   readonly location: string;
+  /** What this cluster's daemons cannot do: see `whyMissing`. */
+  readonly missing?: Missing | undefined;
+  /** The scheduler that acts on this CIB, or will once it is committed; undefined if that is ours. */
+  installedScheduler?(): Promise<InstalledScheduler | undefined>;
   /** Perform one request. @throws CibError with the daemon's or the operation's return code */
   call(request: Request): Promise<Reply>;
   /**

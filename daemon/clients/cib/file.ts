@@ -13,6 +13,7 @@ import { serializePretty } from '../../../cib/xml/serialize.js';
 import { withLock } from '../../host/fs/lock.js';
 import { compressed, readText, STANDARD_INPUT } from '../../host/fs/text.js';
 import { writeDurably } from '../../host/fs/write.js';
+import type { InstalledScheduler } from './capabilities.js';
 import type { CibClient, Log, Reply } from './client.js';
 import { fileEnvironment, validateFile } from './file-environment.js';
 import { markEdited } from './shadow.js';
@@ -31,6 +32,7 @@ export interface FileClientOptions {
   readonly log?: Log | undefined;
   /** Take the file even if it does not conform to its schema: to look at it, or to mend it. */
   readonly unchecked?: boolean | undefined;
+  readonly installedScheduler?: CibClient['installedScheduler'];
 }
 
 /** A CIB in a file: each change reads it anew if need be, and replaces it, under a lock. */
@@ -52,6 +54,8 @@ export class FileClient implements CibClient {
     if (!options.unchecked) await validateFile(client.loaded.cib, options.log);
     return client;
   }
+
+  installedScheduler = async (): Promise<InstalledScheduler | undefined> => this.options.installedScheduler?.();
 
   async call(request: Request): Promise<Reply> {
     if (isChange(request.operation)) return this.change(request);

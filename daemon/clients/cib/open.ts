@@ -24,10 +24,11 @@ export async function openCib(
   const words = first === program ? rest : [first, ...rest];
   const client = await openLive(env, program, { command: [program, ...words].join(' ').trim() });
   const comment = env.CIB_comment;
-  return comment ? (await import('./forced.js')).noting(client, () => ({ comment })) : client;
+  return comment ? (await import('./comment.js')).commenting(client, comment, program) : client;
 
   async function openFile(backend: 'file' | 'shadow', path: string): Promise<CibClient> {
     const { FileClient } = await import('./file.js');
-    return FileClient.open(backend, path, { user: env.CIB_user, program, log, ...options });
+    const installedScheduler = async () => (await import('../pacemaker/fallback.js')).runningScheduler(env);
+    return FileClient.open(backend, path, { user: env.CIB_user, program, log, installedScheduler, ...options });
   }
 }

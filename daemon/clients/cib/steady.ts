@@ -1,4 +1,5 @@
 import type { Request } from '../../../cib/operations/request.js';
+import type { InstalledScheduler, Missing } from './capabilities.js';
 import type { HistoryRange, Interest, JournalEntry, LiveClient, Notification, Reply } from './client.js';
 
 /**
@@ -9,6 +10,7 @@ export class SteadyClient implements LiveClient {
   readonly backend = 'live';
   /** Where it led to last. */
   location = '';
+  missing: Missing | undefined;
   private current: LiveClient | undefined;
 
   /** @param reopen connects anew; @throws CibError if no daemon is there */
@@ -24,6 +26,7 @@ export class SteadyClient implements LiveClient {
       if (this.current === client) this.current = undefined;
     });
     this.location = client.location;
+    this.missing = client.missing;
     this.current = client;
     return client;
   }
@@ -32,6 +35,8 @@ export class SteadyClient implements LiveClient {
 
   call = async (request: Request): Promise<Reply> => (await this.client()).call(request);
   queryText = async (request: Request): Promise<string> => (await this.client()).queryText(request);
+  installedScheduler = async (): Promise<InstalledScheduler | undefined> =>
+    (await this.client()).installedScheduler?.();
   history = async (range: HistoryRange): Promise<readonly JournalEntry[]> => (await this.client()).history(range);
 
   /** Heard of until the daemon ends: `onClosed` tells. */

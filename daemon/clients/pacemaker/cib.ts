@@ -8,15 +8,21 @@ import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { serialize, serializePretty } from '../../../cib/xml/serialize.js';
+import type { InstalledScheduler, Missing } from '../cib/capabilities.js';
 import type { HistoryRange, JournalEntry, LiveClient, Notification, Reply } from '../cib/client.js';
 import { fileEnvironment } from '../cib/file-environment.js';
 import type { Commands } from './commands.js';
+import { refuseIgnoredSettings } from './ignored.js';
 import { conditionalPatch } from './patch.js';
 
 const POLL_INTERVAL_MS = 500;
 const MAX_WRITE_ATTEMPTS = 200;
 
-const NO_ROLLBACK = "commit confirm needs metronome's daemons, and Pacemaker runs this node; nothing was changed";
+const MISSING = {
+  rollback: "commit confirm needs metronome's daemons, and Pacemaker runs this node; nothing was changed",
+  comments: 'Pacemaker does not record comments',
+  nodeRemoval: "cannot remove a node while Pacemaker runs: use the distribution's crm or pcs; nothing was changed",
+} as const satisfies Missing;
 const NO_UPGRADE = "cannot upgrade the schema while Pacemaker runs: use its 'cibadmin --upgrade'";
 
 /**
@@ -26,6 +32,7 @@ const NO_UPGRADE = "cannot upgrade the schema while Pacemaker runs: use its 'cib
 export class PacemakerCib implements LiveClient {
   readonly backend = 'live';
   readonly location = 'cibadmin';
+  readonly missing = MISSING;
   private last: { readonly text: string; readonly root: Element } | undefined;
   private readonly listeners = new Set<(change: Notification) => void>();
   private readonly ends: (() => void)[] = [];
@@ -35,7 +42,7 @@ export class PacemakerCib implements LiveClient {
 
   async call(request: Request): Promise<Reply> {
     const { operation, confirmWithin } = request;
-    if (operation === 'confirm' || confirmWithin !== undefined) throw new CibError('ENOTSUP', NO_ROLLBACK);
+    if (operation === 'confirm' || confirmWithin !== undefined) throw new CibError('ENOTSUP', MISSING.rollback);
     if (operation === 'upgrade') throw new CibError('ENOTSUP', NO_UPGRADE);
     if (isChange(operation)) return this.change(request);
     if (operation === 'trial') return { version: new Cib(this.last?.root ?? (await this.snapshot())).version };
@@ -51,6 +58,10 @@ export class PacemakerCib implements LiveClient {
   async history(range: HistoryRange): Promise<readonly JournalEntry[]> {
     const { archivedChanges } = await import('./archive.js');
     return range.dropped ? [] : archivedChanges(await this.snapshot(), range, this.commands.user);
+  }
+
+  async installedScheduler(): Promise<InstalledScheduler> {
+    return (await import('./scheduler.js')).pacemakerScheduler(this.commands);
   }
 
   /** Changes between two polls arrive as one. */
@@ -95,6 +106,7 @@ export class PacemakerCib implements LiveClient {
       const before = await this.snapshot();
       const cib = new Cib(before.clone());
       const { from, version } = await perform(cib, { ...request, origin: undefined }, environment);
+      refuseIgnoredSettings(before, cib.root);
       const patch = conditionalPatch(before, cib.root);
       if (!patch) return { version: request.options?.dryRun ? version : from };
       try {

@@ -16,6 +16,7 @@ export interface Commands {
 interface RunOptions {
   readonly input?: string;
   readonly timeoutMs?: number;
+  readonly env?: Readonly<Record<string, string | undefined>>;
 }
 
 const DIRECTORIES = ['/usr/sbin', '/usr/local/sbin'];
@@ -32,10 +33,15 @@ const isPacemakers = (file: string): boolean => existsSync(file) && basename(rea
 /** Undefined unless Pacemaker runs on this host, and the environment selects no lab or socket. */
 export function findPacemaker(env: ClientEnvironment): Commands | undefined {
   if (env.METRONOME_DIR || env.PCMK_cib_socket) return undefined;
-  const directory = DIRECTORIES.find((each) => isPacemakers(join(each, 'cibadmin')));
-  if (!directory || !existsSync('/proc/net/unix')) return undefined;
-  if (!listsPacemaker(readFileSync('/proc/net/unix', 'utf8'))) return undefined;
-  const user = env.CIB_user || undefined;
+  const commands = installedPacemaker(DIRECTORIES, env.CIB_user || undefined);
+  if (!commands || !existsSync('/proc/net/unix')) return undefined;
+  return listsPacemaker(readFileSync('/proc/net/unix', 'utf8')) ? commands : undefined;
+}
+
+/** Pacemaker's commands in the first of the directories that has them, whether it runs or not. */
+export function installedPacemaker(directories = DIRECTORIES, user?: string): Commands | undefined {
+  const directory = directories.find((each) => isPacemakers(join(each, 'cibadmin')));
+  if (!directory) return undefined;
   return { user, run: (name, args, options = {}) => run(join(directory, name), args, user, options) };
 }
 
@@ -53,13 +59,14 @@ const CODES: ReadonlyMap<unknown, ErrorCode> = new Map([
 function run(file: string, args: readonly string[], user: string | undefined, options: RunOptions): Promise<string> {
   if (!isPacemakers(file)) return Promise.reject(new CibError('ENOENT', `Pacemaker's ${file} is not installed`));
   // Not the caller's environment, whose CIB_file or CIB_shadow would redirect the command.
-  const env = { PATH: '/usr/sbin:/usr/bin:/sbin:/bin', LC_ALL: 'C', ...(user && { CIB_user: user }) };
+  const env = { PATH: '/usr/sbin:/usr/bin:/sbin:/bin', LC_ALL: 'C', CIB_user: user, ...options.env };
   const settings = { env, timeout: options.timeoutMs ?? TIMEOUT_MS, maxBuffer: MAX_OUTPUT_BYTES };
   return new Promise((resolve, reject) => {
     const child = execFile(file, args, settings, (error, stdout, stderr) => {
       if (!error) return resolve(stdout);
       const code = error.killed ? 'ETIME' : (CODES.get(error.code) ?? 'EIO');
-      const [reason = new CibError(code).message, ...details] = stderr.split('\n').filter(Boolean);
+      const silent = code === 'EIO' ? `exit status ${error.code ?? error.signal}` : new CibError(code).message;
+      const [reason = silent, ...details] = stderr.split('\n').filter(Boolean);
       reject(new CibError(code, `Pacemaker's ${basename(file)} failed: ${reason}`, {}, details));
     });
     child.stdin?.on('error', () => {}).end(options.input ?? '');

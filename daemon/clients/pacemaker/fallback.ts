@@ -1,4 +1,5 @@
 import { CibError } from '../../../cib/result/error.js';
+import type { InstalledScheduler } from '../cib/capabilities.js';
 import type { ClientEnvironment } from '../cib/client.js';
 import type { Commands } from './commands.js';
 
@@ -26,4 +27,10 @@ export async function oursOrPacemakers<Client>(
     if (!commands) throw error;
     return pacemakers(commands);
   }
+}
+
+/** Pacemaker's scheduler, if Pacemaker runs this node. */
+export async function runningScheduler(env: ClientEnvironment): Promise<InstalledScheduler | undefined> {
+  const commands = isAllowed ? (await import('./commands.js')).findPacemaker(env) : undefined;
+  return commands && (await import('./scheduler.js')).pacemakerScheduler(commands);
 }

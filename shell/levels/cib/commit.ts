@@ -17,7 +17,7 @@ import type { Grammar } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import { remarks } from '../../result.js';
 import type { Session } from '../../session.js';
-import { type CommitWords, checkConfirmable, commitWords, sayDeadline } from '../commit-words.js';
+import { type CommitWords, checkCommitWords, commitWords, sayDeadline } from '../commit-words.js';
 import { cancelled, commitRequest, conflictPolicy, isInteractive, reviewerFor } from '../review.js';
 import { leaveFor, readShadow, SHADOW, withCluster } from './shadow.js';
 
@@ -89,7 +89,7 @@ async function commitShadow(
   client: CibClient,
   words: CommitWords,
 ): Promise<Committed | undefined> {
-  checkConfirmable(client, words);
+  checkCommitWords(session, client, words);
   const isStaged = hasStagedEdits(session, shadow);
   if (isStaged) session.say('warning', 'staged edits are not in the shadow copy until `configure commit`');
   if (words.mode === 'replace' && words.prefer === 'theirs') {

@@ -2,6 +2,7 @@ import { word } from '../../grammar/argument.js';
 import { free } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
 import { remarks } from '../../result.js';
+import { checkCommitWords } from '../commit-words.js';
 import { commitRequest } from '../review.js';
 import { journalOf } from './log.js';
 import { REVISION_AND_OPTIONS } from './undo.js';
@@ -15,7 +16,9 @@ export const REDO = command({
   waits: true,
   async run({ revision, ...words }, session) {
     const { redoChange } = await import('../../../tools/configuration/journal/redo.js');
-    await redoChange(await journalOf(session), revision, await commitRequest(session, `cib redo ${revision}`, words));
+    const client = await journalOf(session);
+    checkCommitWords(session, client, words);
+    await redoChange(client, revision, await commitRequest(session, `cib redo ${revision}`, words));
     return { messages: [{ level: 'info', text: `change ${revision} redone` }] };
   },
 });

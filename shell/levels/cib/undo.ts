@@ -4,7 +4,7 @@ import type { Grammar } from '../../grammar/argument.js';
 import type { Candidate, Expectation } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
 import type { Session } from '../../session.js';
-import { type CommitWords, commitWords } from '../commit-words.js';
+import { type CommitWords, checkCommitWords, commitWords } from '../commit-words.js';
 import { commitRequest } from '../review.js';
 import { journalOf } from './log.js';
 
@@ -57,7 +57,9 @@ export const UNDO = command({
   async run({ revision: given, ...words }, session) {
     const revision = given ?? (await lastRevision(session));
     const { undoChange } = await import('../../../tools/configuration/journal/undo.js');
-    await undoChange(await journalOf(session), revision, await commitRequest(session, `cib undo ${revision}`, words));
+    const client = await journalOf(session);
+    checkCommitWords(session, client, words);
+    await undoChange(client, revision, await commitRequest(session, `cib undo ${revision}`, words));
     return { messages: [{ level: 'info', text: `change ${revision} undone` }] };
   },
 });

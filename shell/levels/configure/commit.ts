@@ -3,7 +3,7 @@ import type { Grammar } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import { report } from '../../report.js';
 import type { Session } from '../../session.js';
-import { type CommitWords, checkConfirmable, commitWords, sayDeadline } from '../commit-words.js';
+import { type CommitWords, checkCommitWords, commitWords, sayDeadline } from '../commit-words.js';
 import { conflictPolicy, Declined, reviewerFor } from '../review.js';
 
 interface CommitRequest extends CommitWords {
@@ -76,12 +76,7 @@ export const COMMIT = command({
   grammar: REQUEST,
   waits: true,
   async run(request, session) {
-    const client = await session.cib();
-    checkConfirmable(client, request);
-    if (request.note && client.backend !== 'live') {
-      const hint = client.backend === 'shadow' ? '; give it to `cib commit`' : '';
-      session.say('warning', `only a running cluster records a comment${hint}`);
-    }
+    checkCommitWords(session, await session.cib(), request);
     return (await commitEdits(session, request)) ? undefined : { failed: true };
   },
 });

@@ -4,23 +4,25 @@ import { nothing } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import { impactNow } from '../edits.js';
 
+export const EFFECT_OUTPUT: Shape = object({
+  what: text('Start, Stop, Move, Restart, Promote, Fence (reboot) …'),
+  subject: text('Resource or node'),
+  from: maybe(text('Node')),
+  to: maybe(text('Node')),
+  reason: maybe(text('As crm_simulate gives it')),
+  cause: maybe(text('What in the change leads to the action')),
+  blocked: flag('The action is required but blocked'),
+  interrupts: flag('A running resource is interrupted'),
+});
+
 /** What a change would set going. */
 export const IMPACT_OUTPUT: Shape = object({
-  effects: list(
-    'effect',
-    object({
-      what: text('Start, Stop, Move, Restart, Promote, Fence (reboot) …'),
-      subject: text('Resource or node'),
-      from: maybe(text('Node')),
-      to: maybe(text('Node')),
-      reason: maybe(text('As crm_simulate gives it')),
-      cause: maybe(text('What in the change leads to the action')),
-      blocked: flag('The action is required but blocked'),
-      interrupts: flag('A running resource is interrupted'),
-    }),
-  ),
+  effects: list('effect', EFFECT_OUTPUT),
   interrupts: flag('A running resource is interrupted, or a node is fenced'),
   stalled: maybe(text('Why the transition cannot complete')),
+  byPacemaker: maybe(
+    flag("The effects are from the installed Pacemaker's scheduler, which disagrees with metronome's"),
+  ),
   unknown: maybe(text('Why the impact is unknown or incomplete')),
 });
 

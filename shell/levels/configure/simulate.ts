@@ -8,9 +8,10 @@ import { many, word } from '../../grammar/argument.js';
 import { oneOf } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
 import type { Session } from '../../session.js';
-import { askTool, runTool } from '../../tool.js';
+import { askTool, runTool, type ToolFinding } from '../../tool.js';
 
 const WORDS = ['nograph', 'scores', 'utilization', 'actions'];
+const FROM_STDIN = ['-x', '-'];
 
 export const SIMULATE = command({
   name: 'ptest',
@@ -22,13 +23,13 @@ export const SIMULATE = command({
   async run(words, session): Promise<CommandResult> {
     const unknown = words.find((text) => !WORDS.includes(text) && !/^v+$/.test(text));
     if (unknown !== undefined) throw new CibError('EINVAL', `bad usage: ${words.join(' ')}`);
-    const input = serializePretty(await simulated(session));
+    const cib = await simulated(session);
     const verbosity = words.findLast((text) => /^v+$/.test(text));
-    const args = ['-S', '-x', '-', ...(verbosity ? [`-${verbosity.toUpperCase()}`] : [])];
+    const args = ['-S', ...(verbosity ? [`-${verbosity.toUpperCase()}`] : [])];
     if (words.includes('scores')) args.push('-s');
     if (words.includes('utilization')) args.push('-U');
-    if (session.answer) return found(session, args, input, words.includes('actions'));
-    const { status, output, complaints } = await simulate(session, args, input);
+    if (session.answer) return found(session, args, cib, words.includes('actions'));
+    const { status, output, complaints } = await simulate(session, args, cib);
     if (complaints !== '') session.console.err(complaints);
     if (status !== 0) throw new CibError('error', `Simulation was unsuccessful (RC=${status}).`);
     return { value: words.includes('actions') ? actionsIn(output) : output };
@@ -36,23 +37,36 @@ export const SIMULATE = command({
   output: SIMULATION_OUTPUT,
 });
 
-/** By the scheduler in this process, or by another program that the user has chosen. */
-async function simulate(session: Session, args: readonly string[], input: string): Promise<ToolRun> {
+/** By the program that the user has chosen, or else by the cluster's scheduler. */
+async function simulate(session: Session, options: readonly string[], cib: Element): Promise<ToolRun> {
+  const [args, input] = [[...options, ...FROM_STDIN], serializePretty(cib)];
   const preferences = await session.preferences();
-  if (!preferences.configured.includes('core.ptest')) return runTool(session, 'crm_simulate', args, { input });
-  const runner = await session.runner();
-  const { status, stdout, stderr } = await runner.run(undefined, [preferences.get('core.ptest'), ...args], input);
-  return { status, output: stdout, complaints: stderr };
+  if (preferences.configured.includes('core.ptest')) {
+    const runner = await session.runner();
+    const { status, stdout, stderr } = await runner.run(undefined, [preferences.get('core.ptest'), ...args], input);
+    return { status, output: stdout, complaints: stderr };
+  }
+  const installed = await (await session.cib()).installedScheduler?.();
+  if (installed) return { status: 0, output: await installed.simulate(cib, options), complaints: '' };
+  return runTool(session, 'crm_simulate', args, { input });
+}
+
+async function askScheduler(session: Session, args: readonly string[], cib: Element): Promise<ToolFinding> {
+  const installed = await (await session.cib()).installedScheduler?.();
+  if (!installed) return askTool(session, 'crm_simulate', [...args, ...FROM_STDIN], { input: serializePretty(cib) });
+  const { parseXml } = await import('../../../cib/xml/parse.js');
+  const result = parseXml(await installed.simulate(cib, [...args, '--output-as=xml']));
+  return { status: 0, elements: result.elements().filter(({ name }) => name !== 'status'), complaints: [] };
 }
 
 /** The same, for programs. */
 async function found(
   session: Session,
   args: readonly string[],
-  input: string,
+  cib: Element,
   actions: boolean,
 ): Promise<CommandResult> {
-  const { status, elements, complaints } = await askTool(session, 'crm_simulate', args, { input });
+  const { status, elements, complaints } = await askScheduler(session, args, cib);
   for (const line of complaints) session.say('warning', line);
   if (status !== 0) throw new CibError('error', `Simulation was unsuccessful (RC=${status}).`);
   return { value: new Elements(actions ? elements.filter(({ name }) => name === 'actions') : elements) };

@@ -1,5 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
+import { requireCapability } from '../../../daemon/clients/cib/capabilities.js';
 import { deleteNode } from '../../../tools/configuration/workspace/change.js';
 import { nodeNamed, nodesOf } from '../../../tools/configuration/workspace/nodes.js';
 import { askFencer, forgetMember } from '../../../tools/setup/remote/controller.js';
@@ -29,6 +30,7 @@ export const DELETE = command({
       throw new CibError('EBUSY', `node ${name} is still active`);
     }
     const client = await session.cib();
+    requireCapability(client, 'nodeRemoval');
     const [problem, ...rest] =
       client.backend === 'live' ? await forgetMember(session, name, session.options.force) : [];
     if (problem !== undefined) session.say('warning', problem);

@@ -1,6 +1,7 @@
 import t from 'tap';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { findPacemaker, listsPacemaker } from '../../../daemon/clients/pacemaker/commands.js';
+import { refuseIgnoredSettings } from '../../../daemon/clients/pacemaker/ignored.js';
 import { conditionalPatch } from '../../../daemon/clients/pacemaker/patch.js';
 
 const cibOf = (featureSets: readonly string[]) =>
@@ -32,4 +33,21 @@ t.test('detection', async (t) => {
   t.ok(listsPacemaker(sockets('cib_ro', 'cib_rw', 'lrmd')));
   t.notOk(listsPacemaker(sockets('cib_ro', 'cib_rw', 'pacemakerd')), "our launcher's sockets for sbd");
   t.equal(findPacemaker({ METRONOME_DIR: '/lab/node1' }), undefined);
+});
+
+t.test('a setting that this Pacemaker would ignore is not written', async (t) => {
+  const withOption = (version: string, name: string, value = 'false') =>
+    parseXml(`<cib><configuration><crm_config><cluster_property_set id="options">
+      <nvpair id="version" name="dc-version" value="${version}-a3f4"/><nvpair id="option" name="${name}" value="${value}"/>
+    </cluster_property_set></crm_config></configuration></cib>`);
+  const change = (version: string, from: string, to: string) => () =>
+    refuseIgnoredSettings(withOption(version, from), withOption(version, to));
+  t.throws(
+    change('3.0.1', 'stonith-enabled', 'fencing-enabled'),
+    /3\.0\.1 ignores fencing-enabled: use stonith-enabled/,
+  );
+  t.throws(change('3.0.2', 'stonith-enabled', 'start-interlock'), /start-interlock needs metronome's daemons/);
+  t.doesNotThrow(change('3.0.10', 'stonith-enabled', 'fencing-enabled'));
+  t.doesNotThrow(change('2.1.5', 'fencing-enabled', 'fencing-enabled'), 'one that is there stops no other change');
+  t.doesNotThrow(change('2.1.5', 'fencing-enabled', 'stonith-enabled'));
 });

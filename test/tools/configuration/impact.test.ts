@@ -1,5 +1,7 @@
 import t from 'tap';
+import { CibError } from '../../../cib/result/error.js';
 import { parseXml } from '../../../cib/xml/parse.js';
+import { serialize } from '../../../cib/xml/serialize.js';
 import { predict } from '../../../tools/configuration/impact/predict.js';
 
 const NOW = Date.UTC(2026, 0, 1);
@@ -40,4 +42,30 @@ t.test('a plan says that a promotion may follow from scores that agents have yet
   const { effects, unknown } = await predict(cib(false), after, NOW);
   t.match(effects, [{ what: 'Start', subject: 'queue:0' }]);
   t.equal(unknown, 'agents will set promotion scores for queues; promotions and their dependants may follow');
+});
+
+t.test('a plan is that of the installed scheduler', async (t) => {
+  const after = cib(false);
+  after.child('configuration')?.child('resources')?.append(parseXml('<primitive id="new" class="lsb" type="new"/>'));
+  const isIdle = async () => true;
+  const planOf = (actions: string) =>
+    predict(cib(false), after, NOW, {
+      isIdle,
+      simulate: async (input) =>
+        `<result><actions>${serialize(input).includes('"new"') ? actions : ''}</actions></result>`,
+    });
+  const start = '<rsc_action action="start" resource="new" node="node1"/>';
+  const ours = await predict(cib(false), after, NOW);
+  t.strictSame(await planOf(start), ours, 'where it agrees');
+  const other = await planOf(`${start}<rsc_action action="restart" resource="db:0" role="Master" source="node1"/>`);
+  t.match(other, {
+    effects: [ours.effects[0], { what: 'Restart', subject: 'db:0' }],
+    interrupts: true,
+    byPacemaker: true,
+  });
+  const failed = await predict(cib(false), after, NOW, {
+    isIdle,
+    simulate: () => Promise.reject(new CibError('EIO', 'broken')),
+  });
+  t.strictSame(failed, { ...ours, unknown: 'the installed Pacemaker may decide otherwise (broken)' });
 });

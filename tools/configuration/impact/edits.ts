@@ -47,7 +47,8 @@ export async function impactOfEdits(
   const { output: status, version } = await readStatus();
   const known = answers.get(revision);
   if (known && at - known.at < FRESH && isSame(known.version, version)) return known.impact;
-  const impact = await predict(withStatus(base, status), withStatus(cib, status), at);
+  const installed = await client.installedScheduler?.();
+  const impact = await predict(withStatus(base, status), withStatus(cib, status), at, installed);
   answers.set(revision, { impact, version, at });
   return impact;
 }

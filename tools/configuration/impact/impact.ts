@@ -1,5 +1,3 @@
-import type { Element } from '../../../cib/xml/element.js';
-
 /** What a change of the configuration would set going in the cluster. */
 export interface Impact {
   /** In the order in which the scheduler tells them. */
@@ -10,6 +8,8 @@ export interface Impact {
   readonly unknown?: string;
   /** Why the transition cannot complete, if it could before the change. The effects that wait for ever are `blocked`. */
   readonly stalled?: string;
+  /** The effects are those of the installed Pacemaker's scheduler, which disagrees with ours. */
+  readonly byPacemaker?: true;
 }
 
 export interface Effect {
@@ -29,22 +29,17 @@ export interface Effect {
 }
 
 /**
- * Tells what becomes of a cluster if its configuration is changed. Both CIBs have the status as it is.
- * @param now milliseconds since 1970-01-01 UTC
- */
-export type Predict = (before: Element, after: Element, now: number) => Promise<Impact>;
-
-/**
  * One line each, for people.
  * @param isShadow a shadow copy was changed: nothing happens until that is committed
  */
-export function impactText({ effects, unknown, stalled }: Impact, isShadow = false): string {
+export function impactText({ effects, unknown, stalled, byPacemaker }: Impact, isShadow = false): string {
   const lines = effects.map((effect) => `  * ${effectText(effect)}\n`);
   if (unknown !== undefined) lines.push(`  * further impact is unknown: ${unknown}\n`);
   if (stalled !== undefined) lines.push(`  * ${stalled}\n`);
   if (lines.length === 0) return 'Nothing will be started, stopped or moved.\n';
   const when = isShadow ? 'Planned actions after `cib commit`' : 'Planned actions';
-  return `${when}:\n${lines.join('')}${countText(effects)}\n`;
+  const source = byPacemaker ? " (from Pacemaker's crm_simulate; metronome's scheduler differs)" : '';
+  return `${when}${source}:\n${lines.join('')}${countText(effects)}\n`;
 }
 
 /** By the start of the action's name. The first four are always counted. */
@@ -69,7 +64,7 @@ function countText(effects: readonly Effect[]): string {
   return `Total: ${shown.map((each) => `${each.count} ${each.outcome}`).join(', ')}`;
 }
 
-function effectText({ what, subject, from, to, reason: given, cause, blocked }: Effect): string {
+export function effectText({ what, subject, from, to, reason: given, cause, blocked }: Effect): string {
   const reason = cause ?? given;
   const place = from && to && from !== to ? ` from ${from} to ${to}` : (to ?? from) ? ` on ${to ?? from}` : '';
   return `${what.padEnd(8)} ${subject}${place}${reason ? ` (${reason})` : ''}${blocked ? ' - blocked' : ''}`;

@@ -6,16 +6,27 @@ import { Role } from '../../../cib/cluster/model/role.js';
 import { CibError } from '../../../cib/result/error.js';
 import { upgradeConfigured } from '../../../cib/upgrade/configured.js';
 import type { Element } from '../../../cib/xml/element.js';
+import type { InstalledScheduler } from '../../../daemon/clients/cib/capabilities.js';
 import { stallOf } from '../../../daemon/scheduler/graph/stall.js';
 import { schedule } from '../../../daemon/scheduler/schedule.js';
 import { Causes, type Evidence } from './causes.js';
-import type { Effect, Predict } from './impact.js';
+import type { Effect, Impact } from './impact.js';
 
 /** What runs goes on meanwhile. */
 const HARMLESS: ReadonlySet<Verb> = new Set(['Start', 'Promote', 'Migrate', 'Reload']);
 
-/** Ask the scheduler about both configurations: what only the new one leads to is the impact. */
-export const predict: Predict = async (given, changed, now) => {
+/**
+ * Ask the scheduler about both configurations: what only the new one leads to is the impact. Both CIBs have the
+ * current status.
+ * @param now milliseconds since 1970-01-01 UTC
+ * @param installed the cluster's scheduler, if it is not ours
+ */
+export async function predict(
+  given: Element,
+  changed: Element,
+  now: number,
+  installed?: InstalledScheduler,
+): Promise<Impact> {
   try {
     const cibs = { before: (await upgradeConfigured(given)).root, after: (await upgradeConfigured(changed)).root };
     const primitives = { before: primitivesIn(cibs.before), after: primitivesIn(cibs.after) };
@@ -26,21 +37,52 @@ export const predict: Predict = async (given, changed, now) => {
     const anyway = new Set((before ? effectsOf(before) : []).map(keyOf));
     const causes = new Causes({ cibs, primitives, cluster: after, earlier: before, effectsOf });
     const effects: Effect[] = [];
-    for (const effect of wanted.filter((each) => !anyway.has(keyOf(each)))) {
-      const cause = await causes.of(effect);
-      effects.push(cause === undefined ? effect : { ...effect, cause });
-    }
-    const interrupts = effects.some((effect) => effect.interrupts && !effect.blocked);
+    for (const effect of wanted.filter((each) => !anyway.has(keyOf(each))))
+      effects.push(withCause(effect, await causes.of(effect)));
     const isNewStall = stall && before && !stallOf(before);
-    if (isNewStall) return { effects, interrupts: true, stalled: stall.text };
-    const unscored = clonesAwaitingScores(after, effects).join(', ');
-    const unknown = `agents will set promotion scores for ${unscored}; promotions and their dependants may follow`;
-    return unscored === '' ? { effects, interrupts } : { effects, interrupts, unknown };
+    const impact = isNewStall ? { effects, interrupts: true, stalled: stall.text } : impactOf(effects, after);
+    return installed ? await asInstalled(impact, { given, changed, before, after }, installed) : impact;
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
     return { effects: [], interrupts: false, unknown: error.message };
   }
-};
+}
+
+const withCause = (effect: Effect, cause: string | undefined): Effect =>
+  cause === undefined ? effect : { ...effect, cause };
+
+function impactOf(effects: readonly Effect[], cluster: Cluster): Impact {
+  const interrupts = effects.some((effect) => effect.interrupts && !effect.blocked);
+  const unscored = clonesAwaitingScores(cluster, effects).join(', ');
+  const unknown = `agents will set promotion scores for ${unscored}; promotions and their dependants may follow`;
+  return unscored === '' ? { effects, interrupts } : { effects, interrupts, unknown };
+}
+
+/** The CIBs before and after a change, and what our scheduler made of them. */
+interface Runs {
+  readonly given: Element;
+  readonly changed: Element;
+  readonly before: Cluster | undefined;
+  readonly after: Cluster;
+}
+
+/** Our impact if the installed scheduler agrees with it, and otherwise that scheduler's. */
+async function asInstalled(ours: Impact, runs: Runs, scheduler: InstalledScheduler): Promise<Impact> {
+  const { given, changed, before, after } = runs;
+  const { ChangeComparison, installedChanges } = await import('./installed.js');
+  const comparison = new ChangeComparison(after);
+  try {
+    const ask = (cib: Element) => installedChanges(scheduler, cib, { now: after.run.now });
+    const theirs = comparison.without(...(await Promise.all([ask(changed), ask(given)])));
+    if (comparison.areSame(theirs, comparison.without(after.changes, before?.changes ?? []))) return ours;
+    const causes = new Map(ours.effects.map((effect) => [keyOf(effect), effect.cause]));
+    const effects = theirs.map(effectOf).map((effect) => withCause(effect, causes.get(keyOf(effect))));
+    return { ...impactOf(effects, after), byPacemaker: true };
+  } catch (error) {
+    if (!(error instanceof CibError)) throw error;
+    return { ...ours, unknown: `the installed Pacemaker may decide otherwise (${error.message})` };
+  }
+}
 
 /** Promotable clones that are left without a primary while an instance starts, since agents set their scores only then. */
 function clonesAwaitingScores({ resources }: Cluster, effects: readonly Effect[]): string[] {
@@ -75,7 +117,7 @@ function effectsOf(cluster: Cluster): Effect[] {
     .map((effect) => (stalled.has(effect.subject) ? { ...effect, blocked: true } : effect));
 }
 
-function effectOf(change: TransitionChange): Effect {
+export function effectOf(change: TransitionChange): Effect {
   const reason = change.reason === undefined ? {} : { reason: change.reason };
   if (change.kind === 'node') {
     return { what: change.task, subject: change.node ?? '', ...reason, blocked: false, interrupts: true };

@@ -6,6 +6,7 @@ import { diff } from '../../../cib/patch/diff.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
+import type { InstalledScheduler } from '../../../daemon/clients/cib/capabilities.js';
 import { configuredSecrets } from '../crm-conf.js';
 import { maskedPatch } from '../secrets.js';
 import type { Impact } from './impact.js';
@@ -23,14 +24,19 @@ export interface Preview {
  * Run an edit on a private temporary copy of a CIB and report what it did. The edit never sees the original.
  * @param base a whole CIB, with status
  */
-export async function preview(base: Element, now: number, edit: (file: string) => Promise<void>): Promise<Preview> {
+export async function preview(
+  base: Element,
+  now: number,
+  edit: (file: string) => Promise<void>,
+  installed?: InstalledScheduler,
+): Promise<Preview> {
   const cib = await editedCopy(base, edit);
   const { changes } = diff(base, cib, { ignoreVersion: true });
   if (changes.length === 0) return { cib, changes: [], impact: { effects: [], interrupts: false } };
   return {
     cib,
     changes: maskedPatch(describePatchset({ changes }), cib, configuredSecrets()),
-    impact: await predict(base, cib, now),
+    impact: await predict(base, cib, now, installed),
   };
 }
 

@@ -83,10 +83,13 @@ async function affected(context: PcsContext, workspace: Workspace, ids: readonly
 
 /** What crm_simulate says of the configuration as it would be. */
 async function simulation(context: PcsContext, workspace: Workspace): Promise<string> {
-  const { output: status } = await (await context.cib()).call({ operation: 'query', section: 'status' });
+  const client = await context.cib();
+  const { output: status } = await client.call({ operation: 'query', section: 'status' });
   const cib = workspace.cib.clone();
   cib.child('status')?.remove();
   if (status) cib.append(status.clone());
+  const installed = await client.installedScheduler?.();
+  if (installed) return (await installed.simulate(cib, ['--simulate'])).trimEnd();
   const ran = await runTool(context, 'crm_simulate', ['--simulate', '--xml-pipe'], serialize(cib));
   if (ran.status !== 0) throw new Refused(`Unable to simulate changes in CIB: ${ran.complaints.trim()}`);
   return ran.output.trimEnd();

@@ -24,7 +24,9 @@ export async function waitUntilStable(job: CibJob): Promise<undefined> {
 async function untilStable({ client, context, report, request }: CibJob, changes: Changes): Promise<void> {
   const seconds = (): number => Math.floor(context.now().getTime() / 1000);
   const end = seconds() + (request.timeoutMs === 0 ? DEFAULT_TIMEOUT_SECONDS : toSeconds(request.timeoutMs));
-  let warned = report.quiet;
+  // Ours may expect actions that the cluster's own scheduler never plans.
+  const installed = client.backend === 'live' ? await client.installedScheduler?.() : undefined;
+  let warned = report.quiet || installed !== undefined;
   for (;;) {
     const { root } = await readInput({ client, context, report });
     const cluster = schedule(root, { now: context.now().getTime(), noCounts: true });
@@ -32,7 +34,7 @@ async function untilStable({ client, context, report, request }: CibJob, changes
       report.note('warning: wait option may not work properly in mixed-version cluster');
       warned = true;
     }
-    if (isSettled(cluster)) return;
+    if (installed ? await installed.isIdle() : isSettled(cluster)) return;
     if (seconds() >= end) {
       report.note('Pending actions:');
       // The latest come first, as with Pacemaker

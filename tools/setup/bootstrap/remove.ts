@@ -1,4 +1,5 @@
 import { CibError } from '../../../cib/result/error.js';
+import { requireCapability } from '../../../daemon/clients/cib/capabilities.js';
 import { isActive } from '../../../daemon/host/processes/services.js';
 import { deleteNode } from '../../configuration/workspace/change.js';
 import { readConfiguration, writeConfiguration } from '../corosync/file.js';
@@ -24,6 +25,9 @@ export async function remove(setup: Setup, node: string, force: boolean): Promis
   if (!known.includes(node)) {
     throw new CibError('ENXIO', `Specified node ${node} is not configured in cluster! Unable to remove.`);
   }
+  // The last node can leave while no CIB manager runs.
+  const client = await context.cib().catch(() => undefined);
+  if (client) requireCapability(client, 'nodeRemoval');
   if (!force && !(await confirm(`Removing node "${node}" from the cluster: Are you sure?`))) return;
   if (node !== context.host) return removeOther(setup, node, force);
   if (!force) throw new CibError('EPERM', 'Removing self requires --force');
