@@ -43,7 +43,7 @@ const NO_REMOTE_CIB =
 /** The exit status of Pacemaker's tools when they cannot reach the remote CIB. */
 const NOT_CONNECTED = 102;
 
-const WORKS_ON_PACEMAKER = new Set(['complete', 'crm', 'crm_exporter', 'pcs']);
+const WORKS_ON_PACEMAKER = new Set(['complete', 'crm', 'crm_exporter', 'crm_shadow', 'metronome-web', 'pcs']);
 
 const ATTRIBUTE_TOOLS = new Set(['crm_attribute', 'crm_master']);
 
@@ -96,6 +96,10 @@ async function runCommand(name: string, args: string[]): Promise<number> {
   if (name === 'pcs') {
     const { runPcs } = await import('./tools/pcs/main.js');
     return runPcs(args);
+  }
+  if (name === 'metronome-web') {
+    const { runOwnPage } = await import('./web/main.js');
+    process.exit(await runOwnPage(Number(args[0] ?? 0)));
   }
   if (name === 'crm_report') {
     const { runReport } = await import('./shell/crm_report.js');

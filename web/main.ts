@@ -1,14 +1,18 @@
+import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
-import { createServer } from 'node:http';
+import { createServer, type Server } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import { CibError } from '../cib/result/error.js';
 import type { ClientEnvironment, LiveClient } from '../daemon/clients/cib/client.js';
 import { openLive } from '../daemon/clients/cib/live.js';
 import { connectFencer } from '../daemon/clients/fencer/live.js';
 import { systemAccounts } from '../daemon/host/accounts.js';
 import { runDaemon, type Start } from '../daemon/host/processes/lifetime.js';
+import { commandFor } from '../daemon/host/processes/subdaemon.js';
+import { writeAll } from '../daemon/host/stdio.js';
 import { systemClock } from '../daemon/host/time/clock.js';
 import { isAllowed } from '../daemon/pcsd/access.js';
-import { PATHS } from '../daemon/pcsd/host.js';
+import { PATHS, type PcsdHost } from '../daemon/pcsd/host.js';
 import { runPcsd as runApi } from '../daemon/pcsd/main.js';
 import { answering } from '../daemon/pcsd/server.js';
 import { systemHost } from '../daemon/pcsd/system.js';
@@ -63,17 +67,35 @@ export const runPcsd = (args: readonly string[]): Promise<number> =>
     }),
   );
 
-/** The page of a lab: on loopback, for who has one of the links that let in once. */
-const startLabPage: Start = async ({ log, port }) => {
-  const lab = process.env['METRONOME_LAB'] ?? '';
+interface LoopbackSite extends Pick<SiteOptions, 'start'> {
+  readonly host: PcsdHost;
+  /** Whether the key of a login link is valid. It is so once. */
+  takeKey(key: string): boolean;
+}
+
+/** The page with the rights of this process, on loopback, for the holder of a login link. */
+async function serveOnLoopback(port: number, { host, takeKey, start }: LoopbackSite): Promise<Server> {
   const account = systemAccounts().byUid(process.getuid?.() ?? 0);
   const user = { name: account?.name ?? 'you', groups: [] };
   const areas = siteOf({
     ...world(),
     secure: false,
-    identify: async ({ key }) => (takeKey(lab, String(key)) ? { kind: 'accepted', user } : { kind: 'refused' }),
+    identify: async ({ key }) => (takeKey(String(key)) ? { kind: 'accepted', user } : { kind: 'refused' }),
     actsAs: () => undefined,
     may: () => true,
+    start,
+  });
+  const server = createServer(answering(host, async () => ({ kind: 'refused' }), areas));
+  server.listen(port, '127.0.0.1');
+  await once(server, 'listening');
+  return server;
+}
+
+const startLabPage: Start = async ({ log, port }) => {
+  const lab = process.env['METRONOME_LAB'] ?? '';
+  const server = await serveOnLoopback(port ?? 0, {
+    host: systemHost(process.env, systemClock.now, log),
+    takeKey: (key) => takeKey(lab, key),
     async start(node) {
       const nodes = new Lab(lab, process.env);
       if (node === undefined) nodes.up(undefined);
@@ -81,10 +103,6 @@ const startLabPage: Start = async ({ log, port }) => {
       return { status: 0, output: '' };
     },
   });
-  const host = systemHost(process.env, systemClock.now, log);
-  const server = createServer(answering(host, async () => ({ kind: 'refused' }), areas));
-  server.listen(port ?? 0, '127.0.0.1');
-  await once(server, 'listening');
   return () => {
     server.closeAllConnections();
     server.close();
@@ -93,3 +111,37 @@ const startLabPage: Start = async ({ log, port }) => {
 
 /** The web page of a lab (`crm lab page`). @returns the exit status */
 export const runLabPage = (args: readonly string[]): Promise<number> => runDaemon(PAGE, args, startLabPage);
+
+/** This host, without pcsd's files: a token of pcsd must not give its user the rights of this process. */
+function hostWithoutPcsd(): PcsdHost {
+  const host = systemHost(process.env, systemClock.now, (_, text) => writeAll(2, `${text}\n`));
+  return {
+    ...host,
+    read: () => undefined,
+    run(program, args, options) {
+      // Beside Pacemaker, the `crm` in the PATH is crmsh.
+      const [file, ...first] = commandFor(program);
+      return host.run(file, [...first, ...args], options);
+    },
+  };
+}
+
+/** The server of `crm web`. It prints a login link, and serves until its input closes. @returns the exit status */
+export async function runOwnPage(port: number): Promise<number> {
+  const key = randomBytes(16).toString('hex');
+  const unused = new Set([key]);
+  try {
+    const server = await serveOnLoopback(port, {
+      host: hostWithoutPcsd(),
+      takeKey: (given) => unused.delete(given),
+      start: async () => ({ status: 1, output: 'Start the cluster from a shell on the node.' }),
+    });
+    writeAll(1, `http://127.0.0.1:${(server.address() as AddressInfo).port}/#key=${key}\n`);
+  } catch (error) {
+    if (!(error instanceof Error && 'syscall' in error)) throw error;
+    writeAll(2, `Cannot listen on 127.0.0.1:${port} (${(error as NodeJS.ErrnoException).code}): give another --port\n`);
+    return 1;
+  }
+  await once(process.stdin.resume(), 'end');
+  return 0;
+}

@@ -5,6 +5,7 @@ import { REPORT } from './report.js';
 import { SCHEMA } from './schema.js';
 import { STATUS, VERIFY } from './status.js';
 import { WATCH } from './watch.js';
+import { WEB } from './web.js';
 
 const LEVELS: readonly Sublevel[] = [
   {
@@ -90,5 +91,5 @@ export const ROOT = level({
   help:
     'Configure and manage a cluster. Enter a level by its name, or put a whole command on one line, as in ' +
     '`configure show`.',
-  entries: [...LEVELS, STATUS, WATCH, VERIFY, AUDIT, REPORT, SCHEMA],
+  entries: [...LEVELS, STATUS, WATCH, VERIFY, AUDIT, REPORT, SCHEMA, WEB],
 });

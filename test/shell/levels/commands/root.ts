@@ -23,6 +23,7 @@ export const ROOT_ROWS: LevelRows = {
       { run: 'help nonsense', fails: true, prints: "ERROR: help: no help for 'nonsense'\n" },
     ],
     watch: [{ run: 'watch status', fails: true, prints: 'ERROR: watch: this command needs a terminal\n' }],
+    web: [{ run: 'web', fails: true, prints: 'ERROR: web: this command needs a running cluster\n' }],
     cd: [
       { run: 'cd configure', prints: '' },
       { run: 'cd nowhere', fails: true, prints: 'ERROR: cd: No such command\n' },
