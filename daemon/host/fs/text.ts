@@ -23,7 +23,11 @@ const NAMES = Object.keys(PACKINGS) as Packing[];
  * @throws system errors; CibError `compression`, `EILSEQ`, `EFBIG`
  */
 export async function readText(path: string): Promise<string> {
-  const bytes = readWhole(path === STANDARD_INPUT ? 0 : path);
+  return unpackedText(readWhole(path === STANDARD_INPUT ? 0 : path), path);
+}
+
+/** The same for a file's content. @param path for messages */
+export async function unpackedText(bytes: Uint8Array, path: string): Promise<string> {
   const packing = NAMES.find((name) => PACKINGS[name].magic.every((byte, index) => bytes[index] === byte));
   const decode = (content: Uint8Array) => inFile(path, () => withinLimits(decodeText(content)));
   if (packing === undefined) return decode(bytes);

@@ -1,15 +1,57 @@
 import { CibError } from '../../../cib/result/error.js';
 import { commandFolder, installPrefix } from '../../../daemon/host/processes/subdaemon.js';
+import type { MigrationCheck } from '../../../tools/migration-check/check.js';
+import { FINDING_CODES } from '../../../tools/migration-check/findings.js';
+import { checkLines } from '../../../tools/migration-check/text.js';
 import { standing } from '../../../tools/setup/migration/status.js';
 import { switchStacks } from '../../../tools/setup/migration/switch.js';
+import { flag, list, maybe, number, object, oneOf, text } from '../../answer/shape.js';
+import { FILE } from '../../grammar/expectation.js';
 import { optionsHelp, withOptions } from '../../grammar/options.js';
 import { type CommandResult, command } from '../../level.js';
-import { remarks } from '../../result.js';
+import { failure, remarks } from '../../result.js';
+import { EFFECT_OUTPUT } from '../configure/impact.js';
 import { setupFor } from './manner.js';
 import { MANNER } from './setup.js';
 
+const INPUTS_BEFORE_MIGRATION = 20;
+
+const CHECK_OUTPUT = object(
+  {
+    installed: maybe(text('Version of the Pacemaker that was compared with')),
+    cluster: maybe(text('Version of the Pacemaker that ran the cluster')),
+    inputs: object({
+      total: number('The saved scheduler inputs that were replayed, and the current CIB'),
+      agree: number(),
+      differ: number(),
+      skipped: number('Not compared; the findings give the reason'),
+      omitted: number('Saved inputs beyond --inputs'),
+    }),
+    differences: list(
+      'difference',
+      object({
+        input: text('NODE:FILE, or "current CIB"'),
+        time: text('ISO 8601, UTC'),
+        pacemaker: list('effect', EFFECT_OUTPUT, 'Actions that only Pacemaker plans'),
+        metronome: list('effect', EFFECT_OUTPUT, 'Actions that only metronome plans'),
+        bySafeguard: flag("The schedulers agree without metronome's safeguards"),
+      }),
+    ),
+    findings: list('finding', object({ level: oneOf(['error', 'warning']), code: oneOf(FINDING_CODES), text: text() })),
+    verdict: oneOf(['ready', 'review', 'unsupported']),
+  },
+  'The result of --check',
+);
+
 const OPTIONS = {
   ...MANNER,
+  check: { flags: ['--check'], summary: 'only check the cluster, or a report, and change nothing' },
+  inputs: {
+    flags: ['--inputs'],
+    value: 'N',
+    number: true,
+    summary: `replay the newest N scheduler inputs (--check: all; otherwise ${INPUTS_BEFORE_MIGRATION})`,
+  },
   status: { flags: ['--status'], summary: 'show the progress of the migration and the daemons on each node' },
   back: { flags: ['--back'], summary: 'migrate from metronome back to Pacemaker' },
   pacemaker: { flags: ['--pacemaker'], value: 'DIR', summary: "directory of Pacemaker's commands (/usr/sbin)" },
@@ -20,24 +62,40 @@ export const MIGRATE = command({
   summary: 'Migrate a running cluster from Pacemaker, or back to it',
   help: `Resources and Corosync keep running. The cluster enters maintenance mode, the daemons are replaced on all nodes, and the new daemons probe the resources. Maintenance mode ends only if a simulation shows that no resource would be interrupted; otherwise the affected resources are listed.
 
+A check runs first. It replays saved scheduler inputs through both schedulers, lists their differences and what metronome does not support, and gives a verdict. --check stops there, and also takes a report. An unsupported cluster fails the command.
+
 metronome must be installed alongside Pacemaker on all nodes, and all nodes must be online. After an interruption, the cluster stays in maintenance mode: run the command again to resume, or use --back to revert. --status shows the progress.
 
 Afterwards the \`pacemaker\` service starts the selected daemons, also at boot, and the commands in /usr/sbin connect to them.
 
 ${optionsHelp(OPTIONS)}`,
-  examples: ['migrate', 'migrate --back'],
-  grammar: withOptions(OPTIONS),
+  examples: ['migrate --check', 'migrate --check report.tar.bz2', 'migrate', 'migrate --back'],
+  grammar: withOptions(OPTIONS, { ...FILE, title: '<report>' }),
   misuse: 2,
   skill: 'administrator',
-  async run({ options }, session): Promise<CommandResult<never>> {
+  output: CHECK_OUTPUT,
+  render: { text: (check: MigrationCheck) => `${checkLines(check).join('\n')}\n` },
+  async run({ options, words }, session): Promise<CommandResult<MigrationCheck>> {
+    const pacemaker = { name: 'Pacemaker', folder: options.pacemaker ?? '/usr/sbin' };
+    const limit = Number(options.inputs ?? (options.check ? Infinity : INPUTS_BEFORE_MIGRATION));
+    const checking = { directory: pacemaker.folder, limit, quiet: options.quiet };
+    const extra = words[options.check ? 1 : 0];
+    const misuse = (message: string) => ({ ...failure(message), status: 2 });
+    if (extra !== undefined) return misuse(`Unexpected argument '${extra}': only --check takes one, a report`);
+    if (options.check && (options.back || options.status)) return misuse('--check excludes --back and --status');
+    const { checkFirst, runCheck } = await import('./migrate-check.js');
+    if (options.check) {
+      const value = await runCheck(session, words[0], checking);
+      return { value, failed: value.verdict === 'unsupported' };
+    }
     const prefix = installPrefix();
     const folder = prefix === undefined ? commandFolder() : `${prefix}/sbin`;
-    const pacemaker = { name: 'Pacemaker', folder: options.pacemaker ?? '/usr/sbin' };
     if (folder === undefined || folder === pacemaker.folder)
       throw new CibError('EINVAL', `metronome must be installed alongside Pacemaker, not in ${pacemaker.folder}`);
     const metronome = { name: 'metronome', folder };
     const setup = await setupFor(session, { ...options, yes: options.yes || options.status });
     if (options.status) return remarks(...(await standing(setup, [metronome, pacemaker])));
+    if (!options.back) await checkFirst(session, setup, checking);
     if (!(await setup.confirm('Replace the cluster daemons on all nodes? Resources keep running.'))) return {};
     await switchStacks(setup, pacemaker, metronome, options.back);
     await session.disconnect();

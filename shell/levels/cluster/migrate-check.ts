@@ -1,0 +1,92 @@
+/** The check that `crm cluster migrate` runs first, or alone with --check. */
+import { CibError } from '../../../cib/result/error.js';
+import type { Element } from '../../../cib/xml/element.js';
+import { parseXml } from '../../../cib/xml/parse.js';
+import { type Commands, installedPacemaker } from '../../../daemon/clients/pacemaker/commands.js';
+import { pacemakerScheduler } from '../../../daemon/clients/pacemaker/scheduler.js';
+import { checkMigration, type MigrationCheck } from '../../../tools/migration-check/check.js';
+import { clusterSource, reportSource, type Source } from '../../../tools/migration-check/sources.js';
+import { checkLines } from '../../../tools/migration-check/text.js';
+import type { Setup } from '../../../tools/setup/bootstrap/setup.js';
+import { recordIn } from '../../../tools/setup/migration/record.js';
+import { throwIfInterrupted } from '../../interruption.js';
+import type { Session } from '../../session.js';
+
+export interface CheckOptions {
+  /** The directory of Pacemaker's commands. */
+  readonly directory: string;
+  readonly limit: number;
+  readonly quiet: boolean;
+}
+
+/** Without a terminal, a line of progress follows this many inputs. */
+const INPUTS_PER_PROGRESS_LINE = 200;
+
+/** @param report a path; the running cluster if undefined */
+export async function runCheck(session: Session, report: string | undefined, options: CheckOptions) {
+  const commands = installedPacemaker([options.directory]);
+  if (report !== undefined) return check(session, reportSource(report), commands, options);
+  const cib = await runningCib(commands);
+  if (cib instanceof CibError) {
+    const message = `Pacemaker (${options.directory}) is not running on this node: give a report to check`;
+    throw cib.code === 'ENOTCONN' ? new CibError('ENOTCONN', message) : cib;
+  }
+  return check(session, await clusterSource(await session.runner(), cib), commands, options);
+}
+
+/**
+ * Shows the check of a cluster that is about to be migrated. A migration that has begun is not checked again.
+ * @throws CibError `ENOTSUP` for an unsupported cluster, unless forced
+ */
+export async function checkFirst(session: Session, { runner, note }: Setup, options: CheckOptions): Promise<void> {
+  const commands = installedPacemaker([options.directory]);
+  const cib = await runningCib(commands);
+  if (cib instanceof CibError || recordIn(cib)) return;
+  const result = await check(session, await clusterSource(runner, cib), commands, options);
+  if (result.verdict === 'unsupported' && !session.options.force) {
+    const message = 'metronome does not support this cluster; nothing was changed (`crm --force` migrates anyway)';
+    throw new CibError('ENOTSUP', message, {}, checkLines(result));
+  }
+  note(checkLines(result).join('\n'));
+}
+
+async function runningCib(commands: Commands | undefined): Promise<Element | CibError> {
+  try {
+    return commands ? parseXml(await commands.run('cibadmin', ['--query'])) : new CibError('ENOTCONN');
+  } catch (error) {
+    if (error instanceof CibError) return error;
+    throw error;
+  }
+}
+
+async function check(
+  session: Session,
+  source: Source,
+  commands: Commands | undefined,
+  { limit, quiet }: CheckOptions,
+): Promise<MigrationCheck> {
+  const installed = commands && {
+    version: /\d+(?:\.\d+)+/.exec(await commands.run('cibadmin', ['--version']))?.[0] ?? 'unknown',
+    scheduler: pacemakerScheduler(commands),
+  };
+  const { console, isOnTerminal } = session;
+  const showsProgress = !quiet && session.options.format === 'text';
+  let [shown, lines] = ['', 0];
+  const progress = (done: number, total: number): void => {
+    throwIfInterrupted();
+    if (!showsProgress) return;
+    const text = `Replayed ${done} of ${total} scheduler inputs`;
+    if (isOnTerminal) {
+      shown = text;
+      console.err(`\r${text}`);
+    } else if (done >= (lines + 1) * INPUTS_PER_PROGRESS_LINE) {
+      lines++;
+      console.err(`${text}\n`);
+    }
+  };
+  try {
+    return await checkMigration({ source, installed, limit, now: session.now().getTime(), progress });
+  } finally {
+    if (shown !== '') console.err(`\r${' '.repeat(shown.length)}\r`);
+  }
+}

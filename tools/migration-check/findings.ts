@@ -1,0 +1,90 @@
+/** What metronome does not support in a configuration, or on a host. */
+
+import { CibError } from '../../cib/result/error.js';
+import { Unsupported } from '../../cib/upgrade/from-3.10/unsupported.js';
+import type { Element } from '../../cib/xml/element.js';
+import type { Runner } from '../setup/remote/runner.js';
+
+export const FINDING_CODES = [
+  'class',
+  'bundle',
+  'remote-node',
+  'remote-cib',
+  'library',
+  'scheduler',
+  'interruption',
+  'unchecked',
+] as const;
+
+export interface Finding {
+  /** An error stops a migration. */
+  readonly level: 'error' | 'warning';
+  readonly code: (typeof FINDING_CODES)[number];
+  readonly text: string;
+}
+
+export const unchecked = (text: string): Finding => ({ level: 'warning', code: 'unchecked', text });
+
+const REMOTE_PORTS = ['remote-tls-port', 'remote-clear-port'];
+const NOT_ONLINE = "needs metronome's pacemaker-remoted, and cannot be migrated online";
+
+/** @param cib as the cluster has it: a schema upgrade would remove what is unsupported */
+export function configurationFindings(cib: Element): Finding[] {
+  const unsupported = new Unsupported(cib);
+  const resources = [...(cib.child('configuration')?.child('resources')?.walk() ?? [])];
+  const templates = resources.filter(({ name }) => name === 'template');
+  const ports = REMOTE_PORTS.filter((name) => Number(cib.get(name)) > 0);
+  return [
+    ...resources.flatMap((each) => (each.name === 'primitive' ? primitiveFindings(each, templates, unsupported) : [])),
+    ...resources.flatMap((each) => (each.name === 'bundle' ? bundleFindings(each, unsupported) : [])),
+    ...ports.map(
+      (name): Finding => ({
+        level: 'warning',
+        code: 'remote-cib',
+        text: `${name} is set, but remote CIB administration is not supported: use SSH or pcsd`,
+      }),
+    ),
+  ];
+}
+
+function primitiveFindings(primitive: Element, templates: readonly Element[], unsupported: Unsupported): Finding[] {
+  const { id } = primitive;
+  if (unsupported.primitive(primitive)) {
+    const text = `resource ${id} has the unsupported class ${unsupported.classOf(primitive)}: use an OCF agent or a systemd unit`;
+    return [{ level: 'error', code: 'class', text }];
+  }
+  const parts = [primitive, ...templates.filter((template) => template.id === primitive.get('template'))];
+  if (parts.some((each) => each.get('provider') === 'pacemaker' && each.get('type') === 'remote'))
+    return [{ level: 'error', code: 'remote-node', text: `remote node ${id} ${NOT_ONLINE}` }];
+  const pairs = parts.flatMap((each) => each.elements('meta_attributes')).flatMap((set) => set.elements('nvpair'));
+  const guest = pairs.find((pair) => pair.get('name') === 'remote-node')?.get('value');
+  return guest ? [{ level: 'error', code: 'remote-node', text: `guest node ${guest} of ${id} ${NOT_ONLINE}` }] : [];
+}
+
+function bundleFindings(bundle: Element, unsupported: Unsupported): Finding[] {
+  const error = (text: string): Finding[] => [{ level: 'error', code: 'bundle', text: `bundle ${bundle.id} ${text}` }];
+  if (unsupported.bundle(bundle)) return error('uses rkt, which is not supported: use podman or docker');
+  return bundle.child('primitive') ? error(`has a primitive, so its image ${NOT_ONLINE}`) : [];
+}
+
+/** Prints the programs that run with one of Pacemaker's client libraries, or are installed and name one. */
+const LIST_CLIENTS = `libraries='lib(cib|crmcluster|lrmd|pacemaker|stonithd)\\.so'
+for maps in $(grep -lsE "$libraries" /proc/[0-9]*/maps); do readlink "\${maps%maps}exe"; done
+find /usr/sbin /usr/local/sbin /usr/local/bin -maxdepth 1 -type f -size -8M -exec grep -lsE "$libraries" {} + 2>/dev/null
+exit 0`;
+
+/** Pacemaker's own programs, and sbd, which our launcher serves. */
+const NEED_NO_CHANGE =
+  /\/(?:attrd_updater|cibadmin|crmadmin|crm_\w+|ipmiservicelogd|iso8601|notifyServicelogEvent|pacemaker[\w-]+|sbd|stonith_admin)(?:\.displaced| \(deleted\))?$/;
+
+/** The programs of a node that reach Pacemaker's daemons through its C libraries. */
+export async function hostFindings(runner: Runner, node: string): Promise<Finding[]> {
+  const { status, stdout, stderr } = await runner.run(node, ['sh', '-c', LIST_CLIENTS]);
+  if (status !== 0) throw new CibError('EIO', `cannot list the programs: ${stderr.trim()}`);
+  const programs = [...new Set(stdout.split('\n'))].filter((path) => path !== '' && !NEED_NO_CHANGE.test(path));
+  return programs.sort().map((path) => {
+    const remedy = path.endsWith('/dlm_stonith') ? ": set DLM's fence_all to metronome's dlm_stonith" : '';
+    const text = `${node}: ${path} uses Pacemaker's libraries, which cannot reach metronome's daemons${remedy}`;
+    return { level: 'warning', code: 'library', text };
+  });
+}
