@@ -1,6 +1,5 @@
 /** metronome-tools on a cluster that Debian's Pacemaker runs. Pacemaker's own commands judge every result. */
 import type { Test } from 'tap';
-import { scaled } from '../scale.js';
 import { buildPackages, shareSshKey, waitForNodes } from './cluster.js';
 import { addressOf, type DebianHosts } from './hosts.js';
 import { runStages, type Stage } from './scenario.js';
@@ -30,23 +29,52 @@ const STATUS_UPDATES = 'while [ ! -e /run/stop ]; do attrd_updater -n busy -U $(
 
 let original = '';
 
+export const installAndStart: Stage = async (t, hosts) => {
+  await shareSshKey(hosts);
+  const [file = ''] = buildPackages('deb', undefined, 'tools');
+  await hosts.each(async (host) => {
+    await hosts.run(host, 'systemctl stop pacemaker corosync; rm -f /var/lib/pacemaker/cib/*');
+    await hosts.write(host, '/etc/corosync/corosync.conf', corosyncConf(hosts.names));
+    if (host === 'node1') original = await hosts.run(host, SYSTEM_FILES);
+    await hosts.upload(host, file, '/root/tools.deb');
+    await hosts.run(host, 'dpkg -i tools.deb; rm tools.deb');
+  });
+  const { status, output } = await hosts.attempt('node1', 'mcrm configure show');
+  t.not(status, 0);
+  t.notMatch(output, "Pacemaker's cibadmin");
+  await hosts.each((host) => hosts.run(host, 'systemctl start pacemaker'));
+  await waitForNodes(hosts);
+};
+
+/** @param changes of each writer */
+export const writeConcurrently =
+  (changes: number): Stage =>
+  async (t, hosts) => {
+    const busy = hosts.run('node3', STATUS_UPDATES);
+    const names = Array.from({ length: 8 }, (_, writer) =>
+      Array.from({ length: changes }, (_, change) => `w${writer}c${change}`),
+    );
+    const results = await Promise.all(
+      names.map((own, writer) => {
+        const script = own.map(WRITERS[writer % WRITERS.length] as (name: string) => string).join('\n');
+        return hosts.attempt(hosts.names[writer % hosts.names.length] as string, script);
+      }),
+    );
+    await hosts.run('node3', 'touch /run/stop');
+    await busy;
+    t.same(
+      results.filter(({ status }) => status !== 0),
+      [],
+    );
+    const written = await configuration(hosts);
+    t.same(
+      names.flat().filter((name) => !written.includes(`name="${name}"`)),
+      [],
+    );
+  };
+
 const STAGES: Record<string, Stage> = {
-  async 'a Pacemaker that is installed but stopped is not used'(t, hosts) {
-    await shareSshKey(hosts);
-    const [file = ''] = buildPackages('deb', undefined, 'tools');
-    await hosts.each(async (host) => {
-      await hosts.run(host, 'systemctl stop pacemaker corosync; rm -f /var/lib/pacemaker/cib/*');
-      await hosts.write(host, '/etc/corosync/corosync.conf', corosyncConf(hosts.names));
-      if (host === 'node1') original = await hosts.run(host, SYSTEM_FILES);
-      await hosts.upload(host, file, '/root/tools.deb');
-      await hosts.run(host, 'dpkg -i tools.deb; rm tools.deb');
-    });
-    const { status, output } = await hosts.attempt('node1', 'mcrm configure show');
-    t.not(status, 0);
-    t.notMatch(output, "Pacemaker's cibadmin");
-    await hosts.each((host) => hosts.run(host, 'systemctl start pacemaker'));
-    await waitForNodes(hosts);
-  },
+  'a Pacemaker that is installed but stopped is not used': installAndStart,
   async 'a shadow copy is merged with a concurrent change, and undone'(t, hosts) {
     await hosts.run('node1', 'mcrm configure property stonith-enabled=false');
     await hosts.run('node1', 'mcrm -w configure primitive app ocf:pacemaker:Dummy op monitor interval=10s');
@@ -86,29 +114,7 @@ const STAGES: Record<string, Stage> = {
     await hosts.until('node1', 'cibadmin -Q', /^(?!.*fail-count-app)/s);
     t.notMatch(await hosts.run('node1', 'crm_resource --wait; crm_mon -1'), 'Failed Resource Actions');
   },
-  async 'eight writers lose no change while the status changes'(t, hosts) {
-    const busy = hosts.run('node3', STATUS_UPDATES);
-    const names = Array.from({ length: 8 }, (_, writer) =>
-      Array.from({ length: scaled(5) }, (_, change) => `w${writer}c${change}`),
-    );
-    const results = await Promise.all(
-      names.map((own, writer) => {
-        const script = own.map(WRITERS[writer % WRITERS.length] as (name: string) => string).join('\n');
-        return hosts.attempt(hosts.names[writer % hosts.names.length] as string, script);
-      }),
-    );
-    await hosts.run('node3', 'touch /run/stop');
-    await busy;
-    t.same(
-      results.filter(({ status }) => status !== 0),
-      [],
-    );
-    const written = await configuration(hosts);
-    t.same(
-      names.flat().filter((name) => !written.includes(`name="${name}"`)),
-      [],
-    );
-  },
+  'eight writers lose no change while the status changes': writeConcurrently(5),
   async 'a fencing is requested, and explained from the logs of all nodes'(t, hosts) {
     await hosts.run('node1', 'mcrm configure primitive power stonith:fence_power');
     await hosts.run('node1', 'mcrm configure property stonith-enabled=true; mcrm -w resource move app node3');

@@ -1,0 +1,8 @@
+/** The prompt, plans, tickets, ACLs and the web UI on a cluster that Debian 13's Pacemaker 3.0 runs. */
+import '../system/debian-13/release.js';
+import t from 'tap';
+import { withDebianHosts } from '../harness/debian/hosts.js';
+import { PACKAGES } from '../harness/debian/pacemaker.js';
+import { shellOnPacemaker } from '../harness/debian/pacemaker-shell.js';
+
+if (withDebianHosts(PACKAGES)) t.test('the shell on Pacemaker', shellOnPacemaker);
