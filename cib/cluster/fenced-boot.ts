@@ -2,18 +2,12 @@
  * Fencing from a disk stops nothing. If the node rejoins without a reboot, unfencing it would give the disk back to
  * whatever still runs there, beside the copy that the cluster has started since. Pacemaker unfences it.
  */
+import { isInFencedBoot } from '../document/boots.js';
 import type { Element } from '../xml/element.js';
 import { UNFENCED } from './attributes.js';
 import { note } from './log.js';
 import type { Cluster } from './model/cluster.js';
 import type { Node } from './model/node.js';
-
-/** Attributes of a `node_state`: the boot that is up, and the last boot that was fenced and not unfenced since. */
-export const BOOT = 'boot-id';
-export const FENCED_BOOT = 'fenced-boot-id';
-
-export const isInFencedBoot = (state: Element): boolean =>
-  state.has(FENCED_BOOT) && state.get(FENCED_BOOT) === state.get(BOOT);
 
 /** Keep such a node fenced until its history shows that it runs nothing. Called once that history is unpacked. */
 export function judgeFencedBoot(cluster: Cluster, node: Node, state: Element): void {

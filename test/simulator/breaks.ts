@@ -387,6 +387,14 @@ export const BREAKS: readonly Break[] = [
     to: 'true',
   },
   {
+    name: 'a restart of all daemons forgets a fenced boot',
+    story: 'stack',
+    scenario: 'a fenced boot stays fenced although the daemons of all nodes restart',
+    file: 'daemon/cib/store/recovery.js',
+    from: '...status.elements(FENCED_BOOT)',
+    to: '...[]',
+  },
+  {
     name: 'a fenced boot is not rechecked after its stops',
     story: 'stack',
     seed: 4100076,

@@ -1,15 +1,16 @@
 import { blockWarnings } from '../../cib/cluster/blocks.js';
-import { isInFencedBoot } from '../../cib/cluster/fenced-boot.js';
 import { IN_FLIGHT } from '../../cib/cluster/history/in-flight.js';
 import { MAY_BE_PROMOTED } from '../../cib/cluster/history/operation.js';
 import { unpack } from '../../cib/cluster/unpack.js';
 import { type RefusalNotice, readRefusals, readWaits } from '../../cib/document/blocks.js';
+import { FENCED_BOOT, isInFencedBoot } from '../../cib/document/boots.js';
 import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { CibClient } from '../../daemon/clients/cib/client.js';
 import { findElements } from '../../daemon/clients/cib/find.js';
 
 const STATES = '/cib/status/node_state';
+const FENCED_BOOTS = `/cib/status/${FENCED_BOOT}`;
 const MARKS = [
   `${STATES}/lrm[@${IN_FLIGHT}]`,
   `${STATES}/lrm/lrm_resources/lrm_resource/lrm_rsc_op[@${MAY_BE_PROMOTED}]`,
@@ -22,8 +23,10 @@ export interface BlockReport {
 
 const NOTHING: BlockReport = { warnings: [], refusals: [] };
 
-const hasNotices = (states: readonly Element[]): boolean =>
-  states.some(isInFencedBoot) || readWaits(states).length > 0 || readRefusals(states).length > 0;
+const hasNotices = (states: readonly Element[], fencedBoots?: Element[]): boolean =>
+  states.some((state) => isInFencedBoot(state, fencedBoots)) ||
+  readWaits(states).length > 0 ||
+  readRefusals(states).length > 0;
 
 const isMarked = (element: Element): boolean => element.has(IN_FLIGHT) || element.has(MAY_BE_PROMOTED);
 
@@ -37,10 +40,10 @@ export function blocksIn(cib: Element, now: number): BlockReport {
 /** The same, without reading the whole CIB unless there is such a sign. */
 export async function queryBlocks(client: CibClient, now: number): Promise<BlockReport> {
   try {
-    const [states = [], ...marks] = await Promise.all(
-      [STATES, ...MARKS].map((path) => findElements(client, path, true)),
+    const [states = [], fencedBoots, ...marks] = await Promise.all(
+      [STATES, FENCED_BOOTS, ...MARKS].map((path) => findElements(client, path, true)),
     );
-    if (!hasNotices(states) && marks.flat().length === 0) return NOTHING;
+    if (!hasNotices(states, fencedBoots) && marks.flat().length === 0) return NOTHING;
     const { output } = await client.call({ operation: 'query' });
     return output ? blocksIn(output, now) : NOTHING;
   } catch (error) {

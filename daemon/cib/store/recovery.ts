@@ -1,4 +1,5 @@
 import { diskDigest } from '../../../cib/digest/digest.js';
+import { FENCED_BOOT } from '../../../cib/document/boots.js';
 import { emptyCib } from '../../../cib/document/empty.js';
 import { applyPatch } from '../../../cib/patch/apply.js';
 import { type VersionTriple, versionOf } from '../../../cib/patch/patchset.js';
@@ -83,7 +84,7 @@ export async function recover(files: Files, directory: string, boot: string, log
     return { root, sequence, terms: NO_TERMS, digest, unsaved: true };
   }
   const { root, replayed, boot: last, term, configurationTerm, lineage, isCut } = reached;
-  if (last !== boot && dropStatus(root)) log('info', 'Host has rebooted; discarding the status section');
+  if (last !== boot && dropStatus(root)) log('info', 'Daemons have restarted; discarding the status section');
   log('info', `loaded version ${versionOf(root, ZERO).join('.')} (${replayed} changes from the journal)`);
   const unsaved = replayed > 0 || isCut || digest === undefined || !candidate.state || last !== boot;
   return { root, sequence, terms: { term, configurationTerm, lineage }, digest, unsaved };
@@ -388,7 +389,7 @@ const isOfStatus = (change: Element): boolean => /^\/cib\/status(?![^/[])/.test(
 
 function dropStatus(root: Element): boolean {
   const status = section(root, 'status');
-  const had = status.children.length > 0;
-  status.children.length = 0;
-  return had;
+  const count = status.children.length;
+  status.children.splice(0, count, ...status.elements(FENCED_BOOT));
+  return status.children.length < count;
 }

@@ -1,5 +1,5 @@
 /** The CIB changes by which the DC records nodes. */
-import { BOOT, FENCED_BOOT } from '../../../cib/cluster/fenced-boot.js';
+import { BOOT, FENCED_BOOT } from '../../../cib/document/boots.js';
 import type { Request } from '../../../cib/operations/request.js';
 import { Element } from '../../../cib/xml/element.js';
 import { xpathLiteral } from '../../../cib/xpath/literal.js';
@@ -79,15 +79,13 @@ export function fenced({ id, name, kind, boot }: FencedNode, time: number): Requ
   // Its `terminate` attribute would fence the node again.
   const erasure = [...removeHistory(id, false), withoutAttributes(id)];
   if (kind === 'cluster')
-    return boot === undefined
-      ? erasure
-      : [merge('status', new Element('node_state', { id, [FENCED_BOOT]: boot })), ...erasure];
+    return boot === undefined ? erasure : [merge('status', new Element(FENCED_BOOT, { id, [BOOT]: boot })), ...erasure];
   const state = { in_ccm: '0', crmd: '0', join: 'down', expected: 'down', node_fenced: String(time) };
   return [remoteState(name, state), ...erasure];
 }
 
 export const unfenced = (id: string): Request => ({
-  ...remove(`${statePath(id)}/@${FENCED_BOOT}`),
+  ...remove(`/cib/status/${FENCED_BOOT}[@id=${xpathLiteral(id)}]`),
   options: { multiple: true },
 });
 

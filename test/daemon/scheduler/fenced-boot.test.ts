@@ -20,7 +20,8 @@ function decide(operation: string) {
       <constraints/>
     </configuration>
     <status>
-      <node_state id="1" uname="node1" in_ccm="true" crmd="online" join="member" expected="member" boot-id="a" fenced-boot-id="a">
+      <fenced_boot id="1" boot-id="a"/>
+      <node_state id="1" uname="node1" in_ccm="true" crmd="online" join="member" expected="member" boot-id="a">
         <lrm id="1"><lrm_resources><lrm_resource id="web" ${AGENT}>
           <lrm_rsc_op id="web_last_0" operation_key="web_${operation}_0" operation="${operation}" transition-key="1:1:0:a"
             transition-magic="0:0;1:1:0:a" call-id="1" rc-code="0" op-status="0" interval="0"

@@ -1,11 +1,13 @@
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import t from 'tap';
 import { REFUSALS_ATTRIBUTE, refusalsValue, WAIT_ATTRIBUTE, waitValue } from '../../../cib/document/blocks.js';
 import { updateNotices } from '../../../cib/document/notices.js';
 import { parseXml } from '../../../cib/xml/parse.js';
+import { openCib } from '../../../daemon/clients/cib/open.js';
+import { queryBlocks } from '../../../tools/status/blocks.js';
 import { DaemonProcess } from '../../daemon/cib/process.js';
 import { MAIN } from '../../harness/crm.js';
 
@@ -38,4 +40,32 @@ t.test('crm status and pcs status name what the DC holds back, and the command t
   }
   const { result } = JSON.parse(output('crm', '-o', 'json', 'status'));
   t.same(result.interlock_refusal, [{ ...notice, holders: 'n2 n3' }]);
+});
+
+t.test('the status finds a fenced boot without reading the whole CIB first', async (t) => {
+  const directory = mkdtempSync(join(tmpdir(), 'metronome-fenced-'));
+  t.teardown(() => rmSync(directory, { recursive: true, force: true }));
+  const file = join(directory, 'cib.xml');
+  const warningsFor = async (fencedBoot: string) => {
+    writeFileSync(
+      file,
+      `<cib validate-with="pacemaker-4.0" admin_epoch="0" epoch="1" num_updates="0" have-quorum="1" dc-uuid="1">
+        <configuration>
+          <crm_config/>
+          <nodes><node id="1" uname="n1"/></nodes>
+          <resources><primitive id="disk" class="stonith" type="fence_scsi">
+            <meta_attributes id="meta"><nvpair id="provides" name="provides" value="unfencing"/></meta_attributes>
+          </primitive></resources>
+          <constraints/>
+        </configuration>
+        <status>
+          <node_state id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member" boot-id="a" dc-term="t"/>
+          <fenced_boot id="1" boot-id="${fencedBoot}"/>
+        </status>
+      </cib>`,
+    );
+    return (await queryBlocks(await openCib({ CIB_file: file }, 'crm'), Date.UTC(2026, 0, 1))).warnings;
+  };
+  t.match(await warningsFor('a'), [/^n1 stays fenced/]);
+  t.same(await warningsFor('b'), []);
 });

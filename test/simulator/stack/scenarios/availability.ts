@@ -112,6 +112,19 @@ export const AVAILABILITY: Readonly<Record<string, Scenario>> = {
       await run.recover();
     },
   },
+  'a fenced boot stays fenced although the daemons of all nodes restart': {
+    features: { fencing: 'disk' },
+    async play(run) {
+      const { site } = run;
+      const [dc, victim] = await restartFenced(run);
+      for (const machine of site.machines.values()) machine.shutDown();
+      await run.until('all daemons have exited', () => site.machines.size === 0);
+      for (const node of site.nodelist) site.restart(node);
+      await untilMoved(run, victim);
+      await run.pass(20_000);
+      assert.match(await blocksOn(run, dc), new RegExp(`stonith_admin --unfence ${victim.name}`));
+    },
+  },
   'an operator releases a fenced boot by unfencing it': {
     features: { fencing: 'disk' },
     async play(run) {

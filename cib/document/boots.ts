@@ -1,0 +1,14 @@
+/** How the status section names the boots of cluster nodes. */
+import type { Element } from '../xml/element.js';
+
+/** An attribute: of a `node_state` the boot that is up, and of a `fenced_boot` the one that was fenced. */
+export const BOOT = 'boot-id';
+
+/**
+ * An element with a node's id: its last boot that was fenced and not unfenced since. Unlike the rest of the status, it
+ * survives a restart of the daemons, because that stops nothing on the fenced node.
+ */
+export const FENCED_BOOT = 'fenced_boot';
+
+export const isInFencedBoot = (state: Element, fencedBoots = state.parent?.elements(FENCED_BOOT) ?? []): boolean =>
+  fencedBoots.some((fenced) => fenced.id === state.id && fenced.get(BOOT) === state.get(BOOT));
