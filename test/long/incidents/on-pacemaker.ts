@@ -50,7 +50,7 @@ const STAGES: Record<string, Stage> = {
     const dc = await nodeFrom(hosts, 'node1', 'crmadmin -D');
     const [other = ''] = hosts.names.filter((name) => name !== dc);
     for (const node of [other, dc]) {
-      await hosts.run(other, `mcrm --force resource move app ${node}`);
+      await hosts.run(other, `crm_resource --move -r app -N ${node} || true`);
       await hosts.until(other, `${LOCATE} | grep ${node}`);
     }
     hosts.bootsAfterFencing = false;
