@@ -160,6 +160,21 @@ export class DebianHosts {
     await this.boot(host);
   }
 
+  /** Runs a task during which hosts reboot themselves: a container ends then, and has to be booted from outside. */
+  async withReboots<Result>(task: () => Promise<Result>): Promise<{ result: Result; rebooted: string[] }> {
+    const rebooted: string[] = [];
+    let isDone = false;
+    const watch = async (host: string) => {
+      for (; !isDone; await sleep(this.polling.intervalMs)) {
+        if (this.isOn(host)) continue;
+        rebooted.push(host);
+        await this.boot(host);
+      }
+    };
+    const [result] = await Promise.all([task().finally(() => (isDone = true)), this.each(watch)]);
+    return { result, rebooted };
+  }
+
   async fence(host: string, action: 'off' | 'reboot'): Promise<void> {
     await this.fencingAllowed;
     this.fenced.push(`${action} ${host}`);

@@ -26,14 +26,26 @@ async function query(address: string, sql: string): Promise<string> {
   return (await promisify(execFile)('chroot', [mariadbImage(), ...command], limits)).stdout;
 }
 
+/** How to talk to one kind of database server. */
+export interface SqlClient {
+  /** @returns the first column, a row per line */
+  query(address: string, sql: string): Promise<string>;
+  /** Selects the ids of all committed rows. */
+  readonly selectIds: string;
+}
+
+const MARIADB: SqlClient = { query, selectIds: 'SET wsrep_sync_wait = 1; SELECT id FROM writes' };
+
 /** A client that keeps inserting numbered rows. It runs outside the hosts, so it reaches both sides of a partition. */
 export class DatabaseWriter {
   readonly acknowledged: number[] = [];
   private lastError: unknown;
   private isStopped = false;
 
+  constructor(private readonly client = MARIADB) {}
+
   async start(): Promise<void> {
-    await query(DATABASE_ADDRESS, 'CREATE TABLE writes (id INT PRIMARY KEY)');
+    await this.client.query(DATABASE_ADDRESS, 'CREATE TABLE writes (id INT PRIMARY KEY)');
     void this.write();
   }
 
@@ -44,7 +56,7 @@ export class DatabaseWriter {
   private async write(): Promise<void> {
     for (let id = 1; !this.isStopped; id++) {
       try {
-        await query(DATABASE_ADDRESS, `INSERT INTO writes VALUES (${id})`);
+        await this.client.query(DATABASE_ADDRESS, `INSERT INTO writes VALUES (${id})`);
         this.acknowledged.push(id);
       } catch (error) {
         this.lastError = error;
@@ -62,7 +74,7 @@ export class DatabaseWriter {
       await sleep(WRITE_INTERVAL_MS);
     }
     const expected = [...this.acknowledged];
-    const rows = await query(address, 'SET wsrep_sync_wait = 1; SELECT id FROM writes');
+    const rows = await this.client.query(address, this.client.selectIds);
     const stored = new Set(rows.split('\n').map(Number));
     return expected.filter((id) => !stored.has(id));
   }

@@ -1,0 +1,91 @@
+/** The commands of docs/recipes/postgresql.md, on three fresh hosts. */
+import t from 'tap';
+import { withDebianHosts } from '../harness/debian/hosts.js';
+import { blocksOf, followManual } from '../harness/debian/manual.js';
+import { activeHost, assertHealthy } from '../harness/debian/outages.js';
+import {
+  assertNoLostRows,
+  PAGE,
+  POSTGRESQL_PACKAGES,
+  postgresqlWriter,
+  setUpPostgresql,
+  waitForReplication,
+} from '../harness/debian/postgresql.js';
+import { runStages, type Stage } from '../harness/debian/scenario.js';
+import { findingsIn } from '../harness/health.js';
+
+const writer = postgresqlWriter();
+
+const losePrimary =
+  (fault: 'crash' | 'cut'): Stage =>
+  async (t, hosts) => {
+    const victim = await activeHost(hosts);
+    await hosts[fault](victim);
+    await hosts.until(victim, 'journalctl -b -u pacemaker', /was the PostgreSQL primary and crashed/);
+    hosts.heal();
+    await assertNoLostRows(t, writer);
+    t.not(await activeHost(hosts), victim);
+    t.match(await hosts.attempt(victim, 'systemctl is-active pacemaker'), { output: 'inactive' });
+    await hosts.run(victim, blocksOf(PAGE, 'Recover a crashed primary')[0].script);
+    await waitForReplication(hosts);
+    await assertNoLostRows(t, writer);
+    t.same(hosts.fenced.splice(0), [`reboot ${victim}`], 'it is fenced only once');
+  };
+
+const STAGES: Record<string, Stage> = {
+  async 'the recipe starts a primary and two standbys'(t, hosts) {
+    await setUpPostgresql(hosts);
+    t.equal(await activeHost(hosts), 'node1');
+    await writer.start();
+    await assertNoLostRows(t, writer);
+  },
+
+  async 'a switchover'(t, hosts) {
+    await followManual(hosts, PAGE, 'Switch over');
+    t.equal(await waitForReplication(hosts), 'node2');
+    await assertNoLostRows(t, writer);
+    t.notMatch(await hosts.run('node1', 'crm_mon -1'), 'Failed');
+  },
+
+  'the primary crashes': losePrimary('crash'),
+  'the primary is cut off': losePrimary('cut'),
+
+  async 'a standby crashes'(t, hosts) {
+    const primary = await activeHost(hosts);
+    const victim = hosts.names.findLast((host) => host !== primary) as string;
+    await hosts.crash(victim);
+    await assertNoLostRows(t, writer);
+    await hosts.until(victim, 'pg_isready');
+    t.equal(await waitForReplication(hosts), primary);
+    t.same(hosts.fenced.splice(0), [`reboot ${victim}`]);
+  },
+
+  'the health check finds no error': assertHealthy,
+
+  async 'the drill raises no false alarm'(t, hosts) {
+    const primary = await activeHost(hosts);
+    const standby = hosts.names.findLast((host) => host !== primary) as string;
+    // The drill skips a resource where it runs.
+    await hosts.run('node1', `crm -w node standby ${standby}`);
+    const findings = findingsIn(await hosts.run('node1', 'crm -o json cluster health --drill || true'));
+    const drilled = findings.filter(({ code }) => code?.startsWith('drill'));
+    t.same(
+      drilled.map(({ code, resource }) => `${resource} ${code}`).sort(),
+      ['pgsqld drill-passed', 'vip drill-passed', 'vip drill-passed'],
+      'validate-all passes wherever a resource does not run',
+      { drilled },
+    );
+    t.same(
+      findings.filter(({ state }) => state === 'error'),
+      [],
+    );
+    await hosts.run('node1', `crm_attribute --node ${standby} --name standby --delete`);
+  },
+};
+
+if (withDebianHosts(POSTGRESQL_PACKAGES)) {
+  t.test('PostgreSQL with PAF', (t) => {
+    t.teardown(() => writer.stop());
+    return runStages(t, { count: 3, packages: POSTGRESQL_PACKAGES }, STAGES);
+  });
+}
