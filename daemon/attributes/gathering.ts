@@ -1,8 +1,8 @@
 import { type GroupMember, type MemberKey, memberKey } from '../clients/membership/membership.js';
 import type { Contribution } from './messages.js';
 
-/** Milliseconds that members may take to say what they hold. */
-const PATIENCE = 5000;
+/** How long members may take to send their attributes. */
+const SYNC_TIMEOUT_MS = 5000;
 
 /**
  * Members that come together, at first or again, each say what they hold. Until all have, changes
@@ -15,7 +15,7 @@ export class Gathering {
   /** Those who hold the same as this one. */
   private together = new Set<MemberKey>();
   private told: Map<MemberKey, Contribution> | undefined;
-  private patienceEnds: number | undefined;
+  private timeoutAt: number | undefined;
 
   constructor(private readonly self: MemberKey) {}
 
@@ -24,7 +24,7 @@ export class Gathering {
   }
 
   get deadline(): number | undefined {
-    return this.patienceEnds;
+    return this.timeoutAt;
   }
 
   /** Says for whom a message is. */
@@ -57,7 +57,7 @@ export class Gathering {
   private begin(members: readonly GroupMember[], now: number): boolean {
     this.members = members;
     this.told = new Map();
-    this.patienceEnds = now + PATIENCE;
+    this.timeoutAt = now + SYNC_TIMEOUT_MS;
     const [speaker] = this.alike;
     return speaker !== undefined && memberKey(speaker) === this.self;
   }
@@ -83,7 +83,7 @@ export class Gathering {
     return this.members.filter((member) => !covered.has(memberKey(member)));
   }
 
-  /** Somebody's patience has ended: it begins anew without those who should have spoken. */
+  /** A member has timed out, so the round restarts without the members that stayed silent. */
   goOn(members: string, now: number): boolean {
     if (!this.told || members !== this.key) return false;
     const silent = new Set(this.silent().map(memberKey));
@@ -95,13 +95,13 @@ export class Gathering {
     );
   }
 
-  /** It has been said that patience has ended: nothing more to say about it. */
+  /** The timeout has been announced, and must not be announced again. */
   calm(): void {
-    this.patienceEnds = undefined;
+    this.timeoutAt = undefined;
   }
 
   private stop(): void {
     this.told = undefined;
-    this.patienceEnds = undefined;
+    this.timeoutAt = undefined;
   }
 }

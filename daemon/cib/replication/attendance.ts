@@ -1,5 +1,5 @@
 /** Ticks, of a second each, that a node may be there without its daemon: as long as controllers wait for each other. */
-const PATIENCE = 20;
+const ABSENCE_TIMEOUT_TICKS = 20;
 
 /**
  * Whose disks there are for a change: those of the nodes that are there. A node whose daemon has not
@@ -41,6 +41,6 @@ export class Attendance {
   private update(): void {
     const absent = this.nodes.filter((node) => !this.present.has(node));
     for (const node of this.awaited.keys()) if (!absent.includes(node)) this.awaited.delete(node);
-    for (const node of absent) if (!this.awaited.has(node)) this.awaited.set(node, PATIENCE);
+    for (const node of absent) if (!this.awaited.has(node)) this.awaited.set(node, ABSENCE_TIMEOUT_TICKS);
   }
 }

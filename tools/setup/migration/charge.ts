@@ -8,7 +8,7 @@ import { type StackTools, transientAttributes } from './stack.js';
 
 /** Milliseconds between two looks, and until all nodes should be back. */
 export const PAUSE = 1000;
-export const PATIENCE = 300_000;
+export const REJOIN_TIMEOUT_MS = 300_000;
 /** Gone once a node has started anew: what ran there before does not run any more. */
 export const MARK = '/run/cluster-migration';
 
@@ -42,7 +42,7 @@ const without = (nodes: readonly string[], gone: readonly string[]) => nodes.fil
 
 /** @returns who has not come back in time */
 async function waitForNodes({ context }: Setup, next: StackTools, nodes: readonly string[]): Promise<string[]> {
-  const deadline = context.now().getTime() + PATIENCE;
+  const deadline = context.now().getTime() + REJOIN_TIMEOUT_MS;
   for (;;) {
     const seen = (await next.state().catch(() => undefined))?.nodes ?? [];
     const missing = nodes.filter((name) => !seen.some((node) => node.name === name && node.online));

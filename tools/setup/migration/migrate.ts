@@ -3,7 +3,7 @@ import { parseXml } from '../../../cib/xml/parse.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
 import { type Setup, takeSteps } from '../bootstrap/setup.js';
 import { everywhere, onEach } from '../remote/fanout.js';
-import { MARK, PATIENCE, PAUSE, putInCharge, withoutRestarted } from './charge.js';
+import { MARK, PAUSE, putInCharge, REJOIN_TIMEOUT_MS, withoutRestarted } from './charge.js';
 import { featureSetOf, replaceDaemons } from './daemons.js';
 import { begin, cibAtHand, cibOnDisk, end, MAINTENANCE, type MigrationRecord, recordIn } from './record.js';
 import { restartPcsd } from './service.js';
@@ -175,7 +175,7 @@ export async function enterMaintenance(
  */
 async function waitForDisk(setup: Setup, node: string): Promise<void> {
   const { context } = setup;
-  for (const deadline = context.now().getTime() + PATIENCE; ; await context.sleep(PAUSE)) {
+  for (const deadline = context.now().getTime() + REJOIN_TIMEOUT_MS; ; await context.sleep(PAUSE)) {
     const cib = await cibOnDisk(setup, node);
     if (cib && recordIn(cib)) return;
     if (context.now().getTime() >= deadline) throw new CibError('ETIME', 'the CIB has not been written to disk');

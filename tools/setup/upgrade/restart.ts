@@ -3,7 +3,7 @@ import { isActive } from '../../../daemon/host/processes/services.js';
 import { RETAINED_BUILDS } from '../../../daemon/host/processes/subdaemon.js';
 import { SYSTEM_RUN_DIRECTORY } from '../../../daemon/ipc/location.js';
 import { must, type Setup } from '../bootstrap/setup.js';
-import { PATIENCE } from '../migration/charge.js';
+import { REJOIN_TIMEOUT_MS } from '../migration/charge.js';
 import { start, stop } from '../migration/daemons.js';
 import { redirectCommands, restoreCommands } from '../migration/redirect.js';
 import { selectStack } from '../migration/service.js';
@@ -47,7 +47,7 @@ export async function restartNodes(setup: Setup, nodes: readonly string[], chang
  */
 export async function waitUntilOnline(setup: Setup, tools: StackTools, nodes: readonly string[]): Promise<void> {
   const { context, services } = setup;
-  const deadline = context.now().getTime() + PATIENCE;
+  const deadline = context.now().getTime() + REJOIN_TIMEOUT_MS;
   await poll(setup, async () => {
     const seen = (await tools.state().catch(() => undefined))?.nodes ?? [];
     const missing = nodes.find((node) => !seen.some(({ name, online }) => name === node && online));
