@@ -6,10 +6,10 @@ import type { DebianHosts } from './hosts.js';
 const RUN_TIMEOUT_MS = 20 * 60_000;
 
 /** Records the state of the cluster's services. It waits while /root/hold exists, and fails if /root/fail does. */
-const COMMAND = `systemctl is-active corosync pacemaker | sort -u >>/root/patched
+const COMMAND = `systemctl is-active corosync pacemaker pacemaker_remote | sort -u >>/root/patched
   while [ -e /root/hold ]; do sleep 0.2; done; [ ! -e /root/fail ]`;
 
-export const patchLine = (options = ''): string => `crm cluster patch -y ${options} '${COMMAND}'`;
+export const patchLine = (options = '', crm = 'crm'): string => `${crm} cluster patch -y ${options} '${COMMAND}'`;
 
 /** Asserts how often the command ran on each host since the last call, and that the cluster was stopped there. */
 export async function assertPatched(t: Test, hosts: DebianHosts, times: Record<string, number> = {}): Promise<void> {
@@ -22,12 +22,12 @@ export async function assertPatched(t: Test, hosts: DebianHosts, times: Record<s
 }
 
 /** Runs `patch --reboot` on a host, which loses its shell in its own reboot, and waits for the end of the run. */
-export async function patchWithReboots(t: Test, hosts: DebianHosts, driver: string): Promise<void> {
+export async function patchWithReboots(t: Test, hosts: DebianHosts, driver: string, crm = 'crm'): Promise<void> {
   const { rebooted } = await hosts.withReboots(async () => {
-    t.comment((await hosts.attempt(driver, patchLine('--reboot'))).output);
+    t.comment((await hosts.attempt(driver, patchLine('--reboot', crm))).output);
     // During a handover no process drives the run for a moment.
     for (let stopped = 0, end = performance.now() + RUN_TIMEOUT_MS; performance.now() < end; await sleep(3000)) {
-      const { output } = await hosts.attempt(driver, 'crm cluster patch --status');
+      const { output } = await hosts.attempt(driver, `${crm} cluster patch --status`);
       stopped = output.includes('has stopped') ? stopped + 1 : 0;
       if (output.includes('No patch run is unfinished') || stopped === 10) break;
     }
