@@ -282,6 +282,14 @@ export const BREAKS: readonly Break[] = [
     to: 'action.parameters',
   },
   {
+    name: "a former DC's action does not make a node busy",
+    story: 'stack',
+    scenario: "a node is fenced if its executor dies during a former DC's start",
+    file: `${CONTROLLER}/dc/dc.js`,
+    from: 'execution.graph.busyNodes.includes(name)',
+    to: 'false',
+  },
+  {
     name: 'a node does not list its operations in flight',
     seed: 11,
     story: 'stack',

@@ -130,12 +130,18 @@ export class Dc {
       log('warning', `Fencing/shutdown of node ${node.name} was not expected`);
       this.abort('Node failure');
       // If the executor died too, an agent may still be running unobserved; only fencing is safe then.
-      const mayReturn = node.controller === 'silent' || !running?.isBusy(node.name);
+      const mayReturn = node.controller === 'silent' || !this.mayBeBusy(node.name);
       if (node.member > 0 && mayReturn) this.calculation.awaitRespawn(node);
     }
     const lost = running?.loseNode({ id: String(node.id), name: node.name }) ?? [];
     for (const { id, key } of lost) log('notice', `Action ${id} (${key}) was pending on ${node.name} (offline)`);
     if (lost.length > 0) this.abort('Node failure');
+  }
+
+  /** Until its first transition, the DC does not know which actions of its predecessor are still running. */
+  private mayBeBusy(name: string): boolean {
+    const { execution, running } = this;
+    return !execution || execution.graph.busyNodes.includes(name) || running?.isBusy(name) === true;
   }
 
   /** @param at monotonic milliseconds */

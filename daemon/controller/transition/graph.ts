@@ -22,6 +22,8 @@ export interface TransitionGraph {
   readonly failedStopOffset: string;
   /** Seconds since 1970-01-01 UTC: time alone changes something then; 0 for never. */
   readonly recheckBy: number;
+  /** The names of the nodes that are still executing an action of a former DC. */
+  readonly busyNodes: readonly string[];
   readonly synapses: readonly Synapse[];
   /** What was active when the transition was calculated. Empty unless an action has a limit. */
   readonly holdings: readonly Holding[];
@@ -106,6 +108,7 @@ export function readGraph(root: Element): TransitionGraph {
     failedStartOffset: root.get('failed-start-offset') ?? 'INFINITY',
     failedStopOffset: root.get('failed-stop-offset') ?? 'INFINITY',
     recheckBy: int(root.get('recheck-by'), 0),
+    busyNodes: root.get('busy-nodes')?.split(' ') ?? [],
     synapses: root.elements('synapse').map(readSynapse),
     holdings: root.child('interlock')?.elements('holding').map(readHolding) ?? [],
   };

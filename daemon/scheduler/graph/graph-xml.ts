@@ -25,6 +25,8 @@ export function graphXml(cluster: Cluster, { synapses }: Graph, transitionId = 1
   root.set('transition_id', String(transitionId));
   if (Number.parseInt(option('migration-limit'), 10) > 0) root.set('migration-limit', option('migration-limit'));
   if (cluster.recheckBy > 0) root.set('recheck-by', String(cluster.recheckBy));
+  const busyNodes = new Set(cluster.inFlight.map(({ host }) => host.name));
+  if (busyNodes.size > 0) root.set('busy-nodes', [...busyNodes].join(' '));
   const limitOf = interlockLimits(cluster);
   const limits = synapses.map(({ action }) => limitOf(action));
   for (const [at, synapse] of synapses.entries()) root.append(synapseXml(cluster, synapse, limits[at]));

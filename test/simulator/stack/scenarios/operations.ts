@@ -214,6 +214,26 @@ export const OPERATIONS: Readonly<Record<string, Scenario>> = {
       await run.until('vm has moved', () => site.reality.of(target.name).has('vm'), OUTAGE_DEADLINE_MS);
     },
   },
+  "a node is fenced if its executor dies during a former DC's start": {
+    async play(run) {
+      const { site, faults } = run;
+      const [dc, host] = rolesOf(site);
+      // The youngest controller loses the election.
+      faults.kill(host, 'controller', 0);
+      await run.pass(10_000);
+      await place(run, 'a', dc);
+      slowDown(site, 'a', 'start');
+      void site.change(site.dc, move('a', host));
+      await untilPerforming(run, host.name, 'a', 'start');
+      faults.crash(dc.name);
+      site.boot(dc);
+      await run.until('there is a new DC', () => site.isIdle && site.dc?.node !== dc);
+      assert.equal(site.reality.performing.get(`${host.name} a`), 'start');
+      assert.notEqual(site.dc?.node, host);
+      faults.kill(host, 'executor', 0);
+      assert.match(await logOf(run, 10_000), new RegExp(`${host.name} is fenced`));
+    },
+  },
   'after a DC change, dependants wait for a slow stop, and fencing does not': {
     async play(run) {
       const { site, faults } = run;
