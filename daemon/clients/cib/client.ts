@@ -22,6 +22,8 @@ export interface CibClient {
   readonly location: string;
   /** What this cluster's daemons cannot do: see `whyMissing`. */
   readonly missing?: Missing | undefined;
+  /** Every query transfers the whole CIB, so one for all of it is cheaper than two for its parts. */
+  readonly readsWholeCib?: boolean | undefined;
   /** The scheduler that acts on this CIB, or will once it is committed; undefined if that is ours. */
   installedScheduler?(): Promise<InstalledScheduler | undefined>;
   /** Perform one request. @throws CibError with the daemon's or the operation's return code */

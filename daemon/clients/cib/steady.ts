@@ -11,6 +11,7 @@ export class SteadyClient implements LiveClient {
   /** Where it led to last. */
   location = '';
   missing: Missing | undefined;
+  readsWholeCib: boolean | undefined;
   private current: LiveClient | undefined;
 
   /** @param reopen connects anew; @throws CibError if no daemon is there */
@@ -27,6 +28,7 @@ export class SteadyClient implements LiveClient {
     });
     this.location = client.location;
     this.missing = client.missing;
+    this.readsWholeCib = client.readsWholeCib;
     this.current = client;
     return client;
   }

@@ -3,7 +3,7 @@ import { perform } from '../../../cib/operations/perform.js';
 import type { Request } from '../../../cib/operations/request.js';
 import { isChange } from '../../../cib/operations/table.js';
 import { diff } from '../../../cib/patch/diff.js';
-import { writePatchset } from '../../../cib/patch/patchset.js';
+import { VERSION_ATTRIBUTES, writePatchset } from '../../../cib/patch/patchset.js';
 import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
@@ -33,6 +33,7 @@ export class PacemakerCib implements LiveClient {
   readonly backend = 'live';
   readonly location = 'cibadmin';
   readonly missing = MISSING;
+  readonly readsWholeCib = true;
   private last: { readonly text: string; readonly root: Element } | undefined;
   private readonly listeners = new Set<(change: Notification) => void>();
   private readonly ends: (() => void)[] = [];
@@ -99,11 +100,18 @@ export class PacemakerCib implements LiveClient {
     return root;
   }
 
+  /** The last snapshot, if the request is a patch for its version. Pacemaker refuses the patch if that is outdated. */
+  private baseOf({ operation, input }: Request): Element | undefined {
+    const source = operation === 'patch' ? input?.child('version')?.child('source') : undefined;
+    const root = this.last?.root;
+    return source && root && VERSION_ATTRIBUTES.every((name) => source.get(name) === root.get(name)) ? root : undefined;
+  }
+
   private async change(request: Request): Promise<Reply> {
     const now = Date.now();
     const environment = request.options?.dryRun ? fileEnvironment(now, [], undefined) : { now };
     for (let attempt = 1; ; attempt++) {
-      const before = await this.snapshot();
+      const before = (attempt === 1 && this.baseOf(request)) || (await this.snapshot());
       const cib = new Cib(before.clone());
       const { from, version } = await perform(cib, { ...request, origin: undefined }, environment);
       refuseIgnoredSettings(before, cib.root);

@@ -2,7 +2,8 @@
 import { isSameConfiguration } from '../../../cib/merge/configuration.js';
 import type { Version } from '../../../cib/operations/request.js';
 import type { CibClient } from '../../../daemon/clients/cib/client.js';
-import { readCurrent, retrying, type WriteOptions, writeOver } from '../workspace/commit.js';
+import { retrying, type WriteOptions, writeOver } from '../workspace/commit.js';
+import { readCurrent } from '../workspace/current.js';
 import { type ConflictPolicy, discardWarnings, type Edits, Reconciler } from './conflicts.js';
 import { Review, type Reviewer } from './review.js';
 

@@ -9,6 +9,7 @@ import { BOOKKEEPING, isBookkeeping, rebase } from '../../../cib/patch/rebase.js
 import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../../daemon/clients/cib/client.js';
+import { type Current, readCurrent } from './current.js';
 import { type Edits, mergeConfigurations, theirsFor } from './merge.js';
 import { Conflicting } from './merge-conflict.js';
 import { Workspace } from './workspace.js';
@@ -29,30 +30,14 @@ const pathsOf = ({ changes }: Patchset): string[] =>
     return node.kind === 'element' ? [`${path}/${node.name}[@id='${node.get('id') ?? ''}']`] : [];
   });
 
-/** How often to start over when the CIB changes between reading and writing it. */
-const TRIES = 50;
+/** Each failed attempt means that another writer succeeded, so a slow commit has to outlast a script's whole burst. */
+const MAX_ATTEMPTS = 1000;
 
 export interface WriteOptions {
   /** Milliseconds after which the daemon rolls the change back unless it is confirmed. */
   readonly confirmWithin?: number | undefined;
   readonly call?: CallOptions;
   readonly note?: Note | undefined;
-}
-
-/** The configuration under its root, with an empty status. */
-export interface Current {
-  readonly cib: Element;
-  readonly version: Version;
-}
-
-/** If the configuration changes between the two queries, a write over the result is refused as outdated. */
-export async function readCurrent(client: CibClient): Promise<Current> {
-  const { output: root, version } = await client.call({ operation: 'query', options: { noChildren: true } });
-  const { output: configuration } = await client.call({ operation: 'query', section: 'configuration' });
-  const cib = (root as Element).cloneShallow();
-  if (configuration) cib.append(configuration);
-  cib.append(new Element('status'));
-  return { cib, version };
 }
 
 /**
@@ -171,11 +156,12 @@ const isOutdated = (error: unknown): boolean =>
 
 /** Repeat a read and a write while the CIB changes between the two. */
 export async function retrying<T>(attempt: () => Promise<T>): Promise<T> {
-  for (let tries = 1; ; tries++) {
+  for (let attempts = 0; attempts < MAX_ATTEMPTS; attempts++) {
     try {
       return await attempt();
     } catch (error) {
-      if (!isOutdated(error) || tries === TRIES) throw error;
+      if (!isOutdated(error)) throw error;
     }
   }
+  throw new CibError('old_data', `the CIB changed during each of ${MAX_ATTEMPTS} attempts; nothing was changed`);
 }

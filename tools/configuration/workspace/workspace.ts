@@ -1,9 +1,9 @@
 import { chainRenames, type Renames } from '../../../cib/merge/recorded.js';
-import { CibError } from '../../../cib/result/error.js';
 import { Element, equal } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../../daemon/clients/cib/client.js';
 import { type CompareObjects, objectsOf } from '../objects.js';
 import { Configuration, ConfigurationEditor } from './configuration.js';
+import { readCurrent } from './current.js';
 import { Lookup } from './lookup.js';
 import { renamesOfEdit, renamesOfRewrite } from './renames.js';
 import { revert, type Step } from './steps.js';
@@ -72,14 +72,7 @@ export class Workspace extends Configuration {
 
   /** @throws CibError if there is no CIB to be had */
   static async open(client: CibClient): Promise<Workspace> {
-    // Status is none of our business, and may be much larger than all the rest.
-    const { output: cib } = await client.call({ operation: 'query', options: { noChildren: true } });
-    const { output: configuration } = await client.call({ operation: 'query', section: 'configuration' });
-    if (cib?.name !== 'cib' || !configuration) throw new CibError('ENXIO', 'No CIB!');
-    const base = cib.cloneShallow();
-    base.append(configuration);
-    base.append(new Element('status'));
-    return new Workspace(base);
+    return new Workspace((await readCurrent(client)).cib);
   }
 
   /** Edits that were made before. */
