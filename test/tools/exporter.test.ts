@@ -7,6 +7,7 @@ import { schedule } from '../../daemon/scheduler/schedule.js';
 import { SimulatedCluster } from '../../daemon/simulation/simulated-cluster.js';
 import { simulateTransition } from '../../daemon/simulation/transition.js';
 import { metricsText } from '../../tools/exporter/metrics.js';
+import { recentResults } from '../../tools/exporter/recent.js';
 import { type CheckedRole, servesRole } from '../../tools/exporter/roles.js';
 import { cibOf } from '../daemon/scheduler/placed.js';
 import { meta, primitive } from '../harness/cib.js';
@@ -76,4 +77,34 @@ t.test('a replica does not serve while one of its parts has failed or is stoppin
     t.same(serving(stopping, 'store', 'started'), ['n2'], `${part} is stopping`);
     t.same(serving(withResult(node, part, { 'rc-code': '1' }), 'store', 'promoted'), [], `${part} has failed`);
   }
+});
+
+t.test('a scrape waits for the health check only without a recent result', async (t) => {
+  let seconds = 0;
+  const timers: (() => void)[] = [];
+  const clock = {
+    now: () => NOW,
+    monotonic: () => 1000 * seconds,
+    after(_: number, callback: () => void) {
+      timers.push(callback);
+      return () => {};
+    },
+  };
+  const recent = recentResults(clock, (input: string) => {
+    if (input === 'broken') throw new Error('a bug');
+    return input;
+  });
+  const scrapeAt = (time: number, input: string): string => {
+    seconds = time;
+    const result = recent(input);
+    for (const timer of timers.splice(0)) timer();
+    return result;
+  };
+  t.equal(scrapeAt(0, 'first'), 'first');
+  t.equal(scrapeAt(59, 'skipped'), 'first');
+  t.equal(scrapeAt(61, 'second'), 'first');
+  t.equal(scrapeAt(62, 'skipped'), 'second');
+  t.equal(scrapeAt(400, 'third'), 'third');
+  t.equal(scrapeAt(470, 'broken'), 'third');
+  t.throws(() => scrapeAt(471, 'broken'), /a bug/);
 });

@@ -37,26 +37,34 @@ const HELP = {
 
 type Labels = Readonly<Record<string, string>>;
 
-const escaped = (value: string): string => value.replace(/[\\"]/g, '\\$&').replaceAll('\n', '\\n');
+const NEEDS_ESCAPE = /[\\"\n]/;
+const escaped = (value: string): string =>
+  NEEDS_ESCAPE.test(value) ? value.replace(/[\\"]/g, '\\$&').replaceAll('\n', '\\n') : value;
+
+/** A large cluster has thousands of series, so this allocates no arrays. */
+function labelsText(labels: Labels): string {
+  let text = '';
+  for (const label in labels) text += `${text === '' ? '{' : ','}${label}="${escaped(labels[label] as string)}"`;
+  return text && `${text}}`;
+}
 
 class Metrics {
   private readonly series = new Map<keyof typeof HELP, Map<string, number>>();
 
   /** Values with equal labels, such as those of a clone's instances, are combined. */
   add(name: keyof typeof HELP, labels: Labels, value: number | boolean, combine = (a: number, b: number) => a + b) {
-    const pairs = Object.entries(labels).map(([label, text]) => `${label}="${escaped(text)}"`);
-    const key = pairs.length > 0 ? `{${pairs.join(',')}}` : '';
+    const key = labelsText(labels);
     const values = this.series.get(name) ?? new Map<string, number>();
     this.series.set(name, values.set(key, combine(values.get(key) ?? 0, Number(value))));
   }
 
   get text(): string {
-    return [...this.series]
-      .map(([name, values]) => {
-        const samples = [...values].map(([labels, value]) => `metronome_${name}${labels} ${value}\n`).join('');
-        return `# HELP metronome_${name} ${HELP[name]}\n# TYPE metronome_${name} gauge\n${samples}`;
-      })
-      .join('');
+    let text = '';
+    for (const [name, values] of this.series) {
+      text += `# HELP metronome_${name} ${HELP[name]}\n# TYPE metronome_${name} gauge\n`;
+      for (const [labels, value] of values) text += `metronome_${name}${labels} ${value}\n`;
+    }
+    return text;
   }
 }
 

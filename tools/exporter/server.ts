@@ -3,17 +3,15 @@ import { createServer, type IncomingMessage, type Server } from 'node:http';
 import type { ClientEnvironment } from '../../daemon/clients/cib/client.js';
 import type { Clock } from '../../daemon/host/time/clock.js';
 import { assess } from '../health/assess.js';
-import type { HealthFinding } from '../health/codes.js';
 import { metricsText } from './metrics.js';
 import { ClusterReader, type Snapshot, sharedReads } from './reader.js';
+import { recentResults } from './recent.js';
 import { type CheckedRole, servesRole } from './roles.js';
 
 const MAX_CONNECTIONS = 256;
 const MAX_WAITING_REQUESTS = 128;
 const MAX_HEADER_BYTES = 8192;
 const CONNECTION_TIMEOUT_MS = 10_000;
-/** The health check runs the scheduler once for each node. */
-const HEALTH_LIFETIME_MS = 60_000;
 const ROLE_PATH = /^\/resources\/([^/]+)\/(started|promoted|unpromoted)$/;
 /** HAProxy's `httpchk` sends OPTIONS by default. */
 const METHODS = ['GET', 'HEAD', 'OPTIONS'];
@@ -24,12 +22,9 @@ function routes(env: ClientEnvironment, clock: Clock): (request: IncomingMessage
   const reader = new ClusterReader(env, clock);
   const readCluster = sharedReads(clock, () => reader.snapshot());
   const readFencing = sharedReads(clock, () => reader.fencingHistory());
-  let health: { readonly findings: readonly HealthFinding[]; readonly at: number } | undefined;
-  const findingsOf = ({ cluster, trial }: Snapshot): readonly HealthFinding[] => {
-    if (!health || clock.monotonic() - health.at > HEALTH_LIFETIME_MS)
-      health = { findings: assess(cluster.cib.clone(), [], clock.now(), trial), at: clock.monotonic() };
-    return health.findings;
-  };
+  const findingsOf = recentResults(clock, ({ cluster, trial }: Snapshot) =>
+    assess(cluster.cib.clone(), [], clock.now(), trial),
+  );
   let rendered:
     | { readonly snapshot: Snapshot | undefined; readonly fencing: unknown; readonly text: string }
     | undefined;

@@ -50,9 +50,7 @@ async function measure(stack) {
   return {
     'scrape, CIB unchanged': await request('/metrics', 'metronome_up 1', RUNS, () => {}),
     'scrape, CIB changed': await request('/metrics', 'metronome_up 1', RUNS, change),
-    'scrape that repeats the health check': await request('/metrics', 'metronome_up 1', 1, () =>
-      pause(HEALTH_LIFETIME_MS),
-    ),
+    'scrape before a new health check': await request('/metrics', 'metronome_up 1', 1, () => pause(HEALTH_LIFETIME_MS)),
     'role check, CIB unchanged': await request(`/resources/${local}/started`, 'started', RUNS, () => {}),
   };
 }
