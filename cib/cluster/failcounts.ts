@@ -60,8 +60,8 @@ function recordOf(
 export interface FailureQuery {
   /** Leave out failures that failure-timeout has let expire. */
   readonly effective?: boolean;
-  /** Add those of what the resource launched. */
-  readonly launched?: boolean;
+  /** Add the failures of the resources that it contains. */
+  readonly contained?: boolean;
   /** The history entry that is the occasion. */
   readonly operation?: Element | undefined;
 }
@@ -85,9 +85,9 @@ export function failures(resource: Resource, node: Node, query: FailureQuery = {
     // Pacemaker plans this recheck only while the history still has the failure.
     else if (query.operation || cluster.safeguards) recheckBy(cluster, expiry);
   }
-  if (query.launched && resource.launched.length > 0 && !bundleOf(resource)) {
-    for (const launched of resource.launched) {
-      const other = failures(launched, node, query);
+  if (query.contained && resource.contained.length > 0 && !bundleOf(resource)) {
+    for (const contained of resource.contained) {
+      const other = failures(contained, node, query);
       failCount += other.failCount;
       lastFailure = Math.max(lastFailure, other.lastFailure);
     }

@@ -8,7 +8,7 @@ const SOURCE = 'pe_fence_node';
 
 /** Whether a node could be fenced now. */
 export function canFence(cluster: Cluster, node: Node): boolean {
-  if (isGuest(node)) return node.remote.launcher.activeNodes.every((host) => host.online || canFence(cluster, host));
+  if (isGuest(node)) return node.remote.container.activeNodes.every((host) => host.online || canFence(cluster, host));
   const { fencingEnabled, noQuorumPolicy, fenceRemoteWithoutQuorum } = cluster.options;
   if (!fencingEnabled || !cluster.haveFencing) return false;
   if (cluster.quorate || noQuorumPolicy === 'ignore') return true;
@@ -40,7 +40,7 @@ export function markForFencing(
   priorityDelay = false,
 ): RequiredFencing | undefined {
   if (isGuest(node)) fenceGuest(cluster, node, reason);
-  else if (node.kind !== 'cluster' && node.remote?.removedLaunched) {
+  else if (node.kind !== 'cluster' && node.remote?.removedContained) {
     const text = `Cleaning up dangling connection for guest node ${node.name}: fencing was already done because ${reason}, and guest resource no longer exists`;
     note(cluster, 'info', SOURCE, text);
     node.remote.failed = true;
@@ -57,23 +57,23 @@ export function markForFencing(
 
 /** A guest is fenced by recovering what runs it. */
 function fenceGuest(cluster: Cluster, node: Node, reason: string): void {
-  const launcher = node.remote?.launcher;
-  if (!launcher || launcher.failed) return;
-  if (!launcher.managed && cluster.safeguards && launcher.activeNodes.length === 0) {
+  const container = node.remote?.container;
+  if (!container || container.failed) return;
+  if (!container.managed && cluster.safeguards && container.activeNodes.length === 0) {
     // It needs no stop to be down. Pacemaker sends the guest's stops although no node is connected to it.
     node.remoteReset = true;
     return;
   }
-  if (!launcher.managed) {
-    const text = `Not fencing guest node ${node.name} (otherwise would because ${reason}): its guest resource ${launcher.id} is unmanaged`;
+  if (!container.managed) {
+    const text = `Not fencing guest node ${node.name} (otherwise would because ${reason}): its guest resource ${container.id} is unmanaged`;
     note(cluster, 'notice', SOURCE, text);
     return;
   }
-  const text = `Guest node ${node.name} will be fenced (by recovering its guest resource ${launcher.id}): ${reason}`;
+  const text = `Guest node ${node.name} will be fenced (by recovering its guest resource ${container.id}): ${reason}`;
   note(cluster, 'warning', SOURCE, text);
   node.remoteReset = true;
-  launcher.failed = true;
-  launcher.stopIfFailed = true;
+  container.failed = true;
+  container.stopIfFailed = true;
 }
 
 function fenceRemote(cluster: Cluster, node: Node, reason: string): RequiredFencing {

@@ -16,18 +16,18 @@ export function judgeRemoteNode(node: Node): void {
     node.online = false;
     return;
   }
-  const { launcher } = connection;
+  const { container } = connection;
   const [only, ...others] = connection.activeNodes;
-  const host = launcher && others.length === 0 ? only : undefined;
+  const host = container && others.length === 0 ? only : undefined;
   if (connection.role === Role.started) {
     node.online = true;
     if (connection.nextRole === Role.stopped) node.shutdown = true;
   }
-  if (launcher?.failed) {
+  if (container?.failed) {
     node.online = false;
     node.remoteReset = true;
   } else if (connection.failed) node.online = false;
-  else if (connection.role === Role.stopped || launcher?.role === Role.stopped) {
+  else if (connection.role === Role.stopped || container?.role === Role.stopped) {
     node.online = false;
     node.remoteReset = false;
   } else if (host && !host.online && host.unclean) {

@@ -41,7 +41,7 @@ class EmptyResource implements ResourceBase {
   failed: ResourceBase['failed'] = false;
   failureIgnored: ResourceBase['failureIgnored'] = false;
   removed: ResourceBase['removed'] = false;
-  removedLaunched: ResourceBase['removedLaunched'] = false;
+  removedContained: ResourceBase['removedContained'] = false;
   startPending: ResourceBase['startPending'] = false;
   mayBePromoted: ResourceBase['mayBePromoted'] = false;
   stopUnexpected: ResourceBase['stopUnexpected'] = false;
@@ -60,8 +60,8 @@ class EmptyResource implements ResourceBase {
   abandonedSource: ResourceBase['abandonedSource'] = undefined;
   migrationTarget: ResourceBase['migrationTarget'] = undefined;
   readonly danglingMigrationSources: ResourceBase['danglingMigrationSources'] = [];
-  launcher: ResourceBase['launcher'] = undefined;
-  readonly launched: ResourceBase['launched'] = [];
+  container: ResourceBase['container'] = undefined;
+  readonly contained: ResourceBase['contained'] = [];
   candidates: ResourceBase['candidates'] = new Candidates();
   nextRole: ResourceBase['nextRole'] = Role.unknown;
   assigned: ResourceBase['assigned'] = undefined;

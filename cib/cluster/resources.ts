@@ -31,7 +31,7 @@ export function unpackResources(cluster: Cluster, section: Element | undefined, 
     }
   }
   for (const resource of cluster.resources) {
-    findLauncher(resource);
+    findContainer(resource);
     if (!cluster.run.locationOnly) linkRemoteNode(resource);
   }
   cluster.resources.sort((a, b) => b.priority - a.priority);
@@ -44,23 +44,23 @@ export function unpackResources(cluster: Cluster, section: Element | undefined, 
 export const NEEDS_FENCING =
   'Resource start-up disabled since no fencing resources have been defined. Either configure some or disable fencing with the fencing-enabled option. NOTE: Clusters with shared data need fencing to ensure data integrity.';
 
-function findLauncher(resource: Resource): void {
+function findContainer(resource: Resource): void {
   if (resource.children.length > 0) {
-    for (const child of resource.children) findLauncher(child);
+    for (const child of resource.children) findContainer(child);
     return;
   }
   const id = resource.meta.get('container');
   if (id === undefined || id === resource.id) return;
-  const launcher = findResource(resource.cluster, id);
-  if (launcher) launch(launcher, resource);
+  const container = findResource(resource.cluster, id);
+  if (container) contain(container, resource);
   else configError(resource.cluster, 'unpack_launcher', `Resource ${resource.id}: Unknown container ${id}`);
 }
 
 /** Note that a resource is started by another; a circle of such is not closed. */
-export function launch(launcher: Resource, resource: Resource): void {
-  for (let at: Resource | undefined = launcher; at; at = at.launcher) if (at === resource) return;
-  resource.launcher = launcher;
-  launcher.launched.push(resource);
+export function contain(container: Resource, resource: Resource): void {
+  for (let at: Resource | undefined = container; at; at = at.container) if (at === resource) return;
+  resource.container = container;
+  container.contained.push(resource);
   const node = resource.isRemoteConnection ? findNode(resource.cluster, resource.id) : undefined;
   if (node && node.remote === resource && isRemote(node)) node.kind = 'guest';
 }
@@ -73,7 +73,7 @@ export function linkRemoteNode(connection: Resource): void {
   if (!node) return;
   node.remote = connection;
   // One that is configured as a cluster node stays that
-  if (isRemote(node)) node.kind = connection.launcher ? 'guest' : 'remote';
-  if (connection.launcher) node.attributes.set('#kind', 'container');
+  if (isRemote(node)) node.kind = connection.container ? 'guest' : 'remote';
+  if (connection.container) node.attributes.set('#kind', 'container');
   else startUnseen(cluster, node);
 }

@@ -34,7 +34,7 @@ function addPriority({ priority, role }: Resource, node: Node): void {
   if (priority === 0) return;
   const weight = role === Role.promoted ? priority + 1 : priority;
   node.priority += weight;
-  if (isGuest(node)) for (const host of node.remote.launcher.activeNodes) host.priority += weight;
+  if (isGuest(node)) for (const host of node.remote.container.activeNodes) host.priority += weight;
 }
 
 function isMultiplyActive(resource: Resource): boolean {

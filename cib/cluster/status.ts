@@ -121,7 +121,7 @@ function unpackHistories(cluster: Cluster, states: readonly Element[], all: bool
 /** Whether it is known well enough if a node is there to tell what its history means. */
 function isKnown(cluster: Cluster, node: Node): boolean {
   const { shutdownLock, fencingEnabled } = cluster.options;
-  if (isGuest(node)) return node.remote.role === Role.started && node.remote.launcher.role === Role.started;
+  if (isGuest(node)) return node.remote.role === Role.started && node.remote.container.role === Role.started;
   if (node.kind !== 'cluster') return node.remote !== undefined && (shutdownLock || node.remote.role === Role.started);
   return fencingEnabled || shutdownLock || node.online;
 }

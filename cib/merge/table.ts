@@ -118,7 +118,7 @@ const CLONE: ElementRule = {
 const CONSTRAINT: ElementRule = { unit: 'whole', namespace: 'id' };
 const NVSET: ElementRule = { unit: 'holder', identity: condition, family: elementName };
 const NAMED_NVSET: ElementRule = { unit: 'holder', namespace: 'id', identity: condition };
-const LAUNCHER: ElementRule = { unit: 'parts', family: () => 'launcher', together: [['masters', 'promoted-max']] };
+const CONTAINER: ElementRule = { unit: 'parts', family: () => 'container', together: [['masters', 'promoted-max']] };
 const REFERENCE: ElementRule = { unit: 'whole', identity: reference('id') };
 const PERMISSION: ElementRule = {
   unit: 'whole',
@@ -167,9 +167,9 @@ export const ELEMENT_RULES: Readonly<Record<string, ElementRule>> = {
   clone: CLONE,
   master: CLONE,
   bundle: { unit: 'parts', namespace: 'id', members: { names: ['primitive'], min: 0, max: 1 } },
-  docker: LAUNCHER,
-  podman: LAUNCHER,
-  rkt: LAUNCHER,
+  docker: CONTAINER,
+  podman: CONTAINER,
+  rkt: CONTAINER,
   network: { unit: 'holder' },
   'port-mapping': { unit: 'whole', identity: attributes('port', 'range'), family: elementName },
   storage: { unit: 'holder' },

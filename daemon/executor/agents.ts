@@ -34,8 +34,8 @@ export function hostAgents(env: Environment, { devices, units, nodes }: OtherAge
       const kind = standard === 'service' ? serviceClass(type, env) : standard;
       if (isRemoteNode(action.agent)) return nodes.start(action);
       if (kind === 'stonith') return devices.start(action);
-      if (kind === 'systemd') return nodes.watchLauncher(action, units.start(action));
-      if (kind === 'ocf' || kind === 'lsb') return nodes.watchLauncher(action, startProgramAgent(action, env));
+      if (kind === 'systemd') return nodes.watchContainer(action, units.start(action));
+      if (kind === 'ocf' || kind === 'lsb') return nodes.watchContainer(action, startProgramAgent(action, env));
       // Any other failure of the probe would be followed by a failed stop, and so by fencing.
       return alreadyEnded({ status: 'notInstalled', exit: 5, reason: `Unsupported resource standard '${standard}'` });
     },

@@ -68,7 +68,7 @@ export class RemoteNodes {
   }
 
   /** Notes an action on another resource, which may be the container or virtual machine of a guest node. */
-  watchLauncher({ resource, action }: ResourceAction, running: RunningOperation): RunningOperation {
+  watchContainer({ resource, action }: ResourceAction, running: RunningOperation): RunningOperation {
     if (action === 'stop') {
       this.stopping.add(resource);
       const ended = () => this.stopping.delete(resource);
@@ -109,12 +109,12 @@ export class RemoteNodes {
 
   /** Try until the time is over, also after a failed handshake: the port of a container is open before its daemon runs. */
   private async open({ resource: node, action, parameters }: ResourceAction, attempt: Attempt): Promise<Execution> {
-    const { server, addr, port, CRM_meta_container: launcher } = parameters;
+    const { server, addr, port, CRM_meta_container: container } = parameters;
     while (!attempt.isOver && !this.connected.has(node)) {
       try {
         const executor = await this.options.connect(server ?? addr ?? node, Number(port ?? REMOTE_PORT), node);
         if (attempt.isOver) executor.close();
-        else this.admit(node, executor, launcher);
+        else this.admit(node, executor, container);
       } catch (error) {
         if (!(error instanceof CibError)) throw error;
         attempt.obstacle = error.message;
@@ -132,14 +132,14 @@ export class RemoteNodes {
     if (this.connected.delete(node)) this.lost.add(node);
   }
 
-  private admit(node: string, executor: RemoteExecutor, launcher: string | undefined): void {
+  private admit(node: string, executor: RemoteExecutor, container: string | undefined): void {
     const { ended, leaving, lost } = this.options;
     this.connected.set(node, executor);
     this.lost.delete(node);
     executor.onResult((result) => ended({ ...result, request: { ...result.request, node } }));
     executor.onShutdown(() => {
       // The guest would wait for a transition that cannot begin before this stop has ended.
-      if (launcher !== undefined && this.stopping.has(launcher)) executor.close();
+      if (container !== undefined && this.stopping.has(container)) executor.close();
       else leaving(node);
     });
     executor.onClosed(() => {

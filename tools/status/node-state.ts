@@ -41,7 +41,7 @@ export function isMixedVersion({ nodes }: Cluster): boolean {
 /** Name of a node, with its host and id in detail. */
 export function displayName(node: Node, detail: boolean | undefined): string {
   if (!detail) return node.name;
-  const host = isGuest(node) ? `@${whereActive(node.remote.launcher).node?.name ?? ''}` : '';
+  const host = isGuest(node) ? `@${whereActive(node.remote.container).node?.name ?? ''}` : '';
   const id = node.name.toLowerCase() === node.id.toLowerCase() ? '' : ` (${node.id})`;
   return node.name + host + id;
 }

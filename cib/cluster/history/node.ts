@@ -14,7 +14,7 @@ import { noteArriving } from './migration.js';
 import { intervalOf } from './operation.js';
 import { applyOperation } from './operation-result.js';
 import { activeSpan, byAge } from './order.js';
-import { findLaunchersOfRemoved, removedResource } from './removed.js';
+import { findContainersOfRemoved, removedResource } from './removed.js';
 import { settleState } from './settle.js';
 
 /** What the history of one resource on one node has come to so far. */
@@ -28,12 +28,12 @@ export interface HistoryProgress {
 /** The state of resources on a node, by its history. */
 export function unpackNodeHistory(cluster: Cluster, node: Node, state: Element, stopNeeded: Resource[]): void {
   const entries = state.child('lrm')?.child('lrm_resources')?.elements('lrm_resource') ?? [];
-  let anyLaunched = false;
+  let anyContained = false;
   for (const entry of entries) {
     const resource = unpackHistory(cluster, node, entry, stopNeeded);
-    if (resource?.removedLaunched) anyLaunched = true;
+    if (resource?.removedContained) anyContained = true;
   }
-  if (anyLaunched) findLaunchersOfRemoved(cluster, entries);
+  if (anyContained) findContainersOfRemoved(cluster, entries);
 }
 
 function unpackHistory(cluster: Cluster, node: Node, entry: Element, stopNeeded: Resource[]): Resource | undefined {

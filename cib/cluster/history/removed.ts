@@ -7,7 +7,7 @@ import type { Node } from '../model/node.js';
 import type { Resource } from '../model/resource.js';
 import { createNode, findNode } from '../nodes.js';
 import { unpackResource } from '../resource.js';
-import { launch, linkRemoteNode } from '../resources.js';
+import { contain, linkRemoteNode } from '../resources.js';
 
 /** A resource that is in the history, but no longer (or not as such) in the configuration. */
 export function removedResource(cluster: Cluster, id: string, entry: Element): Resource | undefined {
@@ -21,7 +21,7 @@ export function removedResource(cluster: Cluster, id: string, entry: Element): R
     linkRemoteNode(resource);
     node.shutdown = true;
   }
-  resource.removedLaunched = entry.has('container');
+  resource.removedContained = entry.has('container');
   resource.removed = true;
   cluster.resources.push(resource);
   register(cluster, resource);
@@ -30,13 +30,13 @@ export function removedResource(cluster: Cluster, id: string, entry: Element): R
   return resource;
 }
 
-/** Removed resources that another one launched: find it, if it still is there. */
-export function findLaunchersOfRemoved(cluster: Cluster, entries: Iterable<Element>): void {
+/** Links each removed resource to its container, if that is still configured. */
+export function findContainersOfRemoved(cluster: Cluster, entries: Iterable<Element>): void {
   for (const entry of entries) {
-    const container = entry.get('container');
-    if (container === undefined || entry.id === undefined) continue;
-    const launcher = findResource(cluster, container);
+    const id = entry.get('container');
+    if (id === undefined || entry.id === undefined) continue;
+    const container = findResource(cluster, id);
     const resource = findResource(cluster, entry.id);
-    if (launcher && resource?.removedLaunched && !resource.launcher) launch(launcher, resource);
+    if (container && resource?.removedContained && !resource.container) contain(container, resource);
   }
 }

@@ -103,8 +103,8 @@ function handleFailure(
       break;
     case 'restart-container':
       markFailed(resource);
-      if (resource.launcher && bundleOf(resource)) stopNeeded.unshift(resource.launcher);
-      else if (resource.launcher) requireStop(resource.launcher, node);
+      if (resource.container && bundleOf(resource)) stopNeeded.unshift(resource.container);
+      else if (resource.container) requireStop(resource.container, node);
       else if (knownActive) requireStop(resource, node);
       break;
     case 'reset-remote':

@@ -201,7 +201,7 @@ function makeConnection(
   node.remote = remote;
   // Unless it is configured as a cluster node
   if (isRemote(node)) node.kind = 'guest';
-  remote.launcher = container;
+  remote.container = container;
   remote.remoteNestingAllowed = true;
   node.attributes.set('#kind', 'container');
   replica.remote = remote;

@@ -8,7 +8,7 @@ export interface Node {
   index: number;
   readonly id: string;
   readonly name: string;
-  /** A remote node is a guest once its connection is known to be launched by another resource. */
+  /** A remote node is a guest once its connection is known to have a container. */
   kind: 'cluster' | 'remote' | 'guest';
   /** Of remote and guest nodes: the resource that is the connection to them. */
   remote: Resource | undefined;

@@ -51,13 +51,13 @@ export function bundleOf(resource: Resource): Bundle | undefined {
 export const contentOf = (container: Resource): Resource | undefined =>
   bundleOf(container)?.replicas.find((replica) => replica.container === container)?.child;
 
-/** A node that is a resource of the cluster: its connection is launched by another resource. */
-export const isGuest = (node: Node): node is Node & { remote: Resource & { launcher: Resource } } =>
-  node.kind !== 'cluster' && node.remote?.launcher !== undefined;
+/** A node that is a resource of the cluster: its connection has a container, such as a virtual machine. */
+export const isGuest = (node: Node): node is Node & { remote: Resource & { container: Resource } } =>
+  node.kind !== 'cluster' && node.remote?.container !== undefined;
 
-/** A remote node proper: reached through a connection resource, launched by nobody. */
+/** A remote node proper: reached through a connection resource that has no container. */
 export const isRemoteNode = (node: Node | undefined): boolean =>
-  node !== undefined && node.kind !== 'cluster' && node.remote?.launcher === undefined;
+  node !== undefined && node.kind !== 'cluster' && node.remote?.container === undefined;
 
 /** As people name it: without `:N` for instances of anonymous clones. */
 export const printableId = (resource: Resource): string =>

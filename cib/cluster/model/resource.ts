@@ -59,8 +59,8 @@ export interface ResourceBase {
   failureIgnored: boolean;
   /** Active, but no longer configured. */
   removed: boolean;
-  /** Removed, and was launched by another resource. */
-  removedLaunched: boolean;
+  /** Removed, and had a container. */
+  removedContained: boolean;
   startPending: boolean;
   /** Multiply active, of which only the unexpected ones are to be stopped. */
   stopUnexpected: boolean;
@@ -85,8 +85,8 @@ export interface ResourceBase {
   migrationTarget: Node | undefined;
   readonly danglingMigrationSources: Node[];
   /** What starts this one: the container of a guest, or what `container` names. */
-  launcher: Resource | undefined;
-  readonly launched: Resource[];
+  container: Resource | undefined;
+  readonly contained: Resource[];
 
   // Placement
   candidates: Candidates;

@@ -61,7 +61,7 @@ export function onFailOf(resource: Resource, name: string, interval: number, val
     isRemoteConnection && !isProbe && name !== 'start' && isRemoteNode(findNode(cluster, resource.id));
   const configured = value === undefined ? undefined : configuredOnFail(resource, name, value);
   if (configured && !(isRemoteReset && !managed)) return configured;
-  if (resource.launcher) return 'restart-container';
+  if (resource.container) return 'restart-container';
   if (isRemoteReset) return managed ? 'reset-remote' : 'stop';
   if (name === 'stop') return cluster.options.fencingEnabled ? 'fence' : 'block';
   return 'restart';
@@ -79,7 +79,7 @@ const NAMED: Readonly<Record<string, OnFail>> = {
 };
 
 function configuredOnFail(resource: Resource, name: string, value: string): OnFail | undefined {
-  const { cluster, id, launcher } = resource;
+  const { cluster, id, container } = resource;
   const source = 'pcmk__parse_on_fail';
   switch (value.toLowerCase()) {
     case 'fence': {
@@ -89,7 +89,7 @@ function configuredOnFail(resource: Resource, name: string, value: string): OnFa
       return 'stop';
     }
     case 'restart-container':
-      return launcher ? 'restart-container' : undefined;
+      return container ? 'restart-container' : undefined;
   }
   const named = NAMED[value.toLowerCase()];
   if (!named) {

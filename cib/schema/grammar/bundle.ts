@@ -16,7 +16,7 @@ import {
   until,
 } from './pattern.js';
 
-const launcher = (name: string): Pattern =>
+const container = (name: string): Pattern =>
   element(
     name,
     attribute('image'),
@@ -49,7 +49,7 @@ const storageMapping = element(
 
 /** What a bundle has besides the attributes of any resource and the resource inside. */
 export const CONTAINER: readonly Pattern[] = [
-  choice(launcher('docker'), between('2.10', '3.10', launcher('rkt')), since('3.2', launcher('podman'))),
+  choice(container('docker'), between('2.10', '3.10', container('rkt')), since('3.2', container('podman'))),
   optional(
     element(
       'network',

@@ -24,7 +24,7 @@ export type OperationEvent =
   /** A client cleans up a resource whose state must stay known. */
   | { readonly kind: 'clear-failure'; readonly resource: string; readonly key: string }
   /** The remote daemon in a guest's container or virtual machine has exited without being asked to. */
-  | { readonly kind: 'guest-exited'; readonly launcher: string }
+  | { readonly kind: 'guest-exited'; readonly container: string }
   /** A failure that no monitor has seen. */
   | { readonly kind: 'fail'; readonly resource: string; readonly agent: AgentReference; readonly reason?: string }
   /** An operation that does not recur any more; false if there was none. */

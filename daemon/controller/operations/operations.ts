@@ -94,7 +94,7 @@ export class NodeOperations {
         this.fail(event.resource, event.agent, event.reason ?? 'Simulated failure');
         break;
       case 'guest-exited':
-        this.failContainer(event.launcher);
+        this.failContainer(event.container);
         break;
       case 'cancelled':
         if (!event.found) this.forgetOperation(event.request);

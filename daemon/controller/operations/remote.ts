@@ -158,8 +158,8 @@ export class RemoteNodes {
     if (action === 'migrate_to' && connection) connection.state = 'handed over';
     else if (isOpening(action) && !isInherited) this.arrive(node, result.output === ConnectionOutput.resumed);
     else if (action === 'stop') {
-      const launcher = connection?.isLeaving && connection.start.parameters['CRM_meta_container'];
-      if (launcher) this.host.local.step({ kind: 'guest-exited', launcher });
+      const container = connection?.isLeaving && connection.start.parameters['CRM_meta_container'];
+      if (container) this.host.local.step({ kind: 'guest-exited', container });
       if (connection?.state !== 'handed over') this.depart(node);
       this.connections.delete(node);
     }

@@ -53,7 +53,7 @@ function orderStarts(resource: Resource, fencing: Action, target: Node): void {
 }
 
 /**
- * The fencing of a guest is unrunnable if its launcher cannot be stopped. Pacemaker then starts what it has not probed
+ * The fencing of a guest is unrunnable if its container cannot be stopped. Pacemaker then starts what it has not probed
  * there.
  */
 function mayRunOnGuest(resource: Resource, node: Node): boolean {
@@ -113,9 +113,9 @@ const IMPLIED = OrderingFlag.unrunnableFirstBlocks | OrderingFlag.firstImpliesTh
 
 /** A guest is fenced by the recovery of its container: a pseudo-event tells when that is so. */
 export function fenceGuest(node: Node, connection: Resource, cluster: Cluster): void {
-  const { launcher } = connection;
-  const stop = launcher && latestAction(launcher, 'stop');
-  const operation = launcher && latestAction(launcher, 'start') ? 'reboot' : 'off';
+  const { container } = connection;
+  const stop = container && latestAction(container, 'stop');
+  const operation = container && latestAction(container, 'start') ? 'reboot' : 'off';
   const fencing = fenceAction(node, cluster, { operation, optional: false, reason: 'guest is unclean' });
   fencing.pseudo = true;
   fencing.runnable = true;
@@ -127,21 +127,21 @@ export function fenceGuest(node: Node, connection: Resource, cluster: Cluster): 
     orderActions(host, fencing, IMPLIED);
   } else if (stop) {
     orderActions(stop, fencing, IMPLIED);
-    log(` after launcher ${launcher?.id} is stopped (action ${stop.id})`);
+    log(` after launcher ${container?.id} is stopped (action ${stop.id})`);
   } else afterConnection(fencing, connection, log);
   orderAroundFencing(fencing, cluster);
 }
 
 /**
- * The launcher is stopped already, or its history is gone and only its probes can tell. A stop of the connection waits
+ * The container is stopped already, or its history is gone and only its probes can tell. A stop of the connection waits
  * for those. After a controller has respawned, the connection's history is gone too, while the guest still runs.
  */
 function afterConnection(fencing: Action, connection: Resource, log: (when: string) => void): void {
-  const { launcher } = connection;
+  const { container } = connection;
   const stop = latestAction(connection, 'stop');
   // Pacemaker presumes a virtual machine stopped that is unknown on every node.
-  const mayBeRunning = launcher && (connection.cluster.safeguards || launcher.probed.size > 0 || bundleOf(launcher));
-  const probes = mayBeRunning ? findActions(launcher, 'monitor') : [];
+  const mayBeRunning = container && (connection.cluster.safeguards || container.probed.size > 0 || bundleOf(container));
+  const probes = mayBeRunning ? findActions(container, 'monitor') : [];
   for (const first of stop ? [stop] : probes) orderActions(first, fencing, OrderingFlag.ordered);
   log(stop ? ` after connection is stopped (action ${stop.id})` : '');
 }

@@ -20,9 +20,9 @@ export function canMigrate(resource: Resource, current: Node | undefined): boole
  */
 function canReceive(node: Node): boolean {
   if (!isGuest(node) || !node.remote.cluster.safeguards) return !node.unclean;
-  const { launcher } = node.remote;
-  const stays = launcher.activeNodes.some((host) => host === launcher.assigned);
-  return isConnected(node) && stays && findActions(launcher, 'start').every(({ optional }) => optional);
+  const { container } = node.remote;
+  const stays = container.activeNodes.some((host) => host === container.assigned);
+  return isConnected(node) && stays && findActions(container, 'start').every(({ optional }) => optional);
 }
 
 /** A migration of which one half failed is ended by a stop at its source. */

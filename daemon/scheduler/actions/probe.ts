@@ -5,7 +5,7 @@ import { cloneOf, isGuest, isPrimitive, isRemoteNode, topResource } from '../../
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { Role } from '../../../cib/cluster/model/role.js';
 import { kindOf } from '../kinds/kind.js';
-import { guestConnectionOf } from '../kinds/primitive/launcher.js';
+import { guestConnectionOf } from '../kinds/primitive/container.js';
 import { addOrdering, orderResourceActions } from '../orderings/order.js';
 import { isConnected, isLostRemoteNode } from '../orderings/remote.js';
 import { resourceAction } from './create.js';
@@ -59,7 +59,7 @@ export function probePrimitive(primitive: Resource, node: Node): boolean {
   if (!canProbeOn(primitive, node) || !isOpen(primitive, node)) return false;
   const top = topResource(primitive);
   if (isGuest(node)) {
-    const guest = node.remote.launcher;
+    const guest = node.remote.container;
     if (guest.role === Role.stopped) {
       probeThenStart(guest, top);
       return false;
@@ -74,8 +74,8 @@ export function probePrimitive(primitive: Resource, node: Node): boolean {
 }
 
 function isOpen(primitive: Resource, node: Node): boolean {
-  const { launcher, isRemoteConnection, removed, probed, exclusiveProbes, candidates } = primitive;
-  if ((launcher && !isRemoteConnection) || removed || probed.has(node)) return false;
+  const { container, isRemoteConnection, removed, probed, exclusiveProbes, candidates } = primitive;
+  if ((container && !isRemoteConnection) || removed || probed.has(node)) return false;
   const candidate = candidates.get(node);
   if (exclusiveProbes || topResource(primitive).exclusiveProbes) {
     if (candidate?.probe !== 'exclusive') return false;

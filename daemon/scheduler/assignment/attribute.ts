@@ -18,7 +18,7 @@ export function nodeAttribute(
 
 function attributeHolder(node: Node, target: string | undefined, when: 'current' | 'assigned'): Node | undefined {
   if (!isGuest(node) || target?.toLowerCase() !== 'host') return node;
-  const container = node.remote.launcher;
+  const container = node.remote.container;
   return when === 'assigned' ? container.assigned : container.activeNodes[0];
 }
 

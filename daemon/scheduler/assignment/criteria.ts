@@ -66,7 +66,7 @@ function keepToExclusive(resource: Resource, node: Node): void {
 export function hasReachedThreshold(resource: Resource, node: Node): Resource | undefined {
   const threshold = resource.migrationThreshold;
   if (threshold === 0 || resource.failureIgnored) return undefined;
-  const { failCount } = failures(resource, node, { effective: true, launched: true });
+  const { failCount } = failures(resource, node, { effective: true, contained: true });
   if (failCount <= 0 || failCount < threshold) return undefined;
   // Which instance of an anonymous clone failed says nothing: none may run there
   const banned = resource.unique ? resource : topResource(resource);

@@ -35,7 +35,7 @@ export function statesOf(cluster: Cluster, nodes: readonly Node[]): readonly boo
 export const forgetStates = (cluster: Cluster): boolean => states.delete(cluster);
 
 /** A guest is there only if what makes it is assigned to a node. */
-export const hasHost = (node: Node): boolean => !isGuest(node) || assignedNode(node.remote.launcher) !== undefined;
+export const hasHost = (node: Node): boolean => !isGuest(node) || assignedNode(node.remote.container) !== undefined;
 
 export const isAvailable = (candidate: Candidate | undefined): candidate is Candidate =>
   candidate !== undefined && candidate.score >= 0 && isUp(candidate.node);

@@ -34,7 +34,7 @@ function resultOf(operation: Element, where = ''): string {
 
 /** Why the failures that were counted keep a resource from a node. */
 export function countText(primitive: Primitive, node: Node): string {
-  const { failCount } = failures(primitive, node, { effective: true, launched: true });
+  const { failCount } = failures(primitive, node, { effective: true, contained: true });
   if (failCount <= 0) return 'it failed there';
   const last = lastFailure(primitive, node);
   if (failCount < INFINITY_SCORE) {

@@ -126,7 +126,7 @@ export function isUp({ primitives }: Subject, node?: string): boolean {
 
 /** Of a guest node, the node that its container will be on. */
 export function hostName(node: Node | undefined): string | undefined {
-  const launcher = node?.kind === 'guest' ? node.remote?.launcher : undefined;
-  const inBundle = launcher && bundleOf(launcher);
-  return inBundle ? destinationOf(launcher)?.node.name : node?.name;
+  const container = node?.kind === 'guest' ? node.remote?.container : undefined;
+  const inBundle = container && bundleOf(container);
+  return inBundle ? destinationOf(container)?.node.name : node?.name;
 }

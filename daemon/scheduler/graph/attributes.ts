@@ -86,12 +86,12 @@ function addHost(
   addMeta: (name: string, value: string | undefined) => void,
 ): void {
   if (!node || !isGuest(node)) return;
-  const { launcher } = node.remote;
+  const { container } = node.remote;
   const notification = task === 'notify' || task === 'notified';
   const operation = notification ? (meta.get('notify_operation') ?? '') : task;
   let host: Node | undefined;
-  if (DOWN.has(operation)) host = whereActive(launcher).node;
-  else if (UP.has(operation)) host = launcher.assigned;
+  if (DOWN.has(operation)) host = whereActive(container).node;
+  else if (UP.has(operation)) host = container.assigned;
   if (!host) return;
   addMeta('container-attribute-target', resource.meta.get('container-attribute-target'));
   addMeta('physical-host', host.name);

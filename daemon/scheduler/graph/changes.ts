@@ -28,7 +28,7 @@ export function nameChanges(cluster: Cluster): TransitionChange[] {
 function nodeChange({ resource, optional, task, meta, node, reason }: Action): NodeChange | undefined {
   if (resource || optional || (task !== 'do_shutdown' && task !== 'stonith')) return undefined;
   const what = task === 'stonith' ? `Fence (${meta.get('stonith_action')})` : 'Shutdown';
-  const guest = node && isGuest(node) ? ` (resource: ${node.remote.launcher.id})` : '';
+  const guest = node && isGuest(node) ? ` (resource: ${node.remote.container.id})` : '';
   return { kind: 'node', task: what, node: node && `${node.name}${guest}`, reason };
 }
 

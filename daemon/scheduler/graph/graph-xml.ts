@@ -137,7 +137,7 @@ function downedNodes({ task, node, resource, meta, before }: Action): string[] |
 
 const guestsOn = (running: readonly Resource[]): string[] =>
   running
-    .filter(({ isRemoteConnection, launcher }) => isRemoteConnection && launcher)
+    .filter(({ isRemoteConnection, container }) => isRemoteConnection && container)
     .flatMap(({ cluster, id }) => cluster.nodesByName.get(id.toLowerCase())?.id ?? []);
 
 /** Remote nodes, and whether they are to be in maintenance. */
@@ -162,6 +162,6 @@ export function routerOf({ task, node, meta, precedesConnectionMove }: Action): 
 
   const operation = task === 'notify' ? (meta.get('notify_operation') ?? '') : task;
   // Half a migration: the connection is at its target before all else
-  const halfMigrated = !connection.launcher && connection.migrationTarget !== undefined;
+  const halfMigrated = !connection.container && connection.migrationTarget !== undefined;
   return (BEFORE_MOVE.has(operation) || precedesConnectionMove) && !halfMigrated ? from : to;
 }

@@ -24,7 +24,7 @@ export function interlockLimits(cluster: Cluster): Limits {
     if (!resource || pseudo || !ACTIVATING.has(task)) return undefined;
     if (resource.requires !== 'fencing' && resource.requires !== 'unfencing') return undefined;
     // The stop of its container counts as its own.
-    if (resource.launcher) return undefined;
+    if (resource.container) return undefined;
     const clone = cloneOf(resource);
     if (!clone || (resource.unique && task !== 'promote')) return 1;
     // An unmanaged instance keeps its role, even beyond the maximum.

@@ -87,9 +87,9 @@ export function clearInvalid(cluster: Cluster): void {
   }
 }
 
-/** Only with what launches something, and with migrations. */
+/** Applies only to containers and migrations. */
 const mayBeInvalid = ({ resource, task }: Action): boolean =>
-  resource !== undefined && (resource.launched.length > 0 || task === 'migrate_to');
+  resource !== undefined && (resource.contained.length > 0 || task === 'migrate_to');
 
 function isInvalid(cluster: Cluster, action: Action, input: RelatedAction): boolean {
   const { resource } = action;
@@ -111,4 +111,4 @@ function isInvalid(cluster: Cluster, action: Action, input: RelatedAction): bool
 }
 
 /** Whether a resource runs the guest of that connection. */
-const makesNode = (resource: Resource, connection: Resource | undefined): boolean => connection?.launcher === resource;
+const makesNode = (resource: Resource, connection: Resource | undefined): boolean => connection?.container === resource;

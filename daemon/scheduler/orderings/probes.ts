@@ -106,7 +106,7 @@ function orderBeforeStops(ordering: Ordering): void {
   const { flags, firstResource, thenResource, thenTask, thenAction } = ordering;
   if (ordering.firstTask !== 'stop' || flags === 0 || !firstResource || firstResource === thenResource) return;
   // Probes inside a container that stops may follow its next start
-  if (thenResource && firstResource.launcher === thenResource && thenTask === 'stop') return;
+  if (thenResource && firstResource.container === thenResource && thenTask === 'stop') return;
   const probes = findActions(firstResource, 'monitor');
   if (probes.length === 0) return;
   const after = thenAction ? [thenAction] : thenResource ? findActions(thenResource, thenTask) : [];

@@ -37,7 +37,7 @@ export const isLostRemoteNode = (node: Node): boolean =>
  * probes, and then starts a second copy of what runs there.
  */
 export function isConnected({ remote: connection, unclean, remoteReset }: Node): boolean {
-  if (!connection || unclean || remoteReset || connection.failed || connection.launcher?.failed) return false;
+  if (!connection || unclean || remoteReset || connection.failed || connection.container?.failed) return false;
   // A connection counts as active from the beginning of its start to the end of its stop.
   if ((connection.pendingAction ?? 'monitor') !== 'monitor') return false;
   const hasHost = connection.activeNodes.some((host) => host.online && !host.unclean);
@@ -71,7 +71,7 @@ function orderRemoteAction(cluster: Cluster, action: Action): void {
   const [host, other] = connection.activeNodes;
   if (task === 'monitor' && !isRecurring(action) && host && !other && isConnected(node))
     probeFirst(action, connection, host);
-  else if (connection.launcher) orderOnGuest(action, node, connection, connection.launcher);
+  else if (connection.container) orderOnGuest(action, node, connection, connection.container);
   else orderOnRemote(action, node, connection);
 }
 
@@ -134,8 +134,8 @@ function orderOnce(action: Action, node: Node, connection: Resource, state: Conn
   else afterStart(connection, action, OrderingFlag.none);
 }
 
-function orderOnGuest(action: Action, node: Node, connection: Resource, launcher: Resource): void {
-  if (launcher.failed) scheduleFencing(node, connection.cluster, 'container failed');
+function orderOnGuest(action: Action, node: Node, connection: Resource, container: Resource): void {
+  if (container.failed) scheduleFencing(node, connection.cluster, 'container failed');
   // No node could pass it on. Pacemaker leaves it in the graph, where it fails.
   if (connection.cluster.safeguards && !connection.assigned && connection.activeNodes.length === 0)
     action.runnable = false;
@@ -144,13 +144,13 @@ function orderOnGuest(action: Action, node: Node, connection: Resource, launcher
     case 'start':
     case 'promote':
       // If the container is recovered, so is the resource
-      afterStart(launcher, action, OrderingFlag.firstImpliesThen);
+      afterStart(container, action, OrderingFlag.firstImpliesThen);
       afterStart(connection, action, OrderingFlag.none);
       break;
     case 'stop':
     case 'demote':
       // With a container that failed, this is implied by its stop
-      if (!launcher.failed) beforeStop(action, connection, OrderingFlag.none);
+      if (!container.failed) beforeStop(action, connection, OrderingFlag.none);
       break;
     default:
       if (!isRecurring(action)) afterStart(connection, action, OrderingFlag.none);

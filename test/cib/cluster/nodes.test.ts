@@ -117,7 +117,7 @@ t.test('remote and guest nodes', (t) => {
   t.equal(nodesByName.get('inside')?.kind, 'guest');
   t.equal(textOf(nodesByName.get('inside')), 'online');
   const connection = resourcesById.get('inside');
-  t.equal(connection?.launcher?.id, 'vm');
-  t.same(resourcesById.get('vm')?.launched, [connection]);
+  t.equal(connection?.container?.id, 'vm');
+  t.same(resourcesById.get('vm')?.contained, [connection]);
   t.end();
 });

@@ -159,7 +159,7 @@ t.test('what no cluster could run', (t) => {
   t.throws(() => cluster({ resources: many }), { code: 'unpack_error', message: /^C has 2000000000 instances/ });
   const circle = dummy('A', meta('A', { container: 'B' })) + dummy('B', meta('B', { container: 'A' }));
   const { resourcesById } = cluster({ resources: circle });
-  t.match(resourcesById.get('A'), { launcher: { id: 'B' } });
-  t.equal(resourcesById.get('B')?.launcher, undefined, 'a circle of containers is not closed');
+  t.match(resourcesById.get('A'), { container: { id: 'B' } });
+  t.equal(resourcesById.get('B')?.container, undefined, 'a circle of containers is not closed');
   t.end();
 });

@@ -40,7 +40,7 @@ const location = (attributes: string, inside = ''): string =>
   `<rsc_location id="l" rsc="vip" ${attributes}>${inside}</rsc_location>`;
 const rule = (inside: string, attributes = 'score="10"'): string => `<rule id="r" ${attributes}>${inside}</rule>`;
 const date = (inside: string): string => location('', rule(`<date_expression id="d" ${inside}</date_expression>`));
-const bundle = (launcher: string, inside = ''): string => `<bundle id="b">${launcher}${inside}</bundle>`;
+const bundle = (container: string, inside = ''): string => `<bundle id="b">${container}${inside}</bundle>`;
 const order = (attributes: string): string => `<rsc_order id="o" first="vip" then="web" ${attributes}/>`;
 const colocation = (attributes: string): string => `<rsc_colocation id="c" rsc="vip" with-rsc="web" ${attributes}/>`;
 const set = (attributes: string): string =>

@@ -31,7 +31,7 @@ for (const [resource, action, state, expected] of CASES) {
       ended() {},
       leaving: () => outcomes.push('drained'),
     });
-    nodes.watchLauncher(actionOn(resource, action), {
+    nodes.watchContainer(actionOn(resource, action), {
       ended: state === 'ended' ? Promise.resolve({ status: 'done', exit: 0 }) : new Promise(() => {}),
       kill() {},
     });

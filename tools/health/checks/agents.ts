@@ -67,7 +67,7 @@ export const runsOnHost = (primitive: Primitive): boolean =>
   !primitive.isRemoteConnection && !(bundleOf(primitive) && cloneOf(primitive));
 
 export function mayRun(primitive: Primitive, node: Node): boolean {
-  if (node.kind !== 'cluster' && (primitive.fenceDevice || primitive.launched.length > 0)) return false;
+  if (node.kind !== 'cluster' && (primitive.fenceDevice || primitive.contained.length > 0)) return false;
   return isAllowed(primitive, node, new Set());
 }
 

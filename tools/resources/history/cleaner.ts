@@ -98,7 +98,9 @@ export class Cleaner {
 const keepsNodeOnline = (resource: Resource, host: Node): boolean =>
   !resource.failed &&
   resource.activeNodes.includes(host) &&
-  resource.cluster.nodes.some(({ online, remote }) => online && (remote === resource || remote?.launcher === resource));
+  resource.cluster.nodes.some(
+    ({ online, remote }) => online && (remote === resource || remote?.container === resource),
+  );
 
 const intervalOf = (text: string | undefined): number | undefined =>
   text === undefined ? undefined : parseInterval(text);

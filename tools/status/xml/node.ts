@@ -30,7 +30,7 @@ export function nodesXml(cluster: Cluster, view: View): Element {
         is_dc: node === cluster.dc,
         resources_running: node.running.length,
         type: node.kind === 'cluster' ? 'member' : 'remote',
-        id_as_resource: isGuest(node) ? node.remote.launcher.id : undefined,
+        id_as_resource: isGuest(node) ? node.remote.container.id : undefined,
       };
       const running = show.byNode ? node.running.flatMap((resource) => resourceXml(resource, selection)) : [];
       return element('node', attributes, running);

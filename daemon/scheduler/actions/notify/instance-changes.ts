@@ -87,8 +87,8 @@ function sortedNames(nodes: readonly Node[]): string {
 /** Of a guest, the node where it runs now. */
 function hostOf(node: Node): Node {
   if (!isGuest(node)) return node;
-  const { launcher } = node.remote;
-  return whereActive(launcher).node ?? node;
+  const { container } = node.remote;
+  return whereActive(container).node ?? node;
 }
 
 function tell(told: Map<string, string>, what: string, entries: readonly Entry[]): void {

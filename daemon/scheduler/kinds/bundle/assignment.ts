@@ -186,8 +186,8 @@ function compatibleContainer(dependent: Resource, bundle: Bundle): Resource | un
 /** The host of a bundle's node; other nodes stand for themselves. */
 function hostOf(node: Node): Node | undefined {
   const { remote } = node;
-  if (node.kind !== 'guest' || !remote?.launcher || outermost(remote).kind !== 'bundle') return node;
-  return assignedNode(remote.launcher);
+  if (node.kind !== 'guest' || !remote?.container || outermost(remote).kind !== 'bundle') return node;
+  return assignedNode(remote.container);
 }
 
 /** Nodes where containers will be, with the bundled resource in the role that a colocation asks for. */

@@ -26,7 +26,7 @@ import { lockToNode } from '../../assignment/shutdown-lock.js';
 import { collectTogether } from '../../assignment/utilization.js';
 import type { AssignmentMethods } from '../kind.js';
 import { kindOf } from '../kind.js';
-import { colocateWithLauncher } from './launcher.js';
+import { colocateWithContainer } from './container.js';
 
 export const assignment: AssignmentMethods<Primitive> = {
   assign(primitive, preferred, stopIfFail) {
@@ -46,7 +46,7 @@ export const assignment: AssignmentMethods<Primitive> = {
     return primitive.assigned;
   },
 
-  colocateParts: colocateWithLauncher,
+  colocateParts: colocateWithContainer,
   applyLocation: (primitive, location) => applyLocation(primitive, location),
   lockToNode,
   nextRole: ({ nextRole }) => nextRole,

@@ -10,7 +10,7 @@ import { orderRestartByUnfencing } from '../../actions/unfence.js';
 import { addOrdering, orderResourceActions, orderStarts, orderStops } from '../../orderings/order.js';
 import { updateOrdered } from '../../orderings/update.js';
 import type { OrderingMethods } from '../kind.js';
-import { guestConnectionOf } from './launcher.js';
+import { guestConnectionOf } from './container.js';
 
 export const orderings: OrderingMethods<Primitive> = {
   orderParts(primitive) {
@@ -26,7 +26,7 @@ export const orderings: OrderingMethods<Primitive> = {
     const cleared = OrderingFlag.ifOnSameNode | (keepsLock ? OrderingFlag.thenCancelsFirst : OrderingFlag.ordered);
     orderResourceActions(primitive, 'lrm_delete', primitive, 'monitor', cleared);
     orderByNodes(primitive);
-    if (primitive.launcher) orderWithLauncher(primitive);
+    if (primitive.container) orderWithContainer(primitive);
   },
 
   flagsOf: (action) => action.flags,
@@ -45,16 +45,16 @@ function orderByNodes(primitive: Primitive): void {
   if (needsRoom) orderAfterLoadStopped(primitive, nodes);
 }
 
-/** It starts after what launches it, and stops before. */
-function orderWithLauncher(primitive: Primitive): void {
-  const launcher = primitive.launcher;
-  if (!launcher) return;
+/** A resource starts after its container, and stops before it. */
+function orderWithContainer(primitive: Primitive): void {
+  const container = primitive.container;
+  if (!container) return;
   if (primitive.isRemoteConnection) {
     // A probe may find the container active, so that the connection need not be recovered
-    orderResourceActions(launcher, 'monitor', primitive, 'stop', OrderingFlag.ordered);
-  } else if (launcher.isRemoteConnection || guestConnectionOf(launcher)) return;
-  orderStarts(launcher, primitive, OrderingFlag.firstImpliesThen | OrderingFlag.unrunnableFirstBlocks);
-  orderStops(primitive, launcher, OrderingFlag.thenImpliesFirst);
+    orderResourceActions(container, 'monitor', primitive, 'stop', OrderingFlag.ordered);
+  } else if (container.isRemoteConnection || guestConnectionOf(container)) return;
+  orderStarts(container, primitive, OrderingFlag.firstImpliesThen | OrderingFlag.unrunnableFirstBlocks);
+  orderStops(primitive, container, OrderingFlag.thenImpliesFirst);
 }
 
 /** What leaves a node makes room there before anything that needs it comes. */

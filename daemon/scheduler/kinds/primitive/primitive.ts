@@ -12,9 +12,9 @@ const graph: GraphMethods<Primitive> = {
       const value = primitive.meta.get(name);
       if (value !== undefined) set(as, value);
     }
-    // It may be launched itself, or as a part of what is: the outermost counts
+    // The resource or one of its parents may have a container; the outermost one counts
     for (let up: Resource | undefined = primitive; up; up = up.parent) {
-      if (up.launcher) set('CRM_meta_container', up.launcher.id);
+      if (up.container) set('CRM_meta_container', up.container.id);
     }
   },
 

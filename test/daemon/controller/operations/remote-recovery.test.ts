@@ -58,9 +58,9 @@ for (const layout of ['bundle', 'guest', 'remote'] as const) {
   });
 }
 
-/** Erases the history of the launcher's host, as a respawned controller does. @returns the log */
-async function loseHistory(scene: Scene, launcher: string): Promise<string> {
-  const [host] = scene.reality.places(launcher);
+/** Erases the history of the container's host, as a respawned controller does. @returns the log */
+async function loseHistory(scene: Scene, container: string): Promise<string> {
+  const [host] = scene.reality.places(container);
   await scene.cib.perform({ operation: 'delete', xpath: `/cib/status/node_state[@uname='${host}']/lrm` });
   return scene.pass();
 }

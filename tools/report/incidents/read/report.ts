@@ -136,7 +136,7 @@ function unlogged(
 function nodesIn(clusters: readonly Cluster[]) {
   const [nodes, hosts] = [new Set<string>(), new Map<string, NodeHost>()];
   for (const node of clusters.flatMap((cluster) => cluster.nodes)) {
-    const host = isGuest(node) ? node.remote.launcher : node.remote;
+    const host = isGuest(node) ? node.remote.container : node.remote;
     if (host) hosts.set(node.name, { resource: host.id, isGuest: isGuest(node) });
     else nodes.add(node.name);
   }

@@ -57,7 +57,7 @@ export function ordersIn({ orderings }: Cluster): (primitive: Resource) => Order
       orders.unshift({ other: before, text, isMandatory: true });
     }
     const connection = (primitive.activeNodes[0] ?? primitive.assigned)?.remote;
-    const host = connection?.launcher ?? connection;
+    const host = connection?.container ?? connection;
     if (host) orders.push({ other: host, text: `${name} runs on the node of ${host.id}`, isMandatory: true });
     return orders;
   };

@@ -6,23 +6,23 @@ import { addColocation } from '../../constraints/add.js';
 /** A connection to a guest goes with a container that need not be on the same node. */
 const NEAR = 10_000;
 
-/** Keep a primitive with what launches it, and away from nodes that it cannot be on. */
-export function colocateWithLauncher(primitive: Primitive): void {
+/** Keep a primitive with its container, and away from nodes that it cannot be on. */
+export function colocateWithContainer(primitive: Primitive): void {
   if (!primitive.managed) return;
-  const { launcher } = primitive;
-  if (launcher) {
+  const { container } = primitive;
+  if (container) {
     let connection: Resource | undefined;
     if (primitive.isRemoteConnection) {
-      if (!primitive.remoteNestingAllowed) avoidRemoteNodes(launcher);
-    } else if (launcher.isRemoteConnection) connection = launcher;
-    else connection = guestConnectionOf(launcher);
+      if (!primitive.remoteNestingAllowed) avoidRemoteNodes(container);
+    } else if (container.isRemoteConnection) connection = container;
+    else connection = guestConnectionOf(container);
     if (connection) stayOnNodeOf(primitive, connection);
     else {
       const score = primitive.remoteNestingAllowed ? NEAR : INFINITY_SCORE;
       addColocation({
         id: '#resource-with-container',
         dependent: primitive,
-        primary: launcher,
+        primary: container,
         score,
         influence: true,
       });
@@ -48,7 +48,7 @@ function stayOnNodeOf(resource: Resource, connection: Resource): void {
 }
 
 /** The connection to a guest node that a resource runs. */
-export function guestConnectionOf({ launched, cluster }: Resource): Resource | undefined {
+export function guestConnectionOf({ contained, cluster }: Resource): Resource | undefined {
   if (!cluster.haveRemoteNodes) return undefined;
-  return launched.find(({ isRemoteConnection }) => isRemoteConnection);
+  return contained.find(({ isRemoteConnection }) => isRemoteConnection);
 }
