@@ -104,7 +104,7 @@ export class ClusterReader {
   private async unpacked(text: string): Promise<Cluster> {
     const at = this.clock.monotonic();
     if (this.last?.text !== text || at - this.last.at > UNPACK_LIFETIME_MS) {
-      const { root } = await upgradeConfigured(parseXml(text));
+      const root = this.last?.text === text ? this.last.cluster.cib : (await upgradeConfigured(parseXml(text))).root;
       this.last = { text, at, cluster: unpack(root, { now: this.clock.now() }) };
     }
     return this.last.cluster;

@@ -13,8 +13,8 @@ const RUNS = 7;
 const ADDRESS = '127.0.0.1:9665';
 /** Longer than the exporter's pause between two reads. */
 const PAUSE_MS = 300;
-/** After this time the exporter repeats its health check. */
-const HEALTH_LIFETIME_MS = 60_000;
+/** A usual scrape interval. The exporter then unpacks even an unchanged CIB again. */
+const INTERVAL_MS = 15_000;
 
 /** Of the main thread, which alone delays an answer. */
 const cpuMs = (pid) => Number(readFileSync(`/proc/${pid}/schedstat`, 'utf8').split(' ')[0]) / 1e6;
@@ -50,7 +50,7 @@ async function measure(stack) {
   return {
     'scrape, CIB unchanged': await request('/metrics', 'metronome_up 1', RUNS, () => {}),
     'scrape, CIB changed': await request('/metrics', 'metronome_up 1', RUNS, change),
-    'scrape before a new health check': await request('/metrics', 'metronome_up 1', 1, () => pause(HEALTH_LIFETIME_MS)),
+    'scrape, CIB unchanged for 15 s': await request('/metrics', 'metronome_up 1', RUNS, () => pause(INTERVAL_MS)),
     'role check, CIB unchanged': await request(`/resources/${local}/started`, 'started', RUNS, () => {}),
   };
 }
