@@ -628,7 +628,7 @@ export const BREAKS: readonly Break[] = [
     to: 'false &&',
   },
   {
-    name: "a stopped launcher in maintenance mode does not imply its guest's stops",
+    name: "a stopped container in maintenance mode does not imply its guest's stops",
     story: 'stack',
     scenario: "a guest's resources are recovered although its lost virtual machine is in maintenance mode",
     file: 'cib/cluster/fence.js',

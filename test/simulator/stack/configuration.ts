@@ -5,7 +5,7 @@ import type { Settings } from './options.js';
 export const REMOTE = 'far';
 export const GUEST = 'guest';
 /** The guest node's virtual machine. */
-export const LAUNCHER = 'box';
+export const CONTAINER = 'box';
 export const TICKET = 'site';
 /** Of every operation but monitors. */
 export const OPERATION_TIMEOUT_MS = 40_000;
@@ -86,7 +86,7 @@ function servicesOf(features: Features): string[] {
     hasVm && one('vm', { 'allow-migrate': 'true' }),
     remote && CONNECTION,
     remote && one('r'),
-    guest && one(LAUNCHER, { 'remote-node': GUEST, ...guest }) + one('w'),
+    guest && one(CONTAINER, { 'remote-node': GUEST, ...guest }) + one('w'),
     needsTicket(features) && one('t'),
   ].filter((xml) => typeof xml === 'string');
 }
@@ -152,7 +152,7 @@ export function configure(features: Features): Configuration {
     'b',
     hasVm && 'vm',
     remote && 'r',
-    guest && LAUNCHER,
+    guest && CONTAINER,
     guest && 'w',
     needsTicket(features) && 't',
   ];

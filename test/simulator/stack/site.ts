@@ -7,7 +7,7 @@ import { PowerTwin } from '../fencer.js';
 import { MembershipTwin } from '../membership.js';
 import type { Random } from '../random.js';
 import { Timeline } from '../timeline.js';
-import { type Configuration, configure, GUEST, LAUNCHER, REMOTE } from './configuration.js';
+import { CONTAINER, type Configuration, configure, GUEST, REMOTE } from './configuration.js';
 import { DiskFaults } from './disk-faults.js';
 import type { Features } from './features.js';
 import { Machine } from './machine.js';
@@ -36,7 +36,7 @@ export class Site {
   readonly reality = new Reality();
   readonly outlets = new Outlets();
   readonly remote = new RemoteHost(REMOTE, this, () => !this.outlets.isDark(REMOTE));
-  readonly guest = new RemoteHost(GUEST, this, () => this.reality.places(LAUNCHER).length > 0);
+  readonly guest = new RemoteHost(GUEST, this, () => this.reality.places(CONTAINER).length > 0);
   readonly remotes: ReadonlyMap<string, RemoteHost> = new Map(
     [this.remote, this.guest].map((host) => [host.name, host]),
   );
@@ -63,7 +63,7 @@ export class Site {
   /** A fencer reports a result. */
   onFencingResult = (_action: FencingAction): void => {};
   onLogged = (_line: string): void => {};
-  private isLauncherRunning = false;
+  private isContainerRunning = false;
   private cancelGuestBoot = (): void => {};
   private readonly boots = new Map<string, number>();
   /** Hosts that have power, with or without a cluster running. */
@@ -96,15 +96,15 @@ export class Site {
     });
     this.power = new PowerTwin(this.random, this.switchFaults, (name) => this.onFenced(name));
     this.power.switch = (device, action, target) => this.outlets.switch(device, action, target);
-    this.reality.onChange(() => this.followLauncher());
+    this.reality.onChange(() => this.followContainer());
     this.reality.reaches = (from, to) => this.isCutOff(from) === this.isCutOff(to) && !this.isBooting(to);
   }
 
   /** The guest node runs as long as its virtual machine. */
-  private followLauncher(): void {
-    const isRunning = this.reality.places(LAUNCHER).length > 0;
-    if (isRunning === this.isLauncherRunning) return;
-    this.isLauncherRunning = isRunning;
+  private followContainer(): void {
+    const isRunning = this.reality.places(CONTAINER).length > 0;
+    if (isRunning === this.isContainerRunning) return;
+    this.isContainerRunning = isRunning;
     this.cancelGuestBoot();
     if (isRunning)
       this.cancelGuestBoot = this.timeline.after(this.random.between(0, GUEST_BOOT_MS), () => this.guest.boot());
@@ -251,7 +251,7 @@ export class Site {
     this.powered.delete(name);
     this.remotes.get(name)?.powerOff();
     this.reality.powerOff(name);
-    this.followLauncher();
+    this.followContainer();
     for (const machine of this.machines.values()) if (machine.node.name === name) this.halt(machine);
   }
 

@@ -6,7 +6,7 @@ import type { Member } from '../../../../daemon/clients/membership/membership.js
 import { blocksIn } from '../../../../tools/status/blocks.js';
 import { EPOCH_MS } from '../../host.js';
 import { makeAnonymous, moveByHand, rebootRemoteInMaintenance, removeRemoteNode } from '../chores.js';
-import { GUEST, LAUNCHER, REMOTE } from '../configuration.js';
+import { CONTAINER, GUEST, REMOTE } from '../configuration.js';
 import type { Daemon, Machine } from '../machine.js';
 import { metaAttributes, refresh, standby, ticket } from '../operator.js';
 import { OUTAGE_DEADLINE_MS } from '../outage.js';
@@ -69,6 +69,8 @@ export const AVAILABILITY: Readonly<Record<string, Scenario>> = {
       await run.until('the hung node is off', () => !site.machines.has(hung.id));
       site.boot(hung);
       await untilMoved(run, dc);
+      await run.until('the start has ended', () => site.reality.performing.size === 0);
+      await run.pass(2000);
       assert.equal(await blocksOn(run, other), '');
     },
   },
@@ -78,6 +80,7 @@ export const AVAILABILITY: Readonly<Record<string, Scenario>> = {
       const { site, faults } = run;
       const [dc, , hung] = rolesOf(site);
       await place(run, 'a', hung);
+      faults.rebootsFencedNodes = false;
       after(site, new RegExp(`${hung.name} info: Set DC to ${dc.name}`), () => faults.hang(hung, ['controller']));
       faults.kill(hung, 'controller', 0);
       await run.pass(12_000);
@@ -253,7 +256,7 @@ export const AVAILABILITY: Readonly<Record<string, Scenario>> = {
       await run.pass(10_000);
       faults.rebootsFencedNodes = false;
       const other = site.nodelist.find((node) => node !== host) as Member;
-      const unmanage = metaAttributes(LAUNCHER, { maintenance: 'true' });
+      const unmanage = metaAttributes(CONTAINER, { maintenance: 'true' });
       after(site, /was terminated/, () => void site.change(site.machines.get(other.id), unmanage));
       faults.fence(host, 0, other);
       await run.until('w has left the guest', () => site.reality.places('w').some((node) => node !== GUEST), 60_000);

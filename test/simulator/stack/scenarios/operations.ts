@@ -41,7 +41,11 @@ export const OPERATIONS: Readonly<Record<string, Scenario>> = {
       after(site, /execution of monitor operation for b/, () => refresh(site, 'b'));
       void site.change(site.dc, parameter('b', 1));
       const log = await logOf(run, 10_000);
-      assert.match(log, /monitor operation for b on \w+: Cancelled[\s\S]*Result of probe operation for b on \w+: OK/);
+      // The monitor can be started again before the node's history is erased, and then takes the probe's place.
+      assert.match(
+        log,
+        /start operation for b[\s\S]*for b on \w+: Cancelled[\s\S]*(probe|monitor) operation for b on \w+: OK/,
+      );
       assert(site.isIdle);
     },
   },
@@ -225,12 +229,19 @@ export const OPERATIONS: Readonly<Record<string, Scenario>> = {
       slowDown(site, 'a', 'start');
       void site.change(site.dc, move('a', host));
       await untilPerforming(run, host.name, 'a', 'start');
+      faults.rebootsFencedNodes = false;
       faults.crash(dc.name);
+      await run.until('there is a new DC', () => site.dc?.controller?.controller.state === 'S_IDLE');
       site.boot(dc);
-      await run.until('there is a new DC', () => site.isIdle && site.dc?.node !== dc);
+      await run.until('the former DC has rejoined', () => site.isIdle);
       assert.equal(site.reality.performing.get(`${host.name} a`), 'start');
       assert.notEqual(site.dc?.node, host);
       faults.kill(host, 'executor', 0);
+      // As in Pacemaker, a controller that rejoins before the transition is calculated escapes the fencing.
+      await run.pass(10);
+      const respawned = site.machines.get(host.id)?.processes.get('executor');
+      respawned?.freeze();
+      site.timeline.after(3000, () => respawned?.thaw());
       assert.match(await logOf(run, 10_000), new RegExp(`${host.name} is fenced`));
     },
   },

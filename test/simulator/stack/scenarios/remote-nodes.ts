@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import type { Member } from '../../../../daemon/clients/membership/membership.js';
-import { GUEST, LAUNCHER, REMOTE } from '../configuration.js';
+import { CONTAINER, GUEST, REMOTE } from '../configuration.js';
 import { cleanUp, move, parameter, refresh, standby, targetRole } from '../operator.js';
 import { OUTAGE_DEADLINE_MS } from '../outage.js';
 import { after, connectionHost, logOf, nodeOf, place, type Scenario, slowDown, untilPerforming } from './steps.js';
@@ -67,7 +67,7 @@ export const REMOTE_NODES: Readonly<Record<string, Scenario>> = {
     async play(run) {
       const { site } = run;
       const host = nodeOf(site, site.guest.host);
-      site.fault = (_, { resource, action }) => resource === LAUNCHER && action === 'stop';
+      site.fault = (_, { resource, action }) => resource === CONTAINER && action === 'stop';
       after(site, /execution of stop operation for guest/, () => refresh(site, 'w'));
       void site.change(site.dc, standby(host, true));
       assert.match(await logOf(run, 20_000), /Result of stop operation for box on \w+: Error/);
@@ -78,7 +78,7 @@ export const REMOTE_NODES: Readonly<Record<string, Scenario>> = {
     features: { guest: { 'allow-migrate': 'true' }, operations: { stop: { 'on-fail': 'block' } } },
     async play(run) {
       const { site } = run;
-      site.fault = (_, { resource, action }) => resource === LAUNCHER && action === 'stop';
+      site.fault = (_, { resource, action }) => resource === CONTAINER && action === 'stop';
       void site.change(site.dc, standby(nodeOf(site, site.guest.host), true));
       const log = await logOf(run, 20_000);
       assert.match(log, /Result of stop operation for box on \w+: Error/);
@@ -91,11 +91,11 @@ export const REMOTE_NODES: Readonly<Record<string, Scenario>> = {
     async play(run) {
       const { site } = run;
       await place(run, 'a', { id: 0, name: GUEST });
-      site.fault = (_, { resource, action }) => resource === LAUNCHER && action === 'stop';
+      site.fault = (_, { resource, action }) => resource === CONTAINER && action === 'stop';
       void site.change(site.dc, standby(nodeOf(site, site.guest.host), true));
       assert.match(await logOf(run, 20_000), /Result of stop operation for box on \w+: Error/);
       site.fault = () => false;
-      const target = nodeOf(site, site.reality.places(LAUNCHER)[0]);
+      const target = nodeOf(site, site.reality.places(CONTAINER)[0]);
       void site.change(site.dc, move('a', target));
       await run.pass(5000);
       void cleanUp(site);
@@ -139,7 +139,7 @@ export const REMOTE_NODES: Readonly<Record<string, Scenario>> = {
       await place(run, 'vm', nodeOf(site, site.guest.host));
       await run.pass(10_000);
       void site.change(site.dc, move('vm', { id: 0, name: GUEST }));
-      void site.change(site.dc, parameter(LAUNCHER, 1));
+      void site.change(site.dc, parameter(CONTAINER, 1));
       assert.doesNotMatch(await logOf(run, 30_000), /migrate_to operation for vm/);
       assert.deepEqual(site.reality.places('vm'), [GUEST]);
     },
@@ -151,7 +151,7 @@ export const REMOTE_NODES: Readonly<Record<string, Scenario>> = {
       const host = nodeOf(site, site.guest.host);
       refresh(site, 'w');
       void site.change(site.dc, move('w', host));
-      void site.change(site.dc, move(LAUNCHER, site.nodelist.find((node) => node !== host) as Member));
+      void site.change(site.dc, move(CONTAINER, site.nodelist.find((node) => node !== host) as Member));
       assert.match(await logOf(run, 20_000), /Result of migrate_from operation for box on \w+: OK/);
       assert.deepEqual(site.reality.places('w'), [host.name]);
     },
