@@ -86,6 +86,9 @@ t.test('a commit keeps every edit of both sides, or reports a conflict and chang
       for (const value of changed.length > 0 ? changed : [base.get(key)]) {
         // An order only binds members that are still, or already, in one group.
         if (key.startsWith('order') && !(value && result.has(key))) continue;
+        // Deleting a resource agrees with stopping it.
+        const place = key.replace(/ target-role$/, ' is in');
+        if (value === 'Stopped' && base.has(place) && !(mine.has(place) && theirs.has(place))) continue;
         assert.equal(result.get(key), value, key);
       }
     }
