@@ -103,7 +103,10 @@ export class DebianHosts {
     const [program, ...args] = this.commandLine(host, script);
     const child = spawn(program, args, { env: LOGIN, stdio: ['pipe', 'pipe', 'ignore'] });
     child.stdin.on('error', () => {}).end(input);
+    // A host that shuts down stops all its processes. nsenter then stops too, and would never reap its child.
+    const waking = setInterval(() => child.kill('SIGCONT'), 1000).unref();
     const [output, [status]] = await Promise.all([text(child.stdout), once(child, 'exit')]);
+    clearInterval(waking);
     return { status: status ?? 255, output };
   }
 
