@@ -32,6 +32,8 @@ import {
 import type { AgentTraits } from './traits.js';
 import { activates } from './write-ahead.js';
 
+const RUNNING_EXITS = new Set<number>([Exit.ok, Exit.runningPromoted, Exit.degraded, Exit.degradedPromoted]);
+
 export const changesState = ({ action, interval }: ResourceAction): boolean =>
   interval === 0 && action !== 'monitor' && action !== 'notify';
 
@@ -119,6 +121,9 @@ export class NodeHistory {
       history.lastCall = Math.max(history.lastCall, call);
       const expected = readKey(request.userData)?.expected ?? Exit.ok;
       if (!hasFailed(result, expected) && interval === 0) settle(history, action, parameters);
+      // A probe that finds it running is unexpected. Without these, a deleted resource would be stopped with none.
+      else if (action === 'monitor' && status === 'done' && RUNNING_EXITS.has(result.exitStatus))
+        history.parameters ??= parameters;
       if (interval > 0) for (const entry of entries) dateAfterEarlierResults(entry, history);
       if (!keepsLock(result)) history.lockedAt &&= 0;
     }

@@ -85,3 +85,19 @@ t.test('a failed stop says whether its instance may still be promoted', async (t
   kind = 'remote';
   t.ok(isMarkedAfter(['monitor', 1]), 'a failed probe on a node whose past is unknown');
 });
+
+t.test('a resource that a probe finds running is stopped with the parameters of that probe', async (t) => {
+  const parameters = { pgdata: '/srv/db' };
+  const rememberedAfter = (exitStatus: number) => {
+    const history = new NodeHistory({ id: '1', name: 'n1' }, 'cluster', () => {});
+    const agent = { standard: 'lsb', type: 'db' };
+    const request = { resource: 'db', agent, action: 'monitor', interval: 0, parameters, userData: '3:1:7:term' };
+    history.begin(request as unknown as ResourceAction, { parameters: {}, lockedAt: 0 } as GraphAction);
+    const result = { request, call: 1, status: 'done', exitStatus, exitReason: '' };
+    history.record(result as unknown as OperationResult, undefined);
+    return history.of('db')?.parameters;
+  };
+  t.same(rememberedAfter(0), parameters, 'running');
+  t.same(rememberedAfter(8), parameters, 'promoted');
+  t.equal(rememberedAfter(6), undefined, 'invalid parameters would make the stop fail too');
+});
