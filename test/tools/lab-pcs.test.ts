@@ -56,7 +56,7 @@ t.test('a node that was destroyed comes back with the lab', async (t) => {
 });
 
 t.test('a node that is added joins those that run', async (t) => {
-  await lab('add');
+  t.match(await lab('add'), 'node4 has been added');
   t.equal((await lab('sh', 'node1', 'crm_node', '--partition')).trim(), 'node1 node2 node3 node4');
 });
 

@@ -35,6 +35,8 @@ const LAUNCHER = 'pacemakerd';
 /** Milliseconds between two looks, and until a node that does not answer counts as frozen. */
 const PAUSE = 25;
 const SILENCE = 1000;
+/** Only a frozen node should reach it: without the reload, a new node cannot join. */
+const RELOAD_TIMEOUT_MS = 15_000;
 
 /** Nodes on loopback have the name of their host: Bash shows before its prompt which of them it is on. */
 const promptFor = (node: string): Environment => ({ PROMPT_COMMAND: `PS1="(${node}) \${PS1#(${node}) }"` });
@@ -96,7 +98,7 @@ export class Lab {
   private reload(): void {
     for (const node of this.nodes.filter((each) => this.runs(each))) {
       const [file = '', ...args] = this.commandOn(node, [...commandFor('corosync-cfgtool'), '-R']);
-      if (spawnSync(file, args, { stdio: 'ignore', timeout: SILENCE }).status === 0) return;
+      if (spawnSync(file, args, { stdio: 'ignore', timeout: RELOAD_TIMEOUT_MS }).status === 0) return;
     }
   }
 
