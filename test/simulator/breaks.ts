@@ -67,8 +67,8 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'a node joins while it is being fenced',
-    seed: 21,
     story: 'stack',
+    scenario: 'a node that has rebooted gets no resources while its fencing is pending',
     file: `${CONTROLLER}/dc/integration.js`,
     from: '!this.isBeingFenced(node)',
     to: 'true',
@@ -95,6 +95,7 @@ export const BREAKS: readonly Break[] = [
   {
     name: 'the scheduler is not asked again after it has died',
     story: 'stack',
+    scenario: 'a service is recovered although the scheduler dies during the calculation',
     file: `${CONTROLLER}/dc/calculation.js`,
     from: 'this.notBefore = this.host.now + RETRY_INTERVAL_MS * this.failures++;',
     to: 'this.notBefore = this.host.now + 900_000;',
@@ -255,8 +256,6 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'a promotion does not wait for probes',
-    seed: 8,
-    needs: ({ promotionScores }) => promotionScores !== undefined,
     story: 'stack',
     scenario: 'with priority=1, a probe that finds a primary prevents another promotion',
     file: 'daemon/scheduler/graph/graph.js',
@@ -273,8 +272,6 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'record-pending=false applies to starts',
-    seed: 1796,
-    needs: ({ remote, operationDefaults }) => remote === 'pinned' && operationDefaults['record-pending'] === 'false',
     story: 'stack',
     scenario: 'with record-pending=false, a start on a remote node is not repeated elsewhere',
     file: `${CONTROLLER}/operations/operations.js`,

@@ -28,6 +28,7 @@ export class Faults {
   rebootsFencedNodes = true;
   /** A watchdog script such as `fence_scsi_check` resets a node that was fenced from its disk. */
   resetsRevokedNodes = true;
+  resetsRevokedNodesAtOnce = false;
   private agentFault: ReturnType<Fault> = false;
   private onSlowOperation: ((node: string) => void) | undefined;
   /** By `RESOURCE ACTION`, what happens when that slow operation begins. */
@@ -82,7 +83,9 @@ export class Faults {
       site.isInFencedBoot(name) && site.machines.get(id)?.controller?.controller.dc !== undefined;
     const unaware = site.hosts.filter((node) => node.name !== name && isUnaware(node)).map((node) => node.name);
     site.revoke(name);
-    if (this.resetsRevokedNodes || unaware.length > 0) for (const node of [name, ...unaware]) this.resetIfRevoked(node);
+    if (this.resetsRevokedNodesAtOnce) this.reset(name);
+    else if (this.resetsRevokedNodes || unaware.length > 0)
+      for (const node of [name, ...unaware]) this.resetIfRevoked(node);
   }
 
   private resetIfRevoked(name: string): void {

@@ -35,6 +35,8 @@ export class Oracle {
   /** An action has failed under `on-fail=block` since the last cleanup. */
   mayBeBlocked = false;
   private isConnectingInVain = false;
+  /** By node, the id of its fencing that was reported as failed, until another succeeds. */
+  private readonly failedFencing = new Map<string, string>();
   /** By `NODE RESOURCE`, when its last recurring monitor began. */
   private readonly monitoredAt = new Map<string, number>();
 
@@ -89,7 +91,9 @@ export class Oracle {
   }
 
   /** Whatever the devices and levels, a success means that the boot it names can do no more harm. */
-  private checkFencingResult({ state, action, target, boot }: FencingAction): void {
+  private checkFencingResult({ id, state, action, target, boot }: FencingAction): void {
+    if (action !== 'on' && state !== 'success') this.failedFencing.set(target, id);
+    else if (this.failedFencing.get(target) !== id) this.failedFencing.delete(target);
     const isUp = boot !== undefined && this.site.machineOf(target)?.bootId === boot;
     if (state === 'success' && action !== 'on' && isUp && !this.site.reality.revoked.has(target))
       this.fail(`${target} counts as fenced, but runs`);
@@ -112,6 +116,7 @@ export class Oracle {
     this.fencing.recovered();
     this.isConnectingInVain = false;
     this.ticket.recovered();
+    this.failedFencing.clear();
     this.hasGivenUp = false;
     this.checksDependencies = true;
   }
@@ -207,6 +212,11 @@ export class Oracle {
     const { site } = this;
     if (!this.runsAsConfigured(site.nodelist)) return [];
     return site.nodelist.filter(({ name }) => site.isInFencedBoot(name) && site.reality.of(name).size === 0);
+  }
+
+  /** The nodes whose disk a device has taken in an operation that was reported as failed. */
+  get unknowinglyFencedNodes(): string[] {
+    return [...this.failedFencing.keys()].filter((name) => this.site.isInFencedBoot(name));
   }
 
   /** A monitor that only the CIB knows of would miss a failure. @param since when the cluster has been settled */

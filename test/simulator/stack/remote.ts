@@ -10,7 +10,8 @@ import type { Site } from './site.js';
 export class RemoteHost {
   private running: { readonly process: Process; readonly service: RemoteService } | undefined;
 
-  private isOpen = false;
+  /** The executors that are connected, the newest last. */
+  private open: Process[] = [];
   private client: Process | undefined;
   /** The cluster node that has connected last to this boot, whether it still runs or not. */
   lastHost: string | undefined;
@@ -31,14 +32,17 @@ export class RemoteHost {
     return this.running?.process;
   }
 
-  /** The cluster node that has connected last, while its executor runs. */
+  /** The cluster node that has connected last, while its executor runs. Otherwise an earlier one that is connected. */
   get host(): string | undefined {
-    return [...this.site.machines.values()].find(({ processes }) => processes.get('executor') === this.client)?.node
-      .name;
+    return [...this.open, this.client].map((client) => this.nodeOf(client)).findLast((name) => name !== undefined);
+  }
+
+  private nodeOf(client: Process | undefined): string | undefined {
+    return [...this.site.machines.values()].find(({ processes }) => processes.get('executor') === client)?.node.name;
   }
 
   isConnectedTo(host: string): boolean {
-    return this.isOpen && this.isUp && this.host === host;
+    return this.isUp && this.host === host && this.open.some((client) => this.nodeOf(client) === host);
   }
 
   boot(): void {
@@ -46,7 +50,7 @@ export class RemoteHost {
     const process = new Process(this.site.timeline);
     this.site.powerOn(this.name);
     this.lastHost = undefined;
-    this.isOpen = false;
+    this.open = [];
     this.running = { process, service: new RemoteService(executorDriver(this.name, process, this.site), () => {}) };
   }
 
@@ -65,10 +69,10 @@ export class RemoteHost {
     const greeting = await connection.request<RemoteGreeting>({ kind: 'greet' });
     const executor = executorOver(connection);
     const close = () => {
-      if (this.client === client) this.isOpen = false;
+      this.open = this.open.filter((other) => other !== client);
       executor.close();
     };
-    this.isOpen = true;
+    this.open.push(client);
     return { ...executor, ...greeting, ping, close, onShutdown() {} };
   }
 }

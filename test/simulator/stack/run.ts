@@ -97,6 +97,8 @@ export class Run {
     const { site, oracle, faults } = this;
     const { random } = site;
     faults.resetsRevokedNodes = random.chance(0.5);
+    // Protocol 1 names no boot, so such a cluster cannot keep a boot fenced from the disk.
+    faults.resetsRevokedNodesAtOnce = site.configuration.oldNodes.length > 0;
     for (let burst = 0; burst < 2; burst++) {
       if (site.nodelist.length > 2 && !site.qdevice && random.chance(0.15)) await this.changeNodelist();
       if (choresOf(this).length > 0 && random.chance(0.3)) await this.doChore(random.pick(choresOf(this)));
@@ -191,17 +193,27 @@ export class Run {
         if (site.configuration.needsCleanup || oracle.hasGivenUp) void cleanUp(site);
         void rebootAsAdvised(site, (name) => this.faults.crash(name));
         // Any transition makes a DC that has given up try again, and a probe has an idle node unfenced.
-        const { idleFencedNodes } = oracle;
-        if (oracle.hasGivenUp || idleFencedNodes.length > 0) refresh(site, 'a');
-        // Protocol 1 names no boot, so the cluster cannot record that this one is fenced.
-        for (const { name } of idleFencedNodes) if (site.oldNodes.has(name)) this.faults.crash(name);
+        if (oracle.hasGivenUp || oracle.idleFencedNodes.length > 0) refresh(site, 'a');
+        // Real agents would fail there, which the simulated ones do not.
+        for (const name of oracle.unknowinglyFencedNodes) this.faults.crash(name);
       }
       return site.timeline.now - unsettledAt > QUIET_PERIOD_MS;
     });
+    if (await this.rebootBlockedSpares()) return this.recover();
     oracle.checkMonitors(unsettledAt);
     await oracle.checkIdle();
     await this.pass(0);
     oracle.recovered();
+  }
+
+  /** `crm status` can advise the reboot of a node that no service needs now. @returns whether it did */
+  private async rebootBlockedSpares(): Promise<boolean> {
+    if (this.site.configuration.fencing !== 'disk') return false;
+    const advised: string[] = [];
+    void rebootAsAdvised(this.site, (name) => advised.push(name));
+    await this.pass(POLL_INTERVAL_MS);
+    for (const name of advised) this.faults.crash(name);
+    return advised.length > 0;
   }
 
   /** Add a node, remove one, or remove one and add it again. */

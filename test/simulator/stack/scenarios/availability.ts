@@ -107,6 +107,17 @@ export const AVAILABILITY: Readonly<Record<string, Scenario>> = {
   'a service is recovered although the CIB manager of an idle DC hangs': hungDc('cib'),
   'a service is recovered although the fencer of the DC hangs': hungDc('fencer'),
   'a service is recovered although the scheduler of the DC hangs': hungDc('scheduler'),
+  'a service is recovered although the scheduler dies during the calculation': {
+    async play(run) {
+      const { site, faults } = run;
+      const [dc, host] = rolesOf(site);
+      await place(run, 'a', host);
+      faults.rebootsFencedNodes = false;
+      faults.kill(dc, 'scheduler', 8000);
+      faults.crash(host.name);
+      await untilMoved(run, host);
+    },
+  },
   'a fenced boot stays fenced until it reboots': {
     features: { fencing: 'disk' },
     async play(run) {

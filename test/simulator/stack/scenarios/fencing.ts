@@ -78,13 +78,15 @@ export const FENCING: Readonly<Record<string, Scenario>> = {
       await place(run, 'a', victim);
       faults.rebootsFencedNodes = false;
       site.power.answerDelay = 10_000;
-      site.machines.get(dc.id)?.processes.get('fencer')?.freeze();
+      // It misses the request, so that another fencer runs the device.
+      faults.kill(dc, 'fencer', 200);
       faults.fence(victim, 0, owner);
       await run.until('the node is off', () => !site.machines.has(victim.id));
       // The device does not work a second time.
       site.switchFaults.failing = 1;
-      await run.pass(15_000);
-      faults.kill(dc, 'fencer', 0);
+      await run.pass(8000);
+      // Too short for the DC to lose its office.
+      faults.kill(dc, 'fencer', 3000);
       await run.pass(30_000);
       assert(run.oracle.runsAsConfigured([dc, owner]));
     },
@@ -121,6 +123,18 @@ export const FENCING: Readonly<Record<string, Scenario>> = {
       faults.kill(dc, 'fencer', 0);
       assert.doesNotMatch(await logOf(run, 8000), new RegExp(`operation for \\w+ on ${victim.name}`));
       for (const fencer of others()) fencer?.thaw();
+      await run.recover();
+    },
+  },
+  'a node that has rebooted gets no resources while its fencing is pending': {
+    // The late result names no boot.
+    features: { oldNodes: ['node1', 'node2', 'node3'], options: { 'transition-delay': '4s' } },
+    async play(run) {
+      const { site } = run;
+      const [, owner, victim] = rolesOf(site);
+      await place(run, 'a', victim);
+      await rebootUnconfirmed(run, victim, owner);
+      await run.pass(60_000);
       await run.recover();
     },
   },
