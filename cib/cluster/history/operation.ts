@@ -21,6 +21,10 @@ export const Exit = {
   unknown: 193,
 } as const;
 
+/** The cluster treats a degraded resource as a healthy one in the same role. */
+export const effectiveExit = (exit: number): number =>
+  exit === Exit.degraded ? Exit.ok : exit === Exit.degradedPromoted ? Exit.runningPromoted : exit;
+
 /** How the execution of an operation ended, as recorded. */
 export const Execution = {
   pending: -1,

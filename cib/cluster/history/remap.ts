@@ -5,7 +5,7 @@ import { Role } from '../model/role.js';
 import { block } from '../running.js';
 import { recordFailure } from './failure.js';
 import type { HistoryProgress } from './node.js';
-import { Execution, Exit, type HistoryOperation } from './operation.js';
+import { Execution, Exit, effectiveExit, type HistoryOperation } from './operation.js';
 import { changeTime, resultText } from './text.js';
 
 const SOURCE = 'remap_operation';
@@ -16,8 +16,9 @@ const SOURCE = 'remap_operation';
  */
 export function remapResult(operation: HistoryOperation, progress: HistoryProgress, expired: boolean): void {
   const { resource, node } = operation;
-  if (operation.exit === Exit.degraded || operation.exit === Exit.degradedPromoted) {
-    operation.exit = operation.exit === Exit.degraded ? Exit.ok : Exit.runningPromoted;
+  const exit = effectiveExit(operation.exit);
+  if (exit !== operation.exit) {
+    operation.exit = exit;
     if (!expired && (!node.shutdown || node.online)) recordFailure(operation);
   }
   if (operation.masked && !bundleOf(resource)) {

@@ -20,6 +20,7 @@ import type { Answer, MigrationObsolete, OperationEffect } from './effects.js';
 import { hasFailed, historyEntries, type OperationResult } from './entry.js';
 import { agentName } from './metadata.js';
 import {
+  adoptParameters,
   callOf,
   dateAfterEarlierResults,
   followRole,
@@ -31,8 +32,6 @@ import {
 } from './resource-history.js';
 import type { AgentTraits } from './traits.js';
 import { activates } from './write-ahead.js';
-
-const RUNNING_EXITS = new Set<number>([Exit.ok, Exit.runningPromoted, Exit.degraded, Exit.degradedPromoted]);
 
 export const changesState = ({ action, interval }: ResourceAction): boolean =>
   interval === 0 && action !== 'monitor' && action !== 'notify';
@@ -121,9 +120,7 @@ export class NodeHistory {
       history.lastCall = Math.max(history.lastCall, call);
       const expected = readKey(request.userData)?.expected ?? Exit.ok;
       if (!hasFailed(result, expected) && interval === 0) settle(history, action, parameters);
-      // A probe that finds it running is unexpected. Without these, a deleted resource would be stopped with none.
-      else if (action === 'monitor' && status === 'done' && RUNNING_EXITS.has(result.exitStatus))
-        history.parameters ??= parameters;
+      else adoptParameters(history, result);
       if (interval > 0) for (const entry of entries) dateAfterEarlierResults(entry, history);
       if (!keepsLock(result)) history.lockedAt &&= 0;
     }

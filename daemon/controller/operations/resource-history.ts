@@ -1,5 +1,5 @@
 /** One resource's history on one node, and the rules for entries that would mislead the scheduler if they stayed. */
-import { Exit, MAY_BE_PROMOTED } from '../../../cib/cluster/history/operation.js';
+import { Exit, effectiveExit, MAY_BE_PROMOTED } from '../../../cib/cluster/history/operation.js';
 import { MIGRATION_SOURCE } from '../../../cib/cluster/history/order.js';
 import { int } from '../../../cib/number/int.js';
 import { Element } from '../../../cib/xml/element.js';
@@ -54,8 +54,18 @@ export function settle(history: ResourceHistory, action: string, parameters: Rea
     if (entry.get('interval') !== '0' && !id.endsWith('_last_failure_0')) history.entries.delete(id);
 }
 
-const UNPROMOTED_EXITS = new Set<number>([Exit.ok, Exit.degraded, Exit.notRunning]);
-const PROMOTED_EXITS = new Set<number>([Exit.runningPromoted, Exit.degradedPromoted, Exit.failedPromoted]);
+/**
+ * A resource that a monitor finds running, but whose start is not known, is stopped with that monitor's parameters.
+ * A probe with this result counts as failed, so `settle` does not see it, and a deleted resource would have none.
+ */
+export function adoptParameters(history: ResourceHistory, { request, status, exitStatus }: OperationResult): void {
+  const exit = effectiveExit(exitStatus);
+  const isRunning = status === 'done' && (exit === Exit.ok || exit === Exit.runningPromoted);
+  if (request.action === 'monitor' && isRunning) history.parameters ??= request.parameters;
+}
+
+const UNPROMOTED_EXITS = new Set<number>([Exit.ok, Exit.notRunning]);
+const PROMOTED_EXITS = new Set<number>([Exit.runningPromoted, Exit.failedPromoted]);
 
 /**
  * Follow a clone instance's role, and tell the scheduler of a doubt when its stop fails.
@@ -70,8 +80,9 @@ export function followRole(
 ): void {
   const { resource, action, interval, parameters } = request;
   if (parameters['CRM_meta_clone_max'] === undefined || status === 'pending') return;
-  const isUnpromoted = status === 'done' && UNPROMOTED_EXITS.has(exitStatus);
-  const isDoubtful = PROMOTED_EXITS.has(exitStatus) || (interval === 0 && hasUnknownPast);
+  const exit = effectiveExit(exitStatus);
+  const isUnpromoted = status === 'done' && UNPROMOTED_EXITS.has(exit);
+  const isDoubtful = PROMOTED_EXITS.has(exit) || (interval === 0 && hasUnknownPast);
   if (isUnpromoted && /^(?:monitor|demote|stop)$/.test(action)) promoted.delete(resource);
   else if (action === 'promote' || (action === 'monitor' && isDoubtful)) promoted.add(resource);
   else if (action === 'stop' && promoted.has(resource)) for (const entry of entries) entry.set(MAY_BE_PROMOTED, 'true');

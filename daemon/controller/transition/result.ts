@@ -1,4 +1,4 @@
-import { Execution, Exit, historyKey, intervalOf } from '../../../cib/cluster/history/operation.js';
+import { Execution, Exit, effectiveExit, historyKey, intervalOf } from '../../../cib/cluster/history/operation.js';
 import { exitText } from '../../../cib/cluster/history/text.js';
 import { int32 } from '../../../cib/number/int.js';
 import type { Element } from '../../../cib/xml/element.js';
@@ -30,10 +30,6 @@ export interface Failure {
   readonly isIgnored: boolean;
 }
 
-/** Degraded is as good as well, for what the cluster does about it. */
-const effective = (exit: number): number =>
-  exit === Exit.degraded ? Exit.ok : exit === Exit.degradedPromoted ? Exit.runningPromoted : exit;
-
 /**
  * Judge a result that came into the CIB (Pacemaker's process_graph_event). Undefined if the operation
  * has not ended, or its end is known.
@@ -48,7 +44,7 @@ export function judgeResult(
   const text = entry.get('transition-key');
   if (text === undefined || int32(entry.get('op-status'), Execution.error) === Execution.pending) return undefined;
   const key = readKey(text);
-  const exit = effective(int32(entry.get('rc-code'), Exit.error));
+  const exit = effectiveExit(int32(entry.get('rc-code'), Exit.error));
   if (!key) return { abort: 'Bad event', exit, expected: exit, source: 'with an invalid transition key' };
   const { expected } = key;
   const foreign = (reason: string, source: string, always = false): ResultVerdict => {

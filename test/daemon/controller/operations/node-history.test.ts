@@ -99,5 +99,6 @@ t.test('a resource that a probe finds running is stopped with the parameters of 
   };
   t.same(rememberedAfter(0), parameters, 'running');
   t.same(rememberedAfter(8), parameters, 'promoted');
+  t.same([190, 191].map(rememberedAfter), [parameters, parameters], 'degraded');
   t.equal(rememberedAfter(6), undefined, 'invalid parameters would make the stop fail too');
 });
