@@ -11,12 +11,12 @@ import { serialize, serializePretty } from '../../../cib/xml/serialize.js';
 import type { InstalledScheduler, Missing } from '../cib/capabilities.js';
 import type { HistoryRange, JournalEntry, LiveClient, Notification, Reply } from '../cib/client.js';
 import { fileEnvironment } from '../cib/file-environment.js';
+import { retrying } from '../cib/retry.js';
 import type { Commands } from './commands.js';
 import { refuseIgnoredSettings } from './ignored.js';
 import { conditionalPatch } from './patch.js';
 
 const POLL_INTERVAL_MS = 500;
-const MAX_WRITE_ATTEMPTS = 200;
 
 const MISSING = {
   rollback: "commit confirm needs metronome's daemons, and Pacemaker runs this node; nothing was changed",
@@ -110,21 +110,31 @@ export class PacemakerCib implements LiveClient {
   private async change(request: Request): Promise<Reply> {
     const now = Date.now();
     const environment = request.options?.dryRun ? fileEnvironment(now, [], undefined) : { now };
-    for (let attempt = 1; ; attempt++) {
-      const before = (attempt === 1 && this.baseOf(request)) || (await this.snapshot());
+    let known = this.baseOf(request);
+    const read = async () => {
+      const before = known ?? (await this.snapshot());
+      known = undefined;
+      return { before, version: new Cib(before).version };
+    };
+    return retrying(read, async ({ before }) => {
       const cib = new Cib(before.clone());
       const { from, version } = await perform(cib, { ...request, origin: undefined }, environment);
       refuseIgnoredSettings(before, cib.root);
       const patch = conditionalPatch(before, cib.root);
-      if (!patch) return { version: request.options?.dryRun ? version : from };
-      try {
-        await this.commands.run('cibadmin', ['--patch', '--xml-pipe'], { input: serialize(patch) });
+      return async () => {
+        if (!patch) return { version: request.options?.dryRun ? version : from };
+        await this.send(patch);
         // A transaction raises our copy's epoch for each of its parts, a patch raises Pacemaker's once.
         return { version: { ...version, epoch: Math.min(version.epoch, from.epoch + 1) } };
-      } catch (error) {
-        if (!(error instanceof CibError)) throw error;
-        if (error.code !== 'old_data' || attempt === MAX_WRITE_ATTEMPTS) throw withOutcome(error);
-      }
+      };
+    });
+  }
+
+  private async send(patch: Element): Promise<void> {
+    try {
+      await this.commands.run('cibadmin', ['--patch', '--xml-pipe'], { input: serialize(patch) });
+    } catch (error) {
+      throw error instanceof CibError ? withOutcome(error) : error;
     }
   }
 

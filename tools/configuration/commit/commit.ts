@@ -1,8 +1,10 @@
 /** The one path of a reviewed change: merge, verify, impact, question, write. */
+
 import { isSameConfiguration } from '../../../cib/merge/configuration.js';
 import type { Version } from '../../../cib/operations/request.js';
 import type { CibClient } from '../../../daemon/clients/cib/client.js';
-import { retrying, type WriteOptions, writeOver } from '../workspace/commit.js';
+import { retrying } from '../../../daemon/clients/cib/retry.js';
+import { type WriteOptions, writeOver } from '../workspace/commit.js';
 import { readCurrent } from '../workspace/current.js';
 import { type ConflictPolicy, discardWarnings, type Edits, Reconciler } from './conflicts.js';
 import { Review, type Reviewer } from './review.js';
@@ -20,14 +22,16 @@ export interface CommitRequest extends ConflictPolicy, WriteOptions {
 export function commitReviewed(client: CibClient, edits: Edits, request: CommitRequest): Promise<Version | undefined> {
   const reconciler = new Reconciler(client, edits, request);
   const review = new Review(client, request.reviewer);
-  return retrying(async () => {
-    const current = await readCurrent(client);
-    review.prepare();
-    const merged = await reconciler.merge(current.cib);
-    const warnings = discardWarnings(merged);
-    if (warnings.length === 0 && isSameConfiguration(current.cib, merged.cib)) return undefined;
-    const revision = merged.cib === edits.cib ? (edits.revision ?? edits.cib) : merged.cib;
-    await review.run({ base: current.cib, cib: merged.cib, revision }, warnings);
-    return writeOver(client, current, merged, request);
-  });
+  return retrying(
+    () => readCurrent(client),
+    async (current) => {
+      review.prepare();
+      const merged = await reconciler.merge(current.cib);
+      const warnings = discardWarnings(merged);
+      if (warnings.length === 0 && isSameConfiguration(current.cib, merged.cib)) return async () => undefined;
+      const revision = merged.cib === edits.cib ? (edits.revision ?? edits.cib) : merged.cib;
+      await review.run({ base: current.cib, cib: merged.cib, revision }, warnings);
+      return () => writeOver(client, current, merged, request);
+    },
+  );
 }

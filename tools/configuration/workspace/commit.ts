@@ -9,6 +9,7 @@ import { BOOKKEEPING, isBookkeeping, rebase } from '../../../cib/patch/rebase.js
 import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../../daemon/clients/cib/client.js';
+import { mayBeOutdated, retrying } from '../../../daemon/clients/cib/retry.js';
 import { type Current, readCurrent } from './current.js';
 import { type Edits, mergeConfigurations, theirsFor } from './merge.js';
 import { Conflicting } from './merge-conflict.js';
@@ -29,9 +30,6 @@ const pathsOf = ({ changes }: Patchset): string[] =>
     const { node, path } = change;
     return node.kind === 'element' ? [`${path}/${node.name}[@id='${node.get('id') ?? ''}']`] : [];
   });
-
-/** Each failed attempt means that another writer succeeded, so a slow commit has to outlast a script's whole burst. */
-const MAX_ATTEMPTS = 1000;
 
 export interface WriteOptions {
   /** Milliseconds after which the daemon rolls the change back unless it is confirmed. */
@@ -68,11 +66,13 @@ export async function writeOver(
  * @throws MergeConflict if others changed the same
  */
 export function commit(client: CibClient, edits: Edits, options: WriteOptions = {}): Promise<Version | undefined> {
-  return retrying(async () => {
-    const current = await readCurrent(client);
-    const merged = await mergeConfigurations(edits, await theirsFor(client, edits, current.cib));
-    return writeOver(client, current, merged, options);
-  });
+  return retrying(
+    () => readCurrent(client),
+    async (current) => {
+      const merged = await mergeConfigurations(edits, await theirsFor(client, edits, current.cib));
+      return () => writeOver(client, current, merged, options);
+    },
+  );
 }
 
 /**
@@ -93,7 +93,7 @@ async function patchAt(
     });
     return (await client.call({ operation: 'patch', input, ...terms })).version;
   } catch (error) {
-    if (!isOutdated(error) || !canBeGuarded(changes)) throw error;
+    if (!mayBeOutdated(error) || !canBeGuarded(changes)) throw error;
   }
   try {
     return (await client.call({ ...guardedPatch(adminEpoch, epoch, changes), ...terms })).version;
@@ -137,31 +137,16 @@ export async function writeChange(
   change: Patchset,
   since: (current: Element) => readonly Patchset[],
 ): Promise<void> {
-  await retrying(async () => {
-    const { output, version } = await client.call({ operation: 'query' });
-    const current = output as Element;
-    for (const theirs of since(current)) {
-      const path = conflict(change, theirs);
-      if (path !== undefined) throw new Conflicting(`conflict with a concurrent CIB change: ${path}`);
-    }
-    const changes = rebase(current, change).changes.filter((each) => !isBookkeeping(each));
-    await patchAt(client, version, changes, {});
-  });
-}
-
-const isOutdated = (error: unknown): boolean =>
-  error instanceof CibError &&
-  !(error instanceof Conflicting) &&
-  (error.code === 'old_data' || error.code === 'diff_failed');
-
-/** Repeat a read and a write while the CIB changes between the two. */
-export async function retrying<T>(attempt: () => Promise<T>): Promise<T> {
-  for (let attempts = 0; attempts < MAX_ATTEMPTS; attempts++) {
-    try {
-      return await attempt();
-    } catch (error) {
-      if (!isOutdated(error)) throw error;
-    }
-  }
-  throw new CibError('old_data', `the CIB changed during each of ${MAX_ATTEMPTS} attempts; nothing was changed`);
+  await retrying(
+    () => client.call({ operation: 'query' }),
+    async ({ output, version }) => {
+      const current = output as Element;
+      for (const theirs of since(current)) {
+        const path = conflict(change, theirs);
+        if (path !== undefined) throw new Conflicting(`conflict with a concurrent CIB change: ${path}`);
+      }
+      const changes = rebase(current, change).changes.filter((each) => !isBookkeeping(each));
+      return () => patchAt(client, version, changes, {});
+    },
+  );
 }

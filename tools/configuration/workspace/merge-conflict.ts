@@ -11,7 +11,7 @@ import { changesSince, revisionIn } from '../journal/past.js';
 import { kindOf } from '../kinds.js';
 import { enclosingObject, objectName } from '../objects.js';
 
-/** Others changed what the edits change, too. Unlike other `old_data` errors, this does not pass on a retry. */
+/** Others changed what the edits change, too. */
 export class Conflicting extends CibError {
   constructor(message: string, details: readonly string[] = []) {
     super('old_data', message, {}, details);

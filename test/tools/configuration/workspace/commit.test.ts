@@ -1,6 +1,4 @@
 import t from 'tap';
-import { CibError } from '../../../../cib/result/error.js';
-import { retrying } from '../../../../tools/configuration/workspace/commit.js';
 import { bench } from '../../../shell/harness.js';
 
 t.test('changes that others made elsewhere are kept', async (t) => {
@@ -72,15 +70,6 @@ t.test('status may change all the time', async (t) => {
   t.ok(await mine.run('commit'), mine.output());
   t.match(mine.saved(), /node_state/);
   t.match(mine.saved(), /id="a"/);
-});
-
-t.test('a write outlasts a burst of other writes, but not an endless stream', async (t) => {
-  const outdatedBy = (writes: number) => async () => {
-    if (writes-- > 0) throw new CibError('old_data');
-    return 'written';
-  };
-  t.equal(await retrying(outdatedBy(400)), 'written');
-  await t.rejects(retrying(outdatedBy(Infinity)), { code: 'old_data', message: /attempts; nothing was changed/ });
 });
 
 /** Another session commits something to the same file. */

@@ -1,0 +1,49 @@
+/** The rule for repeating a conditional write, on every kind of CIB. */
+import type { Version } from '../../../cib/operations/request.js';
+import { CibError } from '../../../cib/result/error.js';
+
+/** Each failed attempt means that another writer succeeded, so a slow commit has to outlast a script's whole burst. */
+const MAX_ATTEMPTS = 1000;
+
+/** Not a refusal to retry: a write that contains a retried one would multiply the attempts. */
+class AttemptsExhausted extends CibError {
+  constructor() {
+    super('old_data', `the CIB changed during each of ${MAX_ATTEMPTS} attempts; nothing was changed`);
+  }
+}
+
+/** Whether a write may have been refused because it was made for another version of the CIB. */
+export const mayBeOutdated = (error: unknown): error is CibError =>
+  error instanceof CibError &&
+  !(error instanceof AttemptsExhausted) &&
+  (error.code === 'old_data' || error.code === 'diff_failed');
+
+/** A CIB that only has a newer status refuses a patch with `old_data`, so that does not explain `diff_failed`. */
+function explainsRefusal(read: Version, now: Version, { code }: CibError): boolean {
+  if (now.adminEpoch !== read.adminEpoch || now.epoch !== read.epoch) return true;
+  return code === 'old_data' ? now.numUpdates !== read.numUpdates : now.numUpdates < read.numUpdates;
+}
+
+/**
+ * Read the CIB, prepare a write and perform it. All three are repeated only if the write is refused and the CIB has
+ * changed since it was read. Any other refusal would recur, and is thrown as it is.
+ * @param prepare returns the write. Its own errors are never retried.
+ */
+export async function retrying<Read extends { readonly version: Version }, Result>(
+  read: () => Promise<Read>,
+  prepare: (current: Read) => Promise<() => Promise<Result>>,
+): Promise<Result> {
+  let current = await read();
+  for (let attempts = 0; attempts < MAX_ATTEMPTS; attempts++) {
+    const write = await prepare(current);
+    try {
+      return await write();
+    } catch (error) {
+      if (!mayBeOutdated(error)) throw error;
+      const { version } = current;
+      current = await read();
+      if (!explainsRefusal(version, current.version, error)) throw error;
+    }
+  }
+  throw new AttemptsExhausted();
+}
