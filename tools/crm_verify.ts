@@ -75,7 +75,7 @@ async function check(root: Element, file: string | undefined, args: Args<Name>, 
       for (const { message } of found) say(`${message}\n`);
       if (verbose && format === 'text') for (const each of found) say(located(each, file));
     },
-    fault(level, text) {
+    fault({ level, text }) {
       if (verbose) say(`${level}: ${text}`);
     },
     remark: say,

@@ -43,9 +43,10 @@ class RuleEvaluation implements RuleContext {
     private readonly criteria: RuleCriteria,
   ) {
     this.resolve = input.find;
-    this.report = ({ level, source, message, minor }) => {
+    this.report = ({ level, source, message, minor, isDeprecation }) => {
       note(input, level, source, message);
-      if (!minor && (level === 'error' || level === 'warning')) input.findings.push({ level, text: message });
+      if (!minor && (level === 'error' || level === 'warning'))
+        input.findings.push({ level, text: message, ...(isDeprecation && { isDeprecation }) });
     };
   }
 

@@ -20,16 +20,22 @@ export function configWarning(journal: ClusterLog, source: string, text: string)
   journal.findings.push({ level: 'warning', text });
 }
 
+/** The configuration uses a deprecated feature: reported when it is verified. */
+export function warnDeprecated(journal: ClusterLog, source: string, text: string): void {
+  note(journal, 'warning', source, text);
+  journal.findings.push({ level: 'warning', text, isDeprecation: true });
+}
+
 /** An option goes by the name it had before: no fault of the configuration. */
 export function noteLegacy(journal: ClusterLog, source: string, text: string): void {
   journal.log.push({ level: 'warning', source, text, legacy: true });
 }
 
-/** Doubtful as above, reported once, however often there is cause. */
+/** Report a deprecated feature once, however often the configuration uses it. */
 export function warnOnce(journal: ClusterLog, source: string, cause: string, text: string): void {
   if (journal.warned.has(cause)) return;
   journal.warned.add(cause);
-  configWarning(journal, source, text);
+  warnDeprecated(journal, source, text);
 }
 
 /** Something that whoever looks is told, among the scores or, if it is found before them, ahead of the state. */

@@ -1,6 +1,6 @@
 import type { Element } from '../xml/element.js';
 import { addPairs, evaluate } from './context.js';
-import { configWarning } from './log.js';
+import { warnDeprecated } from './log.js';
 import type { Cluster } from './model/cluster.js';
 import type { Pairs } from './model/configuration-cache.js';
 import type { Node } from './model/node.js';
@@ -65,7 +65,7 @@ const DEFAULT = '#default';
 function addUnlessDefault(cluster: Cluster, meta: Map<string, string>, name: string, value: string): void {
   if (value.length === DEFAULT.length && value.toLowerCase() === DEFAULT) {
     const text = `Support for setting meta-attributes (such as ${name}) to the explicit value '#default' is deprecated and will be removed in a future release`;
-    configWarning(cluster, 'dup_attr', text);
+    warnDeprecated(cluster, 'dup_attr', text);
   } else if (!meta.has(name)) meta.set(name, value);
 }
 

@@ -6,7 +6,7 @@ import { isRemoteConnection } from './implicit.js';
 import { intervalMs } from './interval.js';
 import type { Build } from './kinds/kind.js';
 import { readerOf } from './kinds/kinds.js';
-import { configError, configWarning } from './log.js';
+import { configError, configWarning, warnDeprecated } from './log.js';
 import { metaAttributes, parameters } from './meta.js';
 import type { Cluster } from './model/cluster.js';
 import type { Node } from './model/node.js';
@@ -120,7 +120,7 @@ function readReconnectInterval(connection: Resource): void {
 
 function warnOfDefault({ cluster }: ResourceBase, name: string, source: string): void {
   const text = `Support for setting ${name} to the explicit value 'default' is deprecated and will be removed in a future release (just leave it unset)`;
-  configWarning(cluster, source, text);
+  warnDeprecated(cluster, source, text);
 }
 
 function score(resource: Resource, name: string, byDefault: number, source: string): number {

@@ -1,4 +1,4 @@
-import { type ClusterLog, configError, configWarning, warnOnce } from './log.js';
+import { type ClusterLog, configError, warnDeprecated, warnOnce } from './log.js';
 import { topResource } from './model/relations.js';
 import type { Resource } from './model/resource.js';
 import { parseRole, Role, roleName } from './model/role.js';
@@ -24,7 +24,7 @@ export function targetRole(resource: Resource): Role | undefined {
   if (value.toLowerCase() === 'default') {
     const text =
       "Support for setting target-role to the explicit value 'default' is deprecated and will be removed in a future release (just leave it unset)";
-    configWarning(cluster, SOURCE, text);
+    warnDeprecated(cluster, SOURCE, text);
     return undefined;
   }
   const role = configuredRole(cluster, value);

@@ -6,6 +6,8 @@ export interface Finding {
   readonly message: string;
   /** For the log alone: the configuration is not called doubtful for it. */
   readonly minor?: boolean;
+  /** The configuration uses a feature that a future release will remove. */
+  readonly isDeprecation?: true;
 }
 
 /** Takes findings as they are made. */

@@ -107,7 +107,12 @@ function unpackBlock(block: Element, values: Map<string, string>, context: RuleC
     const value = pair?.get('value');
     if (name === undefined || value === undefined) continue;
     if (value.length === DEFAULT.length && value.toLowerCase() === DEFAULT) {
-      context.report?.({ level: 'warning', source: 'unpack_nvpair', message: defaultIsDeprecated(name) });
+      context.report?.({
+        level: 'warning',
+        source: 'unpack_nvpair',
+        message: defaultIsDeprecated(name),
+        isDeprecation: true,
+      });
       values.delete(name);
     } else if (overwrite || !values.has(name)) {
       values.set(name, value);

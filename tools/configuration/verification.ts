@@ -13,12 +13,15 @@ export interface Listener {
   /** The schema does not allow it. */
   invalid(findings: readonly Finding[]): void;
   /** Something is wrong, or doubtful, that the schema does not tell. */
-  fault(level: 'error' | 'warning', text: string, resources?: readonly string[]): void;
+  fault(finding: CheckFinding): void;
   remark(text: string): void;
   /** Said however little is asked for. */
   notice(text: string): void;
   log(entry: LogEntry): void;
 }
+
+/** Follows the errors of an unusable configuration, whatever their kind, as in Pacemaker. */
+export const FAILED_VALIDATION = 'CIB did not pass schema validation';
 
 /** How bad it is. Only errors make a configuration unusable. */
 export type Verdict = 'valid' | 'doubtful' | 'invalid' | 'no CIB';
@@ -37,7 +40,7 @@ export async function verifyCib(cib: Element, now: number, listener: Listener): 
   const verifier = new Verifier(listener);
   const root = (await verifier.validate(cib)) && (await verifier.upgrade(cib));
   if (root) await verifier.schedule(root, now, !withStatus);
-  if (verifier.worst === 'invalid') listener.fault('error', 'CIB did not pass schema validation');
+  if (verifier.worst === 'invalid') listener.fault({ level: 'error', text: FAILED_VALIDATION });
   return verifier.worst;
 }
 
@@ -50,7 +53,7 @@ export async function clusterFindings(cib: Element, now: number): Promise<CheckF
   const nothing = (): void => {};
   const verifier = new Verifier({
     invalid: nothing,
-    fault: (level, text, resources) => findings.push({ level, text, ...(resources && { resources }) }),
+    fault: (finding) => findings.push(finding),
     remark: nothing,
     notice: nothing,
     log: nothing,
@@ -69,24 +72,27 @@ export async function clusterFindings(cib: Element, now: number): Promise<CheckF
   return [...new Map(findings.map((finding) => [finding.text, finding])).values()];
 }
 
-const UNCHECKED =
-  "Support for validate-with='none' is deprecated and will be removed in a future release without the possibility of upgrades (manually edit to use a supported schema)";
+const UNCHECKED: CheckFinding = {
+  level: 'warning',
+  isDeprecation: true,
+  text: "Support for validate-with='none' is deprecated and will be removed in a future release without the possibility of upgrades (manually edit to use a supported schema)",
+};
 
 class Verifier {
   worst: 'valid' | 'doubtful' | 'invalid' = 'valid';
 
   constructor(private readonly listener: Listener) {}
 
-  private fault(level: 'error' | 'warning', text: string, resources?: readonly string[]): void {
-    this.listener.fault(level, text, resources);
-    if (level === 'error') this.worst = 'invalid';
+  private fault(finding: CheckFinding): void {
+    this.listener.fault(finding);
+    if (finding.level === 'error') this.worst = 'invalid';
     else if (this.worst === 'valid') this.worst = 'doubtful';
   }
 
   /** @returns whether the schema allows it */
   async validate(cib: Element): Promise<boolean> {
     if (cib.get('validate-with') === 'none') {
-      this.fault('warning', UNCHECKED);
+      this.fault(UNCHECKED);
       return true;
     }
     const { validateConfigured } = await import('../../cib/schema/validate.js');
@@ -96,7 +102,7 @@ class Verifier {
       this.listener.invalid(findings);
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
-      this.fault('error', error.message);
+      this.fault({ level: 'error', text: error.message });
     }
     this.worst = 'invalid';
     return false;
@@ -105,7 +111,7 @@ class Verifier {
   /** @returns the configuration as the scheduler works with it, if it can be brought there */
   async upgrade(cib: Element): Promise<Element | undefined> {
     const { upgradeConfigured } = await import('../../cib/upgrade/configured.js');
-    if (cib.get('validate-with') === 'none') this.fault('warning', UNCHECKED);
+    if (cib.get('validate-with') === 'none') this.fault(UNCHECKED);
     try {
       const { root } = await upgradeConfigured(cib, {
         onStep: (step) => this.tellStep(step),
@@ -113,7 +119,7 @@ class Verifier {
       return root;
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
-      this.fault('error', error.message);
+      this.fault({ level: 'error', text: error.message });
       this.listener.remark(
         `The cluster will NOT be able to use this configuration.\nPlease manually update the configuration to conform to the ${LATEST_SCHEMA} syntax.`,
       );
@@ -148,20 +154,17 @@ class Verifier {
       const left = [...findings];
       for (const entry of log) {
         // Findings are in the log too: here they are not part of it
-        if (entry.text === left[0]?.text && entry.level === left[0].level) left.shift();
-        else {
-          // All configurations there are have legacy names, and crmsh refuses to commit what is doubted here
-          this.listener.log(entry.legacy ? { ...entry, level: 'info' } : entry);
-          continue;
-        }
-        this.fault(entry.level as 'error' | 'warning', entry.text);
+        const finding = entry.text === left[0]?.text && entry.level === left[0].level && left.shift();
+        if (finding) this.fault(finding);
+        // Nearly every configuration has legacy names, and crmsh refuses to commit one with warnings
+        else this.listener.log(entry.legacy ? { ...entry, level: 'info' } : entry);
       }
-      for (const { level, text } of left) this.fault(level, text);
-      for (const { text, resources } of orderingCycles(cluster)) this.fault('error', text, resources);
+      for (const finding of left) this.fault(finding);
+      for (const { text, resources } of orderingCycles(cluster)) this.fault({ level: 'error', text, resources });
       if (!briefly) await this.tellActions(cluster);
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
-      this.fault('error', error.message);
+      this.fault({ level: 'error', text: error.message });
     }
   }
 }

@@ -2,6 +2,8 @@
 export interface Finding {
   readonly level: 'error' | 'warning';
   readonly text: string;
+  /** The configuration uses a feature that a future release will remove. */
+  readonly isDeprecation?: true;
 }
 
 /** A line for the log, with the name of Pacemaker's function that people filter by. */

@@ -6,6 +6,8 @@ export interface CheckFinding {
   readonly hint?: string | undefined;
   /** A later statement may supply what is missing. */
   readonly isIncomplete?: boolean;
+  /** The configuration uses a feature that a future release will remove. */
+  readonly isDeprecation?: boolean;
   /** It stops a commit, however it is called. */
   readonly serious?: boolean;
   /** The resources that it is about, if it stays the same problem as long as no other one joins them. */

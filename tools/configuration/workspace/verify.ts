@@ -143,7 +143,7 @@ const blocks = ({ level, serious }: CheckFinding, { strict }: CheckSettings): bo
 
 function verdictOn(errors: readonly string[], all: readonly CheckFinding[], settings: CheckSettings): Verdict {
   const findings = settings.isRegression
-    ? all.filter(({ text }) => !text.includes('is deprecated'))
+    ? all.filter(({ isDeprecation }) => !isDeprecation)
     : all.map((finding) => ({ ...finding, text: withHint(finding) }));
   return { errors, findings, accepted: errors.length === 0 && !findings.some((finding) => blocks(finding, settings)) };
 }

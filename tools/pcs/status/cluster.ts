@@ -76,9 +76,10 @@ export async function verification(context: PcsContext): Promise<string[]> {
   const status = parseXml(output).child('status');
   if (status?.get('code') !== '78') return [];
   const errors = (status.child('errors')?.elements('error') ?? []).map(({ text }) => text);
+  const { FAILED_VALIDATION } = await import('../../configuration/verification.js');
   // crm_verify blames the schema for any error, but a live CIB always conforms to it
   const isLive = context.value('f') === undefined;
-  return errors.filter((text) => !(isLive && text.endsWith('CIB did not pass schema validation')));
+  return errors.filter((text) => !(isLive && text.endsWith(FAILED_VALIDATION)));
 }
 
 async function ticketLines(context: PcsContext): Promise<readonly string[]> {
