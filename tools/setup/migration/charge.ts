@@ -4,7 +4,7 @@ import { predict } from '../../configuration/impact/predict.js';
 import type { Setup } from '../bootstrap/setup.js';
 import { onEach } from '../remote/fanout.js';
 import { end, MAINTENANCE, type MigrationRecord } from './record.js';
-import { type StackTools, transientAttributes } from './stack.js';
+import { type StackTools, serviceText, transientAttributes } from './stack.js';
 
 /** Milliseconds between two looks, and until all nodes should be back. */
 export const PAUSE = 1000;
@@ -78,8 +78,9 @@ async function restoreAttributes(next: StackTools, { attributes }: MigrationReco
 /** @throws CibError if something does not run any more */
 async function compare(next: StackTools, { services }: MigrationRecord): Promise<void> {
   const after = (await next.state())?.services ?? [];
-  // Whoever is promoted once the cluster may act has not stopped
-  const texts = new Set(after.flatMap(({ text }) => [text, text.replace(' Promoted ', ' Unpromoted ')]));
+  // An instance that was promoted after maintenance mode ended has not stopped
+  const beforePromotion = after.flatMap((each) => (each.role === 'Promoted' ? { ...each, role: 'Unpromoted' } : []));
+  const texts = new Set([...after, ...beforePromotion].map(serviceText));
   const missing = services.filter(({ text }) => !texts.has(text));
   if (missing.length === 0) return;
   const names = missing.map(({ text }) => text).join(', ');

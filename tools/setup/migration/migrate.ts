@@ -152,7 +152,9 @@ export async function enterMaintenance(
   const { attributes: earlier, services: recorded } = await withoutRestarted(setup, before, []);
   const withRecorded = (seen: ClusterState['services']) => [
     ...recorded,
-    ...seen.filter(({ node }) => !recorded.some((service) => service.node === node)),
+    ...seen
+      .filter(({ node }) => !recorded.some((service) => service.node === node))
+      .map(({ node, text }) => ({ node, text })),
   ];
   await begin(old, { ...before, services: withRecorded(services), attributes: earlier });
   await old.settled();

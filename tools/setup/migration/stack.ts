@@ -20,9 +20,18 @@ export interface ActiveService {
   readonly text: string;
 }
 
+/** A service as the cluster reports it now. A migration's record keeps only the `ActiveService`. */
+export interface ReportedService extends ActiveService {
+  readonly resource: string;
+  readonly role: string;
+}
+
+export const serviceText = ({ resource, role, node }: Omit<ReportedService, 'text'>): string =>
+  `${resource} ${role} on ${node}`;
+
 export interface ClusterState {
   readonly nodes: readonly { readonly name: string; readonly online: boolean; readonly remote: boolean }[];
-  readonly services: readonly ActiveService[];
+  readonly services: readonly ReportedService[];
 }
 
 /** An attribute of a node that lasts as long as the daemons. */
@@ -106,8 +115,9 @@ export function readState(root: Element): ClusterState {
   const services = active.flatMap((resource) =>
     resource.elements('node').map((node) => {
       const role = resource.get('role') ?? '';
-      const name = node.get('name') ?? '';
-      return { node: name, text: `${resource.id?.replace(/:\d+$/, '')} ${OLD_ROLES[role] ?? role} on ${name}` };
+      const id = resource.id?.replace(/:\d+$/, '') ?? '';
+      const service = { node: node.get('name') ?? '', resource: id, role: OLD_ROLES[role] ?? role };
+      return { ...service, text: serviceText(service) };
     }),
   );
   return {
