@@ -72,8 +72,7 @@ function extent(axis: Axis, start: number, end: number) {
   return { left: `${left}%`, width: `${axis.percent(end) - left}%` };
 }
 
-const labelOf = ({ kind, node, text }: Step): string =>
-  kind === 'fencing' ? kind : text.replace(` on ${node}`, '').replace(' of ', ' ');
+const labelOf = ({ kind, action, resource }: Step): string => (action === undefined ? kind : `${action} ${resource}`);
 
 /** Most bars are too narrow for their labels. */
 function StepList({ steps }: { readonly steps: readonly Step[] }) {

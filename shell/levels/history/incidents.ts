@@ -65,6 +65,8 @@ const INTERRUPTION = object({
 const STEP = object({
   kind: oneOf(['fencing', 'operation']),
   node: text(),
+  action: maybe(text('Of an operation: start, stop, probe and so on')),
+  resource: maybe(text('Of an operation')),
   text: text(),
   start: text('ISO 8601'),
   end: text('ISO 8601'),

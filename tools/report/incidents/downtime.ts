@@ -1,5 +1,5 @@
 /** Splits an outage into fencing, agents and waiting. */
-import { operationText } from './causes/trace.js';
+import { actionName, operationText } from './causes/trace.js';
 import { beginOf, type Fact, type Operation, ofKind, pendingFencing } from './evidence.js';
 import { type Downtime, type Step, timeText } from './incident.js';
 
@@ -14,8 +14,9 @@ export const stepOf = (span: Span): Step => ({ ...span, start: timeText(span.sta
 const inSeconds = (milliseconds: number): number => Math.round(milliseconds) / 1000;
 
 export function operationSpan(operation: Operation): Span {
-  const { target: node, at: end, failed } = operation;
-  return { kind: 'operation', node, text: operationText(operation), start: beginOf(operation), end, failed };
+  const { target: node, resource, at: end, failed } = operation;
+  const [action, text] = [actionName(operation), operationText(operation)];
+  return { kind: 'operation', node, action, resource, text, start: beginOf(operation), end, failed };
 }
 
 export function fencingSpans(facts: readonly Fact[]): Span[] {

@@ -80,6 +80,9 @@ export interface Downtime {
 export interface Step {
   readonly kind: 'fencing' | 'operation';
   readonly node: string;
+  /** Of an operation. */
+  readonly action?: string | undefined;
+  readonly resource?: string | undefined;
   readonly text: string;
   readonly start: string;
   readonly end: string;

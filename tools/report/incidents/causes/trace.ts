@@ -29,8 +29,11 @@ export const extend = (trace: Trace, ...links: readonly string[]): Trace => ({
 
 export const extendByFault = (trace: Trace, link: string): Trace => ({ ...extend(trace, link), hasFault: true });
 
-export const operationText = ({ action, interval, resource, target }: Operation): string =>
-  `${action === 'monitor' && interval === 0 ? 'probe' : action} of ${resource} on ${target}`;
+export const actionName = ({ action, interval }: Operation): string =>
+  action === 'monitor' && interval === 0 ? 'probe' : action;
+
+export const operationText = (operation: Operation): string =>
+  `${actionName(operation)} of ${operation.resource} on ${operation.target}`;
 
 export const failureText = (operation: Operation): string =>
   `${operationText(operation)} failed: ${operation.result}${operation.reason ? ` (${operation.reason})` : ''}`;
