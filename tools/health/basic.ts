@@ -1,5 +1,7 @@
 /** The basic checks: services, disk space, corosync.conf and the validity of the CIB. They need no running cluster. */
+
 import { createHash } from 'node:crypto';
+import { reasonOn } from '../../daemon/host/processes/host-error.js';
 import { servicesBy } from '../../daemon/host/processes/services.js';
 import { installPrefix } from '../../daemon/host/processes/subdaemon.js';
 import type { SetupContext } from '../setup/context.js';
@@ -30,7 +32,7 @@ export async function basicChecks(
   const checks = results.flatMap((result): readonly HealthFinding[] => {
     if (result.ok) return result.value.checks;
     const { node, error } = result;
-    return [{ node, check: 'reachable', state: 'error', text: error.message.replace(`${node}: `, '') }];
+    return [{ node, check: 'reachable', state: 'error', text: reasonOn(node, error) }];
   });
   const sums = new Map(results.flatMap((result) => (result.ok ? [[result.node, result.value.digest] as const] : [])));
   return [...checks, ...sameEverywhere(sums, configurationFile(context.env))];

@@ -1,7 +1,9 @@
 /** The services and the power of a node that is patched. */
+
 import type { Node } from '../../cib/cluster/model/node.js';
 import { CibError } from '../../cib/result/error.js';
 import { isLab } from '../../daemon/host/lab.js';
+import { HostError } from '../../daemon/host/processes/host-error.js';
 import { isDeviceConfigured } from '../setup/bootstrap/qdevice.js';
 import { must, type Setup } from '../setup/bootstrap/setup.js';
 import type { SetupContext } from '../setup/context.js';
@@ -26,10 +28,10 @@ export async function checkHost({ context, runner }: Setup, node: Node, isReboot
   const { status, stdout } = await runner.run(addressOf(node), ['sh', '-c', IDENTIFY]);
   const [uid, hostname = '', lacksSystemd] = stdout.split('\n');
   if (uid !== '0' && !isLab(context.env))
-    throw new CibError('EPERM', `${node.name}: patching requires root, but commands run there as user ${uid}`);
-  if (status !== 0) throw new CibError('ENOENT', `${node.name}: flock or setsid not found: install util-linux`);
+    throw new HostError('EPERM', node.name, `patching requires root, but commands run there as user ${uid}`);
+  if (status !== 0) throw new HostError('ENOENT', node.name, 'flock or setsid not found: install util-linux');
   if (isReboot && lacksSystemd !== '0' && !runsInLab(context))
-    throw new CibError('ENOTSUP', `${node.name}: --reboot requires systemd`);
+    throw new HostError('ENOTSUP', node.name, '--reboot requires systemd');
   return hostname;
 }
 

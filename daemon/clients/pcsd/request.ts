@@ -1,6 +1,9 @@
 /** One request to a host's pcsd. */
+
 import type { IncomingMessage } from 'node:http';
 import { request } from 'node:https';
+import { CibError } from '../../../cib/result/error.js';
+import { HostError } from '../../host/processes/host-error.js';
 import type { KnownHost } from './known-hosts.js';
 import { CertificateChanged, connectPinned } from './pinning.js';
 
@@ -77,18 +80,27 @@ async function readBody(response: IncomingMessage): Promise<string> {
 }
 
 /** What went wrong with a request; undefined if nothing did. */
-export function problemOf(name: string, reply: Reply): string | undefined {
+export function errorOf(name: string, reply: Reply): CibError | undefined {
+  const onHost = (reason: string) => new HostError('ENOTCONN', name, reason);
   if (reply.kind === 'untrusted')
-    return `${name}: ${reply.reason}. If that is expected, run 'pcs host deauth ${name}' and 'pcs host auth ${name}'`;
+    return onHost(`${reply.reason}. If that is expected, run 'pcs host deauth ${name}' and 'pcs host auth ${name}'`);
   if (reply.kind !== 'answered') {
     return reply.kind === 'unreachable'
-      ? `Unable to connect to ${name} (${reply.reason})`
-      : `${name}: Connection timeout, check if pcsd is running there or try setting higher timeout with --request-timeout option (${reply.reason})`;
+      ? new CibError('ENOTCONN', `Unable to connect to ${name} (${reply.reason})`)
+      : onHost(
+          `Connection timeout, check if pcsd is running there or try setting higher timeout with --request-timeout option (${reply.reason})`,
+        );
   }
   const { status, body } = reply;
   if (status === 200) return undefined;
-  if (status === 401) return `Unable to authenticate to ${name} (HTTP error: 401), try running 'pcs host auth ${name}'`;
-  if (status === 403) return `${name}: Permission denied (HTTP error: 403)`;
-  if (status === 404) return `${name}: Unsupported command (HTTP error: 404), try upgrading pcsd`;
-  return `${name}: ${body.trim() || `HTTP error: ${status}`}`;
+  if (status === 401)
+    return new CibError(
+      'ENOTCONN',
+      `Unable to authenticate to ${name} (HTTP error: 401), try running 'pcs host auth ${name}'`,
+    );
+  if (status === 403) return onHost('Permission denied (HTTP error: 403)');
+  if (status === 404) return onHost('Unsupported command (HTTP error: 404), try upgrading pcsd');
+  return onHost(body.trim() || `HTTP error: ${status}`);
 }
+
+export const problemOf = (name: string, reply: Reply): string | undefined => errorOf(name, reply)?.message;

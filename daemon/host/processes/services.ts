@@ -1,5 +1,6 @@
-import { CibError } from '../../../cib/result/error.js';
+import type { CibError } from '../../../cib/result/error.js';
 import { NODE_MARK } from '../lab.js';
+import { HostError } from './host-error.js';
 import { commandFor } from './subdaemon.js';
 
 /** A host by its name; undefined is this one. */
@@ -249,5 +250,5 @@ const unit = (service: string): string => (/\.(service|socket)$/.test(service) ?
 
 const refused = (host: ServiceHost, verb: string, service: string, { status, stderr, stdout }: Ran): CibError => {
   const said = (stderr.trim() || stdout.trim()).split('\n').at(-1) || `exit status ${status}`;
-  return new CibError('EIO', `${host === undefined ? '' : `${host}: `}cannot ${verb} ${service}: ${said}`);
+  return new HostError('EIO', host, `cannot ${verb} ${service}: ${said}`);
 };

@@ -2,7 +2,8 @@
 
 import { CibError } from '../../../cib/result/error.js';
 import { readKnownHosts } from '../../../daemon/clients/pcsd/known-hosts-file.js';
-import { ask, problemOf } from '../../../daemon/clients/pcsd/request.js';
+import { ask, errorOf } from '../../../daemon/clients/pcsd/request.js';
+import { reasonOn } from '../../../daemon/host/processes/host-error.js';
 import { crmOnPeers } from '../../../daemon/host/processes/subdaemon.js';
 import type { SetupContext } from '../../setup/context.js';
 import { type NodeFacts, parseFacts } from '../facts.js';
@@ -22,7 +23,7 @@ export async function remoteFacts(context: SetupContext, node: string, isDrill =
       reasons.push('invalid answer; does it run the same version?');
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
-      reasons.push(error.message.replace(`${node}: `, ''));
+      reasons.push(reasonOn(node, error));
     }
   }
   return { node, gaps: [{ subject: 'this node', reason: reasons.join('; ') }] };
@@ -35,9 +36,9 @@ async function throughPcsd(context: SetupContext, node: string, isDrill: boolean
   if (!destination) return undefined;
   const form = { node, ...(isDrill && { drill: '1' }) };
   const reply = await ask(destination, 'health_facts', form, { ...known, seconds: TIMEOUT_SECONDS });
-  const problem = problemOf(node, reply);
-  if (reply.kind === 'answered' && problem === undefined) return reply.body;
-  throw new CibError('ENOTCONN', problem);
+  const error = errorOf(node, reply);
+  if (error) throw error;
+  return reply.kind === 'answered' ? reply.body : undefined;
 }
 
 async function throughSsh(context: SetupContext, node: string, isDrill: boolean): Promise<string> {

@@ -4,6 +4,7 @@ import { gunzipSync, gzipSync } from 'node:zlib';
 import { CibError, fromSystemError } from '../../../cib/result/error.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { writeDurably } from '../../../daemon/host/fs/write.js';
+import { HostError } from '../../../daemon/host/processes/host-error.js';
 import { crmOnPeers } from '../../../daemon/host/processes/subdaemon.js';
 import { nodeError, onEach } from '../../setup/remote/fanout.js';
 import { clusterNodes } from '../../setup/remote/members.js';
@@ -95,7 +96,7 @@ async function filesOf(context: ReportContext, runner: Runner, node: string, opt
   ]);
   const line = stdout.split('\n').find((each) => each.startsWith(MARK));
   if (status !== 0 || line === undefined) {
-    throw new CibError('EIO', `${node}: collection failed: ${stderr.trim().split('\n').at(-1) || `status ${status}`}`);
+    throw new HostError('EIO', node, `collection failed: ${stderr.trim().split('\n').at(-1) || `status ${status}`}`);
   }
   return untar(gunzipSync(Buffer.from(line.slice(MARK.length), 'base64')));
 }

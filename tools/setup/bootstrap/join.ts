@@ -1,5 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
 import { parseDocument, type Section, valueIn, valuesAt, writeDocument } from '../../../daemon/corosync/document.js';
+import { HostError } from '../../../daemon/host/processes/host-error.js';
 import { isActive } from '../../../daemon/host/processes/services.js';
 import { hasDevice, nodeSections } from '../corosync/edit.js';
 import { configurationFile, readConfiguration, writeConfiguration } from '../corosync/file.js';
@@ -51,7 +52,7 @@ export async function join(setup: Setup, options: JoinOptions, stage: JoinStage 
 async function configurationOn({ runner, context }: Setup, node: string): Promise<Section> {
   const path = configurationFile(context.env);
   const content = await runner.read(node, path);
-  if (!content) throw new CibError('ENOENT', `${node}: ${path}: No such file`);
+  if (!content) throw new HostError('ENOENT', node, `${path}: No such file`);
   return parseDocument(content.toString('utf8'), `${node}:${path}`);
 }
 
@@ -89,7 +90,7 @@ async function fetchShared({ runner, note }: Setup, seed: string): Promise<void>
   for (const [path, mode, needed] of SHARED_FILES) {
     const content = await runner.read(seed, path);
     if (content) await runner.write(undefined, path, content, mode);
-    else if (needed) throw new CibError('ENOENT', `${seed}: ${path}: No such file`);
+    else if (needed) throw new HostError('ENOENT', seed, `${path}: No such file`);
     if (content && path === REMOTE_KEY) await runner.run(undefined, ['chown', 'hacluster:haclient', path]);
   }
 }

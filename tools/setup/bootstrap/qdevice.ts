@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { isAbsolute } from 'node:path';
 import { CibError } from '../../../cib/result/error.js';
 import { valuesAt } from '../../../daemon/corosync/document.js';
+import { HostError } from '../../../daemon/host/processes/host-error.js';
 import { type Device, removeDevice, setDevice } from '../corosync/device.js';
 import { hasDevice, nodeSections } from '../corosync/edit.js';
 import { configurationFile, readConfiguration, writeConfiguration } from '../corosync/file.js';
@@ -44,7 +45,7 @@ export async function addDevice(setup: Setup, device: Device): Promise<void> {
   }
   await arrangeLoginTo(setup, device.host);
   const { status } = await runner.run(device.host, ['sh', '-c', 'command -v corosync-qnetd']);
-  if (status !== 0) throw new CibError('ENOENT', `${device.host}: corosync-qnetd is not installed`);
+  if (status !== 0) throw new HostError('ENOENT', device.host, 'corosync-qnetd is not installed');
   await checkSbdForQdevice(setup);
   const root = readConfiguration(context.env);
   const isReplaced = hasDevice(root);
@@ -86,7 +87,7 @@ export async function joinDevice(setup: Setup, seed: string): Promise<void> {
       [seed, `${NODE_CERTIFICATES}/qdevice-net-node.p12`, own],
     ] as const) {
       const content = await runner.read(from, path);
-      if (!content) throw new CibError('ENOENT', `${from}: ${path}: No such file`);
+      if (!content) throw new HostError('ENOENT', from, `${path}: No such file`);
       await runner.write(undefined, to, content, 0o600);
     }
     await must(setup, undefined, ['rm', '-rf', NODE_CERTIFICATES]);

@@ -1,4 +1,5 @@
 import { CibError } from '../../../cib/result/error.js';
+import { HostError } from '../../../daemon/host/processes/host-error.js';
 import type { Services } from '../../../daemon/host/processes/services.js';
 import type { SetupContext } from '../context.js';
 import type { Runner } from '../remote/runner.js';
@@ -43,7 +44,7 @@ export async function must({ runner }: Setup, host: string | undefined, argv: re
   const { status, stdout, stderr } = await runner.run(host, argv, input);
   if (status === 0) return stdout;
   const said = (stderr.trim() || stdout.trim()).split('\n').at(-1) || `exit status ${status}`;
-  throw new CibError('EIO', `${host === undefined ? '' : `${host}: `}${argv[0]} failed: ${said}`);
+  throw new HostError('EIO', host, `${argv[0]} failed: ${said}`);
 }
 
 /** Whether a program is there. */

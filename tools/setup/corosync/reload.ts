@@ -1,5 +1,5 @@
-import { CibError } from '../../../cib/result/error.js';
 import { whileBusy } from '../../../daemon/corosync/busy.js';
+import { HostError } from '../../../daemon/host/processes/host-error.js';
 import type { SetupContext } from '../context.js';
 import type { Host } from '../remote/runner.js';
 
@@ -13,8 +13,5 @@ export async function reload(context: SetupContext, host: Host): Promise<void> {
   );
   if (status === 0) return;
   const said = (stderr.trim() || stdout.trim()).split('\n').at(-1) || `exit status ${status}`;
-  throw new CibError(
-    'EIO',
-    `${host === undefined ? '' : `${host}: `}Corosync cannot reload its configuration: ${said}`,
-  );
+  throw new HostError('EIO', host, `Corosync cannot reload its configuration: ${said}`);
 }

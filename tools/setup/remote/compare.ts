@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import { CibError } from '../../../cib/result/error.js';
+import { HostError } from '../../../daemon/host/processes/host-error.js';
 import type { SetupContext } from '../context.js';
 import { nodeError, onEach } from './fanout.js';
 import { clusterNodes } from './members.js';
@@ -41,7 +42,7 @@ async function fetched(context: SetupContext, path: string, nodes: readonly stri
 
 async function versionOf(context: SetupContext, path: string, node: string): Promise<Version> {
   const content = await (await context.runner()).read(node === context.host ? undefined : node, path);
-  if (!content) throw new CibError('ENOENT', `${node}: ${path}: No such file`);
+  if (!content) throw new HostError('ENOENT', node, `${path}: No such file`);
   return { node, content };
 }
 

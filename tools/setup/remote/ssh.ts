@@ -5,6 +5,7 @@ import { dirname } from 'node:path';
 import { CibError, fromSystemError } from '../../../cib/result/error.js';
 import { writeDurably } from '../../../daemon/host/fs/write.js';
 import { nodeFile, withheld } from '../../../daemon/host/lab.js';
+import { HostError } from '../../../daemon/host/processes/host-error.js';
 import { type Host, type Ran, type Runner, shellLine } from './runner.js';
 
 export interface SshSettings {
@@ -51,7 +52,7 @@ export function sshRunner(settings: SshSettings): Runner {
   async function remote(host: string, line: string, input?: string | Uint8Array) {
     const inside = settings.inside?.(host, line);
     if (inside) return execute(inside, settings.env, input);
-    if (settings.disabled) throw new CibError('ENOTCONN', `${host}: ssh is disabled by the option core.no_ssh`);
+    if (settings.disabled) throw new HostError('ENOTCONN', host, 'ssh is disabled by the option core.no_ssh');
     if (host.startsWith('-')) throw new CibError('EINVAL', `invalid node name '${host}'`);
     settings.trace?.(`on ${host}: ${line}`);
     const done = await execute(['ssh', ...options, addressOf(host), line], settings.env, input);
@@ -85,14 +86,14 @@ export function sshRunner(settings: SshSettings): Runner {
       if (isHere(host)) return readHere(path);
       const done = await remote(host, `test -e ${shellLine([path])} || exit 66; ${shellLine(['cat', '--', path])}`);
       if (done.status === 66) return undefined;
-      if (done.status !== 0) throw failed(`${host}: cannot read ${path}`, done);
+      if (done.status !== 0) throw failed(host, `cannot read ${path}`, done);
       return done.stdout;
     },
     async write(host, name, content, mode = 0o644) {
       const path = at(host, name);
       if (isHere(host)) return writeHere(path, content, mode);
       const done = await remote(host, writing(path, mode), content);
-      if (done.status !== 0) throw failed(`${host}: cannot write ${path}`, done);
+      if (done.status !== 0) throw failed(host, `cannot write ${path}`, done);
     },
   };
   return runner;
@@ -126,10 +127,10 @@ function writeHere(path: string, content: string | Uint8Array, mode: number): vo
 }
 
 const unreached = (host: string, said: string): CibError =>
-  new CibError('ENOTCONN', `${host}: cannot be reached by ssh${said.trim() === '' ? '' : `: ${lastLine(said)}`}`);
+  new HostError('ENOTCONN', host, `cannot be reached by ssh${said.trim() === '' ? '' : `: ${lastLine(said)}`}`);
 
-const failed = (what: string, { status, stderr }: { status: number; stderr: string }): CibError =>
-  new CibError('EIO', `${what}: ${lastLine(stderr) || `exit status ${status}`}`);
+const failed = (host: string, what: string, { status, stderr }: { status: number; stderr: string }): CibError =>
+  new HostError('EIO', host, `${what}: ${lastLine(stderr) || `exit status ${status}`}`);
 
 const lastLine = (text: string): string => text.trim().split('\n').at(-1) ?? '';
 

@@ -1,5 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { CibError } from '../../../../cib/result/error.js';
+import { HostError } from '../../../../daemon/host/processes/host-error.js';
 import type { Ran, Runner } from '../../../../tools/setup/remote/runner.js';
 
 /** What a program does on a node that is made up; undefined if there is none of that name. */
@@ -37,7 +38,7 @@ export function fakeCluster(
   const log: string[] = [];
   const reach = (host = 'host'): FakeNode => {
     const node = nodes.get(host);
-    if (!node || node.down) throw new CibError('ENOTCONN', `${host}: cannot be reached by ssh`);
+    if (!node || node.down) throw new HostError('ENOTCONN', host, 'cannot be reached by ssh');
     return node;
   };
   const runner: Runner = {
