@@ -171,12 +171,9 @@ export class Driver {
     }
     if (quorum.quorate !== (this.before?.quorate ?? false)) {
       const within = quorum.quorate
-        ? 'within the primary component and will'
-        : 'within the non-primary component and will NOT';
-      log(
-        'notice',
-        `[QUORUM] This node is ${within} provide any service.`.replace(' will provide any', ' will provide'),
-      );
+        ? 'within the primary component and will provide service'
+        : 'within the non-primary component and will NOT provide any service';
+      log('notice', `[QUORUM] This node is ${within}.`);
     }
     log('notice', `[QUORUM] Members[${members.length}]: ${members.join(' ')}`);
     this.before = quorum;

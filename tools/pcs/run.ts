@@ -33,11 +33,12 @@ export async function runLine(
   typed: readonly string[],
   make: MakeContext,
   streams: Streams,
+  reportLine: (report: Report) => string = lineOf,
 ): Promise<number> {
   const renewed = renewedLine(typed);
   const argv = renewed ?? typed;
   const say = (report: Report): void => {
-    if (report.severity !== 'debug' || argv.includes('--debug')) streams.stderr(lineOf(report));
+    if (report.severity !== 'debug' || argv.includes('--debug')) streams.stderr(reportLine(report));
   };
   const fail = (text: string): number => {
     say({ severity: 'error', text });

@@ -46,11 +46,11 @@ export async function run(words: readonly string[], client: CibClient | undefine
     },
   };
   const { status, output, complaints } = await capture(embedder, (make, streams) =>
-    runLine(NOUNS, words, make, streams),
+    runLine(NOUNS, words, make, streams, ({ text }) => `${text}\n`),
   );
   const said = complaints
     .split('\n')
-    .map((line) => line.replace(/^(?:Error|Warning|Deprecation Warning): /, '').trim())
+    .map((line) => line.trim())
     .filter(Boolean);
   if (status !== 0) throw new CibError('EINVAL', said.join('\n') || output || `pcs exited with status ${status}`);
   return { output, remarks: said };

@@ -38,11 +38,14 @@ function forAndAgainst(
 }
 
 export function groupedByResource(locations: readonly Location[], ids: boolean): string[] {
-  const byTitle = groups(locations, ({ resource_id, resource_pattern }) =>
-    resource_pattern ? `Resource pattern: ${resource_pattern}` : `Resource: ${resource_id}`,
+  const resources = groups(
+    locations.filter((each) => !each.resource_pattern),
+    (each) => `Resource: ${each.resource_id}`,
   );
-  const patterns = [...byTitle].filter(([title]) => title.startsWith('Resource pattern'));
-  const resources = [...byTitle].filter(([title]) => !title.startsWith('Resource pattern'));
+  const patterns = groups(
+    locations.filter((each) => each.resource_pattern),
+    (each) => `Resource pattern: ${each.resource_pattern}`,
+  );
   return [...resources, ...patterns].flatMap(([title, those]) => {
     const plain = forAndAgainst(
       those.filter((location) => !hasRules(location)),
