@@ -222,7 +222,7 @@ export class Replication<Update> {
 
   private timeOutDisks(): void {
     // `Attendance` has its own timeout for daemons that are missing.
-    const isWaiting = this.quorate === true && !this.established && this.group.length >= this.disksNeeded;
+    const isWaiting = this.quorate === true && !this.established && !this.awaitsDaemons;
     this.unstoredTicks = isWaiting && !this.isUnstored ? this.unstoredTicks + 1 : 0;
     if (this.unstoredTicks >= STORE_TIMEOUT_TICKS && this.areAllCapable)
       this.send({ kind: 'unstored', term: this.term, word: this.words });
@@ -477,6 +477,14 @@ export class Replication<Update> {
     return Math.min(this.attendance.size, Math.floor(this.configured / 2) + 1);
   }
 
+  /**
+   * After a restart of all daemons a majority is not enough: the one that stopped last may have acknowledged changes
+   * alone. A daemon that has been in an established term already has those.
+   */
+  private get awaitsDaemons(): boolean {
+    return this.group.length < (this.establishedTerm === 0 ? this.attendance.size : this.disksNeeded);
+  }
+
   private commit(): void {
     if (!this.holds || this.quorate === undefined) return;
     const sequences = this.members.map((member) => this.stored.get(memberKey(member)) ?? 0).sort((a, b) => b - a);
@@ -485,7 +493,7 @@ export class Replication<Update> {
       this.committed = committed;
       this.effects.push({ kind: 'committed', sequence: committed });
     }
-    if (!this.quorate || this.announced === this.words || committed < this.begun) return;
+    if (!this.quorate || this.announced === this.words || committed < this.begun || this.awaitsDaemons) return;
     this.announced = this.words;
     // All must know it from the same place in the order on: who says so first says it for all.
     this.send({ kind: 'established', term: this.term, word: this.words });
