@@ -24,7 +24,12 @@ commit`;
 const RESOURCE_TRACES = `systemctl show -p InvocationID sleeper; stat -c '%i %z' /run/Stateful-*; ip -o -4 address
   grep -E 'Result of (start|stop|promote|demote) operation for (vip|service|db)' /var/log/pacemaker/pacemaker.log`;
 
-const acknowledged: string[] = [];
+/** Shows whether a node ever had a change, and when its CIB manager stopped, started and took another CIB. */
+const historyAround = (name: string): string => `journalctl -q -o short-iso-precise -t pacemaker-based
+  crm cib log 10000 | grep -w -C 5 ${name}`;
+
+/** The node and the time of each acknowledged change, by property name. */
+const acknowledged = new Map<string, string>();
 let writes = 0;
 
 /**
@@ -32,23 +37,24 @@ let writes = 0;
  * without quorum accepts them provisionally.
  */
 async function whileWriting(t: Test, hosts: DebianHosts, task: () => Promise<unknown>): Promise<void> {
-  const before = acknowledged.length;
+  const before = acknowledged.size;
   let isDone = false;
   const write = async () => {
     for (; !isDone; await sleep(WRITE_INTERVAL_MS)) {
       const name = `write-${writes++}`;
-      const { status } = await hosts.attempt(`node${(writes % 3) + 1}`, `crm_attribute -n ${name} -v 1`);
-      if (status === 0) acknowledged.push(name);
+      const host = `node${(writes % 3) + 1}`;
+      const { status } = await hosts.attempt(host, `crm_attribute -n ${name} -v 1`);
+      if (status === 0) acknowledged.set(name, `${host} at ${new Date().toISOString()}`);
     }
   };
   await Promise.all([write(), task().finally(() => (isDone = true))]);
-  t.ok(acknowledged.length > before, `${acknowledged.length - before} changes were acknowledged`);
-  for (const cib of await hosts.each((host) => hosts.run(host, 'crm_resource --wait; cibadmin -Q')))
-    t.same(
-      acknowledged.filter((name) => !cib.includes(`name="${name}"`)),
-      [],
-      'no change is lost',
-    );
+  t.ok(acknowledged.size > before, `${acknowledged.size - before} changes were acknowledged`);
+  await hosts.each(async (host) => {
+    const cib = await hosts.run(host, 'crm_resource --wait; cibadmin -Q');
+    const lost = [...acknowledged].filter(([name]) => !cib.includes(`name="${name}"`));
+    t.same(lost, [], `no change is lost on ${host}`);
+    if (lost[0]) t.comment((await hosts.attempt(host, historyAround(lost[0][0]))).output);
+  });
 }
 
 async function unnoticed(t: Test, hosts: DebianHosts, task: () => Promise<unknown>): Promise<void> {
@@ -176,7 +182,7 @@ const STAGES: Record<string, Stage> = {
 
   async 'backup and restore'(t, hosts) {
     await followManual(hosts, PAGE, 'Back up');
-    t.match(await hosts.run('node1', 'tar -xOf cluster.tar.bz2 cib.xml'), `"${acknowledged.at(-1)}"`);
+    t.match(await hosts.run('node1', 'tar -xOf cluster.tar.bz2 cib.xml'), `"${[...acknowledged.keys()].at(-1)}"`);
     await hosts.run('node1', 'crm configure delete web-start');
     await followManual(hosts, PAGE, 'Restore');
     t.match(await hosts.run('node1', 'crm configure show'), 'web-start');
