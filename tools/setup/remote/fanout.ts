@@ -1,4 +1,5 @@
 import { CibError } from '../../../cib/result/error.js';
+import { HostError, reasonOn } from '../../../daemon/host/processes/host-error.js';
 
 /** What came of a task on a node. */
 export type NodeResult<Value> = { readonly node: string } & (
@@ -24,11 +25,10 @@ export function onEach<Value>(
 }
 
 /** The error's text, which names the node. */
-export const nodeError = (node: string, { message }: CibError): string =>
-  message.startsWith(`${node}: `) ? message : `${node}: ${message}`;
+export const nodeError = (node: string, error: CibError): string => `${node}: ${reasonOn(node, error)}`;
 
 /** @throws CibError the first fault, with the name of its node */
 export async function everywhere(nodes: readonly string[], task: (node: string) => Promise<unknown>): Promise<void> {
   for (const result of await onEach(nodes, task))
-    if (!result.ok) throw new CibError(result.error.code, nodeError(result.node, result.error));
+    if (!result.ok) throw new HostError(result.error.code, result.node, reasonOn(result.node, result.error));
 }

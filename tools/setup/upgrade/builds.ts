@@ -1,4 +1,5 @@
 import { CibError } from '../../../cib/result/error.js';
+import { HostError } from '../../../daemon/host/processes/host-error.js';
 import { isActive } from '../../../daemon/host/processes/services.js';
 import { RETAINED_BUILDS } from '../../../daemon/host/processes/subdaemon.js';
 import { UNVERSIONED, type VersionRange } from '../../../daemon/host/versions.js';
@@ -36,7 +37,7 @@ async function describe(setup: Setup, node: string, executable: string, path = e
   if (status === 0 && stdout.startsWith('{')) return JSON.parse(stdout) as NodeBuild;
   const prefix = /^(.*)\/lib\/metronome(?:-builds)?\//.exec(path)?.[1];
   if (status !== UNKNOWN_COMMAND || !stderr.startsWith('metronome:') || prefix === undefined)
-    throw new CibError('ENOENT', `${node}: no working metronome executable at ${path}`);
+    throw new HostError('ENOENT', node, `no working metronome executable at ${path}`);
   const retained = `${prefix}/lib/${RETAINED_BUILDS}/${FIRST_RELEASE}/bin`;
   const commands = (await isExecutable(setup, node, retained)) ? retained : `${prefix}/sbin`;
   return { id: FIRST_RELEASE, protocol: UNVERSIONED, format: 2, commands };
