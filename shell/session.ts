@@ -22,6 +22,8 @@ export interface Console {
   err(text: string): void;
   /** Takes remarks for the user while `out` goes to a program. */
   aside?(text: string): void;
+  /** Show a line of progress in place of the last one; an empty text erases it. Absent without a terminal. */
+  progress?(text: string): void;
   /** Wait for yes or no. Absent if there is nobody to ask. */
   ask?(question: string): Promise<boolean>;
   /** Read a line; undefined at the end of input. Absent without a terminal. */

@@ -71,15 +71,13 @@ async function check(
   };
   const { console, isOnTerminal } = session;
   const showsProgress = !quiet && session.options.format === 'text';
-  let [shown, lines] = ['', 0];
+  let lines = 0;
   const progress = (done: number, total: number): void => {
     throwIfInterrupted();
     if (!showsProgress) return;
     const text = `Replayed ${done} of ${total} scheduler inputs`;
-    if (isOnTerminal) {
-      shown = text;
-      console.err(`\r${text}`);
-    } else if (done >= (lines + 1) * INPUTS_PER_PROGRESS_LINE) {
+    if (isOnTerminal && console.progress) console.progress(text);
+    else if (done >= (lines + 1) * INPUTS_PER_PROGRESS_LINE) {
       lines++;
       console.err(`${text}\n`);
     }
@@ -87,6 +85,6 @@ async function check(
   try {
     return await checkMigration({ source, installed, limit, now: session.now().getTime(), progress });
   } finally {
-    if (shown !== '') console.err(`\r${' '.repeat(shown.length)}\r`);
+    console.progress?.('');
   }
 }

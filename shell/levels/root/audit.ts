@@ -54,7 +54,7 @@ export const AUDIT = command({
         import('../../../tools/health/report.js'),
       ]);
     const isText = session.options.format === 'text';
-    const showsProgress = isText && session.isOnTerminal;
+    const progress = session.isOnTerminal ? session.console.progress : undefined;
     const faults = existingFaults(cib, session.now().getTime());
     for (const fault of faults) session.say('error', fault);
     const consequences: Consequence[] = [];
@@ -62,9 +62,9 @@ export const AUDIT = command({
     const request = { nodes: all || given.has('nodes'), resources: all || given.has('resources') };
     for (const each of audit(cib, { ...request, ...(await localAuditOptions(session, cib)) })) {
       consequences.push(each);
-      if (showsProgress) session.console.err(`\r${consequences.length} simulated`);
+      progress?.(`${consequences.length} simulated`);
     }
-    if (showsProgress) session.console.err(`\r${' '.repeat(`${consequences.length} simulated`.length)}\r`);
+    progress?.('');
     if (isText) {
       const harmfulFirst = consequences.toSorted((a, b) => Number(isHarmful(b)) - Number(isHarmful(a)));
       session.console.out(auditSummary(consequences, faults) + harmfulFirst.map(consequenceText).join(''));

@@ -89,3 +89,10 @@ for (const size of SIZES) {
     t.notOk(existsSync(join(person.home, 'p')));
   });
 }
+
+scene('progress is shown on one line, which is erased at the end', async (t, person) => {
+  const terminal = await person.begin();
+  const output = await outputOf(terminal, 'audit');
+  t.match(terminal.raw, '\r1 simulated');
+  t.notMatch(output, /\d simulated/);
+});
