@@ -52,7 +52,7 @@ export class Cleaner {
   async forgetAll(nodes: readonly Node[], only: Node | undefined): Promise<void> {
     await this.forgetCounts(only?.name, undefined, undefined);
     // A node that is lost cannot be probed, and its history is the only record of what may still run there.
-    for (const node of nodes.filter(({ online }) => online))
+    for (const node of nodes.filter(isReachable))
       for (const resource of this.cluster.resourcesById.values())
         if (resource.children.length === 0 && resource.probed.has(node)) this.forgetHistory(resource, node);
   }
@@ -90,6 +90,10 @@ export class Cleaner {
     this.replies.push(reply);
   }
 }
+
+/** In maintenance mode, a remote node stays online although the host of its connection is lost. */
+const isReachable = ({ online, remote }: Node): boolean =>
+  online && (!remote || remote.activeNodes.some((host) => host.online));
 
 /**
  * Whether a resource is the working connection, container or virtual machine of a remote or guest node. Without its
