@@ -28,6 +28,15 @@ export interface Evidence {
   readonly hosts: ReadonlyMap<string, NodeHost>;
   /** The resources when the report was made, unless it has no CIB. */
   readonly present: Inventory | undefined;
+  readonly forgotten: readonly Forgotten[];
+}
+
+/** The history of a running instance was erased, and its node was not probed again. */
+export interface Forgotten {
+  readonly kind: 'forgotten';
+  readonly resource: string;
+  readonly target: string;
+  readonly at: number;
 }
 
 /** The scheduler's inputs, read on demand. They are undefined if they are missing or unreadable. */

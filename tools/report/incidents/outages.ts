@@ -1,5 +1,13 @@
 /** Follows where each resource runs, and finds the times in which it did not. */
-import { beginOf, type Evidence, type Fact, type FactOf, type Inventory, type Operation } from './evidence.js';
+import {
+  beginOf,
+  type Evidence,
+  type Fact,
+  type FactOf,
+  type Forgotten,
+  type Inventory,
+  type Operation,
+} from './evidence.js';
 import type { Restart } from './restarts.js';
 
 type Role = 'Started' | 'Promoted';
@@ -49,11 +57,13 @@ export function roleFound({ action, interval, failed, result }: Operation): Role
   return /^ok\b/i.test(result) ? 'Started' : undefined;
 }
 
-export function outagesIn({ facts, hosts, present }: Evidence, restarts: readonly Restart[]): Outage[] {
-  const effectOf = (fact: Fact): number => (fact.kind === 'action' && isOrdered(fact) ? beginOf(fact) : fact.at);
+export function outagesIn({ facts, forgotten, hosts, present }: Evidence, restarts: readonly Restart[]): Outage[] {
+  const effectOf = (fact: Fact | Forgotten): number =>
+    fact.kind === 'action' && isOrdered(fact) ? beginOf(fact) : fact.at;
   const tracker = new Tracker(hosts);
-  for (const fact of facts.toSorted((a, b) => effectOf(a) - effectOf(b))) {
+  for (const fact of [...forgotten, ...facts].sort((a, b) => effectOf(a) - effectOf(b))) {
     if (fact.kind === 'action') tracker.operation(fact);
+    else if (fact.kind === 'forgotten') tracker.forget(fact);
     else if (fact.kind === 'lost') tracker.outOfSight(fact.target, fact as FactOf<'lost'>, fact.at);
     else if (fact.kind === 'member') tracker.backInSight(fact.target);
     else if (fact.kind === 'fencing' && fact.action !== 'on') tracker.resume(fact.target);
@@ -111,6 +121,11 @@ class Tracker {
       if (outage && !foundStopped(operation)) this.doubtsOn(target).set(resource, { outage, state: 'error' });
     } else if (action === 'monitor') this.found(operation);
     else if (!failed && ROLE_AFTER[action]) this.up(operation, ROLE_AFTER[action]);
+  }
+
+  /** No agent has found the instance down, so no outage begins. */
+  forget({ resource, target }: Forgotten): void {
+    this.holders.get(resource)?.delete(target);
   }
 
   clusterNodes(): string[] {

@@ -6,7 +6,7 @@ import { killPrograms, processesOf, runsProgram, signalNode } from '../../../../
 import { CRM } from '../../../harness/crm.js';
 import type { TrueCause } from './oracle.js';
 import { NODES } from './services.js';
-import { AGENTS, Site } from './site.js';
+import { Site } from './site.js';
 
 const COMMAND_TIMEOUT_MS = 60_000;
 const DISK_BYTES = 8 << 20;
@@ -17,8 +17,10 @@ export class LabSite extends Site {
   async up(): Promise<void> {
     for (const node of NODES) this.mountDisk(node);
     await this.lab('up', String(NODES.length));
-    fs.cpSync(join(AGENTS, 'Witness'), join(this.labDirectory, 'ocf/resource.d/test/Witness'));
-    fs.cpSync(join(AGENTS, 'fence_witness'), join(this.labDirectory, 'fence/fence_witness'));
+    for (const [agent, directory] of Object.entries({ Witness: 'ocf/resource.d/test', fence_witness: 'fence' })) {
+      fs.mkdirSync(join(this.labDirectory, directory), { recursive: true });
+      fs.writeFileSync(join(this.labDirectory, directory, agent), this.agent(agent), { mode: 0o755 });
+    }
   }
 
   async down(): Promise<void> {

@@ -46,6 +46,8 @@ interface Line {
   readonly node: string;
   readonly name: string;
   readonly event: string;
+  /** The step changed the role, and no agent. */
+  readonly isByHand?: boolean;
 }
 
 /** A time in which no instance had a role. */
@@ -65,8 +67,8 @@ function linesOf(log: string): Line[] {
     .split('\n')
     .filter(Boolean)
     .map((line) => {
-      const [time, node = '', name = '', event = ''] = line.split(' ');
-      return { time: Number(time), node, name, event };
+      const [time, node = '', name = '', event = '', actor] = line.split(' ');
+      return { time: Number(time), node, name, event, isByHand: actor === 'by-hand' };
     });
   // Clients may not reach a node that is cut off, so an instance that does not survive the cut may end with it.
   const cuts = new Map<string, number>();
@@ -107,9 +109,46 @@ function gapsIn(lines: readonly Line[], steps: readonly PlayedStep[]): Gap[] {
   for (const line of lines) {
     const { name, event } = line;
     if (event === 'off') for (const each of roles.keys()) change(line, each, 'Stopped');
+    else if (event === 'unprobed') roles.get(name)?.delete(line.node);
+    else if (event.startsWith('probed-') && !roles.get(name)?.has(line.node))
+      change(line, name, event.slice('probed-'.length));
     else if (['Stopped', 'Started', 'Promoted'].includes(event)) change(line, name, event);
   }
   return gaps;
+}
+
+/**
+ * The records without what no agent has seen. A refresh that probes a service, but not on one node, hides the instance
+ * there until an agent runs for it again. It also hides what the step did to that instance by hand.
+ */
+function seenByAgents(lines: readonly Line[], steps: readonly PlayedStep[]): Line[] {
+  const seen = new Set(lines);
+  const nodes = new Set(lines.map(({ node }) => node));
+  for (const refresh of lines.filter(({ event }) => event === 'refresh')) {
+    const ofStep = lines.filter(({ time }) => stepAt(steps, time) === stepAt(steps, refresh.time));
+    const later = ofStep.filter(({ time }) => time >= refresh.time);
+    for (const name of new Set(later.filter(({ event }) => event.startsWith('probed-')).map(({ name }) => name))) {
+      for (const node of nodes) {
+        const isOfInstance = (line: Line): boolean => line.node === node && line.name === name;
+        if (later.some((line) => isOfInstance(line) && !line.isByHand)) continue;
+        const byHand = ofStep.filter((line) => isOfInstance(line) && line.isByHand);
+        for (const line of byHand) seen.delete(line);
+        seen.add({ time: (byHand[0] ?? refresh).time, node, name, event: 'unprobed' });
+      }
+    }
+  }
+  return [...seen].sort((a, b) => a.time - b.time);
+}
+
+/** The history must list a gap that is real and that the agents have seen, and may list one that is only either. */
+function listableGaps(lines: readonly Line[], steps: readonly PlayedStep[]): Gap[] {
+  const [real, seen] = [gapsIn(lines, steps), gapsIn(seenByAgents(lines, steps), steps)];
+  const isIn = (gaps: readonly Gap[], { name, role, start }: Gap): boolean =>
+    gaps.some((gap) => gap.name === name && gap.role === role && gap.start === start);
+  return [
+    ...seen.map((gap) => ({ ...gap, isRequired: gap.isRequired && isIn(real, gap) })),
+    ...real.filter((gap) => !isIn(seen, gap)).map((gap) => ({ ...gap, isRequired: false })),
+  ];
 }
 
 const fits = (reported: Reported['cause'], { text = '', ...fields }: TrueCause): boolean =>
@@ -118,7 +157,7 @@ const fits = (reported: Reported['cause'], { text = '', ...fields }: TrueCause):
 
 export function judge(steps: readonly PlayedStep[], log: string, reports: readonly Reported[]): Finding[] {
   const lines = linesOf(log);
-  const gaps = gapsIn(lines, steps);
+  const gaps = listableGaps(lines, steps);
   const failures = lines.filter(({ event }) => event.startsWith('failed-'));
   const findings: Finding[] = [];
   const find = (kind: Finding['kind'], name: string, time: number, text: string): void => {

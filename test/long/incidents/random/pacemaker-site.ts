@@ -7,7 +7,7 @@ import { DebianHosts } from '../../../harness/debian/hosts.js';
 import { PACKAGES } from '../../../harness/debian/pacemaker.js';
 import type { TrueCause } from './oracle.js';
 import { NODES } from './services.js';
-import { AGENTS, Site } from './site.js';
+import { Site } from './site.js';
 
 /** The volume that all hosts have as /mnt/shared. */
 const SHARED_VOLUME = '/run/shared-volume';
@@ -28,7 +28,7 @@ export class PacemakerSite extends Site {
     this.hosts = await DebianHosts.start(NODES.length, PACKAGES);
     await this.hosts.each(async (host) => {
       for (const [agent, directory] of Object.entries({ Witness: 'lib/ocf/resource.d/test', fence_witness: 'sbin' })) {
-        await this.hosts.write(host, `/usr/${directory}/${agent}`, readFileSync(join(AGENTS, agent)), '755');
+        await this.hosts.write(host, `/usr/${directory}/${agent}`, this.agent(agent), '755');
       }
     });
     await startPacemaker(this.hosts);

@@ -42,7 +42,7 @@ function pairs(tag: string, owner: string, values: Readonly<Record<string, strin
   return `<${tag} id="${owner}-${tag}">${inner.join('')}</${tag}>`;
 }
 
-function resourceXml(service: Service, records: string): string {
+function resourceXml(service: Service): string {
   const { id, shape, onFail, meta, cloneMeta, setting } = service;
   const operation = (name: string, interval: string, more = ''): string => {
     const policy = onFail[name] ? ` on-fail="${onFail[name]}"` : '';
@@ -51,7 +51,7 @@ function resourceXml(service: Service, records: string): string {
   const operations = [operation('monitor', '2s'), operation('stop', '0s')];
   if (shape === 'promotable') operations.push(operation('monitor', '1900ms', ' role="Promoted"'));
   const primitive = `<primitive id="${id}" class="ocf" provider="test" type="Witness">
-    <operations>${operations.join('')}</operations>${pairs('instance_attributes', id, { records, setting })}
+    <operations>${operations.join('')}</operations>${pairs('instance_attributes', id, { setting })}
     ${pairs('meta_attributes', id, isCloned(service) ? {} : meta)}</primitive>`;
   if (!isCloned(service)) return primitive;
   const settings = { ...meta, ...cloneMeta, promotable: String(shape === 'promotable') };
@@ -94,7 +94,7 @@ function relationXml({ kind, first, next }: Relation, index: number): string {
 /** The `resources` and `constraints` sections. */
 export function sectionsXml(services: readonly Service[], relations: readonly Relation[], records: string): string {
   const xmlOf = (isMember: boolean): string =>
-    services.flatMap((each) => ((each.shape === 'member') === isMember ? resourceXml(each, records) : [])).join('');
+    services.flatMap((each) => ((each.shape === 'member') === isMember ? resourceXml(each) : [])).join('');
   const device = pairs('instance_attributes', 'power', { records, pcmk_host_list: NODES.join(' ') });
   const constraints = [
     ...services.flatMap(constraintsOf),

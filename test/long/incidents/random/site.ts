@@ -6,7 +6,7 @@ import { repository } from '../../../harness/repository.js';
 import type { TrueCause } from './oracle.js';
 import { NODES } from './services.js';
 
-export const AGENTS = join(repository(import.meta.dirname), 'test/long/incidents/random');
+const AGENTS = join(repository(import.meta.dirname), 'test/long/incidents/random');
 
 const POLL_MS = 200;
 const IDLE_TIMEOUT_MS = 60_000;
@@ -62,6 +62,11 @@ export abstract class Site {
   /** A file that grows with every event on a node. */
   protected abstract logOf(node: string): string;
 
+  /** The text of an agent, as the nodes run it. */
+  protected agent(name: string): string {
+    return fs.readFileSync(join(AGENTS, name), 'utf8').replace('@RECORDS@', join(this.directoryOnNodes, 'records'));
+  }
+
   members(): string[] {
     return NODES.filter((node) => !this.away.has(node) && this.isRunning(node));
   }
@@ -99,7 +104,7 @@ export abstract class Site {
     const state = join(this.records, 'up', node, name);
     if (role === 'Stopped') fs.rmSync(state, { force: true });
     else fs.writeFileSync(state, `${role}\n`);
-    this.record(node, name, role);
+    this.record(node, name, `${role} by-hand`);
   }
 
   async powerOff(nodes: readonly string[]): Promise<void> {

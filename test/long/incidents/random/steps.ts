@@ -280,7 +280,12 @@ const COMMANDS: readonly Kind[] = [
     3,
     (day, service) => {
       const words = [day.random.pick(['--refresh', '--cleanup']), day.random.pick(['', `-r ${topOf(service)}`])];
-      return command(day, `crm_resource ${words.join(' ')}`, { kind: 'cleanup' });
+      const step = command(day, `crm_resource ${words.join(' ')}`, { kind: 'cleanup' });
+      const act = (): Promise<unknown> => {
+        if (words[0] === '--refresh') day.site.record('*', '*', 'refresh');
+        return step.act();
+      };
+      return { ...step, act };
     },
   ],
   [
@@ -328,6 +333,7 @@ const SERVICE_FAULTS: readonly Kind[] = [
         site.setRole(source.node, service.id, role === 'Promoted' ? 'Started' : 'Stopped');
         await pause(1000);
         site.setRole(target, service.id, role);
+        site.record('*', '*', 'refresh');
         await site.sh(`crm_resource --refresh -r ${topOf(service)}`);
       });
     },

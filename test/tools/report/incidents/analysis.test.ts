@@ -1,10 +1,12 @@
 /** Situations that the recorded reports do not have, as made-up facts. */
 import t from 'tap';
+import { parseDocument } from '../../../../cib/xml/parse.js';
 import type { ClusterEvent } from '../../../../daemon/host/logging/events.js';
 import { Analysis } from '../../../../tools/report/incidents/analysis.js';
 import type { Evidence, Fact, Inventory, Standing } from '../../../../tools/report/incidents/evidence.js';
 import { survivorsView } from '../../../../tools/report/incidents/membership.js';
 import { cibChangesIn } from '../../../../tools/report/incidents/read/cib-changes.js';
+import { forgottenIn } from '../../../../tools/report/incidents/read/forgotten.js';
 import { pacemakerEvents } from '../../../../tools/report/incidents/read/pacemaker-log.js';
 import { incidentsText, interruptionText } from '../../../../tools/report/incidents/text.js';
 
@@ -34,7 +36,7 @@ function analyse(facts: readonly Fact[], more: Partial<Evidence> = {}): Analysis
   const inputs = { of: async () => undefined, beforeLogs: async () => undefined };
   const rest = { inputs, nodesWithoutLog: [], unobservedNodes: [], present: undefined, hosts: new Map() };
   const sorted = [operation(1, 'a', 'start'), ...facts].sort((a, b) => a.at - b.at);
-  return new Analysis({ facts: survivorsView(sorted), detectionMs: 3000, ...rest, ...more });
+  return new Analysis({ facts: survivorsView(sorted), detectionMs: 3000, forgotten: [], ...rest, ...more });
 }
 
 const presentWith = (standing: Partial<Standing>): Inventory =>
@@ -211,6 +213,36 @@ for (const [name, facts, list, more] of LISTS) {
     );
   });
 }
+
+/** The interruptions if the input of a transition at second 49 has no history, and `a` has this `resource-discovery`. */
+async function afterRefresh(discovery: string, later: readonly Fact[]): Promise<string[]> {
+  const nodes = ['a', 'b', 'c'];
+  const online = 'in_ccm="true" crmd="online" join="member" expected="member"';
+  const cib = parseDocument(`<cib have-quorum="1"><configuration><crm_config/>
+    <nodes>${nodes.map((node) => `<node id="${node}" uname="${node}"/>`).join('')}</nodes>
+    <resources><primitive id="web" class="ocf" provider="test" type="Dummy"/></resources>
+    <constraints>
+      <rsc_location id="ban" rsc="web" node="a" score="-INFINITY" resource-discovery="${discovery}"/>
+    </constraints></configuration>
+    <status>${nodes.map((node) => `<node_state id="${node}" uname="${node}" ${online}/>`).join('')}</status></cib>`);
+  const inputs = { of: async () => ({ cib, now: 49_000, sanitized: false }), beforeLogs: async () => undefined };
+  const refresh = { transition: 1, coordinator: 'dc', actions: 2, input: 'pe-input-1.bz2', reasons: [] };
+  const facts = [fact(49, 'b', { kind: 'transition', ...refresh }), ...later];
+  const forgotten = await forgottenIn({ facts: [operation(1, 'a', 'start'), ...facts], inputs, present: undefined });
+  const incidents = await analyse(facts, { forgotten }).incidents();
+  return incidents.flatMap(({ interruptions }) => interruptions.map(({ change, from }) => `${change} from ${from}`));
+}
+
+t.test('an instance on a node that a refresh does not probe hides no later interruption', async (t) => {
+  for (const onB of [probe(50, 'b', 'OK'), operation(51, 'b', 'start')]) {
+    t.same(await afterRefresh('never', [onB]), [], 'no agent has found it down');
+    t.same(await afterRefresh('never', [onB, probe(60, 'b', 'Not running'), probe(60, 'c', 'OK')]), ['move from b']);
+    t.same(await afterRefresh('never', [onB, operation(60, 'b', 'stop')]), ['stop from b']);
+    t.same(await afterRefresh('never', [onB, lost(60, 'c', 'b'), lost(70, 'c', 'a')]), ['stop from b']);
+  }
+  const lateProbe = [probe(50, 'b', 'OK'), probe(55, 'a', 'Not running')];
+  t.same(await afterRefresh('always', lateProbe), ['move from a'], 'a probe that is planned still counts');
+});
 
 t.test('an exit reason cannot control the terminal', async (t) => {
   const found = await why(

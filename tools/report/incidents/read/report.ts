@@ -16,6 +16,7 @@ import { survivorsView } from '../membership.js';
 import { inventoryOf } from '../replay/inventory.js';
 import { cibChangesIn } from './cib-changes.js';
 import { recordedOperations } from './cib-history.js';
+import { forgottenIn } from './forgotten.js';
 import { ReportInputs, readCib } from './inputs.js';
 import { pacemakerEvents } from './pacemaker-log.js';
 
@@ -66,6 +67,7 @@ export async function readEvidence(report: Report): Promise<Reading> {
     detectionMs: detectionMs(report),
     hosts,
     present,
+    forgotten: await forgottenIn({ facts, inputs, present }),
   };
   return { evidence, clocks };
 }
