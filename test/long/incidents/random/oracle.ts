@@ -119,11 +119,15 @@ function gapsIn(lines: readonly Line[], steps: readonly PlayedStep[]): Gap[] {
 
 /**
  * The records without what no agent has seen. A refresh that probes a service, but not on one node, hides the instance
- * there until an agent runs for it again. It also hides what the step did to that instance by hand.
+ * there until an agent runs for it again. It also hides what the step did to that instance by hand. A node whose
+ * daemons start knows none of its instances until it probes them, and does not probe those of a deleted service.
  */
 function seenByAgents(lines: readonly Line[], steps: readonly PlayedStep[]): Line[] {
   const seen = new Set(lines);
-  const nodes = new Set(lines.map(({ node }) => node));
+  const [nodes, names] = [new Set(lines.map(({ node }) => node)), new Set(lines.map(({ name }) => name))];
+  for (const { time, node } of lines.filter(({ event }) => event === 'boot')) {
+    for (const name of names) seen.add({ time, node, name, event: 'unprobed' });
+  }
   for (const refresh of lines.filter(({ event }) => event === 'refresh')) {
     const ofStep = lines.filter(({ time }) => stepAt(steps, time) === stepAt(steps, refresh.time));
     const later = ofStep.filter(({ time }) => time >= refresh.time);

@@ -120,6 +120,7 @@ export abstract class Site {
     await this.heal();
     this.record('*', '*', 'healed');
     this.away.clear();
+    for (const node of NODES) if (!this.isRunning(node)) this.record(node, '*', 'boot');
     await Promise.all(NODES.map((node) => this.startIfDown(node)));
   }
 
