@@ -37,6 +37,12 @@ export function changedObjects(before: Element, after: Element): ObjectChange[] 
   return changes.sort((a, b) => rank(a) - rank(b));
 }
 
+/** The new id of each renamed object. */
+export function renamesBetween(before: Element, after: Element): Map<string, string> {
+  const changes = changedObjects(before, after);
+  return new Map(changes.flatMap(({ id, earlier }) => (earlier && earlier.id !== id ? [[earlier.id, id]] : [])));
+}
+
 function objectIn(unit: Unit, version: Version): ConfiguredObject | undefined {
   const element = unit.element(version);
   const kind = element && kindOf(element);

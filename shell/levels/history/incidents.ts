@@ -54,6 +54,7 @@ const INTERRUPTION = object({
   end: maybe(text('ISO 8601')),
   partial: flag('It concerns a single instance of a clone, not the service'),
   deleted: flag('The resource, or its promoted role, was removed from the configuration'),
+  renamedTo: maybe(text('Its new id, if it was deleted by a rename')),
   cause: CAUSE,
   otherCauses: list('cause', OTHER_CAUSE),
   chain: list('link', text(), 'From the cause to this resource'),

@@ -67,7 +67,7 @@ export class Causes {
     const { primitives, cibs } = this.evidence;
     const existed = primitives.before.has(id);
     if (existed === primitives.after.has(id)) return undefined;
-    this.renames ??= await renamesBetween(cibs);
+    this.renames ??= (await import('../changes.js')).renamesBetween(cibs.before, cibs.after);
     if (existed) return this.renames.has(id) ? `renamed to ${this.renames.get(id)}` : 'deleted';
     const former = [...this.renames].find(([, to]) => to === id)?.[0];
     return former === undefined ? 'created' : `renamed from ${former}`;
@@ -76,10 +76,3 @@ export class Causes {
 
 const lineageOf = (resource: Resource | undefined): string[] =>
   resource ? [withoutInstance(resource.id), ...lineageOf(resource.parent)] : [];
-
-/** The new id of each renamed object. */
-async function renamesBetween({ before, after }: Evidence['cibs']): Promise<Map<string, string>> {
-  const { changedObjects } = await import('../changes.js');
-  const changes = changedObjects(before, after);
-  return new Map(changes.flatMap(({ id, earlier }) => (earlier && earlier.id !== id ? [[earlier.id, id]] : [])));
-}

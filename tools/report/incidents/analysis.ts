@@ -14,6 +14,7 @@ import {
 import { beginOf, type Evidence, type Operation, ofKind, type Transition } from './evidence.js';
 import { type Cause, type Incident, type Interruption, timeText } from './incident.js';
 import { isOrdered, type Outage, outagesIn } from './outages.js';
+import { newIdOf } from './renames.js';
 import { Replays } from './replay/replays.js';
 import { restartsIn } from './restarts.js';
 import { Transitions } from './transitions.js';
@@ -163,6 +164,7 @@ export class Analysis {
       end: end && timeText(Math.max(start, end.at)),
       partial: isPartial,
       deleted: isDeleted,
+      renamedTo: isDeleted ? await newIdOf(outage, this.transitions, this.replays) : undefined,
       cause,
       otherCauses,
       chain:

@@ -50,6 +50,8 @@ export interface Interruption {
   readonly partial: boolean;
   /** The resource, or its promoted role, was removed from the configuration, so it is not waiting to come back. */
   readonly deleted: boolean;
+  /** It was deleted by a rename to this id. */
+  readonly renamedTo?: string | undefined;
   readonly cause: Cause;
   readonly otherCauses: readonly OtherCause[];
   /** From the cause to this resource. */

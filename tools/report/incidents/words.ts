@@ -35,8 +35,9 @@ export function boundsText({ atLeast, atMost }: Pick<Downtime, 'atLeast' | 'atMo
   return `${atLeast === 0 ? 'up' : secondsText(atLeast)} to ${secondsText(atMost)}`;
 }
 
-export function downText({ downtime, deleted }: Interruption): string {
+export function downText({ downtime, deleted, renamedTo }: Interruption): string {
   if (downtime) return `down ${boundsText(downtime)}`;
+  if (renamedTo) return `renamed to ${renamedTo}`;
   return deleted ? 'deleted' : 'still down';
 }
 
@@ -61,8 +62,9 @@ function downtimeLines(downtime: Downtime): string[] {
   ];
 }
 
-function withoutDowntime({ resource, partial, deleted, change }: Interruption): string {
+function withoutDowntime({ resource, partial, deleted, renamedTo, change }: Interruption): string {
   if (partial) return 'not counted for a single instance of a clone';
+  if (renamedTo) return `not counted: ${resource} was renamed to ${renamedTo}`;
   if (deleted)
     return change === 'demotion' ? `none: ${resource} is no longer promotable` : `none: ${resource} was deleted`;
   return change === 'migration' ? 'none: live migration' : `not ended; see \`resource why ${resource}\``;

@@ -2,6 +2,7 @@
 import t from 'tap';
 import { parseDocument } from '../../../../cib/xml/parse.js';
 import type { ClusterEvent } from '../../../../daemon/host/logging/events.js';
+import type { Input } from '../../../../daemon/simulation/causes/difference.js';
 import { Analysis } from '../../../../tools/report/incidents/analysis.js';
 import type { Evidence, Fact, Inventory, Standing } from '../../../../tools/report/incidents/evidence.js';
 import { survivorsView } from '../../../../tools/report/incidents/membership.js';
@@ -214,20 +215,53 @@ for (const [name, facts, list, more] of LISTS) {
   });
 }
 
-/** The interruptions if the input of a transition at second 49 has no history, and `a` has this `resource-discovery`. */
-async function afterRefresh(discovery: string, later: readonly Fact[]): Promise<string[]> {
+/** A scheduler input with the nodes a, b and c. @param history that of `a` */
+function inputWith(resources: string, constraints = '', history = ''): Input {
   const nodes = ['a', 'b', 'c'];
   const online = 'in_ccm="true" crmd="online" join="member" expected="member"';
-  const cib = parseDocument(`<cib have-quorum="1"><configuration><crm_config/>
+  const states = nodes.map((node) => {
+    const lrm = `<lrm id="${node}"><lrm_resources>${node === 'a' ? history : ''}</lrm_resources></lrm>`;
+    return `<node_state id="${node}" uname="${node}" ${online}>${lrm}</node_state>`;
+  });
+  const cib = parseDocument(`<cib have-quorum="1"><configuration>
+    <crm_config><cluster_property_set id="options">
+      <nvpair id="fencing" name="stonith-enabled" value="false"/>
+    </cluster_property_set></crm_config>
     <nodes>${nodes.map((node) => `<node id="${node}" uname="${node}"/>`).join('')}</nodes>
-    <resources><primitive id="web" class="ocf" provider="test" type="Dummy"/></resources>
-    <constraints>
-      <rsc_location id="ban" rsc="web" node="a" score="-INFINITY" resource-discovery="${discovery}"/>
-    </constraints></configuration>
-    <status>${nodes.map((node) => `<node_state id="${node}" uname="${node}" ${online}/>`).join('')}</status></cib>`);
-  const inputs = { of: async () => ({ cib, now: 49_000, sanitized: false }), beforeLogs: async () => undefined };
-  const refresh = { transition: 1, coordinator: 'dc', actions: 2, input: 'pe-input-1.bz2', reasons: [] };
-  const facts = [fact(49, 'b', { kind: 'transition', ...refresh }), ...later];
+    <resources>${resources}</resources><constraints>${constraints}</constraints></configuration>
+    <status>${states.join('')}</status></cib>`);
+  return { cib, now: 1000, sanitized: false };
+}
+
+const AGENT = 'class="ocf" provider="test" type="Dummy"';
+const transition = (second: number): Fact =>
+  fact(second, 'b', {
+    ...{ kind: 'transition', transition: second, coordinator: 'dc' },
+    ...{ actions: 1, input: `pe-input-${second}.bz2`, reasons: [] },
+  });
+
+t.test('a renamed resource is not reported as deleted', async (t) => {
+  const history = `<lrm_resource id="web" ${AGENT}><lrm_rsc_op id="web_last_0" operation="start" interval="0"
+    call-id="1" rc-code="0" op-status="0" transition-key="1:1:0:dc" transition-magic="0:0;1:1:0:dc"
+    op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8"/></lrm_resource>`;
+  const before = inputWith(`<primitive id="web" ${AGENT}/>`, '', history);
+  for (const [resources, downtime] of [
+    [`<primitive id="shop" ${AGENT}/>`, 'not counted: web was renamed to shop'],
+    ['<primitive id="shop" class="systemd" type="nginx"/>', 'none: web was deleted'],
+  ] as const) {
+    const after = inputWith(resources, '', history);
+    const inputs = { of: async ({ at }: Fact) => (at < 9000 ? before : after), beforeLogs: async () => undefined };
+    const found = await why(analyse([transition(5), transition(9), operation(11, 'a', 'stop')], { inputs }));
+    t.match(found && interruptionText(found), `Downtime:  ${downtime}\n`);
+  }
+});
+
+/** The interruptions if the input of a transition at second 49 has no history, and `a` has this `resource-discovery`. */
+async function afterRefresh(discovery: string, later: readonly Fact[]): Promise<string[]> {
+  const ban = `<rsc_location id="ban" rsc="web" node="a" score="-INFINITY" resource-discovery="${discovery}"/>`;
+  const input = inputWith(`<primitive id="web" ${AGENT}/>`, ban);
+  const inputs = { of: async () => input, beforeLogs: async () => undefined };
+  const facts = [transition(49), ...later];
   const forgotten = await forgottenIn({ facts: [operation(1, 'a', 'start'), ...facts], inputs, present: undefined });
   const incidents = await analyse(facts, { forgotten }).incidents();
   return incidents.flatMap(({ interruptions }) => interruptions.map(({ change, from }) => `${change} from ${from}`));

@@ -52,7 +52,7 @@ function described({ user, client, node, command, comment }: Author, number: Rev
   const revision = number.join('.');
   // Any client can take that name, but only as its own user.
   if (client === 'rollback' && user === 'root') {
-    return origin('rollback', at, `an unconfirmed commit was rolled back (revision ${revision})`, { revision });
+    return origin('rollback', at, `revision ${revision} rolled back an unconfirmed commit`, { revision });
   }
   const author = `${user ? ` by ${user}` : ''}${node ? ` on ${node}` : ''}`;
   const tool = command || client;
