@@ -4,6 +4,7 @@ import type { Note } from '../../cib/operations/request.js';
 import { CibError } from '../../cib/result/error.js';
 import { whyMissing } from '../../daemon/clients/cib/capabilities.js';
 import type { CibClient } from '../../daemon/clients/cib/client.js';
+import { pendingTrial } from '../../daemon/clients/cib/trial.js';
 import { free } from '../grammar/expectation.js';
 import type { Reader } from '../grammar/reader.js';
 import type { Session } from '../session.js';
@@ -46,11 +47,20 @@ export function commitWords(reader: Reader, session: Session, allowed: readonly 
   }
 }
 
-/** Warns of a comment that will not be recorded. @throws CibError `ENOTSUP` if the commit could not be rolled back */
-export function checkCommitWords(session: Session, client: CibClient, { confirmWithin, note }: CommitWords): void {
+/** Warns of a comment that will not be recorded. @throws CibError if the commit could not be rolled back */
+export async function checkCommitWords(session: Session, client: CibClient, words: CommitWords): Promise<void> {
+  const { confirmWithin, note } = words;
   const inShadow = (hint: string): string => (client.backend === 'shadow' ? `; ${hint}` : '');
   const noRollback = confirmWithin !== undefined && whyMissing(client, 'rollback');
   if (noRollback) throw new CibError('ENOTSUP', noRollback + inShadow('for a shadow copy, use `cib commit confirm`'));
+  const trial = confirmWithin === undefined ? undefined : await pendingTrial(client);
+  if (trial) {
+    const pending = `commit ${trial.revision} by ${trial.user}`;
+    throw new CibError(
+      'EBUSY',
+      `another change is awaiting confirmation (${pending}); wait until it is confirmed or rolled back`,
+    );
+  }
   const noComment = note && whyMissing(client, 'comments');
   if (noComment) session.say('warning', noComment + inShadow('give it to `cib commit`'));
 }

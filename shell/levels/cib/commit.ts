@@ -89,7 +89,7 @@ async function commitShadow(
   client: CibClient,
   words: CommitWords,
 ): Promise<Committed | undefined> {
-  checkCommitWords(session, client, words);
+  await checkCommitWords(session, client, words);
   const isStaged = hasStagedEdits(session, shadow);
   if (isStaged) session.say('warning', 'staged edits are not in the shadow copy until `configure commit`');
   if (words.mode === 'replace' && words.prefer === 'theirs') {

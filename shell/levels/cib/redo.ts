@@ -17,7 +17,7 @@ export const REDO = command({
   async run({ revision, ...words }, session) {
     const { redoChange } = await import('../../../tools/configuration/journal/redo.js');
     const client = await journalOf(session);
-    checkCommitWords(session, client, words);
+    await checkCommitWords(session, client, words);
     await redoChange(client, revision, await commitRequest(session, `cib redo ${revision}`, words));
     return { messages: [{ level: 'info', text: `change ${revision} redone` }] };
   },

@@ -58,7 +58,7 @@ export const UNDO = command({
     const revision = given ?? (await lastRevision(session));
     const { undoChange } = await import('../../../tools/configuration/journal/undo.js');
     const client = await journalOf(session);
-    checkCommitWords(session, client, words);
+    await checkCommitWords(session, client, words);
     await undoChange(client, revision, await commitRequest(session, `cib undo ${revision}`, words));
     return { messages: [{ level: 'info', text: `change ${revision} undone` }] };
   },

@@ -1,10 +1,11 @@
+import type { Version } from '../../../cib/operations/request.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import { report } from '../../report.js';
 import type { Session } from '../../session.js';
 import { type CommitWords, checkCommitWords, commitWords, sayDeadline } from '../commit-words.js';
-import { conflictPolicy, Declined, reviewerFor } from '../review.js';
+import { conflictPolicy, Declined, isInteractive, reviewerFor } from '../review.js';
 
 interface CommitRequest extends CommitWords {
   /** Whatever it interrupts. */
@@ -24,8 +25,9 @@ export async function commitEdits(session: Session, request: CommitRequest): Pro
   }
   const { commitReviewed } = await import('../../../tools/configuration/commit/commit.js');
   const { adopt } = await import('../../following.js');
+  let version: Version | undefined;
   try {
-    await commitReviewed(await session.cib(), workspace, {
+    version = await commitReviewed(await session.cib(), workspace, {
       ...(await conflictPolicy(session, 'commit', request.prefer)),
       advice: undefined,
       keep: (resolved) => adopt(session, workspace, resolved),
@@ -41,7 +43,9 @@ export async function commitEdits(session: Session, request: CommitRequest): Pro
   }
   session.dropWorkspace();
   if (workspace.isResumed) await forgetDraft(session);
-  sayDeadline(session, request);
+  if (version) sayDeadline(session, request);
+  else if (request.confirmWithin || isInteractive(session, request))
+    session.say('info', 'no change is left to commit; the configuration is unchanged');
   return true;
 }
 
@@ -76,7 +80,7 @@ export const COMMIT = command({
   grammar: REQUEST,
   waits: true,
   async run(request, session) {
-    checkCommitWords(session, await session.cib(), request);
+    await checkCommitWords(session, await session.cib(), request);
     return (await commitEdits(session, request)) ? undefined : { failed: true };
   },
 });

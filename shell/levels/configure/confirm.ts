@@ -1,6 +1,8 @@
 import { CibError } from '../../../cib/result/error.js';
+import { pendingTrial } from '../../../daemon/clients/cib/trial.js';
 import { nothing } from '../../grammar/argument.js';
 import { command } from '../../level.js';
+import { remarks } from '../../result.js';
 import { withCluster } from '../cib/shadow.js';
 
 export const CONFIRM = command({
@@ -9,10 +11,12 @@ export const CONFIRM = command({
   summary: 'Confirm a `commit confirm`, so that it is not rolled back',
   grammar: nothing,
   async run(_, session) {
-    await withCluster(session, (client) => {
+    const trial = await withCluster(session, async (client) => {
       if (client.backend !== 'live') throw new CibError('ENOTCONN', 'this command needs a running cluster');
-      return client.call({ operation: 'confirm' });
+      const pending = await pendingTrial(client);
+      await client.call({ operation: 'confirm' });
+      return pending;
     });
-    return { messages: [{ level: 'info', text: 'commit confirmed' }] };
+    return remarks(trial ? `commit ${trial.revision} by ${trial.user} confirmed` : 'commit confirmed');
   },
 });

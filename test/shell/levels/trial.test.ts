@@ -70,9 +70,14 @@ t.test('a trial and a failed rollback', async (t) => {
     else t.notMatch(await said(line), 'overlaps', line);
   }
   t.match(tool('pcs', 'resource', 'enable', 'new').stderr, /^Warning: this change overlaps .* in primitive new;/);
+  t.match(await said('configure rename new newer'), /overlaps .* in primitive new; .* will remove primitive newer/);
 
-  await said('cib confirm');
-  t.notMatch(await said('resource stop new', 'status'), /overlaps|rolled back/);
+  t.notOk(await text.run('configure', 'primitive second Dummy params unknown=1', 'commit confirm 5'));
+  t.match(text.output(), /another change is awaiting confirmation \(commit 0\.2\.0 by \S+\)/, 'before the review');
+  await said('undo', 'cd /');
+
+  t.match(await said('cib confirm'), /commit 0\.2\.0 by \S+ confirmed/);
+  t.notMatch(await said('resource stop newer', 'status'), /overlaps|rolled back/);
 
   const client = await daemon.connect();
   const failure = { id: 'f', revision: '0.2.0', user: 'ann', time: '2026-01-01T00:00:00Z', reason: 'invalid' };

@@ -48,11 +48,12 @@ function versionsOf(after: Element, inverse: Element): Change {
   return { before: applyPatch(after.clone(), { changes }), after };
 }
 
-/** Objects that were created, changed or deleted, or moved into or out of a group or clone. */
+/** Objects that were created, changed or deleted, or moved into or out of a group or clone; renamed ones twice. */
 function touchedBy({ before, after }: Change): ConfiguredObject[] {
   const parents = new Map(objectsOf(before).map((object) => [objectKey(object), object.element.parent?.id]));
   const moved = objectsOf(after).filter((object) => parents.get(objectKey(object)) !== object.element.parent?.id);
-  return [...changedObjects(before, after), ...moved];
+  const changed = changedObjects(before, after);
+  return [...changed, ...changed.flatMap(({ earlier, id }) => (earlier && earlier.id !== id ? earlier : [])), ...moved];
 }
 
 function referredTo(objects: readonly ConfiguredObject[], cib: Element): ConfiguredObject[] {
