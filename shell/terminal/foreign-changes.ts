@@ -8,7 +8,7 @@ import type { Workspace } from '../../tools/configuration/workspace/workspace.js
 
 interface Change {
   readonly author: string;
-  readonly verb: 'created' | 'changed' | 'deleted';
+  readonly verb: 'created' | 'changed' | 'deleted' | 'renamed or deleted';
   readonly version: VersionTriple;
 }
 
@@ -24,13 +24,20 @@ export class ForeignChanges {
   note({ changes, target: version }: Patchset, author: string): void {
     if (!version) return;
     const set = (id: string | undefined, verb: Change['verb']) => id && this.changes.set(id, { author, verb, version });
+    // A patchset has a rename as a deletion and a creation.
+    const createdTags = new Set(
+      changes.flatMap((change) =>
+        change.operation === 'create' && change.node.kind === 'element' ? change.node.name : [],
+      ),
+    );
     for (const change of changes) {
       if (change.operation === 'move' || !change.path.startsWith('/cib/configuration')) continue;
       const steps = parsePath(change.path);
       // A change inside a member is not one of its group.
       const innermost = steps.findLastIndex(({ name }) => RESOURCES_AND_TEMPLATES.has(name));
       for (const { id } of steps.slice(Math.max(0, innermost))) set(id, 'changed');
-      if (change.operation === 'delete') set(steps.at(-1)?.id, 'deleted');
+      const { id, name = '' } = steps.at(-1) ?? {};
+      if (change.operation === 'delete') set(id, createdTags.has(name) ? 'renamed or deleted' : 'deleted');
       if (change.operation !== 'create' || change.node.kind !== 'element') continue;
       for (const { id } of change.node.walk()) set(id, 'created');
     }
@@ -60,7 +67,7 @@ export class ForeignChanges {
   private deletionAround(element: Element | undefined): Change | undefined {
     for (let above = element?.parent; above; above = above.parent) {
       const change = this.changes.get(above.id ?? '');
-      if (change?.verb === 'deleted') return change;
+      if (change?.verb.endsWith('deleted')) return change;
     }
     return undefined;
   }

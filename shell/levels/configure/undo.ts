@@ -1,7 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
 import { nothing } from '../../grammar/argument.js';
 import { type Command, command } from '../../level.js';
-import { remarks } from '../../result.js';
 
 const stepping = (name: 'undo' | 'redo', summary: string): Command =>
   command({
@@ -11,7 +10,9 @@ const stepping = (name: 'undo' | 'redo', summary: string): Command =>
     grammar: nothing,
     async run(_, session) {
       const label = (await session.workspace())[name]();
-      if (label !== undefined) return remarks(`${name}: ${label}`);
+      // The step is on the base that it was made on, where it may conflict with the cluster, or no longer do so.
+      if (label !== undefined)
+        return { messages: [{ level: 'info', text: `${name}: ${label}` }, ...(await session.follow())] };
       throw new CibError('ENXIO', `no staged edit to ${name}; for a committed change, use \`cib ${name} <revision>\``);
     },
   });

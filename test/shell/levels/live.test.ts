@@ -135,6 +135,25 @@ t.test('a cluster has a history', async (t) => {
     t.match(output(), /^5$/m);
   });
 
+  t.test('two renames of one resource', async (t) => {
+    t.ok(await run('configure', 'primitive twice ocf:pacemaker:Dummy', 'commit force'), output());
+    t.ok(await run('rename twice mine', 'property batch-limit=4'), output());
+    const other = bench(home, { env });
+    t.ok(await other.run('configure', 'rename twice theirs', 'commit force'), other.output());
+    await other.session.disconnect();
+    t.notOk(await run('commit'));
+    t.match(output(), /was twice, mine is mine, theirs is theirs \(\S+ by 'crm/, 'the conflict has an author');
+    t.ok(await run('rebase mine'), output());
+    output();
+    t.ok(await run('undo'));
+    t.match(output(), 'the staged edits conflict', 'undo shows the conflict that it brings back');
+    t.ok(await run('commit theirs force confirm 1'));
+    const said = output();
+    t.match(said, 'no change is left to commit');
+    t.notMatch(said, 'rolled back');
+    t.ok(await run('delete theirs', 'commit force', 'cd /'), output());
+  });
+
   t.test('a change may want to be confirmed', async (t) => {
     t.ok(await run('configure', 'property batch-limit=7', 'commit confirm 0.5'));
     t.match(output(), 'rolled back in 0.5 minutes');

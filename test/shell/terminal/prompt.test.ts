@@ -52,6 +52,7 @@ const CHANGES: [staged: string, theirs: [from: string | RegExp, to: string], ann
   ['set vip.ip 1', ['timeout="20s"', 'timeout="30s"'], ['ann changed vip']],
   ['delete vip', ['timeout="20s"', 'timeout="30s"'], ['ann changed vip']],
   ['monitor a 5s', [/<group id="g">.*<\/group>/s, ''], ['ann deleted a']],
+  ['monitor a 5s', [A, A.replace('"a"', '"x"')], ['ann renamed or deleted a']],
   ['primitive x Thing', [A, A + A.replace('"a"', '"x"')], ['ann created x']],
   ['node alpha attributes rack=5', ['value="4"', 'value="6"'], ['ann changed alpha']],
   ['monitor a 5s', ['value="Stopped"', 'value="Started"'], []],

@@ -65,12 +65,14 @@ export function withAuthor(text: string, author: Author | undefined): string {
 }
 
 /** The ids under which the journal may have recorded their side of a conflict. */
-function idsInvolved({ id, attribute, base, theirs, referrer }: Conflict): string[] {
+function idsInvolved({ id, attribute, base, theirs, owners, referrer }: Conflict): string[] {
   const idsIn = (side: Side): readonly (string | undefined)[] => {
     if (side === undefined || typeof side === 'string') return [];
     return 'kind' in side ? [...side.walk()].map((part) => part.id) : side;
   };
   const ids = [id, ...idsIn(base), ...idsIn(theirs), ...idsIn(referrer)];
+  // A conflict about a name has my new id, which the journal does not know.
+  if (typeof base === 'string' && base === owners.base?.id) ids.push(base);
   if (theirs === undefined && attribute === undefined)
     ids.push(typeof base === 'object' && 'kind' in base ? base.parent?.id : undefined);
   return ids.filter((each) => each !== undefined);
