@@ -66,7 +66,7 @@ function withoutDowntime({ resource, partial, deleted, renamedTo, change }: Inte
   if (partial) return 'not counted for a single instance of a clone';
   if (renamedTo) return `not counted: ${resource} was renamed to ${renamedTo}`;
   if (deleted)
-    return change === 'demotion' ? `none: ${resource} is no longer promotable` : `none: ${resource} was deleted`;
+    return change === 'demotion' ? `none: ${resource} is no longer promotable` : `not counted: ${resource} was deleted`;
   return change === 'migration' ? 'none: live migration' : `not ended; see \`resource why ${resource}\``;
 }
 

@@ -247,7 +247,7 @@ t.test('a renamed resource is not reported as deleted', async (t) => {
   const before = inputWith(`<primitive id="web" ${AGENT}/>`, '', history);
   for (const [resources, downtime] of [
     [`<primitive id="shop" ${AGENT}/>`, 'not counted: web was renamed to shop'],
-    ['<primitive id="shop" class="systemd" type="nginx"/>', 'none: web was deleted'],
+    ['<primitive id="shop" class="systemd" type="nginx"/>', 'not counted: web was deleted'],
   ] as const) {
     const after = inputWith(resources, '', history);
     const inputs = { of: async ({ at }: Fact) => (at < 9000 ? before : after), beforeLogs: async () => undefined };
