@@ -168,8 +168,9 @@ export class Session implements SetupContext {
     const { SteadyClient } = await import('../daemon/clients/cib/steady.js');
     const { watchingTrials } = await import('../tools/configuration/trial/watch.js');
     const client = new SteadyClient(first as LiveClient, open as () => Promise<LiveClient>);
-    const subcommand = () =>
-      this.prompter || this.line > 0 ? [...this.command.split('.'), ...this.commandArguments].join(' ') : undefined;
+    // The event log keeps only two words, which for `cib undo` inside `configure` would not include the verb.
+    const words = () => [...this.command.replace(/^configure\.(?=cib\.)/, '').split('.'), ...this.commandArguments];
+    const subcommand = () => (this.prompter || this.line > 0 ? words().join(' ') : undefined);
     return watchingTrials(
       noting(client, () => ({ subcommand: subcommand() })),
       this.now,

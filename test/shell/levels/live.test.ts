@@ -154,6 +154,16 @@ t.test('a cluster has a history', async (t) => {
     t.ok(await run('delete theirs', 'commit force', 'cd /'), output());
   });
 
+  t.test('a command of the cib level is recorded alike from inside configure', async (t) => {
+    t.ok(await run('configure property batch-limit=3'), output());
+    const last = (await revisions()).at(-1);
+    const script = bench(home, { env });
+    t.teardown(() => script.session.disconnect());
+    script.session.line = 1;
+    t.ok(await script.run('configure', `cib undo ${last}`, 'cib log 1'));
+    t.match(script.output(), `crm cib undo ${last}`);
+  });
+
   t.test('a change may want to be confirmed', async (t) => {
     t.ok(await run('configure', 'property batch-limit=7', 'commit confirm 0.5'));
     t.match(output(), 'rolled back in 0.5 minutes');
