@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Random } from '../../../simulator/random.js';
 import type { PlayedStep } from './oracle.js';
-import { TICKET } from './services.js';
+import { isUnique, TICKET } from './services.js';
 import type { Site } from './site.js';
 import { addService, comeBack, type Day, nextStep, replacement, type Step } from './steps.js';
 
@@ -15,11 +15,12 @@ export async function playDay(site: Site, seed: number, count: number): Promise<
   const played: PlayedStep[] = [];
   const play = async ({ text, causes, act }: Step): Promise<void> => {
     const promotable = day.services.filter(({ shape }) => shape === 'promotable').map(({ id }) => id);
+    const unique = day.services.filter(isUnique).map(({ id }) => id);
     const [configured, start] = [day.services.map(({ id }) => id), Date.now()];
     await act();
     await site.waitForIdle();
     const made = causes.flatMap((cause) => (cause.comment === undefined ? cause : site.commitsOf(cause.comment)));
-    played.push({ text, causes: made, configured, promotable, start });
+    played.push({ text, causes: made, configured, promotable, unique, start });
     day.number++;
   };
   // A delay makes the changes of a step, and the unrelated ones around them, share a transition.

@@ -18,6 +18,8 @@ export interface PlayedStep {
   readonly configured: readonly string[];
   /** The services that serve only while an instance is promoted. */
   readonly promotable: readonly string[];
+  /** The unique clones. Their instances have numbers, so one without a number is left from an earlier configuration. */
+  readonly unique?: readonly string[];
 }
 
 /** An interruption in the JSON of `crm history incidents`. */
@@ -96,8 +98,8 @@ function gapsIn(lines: readonly Line[], steps: readonly PlayedStep[]): Gap[] {
     const serving = steps[stepAt(steps, time)]?.promotable.includes(name.replace(/:\d+$/, '')) ? 'Promoted' : 'Started';
     // A service may outlive its deletion in maintenance mode, and is then no longer the cluster's.
     const index = stepAt(steps, time);
-    const exists = [steps[index], steps[index - 1]].some((step) =>
-      step?.configured.includes(name.replace(/:\d+$/, '')),
+    const exists = [steps[index], steps[index - 1]].some(
+      (step) => step?.configured.includes(name.replace(/:\d+$/, '')) && !step.unique?.includes(name),
     );
     for (const role of ['Started', 'Promoted'] as const) {
       if (had[role] && !has(role))

@@ -30,6 +30,9 @@ export interface Relation {
 
 export const isCloned = ({ shape }: Service): boolean => shape === 'clone' || shape === 'promotable';
 
+export const isUnique = (service: Service): boolean =>
+  isCloned(service) && service.cloneMeta['globally-unique'] === 'true';
+
 export function topOf(service: Service): string {
   if (isCloned(service)) return `${service.id}-clone`;
   return service.shape === 'member' ? 'group' : service.id;
