@@ -8,15 +8,19 @@ import { UNFENCED } from './attributes.js';
 import { note } from './log.js';
 import type { Cluster } from './model/cluster.js';
 import type { Node } from './model/node.js';
+import type { Resource } from './model/resource.js';
 
-/** Keep such a node fenced until its history shows that it runs nothing. Called once that history is unpacked. */
+/** Any other resource starts on a node that is not unfenced, and must not put it back in standby. */
+const needsDisk = ({ fenceDevice, requires }: Resource): boolean => !fenceDevice && requires === 'unfencing';
+
+/** Keep such a node fenced until its history, which is unpacked, shows that it runs nothing that needs the disk. */
 export function judgeFencedBoot(cluster: Cluster, node: Node, state: Element): void {
   if (!cluster.safeguards || !cluster.enableUnfencing || !node.online || !isInFencedBoot(state)) return;
   // A node that has missed its fencing brings this attribute back.
   node.attributes.delete(UNFENCED);
   // A controller that has restarted knows nothing, and a probe without the disk may fail.
   const hasHistory = state.some(({ name }) => name === 'lrm_rsc_op');
-  if (hasHistory && node.running.every(({ fenceDevice }) => fenceDevice)) return;
+  if (hasHistory && !node.running.some(needsDisk)) return;
   node.staysFenced = true;
   node.standby = true;
   node.probesAllowed = false;

@@ -384,6 +384,14 @@ export const BREAKS: readonly Break[] = [
     to: 'true ?',
   },
   {
+    name: 'a resource that needs no unfencing keeps a boot fenced',
+    story: 'stack',
+    scenario: 'a fenced boot keeps running a clone that needs no unfencing',
+    file: 'cib/cluster/fenced-boot.js',
+    from: " && requires === 'unfencing'",
+    to: '',
+  },
+  {
     name: 'a fenced boot is unfenced',
     story: 'stack',
     scenario: 'a fenced boot stays fenced until it reboots',

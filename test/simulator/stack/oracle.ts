@@ -153,10 +153,15 @@ export class Oracle {
     }
   }
 
-  /** Nodes where a resource runs with access to the shared disk. */
+  /** `requires=unfencing` is the default, and is never drawn. */
+  private needsDisk(resource: string): boolean {
+    return resource !== 'c' || this.site.configuration.clone?.['requires'] === undefined;
+  }
+
+  /** Nodes where a resource runs, with access to the shared disk if it needs that. */
   private places(resource: string): string[] {
     const { reality } = this.site;
-    return reality.places(resource).filter((node) => !reality.revoked.has(node));
+    return reality.places(resource).filter((node) => !reality.revoked.has(node) || !this.needsDisk(resource));
   }
 
   private promoted(resource: string): string[] {
@@ -207,11 +212,12 @@ export class Oracle {
     return isIdle && !nodelist.some(isDiskless) && this.runsAsConfigured(nodelist);
   }
 
-  /** The nodes that are still fenced from their disk and run nothing, while all services run. */
+  /** The nodes that are still fenced from their disk and run nothing that needs it, while all services run. */
   get idleFencedNodes(): Member[] {
     const { site } = this;
     if (!this.runsAsConfigured(site.nodelist)) return [];
-    return site.nodelist.filter(({ name }) => site.isInFencedBoot(name) && site.reality.of(name).size === 0);
+    const isIdle = (name: string) => ![...site.reality.of(name).keys()].some((resource) => this.needsDisk(resource));
+    return site.nodelist.filter(({ name }) => site.isInFencedBoot(name) && isIdle(name));
   }
 
   /** The nodes whose disk a device has taken in an operation that was reported as failed. */

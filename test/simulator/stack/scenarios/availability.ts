@@ -167,6 +167,23 @@ export const AVAILABILITY: Readonly<Record<string, Scenario>> = {
       await run.until('a is back', () => site.reality.of(victim.name).has('a'), OUTAGE_DEADLINE_MS);
     },
   },
+  'a fenced boot keeps running a clone that needs no unfencing': {
+    features: { fencing: 'disk', clone: { requires: 'quorum' }, resourceDefaults: { 'resource-stickiness': 100 } },
+    async play(run) {
+      const { site, faults } = run;
+      const [dc, , victim] = rolesOf(site);
+      await place(run, 'a', dc);
+      faults.resetsRevokedNodes = false;
+      faults.cutOff([victim]);
+      await run.until('the node is fenced', () => site.reality.revoked.has(victim.name));
+      await run.pass(5000);
+      faults.repair();
+      await run.until('c runs on the node', () => site.isIdle && site.reality.of(victim.name).has('c'));
+      await run.pass(5000);
+      void site.change(site.dc, metaAttributes('b', { priority: 1 }));
+      assert.doesNotMatch(await logOf(run, 10_000), /stop operation for c/);
+    },
+  },
   'instances stop under their old names after globally-unique is switched off': {
     features: { instances: { 'globally-unique': 'true', 'clone-max': 3, promotable: 'true' } },
     play: (run) => run.doChore(makeAnonymous),
