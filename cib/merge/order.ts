@@ -29,6 +29,13 @@ export function insertAtOnePlace<T>(merged: readonly T[], { mine, theirs }: Orde
   return merged.some((item, at) => at > 0 && ownerOf(item) * ownerOf(merged[at - 1] as T) < 0);
 }
 
+/** Has their side inserted an item before an old one, while mine has rearranged the old ones? */
+export function insertsAmongMoved<T>({ base, mine, theirs }: Orders<T>): boolean {
+  const old = new Set(base);
+  const lastOld = theirs.findLastIndex((item) => old.has(item));
+  return isPermuted(base, mine) && theirs.some((item, at) => at < lastOld && !old.has(item));
+}
+
 function isPermuted<T>(before: readonly T[], after: readonly T[]): boolean {
   const [old, kept] = [new Set(before), new Set(after)];
   const common = after.filter((item) => old.has(item));

@@ -7,7 +7,7 @@ import type { Party, Side, Versions } from './conflict.js';
 import { mergeConstraint, onlyLostMembers } from './constraints.js';
 import { type Decisions, ORDER } from './decisions.js';
 import { isMisspelt } from './equivalence.js';
-import { contradicts, insertAtOnePlace, mergeOrder } from './order.js';
+import { contradicts, insertAtOnePlace, insertsAmongMoved, mergeOrder } from './order.js';
 import { labelOf, nameOf } from './table.js';
 import { otherParty, PARTIES, type Unit } from './unit.js';
 
@@ -32,16 +32,19 @@ export function decideOverlaps(decisions: Decisions, ignored: ReadonlySet<string
   for (const unit of units) decideOrder(decisions, unit);
 }
 
-/** A unit by which a side has started to refer to another. */
-function newReferrer({ alignment }: Decisions, unit: Unit, party: Party): Element | undefined {
+/** The units by which a side has started to refer to another. */
+function newReferrers({ alignment }: Decisions, unit: Unit, party: Party): Unit[] {
   const before = alignment.referrersOf('base', unit);
-  return [...alignment.referrersOf(party, unit)].find((each) => !before.has(each))?.element(party);
+  return [...alignment.referrersOf(party, unit)].filter((each) => !before.has(each));
 }
 
-/** A unit that refers to another, and that a side has changed. */
+const newReferrer = (decisions: Decisions, unit: Unit, party: Party): Element | undefined =>
+  newReferrers(decisions, unit, party)[0]?.element(party);
+
+/** A unit that refers to another, and of which a side has changed more than the name. */
 function changedReferrer({ alignment }: Decisions, unit: Unit, party: Party): Element | undefined {
   return [...alignment.referrersOf(party, unit)]
-    .find((each) => differs(alignment, each, 'base', party))
+    .find((each) => differs(alignment, each, 'base', party, NAME))
     ?.element(party);
 }
 
@@ -105,7 +108,11 @@ function decideWhole(decisions: Decisions, unit: Unit): void {
       : undefined;
     const hasMoved = isNewName && unit[editor]?.parent !== unit.base?.parent;
     if (!referrer && !hasMoved && !differs(alignment, unit, 'base', editor)) continue;
-    decisions.take(unit, decisions.conflict('replacement', unit, referrer && { referrer }));
+    const winner = decisions.conflict('replacement', unit, referrer && { referrer });
+    decisions.take(unit, winner);
+    // Nothing but its kind links the new object to the old one, so a ban of the old must not apply to the new.
+    const isUnrelated = winner === replacer && isNewName && unit.doubts?.[replacer] === 'possible';
+    if (isUnrelated) for (const each of newReferrers(decisions, unit, editor)) decisions.take(each, replacer);
     return;
   }
 }
@@ -184,7 +191,8 @@ function decideOrder(decisions: Decisions, unit: Unit): void {
     const wanted = new Set([...orders.mine, ...orders.theirs].filter(stays));
     const merged = mergeOrder(orders, wanted);
     // In a merge, either side may have come first. An undo has to know where the later change meant its member to go.
-    const isUndecided = decisions.purpose === 'undo' && unit.rule.members && insertAtOnePlace(merged, orders);
+    const isUnclear = (): boolean => insertAtOnePlace(merged, orders) || insertsAmongMoved(orders);
+    const isUndecided = decisions.purpose === 'undo' && unit.rule.members && isUnclear();
     if (!isUndecided && !contradicts(merged, orders)) continue;
     decisions.choose(unit, ORDER, decisions.conflict('members', unit, { sides: namesOf(orders) }));
     return;

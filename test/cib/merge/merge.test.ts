@@ -340,6 +340,31 @@ t.test('an undo conflicts where it restores a member in the place of a later one
   t.same(await conflictsOf('modgroup g add c'), []);
 });
 
+t.test('an undo of a reordering conflicts with a member that was inserted later, unless at the end', async (t) => {
+  const conflictsOf = async (later: string) => {
+    const versions = await versionsOf('group g b a', 'modgroup g remove b; modgroup g add b', later);
+    return mergeThreeWay(versions, { resolve: () => 'mine', purpose: 'undo' }).conflicts.map(({ kind }) => kind);
+  };
+  t.same(await conflictsOf('modgroup g add c before b'), ['members']);
+  t.same(await conflictsOf('modgroup g add c'), []);
+});
+
+t.test('a ban of a deleted object does not pass to a new one that is merely of its kind', async (t) => {
+  const versions = await versionsOf('', 'location ban a -inf: n1', 'delete a; primitive x lsb:x');
+  const { cib, conflicts, discarded } = mergeThreeWay(versions, { resolve: () => 'theirs' });
+  t.match(conflicts, [{ kind: 'replacement' }]);
+  t.notOk(cib.some(({ id }) => id === 'ban'));
+  t.match(discarded.mine, [{ text: 'location ban (created)' }]);
+});
+
+t.test('renaming a constraint does not conflict with an inferred rename of its resource', async (t) => {
+  const versions = await versionsOf('order o a b', 'rename o p', 'rename a z');
+  const recorded = { mine: parseRenames('o>p'), theirs: [] };
+  const { cib, conflicts } = mergeThreeWay(versions, { resolve: () => 'mine', recorded });
+  t.same(conflicts, []);
+  t.ok(cib.some((element) => element.id === 'p' && element.get('first') === 'z'));
+});
+
 /** Small configurations in which ids are unique. */
 const configuration = fc
   .array(

@@ -130,6 +130,12 @@ function constraintOf(key: string, draft: Draft, states: Versions): Together {
     const isFollowed = value !== undefined && draft.result.get(key)?.value === value;
     if (isFollowed && lifted(base) === draft[mover].get(key)?.value) return { value };
   }
+  for (const [deleter, writer] of SIDES) {
+    const deleted = new Set([...objectsOf(states.base.facts)].filter((id) => !states[deleter].facts.has(id)));
+    const [shrunk, written] = [factsOf(states.base.cib, deleted).get(key), states[writer].facts.get(key)];
+    const onlyLostMembers = shrunk !== undefined && shrunk.value === states[deleter].facts.get(key)?.value;
+    if (onlyLostMembers && written?.mentions.every((id) => !deleted.has(id))) return draft[writer].get(key);
+  }
   return isUnionOfSets(key.slice(0, 2), states) ? { value: draft.result.get(key)?.value } : undefined;
 }
 

@@ -26,7 +26,7 @@ export interface Fact {
   readonly entry?: string;
   /** The value of each definition by precedence, if it has several. `value` then lists only the different ones. */
   readonly definitions?: string;
-  /** The value as it is written. Writing it differently is an edit, though no difference. */
+  /** The value as it is written, and in which named set. Writing it differently is an edit, though no difference. */
   readonly spelling?: string;
 }
 
@@ -244,8 +244,9 @@ class Reader {
 
     for (const pair of pairs) {
       const name = pair.get('name') ?? `-> ${pair.get('id-ref')}`;
-      const spelling = pair.get('value') ?? '';
-      this.add(scope, name, spelled(name, spelling), { spelling, mentions, ...(isPlain && { form: 'setting' }) });
+      const value = pair.get('value') ?? '';
+      const spelling = isChosen(set.id) ? `${value} in ${identityOf(set.id as string)}` : value;
+      this.add(scope, name, spelled(name, value), { spelling, mentions, ...(isPlain && { form: 'setting' }) });
     }
     return label;
   }
