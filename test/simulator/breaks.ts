@@ -392,6 +392,14 @@ export const BREAKS: readonly Break[] = [
     to: '',
   },
   {
+    name: 'actions on a remote node go to a host that has handed its connection over',
+    story: 'stack',
+    scenario: 'a remote node is not fenced when the controller that took over its connection restarts',
+    file: 'daemon/scheduler/kinds/primitive/actions.js',
+    from: 'primitive.activeNodes.find((node) => node === migrationSource)',
+    to: 'migrationSource',
+  },
+  {
     name: 'a fenced boot is unfenced',
     story: 'stack',
     scenario: 'a fenced boot stays fenced until it reboots',

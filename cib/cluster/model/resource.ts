@@ -80,7 +80,7 @@ export interface ResourceBase {
   /** Seconds since 1970 at which the shutdown lock began. */
   lockTime: number;
   migrationSource: Node | undefined;
-  /** The source of a migration that was under way and cannot continue. */
+  /** The source of a migration that was under way and cannot continue, if it is still active there. */
   abandonedSource: Node | undefined;
   migrationTarget: Node | undefined;
   readonly danglingMigrationSources: Node[];

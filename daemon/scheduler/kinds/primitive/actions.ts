@@ -70,7 +70,8 @@ function giveUpMigration(primitive: Primitive, activeNodes: number): void {
       ? `is migrating from ${from} to ${to} and possibly active elsewhere`
       : `can no longer migrate from ${from} to ${to}`;
   note(cluster, 'notice', SOURCE, `Forcing recovery of ${id} because it ${why}`);
-  primitive.abandonedSource = migrationSource;
+  // A finished migration looks unfinished once its target has lost its history, but the source has stopped.
+  primitive.abandonedSource = primitive.activeNodes.find((node) => node === migrationSource);
   primitive.migrationSource = undefined;
   primitive.migrationTarget = undefined;
 }

@@ -20,6 +20,19 @@ export const REMOTE_NODES: Readonly<Record<string, Scenario>> = {
       assert.deepEqual(site.reality.places('r'), [REMOTE]);
     },
   },
+  'a remote node is not fenced when the controller that took over its connection restarts': {
+    features: { remote: 'movable', options: { 'transition-delay': '1s' } },
+    async play(run) {
+      const { site } = run;
+      const former = connectionHost(site);
+      const target = site.nodelist.find((node) => node !== former && node !== site.dc?.node) as Member;
+      void site.change(site.dc, move(REMOTE, target));
+      assert.match(await logOf(run, 15_000), /Result of migrate_from operation for far on \w+: OK/);
+      run.faults.kill(target, 'controller', 0);
+      assert.doesNotMatch(await logOf(run, 30_000), /no connection to remote node/);
+      assert.deepEqual(site.reality.places('r'), [REMOTE]);
+    },
+  },
   'a monitor that fails within a second of its first success is not overlooked': {
     features: { remote: 'movable' },
     async play(run) {
