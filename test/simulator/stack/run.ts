@@ -238,9 +238,12 @@ export class Run {
     const { site } = this;
     if (site.configuration.needsCleanup) await this.clearFailures();
     site.note(`*** remove ${node.name}`);
+    // Its watchdog resets it if it leaves a resource running. The operator's confirmation must still be true.
+    this.faults.rebootsFencedNodes = false;
     site.machines.get(node.id)?.shutDown();
     await this.until(`${node.name} has shut down`, () => !site.machines.has(node.id));
     await this.pass(QUIET_PERIOD_MS);
+    this.faults.rebootsFencedNodes = true;
     site.nodelist.splice(site.nodelist.indexOf(node), 1);
     for (const { controller } of site.machines.values())
       void controller?.request({ kind: 'purge', removed: node.name });
