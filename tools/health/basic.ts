@@ -1,5 +1,4 @@
 /** The basic checks: services, disk space, corosync.conf and the validity of the CIB. They need no running cluster. */
-
 import { createHash } from 'node:crypto';
 import { reasonOn } from '../../daemon/host/processes/host-error.js';
 import { servicesBy } from '../../daemon/host/processes/services.js';

@@ -1,5 +1,4 @@
 /** The services and the power of a node that is patched. */
-
 import type { Node } from '../../cib/cluster/model/node.js';
 import { CibError } from '../../cib/result/error.js';
 import { isLab } from '../../daemon/host/lab.js';

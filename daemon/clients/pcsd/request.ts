@@ -1,5 +1,4 @@
 /** One request to a host's pcsd. */
-
 import type { IncomingMessage } from 'node:http';
 import { request } from 'node:https';
 import { CibError } from '../../../cib/result/error.js';

@@ -1,5 +1,4 @@
 /** The one path of a reviewed change: merge, verify, impact, question, write. */
-
 import { isSameConfiguration } from '../../../cib/merge/configuration.js';
 import type { Version } from '../../../cib/operations/request.js';
 import type { CibClient } from '../../../daemon/clients/cib/client.js';
