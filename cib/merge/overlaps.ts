@@ -8,7 +8,7 @@ import { mergeConstraint, onlyLostMembers } from './constraints.js';
 import { type Decisions, ORDER } from './decisions.js';
 import { isMisspelt } from './equivalence.js';
 import { contradicts, insertAtOnePlace, insertsAmongMoved, mergeOrder } from './order.js';
-import { labelOf, nameOf } from './table.js';
+import { hasDerivedId, labelOf, nameOf } from './table.js';
 import { otherParty, PARTIES, type Unit } from './unit.js';
 
 /** @param ignored attributes of the root that never conflict: theirs are kept */
@@ -48,6 +48,13 @@ function changedReferrer({ alignment }: Decisions, unit: Unit, party: Party): El
     ?.element(party);
 }
 
+/** The id of a move or ban changes when its resource is renamed. That is no edit of the constraint. */
+function onlyFollowedRename({ alignment }: Decisions, unit: Unit, party: Party): boolean {
+  const element = unit.element(party);
+  const isDerived = element !== undefined && unit.isWhole && isRenamed(unit, party) && hasDerivedId(element);
+  return isDerived && !differs(alignment, unit, 'base', party, NAME);
+}
+
 /** A container and the members that were deleted with it are one deletion. @returns the units that stay after all */
 function decideDeletion(decisions: Decisions, unit: Unit, deleter: Party): [Unit, Party][] {
   const { alignment } = decisions;
@@ -67,7 +74,7 @@ function decideDeletion(decisions: Decisions, unit: Unit, deleter: Party): [Unit
   const isChanged = (each: Unit): boolean =>
     each[keeper]?.parent !== each.base?.parent ||
     (differs(alignment, each, 'base', keeper, stops) && !onlyLostMembers(alignment, each, keeper));
-  if (!referrer && !scope.some(isChanged)) {
+  if (!referrer && (!scope.some(isChanged) || onlyFollowedRename(decisions, unit, keeper))) {
     for (const each of [...scope, ...stops]) decisions.agreed.set(each, false);
     return [];
   }

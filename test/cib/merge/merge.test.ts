@@ -357,6 +357,14 @@ t.test('a ban of a deleted object does not pass to a new one that is merely of i
   t.match(discarded.mine, [{ text: 'location ban (created)' }]);
 });
 
+t.test('clearing a ban agrees with renaming its resource, which changes the id of the ban', async (t) => {
+  const versions = await versionsOf('location cli-ban-a-on-n1 a -inf: n1', 'delete cli-ban-a-on-n1', 'rename a z');
+  const recorded = { mine: [], theirs: parseRenames('a>z cli-ban-a-on-n1>cli-ban-z-on-n1') };
+  const { cib, conflicts } = mergeThreeWay(versions, { resolve: () => 'theirs', recorded });
+  t.same(conflicts, []);
+  t.notOk(cib.some(({ name }) => name === 'rsc_location'));
+});
+
 t.test('renaming a constraint does not conflict with an inferred rename of its resource', async (t) => {
   const versions = await versionsOf('order o a b', 'rename o p', 'rename a z');
   const recorded = { mine: parseRenames('o>p'), theirs: [] };

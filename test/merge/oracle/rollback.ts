@@ -58,7 +58,7 @@ function contestedEntries(versions: Compared, states: Versions): Set<string> {
   const isEntry = (key: string): boolean => all.get(key)?.entry === key;
   const family = (key: string): string => familyOf(all.get(key) as Fact);
   const ofTrial = differences(base, mine).filter(isEntry);
-  const editedLater = new Set(differences(base, theirs).map((key) => all.get(key)?.entry));
+  const editedLater = new Set(edits(base, theirs).map((key) => all.get(key)?.entry));
   const families = new Set(ofTrial.filter((key) => editedLater.has(key)).map(family));
   const editedByTrial = differences(base, mine).map((key) => all.get(key)?.entry);
   const removedLater = editedByTrial.filter((key) => key !== undefined && base.has(key) && !theirs.has(key));
