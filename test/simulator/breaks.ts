@@ -49,7 +49,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'only the DC remembers a fencing result',
-    seed: 137,
+    seed: 209,
     story: 'stack',
     isQuick: true,
     file: `${CONTROLLER}/fencing/results.js`,
@@ -58,7 +58,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'a partition that only one side has seen is not replayed',
-    seed: 70,
+    seed: 72,
     story: 'stack',
     isQuick: true,
     file: 'daemon/clients/membership/absences.js',
@@ -84,7 +84,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'an unknown name is taken for a remote node',
-    seed: 5,
+    seed: 19,
     story: 'stack',
     isQuick: true,
     file: `${CONTROLLER}/fencing/ledger.js`,
