@@ -41,6 +41,8 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
   startedAt = Number.POSITIVE_INFINITY;
   /** This node may be running resources, or has executed an action for a quorate partition. */
   hasServed: boolean;
+  /** This boot was fenced, and has not been unfenced since. */
+  isFenced: boolean;
   quorumChangedAt = 0;
   readonly boot: string | undefined;
   readonly nodes: ClusterNodes;
@@ -68,6 +70,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     this.boot = setup.boot;
     this.about = setup.about ?? {};
     this.hasServed = setup.isRespawned ?? false;
+    this.isFenced = setup.isFenced ?? false;
     this.options = new ControllerOptions(loads);
     this.inbox = new Inbox(this, loads);
     this.nodes = new ClusterNodes(configured, time);

@@ -28,6 +28,7 @@ import { type RequestResult, resultOf } from './clients/requests.js';
 import { Controller } from './core.js';
 import type { AttributeEffect, ControllerEffect, ControllerEvent, Ticket } from './effects.js';
 import { FencerLink } from './fencing/link.js';
+import type { FencedMark } from './fencing/mark.js';
 import { changesNodeList, readConfiguredNodes } from './nodes/configured.js';
 import { loadOf, type NodeLoad, NodeLoads } from './nodes/load.js';
 import { CONTROLLER_OPTIONS } from './options.js';
@@ -55,6 +56,7 @@ export interface ControllerHost {
   readonly actionLimit?: number;
   /** Identifies this boot of the node. */
   readonly boot?: string;
+  readonly fencedMark?: FencedMark;
   /** The launcher has started this controller after another one failed. */
   readonly isRespawned?: boolean;
   /** End the process. */
@@ -125,6 +127,7 @@ export class ControllerDriver implements Service {
       about,
       loads,
       isRespawned,
+      isFenced: world.fencedMark?.isSet(),
     });
     const driver = new ControllerDriver(world, controller);
     const { machine } = driver;
@@ -338,6 +341,9 @@ export class ControllerDriver implements Service {
         return;
       case 'remote-alert':
         this.alerts.remoteChanged(effect.node, effect.state);
+        return;
+      case 'mark-fenced':
+        world.fencedMark?.set(effect.isFenced);
         return;
       case 'exit':
         this.do(this.exit(effect.status));

@@ -95,6 +95,8 @@ export type ControllerEffect =
   | { readonly kind: 'remote-alert'; readonly node: string; readonly state: 'member' | 'lost' }
   /** The answer to a client. */
   | { readonly kind: 'reply'; readonly id: number; readonly outcome: RequestResult }
+  /** Tell later controllers of this boot whether it is fenced. */
+  | { readonly kind: 'mark-fenced'; readonly isFenced: boolean }
   /** End the process. */
   | { readonly kind: 'exit'; readonly status: number }
   | Exclude<OperationEffect, { readonly kind: 'record' | 'erase' | 'answer' | 'migration-obsolete' }>;

@@ -18,6 +18,7 @@ import { runDirectories } from '../ipc/location.js';
 import { serve } from '../ipc/service.js';
 import { equivalentRequests } from './clients/permission.js';
 import { ControllerDriver } from './driver.js';
+import { fencedMarkIn } from './fencing/mark.js';
 import { enterStartState } from './nodes/start-state.js';
 
 const NAME = 'pacemaker-controld';
@@ -37,6 +38,8 @@ export const runController = (args: readonly string[]): Promise<number> =>
     const executor = await untilThere(() => connectExecutor(env, NAME), clock);
     executor.onClosed(() => lose('local executor', 'lrm_connection_destroy'));
     await enterStartState(env['PCMK_node_start_state'], { cib, clock, log, membership });
+    const boot = nodeBootId(env);
+    const [runDirectory = ''] = runDirectories(env);
     const starting = ControllerDriver.start({
       ...{ clock, log, membership, cib, executor, exit: lifetime.end, uuid: () => crypto.randomUUID() },
       scheduler: reconnecting(() => connectScheduler(env, NAME), clock),
@@ -46,7 +49,8 @@ export const runController = (args: readonly string[]): Promise<number> =>
       ...(env['METRONOME_DIR'] === undefined && {
         processors: () => ({ average: loadavg()[0] ?? 0, cores: availableParallelism() }),
       }),
-      boot: nodeBootId(env),
+      boot,
+      fencedMark: fencedMarkIn(runDirectory, boot, log),
       isRespawned: env['PCMK_respawned'] === 'true',
       actionLimit: Math.max(0, int(env['PCMK_node_action_limit'], 0)),
       attributes: reconnecting(() => connectAttributes(env, NAME), clock),
@@ -55,6 +59,6 @@ export const runController = (args: readonly string[]): Promise<number> =>
     lifetime.stop = () => void starting.then((driver) => driver.shutDown());
     const driver = await starting;
     lose = (what, origin) => driver.lose(what, origin);
-    const path = `${runDirectories(env)[0]}/controller`;
+    const path = `${runDirectory}/controller`;
     return serve(guarded(driver, equivalentRequests, env, NAME), { path, mode: 0o666, accounts: systemAccounts, log });
   });

@@ -23,6 +23,8 @@ export interface ControllerSetup {
   readonly featureSet?: string;
   /** An earlier controller of this node failed: resources may be running that this one does not know. */
   readonly isRespawned?: boolean | undefined;
+  /** An earlier controller of this boot was told that it was fenced. */
+  readonly isFenced?: boolean | undefined;
   readonly loads?: NodeLoads;
   /** Options that describe the cluster, by name: the DC writes them to the CIB. */
   readonly about?: Readonly<Record<string, string>>;

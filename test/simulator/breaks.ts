@@ -34,7 +34,7 @@ const REPLICATION = 'daemon/cib/replication';
 export const BREAKS: readonly Break[] = [
   {
     name: "a former DC's writes reach the CIB",
-    seed: 3,
+    seed: 19,
     story: 'stack',
     file: `${CONTROLLER}/election/term.js`,
     from: '[guard, ...requests]',
@@ -58,8 +58,8 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'a partition that only one side has seen is not replayed',
-    seed: 72,
     story: 'stack',
+    scenario: 'a node joins again after a partition that only it has seen',
     isQuick: true,
     file: 'daemon/clients/membership/absences.js',
     from: 'return isAcquainted',
@@ -110,7 +110,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'a member counts as self-fenced',
-    seed: 67,
+    seed: 116,
     needs: ({ fencing }) => fencing === 'watchdog',
     story: 'stack',
     scenario: 'watchdog fencing fails if its target has only lost its fencer',
@@ -209,7 +209,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'a node joins while the DC has lost track of its fencing, whose result names no boot',
-    seed: 234,
+    seed: 263,
     needs: ({ fencing, nodes, options }) => fencing === 'power' && nodes > 2 && options['fencing-reaction'] !== 'panic',
     story: 'stack',
     file: 'daemon/fencer/core.js',
@@ -235,7 +235,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'a DC that is being fenced stays in office',
-    seed: 24,
+    seed: 25,
     needs: ({ fencing }) => fencing === 'power',
     story: 'stack',
     scenario: 'a service is recovered while a requested reboot of the DC hangs',
@@ -245,7 +245,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: "a resource's priority defeats an abort",
-    seed: 24,
+    seed: 67,
     needs: ({ resourceDefaults }) => resourceDefaults['priority'] === 'INFINITY',
     story: 'stack',
     scenario: 'with priority=INFINITY, a probe that finds a primary prevents another promotion',
@@ -288,7 +288,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'a node does not list its operations in flight',
-    seed: 11,
+    seed: 17,
     story: 'stack',
     scenario: 'after a DC change, dependants wait for a slow stop, and fencing does not',
     isQuick: true,
@@ -298,7 +298,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'results of two nodes are ordered by their clocks',
-    seed: 568,
+    seed: 585,
     needs: ({ hasVm, clockOffsets }) => hasVm && clockOffsets.length > 0,
     story: 'stack',
     scenario: "a redirected migration leaves one copy although the source's clock is behind",
@@ -334,7 +334,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'a change of a ticket starts no transition',
-    seed: 32,
+    seed: 66,
     needs: ({ lossPolicy }) => lossPolicy !== undefined,
     story: 'stack',
     file: `${CONTROLLER}/transition/observation.js`,
@@ -343,7 +343,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'a change of a node attribute starts no transition',
-    seed: 24,
+    seed: 25,
     needs: ({ promotionScores, agentSetsScores }) => promotionScores !== undefined && agentSetsScores,
     story: 'stack',
     file: `${CONTROLLER}/transition/observation.js`,
@@ -410,15 +410,39 @@ export const BREAKS: readonly Break[] = [
   {
     name: 'a restart of all daemons forgets a fenced boot',
     story: 'stack',
-    scenario: 'a fenced boot stays fenced although the daemons of all nodes restart',
+    scenario: 'a boot that has missed its fencing stays fenced although the daemons of all nodes restart',
     file: 'daemon/cib/store/recovery.js',
     from: '...status.elements(FENCED_BOOT)',
     to: '...[]',
   },
   {
+    name: 'a node forgets its own fencing',
+    story: 'stack',
+    scenario: 'a fenced boot stays fenced although no disk has stored that',
+    file: `${CONTROLLER}/fencing/results.js`,
+    from: 'markFenced(host, true);',
+    to: '',
+  },
+  {
+    name: 'a node forgets its own unfencing',
+    story: 'stack',
+    scenario: 'an operator releases a fenced boot by unfencing it',
+    file: `${CONTROLLER}/fencing/results.js`,
+    from: 'isOwn && host.isFenced',
+    to: 'false',
+  },
+  {
+    name: 'startup fencing replaces a fenced boot',
+    story: 'stack',
+    scenario: 'a boot that has missed its fencing stays fenced after startup fencing',
+    file: `${CONTROLLER}/dc/records.js`,
+    from: ' && boot !== UNSEEN_BOOT',
+    to: '',
+  },
+  {
     name: 'a fenced boot is not rechecked after its stops',
     story: 'stack',
-    seed: 4100076,
+    scenario: 'a fenced boot is unfenced after the DC has stopped its resources',
     file: 'daemon/scheduler/schedule.js',
     from: 'if (isReleasing)',
     to: 'if (false)',

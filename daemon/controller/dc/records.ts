@@ -3,6 +3,7 @@ import { BOOT, FENCED_BOOT } from '../../../cib/document/boots.js';
 import type { Request } from '../../../cib/operations/request.js';
 import { Element } from '../../../cib/xml/element.js';
 import { xpathLiteral } from '../../../cib/xpath/literal.js';
+import { UNSEEN_BOOT } from '../../clients/fencer/fencer.js';
 import { isSameName } from '../../clients/membership/registry.js';
 import type { FencedNode } from '../fencing/ledger.js';
 import { type ClusterNodes, NO_TIME, type NodeRecord } from '../nodes/nodes.js';
@@ -74,12 +75,16 @@ export const absence = (node: NodeRecord, inWords: boolean): Request => ({
 /** The attribute manager removes them only later. */
 export const withoutAttributes = (id: string): Request => remove(`${statePath(id)}/transient_attributes`);
 
+export const fencedBoot = (id: string, boot: string): Request =>
+  merge('status', new Element(FENCED_BOOT, { id, [BOOT]: boot }));
+
 /** A fenced node runs nothing. @param time seconds since 1970-01-01 UTC */
 export function fenced({ id, name, kind, boot }: FencedNode, time: number): Request[] {
   // Its `terminate` attribute would fence the node again.
   const erasure = [...removeHistory(id, false), withoutAttributes(id)];
-  if (kind === 'cluster')
-    return boot === undefined ? erasure : [merge('status', new Element(FENCED_BOOT, { id, [BOOT]: boot })), ...erasure];
+  // The fencing of an unseen node must not replace the record of an earlier one, whose boot may still be up.
+  const isNamed = boot !== undefined && boot !== UNSEEN_BOOT;
+  if (kind === 'cluster') return isNamed ? [fencedBoot(id, boot), ...erasure] : erasure;
   const state = { in_ccm: '0', crmd: '0', join: 'down', expected: 'down', node_fenced: String(time) };
   return [remoteState(name, state), ...erasure];
 }

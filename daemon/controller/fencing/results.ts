@@ -9,6 +9,7 @@ export interface ResultHost extends Pick<DcHost, 'self' | 'ledger' | 'options' |
   readonly resources: HostedResources;
   readonly boot: string | undefined;
   readonly hasServed: boolean;
+  isFenced: boolean;
   readonly followedTerm: string | undefined;
 }
 
@@ -39,11 +40,13 @@ export function takeRepeatedResult(host: ResultHost, action: FencingAction, isFr
 export function takeFencingResult(host: ResultHost, action: FencingAction): boolean {
   const { ledger, dc } = host;
   if (!ledger.end(action.id) || action.state !== 'success') return false;
+  const isOwn = isSameName(action.target, host.self.name);
   if (action.action === 'on') {
+    if (isOwn && host.isFenced) markFenced(host, false);
     dc?.nodeUnfenced(action.target);
     return false;
   }
-  if (isSameName(action.target, host.self.name)) {
+  if (isOwn) {
     reactToOwnFencing(host, action);
     return false;
   }
@@ -59,7 +62,13 @@ export function takeFencingResult(host: ResultHost, action: FencingAction): bool
   return true;
 }
 
-function reactToOwnFencing({ boot, hasServed, options, emit, log }: ResultHost, action: FencingAction): void {
+function markFenced(host: ResultHost, isFenced: boolean): void {
+  host.isFenced = isFenced;
+  host.emit({ kind: 'mark-fenced', isFenced });
+}
+
+function reactToOwnFencing(host: ResultHost, action: FencingAction): void {
+  const { boot, hasServed, options, emit, log } = host;
   // The result is about an earlier boot, or this one has run nothing.
   if (!mayBeSameBoot(action.boot, boot) || (action.action === 'reboot' && !hasServed)) {
     log('notice', 'This node has restarted since it was fenced; joining the cluster');
@@ -67,5 +76,6 @@ function reactToOwnFencing({ boot, hasServed, options, emit, log }: ResultHost, 
     return;
   }
   log('error', `We were allegedly just fenced by ${action.delegate ?? 'the cluster'} for ${action.origin}!`);
+  markFenced(host, true);
   emit({ kind: 'exit', status: options.statusOfFenced });
 }

@@ -1,7 +1,9 @@
 import type { CibError } from '../../../cib/result/error.js';
 import type { Log } from '../../host/logging/log.js';
+import { fencedBoot } from '../dc/records.js';
 import type { Emit } from '../effects.js';
 import type { HostedResources } from '../operations/hosted.js';
+import type { NodeRecord } from './nodes.js';
 import type { Notices } from './notices.js';
 
 /** How long a join waits for a former DC's stops, if the new DC is of a build that does not wait for them itself. */
@@ -13,6 +15,9 @@ interface JoinHost {
   readonly emit: Emit;
   readonly log: Log;
   readonly now: number;
+  readonly self: NodeRecord;
+  readonly boot: string | undefined;
+  readonly isFenced: boolean;
   readonly resources: HostedResources;
   readonly notices: Pick<Notices, 'requests'>;
 }
@@ -80,6 +85,8 @@ export class Join {
     if (host.now < sync.dueAt && (sync.isRetry || host.resources.isBusyForOtherTerm(sync.term))) return;
     if (this.isHistoryStale) {
       const requests = [...host.resources.history(), ...host.notices.requests()];
+      // Failing disks may have lost the DC's record.
+      if (host.isFenced && host.boot !== undefined) requests.push(fencedBoot(String(host.self.id), host.boot));
       host.emit({ kind: 'write', request: { operation: 'transaction', requests } });
       host.resources.remotes.failUnwritten(sync.term);
     }

@@ -14,6 +14,7 @@ import type { Member, Membership } from '../../../daemon/clients/membership/memb
 import { reconnecting, untilThere } from '../../../daemon/clients/retry.js';
 import type { SchedulingRequest } from '../../../daemon/clients/scheduler/scheduler.js';
 import { ControllerDriver } from '../../../daemon/controller/driver.js';
+import type { FencedMark } from '../../../daemon/controller/fencing/mark.js';
 import { readConfiguration } from '../../../daemon/fencer/configuration.js';
 import type { FencerDriver } from '../../../daemon/fencer/driver.js';
 import { FATAL, PANIC } from '../../../daemon/host/processes/panic.js';
@@ -227,6 +228,15 @@ export class Machine {
     return this.site.configuration.fencing === 'watchdog' ? SBD_WATCHDOG_TIMEOUT_MS / 1000 : undefined;
   }
 
+  private get fencedMark(): FencedMark {
+    const { fencedMarks } = this.site;
+    const key = `${this.node.name} ${this.bootId}`;
+    return {
+      isSet: () => fencedMarks.has(key),
+      set: (isFenced) => void (isFenced ? fencedMarks.add(key) : fencedMarks.delete(key)),
+    };
+  }
+
   /** The launcher exits with all daemons. It leaves the reset to sbd, if that runs. */
   private panic(): void {
     this.site.note(`${this.node.name} panics`);
@@ -248,7 +258,7 @@ export class Machine {
       cib,
       executor,
       isRespawned,
-      ...(!this.isOld && { boot: this.bootId }),
+      ...(!this.isOld && { boot: this.bootId, fencedMark: this.fencedMark }),
       watchdog: this.watchdogSeconds,
       membership: this.membership(process, pid),
       log(level, text) {

@@ -46,6 +46,8 @@ export class Site {
   readonly oldNodes: Set<string>;
   /** The nodes whose sbd feeds the watchdog unconditionally. */
   readonly unwatched = new Set<string>();
+  /** The boots, as `NODE BOOT`, whose run directory says that they were fenced. */
+  readonly fencedMarks = new Set<string>();
   readonly switchFaults = { failing: 0, late: 0, slow: 0, hanging: 0 };
   readonly power: PowerTwin;
   readonly log: string[] = [];

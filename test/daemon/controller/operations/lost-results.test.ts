@@ -2,6 +2,7 @@ import t from 'tap';
 import type { ActionResult, ResourceAction } from '../../../../daemon/clients/executor/executor.js';
 import type { ControllerEffect } from '../../../../daemon/controller/effects.js';
 import { Join } from '../../../../daemon/controller/nodes/join.js';
+import type { NodeRecord } from '../../../../daemon/controller/nodes/nodes.js';
 import { HostedResources } from '../../../../daemon/controller/operations/hosted.js';
 import { ControllerOptions } from '../../../../daemon/controller/options.js';
 import type { GraphAction } from '../../../../daemon/controller/transition/graph.js';
@@ -38,7 +39,8 @@ function answersAtJoin(isConnectionLost: boolean, term: string): string[] {
   end({ resource: 'far', agent: CONNECTION, action: 'start' });
   end({ resource: 'a', agent: { standard: 'lsb', type: 'a' }, action: 'stop', node: 'far', userData: KEY });
   if (isConnectionLost) end({ resource: 'far', agent: CONNECTION, action: 'monitor', interval: 1000 }, 1);
-  const join = new Join({ emit, log() {}, now: 0, resources, notices: { requests: () => [] } });
+  const node = { self: { id: 1, name: 'node1' } as NodeRecord, boot: undefined, isFenced: false };
+  const join = new Join({ ...node, emit, log() {}, now: 0, resources, notices: { requests: () => [] } });
   join.begin(term, 1, true);
   join.proceed();
   return answers;

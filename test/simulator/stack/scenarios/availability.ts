@@ -54,6 +54,27 @@ async function restartFenced(run: Run): Promise<[Member, Member]> {
   return [dc, victim];
 }
 
+async function stopAllDaemons(run: Run): Promise<void> {
+  const { machines } = run.site;
+  for (const machine of machines.values()) machine.shutDown();
+  await run.until('all daemons have exited', () => machines.size === 0);
+}
+
+/** Fences a node behind a network cut, where `a` keeps running, and stops all daemons. @returns the DC and that node */
+async function fenceUnnoticed(run: Run): Promise<[Member, Member]> {
+  const { site, faults } = run;
+  const [dc, , victim] = rolesOf(site);
+  await place(run, 'a', victim);
+  faults.resetsRevokedNodes = false;
+  faults.cutOff([victim]);
+  await untilMoved(run, victim);
+  site.stopCluster(site.machines.get(victim.id) as Machine);
+  await run.until('its daemons have exited', () => !site.machines.has(victim.id));
+  await stopAllDaemons(run);
+  faults.repair();
+  return [dc, victim];
+}
+
 export const AVAILABILITY: Readonly<Record<string, Scenario>> = {
   "a dead DC's service is recovered although another controller hangs": {
     features: { options: TIMEOUTS },
@@ -131,11 +152,45 @@ export const AVAILABILITY: Readonly<Record<string, Scenario>> = {
     async play(run) {
       const { site } = run;
       const [dc, victim] = await restartFenced(run);
-      for (const machine of site.machines.values()) machine.shutDown();
-      await run.until('all daemons have exited', () => site.machines.size === 0);
+      await stopAllDaemons(run);
       for (const node of site.nodelist) site.restart(node);
       await untilMoved(run, victim);
       await run.pass(20_000);
+      assert.match(await blocksOn(run, dc), new RegExp(`stonith_admin --unfence ${victim.name}`));
+    },
+  },
+  'a fenced boot stays fenced although no disk has stored that': {
+    features: { fencing: 'disk' },
+    async play(run) {
+      const { site } = run;
+      for (const { name } of site.nodelist) site.diskFaults.of(name).set('read-only');
+      const [dc, victim] = await restartFenced(run);
+      await stopAllDaemons(run);
+      site.diskFaults.repair();
+      for (const node of site.nodelist) site.restart(node);
+      await run.pass(40_000);
+      assert.match(await blocksOn(run, dc), new RegExp(`stonith_admin --unfence ${victim.name}`));
+    },
+  },
+  'a boot that has missed its fencing stays fenced although the daemons of all nodes restart': {
+    features: { fencing: 'disk', options: { 'no-quorum-policy': 'freeze' } },
+    async play(run) {
+      const { site } = run;
+      const [dc, victim] = await fenceUnnoticed(run);
+      for (const node of site.nodelist) site.restart(node);
+      await run.pass(40_000);
+      assert.match(await blocksOn(run, dc), new RegExp(`stonith_admin --unfence ${victim.name}`));
+    },
+  },
+  'a boot that has missed its fencing stays fenced after startup fencing': {
+    features: { fencing: 'disk', options: { 'no-quorum-policy': 'freeze' } },
+    async play(run) {
+      const { site } = run;
+      const [dc, victim] = await fenceUnnoticed(run);
+      for (const node of site.nodelist) if (node !== victim) site.restart(node);
+      assert.match(await logOf(run, 60_000), new RegExp(`${victim.name} is fenced`));
+      site.restart(victim);
+      await run.pass(40_000);
       assert.match(await blocksOn(run, dc), new RegExp(`stonith_admin --unfence ${victim.name}`));
     },
   },
@@ -151,6 +206,10 @@ export const AVAILABILITY: Readonly<Record<string, Scenario>> = {
         .then((connection) => fencerOver(connection).fence({ target: victim.name, action: 'on', timeout: 60_000 }));
       await untilMoved(run, nodeOf(site, site.reality.places('a')[0]));
       assert.equal(await blocksOn(run, dc), '');
+      await stopAllDaemons(run);
+      for (const node of site.nodelist) site.restart(node);
+      await run.pass(40_000);
+      assert.equal(await blocksOn(run, dc), '');
     },
   },
   'a fenced boot that has stopped its resources is unfenced': {
@@ -165,6 +224,31 @@ export const AVAILABILITY: Readonly<Record<string, Scenario>> = {
       await run.pass(5000);
       faults.repair();
       await run.until('a is back', () => site.reality.of(victim.name).has('a'), OUTAGE_DEADLINE_MS);
+    },
+  },
+  'a fenced boot is unfenced after the DC has stopped its resources': {
+    features: { fencing: 'disk', options: { 'no-quorum-policy': 'freeze' } },
+    async play(run) {
+      const { site, faults } = run;
+      const [, , victim] = rolesOf(site);
+      await place(run, 'a', victim);
+      faults.resetsRevokedNodes = false;
+      faults.cutOff([victim]);
+      await untilMoved(run, victim);
+      await run.pass(5000);
+      faults.repair();
+      await run.until('the node is unfenced', () => !site.reality.revoked.has(victim.name), OUTAGE_DEADLINE_MS);
+    },
+  },
+  'a node joins again after a partition that only it has seen': {
+    async play(run) {
+      const { site, oracle } = run;
+      const [, , node] = rolesOf(site);
+      await place(run, 'a', node);
+      oracle.fencing.blame(node.name);
+      site.membership.stray(node.id);
+      await run.pass(5000);
+      await run.until('all nodes have joined', () => oracle.isAsConfigured, OUTAGE_DEADLINE_MS);
     },
   },
   'a fenced boot keeps running a clone that needs no unfencing': {
