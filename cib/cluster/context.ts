@@ -5,7 +5,7 @@ import { addNvpairs } from '../rules/nvpairs.js';
 import { compare, epochSeconds } from '../time/arithmetic.js';
 import type { DateTime } from '../time/date.js';
 import type { Element } from '../xml/element.js';
-import { note } from './log.js';
+import { note, noteFinding } from './log.js';
 import type { Cluster } from './model/cluster.js';
 import type { Node } from './model/node.js';
 
@@ -44,9 +44,9 @@ class RuleEvaluation implements RuleContext {
   ) {
     this.resolve = input.find;
     this.report = ({ level, source, message, minor, isDeprecation }) => {
-      note(input, level, source, message);
       if (!minor && (level === 'error' || level === 'warning'))
-        input.findings.push({ level, text: message, ...(isDeprecation && { isDeprecation }) });
+        noteFinding(input, source, { level, text: message, ...(isDeprecation && { isDeprecation }) });
+      else note(input, level, source, message);
     };
   }
 

@@ -1,5 +1,5 @@
 import type { Cluster } from './model/cluster.js';
-import type { LogEntry } from './model/finding.js';
+import type { Finding, LogEntry } from './model/finding.js';
 
 /** What a log needs of the cluster; there before the rest of it. */
 export type ClusterLog = Pick<Cluster, 'log' | 'findings' | 'warned'>;
@@ -8,22 +8,25 @@ export function note(journal: ClusterLog, level: LogEntry['level'], source: stri
   journal.log.push({ level, source, text });
 }
 
+/** Record a finding, and log it with an entry that refers to it. */
+export function noteFinding(journal: ClusterLog, source: string, finding: Finding): void {
+  journal.log.push({ level: finding.level, source, text: finding.text, finding });
+  journal.findings.push(finding);
+}
+
 /** The configuration is wrong: reported when it is verified. */
 export function configError(journal: ClusterLog, source: string, text: string): void {
-  note(journal, 'error', source, text);
-  journal.findings.push({ level: 'error', text });
+  noteFinding(journal, source, { level: 'error', text });
 }
 
 /** The configuration is doubtful: reported when it is verified. */
 export function configWarning(journal: ClusterLog, source: string, text: string): void {
-  note(journal, 'warning', source, text);
-  journal.findings.push({ level: 'warning', text });
+  noteFinding(journal, source, { level: 'warning', text });
 }
 
 /** The configuration uses a deprecated feature: reported when it is verified. */
 export function warnDeprecated(journal: ClusterLog, source: string, text: string): void {
-  note(journal, 'warning', source, text);
-  journal.findings.push({ level: 'warning', text, isDeprecation: true });
+  noteFinding(journal, source, { level: 'warning', text, isDeprecation: true });
 }
 
 /** An option goes by the name it had before: no fault of the configuration. */

@@ -150,16 +150,11 @@ class Verifier {
     try {
       const cluster = schedule(root, { now, noCounts: true, validateOnly: briefly });
       check?.(cluster);
-      const { log, findings } = cluster;
-      const left = [...findings];
-      for (const entry of log) {
-        // Findings are in the log too: here they are not part of it
-        const finding = entry.text === left[0]?.text && entry.level === left[0].level && left.shift();
-        if (finding) this.fault(finding);
+      for (const entry of cluster.log) {
+        if (entry.finding) this.fault(entry.finding);
         // Nearly every configuration has legacy names, and crmsh refuses to commit one with warnings
         else this.listener.log(entry.legacy ? { ...entry, level: 'info' } : entry);
       }
-      for (const finding of left) this.fault(finding);
       for (const { text, resources } of orderingCycles(cluster)) this.fault({ level: 'error', text, resources });
       if (!briefly) await this.tellActions(cluster);
     } catch (error) {

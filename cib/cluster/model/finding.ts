@@ -13,4 +13,6 @@ export interface LogEntry {
   readonly text: string;
   /** A name from before, that works as it always did: worth knowing, nothing to hold a configuration up for. */
   readonly legacy?: true;
+  /** The finding that this line reports. */
+  readonly finding?: Finding;
 }

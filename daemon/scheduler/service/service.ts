@@ -37,10 +37,9 @@ export class SchedulerService implements Service {
 
   /** Log what was decided, and save what it was decided on. */
   private async tell(cluster: Cluster, text: string, transition: number): Promise<string | undefined> {
-    const deprecated = new Set(cluster.findings.filter((each) => each.isDeprecation).map((each) => each.text));
-    for (const { level, text: line, legacy } of cluster.log) {
+    for (const { level, text: line, legacy, finding } of cluster.log) {
       if (!this.deprecations.has(line)) this.log(level, line);
-      if (legacy || deprecated.has(line)) this.deprecations.add(line);
+      if (legacy || finding?.isDeprecation) this.deprecations.add(line);
     }
     for (const line of changeLog(cluster.changes)) this.log('notice', `Actions: ${line}`);
     const has = (level: 'error' | 'warning'): boolean => cluster.findings.some((finding) => finding.level === level);
