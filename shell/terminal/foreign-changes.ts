@@ -8,7 +8,9 @@ import type { Workspace } from '../../tools/configuration/workspace/workspace.js
 
 interface Change {
   readonly author: string;
-  readonly verb: 'created' | 'changed' | 'deleted' | 'renamed or deleted';
+  readonly kind: 'created' | 'changed' | 'deleted';
+  /** Of a deletion: the patchset also creates an element of the same type. */
+  readonly mayBeRename: boolean;
   readonly version: VersionTriple;
 }
 
@@ -23,7 +25,8 @@ export class ForeignChanges {
 
   note({ changes, target: version }: Patchset, author: string): void {
     if (!version) return;
-    const set = (id: string | undefined, verb: Change['verb']) => id && this.changes.set(id, { author, verb, version });
+    const set = (id: string | undefined, kind: Change['kind'], mayBeRename = false) =>
+      id && this.changes.set(id, { author, kind, mayBeRename, version });
     // A patchset has a rename as a deletion and a creation.
     const createdTags = new Set(
       changes.flatMap((change) =>
@@ -37,7 +40,7 @@ export class ForeignChanges {
       const innermost = steps.findLastIndex(({ name }) => RESOURCES_AND_TEMPLATES.has(name));
       for (const { id } of steps.slice(Math.max(0, innermost))) set(id, 'changed');
       const { id, name = '' } = steps.at(-1) ?? {};
-      if (change.operation === 'delete') set(id, createdTags.has(name) ? 'renamed or deleted' : 'deleted');
+      if (change.operation === 'delete') set(id, 'deleted', createdTags.has(name));
       if (change.operation !== 'create' || change.node.kind !== 'element') continue;
       for (const { id } of change.node.walk()) set(id, 'created');
     }
@@ -55,7 +58,7 @@ export class ForeignChanges {
       const change = this.changes.get(id) ?? this.deletionAround(before?.element);
       if (!change || this.announced.get(id) === change) continue;
       this.announced.set(id, change);
-      const what = `${change.author} ${before && change.verb === 'created' ? 'changed' : change.verb}`;
+      const what = `${change.author} ${verbOf(change, before !== undefined)}`;
       groups.set(what, [...(groups.get(what) ?? []), before?.element.get('uname') ?? id]);
     }
     return [...groups].map(([what, ids]) => {
@@ -67,10 +70,15 @@ export class ForeignChanges {
   private deletionAround(element: Element | undefined): Change | undefined {
     for (let above = element?.parent; above; above = above.parent) {
       const change = this.changes.get(above.id ?? '');
-      if (change?.verb.endsWith('deleted')) return change;
+      if (change?.kind === 'deleted') return change;
     }
     return undefined;
   }
+}
+
+function verbOf({ kind, mayBeRename }: Change, existedBefore: boolean): string {
+  if (mayBeRename) return 'renamed or deleted';
+  return existedBefore && kind === 'created' ? 'changed' : kind;
 }
 
 function isLater([adminEpoch, epoch]: VersionTriple, cib: Element): boolean {
