@@ -15,11 +15,12 @@ import { answering, servePcsd } from '../../daemon/pcsd/server.js';
 import type { ClusterAccess } from '../../web/access.js';
 import { type SiteOptions, siteOf } from '../../web/site.js';
 import type { Update } from '../../web/view/update.js';
-import { cibWith, primitive } from '../harness/cib.js';
+import { cibWith, meta, pairs, primitive, type Sections } from '../harness/cib.js';
 import { FakeHost, NOW } from '../harness/pcsd-host.js';
 
 /** What the cluster is, and who hears of changes. */
 let resources = primitive('web');
+let sections: Sections = {};
 let trial: string | undefined;
 let changed = (): void => {};
 let groups: readonly string[] = [];
@@ -33,7 +34,7 @@ const access: ClusterAccess = {
       async call({ operation }: Request) {
         if (operation === 'confirm') trial = undefined;
         if (operation === 'trial') return { output: trial && parseXml(trial) };
-        return { output: parseXml(cibWith({ resources })) };
+        return { output: parseXml(cibWith({ ...sections, resources })) };
       },
       subscribe: async (listener: () => void) => {
         if (user === 'restricted') throw new CibError('EACCES');
@@ -218,6 +219,27 @@ t.test('another cluster is seen through one of its hosts, as the same user', asy
 
 t.test('who may not look is not shown the cluster at the door', async (t) => {
   t.equal((await logIn('outsider')).body.update.kind, 'lost');
+});
+
+t.test('a remedy comes as commands, and as arguments for pcs', async (t) => {
+  const before = { resources, sections };
+  t.teardown(() => {
+    ({ resources, sections } = before);
+  });
+  sections = {
+    crm_config: pairs('cluster_property_set', 'options', { 'no-quorum-policy': 'ignore', 'stonith-enabled': 'false' }),
+    nodes: '<node id="1" uname="n1"/>',
+    status: '<node_state id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member"/>',
+  };
+  resources = primitive('web', meta('web', { 'target-role': 'Stopped' }));
+  const response = await fetch(`${origin}/page/why?resource=web`, { headers: { cookie: (await logIn()).cookie } });
+  t.has(await response.json(), {
+    remedy: {
+      command: 'pcs resource enable web',
+      commands: ['pcs resource enable web'],
+      arguments: ['resource enable web'],
+    },
+  });
 });
 
 t.test('incidents are shown only to users who may read the whole CIB', async (t) => {

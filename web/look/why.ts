@@ -4,12 +4,13 @@ import type { CibClient } from '../../daemon/clients/cib/client.js';
 import { explain } from '../../daemon/scheduler/explain/explain.js';
 import type { Explanation } from '../../daemon/scheduler/explain/explanation.js';
 import { schedule } from '../../daemon/scheduler/schedule.js';
-import { pcsCommand } from '../../tools/pcs/resource/why.js';
+import { pcsArguments, pcsCommand } from '../../tools/pcs/resource/why.js';
 
 /** Why a resource is where it is; what would alter that is told in commands of `pcs`. @throws CibError */
 export async function explained(client: CibClient, resource: string, now: number): Promise<Explanation> {
   const { output } = await client.call({ operation: 'query' });
   if (!output) throw new CibError('EACCES', 'permission denied: cannot read the configuration');
   const { root } = await upgradeConfigured(output);
-  return explain(schedule(root, { now, explain: true }), resource, undefined, { commandOf: pcsCommand });
+  const cluster = schedule(root, { now, explain: true });
+  return explain(cluster, resource, undefined, { commandOf: pcsCommand, argumentsOf: pcsArguments });
 }

@@ -78,12 +78,12 @@ function Account({ account }: { readonly account: NodeAccount }) {
 function Remedy({ explanation: { remedy } }: { readonly explanation: Explanation }) {
   const run = useCommands();
   if (!remedy) return null;
-  const lines = remedy.commands;
+  const lines = remedy.arguments;
   return (
     <p>
       Suggested change: {remedy.change}. Then {remedy.result}.{' '}
-      {lines.every((line) => line.startsWith('pcs ')) && (
-        <button type="button" onClick={() => run(...lines.map((line) => line.slice(4)))}>
+      {lines && (
+        <button type="button" onClick={() => run(...lines)}>
           Preview changes
         </button>
       )}

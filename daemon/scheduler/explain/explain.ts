@@ -19,6 +19,8 @@ export interface ExplainOptions {
   readonly remedy?: boolean;
   /** The front end's command for a correction; that of `crm` by default. */
   readonly commandOf?: (correction: Correction) => string;
+  /** The same without the program name. If given, the remedy has `arguments`. */
+  readonly argumentsOf?: (correction: Correction) => string;
 }
 
 /**
@@ -39,7 +41,9 @@ export function explain(cluster: Cluster, resource: string, node?: string, optio
   const findings = { subject, node, runs, accounts: relevant(all, node), obstacles };
   const isHealthy = runs && node === undefined && !obstacles.some(({ kind }) => kind === 'held');
   const isWanted = options.remedy !== false && !isHealthy && !passes(obstacles);
-  const remedy = isWanted ? findRemedy(cluster, findings, options.commandOf ?? crmCommand) : undefined;
+  const remedy = isWanted
+    ? findRemedy(cluster, findings, options.commandOf ?? crmCommand, options.argumentsOf)
+    : undefined;
   const tie = tieOf(subject, all);
   return {
     resource,

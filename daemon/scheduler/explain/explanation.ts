@@ -97,6 +97,8 @@ export interface Remedy {
   /** The commands that make it, on one line and as a list. */
   readonly command: string;
   readonly commands: readonly string[];
+  /** Each of `commands` without the program name, for a front end that runs them itself. */
+  readonly arguments?: readonly string[];
   /** What would come of it. */
   readonly result: string;
 }

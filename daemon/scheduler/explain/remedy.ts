@@ -42,6 +42,7 @@ export function findRemedy(
   cluster: Cluster,
   findings: Findings,
   commandOf: (correction: Correction) => string,
+  argumentsOf?: (correction: Correction) => string,
 ): Remedy | undefined {
   const { subject } = findings;
   const tried = new Set<string>();
@@ -54,7 +55,13 @@ export function findRemedy(
     const after = subjectNamed(schedule(cib, { now: cluster.run.now }), subject.id);
     if (!after || !isOtherwise(findings, after)) continue;
     const commands = edit.corrections.map(commandOf);
-    return { change: edit.text, command: commands.join('; '), commands, result: resultOf(after) };
+    return {
+      change: edit.text,
+      command: commands.join('; '),
+      commands,
+      ...(argumentsOf && { arguments: edit.corrections.map(argumentsOf) }),
+      result: resultOf(after),
+    };
   }
   return undefined;
 }

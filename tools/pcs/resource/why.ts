@@ -2,34 +2,37 @@ import type { Correction } from '../../../daemon/scheduler/explain/correction.js
 import type { PcsCommand } from '../cli/command.js';
 import { CommandLineError } from '../cli/errors.js';
 
-export function pcsCommand(correction: Correction): string {
+export const pcsCommand = (correction: Correction): string => `pcs ${pcsArguments(correction)}`;
+
+/** The command line for a correction, without the program name. */
+export function pcsArguments(correction: Correction): string {
   switch (correction.kind) {
     case 'delete-constraint':
-      return `pcs constraint delete ${correction.id}`;
+      return `constraint delete ${correction.id}`;
     case 'option':
-      return `pcs property set ${correction.name}=${correction.value}`;
+      return `property set ${correction.name}=${correction.value}`;
     case 'start':
-      return `pcs resource enable ${correction.resource}`;
+      return `resource enable ${correction.resource}`;
     case 'manage':
-      return `pcs resource manage ${correction.resource}`;
+      return `resource manage ${correction.resource}`;
     case 'end-maintenance':
-      return `pcs resource meta ${correction.resource} maintenance=false`;
+      return `resource meta ${correction.resource} maintenance=false`;
     case 'meta':
-      return `pcs resource meta ${correction.resource} ${correction.name}=${correction.value}`;
+      return `resource meta ${correction.resource} ${correction.name}=${correction.value}`;
     case 'cleanup':
-      return `pcs resource cleanup ${correction.resource}${correction.node ? ` node=${correction.node}` : ''}`;
+      return `resource cleanup ${correction.resource}${correction.node ? ` node=${correction.node}` : ''}`;
     case 'move':
-      return `pcs resource move ${correction.resource} ${correction.node}`;
+      return `resource move ${correction.resource} ${correction.node}`;
     case 'end-standby':
-      return `pcs node unstandby ${correction.node}`;
+      return `node unstandby ${correction.node}`;
     case 'end-node-maintenance':
-      return `pcs node unmaintenance ${correction.node}`;
+      return `node unmaintenance ${correction.node}`;
     case 'delete-attribute':
-      return `pcs node attribute ${correction.node} ${correction.name}=`;
+      return `node attribute ${correction.node} ${correction.name}=`;
     case 'start-nodes':
-      return `pcs cluster start ${correction.nodes.join(' ')}`;
+      return `cluster start ${correction.nodes.join(' ')}`;
     case 'grant':
-      return `pcs booth ticket grant ${correction.ticket}`;
+      return `booth ticket grant ${correction.ticket}`;
   }
 }
 
