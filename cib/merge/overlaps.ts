@@ -48,13 +48,6 @@ function changedReferrer({ alignment }: Decisions, unit: Unit, party: Party): El
     ?.element(party);
 }
 
-/** The id of a move or ban changes when its resource is renamed. That is no edit of the constraint. */
-function onlyFollowedRename({ alignment }: Decisions, unit: Unit, party: Party): boolean {
-  const element = unit.element(party);
-  const isDerived = element !== undefined && unit.isWhole && isRenamed(unit, party) && hasDerivedId(element);
-  return isDerived && !differs(alignment, unit, 'base', party, NAME);
-}
-
 /** A container and the members that were deleted with it are one deletion. @returns the units that stay after all */
 function decideDeletion(decisions: Decisions, unit: Unit, deleter: Party): [Unit, Party][] {
   const { alignment } = decisions;
@@ -71,10 +64,14 @@ function decideDeletion(decisions: Decisions, unit: Unit, deleter: Party): [Unit
   const scope = withMembers(unit).filter((each) => each[keeper]);
   const referrer = scope.map((each) => newReferrer(decisions, each, keeper)).find(Boolean);
   const stops = stopsOf(alignment, scope, keeper);
-  const isChanged = (each: Unit): boolean =>
-    each[keeper]?.parent !== each.base?.parent ||
-    (differs(alignment, each, 'base', keeper, stops) && !onlyLostMembers(alignment, each, keeper));
-  if (!referrer && (!scope.some(isChanged) || onlyFollowedRename(decisions, unit, keeper))) {
+  const isChanged = (each: Unit): boolean => {
+    if (each[keeper]?.parent !== each.base?.parent) return true;
+    const element = each.element(keeper);
+    // The id of a move or ban changes when its resource is renamed. That is no edit of the constraint.
+    const ignored = each.isWhole && element && hasDerivedId(element) ? NAME : stops;
+    return differs(alignment, each, 'base', keeper, ignored) && !onlyLostMembers(alignment, each, keeper);
+  };
+  if (!referrer && !scope.some(isChanged)) {
     for (const each of [...scope, ...stops]) decisions.agreed.set(each, false);
     return [];
   }
