@@ -9,6 +9,7 @@ const MAX_WORDS = 40;
 
 /** After a line has failed: suggest a correction for the first word that an error names and that is nearly valid. */
 export async function correct(session: Session, level: Level, line: string): Promise<void> {
+  // The errors are read as text, because they can include the stderr of external programs: ssh, agents, Corosync's tools.
   const said = session.errors.join('\n');
   if (/did you mean|No such command/.test(said)) return;
   const named = new Set(said.split(/[\s'"<>,()=]+/).flatMap((word) => [word.replace(/[.:]$/, ''), ...word.split(':')]));

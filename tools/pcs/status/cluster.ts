@@ -63,6 +63,7 @@ async function monitor(context: PcsContext): Promise<{ text: string; complaints:
       `error running crm_mon, is pacemaker running?\n${indented(`${complaints}\n${output}`.trim().split('\n')).join('\n')}`,
     );
   }
+  // Read as text, because `PCS_SETTINGS_crm_mon_exec` can name Pacemaker's own program.
   const lines = complaints.split('\n').filter((line) => line.trim() !== '');
   return {
     text: output.trim(),
@@ -79,6 +80,7 @@ export async function verification(context: PcsContext): Promise<string[]> {
   const { FAILED_VALIDATION } = await import('../../configuration/verification.js');
   // crm_verify blames the schema for any error, but a live CIB always conforms to it
   const isLive = context.value('f') === undefined;
+  // Matched as text, because `PCS_SETTINGS_crm_verify_exec` can name Pacemaker's own program.
   return errors.filter((text) => !(isLive && text.endsWith(FAILED_VALIDATION)));
 }
 
@@ -114,6 +116,7 @@ export async function summary(words: readonly string[], context: PcsContext): Pr
   if (words.length > 0) throw new CommandLineError();
   const { status, output } = await runTool(context, 'crm_mon', ['-1', '-r']);
   if (status !== 0) throw new Refused('cluster is not currently running on this node');
+  // Read as text, because `PCS_SETTINGS_crm_mon_exec` can name Pacemaker's own program.
   const lines = output.split('\n');
   // The summary ends at the second empty line; the first follows its title.
   const empty = lines.flatMap((line, at) => (line === '' ? [at] : []));

@@ -42,6 +42,7 @@ function nodeIn(words: readonly string[]): string | undefined {
   return node;
 }
 
+/** Reads crm_mon's text, because `PCS_SETTINGS_crm_mon_exec` can name Pacemaker's own program. */
 function linesOf(
   lines: readonly string[],
   id: string | undefined,
