@@ -39,14 +39,13 @@ t.test('whatever was drawn before, the terminal shows the line, and its cursor',
         for (const one of lines) view.draw(PROMPT, one);
         await written(drawn, '');
         const { text, cursor } = lines.at(-1) as (typeof lines)[number];
-        // The blank takes the cursor off the margin, where a terminal would let it rest.
-        await written(plain, `${PROMPT}${drawable(text.slice(0, cursor))} \b`);
-        const at = seen(plain).cursor;
+        // The cursor belongs on the cell that one more narrow character takes.
+        await written(plain, `${PROMPT}${drawable(text.slice(0, cursor))}x`);
+        const [column, row] = seen(plain).cursor;
+        const at = [column - 1, row];
         await written(plain, `\u001b[2J\u001b[H${PROMPT}${drawable(text)}`);
         t.same(seen(drawn).lines, seen(plain).lines);
-        const room = width(PROMPT + drawable(text.slice(0, cursor))) % columns;
-        // Where the next character decides whether it still fits, both places are right.
-        if (room !== 0 && room !== columns - 1) t.same(seen(drawn).cursor, at);
+        t.same(seen(drawn).cursor, at);
       },
     ),
     { numRuns: 300 },
