@@ -14,6 +14,7 @@ import { commandFor, startDaemon } from '../../daemon/host/processes/subdaemon.j
 import { systemClock as clock } from '../../daemon/host/time/clock.js';
 import { readConfiguration } from '../setup/corosync/file.js';
 import { nodeNamed } from '../setup/corosync/nodes.js';
+import { untilDeparted } from './departure.js';
 import { CLIENT, type LabKind, LabLayout, ON_LOOPBACK } from './layout.js';
 import { Machines } from './machines.js';
 import { closePage, hasPage, openPage } from './page.js';
@@ -150,6 +151,8 @@ export class Lab {
     signalNode(directory, 'SIGTERM');
     // Who starts it again at once must not take the engine that is leaving for one that stays.
     while (runsProgram(directory, ENGINE)) await sleep(PAUSE);
+    const others = (await this.status()).filter(({ state }) => state === 'running');
+    await Promise.all(others.map((other) => untilDeparted(node, this.layout.environment(other.node, this.env))));
   }
 
   /** Cut the power of a node: nothing of it is left but its disk. */
