@@ -229,10 +229,9 @@ export class Replication<Update> {
   }
 
   private changed(members: readonly GroupMember[], joined: readonly GroupMember[]): void {
-    // A replayed split: this node may have been in its round alone, while the others performed what came back to it.
-    const before = new Set(this.group.map(memberKey));
-    if (this.round && joined.some((member) => before.has(memberKey(member))))
-      for (const update of this.returned.splice(0)) this.effects.push({ kind: 'uncertain', update });
+    // After a split that only this node saw, it was in its round alone, and the others performed what came back to it.
+    // Only a round that ends with the same members rules that out.
+    if (this.round) for (const update of this.returned.splice(0)) this.effects.push({ kind: 'uncertain', update });
     this.group = [...members].sort((a, b) => a.node - b.node || a.pid - b.pid);
     // An excluded member's disk is still required, so an exclusion weakens no acknowledgement.
     this.attendance.meet(members.map(({ node }) => node));
