@@ -1,6 +1,6 @@
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
-import { existsSync } from 'node:fs';
-import { bootSystemd, discardDisk } from './systemd.js';
+import { InitProcess } from './init-process.js';
+import { bootSystemd, discardDisk, lastJournalLines } from './systemd.js';
 
 /**
  * Hosts on one network, inside the namespace of the test. Each has processes, a name and files of its
@@ -47,7 +47,13 @@ export class Hosts {
 
   /** Run a command on a host to its end. @returns what it printed @throws if it fails */
   run(host: string, command: readonly string[], env: NodeJS.ProcessEnv = process.env, input = ''): string {
-    return this.machine(host).run(command, env, input);
+    const machine = this.machine(host);
+    try {
+      return machine.run(command, env, input);
+    } catch (error) {
+      if (machine.first.isAlive || this.init !== 'systemd') throw error;
+      throw new Error(`${host} has reset. Its journal ends with:\n${lastJournalLines(host)}`);
+    }
   }
 
   /** Start a program on a host. */
@@ -57,12 +63,12 @@ export class Hosts {
 
   /** Who ends it ends the host. */
   firstProcess(host: string): number {
-    return this.machine(host).first;
+    return this.machine(host).first.pid;
   }
 
   /** Whether it has power: who resets itself has lost it for good. */
   isAlive(host: string): boolean {
-    return this.machines.get(host)?.isAlive ?? false;
+    return this.machines.get(host)?.first.isAlive ?? false;
   }
 
   /** Pull a host's cable, or plug it in again. */
@@ -73,7 +79,7 @@ export class Hosts {
   /** Cut a host's power: its kernel does not forward or answer any more, either. */
   kill(host: string): void {
     this.link(host, 'down');
-    this.machines.get(host)?.kill();
+    this.machines.get(host)?.first.kill();
     this.machines.delete(host);
   }
 
@@ -114,12 +120,12 @@ mkdir -p /run/lock
 
 /** The processes of a host: they end with its first one, and that when nobody holds its input any more. */
 class Machine {
-  readonly first: number;
+  readonly first: InitProcess;
   private readonly enter: readonly string[];
 
   constructor(name: string, hasSystemd: boolean) {
-    this.first = hasSystemd ? bootSystemd(name) : bootShell(name);
-    this.enter = ['-t', String(this.first), '-m', '-u', '-i', '-n', '-p'];
+    this.first = new InitProcess(hasSystemd ? bootSystemd(name) : bootShell(name));
+    this.enter = ['-t', String(this.first.pid), '-m', '-u', '-i', '-n', '-p'];
     if (!hasSystemd) this.run(['sh', '-c', SET_UP, name], process.env, '');
   }
 
@@ -129,14 +135,6 @@ class Machine {
 
   start(command: readonly string[], env: NodeJS.ProcessEnv): ChildProcess {
     return spawn('nsenter', [...this.enter, ...command], { env, stdio: 'ignore' });
-  }
-
-  get isAlive(): boolean {
-    return existsSync(`/proc/${this.first}`);
-  }
-
-  kill(): void {
-    if (this.isAlive) process.kill(this.first, 'SIGKILL');
   }
 }
 

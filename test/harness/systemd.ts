@@ -1,4 +1,4 @@
-import { execFile, execFileSync, spawn } from 'node:child_process';
+import { execFile, execFileSync, spawn, spawnSync } from 'node:child_process';
 import { rmSync } from 'node:fs';
 import { promisify } from 'node:util';
 import { repository } from './repository.js';
@@ -72,7 +72,8 @@ sh -c 'echo $$ > "$0/cgroup.procs"; exec "$@"' "$group" \
   ip netns exec "$0" unshare -C -m -u -i -p -f --kill-child sh -c "$1" "$0" "$2" "$3" 3>&2 2>/dev/null &
 echo $! > "/run/power-$0"
 cat
-kill -KILL $! 2>/dev/null || true
+# If the host has reset itself, another process may have this id by now
+if grep -qw $! /proc/$$/task/$$/children; then kill -KILL $! 2>/dev/null || true; fi
 wait $! 2>/dev/null || true
 until find "$group" -depth -type d -exec rmdir {} + 2>/dev/null; do sleep 0.1; done`;
 
@@ -101,6 +102,12 @@ export async function bootImage(name: string, layers: string): Promise<number> {
 export function bootSystemd(name: string): number {
   powerOn(name, '/');
   return Number(execFileSync('sh', ['-c', BOOTED, name], { encoding: 'utf8', timeout: 60_000 }));
+}
+
+/** From the disk of a host that is off. */
+export function lastJournalLines(name: string): string {
+  const options = ['-q', '-o', 'short-precise', '-n', '80', '-D', `/run/disks/${name}/upper/var/log/journal`];
+  return spawnSync('journalctl', options, { encoding: 'utf8' }).stdout;
 }
 
 /** The next host of this name is a new one. */

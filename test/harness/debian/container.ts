@@ -1,12 +1,13 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
+import { InitProcess } from '../init-process.js';
 import { bootImage, discardDisk } from '../systemd.js';
 import type { Machine } from './machine.js';
 import { addressOf, dropScript, GATEWAY, ip, macOf } from './network.js';
 
 /** A host on this machine's kernel. Unlike a real disk, its disk keeps unsynced data through a power cut. */
 export class Container implements Machine {
-  private initPid: number | undefined;
+  private init: InitProcess | undefined;
   private blocked: readonly string[] = [];
 
   constructor(
@@ -15,9 +16,7 @@ export class Container implements Machine {
   ) {}
 
   get isOn(): boolean {
-    // Another process may get its id later
-    if (!existsSync(`/proc/${this.initPid}`)) this.initPid = undefined;
-    return this.initPid !== undefined;
+    return this.init?.isAlive ?? false;
   }
 
   private get isPlugged(): boolean {
@@ -33,13 +32,13 @@ export class Container implements Machine {
     for (const link of ['lo', 'eth0']) ip(`-n ${name} link set ${link} up`);
     ip(`-n ${name} address add ${addressOf(name)}/24 dev eth0`);
     ip(`-n ${name} route add default via ${GATEWAY}`);
-    this.initPid = await bootImage(name, this.image);
+    this.init = new InitProcess(await bootImage(name, this.image));
   }
 
   powerOff(): void {
     // First, so that the kernel cannot close the host's connections
     this.unplug();
-    if (this.isOn) process.kill(this.initPid as number, 'SIGKILL');
+    this.init?.kill();
   }
 
   private unplug(): void {
@@ -49,7 +48,7 @@ export class Container implements Machine {
   }
 
   commandLine(words: readonly string[]): [string, ...string[]] {
-    return ['nsenter', '-t', String(this.initPid), '-m', '-u', '-i', '-n', '-p', ...words];
+    return ['nsenter', '-t', String(this.init?.pid), '-m', '-u', '-i', '-n', '-p', ...words];
   }
 
   block(senders: readonly string[]): void {
