@@ -5,6 +5,7 @@ import { Attendance } from './attendance.js';
 import { Audit } from './audit.js';
 import { chooseDocument } from './choose.js';
 import type { ReplicationEffect, ReplicationEvent } from './events.js';
+import { Merges } from './merges.js';
 import type { Presence, ReplicaDocument, ReplicaMessage, ReplicaState } from './message.js';
 import { Silence } from './silence.js';
 
@@ -49,6 +50,7 @@ export class Replication<Update> {
   /** Those that are not excluded. */
   private members: readonly GroupMember[] = [];
   private readonly silence = new Silence();
+  private readonly merges = new Merges();
   private capable: ReadonlySet<MemberKey> = new Set();
   /** Who is known to hold the cluster's document, the same for all; empty while that is being found out. */
   private readonly synchronised = new Set<string>();
@@ -229,9 +231,9 @@ export class Replication<Update> {
   }
 
   private changed(members: readonly GroupMember[], joined: readonly GroupMember[]): void {
-    // After a split that only this node saw, it was in its round alone, and the others performed what came back to it.
-    // Only a round that ends with the same members rules that out.
-    if (this.round) for (const update of this.returned.splice(0)) this.effects.push({ kind: 'uncertain', update });
+    const isInDoubt = this.merges.change(members, joined);
+    if (this.round && isInDoubt)
+      for (const update of this.returned.splice(0)) this.effects.push({ kind: 'uncertain', update });
     this.group = [...members].sort((a, b) => a.node - b.node || a.pid - b.pid);
     // An excluded member's disk is still required, so an exclusion weakens no acknowledgement.
     this.attendance.meet(members.map(({ node }) => node));
@@ -377,6 +379,7 @@ export class Replication<Update> {
     if (!round || this.silence.excludes(this.self)) return;
     if (!this.members.every((member) => round.has(memberKey(member)))) return;
     this.round = undefined;
+    this.merges.settle();
     const states = new Map(this.members.map((member) => [memberKey(member), round.get(memberKey(member))!]));
     const chosen = states.get(chooseDocument(states))!;
     for (const [key, state] of states) if (isSame(state, chosen)) this.synchronised.add(key);

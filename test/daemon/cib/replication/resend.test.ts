@@ -22,6 +22,8 @@ const STATE = {
 function outcome(change?: { members: GroupMember[]; joined: GroupMember[] }) {
   const replica = new Replication<string>(SELF, 0, 0);
   const events: ReplicationEvent<string>[] = [
+    { kind: 'changed', members: [ONE, TWO, SELF], joined: [SELF] },
+    { kind: 'changed', members: [SELF], joined: [] },
     { kind: 'changed', members: [ONE, TWO, SELF], joined: [ONE, TWO] },
     { kind: 'received', from: SELF, message: { kind: 'update', update: 'increment' } },
   ];
