@@ -496,6 +496,14 @@ export const BREAKS: readonly Break[] = [
     to: 'false',
   },
   {
+    name: 'a failed instance is the expected one',
+    story: 'stack',
+    scenario: 'a resource whose probes fail on several nodes starts again under stop_unexpected',
+    file: 'daemon/scheduler/kinds/primitive/actions.js',
+    from: 'mustStop && primitive.cluster.safeguards',
+    to: 'false',
+  },
+  {
     name: 'an unmanaged surplus primary is not counted',
     story: 'stack',
     scenario: 'no instance is promoted beside a surplus primary on a node in maintenance',

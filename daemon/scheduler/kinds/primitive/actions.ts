@@ -4,6 +4,7 @@ import type { Node } from '../../../../cib/cluster/model/node.js';
 import type { Primitive } from '../../../../cib/cluster/model/resource.js';
 import { Role } from '../../../../cib/cluster/model/role.js';
 import { startAction } from '../../actions/create.js';
+import { findActionsOn } from '../../actions/find.js';
 import { abortDanglingMigrations, canMigrate, migrate } from '../../actions/migration.js';
 import { probePrimitive } from '../../actions/probe.js';
 import { createRecurring } from '../../actions/recurring.js';
@@ -35,7 +36,7 @@ export const actions: ActionMethods<Primitive> = {
       const needsFencing = requires === 'fencing' || requires === 'unfencing';
       multiplyActive = (needsFencing ? active.all : active.clean) > 1;
     }
-    primitive.stopUnexpected = multiplyActive && primitive.multipleActive === 'stop_unexpected';
+    primitive.stopUnexpected = multiplyActive && keepsExpectedInstance(primitive);
     if (multiplyActive && recovers(primitive, active.all)) needsStop = true;
 
     // What a pending start will end in has to be waited for
@@ -74,6 +75,13 @@ function giveUpMigration(primitive: Primitive, activeNodes: number): void {
   primitive.abandonedSource = primitive.activeNodes.find((node) => node === migrationSource);
   primitive.migrationSource = undefined;
   primitive.migrationTarget = undefined;
+}
+
+/** An instance that has failed is stopped anyway, so it must be started again like any other. */
+function keepsExpectedInstance(primitive: Primitive): boolean {
+  if (primitive.multipleActive !== 'stop_unexpected') return false;
+  const mustStop = findActionsOn(primitive, 'stop', primitive.assigned).some(({ optional }) => !optional);
+  return !(mustStop && primitive.cluster.safeguards);
 }
 
 /** Active more than once: complain, and tell whether it is stopped for that. */

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { parseXml } from '../../../../cib/xml/parse.js';
 import { meta, pairs } from '../../../harness/cib.js';
 import { clearFailCounts, merge, move, parameter, refresh, standby, targetRole, ticket } from '../operator.js';
 import { OUTAGE_DEADLINE_MS } from '../outage.js';
@@ -111,6 +112,18 @@ export const OPERATIONS: Readonly<Record<string, Scenario>> = {
       void site.change(site.dc, { operation: 'transaction', requests });
       await run.pass(20_000);
       assert.equal(site.reality.of(name).get('db'), 'promoted');
+    },
+  },
+  'a resource whose probes fail on several nodes starts again under stop_unexpected': {
+    // Without the delay, the late fail counts start one more transition.
+    features: { resourceDefaults: { 'multiple-active': 'stop_unexpected' }, options: { 'transition-delay': '2s' } },
+    async play(run) {
+      const { site } = run;
+      site.fault = (_, { resource, action }) => resource === 'unmonitored' && action === 'monitor';
+      const input = parseXml('<primitive id="unmonitored" class="ocf" provider="pacemaker" type="Dummy"/>');
+      void site.change(site.dc, { operation: 'create', section: 'resources', input });
+      await run.pass(20_000);
+      assert.equal(site.reality.places('unmonitored').length, 1);
     },
   },
   'a monitor that keeps failing under on-fail=ignore is restarted once per failure-timeout': {
