@@ -86,6 +86,13 @@ const CASES: readonly (readonly [
     'role r write ref:a',
     'role r write ref:a; role s read ref:b; acl_target u r s',
   ],
+  // Somebody has tried to end the lock-out with a grant, which the trial's denial overrides.
+  [
+    'role r read ref:a',
+    'role r read ref:a deny ref:b',
+    'role r read ref:a read ref:b deny ref:b',
+    'role r read ref:a read ref:b',
+  ],
   ['tag t a', 'tag t a b', 'tag t a b b', 'tag t a b'],
   ['group g a b', 'delete b', 'delete g', '', '', 'primitive b'],
   ['role r read ref:a', 'role r write ref:b read ref:a', 'role r write ref:b deny ref:a', 'role r deny ref:a'],

@@ -42,15 +42,17 @@ function heldAfterRollback({ base, mine, theirs }: Versions, principal: string):
   const scopeOf = (permission: Element): string =>
     permission.get('xpath') ?? identityOf(permission.get('reference') ?? '');
   return roles.flatMap((role) => {
-    const kindsAt = ({ cib }: Versions['base'], scope: string): string =>
+    const kindsAt = ({ cib }: Versions['base'], permission: Element): (string | undefined)[] =>
       permissionsOf(cib, role)
-        .flatMap((each) => (scopeOf(each) === scope ? each.get('kind') : []))
-        .sort()
-        .join();
-    const isChangedLater = (each: Element): boolean => kindsAt(base, scopeOf(each)) !== kindsAt(theirs, scopeOf(each));
+        .filter((each) => scopeOf(each) === scopeOf(permission))
+        .map((each) => each.get('kind'))
+        .sort();
+    const isChangedLater = (each: Element): boolean => kindsAt(base, each).join() !== kindsAt(theirs, each).join();
+    const isFromTrial = (each: Element): boolean =>
+      kindsAt(base, each).includes(each.get('kind')) && !kindsAt(mine, each).includes(each.get('kind'));
     return [
       ...permissionsOf(mine.cib, role).filter((each) => !isChangedLater(each)),
-      ...permissionsOf(theirs.cib, role).filter(isChangedLater),
+      ...permissionsOf(theirs.cib, role).filter((each) => isChangedLater(each) && !isFromTrial(each)),
     ];
   });
 }
