@@ -16,6 +16,7 @@ if (inNamespace(PROGRAMS))
     const migrate = `${BIN}/crm cluster migrate`;
     /** Start a migration, and do something to it once it says that. */
     const interrupt = async (driver: string, options: string, said: RegExp, act: () => void) => {
+      site.on(driver, 'rm -f /run/said');
       site.hosts.start(driver, ['sh', '-c', `echo $$ > /run/driver; exec ${migrate} ${options} -y > /run/said 2>&1`]);
       t.match(await site.until(driver, 'cat /run/said', said), said);
       act();
