@@ -231,7 +231,7 @@ export class Replication<Update> {
   }
 
   private changed(members: readonly GroupMember[], joined: readonly GroupMember[]): void {
-    const isInDoubt = this.merges.change(members, joined);
+    const isInDoubt = this.merges.change(this.group, joined);
     if (this.round && isInDoubt)
       for (const update of this.returned.splice(0)) this.effects.push({ kind: 'uncertain', update });
     this.group = [...members].sort((a, b) => a.node - b.node || a.pid - b.pid);

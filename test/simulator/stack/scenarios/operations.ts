@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import { parseXml } from '../../../../cib/xml/parse.js';
 import { meta, pairs } from '../../../harness/cib.js';
 import { clearFailCounts, merge, move, parameter, refresh, standby, targetRole, ticket } from '../operator.js';
 import { OUTAGE_DEADLINE_MS } from '../outage.js';
@@ -120,8 +119,8 @@ export const OPERATIONS: Readonly<Record<string, Scenario>> = {
     async play(run) {
       const { site } = run;
       site.fault = (_, { resource, action }) => resource === 'unmonitored' && action === 'monitor';
-      const input = parseXml('<primitive id="unmonitored" class="ocf" provider="pacemaker" type="Dummy"/>');
-      void site.change(site.dc, { operation: 'create', section: 'resources', input });
+      const primitive = '<primitive id="unmonitored" class="ocf" provider="pacemaker" type="Dummy"/>';
+      void site.change(site.dc, merge('resources', primitive));
       await run.pass(20_000);
       assert.equal(site.reality.places('unmonitored').length, 1);
     },
