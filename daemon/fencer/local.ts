@@ -308,11 +308,10 @@ export class LocalDevices {
     if (!device) return undefined;
     const isSelf = target.toLowerCase() === this.node.toLowerCase();
     const terms = (name: FencingActionName): ActionTerms => {
-      const meant = name === 'reboot' && !supports(device, 'reboot') ? 'off' : name;
-      const timeout = ownTimeout(device, meant);
+      const timeout = ownTimeout(device, name);
       // Once it is off, a target cannot turn itself on.
       const disallowed = isEligible(device, name, isSelf) === false || (name === 'on' && action !== 'on' && isSelf);
-      return { ...delaysOf(device, meant, target), ...(timeout && { timeout }), ...(disallowed && { disallowed }) };
+      return { ...delaysOf(device, name, target), ...(timeout && { timeout }), ...(disallowed && { disallowed }) };
     };
     const actions = action === 'reboot' ? (['reboot', 'off', 'on'] as const) : [action];
     return {

@@ -35,6 +35,7 @@ export interface Outcome {
 export interface OperationHost {
   log(level: LogLevel, text: string): void;
   order(order: Order): void;
+  /** The operation gets no further events. */
   finish(outcome: Outcome): void;
   /** Nodes whose fencers are responsive. */
   peers(): readonly string[];
@@ -126,7 +127,7 @@ export class OwnedOperation {
 
   /** A peer's reply to the device query. */
   answer(node: string, devices: readonly CapableDevice[], now: number): void {
-    if (this.state === 'over' || !this.queried.includes(node)) return;
+    if (!this.queried.includes(node)) return;
     if (this.answers.some((answer) => answer.node === node)) return;
     this.replied.add(node);
     const { target } = this.operation;
@@ -156,7 +157,7 @@ export class OwnedOperation {
 
   /** Whether neither a peer's result nor the watchdog is awaited. */
   private get needsPeer(): boolean {
-    return this.state !== 'over' && this.asked === undefined && this.selfFencedAt === undefined;
+    return this.asked === undefined && this.selfFencedAt === undefined;
   }
 
   /** Fencers have left the group or stopped responding: another peer takes over their orders. */
@@ -333,7 +334,6 @@ export class OwnedOperation {
 
   /** A peer's result of an order. */
   performed(node: string, device: string | undefined, result: DeviceResult, now: number): void {
-    if (this.state === 'over') return;
     const { target, client, origin } = this.operation;
     const expected = this.plan.hasLevels ? this.plan.device : undefined;
     if (expected !== undefined && device !== expected) {
@@ -376,7 +376,6 @@ export class OwnedOperation {
   }
 
   get deadline(): number | undefined {
-    if (this.state === 'over') return undefined;
     return earliest(this.queryEnds, this.totalEnds, this.peerEnds, this.selfFencedAt);
   }
 
