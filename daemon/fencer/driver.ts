@@ -45,8 +45,8 @@ export class FencerDriver implements Service {
   private readonly running: Running<FencerEvent>;
   private readonly core: FencerCore;
   private readonly tickets = new Map<number, (value: unknown) => void>();
-  private readonly listeners = new Set<(event: FencingEvent) => void>();
-  private readonly callers = new Map<Caller, (event: FencingEvent) => void>();
+  /** A client's listener is stored under its connection. */
+  private readonly listeners = new Map<object, (event: FencingEvent) => void>();
   private readonly names = new Map<number, string>();
   /** Configurations that are being read, and the group's events that wait for them. */
   private readonly readings = new Set<Promise<unknown>>();
@@ -130,7 +130,7 @@ export class FencerDriver implements Service {
         this.tickets.delete(effect.ticket);
         break;
       case 'notify':
-        for (const listener of this.listeners) listener(effect.event);
+        for (const listener of this.listeners.values()) listener(effect.event);
         break;
       case 'run':
         void this.host
@@ -151,22 +151,18 @@ export class FencerDriver implements Service {
       throw new CibError('EACCES', 'Unprivileged users must configure fencing by the CIB');
     }
     if (request.kind === 'listen') {
-      const listener = (event: FencingEvent) => caller.send(event);
-      this.callers.set(caller, listener);
-      this.listeners.add(listener);
+      this.listeners.set(caller, (event) => caller.send(event));
       return undefined;
     }
     return this.ask(request, `${caller.program || 'unknown'}.${caller.pid}`);
   }
 
   gone(caller: Caller): void {
-    const listener = this.callers.get(caller);
-    this.callers.delete(caller);
-    if (listener) this.listeners.delete(listener);
+    this.listeners.delete(caller);
   }
 
   onEvent(listener: (event: FencingEvent) => void): void {
-    this.listeners.add(listener);
+    this.listeners.set(listener, listener);
   }
 
   /** @returns the reply to the client, or its promise */

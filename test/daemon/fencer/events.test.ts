@@ -26,8 +26,12 @@ t.test('who listens hears of all fencing, though it has never asked for any', as
     ['controller', 'operator'].map((name) => connectFencer({ METRONOME_DIR: directory }, name)),
   );
   const heard = new Promise<FencingEvent>((resolve) => controller?.onEvent(resolve));
+  const kinds: string[] = [];
+  controller?.onEvent(({ kind }) => kinds.push(kind));
   // Its answer comes after the controller's wish to listen was heard.
   await controller?.history();
   await operator?.confirm('node2');
   t.match(await heard, { kind: 'fenced', action: { target: 'node2', state: 'success' } });
+  await controller?.history();
+  t.same(kinds, ['fenced'], 'a second listener on the connection does not duplicate events');
 });
