@@ -26,9 +26,8 @@ const VITAL: readonly Daemon[] = ['cib', 'executor', 'controller'];
 export class Faults {
   /** Most fenced nodes boot again by themselves. */
   rebootsFencedNodes = true;
-  /** A watchdog script such as `fence_scsi_check` resets a node that was fenced from its disk. */
-  resetsRevokedNodes = true;
-  resetsRevokedNodesAtOnce = false;
+  /** When a watchdog script such as `fence_scsi_check` resets a node that was fenced from its disk. */
+  resetsRevokedNodes: 'at once' | 'soon' | 'never' = 'soon';
   private agentFault: ReturnType<Fault> = false;
   private onSlowOperation: ((node: string) => void) | undefined;
   /** By `RESOURCE ACTION`, what happens when that slow operation begins. */
@@ -83,8 +82,8 @@ export class Faults {
       site.isInFencedBoot(name) && site.machines.get(id)?.controller?.controller.dc !== undefined;
     const unaware = site.hosts.filter((node) => node.name !== name && isUnaware(node)).map((node) => node.name);
     site.revoke(name);
-    if (this.resetsRevokedNodesAtOnce) this.reset(name);
-    else if (this.resetsRevokedNodes || unaware.length > 0)
+    if (this.resetsRevokedNodes === 'at once') this.reset(name);
+    else if (this.resetsRevokedNodes === 'soon' || unaware.length > 0)
       for (const node of [name, ...unaware]) this.resetIfRevoked(node);
   }
 

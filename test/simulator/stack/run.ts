@@ -96,9 +96,9 @@ export class Run {
   private async injectFaults(): Promise<void> {
     const { site, oracle, faults } = this;
     const { random } = site;
-    faults.resetsRevokedNodes = random.chance(0.5);
+    faults.resetsRevokedNodes = random.chance(0.5) ? 'soon' : 'never';
     // Protocol 1 names no boot, so such a cluster cannot keep a boot fenced from the disk.
-    faults.resetsRevokedNodesAtOnce = site.configuration.oldNodes.length > 0;
+    if (site.configuration.oldNodes.length > 0) faults.resetsRevokedNodes = 'at once';
     for (let burst = 0; burst < 2; burst++) {
       if (site.nodelist.length > 2 && !site.qdevice && random.chance(0.15)) await this.changeNodelist();
       if (choresOf(this).length > 0 && random.chance(0.3)) await this.doChore(random.pick(choresOf(this)));

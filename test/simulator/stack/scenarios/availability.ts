@@ -45,7 +45,7 @@ async function restartFenced(run: Run): Promise<[Member, Member]> {
   const { site, faults } = run;
   const [dc, , victim] = rolesOf(site);
   await place(run, 'a', victim);
-  faults.resetsRevokedNodes = false;
+  faults.resetsRevokedNodes = 'never';
   faults.fence(victim, 0, dc);
   await untilMoved(run, victim);
   await run.until('its daemons have exited', () => !site.machines.has(victim.id));
@@ -65,7 +65,7 @@ async function fenceUnnoticed(run: Run): Promise<[Member, Member]> {
   const { site, faults } = run;
   const [dc, , victim] = rolesOf(site);
   await place(run, 'a', victim);
-  faults.resetsRevokedNodes = false;
+  faults.resetsRevokedNodes = 'never';
   faults.cutOff([victim]);
   await untilMoved(run, victim);
   site.stopCluster(site.machines.get(victim.id) as Machine);
@@ -218,7 +218,7 @@ export const AVAILABILITY: Readonly<Record<string, Scenario>> = {
       const { site, faults } = run;
       const [, , victim] = rolesOf(site);
       await place(run, 'a', victim);
-      faults.resetsRevokedNodes = false;
+      faults.resetsRevokedNodes = 'never';
       faults.cutOff([victim]);
       await untilMoved(run, victim);
       await run.pass(5000);
@@ -232,7 +232,7 @@ export const AVAILABILITY: Readonly<Record<string, Scenario>> = {
       const { site, faults } = run;
       const [, , victim] = rolesOf(site);
       await place(run, 'a', victim);
-      faults.resetsRevokedNodes = false;
+      faults.resetsRevokedNodes = 'never';
       faults.cutOff([victim]);
       await untilMoved(run, victim);
       await run.pass(5000);
@@ -257,7 +257,7 @@ export const AVAILABILITY: Readonly<Record<string, Scenario>> = {
       const { site, faults } = run;
       const [dc, , victim] = rolesOf(site);
       await place(run, 'a', dc);
-      faults.resetsRevokedNodes = false;
+      faults.resetsRevokedNodes = 'never';
       faults.cutOff([victim]);
       await run.until('the node is fenced', () => site.reality.revoked.has(victim.name));
       await run.pass(5000);
