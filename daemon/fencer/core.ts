@@ -29,7 +29,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
   configuration: Pick<Configuration, 'watchdog' | 'hasAttribute'> = { watchdog: undefined, hasAttribute: () => false };
   private readonly peers: Peers;
   private readonly owned = new Map<string, OwnedOperation>();
-  private readonly tickets = new Map<string, number>();
+  private readonly clients = new Map<string, { readonly ticket: number; readonly hadQuorum?: boolean | undefined }>();
   /** Clients that wait for the list of pending actions. */
   private readonly pendingTickets: number[] = [];
   /** The time of the current step, for searches that began in an earlier one. */
@@ -168,7 +168,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
       ...{ id, target, action, boot, client, origin: node, timeout: toSeconds(timeout) },
       delay: delay < 0 ? -1 : toSeconds(delay),
     };
-    this.tickets.set(id, ticket);
+    this.clients.set(id, { ticket, hadQuorum: request.hadQuorum });
     this.send({ kind: 'operate', operation, owner: this.ownerFor(target) });
   }
 
@@ -184,7 +184,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
 
   private confirm({ ticket, client, id, target }: FencerEvent & { kind: 'confirm' }): void {
     this.log('notice', `Received manual confirmation that ${target} has been fenced`);
-    this.tickets.set(id, ticket);
+    this.clients.set(id, { ticket });
     const { node: origin } = this.settings;
     const action = { ...{ id, target, origin, client, action: 'off' as const }, state: 'success' as const };
     const end = { status: 'done' as const, delegate: HUMAN, completedAt: this.settings.now() };
@@ -323,6 +323,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
       device: (device) => this.local.devices.get(device),
       watchdog: () => this.watchdogOf(target),
     });
+    own.hasLostQuorum = this.clients.get(id)?.hadQuorum === true && !this.isQuorate;
     this.owned.set(id, own);
     own.begin(now);
   }
@@ -403,8 +404,8 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
   /** An operation has a result, perhaps from a peer that took this fencer for lost: stop it, and reply to its client. */
   private close(action: FencingAction): void {
     invariant(action.state !== 'pending', 'a client is answered only with a final result');
-    const ticket = this.tickets.get(action.id);
-    this.tickets.delete(action.id);
+    const ticket = this.clients.get(action.id)?.ticket;
+    this.clients.delete(action.id);
     this.owned.delete(action.id);
     this.local.cancel(action.id);
     if (ticket !== undefined) this.reply(ticket, action);

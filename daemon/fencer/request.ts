@@ -1,5 +1,5 @@
 import type { FencerRequest } from '../clients/fencer/live.js';
-import { type Check, isName, isPeriod, isText, listOf, mapOf, oneOf, optional, record } from '../ipc/shape.js';
+import { type Check, isFlag, isName, isPeriod, isText, listOf, mapOf, oneOf, optional, record } from '../ipc/shape.js';
 import { HIGHEST_LEVEL } from './topology.js';
 
 const isDelay: Check = (value) => value === -1 || isPeriod(value);
@@ -26,6 +26,7 @@ export const FENCER_REQUESTS: Readonly<Record<FencerRequest['kind'], Check>> = {
       tolerance: optional(isPeriod),
       delay: optional(isDelay),
       boot: optional(isName),
+      hadQuorum: optional(isFlag),
     }),
   }),
   confirm: record({ target: isName }),

@@ -184,6 +184,14 @@ export const BREAKS: readonly Break[] = [
     to: 'false && ',
   },
   {
+    name: 'a request from before the loss of quorum is executed',
+    story: 'stack',
+    scenario: "a DC's request that reaches its fencer after the loss of quorum fences nobody",
+    file: 'daemon/fencer/core.js',
+    from: '?.hadQuorum === true',
+    to: ' === null',
+  },
+  {
     name: 'a query of a fence device may fence',
     story: 'stack',
     scenario: 'a device query that is mapped to a reboot fences no node',

@@ -15,6 +15,8 @@ export interface FencingRequest {
   readonly delay?: number | undefined;
   /** The boot of the target that is to end; by default, the last that the fencer knows of. */
   readonly boot?: string | undefined;
+  /** The client believes that it has quorum. The request fails if the fencer knows better. */
+  readonly hadQuorum?: boolean | undefined;
 }
 
 /** One fencing action, under way or past, as every node's fencer knows it. */

@@ -45,6 +45,7 @@ export class FencingRequests {
       timeout,
       delay: Number(parameters['CRM_meta_priority_fencing_delay'] ?? 0) * 1000 || 0,
       boot: this.host.ledger.servingBoot(record),
+      hadQuorum: this.host.isQuorate(),
     };
     this.attempts.set(++this.lastId, { action, request, isSent: false });
     if (this.isInProgress(request))

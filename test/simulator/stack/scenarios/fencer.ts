@@ -136,6 +136,27 @@ export const FENCER: Readonly<Record<string, Scenario>> = {
       assert(site.machines.has(victim.id) && site.bootOf(victim.name) === boot, 'the new boot keeps running');
     },
   },
+  "a DC's request that reaches its fencer after the loss of quorum fences nobody": {
+    async play(run) {
+      const { site, faults } = run;
+      const [dc, , victim] = rolesOf(site);
+      const fencer = fencerOf(run, dc);
+      fencer?.freeze();
+      site.switchFaults.hanging = 1;
+      faults.rebootsFencedNodes = false;
+      faults.crash(victim.name);
+      await run.pass(3000);
+      // The others regain quorum, but their device does not switch the former DC off.
+      faults.cutOff([dc]);
+      site.boot(victim);
+      const boot = site.bootOf(victim.name);
+      await run.pass(8000);
+      site.switchFaults.hanging = 0;
+      fencer?.thaw();
+      await run.pass(20_000);
+      assert(site.machines.has(victim.id) && site.bootOf(victim.name) === boot, 'the new boot keeps running');
+    },
+  },
   "a request that precedes the peers' histories fences its target once": {
     async play(run) {
       const { site, faults } = run;
