@@ -119,15 +119,16 @@ function judgeWithoutFencing(cluster: Cluster, node: Node, { member, online, joi
 function judgeWithFencing(cluster: Cluster, node: Node, membership: Membership): boolean {
   const terminate = terminationRequested(cluster, node);
   const { member, online, join, expected } = membership;
-  if (node.shutdown) return online > 0;
+  // Neither shut down nor fenced. Pacemaker assumes that it was, if either had been requested.
+  const isLost = cluster.safeguards && online <= 0 && expected === 'member';
+  if (node.shutdown && !isLost) return online > 0;
   if (member < 0) {
     requireFencing(cluster, node, 'peer has not been seen by the cluster');
     return false;
   }
   if (join === 'banned') requireFencing(cluster, node, 'peer failed Pacemaker membership criteria');
   else if (terminate) {
-    // A lost node has join=down too. Pacemaker takes it for fenced.
-    if (member <= 0 && online <= 0 && join === 'down' && !(cluster.safeguards && expected === 'member')) {
+    if (member <= 0 && online <= 0 && join === 'down' && !isLost) {
       note(cluster, 'info', 'determine_online_status_fencing', `${node.name} was fenced as requested`);
       return false;
     }

@@ -753,6 +753,14 @@ export const BREAKS: readonly Break[] = [
     to: '0',
   },
   {
+    name: "a probe's parameters are not kept for the stop",
+    story: 'stack',
+    scenario: 'a resource that is deleted after a refresh is stopped with its parameters',
+    file: `${CONTROLLER}/operations/resource-history.js`,
+    from: "request.action === 'monitor' && isRunning",
+    to: 'false',
+  },
+  {
     name: 'an outdated failure is kept',
     story: 'stack',
     scenario: 'an expired failure without a fail count restarts its monitor only once',
@@ -761,12 +769,20 @@ export const BREAKS: readonly Break[] = [
     to: 'false',
   },
   {
+    name: 'a controller that crashes during its shutdown counts as stopped',
+    story: 'stack',
+    scenario: 'a node whose controller crashes during its shutdown is fenced, whatever its history',
+    file: 'cib/cluster/node-state.js',
+    from: 'node.shutdown && !isLost',
+    to: 'node.shutdown',
+  },
+  {
     name: 'a lost node with a terminate attribute counts as fenced',
     story: 'stack',
     scenario: 'a lost node is fenced although its termination was requested',
     file: 'cib/cluster/node-state.js',
-    from: 'cluster.safeguards &&',
-    to: 'false &&',
+    from: "join === 'down' && !isLost",
+    to: "join === 'down'",
   },
   {
     ...{ name: 'nothing is sent again', story: 'engine', file: `${TOTEM}/ordering.js` },

@@ -2,11 +2,11 @@ import assert from 'node:assert/strict';
 import type { Member } from '../../../../daemon/clients/membership/membership.js';
 import { pairs } from '../../../harness/cib.js';
 import { REMOTE } from '../configuration.js';
-import { merge, targetRole } from '../operator.js';
+import { merge, refresh, targetRole } from '../operator.js';
 import { OUTAGE_DEADLINE_MS, Outage } from '../outage.js';
 import { OUTLETS } from '../outlets.js';
 import type { Run } from '../run.js';
-import { after, keepFencerDown, logOf, place, rolesOf, type Scenario } from './steps.js';
+import { after, keepFencerDown, logOf, place, rolesOf, type Scenario, slowDown, untilPerforming } from './steps.js';
 
 export const FENCING: Readonly<Record<string, Scenario>> = {
   'a node of protocol 1 that is fenced from its disk is not unfenced before it has joined again': {
@@ -265,6 +265,21 @@ export const FENCING: Readonly<Record<string, Scenario>> = {
       faults.rebootsFencedNodes = false;
       void site.change(site.dc, merge('nodes', `<node id="${victim.id}" uname="${victim.name}">${terminate}</node>`));
       faults.cutOff([victim]);
+      assert.match(await logOf(run, 30_000), new RegExp(`${victim.name} is fenced`));
+    },
+  },
+  'a node whose controller crashes during its shutdown is fenced, whatever its history': {
+    async play(run) {
+      const { site, faults } = run;
+      const [, , victim] = rolesOf(site);
+      await place(run, 'a', victim);
+      slowDown(site, 'a', 'stop');
+      site.machines.get(victim.id)?.shutDown();
+      await untilPerforming(run, victim.name, 'a', 'stop');
+      // This erases the entry of the running stop.
+      refresh(site, 'a', victim);
+      await run.pass(3000);
+      faults.kill(victim, 'controller', 0);
       assert.match(await logOf(run, 30_000), new RegExp(`${victim.name} is fenced`));
     },
   },

@@ -1,11 +1,26 @@
 import assert from 'node:assert/strict';
 import { meta, pairs } from '../../../harness/cib.js';
-import { clearFailCounts, merge, move, parameter, refresh, standby, targetRole, ticket } from '../operator.js';
+import { clearFailCounts, merge, move, parameter, refresh, remove, standby, targetRole, ticket } from '../operator.js';
 import { OUTAGE_DEADLINE_MS } from '../outage.js';
 import type { Run } from '../run.js';
 import { after, logOf, nodeOf, place, rolesOf, type Scenario, slowDown, untilPerforming } from './steps.js';
 
 export const OPERATIONS: Readonly<Record<string, Scenario>> = {
+  'a resource that is deleted after a refresh is stopped with its parameters': {
+    features: { hasExtra: true },
+    async play(run) {
+      const { site } = run;
+      void site.change(site.dc, parameter('x', 1));
+      await run.pass(5000);
+      // Like Filesystem without its device.
+      site.fault = (_, { resource, parameters }) => resource === 'x' && parameters['state'] === undefined;
+      refresh(site, 'x');
+      await run.pass(5000);
+      void site.change(site.dc, remove('primitive', 'x'));
+      await run.pass(20_000);
+      assert.deepEqual(site.reality.places('x'), []);
+    },
+  },
   'a fail count whose history was refreshed expires on time': {
     features: { resourceDefaults: { 'failure-timeout': '45s', 'migration-threshold': 1 } },
     async play(run) {
