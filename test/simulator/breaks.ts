@@ -649,6 +649,14 @@ export const BREAKS: readonly Break[] = [
     to: 'action.resource.id',
   },
   {
+    name: 'an instance on a remote node is addressed by its new name',
+    story: 'stack',
+    scenario: 'an instance on a remote node stops under its old name after the connection has moved',
+    file: 'daemon/scheduler/graph/graph-xml.js',
+    from: 'histories?.has(numbered)',
+    to: 'false',
+  },
+  {
     name: 'a connection that is lost in maintenance mode stays recorded as up',
     story: 'stack',
     scenario: 'a remote node that reboots in maintenance mode is not fenced',

@@ -79,7 +79,7 @@ function actionXml(cluster: Cluster, action: Action): Element {
   const { resource, pseudo, task } = action;
   if (resource && !pseudo) {
     if (locksToNode(action)) element.set('shutdown-lock', String(resource.lockTime));
-    element.append(resourceXml(resource));
+    element.append(withRecordedName(resourceXml(resource), action, cluster));
   }
   element.append(attributesElement(actionAttributes(action, isLocated(action))));
   if (isLocated(action)) {
@@ -100,6 +100,18 @@ function actionXml(cluster: Cluster, action: Action): Element {
 /** While a node shuts down, only stops keep the lock: anything else would make the controller drop it. */
 function locksToNode({ resource, node, task }: Action): boolean {
   return node !== undefined && resource?.lockNode === node && (!node.shutdown || task === 'stop');
+}
+
+/**
+ * An instance that was started while its clone was unique keeps its numbered name. A controller chooses that name from
+ * its own history, but one that has taken over a remote connection has none.
+ */
+function withRecordedName(xml: Element, action: Action, { safeguards, history }: Cluster): Element {
+  const { node } = action;
+  const numbered = xml.get('long-id');
+  if (!safeguards || numbered === undefined || !node || !isRemote(node) || eventKind(action) !== 'rsc_op') return xml;
+  const histories = history.get(node.name);
+  return histories?.has(numbered) && !histories.has(xml.id ?? '') ? xml.set('id', numbered) : xml;
 }
 
 /** What the graph says of the resource of an action. */
