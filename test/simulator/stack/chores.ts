@@ -17,7 +17,7 @@ async function settle(run: Run): Promise<void> {
   await run.until('the DC is idle', () => run.site.isIdle);
 }
 
-const cloneMeta = (values: Record<string, string>): Request =>
+export const cloneMeta = (values: Record<string, string>): Request =>
   merge('resources', `<clone id="u-clone">${meta('u-clone', values)}</clone>`);
 
 /** The instances keep the names under which they were started, and must still stop. */

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import type { Member } from '../../../../daemon/clients/membership/membership.js';
-import { meta } from '../../../harness/cib.js';
+import { cloneMeta } from '../chores.js';
 import { CONTAINER, GUEST, REMOTE } from '../configuration.js';
-import { cleanUp, merge, move, parameter, refresh, remove, standby, targetRole } from '../operator.js';
+import { cleanUp, move, parameter, refresh, remove, standby, targetRole } from '../operator.js';
 import { OUTAGE_DEADLINE_MS } from '../outage.js';
 import { after, connectionHost, logOf, nodeOf, place, type Scenario, slowDown, untilPerforming } from './steps.js';
 
@@ -12,16 +12,14 @@ export const REMOTE_NODES: Readonly<Record<string, Scenario>> = {
     async play(run) {
       const { site } = run;
       const instances = () => [...site.reality.of(REMOTE).keys()].filter((name) => name.startsWith('u'));
-      const setMeta = (values: Record<string, string>) =>
-        site.change(site.dc, merge('resources', `<clone id="u-clone">${meta('u-clone', values)}</clone>`));
       void site.change(site.dc, remove('rsc_location', `u-clone-${REMOTE}`));
       await run.until('u runs on the remote node', () => instances().length === 1 && site.isIdle);
       run.oracle.instances.isRenaming = true;
-      void setMeta({ 'globally-unique': 'false' });
+      void site.change(site.dc, cloneMeta({ 'globally-unique': 'false' }));
       await run.pass(5000);
       void site.change(site.dc, standby(connectionHost(site), true));
       await run.pass(15_000);
-      void setMeta({ 'target-role': 'Stopped' });
+      void site.change(site.dc, cloneMeta({ 'target-role': 'Stopped' }));
       await run.pass(15_000);
       assert.deepEqual(instances(), []);
     },
