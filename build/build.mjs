@@ -4,7 +4,8 @@
  * `node build/build.mjs js` makes dist/js alone.
  */
 import { bootstrap } from './bootstrap.mjs';
-import { buildExecutables, buildJs, generate } from './compile.mjs';
+import { buildExecutables, generate } from './compile.mjs';
+import { buildJs } from './typescript.mjs';
 
 bootstrap();
 buildJs();

@@ -1,4 +1,4 @@
-/** The steps of a build: JavaScript for Node, the executables, completions and man pages. */
+/** The steps of a build: the executables, completions and man pages. */
 import {
   chmodSync,
   cpSync,
@@ -16,6 +16,7 @@ import { join } from 'node:path';
 import { at, bootstrap, findBun, run } from './bootstrap.mjs';
 import { identifyBuild } from './identity.mjs';
 import { buildPage } from './page.mjs';
+import { buildJs } from './typescript.mjs';
 
 /** Commands that are no tools of `tools/registry.ts`. */
 const OTHER_COMMANDS = [
@@ -34,63 +35,16 @@ const OTHER_COMMANDS = [
   'pcsd',
 ];
 
-/** What was compiled from a source that has moved since would still be tested, and could be imported. */
-function removeStale(folder = at('dist', 'js')) {
-  if (!existsSync(folder)) return;
-  for (const name of readdirSync(folder, { recursive: true })) {
-    const [, stem] = /^(.*)\.js(?:\.map)?$/.exec(name) ?? [];
-    if (stem !== undefined && !existsSync(at(`${stem}.ts`))) rmSync(join(folder, name));
-  }
-}
-
-export function buildJs() {
-  console.error('Compiling for Node …');
-  removeStale();
-  run(process.execPath, [at('node_modules', 'typescript', 'bin', 'tsc'), '-p', '.'], { stdio: ['ignore', 2, 2] });
-}
-
 /** A command that runs on Node, where Bun cannot compile an executable. */
 const nodeScript = (name) => `#!/bin/sh
 here=$(dirname "$(readlink -f "$0")")
 METRONOME_ARGV0=${name} exec node "$here/../js/main.js" "$@"
 `;
 
-/** Ways in which commands mostly start, the most frequent first: what they load lies together in the executable. */
-const COMMON = [
-  ['crm_error', '0'],
-  ['cibadmin', '--query'],
-  ['crm_attribute', '--name', 'maintenance-mode', '--query', '--default=false'],
-  ['crm_mon', '--one-shot'],
-  ['crm', 'configure', 'show'],
-];
-
-/** @returns the files that say what each of the common commands loads from the executable */
-function recordOrder(executable) {
-  return COMMON.map(([name, ...args], i) => {
-    const order = at('dist', 'order', String(i));
-    const env = { ...process.env, BUN_BYTECODE_ORDER_OUT: order, CIB_file: at('build', 'examples', 'lab.xml') };
-    run(executable, [name, ...args], { env, stdio: ['ignore', 'ignore', 2] });
-    return order;
-  });
-}
-
-const runCompiler = (bun, options) =>
-  run(bun, [at('build', 'bun', 'compile.js'), JSON.stringify(options)], { stdio: ['ignore', 'ignore', 2] });
-
 /** @param options those of build/bun/compile.js */
 export function compileExecutable(bun, options) {
-  runCompiler(bun, options);
+  run(bun, [at('build', 'bun', 'compile.js'), JSON.stringify(options)], { stdio: ['ignore', 'ignore', 2] });
   closeBackDoors(options.outfile);
-}
-
-/** Compiles twice: the first executable only records the order of the bytecode for the second. */
-function compileBytecode(bun, outfile, identity) {
-  rmSync(at('dist', 'order'), { recursive: true, force: true });
-  mkdirSync(at('dist', 'order'));
-  const first = at('dist', 'order', 'metronome');
-  runCompiler(bun, { outfile: first, identity });
-  compileExecutable(bun, { outfile, identity, order: recordOrder(first) });
-  rmSync(at('dist', 'order'), { recursive: true });
 }
 
 /**
@@ -191,9 +145,7 @@ async function compileExecutables() {
   const bun = findBun();
   if (bun) {
     console.error('Compiling the executable …');
-    const outfile = at('dist', 'metronome');
-    if (WANTS_BYTECODE) compileBytecode(bun, outfile, identity);
-    else compileExecutable(bun, { outfile, identity, aot: true });
+    compileExecutable(bun, { outfile: at('dist', 'metronome'), identity, aot: !WANTS_BYTECODE });
     placeNative();
     for (const name of names) symlinkSync('../metronome', at('dist', 'bin', name));
   } else {

@@ -9,9 +9,6 @@ const FOLDER = at('dist', 'page');
 
 /** Bundle the page. Without Bun there is none, and pcsd says so. */
 export function buildPage() {
-  run(process.execPath, [at('node_modules', 'typescript', 'bin', 'tsc'), '-p', 'web/page'], {
-    stdio: ['ignore', 2, 2],
-  });
   rmSync(FOLDER, { recursive: true, force: true });
   mkdirSync(FOLDER, { recursive: true });
   const bun = findBun();

@@ -5,7 +5,8 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync } from 'node:fs';
 import { at, bootstrap } from './bootstrap.mjs';
-import { buildExecutables, buildJs, generate, unlessDone } from './compile.mjs';
+import { buildExecutables, generate, unlessDone } from './compile.mjs';
+import { buildJs } from './typescript.mjs';
 
 const LAB = at('.lab');
 const NODES = 3;

@@ -7,11 +7,11 @@ import { basename, join } from 'node:path';
 import { assetsModule } from '../page.mjs';
 
 /**
- * `identity` names the build, `aot` selects machine code instead of bytecode, `order` lists files that order the
- * bytecode, `cross` is the target and the Bun executable of another architecture, `protocol` the version range of a
- * future release and `entry` another program, both for tests.
+ * `identity` names the build, `aot` selects machine code instead of bytecode, and `cross` is the target and the Bun
+ * executable of another architecture. Tests set `protocol`, the version range of a future release, and `entry`,
+ * another program.
  */
-const { outfile, identity, aot = false, order = [], cross, protocol, entry } = JSON.parse(process.argv[2] ?? '{}');
+const { outfile, identity, aot = false, cross, protocol, entry } = JSON.parse(process.argv[2] ?? '{}');
 if (!outfile) throw new Error('usage: bun compile.js JSON, with at least outfile and identity');
 
 /** What stands in the executable for a source that is `node:` only, or reads files of the build. */
@@ -91,7 +91,6 @@ const { logs } = await Bun.build({
     autoloadDotenv: false,
     // Only with an argument does it start in a directory that was deleted
     execArgv: ['--no-install'],
-    ...(order.length > 0 && { bytecodeOrder: order }),
   },
 });
 

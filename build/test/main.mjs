@@ -1,7 +1,9 @@
-/** `main.mjs SUITE [NAME…]`: lint, build, then run the suite's test files, or those whose path contains a NAME. */
+/** `main.mjs SUITE [NAME…]`: build, then run the suite's test files, or those whose path contains a NAME. */
 import { readdirSync, readFileSync } from 'node:fs';
-import { at, bootstrap, run } from '../bootstrap.mjs';
-import { buildExecutables, buildJs, generate } from '../compile.mjs';
+import { at, bootstrap } from '../bootstrap.mjs';
+import { buildExecutables, generate } from '../compile.mjs';
+import { buildJs } from '../typescript.mjs';
+import { startsProcesses } from './imports.mjs';
 import { SUITES } from './suites.mjs';
 
 const [suiteName = 'default', ...names] = process.argv.slice(2);
@@ -17,10 +19,7 @@ function filesOf({ includes }) {
 }
 
 bootstrap();
-if (suite === SUITES.default) {
-  run(process.execPath, [at('node_modules', '@biomejs', 'biome', 'bin', 'biome'), 'check', '.']);
-  run(process.execPath, [at('node_modules', 'typescript', 'bin', 'tsc'), '-p', 'build/bun']);
-}
+if (suite === SUITES.default && names.length === 0) await import('../check.mjs');
 buildJs();
 
 const files = filesOf(suite);
@@ -31,8 +30,10 @@ if (files.length === 0) {
   process.exit(1);
 }
 
-await buildExecutables();
-await generate();
+if (startsProcesses(files)) {
+  await buildExecutables();
+  await generate();
+}
 
 // Imported late: it needs the dependencies that bootstrap() installs.
 const { runTests } = await import('./run.mjs');
