@@ -3,8 +3,8 @@ import type { Sleep } from '../daemon/clients/cib/changes.js';
 import type { CibClient, LiveClient } from '../daemon/clients/cib/client.js';
 import { forced, noting } from '../daemon/clients/cib/forced.js';
 import type { Workspace } from '../tools/configuration/workspace/workspace.js';
-import type { SetupContext, ToolRun } from '../tools/setup/context.js';
-import type { Login, Runner } from '../tools/setup/remote/runner.js';
+import type { SetupContext, ToolRun } from '../tools/hosts/context.js';
+import type { Login, Runner } from '../tools/hosts/runner.js';
 import type { Answer } from './answer/answer.js';
 import type { Draft } from './drafts/draft.js';
 import type { StagedConflict } from './following.js';
@@ -221,7 +221,7 @@ export class Session implements SetupContext {
   /** Name of the node that coordinates the cluster; undefined if there is none, or no cluster. */
   async coordinator(): Promise<string | undefined> {
     if (this.outside.coordinator) return this.outside.coordinator();
-    return (await import('../tools/setup/remote/controller.js')).askForCoordinator(this);
+    return (await import('../tools/hosts/controller.js')).askForCoordinator(this);
   }
 
   async sleep(milliseconds: number, signal?: AbortSignal): Promise<void> {

@@ -1,7 +1,7 @@
 import { hostname } from 'node:os';
+import type { Login, Runner } from '../tools/hosts/runner.js';
+import { sshRunner } from '../tools/hosts/ssh.js';
 import { insideLab } from '../tools/lab/reach.js';
-import type { Login, Runner } from '../tools/setup/remote/runner.js';
-import { sshRunner } from '../tools/setup/remote/ssh.js';
 import type { Preferences } from './preferences/preferences.js';
 import type { Session } from './session.js';
 

@@ -6,8 +6,8 @@ import type { Command } from './command/command.js';
 import type { Context } from './command/context.js';
 import type { Daemons } from './command/daemons.js';
 import { type MakeContext, type ResultReceiver, runCommand, type Streams } from './command/run.js';
+import type { ToolRun } from './hosts/context.js';
 import { TOOLS } from './registry.js';
-import type { ToolRun } from './setup/context.js';
 
 /** What the caller lends to a tool. */
 export interface Embedder extends Daemons, Pick<Context, 'env' | 'now' | 'sleep' | 'cib'> {

@@ -4,7 +4,7 @@ import { parseInterval } from '../../cib/time/interval.js';
 import type { Element } from '../../cib/xml/element.js';
 import { ocfDirectory } from '../../daemon/agents/list.js';
 import { topmost } from '../../tools/configuration/objects.js';
-import type { Ran, Runner } from '../../tools/setup/remote/runner.js';
+import type { Ran, Runner } from '../../tools/hosts/runner.js';
 import type { Environment } from '../session.js';
 
 /** Operations of a primitive's agent, run by hand on one node or another. */

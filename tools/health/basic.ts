@@ -3,12 +3,12 @@ import { createHash } from 'node:crypto';
 import { reasonOn } from '../../daemon/host/processes/host-error.js';
 import { servicesBy } from '../../daemon/host/processes/services.js';
 import { installPrefix } from '../../daemon/host/processes/subdaemon.js';
-import type { SetupContext } from '../setup/context.js';
-import { configurationFile } from '../setup/corosync/file.js';
+import type { SetupContext } from '../hosts/context.js';
+import { configurationFile } from '../hosts/corosync/file.js';
+import { onEach } from '../hosts/fanout.js';
+import type { Host } from '../hosts/runner.js';
 import { commitWarning } from '../setup/memory.js';
 import { redirectionWarning } from '../setup/migration/redirect.js';
-import { onEach } from '../setup/remote/fanout.js';
-import type { Host } from '../setup/remote/runner.js';
 import type { HealthFinding } from './codes.js';
 import type { BasicFacts, NodeFacts } from './facts.js';
 

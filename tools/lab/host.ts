@@ -1,7 +1,7 @@
 import { PATHS, type PcsdHost } from '../../daemon/pcsd/host.js';
 import { systemHost } from '../../daemon/pcsd/system.js';
-import { readConfiguration } from '../setup/corosync/file.js';
-import { nodeNamed } from '../setup/corosync/nodes.js';
+import { readConfiguration } from '../hosts/corosync/file.js';
+import { nodeNamed } from '../hosts/corosync/nodes.js';
 import type { LabLayout } from './layout.js';
 
 /**

@@ -16,7 +16,7 @@ import { foreignPart } from '../../daemon/clients/listener.js';
 import { parseDocument, setAt, writeDocument } from '../../daemon/corosync/document.js';
 import { logFile } from '../../daemon/host/fs/directories.js';
 import { checkStoreFormat, STORE_FORMAT } from '../../daemon/host/versions.js';
-import { addNode, nodeNamed } from '../setup/corosync/nodes.js';
+import { addNode, nodeNamed } from '../hosts/corosync/nodes.js';
 
 /** Of what kind the nodes of a lab are. */
 export interface LabKind {

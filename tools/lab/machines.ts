@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { CibError } from '../../cib/result/error.js';
 import { NODE_MARK } from '../../daemon/host/lab.js';
 import { commandFor } from '../../daemon/host/processes/subdaemon.js';
-import { shellLine } from '../setup/remote/runner.js';
+import { shellLine } from '../hosts/runner.js';
 import { CLIENT, type LabLayout } from './layout.js';
 import { insidersOf, processesOf } from './processes.js';
 import { type Link, partLinks, SWITCH } from './switches.js';

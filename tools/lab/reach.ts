@@ -1,5 +1,5 @@
 import { nodeFile } from '../../daemon/host/lab.js';
-import type { SshSettings } from '../setup/remote/ssh.js';
+import type { SshSettings } from '../hosts/ssh.js';
 import { Lab } from './lab.js';
 
 /** The nodes of a lab need no ssh: they are on this host. */

@@ -3,7 +3,7 @@
 import { CibError } from '../../cib/result/error.js';
 import { Unsupported } from '../../cib/upgrade/from-3.10/unsupported.js';
 import type { Element } from '../../cib/xml/element.js';
-import type { Runner } from '../setup/remote/runner.js';
+import type { Runner } from '../hosts/runner.js';
 
 export const FINDING_CODES = [
   'class',

@@ -5,11 +5,11 @@ import { CibError, inFile } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import { parseDocument } from '../../cib/xml/parse.js';
 import { readText, unpackedText } from '../../daemon/host/fs/text.js';
+import { nodeError, onEach } from '../hosts/fanout.js';
+import type { Runner } from '../hosts/runner.js';
 import { openReport } from '../report/history/report.js';
 import { Recent } from '../report/incidents/recent.js';
 import { memberNames } from '../setup/migration/stack.js';
-import { nodeError, onEach } from '../setup/remote/fanout.js';
-import type { Runner } from '../setup/remote/runner.js';
 import { type Finding, hostFindings, unchecked } from './findings.js';
 
 export interface SavedInput {

@@ -10,9 +10,9 @@ import { serialize } from '../../cib/xml/serialize.js';
 import { openAdministration } from '../../daemon/clients/membership/open.js';
 import { scheduleConfigured } from '../configuration/impact/predict.js';
 import { essentialNodes } from '../health/collect/membership.js';
-import { must, type Setup } from '../setup/bootstrap/setup.js';
-import { namesInConfiguration } from '../setup/remote/members.js';
-import type { Host } from '../setup/remote/runner.js';
+import { namesInConfiguration } from '../hosts/members.js';
+import type { Host } from '../hosts/runner.js';
+import { must, type Setup } from '../hosts/setup.js';
 import { membersOf } from './nodes.js';
 import { type PatchRecord, RECORD, recordXml } from './record.js';
 

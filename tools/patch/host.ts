@@ -3,9 +3,9 @@ import type { Node } from '../../cib/cluster/model/node.js';
 import { CibError } from '../../cib/result/error.js';
 import { isLab } from '../../daemon/host/lab.js';
 import { HostError } from '../../daemon/host/processes/host-error.js';
+import type { SetupContext } from '../hosts/context.js';
+import { must, type Setup } from '../hosts/setup.js';
 import { isDeviceConfigured } from '../setup/bootstrap/qdevice.js';
-import { must, type Setup } from '../setup/bootstrap/setup.js';
-import type { SetupContext } from '../setup/context.js';
 import type { HostState } from './machine.js';
 import { addressOf } from './nodes.js';
 

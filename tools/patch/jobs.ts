@@ -2,7 +2,7 @@
  * Programs that run detached on a node, with their output and exit status in files. Neither Ctrl-C nor the loss of
  * the driving node kills a package manager halfway, and whoever resumes finds the result.
  */
-import { must, type Setup } from '../setup/bootstrap/setup.js';
+import { must, type Setup } from '../hosts/setup.js';
 import type { JobState } from './machine.js';
 
 /** `command` is the operator's; `driver` is a `crm cluster patch` that has taken over from another node. */

@@ -1,5 +1,5 @@
 import type { Element } from '../../cib/xml/element.js';
-import type { SetupContext } from '../setup/context.js';
+import type { SetupContext } from '../hosts/context.js';
 
 /** What collecting and reading reports needs of whoever asks for one. */
 export interface ReportContext extends SetupContext {

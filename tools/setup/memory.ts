@@ -1,5 +1,5 @@
 import { OVERCOMMIT_MODE, STRICT_MODE } from '../../daemon/host/overcommit.js';
-import type { Host, Runner } from './remote/runner.js';
+import type { Host, Runner } from '../hosts/runner.js';
 
 /** What a starting command reserves for a moment, and 1 GB each for the daemons and for other programs. */
 const HEADROOM_MIB = 8 * 1024;

@@ -1,7 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import { isLab } from '../../../daemon/host/lab.js';
 import { isActive, servicesBy } from '../../../daemon/host/processes/services.js';
-import { clusterNodes } from '../../../tools/setup/remote/members.js';
+import { clusterNodes } from '../../../tools/hosts/members.js';
 import { made } from '../../grammar/argument.js';
 import { type GivenOptions, type OptionTable, optionsHelp, withOptions } from '../../grammar/options.js';
 import { type CommandResult, command } from '../../level.js';

@@ -1,6 +1,6 @@
-import { type Comparison, compareFile, pushFile } from '../../../tools/setup/remote/compare.js';
-import { nodeError, onEach } from '../../../tools/setup/remote/fanout.js';
-import { clusterNodes, otherNodes } from '../../../tools/setup/remote/members.js';
+import { type Comparison, compareFile, pushFile } from '../../../tools/hosts/compare.js';
+import { nodeError, onEach } from '../../../tools/hosts/fanout.js';
+import { clusterNodes, otherNodes } from '../../../tools/hosts/members.js';
 import { flag, list, number, object, type Shape, text } from '../../answer/shape.js';
 import { many, sequence, word } from '../../grammar/argument.js';
 import { type Expectation, FILE, free } from '../../grammar/expectation.js';

@@ -1,8 +1,8 @@
 import { CibError } from '../../../cib/result/error.js';
 import { isLab } from '../../../daemon/host/lab.js';
 import { servicesBy } from '../../../daemon/host/processes/services.js';
-import type { Setup } from '../../../tools/setup/bootstrap/setup.js';
-import { shellLine } from '../../../tools/setup/remote/runner.js';
+import { shellLine } from '../../../tools/hosts/runner.js';
+import type { Setup } from '../../../tools/hosts/setup.js';
 import type { Session } from '../../session.js';
 
 export interface Manner {

@@ -1,10 +1,10 @@
 import { CibError } from '../../../cib/result/error.js';
+import type { Device } from '../../../tools/hosts/corosync/device.js';
 import { checkRunning } from '../../../tools/setup/bootstrap/cluster.js';
 import { INIT_STAGES, type InitRequest, type InitStage, init } from '../../../tools/setup/bootstrap/init.js';
 import { JOIN_STAGES, join } from '../../../tools/setup/bootstrap/join.js';
 import { dropDevice } from '../../../tools/setup/bootstrap/qdevice.js';
 import { remove } from '../../../tools/setup/bootstrap/remove.js';
-import type { Device } from '../../../tools/setup/corosync/device.js';
 import { made } from '../../grammar/argument.js';
 import { oneOf } from '../../grammar/expectation.js';
 import { type GivenOptions, type OptionTable, optionsHelp, withOptions } from '../../grammar/options.js';

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { CibError } from '../../../cib/result/error.js';
 import { valuesAt } from '../../../daemon/corosync/document.js';
 import { type ServiceState, servicesBy } from '../../../daemon/host/processes/services.js';
-import { configurationFile, readConfiguration } from '../../../tools/setup/corosync/file.js';
+import { configurationFile, readConfiguration } from '../../../tools/hosts/corosync/file.js';
 import { byName, maybe, object, text } from '../../answer/shape.js';
 import { nothing, optional, word } from '../../grammar/argument.js';
 import { oneOf } from '../../grammar/expectation.js';

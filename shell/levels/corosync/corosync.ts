@@ -6,8 +6,8 @@ import {
   configurationText,
   readConfiguration,
   writeConfiguration,
-} from '../../../tools/setup/corosync/file.js';
-import { addNode, removeNode } from '../../../tools/setup/corosync/nodes.js';
+} from '../../../tools/hosts/corosync/file.js';
+import { addNode, removeNode } from '../../../tools/hosts/corosync/nodes.js';
 import { ELEMENTS, Elements } from '../../answer/elements.js';
 import { LINES, list, text } from '../../answer/shape.js';
 import { nothing, optional, sequence, word } from '../../grammar/argument.js';

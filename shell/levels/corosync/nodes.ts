@@ -1,7 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import { parseDocument } from '../../../daemon/corosync/document.js';
-import { configurationFile, writeConfiguration } from '../../../tools/setup/corosync/file.js';
-import { otherNodes } from '../../../tools/setup/remote/members.js';
+import { configurationFile, writeConfiguration } from '../../../tools/hosts/corosync/file.js';
+import { otherNodes } from '../../../tools/hosts/members.js';
 import { many } from '../../grammar/argument.js';
 import { type CommandResult, command } from '../../level.js';
 import { remarks } from '../../result.js';

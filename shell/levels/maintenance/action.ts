@@ -2,7 +2,7 @@ import type { Element } from '../../../cib/xml/element.js';
 import { type AgentName, agentName, agentText } from '../../../daemon/agents/name.js';
 import { readAgent } from '../../../daemon/agents/read.js';
 import { runAgent } from '../../../daemon/agents/run.js';
-import { nodeError, onEach } from '../../../tools/setup/remote/fanout.js';
+import { nodeError, onEach } from '../../../tools/hosts/fanout.js';
 import { agentParameters, canTry, type TrialState, timeoutOf, tryOperation } from '../../agents/trial.js';
 import type { CommandResult, Message } from '../../level.js';
 import { failure } from '../../result.js';

@@ -3,7 +3,7 @@ import type { Element } from '../../../cib/xml/element.js';
 import { requireCapability } from '../../../daemon/clients/cib/capabilities.js';
 import { deleteNode } from '../../../tools/configuration/workspace/change.js';
 import { nodeNamed, nodesOf } from '../../../tools/configuration/workspace/nodes.js';
-import { askFencer, forgetMember } from '../../../tools/setup/remote/controller.js';
+import { askFencer, forgetMember } from '../../../tools/hosts/controller.js';
 import { optional } from '../../grammar/argument.js';
 import { type CommandResult, command } from '../../level.js';
 import { failure, remarks, succeeded, unconfirmed } from '../../result.js';

@@ -2,7 +2,7 @@ import { CibError } from '../../../cib/result/error.js';
 import { clusterOptions } from '../../../tools/configuration/make.js';
 import { configure } from '../../../tools/configuration/workspace/configure.js';
 import { remove } from '../../../tools/configuration/workspace/remove.js';
-import { onEach } from '../../../tools/setup/remote/fanout.js';
+import { onEach } from '../../../tools/hosts/fanout.js';
 import { settingOf } from '../../../tools/setup/sbd/sysconfig.js';
 import { choice, optional } from '../../grammar/argument.js';
 import { type CommandResult, command } from '../../level.js';

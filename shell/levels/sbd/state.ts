@@ -1,8 +1,8 @@
 import { CibError } from '../../../cib/result/error.js';
 import { isActive, type Services, servicesBy } from '../../../daemon/host/processes/services.js';
-import { nodeError, onEach } from '../../../tools/setup/remote/fanout.js';
-import { clusterNodes } from '../../../tools/setup/remote/members.js';
-import type { Host, Runner } from '../../../tools/setup/remote/runner.js';
+import { nodeError, onEach } from '../../../tools/hosts/fanout.js';
+import { clusterNodes } from '../../../tools/hosts/members.js';
+import type { Host, Runner } from '../../../tools/hosts/runner.js';
 import { devicesOf, readSettings, type Settings, withSettings } from '../../../tools/setup/sbd/sysconfig.js';
 import type { Grammar } from '../../grammar/argument.js';
 import type { Session } from '../../session.js';

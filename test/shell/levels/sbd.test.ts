@@ -1,5 +1,5 @@
 import t from 'tap';
-import { install, type Program } from '../../tools/setup/remote/fake.js';
+import { install, type Program } from '../../tools/hosts/fake.js';
 import type { BenchOptions } from '../harness.js';
 import { CIB, nodes } from './cluster/nodes.js';
 

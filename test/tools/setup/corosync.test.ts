@@ -1,7 +1,7 @@
 import t from 'tap';
 import { parseDocument, valuesAt } from '../../../daemon/corosync/document.js';
-import { updateLink } from '../../../tools/setup/corosync/links.js';
-import { addNode } from '../../../tools/setup/corosync/nodes.js';
+import { updateLink } from '../../../tools/hosts/corosync/links.js';
+import { addNode } from '../../../tools/hosts/corosync/nodes.js';
 
 const parse = (text: string) => parseDocument(text.replaceAll(';', '\n'));
 

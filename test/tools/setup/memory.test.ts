@@ -1,6 +1,6 @@
 import t from 'tap';
+import type { Runner } from '../../../tools/hosts/runner.js';
 import { commitWarning } from '../../../tools/setup/memory.js';
-import type { Runner } from '../../../tools/setup/remote/runner.js';
 
 t.test('a host with strict overcommit needs room to commit', async (t) => {
   const warning = (mode: number, limitGib: number) => {

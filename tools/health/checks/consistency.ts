@@ -1,6 +1,6 @@
 /** Do all nodes have the same software, and the same addresses for each other? */
 import { primitivesOf } from '../../../daemon/simulation/audit.js';
-import { shellLine } from '../../setup/remote/runner.js';
+import { shellLine } from '../../hosts/runner.js';
 import { finding, type HealthFinding } from '../codes.js';
 import type { NodeFacts } from '../facts.js';
 import { agentSpec, membersOf, type Survey } from '../survey.js';

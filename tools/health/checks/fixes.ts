@@ -1,6 +1,6 @@
 /** Command lines for findings. Every word is quoted, since names come from the CIB. */
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import { shellLine } from '../../setup/remote/runner.js';
+import { shellLine } from '../../hosts/runner.js';
 
 export const crm = (...words: readonly string[]): string => shellLine(['crm', ...words]);
 

@@ -6,7 +6,7 @@ import { operationMeta } from '../../../cib/cluster/operations/meta.js';
 import { toleranceText, toleratingMonitors } from '../../../cib/cluster/operations/tolerance.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { primitivesOf } from '../../../daemon/simulation/audit.js';
-import { shellLine } from '../../setup/remote/runner.js';
+import { shellLine } from '../../hosts/runner.js';
 import { finding, type HealthFinding } from '../codes.js';
 import { FENCE_ACTION, type RecordedDuration } from '../facts.js';
 import { configuredId, type Survey } from '../survey.js';

@@ -4,8 +4,8 @@ import { readFileSync, statSync } from 'node:fs';
 import { PRODUCT_BUILD } from '../../../cib/document/product.js';
 import { CibError } from '../../../cib/result/error.js';
 import { findPacemaker } from '../../../daemon/clients/pacemaker/commands.js';
-import type { SetupContext } from '../../setup/context.js';
-import type { Runner } from '../../setup/remote/runner.js';
+import type { SetupContext } from '../../hosts/context.js';
+import type { Runner } from '../../hosts/runner.js';
 import type { ResolvedName, StackVersions } from '../facts.js';
 
 const MAX_SCRIPT_BYTES = 1024 * 1024;

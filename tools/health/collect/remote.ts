@@ -5,7 +5,7 @@ import { readKnownHosts } from '../../../daemon/clients/pcsd/known-hosts-file.js
 import { ask, errorOf } from '../../../daemon/clients/pcsd/request.js';
 import { reasonOn } from '../../../daemon/host/processes/host-error.js';
 import { crmOnPeers } from '../../../daemon/host/processes/subdaemon.js';
-import type { SetupContext } from '../../setup/context.js';
+import type { SetupContext } from '../../hosts/context.js';
 import { type NodeFacts, parseFacts } from '../facts.js';
 
 const TIMEOUT_SECONDS = 300;

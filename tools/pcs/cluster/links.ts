@@ -1,6 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
 import { type Section, sectionsAt, setValue, valueIn } from '../../../daemon/corosync/document.js';
-import { addressKey, deleteLink, interfacesOf, setLinkOptions } from '../../setup/corosync/edit.js';
+import { addressKey, deleteLink, interfacesOf, setLinkOptions } from '../../hosts/corosync/edit.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
 import { byKeyword, pairs } from '../cli/words.js';

@@ -3,7 +3,7 @@ import { readKnownHosts } from '../../../daemon/clients/pcsd/known-hosts-file.js
 import { problemOf } from '../../../daemon/clients/pcsd/request.js';
 import { valueIn } from '../../../daemon/corosync/document.js';
 import { PATHS } from '../../../daemon/pcsd/host.js';
-import { deleteNodes, insertNode, nodeSections } from '../../setup/corosync/edit.js';
+import { deleteNodes, insertNode, nodeSections } from '../../hosts/corosync/edit.js';
 import { sendAllBooths } from '../booth/transfer.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';

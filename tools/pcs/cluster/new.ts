@@ -1,5 +1,5 @@
 import { addSection, parseDocument, type Section, setValue } from '../../../daemon/corosync/document.js';
-import { ensured, insertNode } from '../../setup/corosync/edit.js';
+import { ensured, insertNode } from '../../hosts/corosync/edit.js';
 import { CommandLineError } from '../cli/errors.js';
 import { byKeyword, pair, pairs } from '../cli/words.js';
 import { prune, setOptions, setQuorumOptions, settleTwoNode } from '../corosync/edit.js';

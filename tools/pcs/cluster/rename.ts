@@ -1,6 +1,6 @@
 import type { Element } from '../../../cib/xml/element.js';
 import { type Section, setValue, valueIn } from '../../../daemon/corosync/document.js';
-import { ensured } from '../../setup/corosync/edit.js';
+import { ensured } from '../../hosts/corosync/edit.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
 import { setOptions } from '../corosync/edit.js';

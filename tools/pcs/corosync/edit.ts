@@ -7,7 +7,7 @@ import {
   setValue,
   valuesIn,
 } from '../../../daemon/corosync/document.js';
-import { deleteDevice, ensured, needsTwoNode, replaceDevice, setValues } from '../../setup/corosync/edit.js';
+import { deleteDevice, ensured, needsTwoNode, replaceDevice, setValues } from '../../hosts/corosync/edit.js';
 import { byCharacters } from '../output/text.js';
 import type { Options } from '../validation/checks.js';
 import { deviceModel } from './facts.js';

@@ -3,7 +3,7 @@ import { CibError } from '../../../cib/result/error.js';
 import { parseDocument, type Section, valuesIn } from '../../../daemon/corosync/document.js';
 import { readWhole } from '../../../daemon/host/fs/read.js';
 import { writeDurably } from '../../../daemon/host/fs/write.js';
-import { configurationFile } from '../../setup/corosync/file.js';
+import { configurationFile } from '../../hosts/corosync/file.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { setting } from '../system/settings.js';

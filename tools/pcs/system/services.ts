@@ -2,8 +2,8 @@ import { hostname } from 'node:os';
 import { CibError } from '../../../cib/result/error.js';
 import { isLab } from '../../../daemon/host/lab.js';
 import { daemonsOfNode, type Services, servicesBy } from '../../../daemon/host/processes/services.js';
-import type { Runner } from '../../setup/remote/runner.js';
-import { sshRunner } from '../../setup/remote/ssh.js';
+import type { Runner } from '../../hosts/runner.js';
+import { sshRunner } from '../../hosts/ssh.js';
 import type { PcsContext } from '../cli/context.js';
 
 /** Programs and files of this host; others are asked through their pcsd. */

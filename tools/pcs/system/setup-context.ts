@@ -1,7 +1,7 @@
 import { hostname } from 'node:os';
+import type { SetupContext } from '../../hosts/context.js';
+import { sshRunner } from '../../hosts/ssh.js';
 import { insideLab } from '../../lab/reach.js';
-import type { SetupContext } from '../../setup/context.js';
-import { sshRunner } from '../../setup/remote/ssh.js';
 import type { PcsContext } from '../cli/context.js';
 import { runTool } from './tool.js';
 

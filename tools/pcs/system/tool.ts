@@ -1,7 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import { withheld } from '../../../daemon/host/lab.js';
 import type { Embedder, ToolAnswer } from '../../embedded.js';
-import type { ToolRun } from '../../setup/context.js';
+import type { ToolRun } from '../../hosts/context.js';
 import type { PcsContext } from '../cli/context.js';
 import { setting } from './settings.js';
 

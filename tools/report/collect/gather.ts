@@ -9,8 +9,8 @@ import { logFile, nodeDirectories } from '../../../daemon/host/fs/directories.js
 import { isLab } from '../../../daemon/host/lab.js';
 import { EVENTS_FILE } from '../../../daemon/host/logging/events.js';
 import { isActive, servicesBy } from '../../../daemon/host/processes/services.js';
-import { configurationFile, readConfiguration } from '../../setup/corosync/file.js';
-import type { Runner } from '../../setup/remote/runner.js';
+import { configurationFile, readConfiguration } from '../../hosts/corosync/file.js';
+import type { Runner } from '../../hosts/runner.js';
 import { devicesOf, readSettings } from '../../setup/sbd/sysconfig.js';
 import type { ReportContext } from '../context.js';
 import { transitionGraph } from '../history/drawing.js';

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import type { Runner } from '../../setup/remote/runner.js';
+import type { Runner } from '../../hosts/runner.js';
 import { stampOf } from '../history/time.js';
 import type { Span } from './request.js';
 

@@ -1,4 +1,4 @@
-import type { Login } from '../../setup/remote/runner.js';
+import type { Login } from '../../hosts/runner.js';
 
 /** From when to when a report tells, in milliseconds since 1970. */
 export interface Span {

@@ -1,7 +1,7 @@
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { SetupContext } from '../../setup/context.js';
+import type { SetupContext } from '../../hosts/context.js';
 
 /** What was decided on a saved input, in the language of dot(1); undefined if that cannot be told. */
 export async function transitionGraph(

@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { CibError, fromSystemError } from '../../../cib/result/error.js';
-import { clusterNodes } from '../../setup/remote/members.js';
+import { clusterNodes } from '../../hosts/members.js';
 import { collectReport } from '../collect/report.js';
 import type { ReportOptions } from '../collect/request.js';
 import type { ReportContext } from '../context.js';

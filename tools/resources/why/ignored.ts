@@ -7,7 +7,7 @@ import { describeIgnored, EVENTS_FILE } from '../../../daemon/host/logging/event
 import type { Explanation } from '../../../daemon/scheduler/explain/explanation.js';
 import { primitivesOf } from '../../../daemon/simulation/audit.js';
 import { parseEvent } from '../../health/collect/events.js';
-import type { SetupContext } from '../../setup/context.js';
+import type { SetupContext } from '../../hosts/context.js';
 
 const SHOWN_FAILURES = 3;
 /** The node's own environment decides where its log is. */

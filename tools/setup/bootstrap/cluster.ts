@@ -2,9 +2,9 @@ import { CibError } from '../../../cib/result/error.js';
 import { CIB_DIRECTORY } from '../../../cib/store/disk.js';
 import { logFolders } from '../../../daemon/corosync/document.js';
 import { isActive } from '../../../daemon/host/processes/services.js';
-import { readConfiguration } from '../corosync/file.js';
+import { readConfiguration } from '../../hosts/corosync/file.js';
+import { has, must, type Setup } from '../../hosts/setup.js';
 import { COROSYNC_KEY, REMOTE_KEY } from './keys.js';
-import { has, must, type Setup } from './setup.js';
 
 /** Starting the cluster on a node, and waiting for it. */
 

@@ -4,9 +4,9 @@ import { Element } from '../../../cib/xml/element.js';
 import { valuesAt } from '../../../daemon/corosync/document.js';
 import { group, pairsOf, primitive } from '../../configuration/make.js';
 import { configure } from '../../configuration/workspace/configure.js';
-import { readConfiguration } from '../corosync/file.js';
-import { otherNodes } from '../remote/members.js';
-import { has, must, type Setup } from './setup.js';
+import { readConfiguration } from '../../hosts/corosync/file.js';
+import { otherNodes } from '../../hosts/members.js';
+import { has, must, type Setup } from '../../hosts/setup.js';
 import { pushTo } from './spread.js';
 
 /** Clusters at several sites, and tickets that say which of them may run what: the work of booth. */

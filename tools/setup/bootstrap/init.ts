@@ -5,10 +5,11 @@ import { setAt } from '../../../daemon/corosync/document.js';
 import { OP_DEFAULTS, RSC_DEFAULTS } from '../../configuration/kinds.js';
 import { clusterOptions, defaultsOf, primitive } from '../../configuration/make.js';
 import { configure } from '../../configuration/workspace/configure.js';
-import { newConfiguration } from '../corosync/create.js';
-import type { Device } from '../corosync/device.js';
-import { configurationFile, readConfiguration, writeConfiguration } from '../corosync/file.js';
-import { shellLine } from '../remote/runner.js';
+import { newConfiguration } from '../../hosts/corosync/create.js';
+import type { Device } from '../../hosts/corosync/device.js';
+import { configurationFile, readConfiguration, writeConfiguration } from '../../hosts/corosync/file.js';
+import { shellLine } from '../../hosts/runner.js';
+import { must, type Setup, type Step, takeSteps } from '../../hosts/setup.js';
 import { checkRunning, forgetCib, openFirewall, startCluster, waitForCluster } from './cluster.js';
 import { makeCorosyncKey, makeRemoteKey } from './keys.js';
 import { arrangeLogins } from './logins.js';
@@ -18,7 +19,6 @@ import { addDevice, checkDevice, isDeviceConfigured } from './qdevice.js';
 import { withRollback } from './rollback.js';
 import { checkSbd, configureSbd, disableSbd, type SbdOptions, setUpSbd } from './sbd.js';
 import { addSbd } from './sbd-running.js';
-import { must, type Setup, type Step, takeSteps } from './setup.js';
 
 const FILE = '/etc/crm/profiles.yml';
 

@@ -2,12 +2,13 @@ import { CibError } from '../../../cib/result/error.js';
 import { parseDocument, type Section, valueIn, valuesAt, writeDocument } from '../../../daemon/corosync/document.js';
 import { HostError } from '../../../daemon/host/processes/host-error.js';
 import { isActive } from '../../../daemon/host/processes/services.js';
-import { hasDevice, nodeSections } from '../corosync/edit.js';
-import { configurationFile, readConfiguration, writeConfiguration } from '../corosync/file.js';
-import { linksOf } from '../corosync/links.js';
-import { addNode, labelsOf, nodeNamed, removeNode } from '../corosync/nodes.js';
-import { reload } from '../corosync/reload.js';
-import { everywhere } from '../remote/fanout.js';
+import { hasDevice, nodeSections } from '../../hosts/corosync/edit.js';
+import { configurationFile, readConfiguration, writeConfiguration } from '../../hosts/corosync/file.js';
+import { linksOf } from '../../hosts/corosync/links.js';
+import { addNode, labelsOf, nodeNamed, removeNode } from '../../hosts/corosync/nodes.js';
+import { reload } from '../../hosts/corosync/reload.js';
+import { everywhere } from '../../hosts/fanout.js';
+import { type Setup, type Step, takeSteps } from '../../hosts/setup.js';
 import { forgetCib, openFirewall, SHARED_FILES, startCluster, waitForCluster } from './cluster.js';
 import { REMOTE_KEY } from './keys.js';
 import { locked } from './lock.js';
@@ -17,7 +18,6 @@ import { checkPrerequisites, isClusterActive, removeSampleCluster } from './prer
 import { joinDevice } from './qdevice.js';
 import { type Undo, withRollback } from './rollback.js';
 import { joinSbd } from './sbd.js';
-import { type Setup, type Step, takeSteps } from './setup.js';
 import { pushTo } from './spread.js';
 
 export interface JoinOptions {

@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { must, type Setup } from './setup.js';
+import { must, type Setup } from '../../hosts/setup.js';
 
 /** Secrets that the nodes of a cluster share. */
 

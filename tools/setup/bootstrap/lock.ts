@@ -1,5 +1,5 @@
 import { CibError } from '../../../cib/result/error.js';
-import type { Setup } from './setup.js';
+import type { Setup } from '../../hosts/setup.js';
 
 /** A directory on a node: who can make it may change the membership of the cluster. crmsh uses the same. */
 const DIRECTORY = '/run/.crmsh_lock_directory';

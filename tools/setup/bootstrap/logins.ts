@@ -1,6 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
-import { type Host, shellLine } from '../remote/runner.js';
-import { must, type Setup } from './setup.js';
+import { type Host, shellLine } from '../../hosts/runner.js';
+import { must, type Setup } from '../../hosts/setup.js';
 
 /** SSH keys, so that root can log in from every node to every node. */
 

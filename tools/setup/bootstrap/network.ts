@@ -1,6 +1,6 @@
 import { isIP, isIPv6 } from 'node:net';
 import { CibError } from '../../../cib/result/error.js';
-import { must, type Setup } from './setup.js';
+import { must, type Setup } from '../../hosts/setup.js';
 
 /** An address of this node. */
 export interface Address {

@@ -1,9 +1,9 @@
 import { CibError } from '../../../cib/result/error.js';
 import { parseDocument, valuesAt } from '../../../daemon/corosync/document.js';
 import { isActive } from '../../../daemon/host/processes/services.js';
-import { configurationFile } from '../corosync/file.js';
+import { configurationFile } from '../../hosts/corosync/file.js';
+import { has, must, type Setup } from '../../hosts/setup.js';
 import { commitWarning } from '../memory.js';
-import { has, must, type Setup } from './setup.js';
 
 /** What a host needs before it becomes a node. */
 

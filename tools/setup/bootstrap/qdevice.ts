@@ -3,15 +3,15 @@ import { isAbsolute } from 'node:path';
 import { CibError } from '../../../cib/result/error.js';
 import { valuesAt } from '../../../daemon/corosync/document.js';
 import { HostError } from '../../../daemon/host/processes/host-error.js';
-import { type Device, removeDevice, setDevice } from '../corosync/device.js';
-import { hasDevice, nodeSections } from '../corosync/edit.js';
-import { configurationFile, readConfiguration, writeConfiguration } from '../corosync/file.js';
-import { reload } from '../corosync/reload.js';
-import { onEach } from '../remote/fanout.js';
-import { clusterNodes } from '../remote/members.js';
+import { type Device, removeDevice, setDevice } from '../../hosts/corosync/device.js';
+import { hasDevice, nodeSections } from '../../hosts/corosync/edit.js';
+import { configurationFile, readConfiguration, writeConfiguration } from '../../hosts/corosync/file.js';
+import { reload } from '../../hosts/corosync/reload.js';
+import { onEach } from '../../hosts/fanout.js';
+import { clusterNodes } from '../../hosts/members.js';
+import { has, must, type Setup } from '../../hosts/setup.js';
 import { arrangeLoginTo, arrangeLoginToSelf } from './logins.js';
 import { checkSbdForQdevice } from './sbd.js';
-import { has, must, type Setup } from './setup.js';
 import { pushToOthers } from './spread.js';
 
 /** A vote from outside the cluster. */

@@ -1,9 +1,9 @@
 import { CibError } from '../../../cib/result/error.js';
 import { CIB_DIRECTORY } from '../../../cib/store/disk.js';
 import { isActive } from '../../../daemon/host/processes/services.js';
-import { configurationFile } from '../corosync/file.js';
+import { configurationFile } from '../../hosts/corosync/file.js';
+import { must, type Setup } from '../../hosts/setup.js';
 import { SHARED_FILES } from './cluster.js';
-import { must, type Setup } from './setup.js';
 
 /** Reverts one change. */
 export type Undo = () => Promise<unknown>;

@@ -1,11 +1,11 @@
 import { CibError } from '../../../cib/result/error.js';
 import { isActive } from '../../../daemon/host/processes/services.js';
-import { everywhere } from '../remote/fanout.js';
-import { clusterNodes } from '../remote/members.js';
+import { everywhere } from '../../hosts/fanout.js';
+import { clusterNodes } from '../../hosts/members.js';
+import type { Setup } from '../../hosts/setup.js';
 import { DEFAULTS, dump, timeoutsIn } from '../sbd/disk.js';
 import { devicesOf, readSettings, settingOf, withSettings } from '../sbd/sysconfig.js';
 import { checkSbd, configureSbd, type SbdOptions, setUpSbd, watchdogTime } from './sbd.js';
-import type { Setup } from './setup.js';
 
 /**
  * Adds SBD to a running cluster, in two runs. sbd starts only with the cluster, and the cluster may count on it only

@@ -9,9 +9,9 @@ import { CibError } from '../../../cib/result/error.js';
 import { isActive } from '../../../daemon/host/processes/services.js';
 import { clusterOptions, primitive } from '../../configuration/make.js';
 import { configure } from '../../configuration/workspace/configure.js';
+import { has, type Setup } from '../../hosts/setup.js';
 import { checkDevices, DEFAULTS, initialise } from '../sbd/disk.js';
 import { devicesOf, readSettings, settingOf, withSettings } from '../sbd/sysconfig.js';
-import { has, type Setup } from './setup.js';
 
 /** What fencing by SBD a new cluster is to have. */
 export interface SbdOptions {

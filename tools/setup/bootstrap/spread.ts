@@ -1,10 +1,10 @@
 import { CibError } from '../../../cib/result/error.js';
-import type { SetupContext } from '../context.js';
-import { configurationFile } from '../corosync/file.js';
-import { pushFile } from '../remote/compare.js';
-import { nodeError } from '../remote/fanout.js';
-import { otherNodes } from '../remote/members.js';
-import type { Setup } from './setup.js';
+import { pushFile } from '../../hosts/compare.js';
+import type { SetupContext } from '../../hosts/context.js';
+import { configurationFile } from '../../hosts/corosync/file.js';
+import { nodeError } from '../../hosts/fanout.js';
+import { otherNodes } from '../../hosts/members.js';
+import type { Setup } from '../../hosts/setup.js';
 
 /** Files that are the same on all nodes. */
 

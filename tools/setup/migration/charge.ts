@@ -1,8 +1,8 @@
 import { CibError } from '../../../cib/result/error.js';
 import { impactText } from '../../configuration/impact/impact.js';
 import { predict } from '../../configuration/impact/predict.js';
-import type { Setup } from '../bootstrap/setup.js';
-import { onEach } from '../remote/fanout.js';
+import { onEach } from '../../hosts/fanout.js';
+import type { Setup } from '../../hosts/setup.js';
 import { end, MAINTENANCE, type MigrationRecord } from './record.js';
 import { type StackTools, serviceText, transientAttributes } from './stack.js';
 

@@ -1,8 +1,8 @@
 import { CibError } from '../../../cib/result/error.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
-import { type Setup, takeSteps } from '../bootstrap/setup.js';
-import { everywhere, onEach } from '../remote/fanout.js';
+import { everywhere, onEach } from '../../hosts/fanout.js';
+import { type Setup, takeSteps } from '../../hosts/setup.js';
 import { MARK, PAUSE, putInCharge, REJOIN_TIMEOUT_MS, withoutRestarted } from './charge.js';
 import { featureSetOf, replaceDaemons } from './daemons.js';
 import { begin, cibAtHand, cibOnDisk, end, MAINTENANCE, type MigrationRecord, recordIn } from './record.js';

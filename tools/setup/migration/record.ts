@@ -2,8 +2,8 @@ import { join } from 'node:path';
 import { CIB_DIRECTORY, CIB_FILE } from '../../../cib/store/disk.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
-import type { Setup } from '../bootstrap/setup.js';
-import type { Host } from '../remote/runner.js';
+import type { Host } from '../../hosts/runner.js';
+import type { Setup } from '../../hosts/setup.js';
 import type { ActiveService, StackTools, TransientAttribute } from './stack.js';
 
 export const MAINTENANCE = 'maintenance-mode';

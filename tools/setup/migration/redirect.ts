@@ -1,5 +1,5 @@
-import { must, type Setup } from '../bootstrap/setup.js';
-import type { Host, Runner } from '../remote/runner.js';
+import type { Host, Runner } from '../../hosts/runner.js';
+import { must, type Setup } from '../../hosts/setup.js';
 
 /**
  * Hooks of DRBD and SAP HANA call commands by a fixed path. These functions make the commands of the stack that

@@ -3,7 +3,7 @@
  * the executor itself puts its build's commands first in the agents' PATH.
  */
 import { dirname, join } from 'node:path';
-import { must, type Setup } from '../bootstrap/setup.js';
+import { must, type Setup } from '../../hosts/setup.js';
 import type { Stack } from './stack.js';
 
 const dropIn = (service: string): string => `/etc/systemd/system/${service}.service.d/stack.conf`;

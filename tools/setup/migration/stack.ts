@@ -3,8 +3,8 @@ import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { serialize } from '../../../cib/xml/serialize.js';
-import { must, type Setup } from '../bootstrap/setup.js';
-import type { Ran } from '../remote/runner.js';
+import type { Ran } from '../../hosts/runner.js';
+import { must, type Setup } from '../../hosts/setup.js';
 
 /** One of the cluster stacks that are installed on every node: Pacemaker, or this one. They have the same commands. */
 export interface Stack {

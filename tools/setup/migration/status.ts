@@ -1,5 +1,5 @@
-import type { Setup } from '../bootstrap/setup.js';
-import { nodeError, onEach } from '../remote/fanout.js';
+import { nodeError, onEach } from '../../hosts/fanout.js';
+import type { Setup } from '../../hosts/setup.js';
 import { cibAtHand, MAINTENANCE, recordIn } from './record.js';
 import { memberNames, type Stack, StackTools } from './stack.js';
 

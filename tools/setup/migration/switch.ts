@@ -1,6 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
-import type { Setup } from '../bootstrap/setup.js';
-import { nodeError, onEach } from '../remote/fanout.js';
+import { nodeError, onEach } from '../../hosts/fanout.js';
+import type { Setup } from '../../hosts/setup.js';
 import { migrate } from './migrate.js';
 import { cibAtHand, removeVoidRecord } from './record.js';
 import { redirectCommands, restoreCommands } from './redirect.js';

@@ -1,6 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
-import { nodeError, onEach } from '../remote/fanout.js';
-import type { Runner } from '../remote/runner.js';
+import { nodeError, onEach } from '../../hosts/fanout.js';
+import type { Runner } from '../../hosts/runner.js';
 
 /** Disks that carry messages of SBD. */
 

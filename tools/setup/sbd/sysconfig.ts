@@ -1,4 +1,4 @@
-import type { Host, Runner } from '../remote/runner.js';
+import type { Host, Runner } from '../../hosts/runner.js';
 
 /** Where distributions keep the settings of SBD. */
 const FILES = ['/etc/sysconfig/sbd', '/etc/default/sbd'];

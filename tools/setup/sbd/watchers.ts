@@ -1,8 +1,8 @@
 import { exemptedNodes, selfFencingNodes, WATCHER_REMEDY } from '../../../cib/options/self-fencing.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
-import type { Setup } from '../bootstrap/setup.js';
-import { everywhere } from '../remote/fanout.js';
+import { everywhere } from '../../hosts/fanout.js';
+import type { Setup } from '../../hosts/setup.js';
 
 /** Older builds do not report the watcher, so it is found by its process title. */
 const FIND_WATCHER = "grep -qsa '^sbd: watcher: Pacemaker' /proc/[0-9]*/cmdline";

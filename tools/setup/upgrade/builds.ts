@@ -4,7 +4,7 @@ import { isActive } from '../../../daemon/host/processes/services.js';
 import { RETAINED_BUILDS } from '../../../daemon/host/processes/subdaemon.js';
 import { UNVERSIONED, type VersionRange } from '../../../daemon/host/versions.js';
 import { SYSTEM_RUN_DIRECTORY } from '../../../daemon/ipc/location.js';
-import type { Setup } from '../bootstrap/setup.js';
+import type { Setup } from '../../hosts/setup.js';
 
 /** A build on a node, as `metronome --version --json` describes it. */
 export interface NodeBuild {

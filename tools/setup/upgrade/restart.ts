@@ -2,14 +2,14 @@ import { CibError } from '../../../cib/result/error.js';
 import { isActive } from '../../../daemon/host/processes/services.js';
 import { RETAINED_BUILDS } from '../../../daemon/host/processes/subdaemon.js';
 import { SYSTEM_RUN_DIRECTORY } from '../../../daemon/ipc/location.js';
-import { must, type Setup } from '../bootstrap/setup.js';
+import { everywhere } from '../../hosts/fanout.js';
+import { must, type Setup } from '../../hosts/setup.js';
+import { poll } from '../../hosts/turns.js';
 import { REJOIN_TIMEOUT_MS } from '../migration/charge.js';
 import { start, stop } from '../migration/daemons.js';
 import { redirectCommands, restoreCommands } from '../migration/redirect.js';
 import { selectStack } from '../migration/service.js';
 import type { Stack, StackTools } from '../migration/stack.js';
-import { everywhere } from '../remote/fanout.js';
-import { poll } from '../rolling/turns.js';
 import { FIRST_RELEASE, type NodeBuild } from './builds.js';
 
 /** The build to run, and the one that the last upgrade has replaced. */

@@ -1,7 +1,7 @@
 import { readCompatibility } from '../../../daemon/clients/cib/compatibility.js';
 import { rangeText } from '../../../daemon/host/versions.js';
-import type { Setup } from '../bootstrap/setup.js';
-import { nodeError, onEach } from '../remote/fanout.js';
+import { nodeError, onEach } from '../../hosts/fanout.js';
+import type { Setup } from '../../hosts/setup.js';
 import { type NodeBuild, type NodeSurvey, surveyNode } from './builds.js';
 import { localTools, memberNodes, openRecord } from './upgrade.js';
 

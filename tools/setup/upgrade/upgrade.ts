@@ -1,15 +1,15 @@
 import { CibError } from '../../../cib/result/error.js';
 import { parseXml } from '../../../cib/xml/parse.js';
-import type { Setup } from '../bootstrap/setup.js';
+import { everywhere, onEach } from '../../hosts/fanout.js';
+import { RollingLock } from '../../hosts/lock.js';
+import { namesInConfiguration } from '../../hosts/members.js';
+import type { Setup } from '../../hosts/setup.js';
+import { takeTurns, withResumeAdvice } from '../../hosts/turns.js';
 import { putInCharge } from '../migration/charge.js';
 import { enterMaintenance } from '../migration/migrate.js';
 import { cibAtHand, MAINTENANCE, type MigrationRecord, recordIn, removeVoidRecord } from '../migration/record.js';
 import { restartPcsd, selectStack } from '../migration/service.js';
 import { type ClusterState, StackTools } from '../migration/stack.js';
-import { everywhere, onEach } from '../remote/fanout.js';
-import { namesInConfiguration } from '../remote/members.js';
-import { RollingLock } from '../rolling/lock.js';
-import { takeTurns, withResumeAdvice } from '../rolling/turns.js';
 import { checkSbdWatchers } from '../sbd/watchers.js';
 import {
   isExecutable,

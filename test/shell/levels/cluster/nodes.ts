@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type FakeCluster, fakeCluster, install, type Program } from '../../../tools/setup/remote/fake.js';
+import { type FakeCluster, fakeCluster, install, type Program } from '../../../tools/hosts/fake.js';
 import { type Bench, type BenchOptions, bench } from '../../harness.js';
 
 /** Three nodes: the one at hand is called `host`. */

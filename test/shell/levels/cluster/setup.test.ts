@@ -2,7 +2,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
 import { parseDocument, valuesAt } from '../../../../daemon/corosync/document.js';
-import { type FakeNode, install, type Program } from '../../../tools/setup/remote/fake.js';
+import { type FakeNode, install, type Program } from '../../../tools/hosts/fake.js';
 import { CONF, nodes } from './nodes.js';
 
 const ADDRESSES = `1: lo    inet 127.0.0.1/8 scope host lo\\       valid_lft forever

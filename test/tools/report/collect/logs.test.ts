@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import t from 'tap';
 import { linesWithin, lineTime, partsOf, readLog } from '../../../../tools/report/collect/logs.js';
-import { fakeCluster } from '../../setup/remote/fake.js';
+import { fakeCluster } from '../../hosts/fake.js';
 
 const NOW = new Date(2026, 0, 2, 12);
 const at = (hour: number, minute = 0) => new Date(2026, 0, 2, hour, minute).getTime();

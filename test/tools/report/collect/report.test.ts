@@ -7,7 +7,7 @@ import { decodeOptions, encodeOptions } from '../../../../tools/report/collect/r
 import { NEEDS_BZIP2 } from '../../../harness/bzip2.js';
 import { nodes } from '../../../shell/levels/cluster/nodes.js';
 import { CLUSTER } from '../../../shell/levels/cluster.js';
-import type { Program } from '../../setup/remote/fake.js';
+import type { Program } from '../../hosts/fake.js';
 
 /** Noon of a day, UTC. */
 const NOON = Date.UTC(2026, 2, 22, 12);

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
-import type { Setup } from '../../../../tools/setup/bootstrap/setup.js';
+import type { Setup } from '../../../../tools/hosts/setup.js';
 import { redirectCommands, redirectionWarning, restoreCommands } from '../../../../tools/setup/migration/redirect.js';
 
 t.test('going back keeps a command that an rpm update has replaced', async (t) => {

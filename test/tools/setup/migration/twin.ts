@@ -3,10 +3,10 @@ import { CibError } from '../../../../cib/result/error.js';
 import { servicesBy } from '../../../../daemon/host/processes/services.js';
 import { cibadmin } from '../../../../tools/cibadmin.js';
 import { crmAttribute } from '../../../../tools/crm_attribute.js';
-import type { Setup } from '../../../../tools/setup/bootstrap/setup.js';
-import type { Ran, Runner } from '../../../../tools/setup/remote/runner.js';
+import type { Ran, Runner } from '../../../../tools/hosts/runner.js';
+import type { Setup } from '../../../../tools/hosts/setup.js';
 import { CibFile } from '../../../harness/cib-file.js';
-import { type FakeCluster, fakeCluster, install } from '../remote/fake.js';
+import { type FakeCluster, fakeCluster, install } from '../../hosts/fake.js';
 
 export const PACEMAKER = { name: 'Pacemaker', folder: '/usr/sbin' };
 export const METRONOME = { name: 'metronome', folder: '/opt/metronome/sbin' };

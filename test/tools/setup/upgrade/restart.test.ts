@@ -1,8 +1,8 @@
 import t from 'tap';
 import { servicesBy } from '../../../../daemon/host/processes/services.js';
-import type { Setup } from '../../../../tools/setup/bootstrap/setup.js';
+import type { Setup } from '../../../../tools/hosts/setup.js';
 import { restartNodes } from '../../../../tools/setup/upgrade/restart.js';
-import { fakeCluster } from '../remote/fake.js';
+import { fakeCluster } from '../../hosts/fake.js';
 
 const NODES = ['n1', 'n2', 'n3'];
 const TARGET = { id: 'new', protocol: { min: 1, max: 1 }, format: 2, commands: '/new' };

@@ -1,8 +1,8 @@
 import { chmodSync, existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
-import { shellLine } from '../../../../tools/setup/remote/runner.js';
-import { type SshSettings, sshRunner } from '../../../../tools/setup/remote/ssh.js';
+import { shellLine } from '../../../tools/hosts/runner.js';
+import { type SshSettings, sshRunner } from '../../../tools/hosts/ssh.js';
 
 /** An ssh that logs what it is called with, and runs the line here; `down` is a node it does not reach. */
 function runner(directory: string, settings: Partial<SshSettings> = {}) {

@@ -1,7 +1,7 @@
 import { whileBusy } from '../../../daemon/corosync/busy.js';
 import { HostError } from '../../../daemon/host/processes/host-error.js';
 import type { SetupContext } from '../context.js';
-import type { Host } from '../remote/runner.js';
+import type { Host } from '../runner.js';
 
 /** Have Corosync on all nodes read its file again. @param host who tells the others @throws CibError `EIO` */
 export async function reload(context: SetupContext, host: Host): Promise<void> {

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
-import { CibError } from '../../../../cib/result/error.js';
-import { HostError } from '../../../../daemon/host/processes/host-error.js';
-import type { Ran, Runner } from '../../../../tools/setup/remote/runner.js';
+import { CibError } from '../../../cib/result/error.js';
+import { HostError } from '../../../daemon/host/processes/host-error.js';
+import type { Ran, Runner } from '../../../tools/hosts/runner.js';
 
 /** What a program does on a node that is made up; undefined if there is none of that name. */
 export type Program = (argv: readonly string[], node: FakeNode, input: string) => Partial<Ran> | undefined;

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
-import { CibError } from '../../../cib/result/error.js';
-import { HostError } from '../../../daemon/host/processes/host-error.js';
-import type { SetupContext } from '../context.js';
+import { CibError } from '../../cib/result/error.js';
+import { HostError } from '../../daemon/host/processes/host-error.js';
+import type { SetupContext } from './context.js';
 import { nodeError, onEach } from './fanout.js';
 import { clusterNodes } from './members.js';
 

@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs';
-import { CibError } from '../../../cib/result/error.js';
-import type { Element } from '../../../cib/xml/element.js';
-import { sectionsAt, valueIn } from '../../../daemon/corosync/document.js';
-import type { SetupContext } from '../context.js';
-import { configurationFile, readConfiguration } from '../corosync/file.js';
+import { CibError } from '../../cib/result/error.js';
+import type { Element } from '../../cib/xml/element.js';
+import { sectionsAt, valueIn } from '../../daemon/corosync/document.js';
+import type { SetupContext } from './context.js';
+import { configurationFile, readConfiguration } from './corosync/file.js';
 
 /**
  * Names of the nodes of the cluster that can be logged in to: those of the CIB, remote nodes by

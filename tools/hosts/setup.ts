@@ -1,8 +1,8 @@
-import { CibError } from '../../../cib/result/error.js';
-import { HostError } from '../../../daemon/host/processes/host-error.js';
-import type { Services } from '../../../daemon/host/processes/services.js';
-import type { SetupContext } from '../context.js';
-import type { Runner } from '../remote/runner.js';
+import { CibError } from '../../cib/result/error.js';
+import { HostError } from '../../daemon/host/processes/host-error.js';
+import type { Services } from '../../daemon/host/processes/services.js';
+import type { SetupContext } from './context.js';
+import type { Runner } from './runner.js';
 
 /** How nodes are set up: what every step needs. */
 export interface Setup {

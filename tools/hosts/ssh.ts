@@ -2,10 +2,10 @@ import { spawn } from 'node:child_process';
 import { chmodSync, mkdirSync, readFileSync, statSync } from 'node:fs';
 import { constants } from 'node:os';
 import { dirname } from 'node:path';
-import { CibError, fromSystemError } from '../../../cib/result/error.js';
-import { writeDurably } from '../../../daemon/host/fs/write.js';
-import { nodeFile, withheld } from '../../../daemon/host/lab.js';
-import { HostError } from '../../../daemon/host/processes/host-error.js';
+import { CibError, fromSystemError } from '../../cib/result/error.js';
+import { writeDurably } from '../../daemon/host/fs/write.js';
+import { nodeFile, withheld } from '../../daemon/host/lab.js';
+import { HostError } from '../../daemon/host/processes/host-error.js';
 import { type Host, type Ran, type Runner, shellLine } from './runner.js';
 
 export interface SshSettings {

@@ -1,6 +1,6 @@
-import { CibError } from '../../../cib/result/error.js';
-import { must, type Setup } from '../bootstrap/setup.js';
-import { onEach } from '../remote/fanout.js';
+import { CibError } from '../../cib/result/error.js';
+import { onEach } from './fanout.js';
+import { must, type Setup } from './setup.js';
 
 /** A lab's node has its own /run. Released builds use the same file. */
 const LOCK = '"$METRONOME_DIR/run/cluster-upgrade"';

@@ -1,5 +1,5 @@
 import type { CibClient } from '../../daemon/clients/cib/client.js';
-import type { Login, Runner } from './remote/runner.js';
+import type { Login, Runner } from './runner.js';
 
 /** What a tool did that was run in this process. */
 export interface ToolRun {

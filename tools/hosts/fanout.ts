@@ -1,5 +1,5 @@
-import { CibError } from '../../../cib/result/error.js';
-import { HostError, reasonOn } from '../../../daemon/host/processes/host-error.js';
+import { CibError } from '../../cib/result/error.js';
+import { HostError, reasonOn } from '../../daemon/host/processes/host-error.js';
 
 /** What came of a task on a node. */
 export type NodeResult<Value> = { readonly node: string } & (

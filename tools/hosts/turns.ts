@@ -2,8 +2,8 @@
  * What `cluster upgrade` and `cluster patch` share: nodes take turns, and each next step follows from a record in
  * the CIB and from the state of the nodes. An interrupted run is therefore resumed by starting it again, on any node.
  */
-import { CibError } from '../../../cib/result/error.js';
-import type { Setup } from '../bootstrap/setup.js';
+import { CibError } from '../../cib/result/error.js';
+import type { Setup } from './setup.js';
 
 const POLL_INTERVAL_MS = 1000;
 

@@ -1,5 +1,5 @@
-import { CibError } from '../../../cib/result/error.js';
-import type { SetupContext, ToolRun } from '../context.js';
+import { CibError } from '../../cib/result/error.js';
+import type { SetupContext, ToolRun } from './context.js';
 
 /** What only the daemons of a running cluster know or can do, asked through the tools that ask them. */
 
