@@ -54,7 +54,23 @@ export async function helpAbout(stack: readonly Level[], subject: readonly strin
   if (topic) return { kind: 'topic', ...topic };
   const found = await resolve(stack, subject);
   if (found) return 'level' in found ? levelHelp(found.level) : commandHelp(found.command);
-  return search(stack[0] as Level, subject);
+  const isProperty = /^(configure )?property \S+$/.test(subject.join(' '));
+  return (isProperty ? await propertyHelp(subject.at(-1) as string) : undefined) ?? search(stack[0] as Level, subject);
+}
+
+/** Undefined if no cluster property has that name. */
+export async function propertyHelp(name: string): Promise<Help | undefined> {
+  const { CLUSTER_OPTIONS } = await import('../cib/options/cluster.js');
+  const option = CLUSTER_OPTIONS.options.find((each) => each.name === name || each.alias === name);
+  if (!option) return undefined;
+  const { type, short, long, values, alias } = option;
+  const lines = [
+    long ?? short,
+    values && `Allowed values: ${values.join(', ')}`,
+    alias && `Names: ${option.name}, formerly ${alias}`,
+  ];
+  const summary = `${name} (${type}${option.default ? `, [${option.default}]` : ''}): ${short}`;
+  return { kind: 'topic', name, summary, text: lines.filter(Boolean).join('\n') };
 }
 
 /** The commands of a name; or else the commands and options whose name or summary has all the words. */

@@ -2,6 +2,7 @@ import type { Element } from '../cib/xml/element.js';
 import type { Shape } from './answer/shape.js';
 import type { Grammar } from './grammar/argument.js';
 import type { Word } from './grammar/words.js';
+import type { Help } from './help.js';
 import type { Session } from './session.js';
 
 export interface Message {
@@ -42,6 +43,8 @@ export interface Command<Input = any, Value = any> {
   readonly summary: string;
   /** Paragraphs of help. */
   readonly help?: string;
+  /** Help on the arguments that precede `--help`; undefined for the command's own. */
+  helpOn?(words: readonly string[]): Promise<Help | undefined>;
   /** Whole command lines. */
   readonly examples?: readonly string[];
   readonly grammar: Grammar<Input>;

@@ -179,7 +179,7 @@ async function runCommand(session: Session, command: Command, words: readonly Wo
   const last = words.at(-1)?.text;
   if (session.answer) session.answer.ran = true;
   if (words.length > 1 && (last === '--help' || last === '-h')) {
-    await help(session, command);
+    await help(session, command, words.slice(1, -1));
     return {};
   }
   await noteEditAttempt(session, command, words);
@@ -219,9 +219,9 @@ async function recordedArguments(session: Session, [name, ...words]: readonly Wo
   return at < 0 ? texts : [...texts.slice(0, at), '...'];
 }
 
-async function help(session: Session, command: Command): Promise<void> {
+async function help(session: Session, command: Command, words: readonly Word[]): Promise<void> {
   const { commandHelp, helpText } = await import('./help.js');
-  const value = commandHelp(command);
+  const value = (await command.helpOn?.(words.map(({ text }) => text))) ?? commandHelp(command);
   if (!session.answer) session.console.out(helpText(value, session.console.paint));
   else await take(session, session.answer, { output: HELP_OUTPUT }, value);
 }

@@ -37,8 +37,16 @@ export function checkParameters(
   // A set or a value that stands elsewhere may hold what is needed.
   const complete = ![...sets, ...pairs].some((element) => element.has('id-ref'));
   const fencing = resource.get('class') === 'stonith';
+  // Fence agents name a parameter's predecessor, OCF agents its successors. Iteration includes the added names.
+  const given = new Set(names);
+  for (const old of given) {
+    for (const { name, obsoletes, replacedWith } of metadata.parameters) {
+      if (obsoletes === old) given.add(name);
+      if (name === old) for (const successor of replacedWith) given.add(successor);
+    }
+  }
   const needed = metadata.parameters.filter(
-    ({ name, required }) => required && !names.has(name) && !(fencing && FENCE_GIVEN.includes(name)),
+    ({ name, required }) => required && !given.has(name) && !(fencing && FENCE_GIVEN.includes(name)),
   );
   return [
     ...(complete ? needed : []).map(({ name }) => ({

@@ -22,15 +22,18 @@ export interface Draft {
   readonly renames: Renames;
 }
 
+/** The file for a key in the user's state directory; undefined without a home directory. */
+export function stateFile(directory: string, key: string, env: Environment): string | undefined {
+  const state = env['XDG_STATE_HOME'] || (env['HOME'] && `${env['HOME']}/.local/state`);
+  const name = createHash('sha256').update(key).digest('hex').slice(0, 16);
+  return state ? `${state}/crm/${directory}/${name}.json` : undefined;
+}
+
 /**
  * Where edits of a CIB are kept: one draft for each CIB, readable by its user alone.
  * @param location of the CIB, as its client names it
  */
-function fileFor(location: string, env: Environment): string | undefined {
-  const state = env['XDG_STATE_HOME'] || (env['HOME'] && `${env['HOME']}/.local/state`);
-  const name = createHash('sha256').update(location).digest('hex').slice(0, 16);
-  return state ? `${state}/crm/drafts/${name}.json` : undefined;
-}
+const fileFor = (location: string, env: Environment): string | undefined => stateFile('drafts', location, env);
 
 function formatOf(file: string): unknown {
   try {

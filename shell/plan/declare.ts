@@ -1,8 +1,9 @@
-import { NODE, PROPERTY } from '../../tools/configuration/kinds.js';
+import { NODE, PRIMITIVE, PROPERTY } from '../../tools/configuration/kinds.js';
 import { type ConfiguredObject, idOf, type PlacedDraft } from '../../tools/configuration/objects.js';
+import { Configuration } from '../../tools/configuration/workspace/configuration.js';
 import { update } from '../../tools/configuration/workspace/update.js';
 import type { Workspace } from '../../tools/configuration/workspace/workspace.js';
-import { hasMaintained, keepMaintained } from './maintained.js';
+import { hasMaintained, isAgentConstraint, keepMaintained, type Ownership, possibleState } from './maintained.js';
 import { settle } from './settle.js';
 
 /**
@@ -11,23 +12,58 @@ import { settle } from './settle.js';
  * @param part the objects that the drafts stand for
  */
 export function declare(workspace: Workspace, drafts: readonly PlacedDraft[], part: readonly ConfiguredObject[]): void {
-  const owners = [...workspace.ofKind(NODE.name), ...workspace.ofKind(PROPERTY.name)];
-  const declared = new Set(drafts.map(({ kind, element }) => idOf(kind, element)));
-  const emptied = part
-    .filter(({ kind, id, element }) => kind === PROPERTY && !declared.has(id) && hasMaintained(element))
-    .map(({ kind, element }) => ({ kind, element: element.cloneShallow(), line: 0 }));
-  update(
-    workspace,
-    [...drafts, ...emptied],
-    part.filter(({ kind }) => kind !== NODE),
-    () => {},
-  );
+  updateKeepingState(workspace, drafts, part, possibleState(workspace));
   workspace.edit((editor) => {
-    for (const { kind, id, element } of owners) {
-      const wanted = kind === NODE ? editor.findNode(id) : editor.findResource(id);
-      if (wanted?.kind === kind) keepMaintained(element, wanted.element);
-    }
     settle(workspace.base, editor.cib);
     return [];
   });
+}
+
+export interface Updated {
+  /** The objects that were deleted with others. */
+  readonly lost: readonly ConfiguredObject[];
+  /** Names of the constraints and attributes that stay as the cluster has them, contrary to the drafts. */
+  readonly kept: readonly string[];
+}
+
+/** As `update`, but nodes stay, and the agents' state is neither deleted, changed nor revived. */
+export function updateKeepingState(
+  workspace: Workspace,
+  drafts: readonly PlacedDraft[],
+  part: readonly ConfiguredObject[],
+  ownerOf: Ownership,
+  adding = false,
+): Updated {
+  const before = new Configuration(workspace.cib);
+  const declared = new Set(drafts.map(({ kind, element }) => idOf(kind, element)));
+  const omitted = part.filter(({ id }) => !declared.has(id));
+  const emptied = omitted
+    .filter(({ kind, element }) => kind === PROPERTY && hasMaintained(element, ownerOf))
+    .map(({ kind, element }) => ({ kind, element: element.cloneShallow(), line: 0 }));
+  // A resource that is restored from a file has no newer state than the file's.
+  const outdated = drafts.filter(({ element }) => isAgentConstraint(element) && before.find(element.get('rsc') ?? ''));
+  const lost = update(
+    workspace,
+    [...drafts.filter((draft) => !outdated.includes(draft)), ...emptied],
+    part.filter(({ kind, element }) => kind !== NODE && !isAgentConstraint(element)),
+    () => {},
+    adding,
+  );
+  const kept = [
+    ...omitted.filter(({ id, element }) => isAgentConstraint(element) && workspace.find(id)).map(({ id }) => id),
+    ...outdated.map(({ kind, element }) => idOf(kind, element)).filter((id) => !workspace.find(id)),
+  ];
+  const hadResources = before.ofKind(PRIMITIVE.name).length > 0;
+  workspace.edit((editor) => {
+    for (const { kind, id, element } of [NODE, PROPERTY, PRIMITIVE].flatMap(({ name }) => editor.ofKind(name))) {
+      const current = kind === NODE ? before.findNode(id) : before.findResource(id);
+      if (current?.kind === kind) kept.push(...keepMaintained(current.element, element, ownerOf));
+      else if (kind === PROPERTY && hadResources && hasMaintained(element, ownerOf)) {
+        kept.push(...keepMaintained(element.cloneShallow(), element, ownerOf));
+        if (!element.child('nvpair')) element.remove();
+      }
+    }
+    return [];
+  });
+  return { lost, kept: [...new Set(kept)] };
 }

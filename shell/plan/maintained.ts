@@ -1,7 +1,10 @@
-/** Attributes in the configuration that the cluster and its agents write, and that `apply` therefore keeps. */
+/** State that the cluster and its agents keep in the configuration. A file has outdated values of it, or none. */
+
+import { isTrue } from '../../cib/options/boolean.js';
 import { CLUSTER_OPTIONS } from '../../cib/options/cluster.js';
 import type { Element } from '../../cib/xml/element.js';
 import { addTo } from '../../tools/configuration/lists.js';
+import type { Configuration } from '../../tools/configuration/workspace/configuration.js';
 
 const CLUSTER_STATE = new Set([
   ...CLUSTER_OPTIONS.options.filter(({ generated }) => generated).map(({ name }) => name),
@@ -12,46 +15,120 @@ const CLUSTER_STATE = new Set([
   'last-lrm-refresh',
 ]);
 
-/** Promotion scores, sbd's state, and the replication state of the PostgreSQL, MySQL, Redis, OVN, RabbitMQ and SAP HANA agents. */
-const AGENT_STATE =
-  /^(master-|hana_|lpa_|rmq-node-attr-)|(-data-status|_REPL_INFO)$|^sbd-(unwatched|watchdog-timeout)$/;
+/** Node attributes and properties, by what writes them. */
+const AGENT_STATE: readonly RegExp[] = Object.values({
+  'promotion scores': /^master-/,
+  pgsql: /-data-status$/,
+  'mysql, mariadb, redis, ovndb-servers': /_REPL_INFO$/,
+  'SAP HANA': /^(hana|lpa)_/,
+  'rabbitmq-cluster': /^rmq-node-attr-/,
+  db2: /^db2hadr-.*_reint$/,
+  Azure: /^azure-events(-az)?_|^azure_sap_zone_/,
+  'powervs-move-ip': /_remote_route_status$/,
+  sbd: /^sbd-(unwatched|watchdog-timeout)$/,
+  'crm cluster patch': /^cluster-patch$/,
+});
+
+/** Names that are state only while a resource uses the agent, because administrators may set them too. */
+const STATE_BY_AGENT: ReadonlyMap<string, readonly string[]> = new Map([
+  ['podman-etcd', ['standalone_node', 'learner_node', 'cluster_id', 'member_id', 'revision', 'node_ip']],
+  ['azure-events-az', ['#health-azure']],
+]);
+
+/** The agents that write their guest's utilization, and whether they do so by default. */
+const AUTOSET_DEFAULTS: ReadonlyMap<string, string> = new Map([
+  ['VirtualDomain', 'true'],
+  ['Xen', 'false'],
+]);
+const AUTOSET_NAMES = ['cpu', 'host_memory', 'hv_memory'];
 
 const OPTIONS = new Set(CLUSTER_OPTIONS.options.flatMap(({ name, alias }) => [name, alias ?? name]));
 
 const nameOf = (pair: Element): string => pair.get('name') ?? '';
 
-/** The cluster's value wins even over a file that has one, which is a stale export. */
-const isState = (pair: Element): boolean => CLUSTER_STATE.has(nameOf(pair)) || AGENT_STATE.test(nameOf(pair));
-
-/** Also kept unless the file sets it: what any other agent may have written with crm_attribute, judged by its place. */
-function isMaintained(pair: Element): boolean {
-  const set = pair.parent as Element;
-  if (isState(pair)) return true;
-  if (set.name === 'cluster_property_set') return set.id !== 'cib-bootstrap-options' && !OPTIONS.has(nameOf(pair));
-  return pair.id?.startsWith('nodes-') === true && !['standby', 'maintenance'].includes(nameOf(pair));
-}
-
 const pairsIn = (object: Element): Element[] => [...object.walk()].filter(({ name }) => name === 'nvpair');
 
-export const hasMaintained = (object: Element): boolean => pairsIn(object).some(isMaintained);
+/** DRBD's fence-peer handler keeps an outdated replica from being promoted with such a constraint. */
+export const isAgentConstraint = ({ name, id }: Element): boolean =>
+  name === 'rsc_location' && id?.startsWith('drbd-fence-by-') === true;
 
-/** Carry the maintained attributes of a node or a property set over to its new version. */
-export function keepMaintained(current: Element, wanted: Element): void {
+/**
+ * - `agent`: the file's value is ignored
+ * - `cluster`: the same, unless the cluster has none
+ * - `shared`: kept unless the file sets it
+ */
+type Owner = 'agent' | 'cluster' | 'shared';
+
+/** Who writes an attribute of a node, property set or primitive; undefined for the administrator alone. */
+export type Ownership = (pair: Element) => Owner | undefined;
+
+const primitiveOf = ({ parent: set }: Element): Element | undefined =>
+  set?.parent?.name === 'primitive' ? set.parent : undefined;
+
+const isOfNodeOrCluster = ({ parent: set }: Element): boolean =>
+  set?.name === 'cluster_property_set' || set?.parent?.name === 'node';
+
+function isAutoset(pair: Element): boolean {
+  const primitive = primitiveOf(pair);
+  const byDefault = AUTOSET_DEFAULTS.get(primitive?.get('type') ?? '');
+  if (!primitive || !byDefault || pair.parent?.name !== 'utilization') return false;
+  const setting = pairsIn(primitive).find((each) => nameOf(each) === `autoset_utilization_${nameOf(pair)}`);
+  return AUTOSET_NAMES.includes(nameOf(pair)) && isTrue(setting?.get('value') ?? byDefault);
+}
+
+/** The attributes that known agents write. */
+export function knownState(configuration: Configuration): Ownership {
+  const resources = [...configuration.ofKind('primitive'), ...configuration.ofKind('rsc_template')];
+  const names = new Set(resources.flatMap(({ element }) => STATE_BY_AGENT.get(element.get('type') ?? '') ?? []));
+  return (pair) => {
+    if (!isOfNodeOrCluster(pair)) return isAutoset(pair) ? 'shared' : undefined;
+    return names.has(nameOf(pair)) || AGENT_STATE.some((pattern) => pattern.test(nameOf(pair))) ? 'agent' : undefined;
+  };
+}
+
+/** Also the cluster's own, and what any other agent may have written with crm_attribute, judged by its place. */
+export function possibleState(configuration: Configuration): Ownership {
+  const known = knownState(configuration);
+  return (pair) => {
+    const owner = known(pair);
+    if (owner || !isOfNodeOrCluster(pair)) return owner;
+    if (CLUSTER_STATE.has(nameOf(pair))) return 'cluster';
+    const set = pair.parent as Element;
+    const isShared =
+      set.name === 'cluster_property_set'
+        ? set.id !== 'cib-bootstrap-options' && !OPTIONS.has(nameOf(pair))
+        : pair.id?.startsWith('nodes-') && !['standby', 'maintenance'].includes(nameOf(pair));
+    return isShared ? 'shared' : undefined;
+  };
+}
+
+export const hasMaintained = (object: Element, ownerOf: Ownership): boolean => pairsIn(object).some(ownerOf);
+
+/**
+ * Carry the maintained attributes of an object over to its new version.
+ * @returns the names of those in which the new version differed
+ */
+export function keepMaintained(current: Element, wanted: Element, ownerOf: Ownership): string[] {
   const keyOf = (pair: Element): string => `${pair.parent?.name} ${nameOf(pair)}`;
   const [present, declared] = [pairsIn(current), pairsIn(wanted)];
   const presentValues = new Map<string, (string | undefined)[]>();
   for (const pair of present) addTo(presentValues, keyOf(pair), pair.get('value'));
   const declaredKeys = new Set(declared.map(keyOf));
-  for (const pair of declared.filter(isState)) {
+  const kept: Element[] = [];
+  for (const pair of declared) {
+    const owner = ownerOf(pair);
     const values = presentValues.get(keyOf(pair)) ?? [];
-    if (values.includes(pair.get('value'))) continue;
+    if (!owner || owner === 'shared' || values.includes(pair.get('value'))) continue;
     if (values[0] !== undefined) pair.set('value', values[0]);
-    else if (AGENT_STATE.test(nameOf(pair))) pair.remove();
+    else if (owner === 'agent') pair.remove();
+    else continue;
+    kept.push(pair);
   }
-  for (const pair of present.filter(isMaintained)) {
+  for (const pair of present.filter(ownerOf)) {
     if (declaredKeys.has(keyOf(pair))) continue;
     const set = pair.parent as Element;
     const target = set === current ? wanted : (wanted.child(set.name, set.id) ?? wanted.append(set.cloneShallow()));
-    target.append(pair.clone());
+    kept.push(target.append(pair.clone()));
   }
+  return kept.map(nameOf);
 }

@@ -1,6 +1,8 @@
 import { CibError } from '../../cib/result/error.js';
 import { harmless, printable } from '../../daemon/host/logging/printable.js';
+import { changedObjects } from '../../tools/configuration/changes.js';
 import { RESOURCES } from '../../tools/configuration/elements.js';
+import type { Workspace } from '../../tools/configuration/workspace/workspace.js';
 import { Interrupted, interruptible, throwIfInterrupted } from '../interruption.js';
 import type { LineResult } from '../run.js';
 import type { Session } from '../session.js';
@@ -82,12 +84,22 @@ export async function converse(session: Session, { input, output }: Streams, his
   }
 }
 
+/** By revision, because the prompt is drawn for every key. */
+const stagedCounts = new WeakMap<object, number>();
+
+/** The objects that a commit would create, change or delete. A change of the schema alone counts as one. */
+function stagedObjects({ base, cib, revision }: Workspace): number {
+  const count = stagedCounts.get(revision) ?? Math.max(1, changedObjects(base, cib).length);
+  stagedCounts.set(revision, count);
+  return count;
+}
+
 function promptOf(session: Session, observer: Observer, editor: Editor): () => string {
   const { prompt: place, cibName, openWorkspace, console, now } = session;
   const own = () => ({
     place,
     isShadow: cibName !== 'live',
-    stagedEdits: openWorkspace?.isChanged ? openWorkspace.steps : 0,
+    stagedEdits: openWorkspace?.isChanged ? stagedObjects(openWorkspace) : 0,
     hasConflict: session.conflict !== undefined && openWorkspace?.isChanged === true,
   });
   return () => promptText({ ...own(), ...observer.facts, now: now().getTime() }, editor.size.columns, console.paint);

@@ -1,4 +1,5 @@
 import type { Element } from '../../cib/xml/element.js';
+import { sanitizeId } from '../../cib/xml/name.js';
 import { ATTRIBUTE_SETS } from './elements.js';
 import { addTo } from './lists.js';
 import { REFERENCE } from './objects.js';
@@ -162,7 +163,9 @@ export function makeId(
   suffixes?: Map<string, number>,
 ): string {
   const stem = /^\d+$/.test(prefix) && element.name !== 'node' ? `num-${prefix}` : prefix;
-  const base = baseId(element, stem);
+  const plain = baseId(element, stem);
+  // Names such as `#cpu` and `a:b` are not valid in an id.
+  const base = ASCII_ID.test(plain) ? plain : sanitizeId(plain.replaceAll(':', '.'));
   if (!used.has(base)) return base;
   let count = suffixes?.get(base) ?? 0;
   while (used.has(`${base}-${count}`)) count++;

@@ -33,6 +33,8 @@ export interface JournalEntry {
   readonly renames?: string;
   /** Where it was made. */
   readonly node?: string;
+  /** The number of changes that it stands for, if more than one. Only in Pacemaker's archive, which has gaps. */
+  readonly revisions?: number;
   readonly from: Version;
   readonly to: Version;
   /** v2 patchset as XML text. */

@@ -71,6 +71,12 @@ function patchBetween(before: Element, after: Element): string {
   return serialize(writePatchset(diff(bare(before), bare(after), { exact: true })));
 }
 
+/** Pacemaker 2.1.7 to 3.0.1 records the user as the client, so the program is unknown. */
+export function clientOf(cib: Element): string {
+  const client = cib.get('update-client') ?? '';
+  return client !== '' && client === cib.get('update-user') ? 'unknown' : client;
+}
+
 function entryOf(before: Element, after: Element): JournalEntry {
   const [from, to] = [versionIn(before), versionIn(after)];
   const missing = from.adminEpoch === to.adminEpoch ? to.epoch - from.epoch - 1 : 0;
@@ -78,9 +84,12 @@ function entryOf(before: Element, after: Element): JournalEntry {
   return {
     time: Date.parse(after.get('cib-last-written') ?? '') || 0,
     user: after.get('update-user') ?? '',
-    client: after.get('update-client') ?? '',
+    client: clientOf(after),
     ...(node !== undefined && { node }),
-    ...(missing > 0 && { comment: `includes ${missing} earlier revision(s) missing from Pacemaker's archive` }),
+    ...(missing > 0 && {
+      revisions: missing + 1,
+      comment: `includes ${missing} earlier revision(s) missing from Pacemaker's archive`,
+    }),
     from,
     to,
     patch: patchBetween(before, after),

@@ -6,6 +6,7 @@ import { command } from '../../level.js';
 import type { Session } from '../../session.js';
 import { type CommitWords, checkCommitWords, commitWords } from '../commit-words.js';
 import { commitRequest } from '../review.js';
+import { secretNames } from '../secrets.js';
 import { journalOf } from './log.js';
 
 const OFFERED_CHANGES = 20;
@@ -22,15 +23,45 @@ async function latestChanges(session: Session): Promise<Candidate[]> {
 
 const REVISION: Expectation = { title: '<revision>', find: ({ session }) => latestChanges(session) };
 
+/** Show all that an undo reverts. @returns the number of changes: Pacemaker's archive can hold several as one */
+async function preview(session: Session, revision: string, isShown: boolean): Promise<number> {
+  const [{ readJournal }, { undoable, undoEdits }, { planOf, planText }] = await Promise.all([
+    import('../../../tools/configuration/journal/past.js'),
+    import('../../../tools/configuration/journal/undo.js'),
+    import('../../plan/plan.js'),
+  ]);
+  const journal = await readJournal(await journalOf(session));
+  const count = undoable(journal, revision).revisions ?? 1;
+  if (count === 1 && !isShown) return count;
+  if (count > 1) {
+    const reason = "this node's history has them as one, and records only the last author";
+    session.say('warning', `undoing ${revision} reverts ${count} changes: ${reason}`);
+  }
+  const { base, cib } = undoEdits(journal, revision);
+  const plan = planText(await planOf(base, cib, await secretNames(session)), session.console.paint);
+  session.narrate(`The undo makes these changes:\n${plan}`);
+  return count;
+}
+
 /** @throws CibError unless the user agrees to undo the last change */
 async function lastRevision(session: Session): Promise<string> {
   const last = (await latestChanges(session)).at(-1);
   if (!last) throw new CibError('ENXIO', 'the history has no change to undo');
   const change = `${last.text}, ${last.about}`;
   // Not even --force may pick the change: a colleague may just have made another.
-  const mayAsk = session.isOnTerminal && !session.options.force;
-  if (mayAsk && (await session.ask(`Undo the last change, ${change}?`))) return last.text;
+  if (session.isOnTerminal && !session.options.force) {
+    const count = await preview(session, last.text, true);
+    const subject = count > 1 ? `${count} changes, up to ${last.text}` : `change, ${change}`;
+    if (await session.ask(`Undo the last ${subject}?`)) return last.text;
+  }
   throw new CibError('EINVAL', `expected a revision from \`cib log\`; the last change is ${change}`);
+}
+
+/** @throws CibError if the revision stands for several changes, unless that is forced or the user agrees */
+async function confirmCombined(session: Session, revision: string, force: boolean): Promise<void> {
+  const count = await preview(session, revision, false);
+  if (count === 1 || force || (await session.ask(`Undo all ${count} changes?`))) return;
+  throw new CibError('ECANCELED', `nothing was changed; \`cib undo ${revision} force\` reverts all ${count} changes`);
 }
 
 export const REVISION_AND_OPTIONS: Grammar<CommitWords & { revision: string }> = {
@@ -44,7 +75,7 @@ export const REVISION_AND_OPTIONS: Grammar<CommitWords & { revision: string }> =
 export const UNDO = command({
   name: 'undo',
   summary: 'Revert one configuration change',
-  help: 'Later changes stay: the reversal is merged with them, verified and confirmed as in `commit`. In a conflict, `mine` is the reversal and `theirs` the later change. The undo is itself a change, and can be undone. Without a revision, it offers the last change on a terminal.',
+  help: 'Later changes stay: the reversal is merged with them, verified and confirmed as in `commit`. In a conflict, `mine` is the reversal and `theirs` the later change. The undo is itself a change, and can be undone. Without a revision, it shows and offers the last change on a terminal. On Pacemaker, one revision can stand for several changes: the undo then shows them, and needs confirmation or `force`.',
   examples: ['undo 0.12.0'],
   grammar: {
     usage: `[${REVISION_AND_OPTIONS.usage}]`,
@@ -56,6 +87,7 @@ export const UNDO = command({
   waits: true,
   async run({ revision: given, ...words }, session) {
     const revision = given ?? (await lastRevision(session));
+    if (given !== undefined) await confirmCombined(session, given, words.force);
     const { undoChange } = await import('../../../tools/configuration/journal/undo.js');
     const client = await journalOf(session);
     await checkCommitWords(session, client, words);

@@ -58,10 +58,10 @@ export const APPLY = command({
   summary: 'Apply a file as the desired configuration',
   help:
     'The file contains the desired configuration in crm syntax or XML; - is standard input. Objects missing from ' +
-    'the file are deleted, except nodes and the attributes that the cluster and its agents maintain. Selectors ' +
+    'the file are deleted, except nodes and the attributes and constraints that the cluster and its agents maintain. Selectors ' +
     'limit the command to the matching objects. It is idempotent: nothing is written if nothing differs. A file ' +
     'without statements is refused, unless crm runs with --force. The change is verified and confirmed as in `commit`.\n\n' +
-    '--plan only shows the changes and their impact; the exit status is 0 without changes and 2 with changes.',
+    '--plan only shows the changes and their impact; the exit status is 0 without changes, 2 with changes, and 1 if verification would refuse them.',
   examples: ['apply cluster.crm', 'apply cluster.crm --plan', 'apply web.crm type:location'],
   grammar: APPLIED,
   skill: 'administrator',
@@ -98,17 +98,21 @@ async function applied(session: Session, file: string, plan: boolean, selectors:
   declare(workspace, drafts, selectors.length === 0 ? workspace.objects : existing(session, selectors));
   const changed = diff(workspace.base, workspace.cib, { ignoreVersion: true, exact: true }).changes.length > 0;
   if (!changed) return { value: { changes: [], applied: false } };
+  const found = await (await import('../../drafts/saved.js')).findSaved(session, file);
+  if (found) (await import('./load-merge.js')).warnOfOverwritten(session, file, found.saved, workspace);
   const changes = await planOf(workspace.base, workspace.cib);
   return plan ? planned(session, workspace, changes) : committed(session, workspace, changes);
 }
 
-/** A plan changes nothing, so that what would stop the change is a remark on it. */
 async function planned(session: Session, workspace: Workspace, changes: PlannedChange[]): Promise<Result> {
   const { verifyChange } = await import('../../../tools/configuration/workspace/verify.js');
   const [client, settings] = [await session.cib(), await checkSettings(session)];
-  const { errors, findings } = await verifyChange(workspace, client, settings, session.now());
-  const messages: Message[] = [...errors.map((text) => ({ level: 'warning', text }) as const), ...findings];
-  return { value: { changes, impact: await impactNow(session), applied: false }, messages, status: CHANGES };
+  const { errors, findings, accepted } = await verifyChange(workspace, client, settings, session.now());
+  const messages: Message[] = [...errors.map((text) => ({ level: 'error', text }) as const), ...findings];
+  // The CIB refuses what the schema does not allow, even with --force.
+  if (errors.length > 0) return { value: { changes, applied: false }, messages, failed: true };
+  const value = { changes, impact: await impactNow(session), applied: false };
+  return accepted || session.options.force ? { value, messages, status: CHANGES } : { value, messages, failed: true };
 }
 
 async function committed(session: Session, workspace: Workspace, changes: PlannedChange[]): Promise<Result> {

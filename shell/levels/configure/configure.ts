@@ -1,3 +1,4 @@
+import { CibError } from '../../../cib/result/error.js';
 import type { Session } from '../../session.js';
 import { level } from '../define.js';
 import { APPLY } from './apply.js';
@@ -106,7 +107,13 @@ export const CONFIGURE = level({
     },
   ],
   enter: async (session) => {
-    await session.workspace();
+    try {
+      await session.workspace();
+    } catch (error) {
+      // `help` and `show` work on a stopped node, and the other commands report the error themselves.
+      if (error instanceof CibError && error.code === 'ENOTCONN') return;
+      throw error;
+    }
     if (session.canAsk && !session.openWorkspace?.isChanged) {
       const { offerEdits } = await import('../../drafts/offer.js');
       await offerEdits(session);

@@ -1,15 +1,19 @@
 import { CibError, fromFileError, inFile } from '../../../cib/result/error.js';
 import { MAX_INPUT_BYTES, tooLarge } from '../../../daemon/host/fs/read.js';
 import { readText as readFile } from '../../../daemon/host/fs/text.js';
-import { NODE } from '../../../tools/configuration/kinds.js';
+import { NODE, PRIMITIVE } from '../../../tools/configuration/kinds.js';
 import type { PlacedDraft } from '../../../tools/configuration/objects.js';
 import { hanging } from '../../../tools/configuration/workspace/remove.js';
 import { update } from '../../../tools/configuration/workspace/update.js';
+import type { Workspace } from '../../../tools/configuration/workspace/workspace.js';
 import type { Grammar } from '../../grammar/argument.js';
-import { choice, sequence, word } from '../../grammar/argument.js';
+import { choice, optional, sequence, word } from '../../grammar/argument.js';
 import { FILE } from '../../grammar/expectation.js';
 import { physicalLines, typographicQuote } from '../../grammar/words.js';
 import { command } from '../../level.js';
+import { updateKeepingState } from '../../plan/declare.js';
+import { knownState } from '../../plan/maintained.js';
+import type { Session } from '../../session.js';
 import { readText } from '../../syntax/read.js';
 import { draftsOfXml, refuseEmpty } from './excerpt.js';
 
@@ -17,15 +21,17 @@ interface Load {
   readonly xml: boolean;
   readonly method: 'replace' | 'update' | 'push';
   readonly file: string;
+  readonly resolution: 'mine' | 'theirs' | 'overwrite' | undefined;
 }
 
 const METHOD = choice('replace', 'update', 'push');
+const RESOLUTION = optional(choice('mine', 'theirs', 'overwrite'));
 
 const GRAMMAR: Grammar<Load> = {
-  usage: '[xml] {replace|update|push} <file>',
+  usage: '[xml] {replace|update|push} <file> [mine|theirs|overwrite]',
   read(reader, session) {
     const xml = reader.keyword('xml') !== undefined;
-    return { xml, ...sequence({ method: METHOD, file: word(FILE) }).read(reader, session) };
+    return { xml, ...sequence({ method: METHOD, file: word(FILE), resolution: RESOLUTION }).read(reader, session) };
   },
 };
 
@@ -36,10 +42,14 @@ export const LOAD = command({
     'The file contains crm syntax, or XML after `xml`; - is standard input, and HTTP(S) URLs are accepted. ' +
     '`update` adds and modifies objects. `push` also deletes objects missing from the file, except nodes. ' +
     '`replace` is like `push`, but does not preserve existing element IDs. Both refuse a file without statements, ' +
-    'unless crm runs with --force.',
+    'unless crm runs with --force.\n\n' +
+    'A file that you wrote with `save` and then edited is merged with the changes made since. `mine` or `theirs` ' +
+    'resolves all conflicts. An unedited file is restored as a backup. State that agents keep in the configuration ' +
+    'is not reverted. `overwrite` loads the file as it is, without a merge and with its agent state.',
   examples: ['load update extra.crm', 'load xml replace cib.xml', 'load push -'],
   grammar: GRAMMAR,
-  async run({ xml, method, file }, session) {
+  async run(load, session) {
+    const { xml, method, file } = load;
     const workspace = await session.workspace();
     const text = await contentOf(file);
     const lines = xml ? [] : inFile(file, () => physicalLines(text));
@@ -49,14 +59,49 @@ export const LOAD = command({
       if (!(await session.ask('This operation will erase all changes. Do you want to proceed?')))
         return { failed: true };
     }
-    const drafts = draftsIn(text, file, xml, await session.readingOf(workspace));
-    if (method !== 'update') refuseEmpty(session, drafts, file);
-    const part = method === 'update' ? [] : workspace.objects.filter(({ kind }) => kind !== NODE);
-    const lost = update(workspace, drafts, part, () => {}, method !== 'replace' && !xml);
-    for (const object of lost) session.say('info', hanging(object));
+    await stage(session, workspace, load, text);
     return undefined;
   },
 });
+
+async function stage(session: Session, workspace: Workspace, load: Load, text: string): Promise<void> {
+  const { xml, method, file, resolution } = load;
+  const loadInto = (target: Workspace): Promise<void> => put(session, target, load, text, false);
+  // Without resources, as after `erase`, the file is the only source.
+  if (resolution === 'overwrite' || workspace.ofKind(PRIMITIVE.name).length === 0) return loadInto(workspace);
+  const { digestOf, findSaved } = await import('../../drafts/saved.js');
+  const found = await findSaved(session, file);
+  if (!found) return put(session, workspace, load, text, method !== 'update');
+  const { saved, isRecent } = found;
+  const { mergeSaved, warnOfOverwritten } = await import('./load-merge.js');
+  if (isRecent || saved.digest !== digestOf(text)) {
+    const line = `load ${xml ? 'xml ' : ''}${method} ${file}`;
+    return mergeSaved(session, { file, saved, line, prefer: resolution, loadInto });
+  }
+  await put(session, workspace, load, text, true);
+  if (!session.options.regression) warnOfOverwritten(session, file, saved, workspace);
+}
+
+async function put(
+  session: Session,
+  workspace: Workspace,
+  load: Load,
+  text: string,
+  keepsState: boolean,
+): Promise<void> {
+  const { xml, method, file } = load;
+  const drafts = draftsIn(text, file, xml, await session.readingOf(workspace));
+  if (method !== 'update') refuseEmpty(session, drafts, file);
+  const part = method === 'update' ? [] : workspace.objects.filter(({ kind }) => kind !== NODE);
+  const adding = method !== 'replace' && !xml;
+  const { lost, kept } = keepsState
+    ? updateKeepingState(workspace, drafts, part, knownState(workspace), adding)
+    : { lost: update(workspace, drafts, part, () => {}, adding), kept: [] };
+  for (const object of lost) session.say('info', hanging(object));
+  if (kept.length > 0) {
+    session.say('warning', `agent state is not changed unless you add \`overwrite\`: ${kept.join(', ')}`);
+  }
+}
 
 export async function contentOf(file: string): Promise<string> {
   try {

@@ -154,6 +154,13 @@ const orListing = (setting: Command): Command => ({
   ...setting,
   ...PROPERTY_LIST,
   edits: (words) => words.length > 0,
+  async helpOn(words) {
+    const [name] = words.at(-1)?.split('=') ?? [];
+    if (name === undefined) return undefined;
+    const help = await (await import('../../help.js')).propertyHelp(name);
+    if (!help) throw new CibError('ENXIO', `Unknown property '${name}'`);
+    return help;
+  },
   grammar: { ...optional(setting.grammar), usage: setting.grammar.usage },
   run: (draft, session) => (draft ? setting.run(draft, session) : GET_PROPERTY.run([], session)),
 });

@@ -1,16 +1,18 @@
+import { statSync } from 'node:fs';
 import { fromFileError } from '../../../cib/result/error.js';
 import { writeDurably } from '../../../daemon/host/fs/write.js';
 import { text as textShape } from '../../answer/shape.js';
 import { many, word } from '../../grammar/argument.js';
 import { FILE } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
+import type { Session } from '../../session.js';
 import { SELECTOR } from './selection.js';
 import { shownText } from './show.js';
 
 export const SAVE = command({
   name: 'save',
   summary: 'Write the configuration, or a part of it, to a file',
-  help: 'In crm syntax, or in XML after `xml`; - is standard output. Selectors are those of `show`.',
+  help: 'In crm syntax, or in XML after `xml`; - is standard output. Selectors are those of `show`. At the prompt, asks before it overwrites a file. `load` merges your edits of the file with later changes in the cluster.',
   examples: ['save cluster.crm', 'save xml type:primitive primitives.xml'],
   grammar: {
     usage: '[xml] [<selector> ...] <file>',
@@ -36,11 +38,22 @@ export const SAVE = command({
       : await shownText(session, workspace, selectors);
     if (file === '-') return { value: text };
     try {
+      if (!(await mayWrite(session, file))) return { failed: true };
       writeDurably(file, text);
     } catch (error) {
       throw fromFileError(error, file);
     }
+    const { digestOf, rememberSaved } = await import('../../drafts/saved.js');
+    const { base, cib, isChanged } = workspace;
+    const staged = isChanged ? cib.clone() : undefined;
+    await rememberSaved(session, file, { time: session.now().getTime(), base, staged, digest: digestOf(text) });
     return undefined;
   },
   output: textShape('The file contents'),
 });
+
+/** Only the prompt asks: a script that runs on a terminal must not stop for a question. */
+async function mayWrite(session: Session, file: string): Promise<boolean> {
+  if (!session.prompter || !statSync(file, { throwIfNoEntry: false })?.isFile()) return true;
+  return session.ask(`File ${file} exists. Do you want to overwrite it?`);
+}

@@ -50,7 +50,9 @@ export const SHOW = command({
   examples: ['show', 'show type:primitive', 'show xml vip', 'show related:vip', 'show obscure:secret*'],
   grammar: SELECTORS,
   async run(words, session): Promise<{ value: string | Described }> {
-    const workspace = await session.workspace();
+    const workspace = await session
+      .workspace()
+      .catch(async (error: unknown) => (await import('./stored.js')).storedConfiguration(session, error));
     const secrets = words.filter((text) => text.startsWith('obscure:')).map((text) => text.slice('obscure:'.length));
     const selectors = words.filter((text) => !text.startsWith('obscure:'));
     const secret = await secretNames(session, secrets);

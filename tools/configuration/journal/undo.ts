@@ -19,7 +19,8 @@ export function undoEdits(journal: Journal, revision: string): Edits {
   return { base: after, cib: before, renames: invertRenames(parseRenames(entry.renames)), purpose: 'undo' };
 }
 
-function undoable({ entries }: Journal, revision: string): JournalEntry {
+/** @throws CibError unless the journal can revert the change that led to a revision */
+export function undoable({ entries }: Journal, revision: string): JournalEntry {
   const entry = entries.find(({ to }) => revisionOf(to) === revision);
   if (!entry) throw notInHistory(revision);
   if (entry.undo === undefined) throw new CibError('ENOTSUP', `the history has no undo data for ${revision}`);

@@ -1,4 +1,5 @@
 import { CibError, throwAll } from '../../../cib/result/error.js';
+import { versionOf } from '../../../cib/schema/versions.js';
 import { completeIntervals } from '../../../daemon/agents/advise.js';
 import { CONTAINERS } from '../elements.js';
 import { NODE } from '../kinds.js';
@@ -49,12 +50,14 @@ export function updateThrough(
   adding: boolean,
 ): Outcome {
   const drafts = written.flatMap((draft) => modernized(draft, editor.cib.get('validate-with')));
+  const needsValues = Number(versionOf(editor.cib.get('validate-with'))) >= 4;
   const named = new Set<string>();
   for (const draft of drafts) {
     const key = keyOf({ kind: draft.kind, id: idOf(draft.kind, draft.element) });
     if (named.has(key)) throw new CibError('EEXIST', `Duplicate ${key}`, { line: draft.line });
     named.add(key);
     located(draft.line, () => keepHidden(editor, draft.element));
+    if (needsValues) located(draft.line, () => checkValues(draft));
     completeIntervals(draft.element);
   }
   const wanted = objectsByKey(drafts);
@@ -74,6 +77,16 @@ export function updateThrough(
     remarks.add(`${describe(object)} updated: its references to deleted objects were removed`);
   }
   return { changed, remarks: [...new Set([...remarks, ...lost.map(hanging)])], lost };
+}
+
+/** From schema 4.0, every attribute has a value. The schema's own error names neither the word nor the line. */
+function checkValues({ kind, element }: DraftObject): void {
+  for (const pair of element.walk()) {
+    const name = pair.name === 'nvpair' && !pair.has('value') && !pair.has('id-ref') && pair.get('name');
+    if (!name) continue;
+    const asId = isOptions(kind) ? `, or '${name}:' as the id of the set` : '';
+    throw new CibError('EINVAL', `${kind.name}: '${name}' has no value: expected ${name}=<value>${asId}`);
+  }
 }
 
 /** The objects of drafts. Read from XML, an object may bring resources with it. */

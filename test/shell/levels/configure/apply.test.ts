@@ -75,6 +75,19 @@ t.test('what is wrong with a file is told, and nothing is done', async (t) => {
   t.equal(saved(), before);
 });
 
+t.test('a plan fails if apply would refuse it', async (t) => {
+  const directory = t.testdir();
+  const { run, result } = bench(directory);
+  const file = join(directory, 'wanted.crm');
+  for (const bad of ['group g vip web\norder o Mandatory: web vip', 'primitive c Thing op start on-fail=typo']) {
+    writeFileSync(file, WANTED + bad);
+    for (const option of ['--plan', '']) {
+      await run(`configure apply ${file} ${option}`);
+      t.equal(result().status, 1, `${bad} ${option}`);
+    }
+  }
+});
+
 const samples = conformanceCibs();
 t.test(
   'what show prints changes nothing when it is applied',

@@ -1,0 +1,88 @@
+/** Stages a file's statements without reverting the changes that others made after it was saved. */
+import { isSameConfiguration } from '../../../cib/merge/configuration.js';
+import type { Party } from '../../../cib/merge/conflict.js';
+import { CibError } from '../../../cib/result/error.js';
+import type { Element } from '../../../cib/xml/element.js';
+import { changedObjects } from '../../../tools/configuration/changes.js';
+import { discardWarnings, Reconciler } from '../../../tools/configuration/commit/conflicts.js';
+import { revisionIn } from '../../../tools/configuration/journal/past.js';
+import { objectName } from '../../../tools/configuration/objects.js';
+import { overwrittenBy } from '../../../tools/configuration/shadow/commit.js';
+import { editable } from '../../../tools/configuration/workspace/commit.js';
+import { Workspace } from '../../../tools/configuration/workspace/workspace.js';
+import { rememberSaved, type SavedFile } from '../../drafts/saved.js';
+import type { Session } from '../../session.js';
+import { conflictPolicy } from '../review.js';
+
+interface SavedLoad {
+  readonly file: string;
+  readonly saved: SavedFile;
+  /** The command, for advice. */
+  readonly line: string;
+  readonly prefer: Party | undefined;
+  /** Put the file's statements into a configuration. */
+  loadInto(workspace: Workspace): Promise<void>;
+}
+
+/** @throws Conflicting, with nothing staged */
+export async function mergeSaved(session: Session, load: SavedLoad): Promise<void> {
+  const { file, saved, line, prefer } = load;
+  const workspace = await session.workspace();
+  const base = await baseOf(session, saved, workspace.base);
+  if (isSameConfiguration(base, workspace.base)) {
+    await load.loadInto(workspace);
+    return rememberSaved(session, file, { time: saved.time, base, staged: workspace.cib.clone() });
+  }
+  const { cib, renames } = await fileVersion(load, base, workspace);
+  const since = `since it was saved at revision ${revisionIn(base)}`;
+  const merged = await new Reconciler(
+    await session.cib(),
+    { base, cib, renames },
+    {
+      ...(await conflictPolicy(session, line, prefer)),
+      problem: `${file} conflicts with changes made ${since}; nothing was loaded`,
+    },
+  ).merge(workspace.base);
+  const result = editable(workspace.base, merged.cib);
+  const changed = changedObjects(workspace.cib, result).filter(({ change }) => change !== 'delete');
+  workspace.edit((editor) => {
+    editor.cib.child('configuration')?.remove();
+    editor.cib.insert((result.child('configuration') as Element).clone(), 0);
+    return changed.map(({ id }) => id);
+  });
+  for (const text of discardWarnings(merged)) session.say('warning', text);
+  const kept = changedObjects(cib, result).map(objectName);
+  if (kept.length > 0) {
+    session.say('warning', `${file} was merged with changes made ${since}: ${kept.join(', ')}`);
+    session.say('warning', `to load the file as it is: ${line} overwrite`);
+  }
+  return rememberSaved(session, file, { time: saved.time, base, staged: cib });
+}
+
+/** Edits that were committed are part of the base, so that the file can be edited and loaded again. */
+async function baseOf(session: Session, { base, staged }: SavedFile, current: Element): Promise<Element> {
+  if (!staged) return base;
+  const { cib } = await new Reconciler(await session.cib(), { base, cib: staged }, { prefer: 'mine' }).merge(current);
+  return changedObjects(current, cib).length === 0 ? editable(base, staged) : base;
+}
+
+/** The file on top of its base; on top of the present configuration if it needs staged edits or later objects. */
+async function fileVersion({ loadInto }: SavedLoad, base: Element, present: Workspace): Promise<Workspace> {
+  const loadedOn = async (cib: Element): Promise<Workspace> => {
+    const workspace = new Workspace(cib);
+    await loadInto(workspace);
+    return workspace;
+  };
+  if (present.isChanged) return loadedOn(present.cib);
+  return loadedOn(base).catch((error: unknown) => {
+    if (error instanceof CibError) return loadedOn(present.cib);
+    throw error;
+  });
+}
+
+/** Name the changes since a file was saved that the staged edits revert. */
+export function warnOfOverwritten(session: Session, file: string, { base }: SavedFile, staged: Workspace): void {
+  const names = overwrittenBy(staged.cib, base, staged.base);
+  if (names.length > 0)
+    session.say('warning', `${file} overwrites changes made since it was saved: ${names.join(', ')}`);
+}

@@ -1,0 +1,18 @@
+import { CibError } from '../../../cib/result/error.js';
+import { parseXml } from '../../../cib/xml/parse.js';
+import { readStoredCib } from '../../../daemon/cib/store/stored.js';
+import { nodeDirectories } from '../../../daemon/host/fs/directories.js';
+import { Workspace } from '../../../tools/configuration/workspace/workspace.js';
+import type { Session } from '../../session.js';
+
+/**
+ * The configuration on a stopped node's disk, to be shown. It never becomes the session's workspace.
+ * @param failure of the connection; thrown again if the node is not stopped, or has no readable CIB
+ */
+export async function storedConfiguration(session: Session, failure: unknown): Promise<Workspace> {
+  if (!(failure instanceof CibError) || failure.code !== 'ENOTCONN') throw failure;
+  const directory = nodeDirectories(session.env).cib;
+  const text = await readStoredCib(directory).catch(() => Promise.reject(failure));
+  session.say('warning', `Cluster is not running on this node; showing the CIB in ${directory}, which may be outdated`);
+  return new Workspace(parseXml(text));
+}
