@@ -12,6 +12,7 @@ import {
 } from './cli/command.js';
 import { PcsContext } from './cli/context.js';
 import { CommandLineError, Refused } from './cli/errors.js';
+import { withActualIds } from './cli/older-ids.js';
 import { renewedLine } from './cli/older-lines.js';
 import { type OptionName, spelled } from './cli/options.js';
 import { type Given, type Line, parseLine } from './cli/parse.js';
@@ -62,7 +63,7 @@ export async function runLine(
     checkOptions(route.command, line.given);
     const context = new PcsContext(line.given, make({ program: 'pcs', argv, format: 'text', verbosity: 0 }), say);
     await noteEditAttempt(route, context);
-    const answer = await perform(route.command, route.words, context);
+    const answer = await perform(route.command, await withActualIds(route.path, route.words, context), context);
     return answer ? print(answer, formatOf(line.given), streams) : 0;
   } catch (error) {
     if (error instanceof Refused) {

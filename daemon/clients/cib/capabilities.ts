@@ -3,7 +3,7 @@ import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from './client.js';
 
-export type Capability = 'rollback' | 'comments' | 'nodeRemoval';
+export type Capability = 'rollback' | 'comments' | 'nodeRemoval' | 'schemaUpgrade';
 
 /** The reason for each capability that is missing. */
 export type Missing = Readonly<Partial<Record<Capability, string>>>;

@@ -15,8 +15,9 @@ const LINES: Readonly<Record<string, string | undefined>> = {
   'property set --node n1 rack=1': 'node attribute n1 rack=1',
   'property set --node=n1 rack=1': 'node attribute n1 rack=1',
   'property set maintenance-mode=true': undefined,
-  'resource create db ocf:a:b x=1 --master notify=true': 'resource create db ocf:a:b x=1 promotable notify=true',
-  'resource create db ocf:a:b master': 'resource create db ocf:a:b promotable',
+  'resource create db ocf:a:b x=1 --master notify=true':
+    'resource create db ocf:a:b x=1 promotable db-master notify=true',
+  'resource create db ocf:a:b master': 'resource create db ocf:a:b promotable db-master',
   'resource create db ocf:a:b op monitor role=Master': 'resource create db ocf:a:b op monitor role=Promoted',
   'resource move db --master': 'resource move db --promoted',
   'resource show --groups': 'resource group list',
@@ -25,7 +26,8 @@ const LINES: Readonly<Record<string, string | undefined>> = {
   'resource create master ocf:a:b': undefined,
   'resource failcount reset a n1': 'resource cleanup a node=n1',
   'resource master m a notify=true': 'resource promotable a m notify=true',
-  'resource master a': 'resource promotable a',
+  'resource master a': 'resource promotable a a-master',
+  'constraint colocation add a b -INFINITY': 'constraint colocation add a with b -INFINITY',
   'resource standby n1': undefined,
   'status groups': 'resource group list',
 };

@@ -29,7 +29,7 @@ const config: PcsCommand = {
         .map(alertData) ?? [];
     return {
       text: () => alerts.flatMap(alertLines),
-      cmd: () => alerts.flatMap(alertCommands),
+      cmd: () => alerts.flatMap((alert) => alertCommands(alert, context.reports)),
       json: () => ({ alerts }),
       spread: true,
     };

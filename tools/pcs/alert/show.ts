@@ -1,5 +1,7 @@
 import type { Element } from '../../../cib/xml/element.js';
+import { exportedValues, warnOmitted } from '../editing/export.js';
 import { type SetData, setData, setLines } from '../editing/nvset-text.js';
+import type { Reports } from '../output/reports.js';
 import { indented, listed, shellPairs, shellWord } from '../output/text.js';
 import { unjudged } from '../rules/data.js';
 
@@ -95,18 +97,25 @@ function selectLines(select: SelectData): string[] {
 }
 
 /** Commands that make the same alert. */
-export const alertCommands = (alert: AlertData): string[] => [
-  commandFor(`pcs -- alert create path=${shellWord(alert.path)} id=${shellWord(alert.id)}`, alert),
-  ...alert.recipients.map((recipient) => {
-    const names = `value=${shellWord(recipient.value)} id=${shellWord(recipient.id)}`;
-    return commandFor(`pcs -- alert recipient add ${shellWord(alert.id)} ${names}`, recipient);
-  }),
-];
+export function alertCommands(alert: AlertData, reports: Reports): string[] {
+  if (alert.select) warnOmitted(reports, `the event selection of alert '${alert.id}'`);
+  return [
+    commandFor(`pcs -- alert create path=${shellWord(alert.path)} id=${shellWord(alert.id)}`, alert, reports),
+    ...alert.recipients.map((recipient) => {
+      const names = `value=${shellWord(recipient.value)} id=${shellWord(recipient.id)}`;
+      return commandFor(`pcs -- alert recipient add ${shellWord(alert.id)} ${names}`, recipient, reports);
+    }),
+  ];
+}
 
-function commandFor(begin: string, { description, instance_attributes, meta_attributes }: Described): string {
+function commandFor(
+  begin: string,
+  { description, instance_attributes, meta_attributes }: Described,
+  reports: Reports,
+): string {
   const set = (keyword: string, sets: readonly SetData[]): string[] => {
-    const pairs = firstSet(sets)?.nvpairs.map(({ name, value }) => [name, value] as const);
-    return pairs ? [`${keyword} ${shellPairs(pairs)}`] : [];
+    const pairs = exportedValues(sets, reports);
+    return pairs.length > 0 ? [`${keyword} ${shellPairs(pairs)}`] : [];
   };
   const about = description ? [`description=${shellWord(description)}`] : [];
   return [begin, ...about, ...set('options', instance_attributes), ...set('meta', meta_attributes)].join(' ');

@@ -6,6 +6,7 @@ import type { CibClient } from '../../../daemon/clients/cib/client.js';
 import { forced } from '../../../daemon/clients/cib/forced.js';
 import { writeDurably } from '../../../daemon/host/fs/write.js';
 import type { Context } from '../../command/context.js';
+import { newCycles } from '../../configuration/checks/cycles.js';
 import { watchingTrials } from '../../configuration/trial/watch.js';
 import { commit } from '../../configuration/workspace/commit.js';
 import { Workspace } from '../../configuration/workspace/workspace.js';
@@ -105,5 +106,6 @@ export class PcsContext {
       if (!(error instanceof CibError)) throw error;
       throw new Refused(['Unable to update cib', error.located, ...error.details].join('\n'));
     }
+    for (const text of await newCycles(workspace, this.world.now().getTime())) this.reports.warning(text);
   }
 }

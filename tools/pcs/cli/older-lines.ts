@@ -17,7 +17,12 @@ const isName = (word: string): boolean => !isOption(word) && !word.includes('=')
 const promotable: Renewal = (rest) => {
   const [id, resource] = rest.filter(isName);
   const others = rest.filter((word) => !isName(word));
-  return ['resource', 'promotable', ...(resource === undefined ? [id ?? ''] : [resource, id ?? '']), ...others];
+  return [
+    'resource',
+    'promotable',
+    ...(resource === undefined ? (id ? [id, `${id}-master`] : ['']) : [resource, id ?? '']),
+    ...others,
+  ];
 };
 
 const forgetFailures: Renewal = ([id = '', node, ...others]) => [
@@ -57,9 +62,31 @@ const ofNode: Renewal = (rest) => {
 
 const SCORE = /^[-+]?(?:\d+|infinity)$/i;
 
+/** `a b INFINITY`: that form had no roles. */
+const withoutWith: Renewal = (rest) => {
+  const places = rest.flatMap((word, at) => (isName(word) && !SCORE.test(word) && rest[at - 1] !== '-f' ? at : []));
+  return places.length === 2
+    ? ['constraint', 'colocation', 'add', ...rest.toSpliced(places[1] as number, 0, 'with')]
+    : undefined;
+};
+
+/** pcs 0.9 named the clone of `resource create db … master` db-master. */
+const create: Renewal = (rest) => {
+  const idAt = rest.findIndex((word, at) => isName(word) && rest[at - 1] !== '-f');
+  const words = rest.flatMap((word, at) => {
+    // Its id may be anything.
+    const today = (at !== idAt && (KEYWORDS.get(word) ?? roleOption(word))) || word;
+    const next = rest[at + 1] ?? '-';
+    const hasId = isName(next) && next !== 'meta' && next !== 'op';
+    return today === 'promotable' && today !== word && !hasId ? [today, `${rest[idAt]}-master`] : today;
+  });
+  return words.some((word, at) => word !== rest[at]) ? ['resource', 'create', ...words] : undefined;
+};
+
 /** `master a with slave b 100`: where a single word stands, it is a resource. */
 const together: Renewal = (rest) => {
   const middle = rest.indexOf('with');
+  if (middle < 0) return withoutWith(rest);
   const isRole = (at: number): boolean => {
     const next = rest[at + 1];
     return next !== undefined && next !== 'with' && isName(next) && !SCORE.test(next);
@@ -90,10 +117,7 @@ const RENEWALS: Readonly<Record<string, Renewal>> = {
   'property show': ofNode,
   'resource ban': onPromoted('ban'),
   'resource clear': onPromoted('clear'),
-  'resource create': replacing(['resource', 'create'], (word, at) =>
-    // Its id may be anything.
-    at === 0 ? undefined : (KEYWORDS.get(word) ?? roleOption(word)),
-  ),
+  'resource create': create,
   'resource failcount reset': forgetFailures,
   'resource master': promotable,
   'resource move': onPromoted('move'),

@@ -6,6 +6,7 @@ import type { Element } from '../../../cib/xml/element.js';
 import { checkXmlLimits } from '../../../cib/xml/limits.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { serialize } from '../../../cib/xml/serialize.js';
+import { requireCapability } from '../../../daemon/clients/cib/capabilities.js';
 import { readWhole } from '../../../daemon/host/fs/read.js';
 import { writeDurably } from '../../../daemon/host/fs/write.js';
 import type { Answer } from '../cli/command.js';
@@ -162,6 +163,7 @@ async function patch(context: PcsContext, both: readonly string[]): Promise<bool
 /** `pcs cluster cib-upgrade` */
 export async function upgradeCib(words: readonly string[], context: PcsContext): Promise<void> {
   if (words.length > 0) throw new CommandLineError();
+  if (context.isLive) requireCapability(await context.cib(), 'schemaUpgrade');
   const { status, output, complaints } = await runTool(context, 'cibadmin', ['--upgrade', '--force']);
   if (status !== 0) throw new Refused(`unable to upgrade cluster: ${`${complaints}${output}`.trim()}`);
   if (!context.has('dry-run')) context.reports.info('Cluster CIB has been upgraded to latest version');

@@ -1,5 +1,6 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { diffArrays } from 'diff';
 import { backupName } from '../../../cib/store/disk.js';
 import { PATHS } from '../../../daemon/pcsd/host.js';
 import type { Answer } from '../cli/command.js';
@@ -77,26 +78,9 @@ export async function diffCheckpoints(words: readonly string[], context: PcsCont
 
 /** All lines of both texts, marked `-` and `+` where only one has them. */
 export function differences(before: readonly string[], after: readonly string[]): string[] {
-  // How many lines the rests of both have in common, from each pair of places on.
-  const common = Array.from({ length: before.length + 1 }, () => new Uint32Array(after.length + 1));
-  const at = (i: number, j: number): number => common[i]?.[j] ?? 0;
-  for (let i = before.length - 1; i >= 0; i--) {
-    for (let j = after.length - 1; j >= 0; j--) {
-      const row = common[i] as Uint32Array;
-      row[j] = before[i] === after[j] ? at(i + 1, j + 1) + 1 : Math.max(at(i + 1, j), at(i, j + 1));
-    }
-  }
-  const lines: string[] = [];
-  let [i, j] = [0, 0];
-  while (i < before.length || j < after.length) {
-    if (i < before.length && j < after.length && before[i] === after[j]) {
-      lines.push(`  ${before[i]}`.trimEnd());
-      i++;
-      j++;
-    } else if (j >= after.length || (i < before.length && at(i + 1, j) >= at(i, j + 1))) lines.push(`- ${before[i++]}`);
-    else lines.push(`+ ${after[j++]}`);
-  }
-  return lines;
+  return diffArrays([...before], [...after]).flatMap(({ added, removed, value }) =>
+    value.map((line) => (added || removed ? `${added ? '+' : '-'} ${line}` : `  ${line}`.trimEnd())),
+  );
 }
 
 /** `pcs config checkpoint restore` */

@@ -14,7 +14,7 @@ import { ruleIn } from '../rules/words.js';
 import { checkValue, oneOf } from '../validation/checks.js';
 import { isScore } from '../validation/forms.js';
 import { checkNewId } from '../validation/ids.js';
-import { roleIn, withSchema } from '../validation/schema.js';
+import { RULE_SCHEMA, roleIn, withSchema } from '../validation/schema.js';
 import { reportDuplicates } from './duplicates.js';
 import { DISCOVERIES } from './location.js';
 import { constrained, parseTarget, type Target } from './resources.js';
@@ -76,7 +76,7 @@ export const locationByRule: PcsCommand = {
     const { options, rest } = optionsIn(words, [...OF_RULE, ...OF_CONSTRAINT]);
     const text = ruleIn(rest, context);
     const { reports } = context;
-    const workspace = await withSchema(await context.workspace(), '3.9', reports);
+    const workspace = await withSchema(await context.workspace(), RULE_SCHEMA, reports);
     if (target.attribute === 'rsc') constrained(reports, finderIn(workspace.cib), target.value);
     checkNewId(reports, workspace.cib, options.get('constraint-id'));
     checkValue(reports, options, 'resource-discovery', oneOf(DISCOVERIES), { forceable: true });
@@ -106,7 +106,7 @@ export const addRule: PcsCommand = {
     if (id === undefined || words.length === 0) throw new CommandLineError();
     const { options, rest } = optionsIn(words, OF_RULE);
     const text = ruleIn(rest, context);
-    const workspace = await withSchema(await context.workspace(), '3.9', context.reports);
+    const workspace = await withSchema(await context.workspace(), RULE_SCHEMA, context.reports);
     const find = (cib: Element): Element | undefined =>
       cib.child('configuration')?.child('constraints')?.child('rsc_location', id);
     if (!find(workspace.cib)) throw new Refused(`Unable to find constraint: ${id}`);

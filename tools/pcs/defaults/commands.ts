@@ -4,7 +4,9 @@ import { CommandLineError } from '../cli/errors.js';
 import { formerly } from '../cli/older.js';
 import { exclusive } from '../cli/parse.js';
 import { byKeyword, pairs } from '../cli/words.js';
+import { ownPairs } from '../editing/export.js';
 import { type SetData, setData, setLines } from '../editing/nvset-text.js';
+import type { Reports } from '../output/reports.js';
 import { indented, shellPairs, shellWord, sortedPairs } from '../output/text.js';
 import { judgeOf, unjudged } from '../rules/data.js';
 import { createSet, type Defaults, removeSets, updateOnly, updateSet } from './edit.js';
@@ -32,22 +34,25 @@ const config = (defaults: Defaults): PcsCommand => ({
     const meta = all('meta_attributes');
     return {
       text: () => meta.flatMap((set) => setLines(set, 'Meta Attrs', full)),
-      cmd: () => meta.map((set) => commandFor(defaults, set)),
+      cmd: () => meta.flatMap((set) => commandsFor(defaults, set, context.reports)),
       json: () => ({ instance_attributes: all('instance_attributes'), meta_attributes: meta }),
     };
   },
 });
 
-function commandFor({ command }: Defaults, { id, options, nvpairs, rule }: SetData): string {
+function commandsFor({ command }: Defaults, set: SetData, reports: Reports): string[] {
+  const { id, options, rule } = set;
   const about = sortedPairs([['id', id] as const, ...Object.entries(options)]);
-  const values = nvpairs.map(({ name, value }) => [name, value] as const);
-  return [
+  const values = ownPairs(set, reports);
+  if (options['id-ref']) return [];
+  const lines = [
     `pcs -- ${command} set create ${shellPairs(about)}`,
     ...indented([
       ...(values.length === 0 ? [] : [`meta ${shellPairs(values)}`]),
       ...(rule ? [`rule ${shellWord(rule.as_string)}`] : []),
     ]),
-  ].join(' \\\n');
+  ];
+  return [lines.join(' \\\n')];
 }
 
 /** Words by keyword, each of which may come once. @throws CommandLineError */

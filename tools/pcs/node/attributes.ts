@@ -3,8 +3,10 @@ import type { Answer, PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { pairs } from '../cli/words.js';
+import { exportedValues } from '../editing/export.js';
 import { type SetData, setData, setLines } from '../editing/nvset-text.js';
 import { indented, listed, shellPairs, shellWord } from '../output/text.js';
+import { propertySet } from '../property/edit.js';
 import { PROPERTIES } from '../property/parameters.js';
 import { unjudged } from '../rules/data.js';
 import { isInteger } from '../validation/values.js';
@@ -44,7 +46,7 @@ const UTILIZATION: Shown = { command: 'utilization', set: 'utilization', title: 
 const UTILIZING = ['balanced', 'minimal', 'utilization'];
 
 function warnOfStrategy({ reports }: PcsContext, cib: Element): void {
-  const set = cib.child('configuration')?.child('crm_config')?.child('cluster_property_set');
+  const set = propertySet(cib);
   const value = set?.elements('nvpair').find((pair) => pair.get('name') === 'placement-strategy');
   const fallback = PROPERTIES.find(({ name }) => name === 'placement-strategy')?.default ?? '';
   if (UTILIZING.includes(value?.get('value') ?? fallback)) return;
@@ -76,8 +78,8 @@ async function show(context: PcsContext, words: readonly string[], { command, se
     return [`Node: ${node.uname}`, ...indented([...description, ...setLines(values, title)])];
   };
   const commandFor = (node: NodeData): string[] => {
-    const given = valuesOf(node)?.nvpairs.map(({ name, value }) => [name, value] as const);
-    return given ? [`pcs -- node ${command} ${shellWord(node.uname)} ${shellPairs(given)}`] : [];
+    const given = exportedValues(node[set], context.reports);
+    return given.length > 0 ? [`pcs -- node ${command} ${shellWord(node.uname)} ${shellPairs(given)}`] : [];
   };
   return { text: () => nodes.flatMap(lines), cmd: () => nodes.flatMap(commandFor), json: () => ({ nodes }) };
 }

@@ -1,3 +1,4 @@
+import type { Element } from '../../../cib/xml/element.js';
 import { watchdogProblems } from '../../configuration/checks/watchdog.js';
 import { type ParameterData, parameterLines } from '../agents/describe.js';
 import type { Answer, Noun, PcsCommand } from '../cli/command.js';
@@ -6,13 +7,15 @@ import { CommandLineError } from '../cli/errors.js';
 import { formerly } from '../cli/older.js';
 import { exclusive } from '../cli/parse.js';
 import { distinct, pairs } from '../cli/words.js';
+import { exportedValues, warnOmitted } from '../editing/export.js';
 import { setData, setLines } from '../editing/nvset-text.js';
 import { jsonText } from '../output/json.js';
+import type { Reports } from '../output/reports.js';
 import { assigned, byCharacters, indented, listed, plural, shellWord, sortedPairs } from '../output/text.js';
 import { unjudged } from '../rules/data.js';
 import { checkProperties } from './check.js';
 import { definition } from './definition.js';
-import { propertySet, setProperties } from './edit.js';
+import { OPTIONS, propertySet, propertySets, setProperties } from './edit.js';
 import { PROPERTIES, READ_ONLY } from './parameters.js';
 
 async function change(context: PcsContext, changes: ReadonlyMap<string, string>): Promise<void> {
@@ -57,6 +60,21 @@ const defaultsOf = (parameters: readonly ParameterData[]): [string, string][] =>
 const chosen = (names: readonly string[], advanced: boolean): readonly ParameterData[] =>
   PROPERTIES.filter((property) => (names.length > 0 ? names.includes(property.name) : advanced || !property.advanced));
 
+/** Other sets contribute their cluster options. The rest is agents' state, which belongs in its own set. */
+function propertyCommands(cib: Element, reports: Reports): string[] {
+  const main = propertySet(cib);
+  const sets = propertySets(cib).map((element) => {
+    const set = setData(element, unjudged);
+    if (element === main) return set;
+    const others = set.nvpairs.filter(({ name }) => !PROPERTIES.some((property) => property.name === name));
+    for (const { name } of others) warnOmitted(reports, `property '${name}' in set '${set.id}'`);
+    return { ...set, nvpairs: set.nvpairs.filter((pair) => !others.includes(pair)) };
+  });
+  const values = exportedValues(sets, reports, OPTIONS).filter(([name]) => !READ_ONLY.includes(name));
+  const words = values.map((pair) => shellWord(pair.join('=')));
+  return words.length === 0 ? [] : [['pcs property set --force --', ...indented(words)].join(' \\\n')];
+}
+
 const config: PcsCommand = {
   syntax: '[<property>... | --all | --defaults | --output-format text|cmd|json]',
   help: 'Show the configured properties. With names or --all, also show the defaults of unset ones.',
@@ -75,7 +93,8 @@ const config: PcsCommand = {
       );
       return { text: () => sortedPairs(defaultsOf(PROPERTIES)).map(assigned) };
     }
-    const element = propertySet((await context.workspace()).cib);
+    const { cib } = await context.workspace();
+    const element = propertySet(cib);
     const data = element && setData(element, unjudged);
     const values = data?.nvpairs.map(({ name, value }): [string, string] => [name, value]) ?? [];
     const text = (): string[] => {
@@ -89,11 +108,7 @@ const config: PcsCommand = {
       const heading = `Cluster Properties:${data ? ` ${data.id}` : ''}`;
       return [heading, ...indented(sortedPairs(lines).map(([, line]) => line))];
     };
-    const cmd = (): string[] => {
-      const words = values.filter(([name]) => !READ_ONLY.includes(name)).map((pair) => shellWord(pair.join('=')));
-      return words.length === 0 ? [] : [['pcs property set --force --', ...indented(words)].join(' \\\n')];
-    };
-    return { text, cmd, json: () => ({ nvsets: data ? [data] : [] }) };
+    return { text, cmd: () => propertyCommands(cib, reports), json: () => ({ nvsets: data ? [data] : [] }) };
   },
 };
 

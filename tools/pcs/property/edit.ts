@@ -5,11 +5,14 @@ import type { ConfigurationEditor } from '../../configuration/workspace/configur
 import { setValue, shortLabel } from '../editing/nvset.js';
 
 /** The set of cluster options that counts before others. */
-const OPTIONS = 'cib-bootstrap-options';
+export const OPTIONS = 'cib-bootstrap-options';
 
-/** The set that commands work on: the first. */
+export const propertySets = (cib: Element): Element[] =>
+  cib.child('configuration')?.child('crm_config')?.elements('cluster_property_set') ?? [];
+
+/** The set that commands work on: the one that the cluster reads first. */
 export const propertySet = (cib: Element): Element | undefined =>
-  cib.child('configuration')?.child('crm_config')?.child('cluster_property_set');
+  propertySets(cib).find(({ id }) => id === OPTIONS) ?? propertySets(cib)[0];
 
 /**
  * Set cluster options, also where the set has them under their other name. An empty value removes one.

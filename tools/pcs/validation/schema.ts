@@ -25,6 +25,9 @@ export const currentRole = (role: string): string => NEW_ROLES[role] ?? role;
 export const roleIn = (cib: Element, role: string): string =>
   hasSchema(cib, '3.7') ? currentRole(role) : (OLD_ROLES[role] ?? role);
 
+/** It has every rule expression and role name, and every supported Pacemaker has it. */
+export const RULE_SCHEMA = '3.7';
+
 /** What older commands say. */
 export const CLUSTER_UPGRADED = 'Cluster CIB has been upgraded to latest version';
 
@@ -41,7 +44,8 @@ export async function withSchema(
 ): Promise<Workspace> {
   if (hasSchema(workspace.cib, version)) return workspace;
   const { upgrade } = await import('../../../cib/upgrade/upgrade.js');
-  const { root, failure } = await upgrade(workspace.cib);
+  // The cluster that gets this CIB may run a Pacemaker that does not know our latest schema.
+  const { root, failure } = await upgrade(workspace.cib, { to: `pacemaker-${version}` });
   if (failure) throw new Refused(`Upgrading of CIB to the latest schema failed: ${failure.message}`);
   if (!hasSchema(root, version)) {
     throw new Refused(

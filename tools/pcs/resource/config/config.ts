@@ -4,6 +4,7 @@ import { CommandLineError } from '../../cli/errors.js';
 import type { Secrets } from '../../editing/nvset-text.js';
 import { listed } from '../../output/text.js';
 import { CONTAINER_TYPES, type ResourcesData, resourcesData } from './data.js';
+import { warnOfOmissions } from './omissions.js';
 import { resourcesScript } from './script.js';
 import { select } from './select.js';
 import { resourcesText } from './text.js';
@@ -27,7 +28,8 @@ export async function configuredResources(
   if (isSecretShown && (context.value('output-format') ?? 'text') !== 'text') {
     throw new CommandLineError("using '--show-secrets' is supported only with --output-format=text");
   }
-  const all = resourcesData((await context.workspace()).cib);
+  const workspace = await context.workspace();
+  const all = resourcesData(workspace.cib);
   for (const { id, container_type } of all.bundles) {
     if (container_type !== null) continue;
     context.reports.warning(
@@ -39,7 +41,14 @@ export async function configuredResources(
   return {
     text: () => resourcesText(selection, (id) => secrets.get(id) ?? new Map()),
     json: () => selection.data,
-    cmd: () => resourcesScript(selection, context.reports),
+    cmd() {
+      const { primitives, groups, clones, bundles } = selection.data;
+      const exported = [...primitives, ...groups, ...clones, ...bundles].flatMap(
+        ({ id }) => workspace.findResource(id) ?? [],
+      );
+      for (const { element } of exported) warnOfOmissions(element, context.reports);
+      return resourcesScript(selection, context.reports);
+    },
   };
 }
 

@@ -1,4 +1,3 @@
-import type { SetData } from '../../editing/nvset-text.js';
 import type { BundleData, OperationData } from './data.js';
 
 /** Options of resources as they are typed and shown: names and values in the order that pcs gives them. */
@@ -40,7 +39,3 @@ export function operationOptions(operation: OperationData, id: boolean): Pairs {
     ...(level?.value ? [[level.name, level.value] as const] : []),
   ];
 }
-
-/** Values of the first set; other sets cannot be made by commands of pcs. */
-export const firstValues = ([first]: readonly SetData[]): Pairs =>
-  first?.nvpairs.map(({ name, value }) => [name, value] as const) ?? [];

@@ -1,9 +1,10 @@
+import { exportedValues } from '../../editing/export.js';
+import type { SetData } from '../../editing/nvset-text.js';
 import type { Reports } from '../../output/reports.js';
 import { indented, listed, plural, shellPairs, shellWord } from '../../output/text.js';
 import type { BundleData, CloneData, GroupData, OperationData, PrimitiveData } from './data.js';
 import {
   containerOptions,
-  firstValues,
   networkOptions,
   operationOptions,
   type Pairs,
@@ -39,7 +40,7 @@ export function resourcesScript({ data, parentOf }: Selection, reports: Reports)
     }
     if (member_id !== null) inBundles.add(member_id);
     const member = find(member_id);
-    return [...bundleCommands(resource), ...(member ? primitiveCommands(member, id) : [])];
+    return [...bundleCommands(resource, reports), ...(member ? primitiveCommands(member, reports, id) : [])];
   }
 
   function group(resource: GroupData): string[] {
@@ -50,7 +51,7 @@ export function resourcesScript({ data, parentOf }: Selection, reports: Reports)
       warn('group', resource.id, fencing, part);
     }
     if (members.length === 0) return [];
-    const meta = firstValues(resource.meta_attributes);
+    const meta = exportedValues(resource.meta_attributes, reports);
     return [
       command(['pcs', 'resource', 'group', 'add', resource.id], [members.map(shellWord).join(' ')]),
       ...(meta.length === 0 ? [] : [command(['pcs', 'resource', 'meta', resource.id], [shellPairs(meta)])]),
@@ -64,10 +65,8 @@ export function resourcesScript({ data, parentOf }: Selection, reports: Reports)
       warn('clone', resource.id, members);
       return [];
     }
-    return [
-      command(['pcs', 'resource', 'clone', resource.member_id, resource.id], values('meta ', resource.meta_attributes)),
-      ...description(resource),
-    ];
+    const meta = values('meta ', resource.meta_attributes, reports);
+    return [command(['pcs', 'resource', 'clone', resource.member_id, resource.id], meta), ...description(resource)];
   }
 
   const bundles = data.bundles.flatMap(bundle);
@@ -76,7 +75,7 @@ export function resourcesScript({ data, parentOf }: Selection, reports: Reports)
   );
   return [
     ...bundles,
-    ...alone.flatMap((primitive) => primitiveCommands(primitive)),
+    ...alone.flatMap((primitive) => primitiveCommands(primitive, reports)),
     ...data.groups.flatMap(group),
     ...data.clones.flatMap(clone),
   ];
@@ -86,7 +85,8 @@ export function resourcesScript({ data, parentOf }: Selection, reports: Reports)
 const command = (words: readonly string[], lines: readonly string[] = []): string =>
   [words.map(shellWord).join(' '), ...indented(lines)].join(' \\\n');
 
-const values = (title: string, sets: Parameters<typeof firstValues>[0]): string[] => options(title, firstValues(sets));
+const values = (title: string, sets: readonly SetData[], reports: Reports): string[] =>
+  options(title, exportedValues(sets, reports));
 const options = (title: string, pairs: Pairs): string[] => (pairs.length === 0 ? [] : [`${title}${shellPairs(pairs)}`]);
 
 const description = ({
@@ -97,17 +97,17 @@ const description = ({
   readonly description: string | null;
 }): string[] => (text ? [command(['pcs', 'cib', 'element', 'description', id, text])] : []);
 
-function primitiveCommands(primitive: PrimitiveData, bundle?: string): string[] {
+function primitiveCommands(primitive: PrimitiveData, reports: Reports, bundle?: string): string[] {
   const { standard, provider, type } = primitive.agent_name;
   const [noun, agent] =
     standard === 'stonith' ? ['stonith', type] : ['resource', [standard, provider, type].filter(Boolean).join(':')];
   const lines = [
-    ...values('', primitive.instance_attributes),
+    ...values('', primitive.instance_attributes, reports),
     ...operationLines(primitive.operations),
-    ...values('meta ', primitive.meta_attributes),
+    ...values('meta ', primitive.meta_attributes, reports),
     ...(bundle === undefined ? [] : [`bundle ${bundle}`]),
   ];
-  const utilization = values('', primitive.utilization);
+  const utilization = values('', primitive.utilization, reports);
   return [
     command(['pcs', noun, 'create', '--no-default-ops', '--force', '--', primitive.id, agent], lines),
     ...(utilization.length === 0 ? [] : [command(['pcs', 'resource', 'utilization', primitive.id], utilization)]),
@@ -120,14 +120,14 @@ const operationLines = (operations: readonly OperationData[]): string[] =>
     ? []
     : ['op', ...indented(operations.map((each) => `${each.name} ${shellPairs(operationOptions(each, true))}`))];
 
-function bundleCommands(bundle: BundleData): string[] {
+function bundleCommands(bundle: BundleData, reports: Reports): string[] {
   const lines = [
     `container ${bundle.container_type}`,
     ...indented(options('', containerOptions(bundle))),
     ...options('network ', networkOptions(bundle)),
     ...bundle.port_mappings.flatMap((mapping) => options('port-map ', portOptions(mapping))),
     ...bundle.storage_mappings.flatMap((mapping) => options('storage-map ', storageOptions(mapping))),
-    ...values('meta ', bundle.meta_attributes),
+    ...values('meta ', bundle.meta_attributes, reports),
   ];
   return [command(['pcs', 'resource', 'bundle', 'create', bundle.id], lines), ...description(bundle)];
 }

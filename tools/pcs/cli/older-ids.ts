@@ -1,0 +1,46 @@
+/** pcs 0.9 named a promotable clone `ID-master`, and later releases name it `ID-clone`. Scripts may use either. */
+
+import { isTrue } from '../../../cib/options/boolean.js';
+import { CibError } from '../../../cib/result/error.js';
+import type { Configuration } from '../../configuration/workspace/configuration.js';
+import type { PcsContext } from './context.js';
+
+const GENERATED_ID = /^([^=]+)-(clone|master)$/;
+const REFERRING = /^(?:resource|constraint|tag|status resources)\b/;
+/** Any of their words may be a new id. */
+const CREATING = /^resource (?:create|clone|promotable|bundle|group)\b/;
+/** Their first word is a new id. */
+const NAMING = /^(?:tag create|constraint location add)$/;
+
+function actualId(configuration: Configuration, word: string): string {
+  const [, member, suffix] = GENERATED_ID.exec(word) ?? [];
+  if (member === undefined || configuration.ids.has(word) || configuration.isNode(word)) return word;
+  const clone = configuration.findResource(member)?.element.parent;
+  const other = `${member}-${suffix === 'clone' ? 'master' : 'clone'}`;
+  const pairs = clone?.id === other ? clone.elements('meta_attributes').flatMap((set) => set.elements('nvpair')) : [];
+  return pairs.some((pair) => pair.get('name') === 'promotable' && isTrue(pair.get('value') ?? '')) ? other : word;
+}
+
+/** The words of a command, with the id that each such clone really has. */
+export async function withActualIds(
+  path: readonly string[],
+  words: readonly string[],
+  context: PcsContext,
+): Promise<readonly string[]> {
+  const command = path.join(' ');
+  if (!REFERRING.test(command) || CREATING.test(command) || !words.some((word) => GENERATED_ID.test(word)))
+    return words;
+  if (context.isFileMissing) return words;
+  try {
+    const configuration = await context.workspace();
+    return words.map((word, at) => {
+      const id = at === 0 && NAMING.test(command) ? word : actualId(configuration, word);
+      if (id !== word) context.reports.warning(`There is no '${word}'; using the promotable clone '${id}'`);
+      return id;
+    });
+  } catch (error) {
+    // The command reports an unreadable CIB in its own words.
+    if (error instanceof CibError) return words;
+    throw error;
+  }
+}

@@ -1,0 +1,32 @@
+/** Attribute sets for `--output-format=cmd`. What pcs's commands cannot create is omitted with a warning. */
+import { parseScore } from '../../../cib/number/score.js';
+import type { Reports } from '../output/reports.js';
+import type { SetData } from './nvset-text.js';
+
+export function warnOmitted(reports: Reports, subject: string): void {
+  reports.warning(`Omitting ${subject}: pcs has no command to create it`);
+}
+
+/** The pairs of a set, without references to other sets and pairs. */
+export function ownPairs({ id, options, nvpairs }: SetData, reports: Reports): [string, string][] {
+  if (options['id-ref']) warnOmitted(reports, `the reference to set '${options['id-ref']}'`);
+  // The `promotable` of an old schema's master has no id either.
+  const own = nvpairs.filter((pair) => pair.id !== '' || pair.value !== '');
+  if (own.length < nvpairs.length) warnOmitted(reports, `a reference to another attribute in set '${id}'`);
+  return own.map(({ name, value }) => [name, value]);
+}
+
+/**
+ * The values in effect, as one set: the highest score wins, then the first set. Sets with a rule are omitted.
+ * @param firstId of a set that wins over all others
+ */
+export function exportedValues(sets: readonly SetData[], reports: Reports, firstId?: string): [string, string][] {
+  const rank = ({ id, options }: SetData): number =>
+    id === firstId ? Number.MAX_SAFE_INTEGER : (parseScore(options['score'] ?? '0') ?? 0);
+  const values = new Map<string, string>();
+  for (const set of sets.toSorted((a, b) => rank(b) - rank(a))) {
+    if (set.rule) warnOmitted(reports, `set '${set.id}', which has a rule`);
+    else for (const [name, value] of ownPairs(set, reports)) if (!values.has(name)) values.set(name, value);
+  }
+  return [...values];
+}
