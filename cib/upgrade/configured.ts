@@ -1,3 +1,4 @@
+import { dcVersionOf } from '../document/release.js';
 import { CibError } from '../result/error.js';
 import { compareSchemas, firstOfLatestSeries, isKnown, LATEST_SCHEMA, type SchemaName } from '../schema/versions.js';
 import type { Element } from '../xml/element.js';
@@ -10,6 +11,8 @@ export interface ConfiguredOptions {
   readonly onStep?: (step: UpgradeStep) => void;
   /** Changes go to the log, as in daemons, and so does the outcome. */
   readonly toLog?: boolean;
+  /** The result is what our daemons would run, even if Pacemaker 2 runs the cluster now. */
+  readonly forOurDaemons?: boolean;
 }
 
 /**
@@ -20,7 +23,7 @@ export interface ConfiguredOptions {
  */
 export async function upgradeConfigured(
   root: Element,
-  { onStep, toLog = false, ...options }: ConfiguredOptions = {},
+  { onStep, toLog = false, forOurDaemons = false, ...options }: ConfiguredOptions = {},
 ): Promise<Upgrade> {
   const given = root.get('validate-with');
   if (!isKnown(given)) throw new CibError('cib_corrupt');
@@ -28,7 +31,10 @@ export async function upgradeConfigured(
   const current = compareSchemas(given, least) >= 0;
   if (current && given !== 'none') return { root, from: given, to: given, log: [] };
 
-  const result = await upgrade(root, options);
+  const result =
+    !forOurDaemons && dcVersionOf(root)?.startsWith('2.')
+      ? await (await import('./pacemaker-2.js')).upgradeAsRunning(root)
+      : await upgrade(root, options);
   const log = [...result.log];
   if (current && !toLog) log.push(UNCHECKED);
   if (!current && !result.failure && compareSchemas(result.to, least) >= 0 && toLog) log.push(outcome(result));

@@ -26,7 +26,7 @@ const AGENT_STATE: readonly RegExp[] = Object.values({
   Azure: /^azure-events(-az)?_|^azure_sap_zone_/,
   'powervs-move-ip': /_remote_route_status$/,
   sbd: /^sbd-(unwatched|watchdog-timeout)$/,
-  'crm cluster patch': /^cluster-patch$/,
+  'crm cluster patch, upgrade and migrate': /^(cluster-patch|migration)$/,
 });
 
 /** Names that are state only while a resource uses the agent, because administrators may set them too. */

@@ -1,7 +1,9 @@
 import t, { type Test } from 'tap';
 import { parseXml } from '../../cib/xml/parse.js';
+import type { InstalledScheduler } from '../../daemon/clients/cib/capabilities.js';
 import { checkMigration } from '../../tools/migration-check/check.js';
 import { configurationFindings } from '../../tools/migration-check/findings.js';
+import { replay } from '../../tools/migration-check/replay.js';
 import { reportSource } from '../../tools/migration-check/sources.js';
 import { checkLines } from '../../tools/migration-check/text.js';
 import { commandOf, type Placed, problemsOf } from '../shell/answer/validate.js';
@@ -74,4 +76,18 @@ t.test('an unsupported cluster fails the command, also without a Pacemaker to co
   const answer = JSON.parse(shell.stdout());
   t.match(answer.result, { verdict: 'unsupported', inputs: { total: 1, agree: 0, skipped: 1 } });
   t.same(problemsOf(answer, (await commandOf(line)) as Placed), []);
+});
+
+t.test("a promotion that is part of Pacemaker's move is not listed as ours alone", async (t) => {
+  const meta = '<meta_attributes id="m"><nvpair id="p" name="promotable" value="true"/></meta_attributes>';
+  const score = '<instance_attributes id="a"><nvpair id="s" name="master-app" value="5"/></instance_attributes>';
+  const cib = cibOf(`<clone id="c">${meta}${APP}</clone>`).replace('uname="node1"/>', `uname="node1">${score}</node>`);
+  for (const [role, ours] of Object.entries({ Promoted: [], Unpromoted: ['Promote'] })) {
+    const move = `<rsc_action action="move" resource="app:1" role="Unpromoted" next-role="${role}" source="node2" dest="node1"/>`;
+    const scheduler = {
+      simulate: async () => `<result><actions>${move}</actions></result>`,
+    } as unknown as InstalledScheduler;
+    const result = await replay(parseXml(cib), { now: 0, sanitized: false }, scheduler);
+    t.same(result.kind === 'differs' && result.metronome.map(({ what }) => what), ours);
+  }
 });

@@ -114,6 +114,7 @@ class Verifier {
     if (cib.get('validate-with') === 'none') this.fault(UNCHECKED);
     try {
       const { root } = await upgradeConfigured(cib, {
+        forOurDaemons: true,
         onStep: (step) => this.tellStep(step),
       });
       return root;

@@ -1,9 +1,10 @@
 /** `crm cluster migrate --check`: evidence of how metronome would run a cluster. It changes nothing. */
+
+import { dcVersionOf } from '../../cib/document/release.js';
 import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import { parseDocument } from '../../cib/xml/parse.js';
 import type { InstalledScheduler } from '../../daemon/clients/cib/capabilities.js';
-import { dcVersionOf } from '../../daemon/clients/pacemaker/ignored.js';
 import { configurationFindings, type Finding, unchecked } from './findings.js';
 import { type Disagreement, type Replay, replay } from './replay.js';
 import type { SavedInput, Source } from './sources.js';

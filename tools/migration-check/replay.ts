@@ -34,7 +34,8 @@ export async function replay(
     if (error instanceof CibError) return error;
     throw error;
   };
-  const ourRun = async (safeguards: boolean) => schedule((await upgradeConfigured(cib)).root, { ...run, safeguards });
+  const ourRun = async (safeguards: boolean) =>
+    schedule((await upgradeConfigured(cib, { forOurDaemons: true })).root, { ...run, safeguards });
   const [theirs, ours] = await Promise.all([
     scheduler && installedChanges(scheduler, cib, run).catch(failure),
     ourRun(true).catch(failure),
@@ -45,7 +46,10 @@ export async function replay(
   const comparison = new ChangeComparison(ours);
   if (comparison.areSame(theirs, ours.changes)) return { kind: 'agrees' };
   const only = (a: readonly TransitionChange[], b: readonly TransitionChange[]) =>
-    comparison.without(a, b).map(effectOf);
+    comparison
+      .without(a, b)
+      .filter((change) => !b.some((other) => comparison.isPartOf(change, other)))
+      .map(effectOf);
   return {
     kind: 'differs',
     pacemaker: only(theirs, ours.changes),

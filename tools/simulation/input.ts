@@ -40,7 +40,7 @@ export async function prepare(root: Element, context: Context): Promise<Element>
   const steps: UpgradeStep[] = [];
   let upgraded: Element;
   try {
-    ({ root: upgraded } = await upgradeConfigured(root, { onStep: (step) => steps.push(step) }));
+    ({ root: upgraded } = await upgradeConfigured(root, { forOurDaemons: true, onStep: (step) => steps.push(step) }));
   } finally {
     if (steps.length > 0) {
       const { reportUpgrade } = await import('../cibadmin/upgrade-report.js');

@@ -2,7 +2,7 @@ import type { Element } from '../../xml/element.js';
 
 const RETIRED_CLASSES = new Set(['nagios', 'upstart']);
 
-const isRetired = (element: Element): boolean =>
+export const isRetired = (element: Element): boolean =>
   RETIRED_CLASSES.has((element.get('class') ?? '').replace(/[A-Z]/g, (letter) => letter.toLowerCase()));
 
 /** What in a document is of a kind no longer supported, or would have nothing else left in it. */

@@ -1,6 +1,7 @@
 /** A journal made from the CIBs that Pacemaker archives. It writes them asynchronously, and can skip revisions. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { clientOf } from '../../../cib/document/release.js';
 import { isPrivileged, type Version } from '../../../cib/operations/request.js';
 import { diff } from '../../../cib/patch/diff.js';
 import { writePatchset } from '../../../cib/patch/patchset.js';
@@ -69,12 +70,6 @@ function patchBetween(before: Element, after: Element): string {
     return root;
   };
   return serialize(writePatchset(diff(bare(before), bare(after), { exact: true })));
-}
-
-/** Pacemaker 2.1.7 to 3.0.1 records the user as the client, so the program is unknown. */
-export function clientOf(cib: Element): string {
-  const client = cib.get('update-client') ?? '';
-  return client !== '' && client === cib.get('update-user') ? 'unknown' : client;
 }
 
 function entryOf(before: Element, after: Element): JournalEntry {

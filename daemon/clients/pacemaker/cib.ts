@@ -1,4 +1,5 @@
 import { Cib } from '../../../cib/document/cib.js';
+import { clientOf, dcVersionOf } from '../../../cib/document/release.js';
 import { perform } from '../../../cib/operations/perform.js';
 import type { Request } from '../../../cib/operations/request.js';
 import { isChange } from '../../../cib/operations/table.js';
@@ -14,6 +15,7 @@ import { fileEnvironment } from '../cib/file-environment.js';
 import { retrying } from '../cib/retry.js';
 import type { Commands } from './commands.js';
 import { refuseIgnoredSettings } from './ignored.js';
+import { requireSupported } from './minimum.js';
 import { conditionalPatch } from './patch.js';
 
 const POLL_INTERVAL_MS = 500;
@@ -22,8 +24,8 @@ const MISSING = {
   rollback: "commit confirm needs metronome's daemons, and Pacemaker runs this node; nothing was changed",
   comments: 'Pacemaker does not record comments',
   nodeRemoval: "cannot remove a node while Pacemaker runs: use the distribution's crm or pcs; nothing was changed",
+  schemaUpgrade: "cannot upgrade the schema while Pacemaker runs: use its 'cibadmin --upgrade'",
 } as const satisfies Missing;
-const NO_UPGRADE = "cannot upgrade the schema while Pacemaker runs: use its 'cibadmin --upgrade'";
 
 /**
  * The CIB of a running Pacemaker, through its `cibadmin`. A request is performed on a snapshot, and the difference is
@@ -44,7 +46,7 @@ export class PacemakerCib implements LiveClient {
   async call(request: Request): Promise<Reply> {
     const { operation, confirmWithin } = request;
     if (operation === 'confirm' || confirmWithin !== undefined) throw new CibError('ENOTSUP', MISSING.rollback);
-    if (operation === 'upgrade') throw new CibError('ENOTSUP', NO_UPGRADE);
+    if (operation === 'upgrade') throw new CibError('ENOTSUP', MISSING.schemaUpgrade);
     if (isChange(operation)) return this.change(request);
     if (operation === 'trial') return { version: new Cib(this.last?.root ?? (await this.snapshot())).version };
     const { output, version } = await perform(new Cib(await this.snapshot()), request, { now: Date.now() });
@@ -114,6 +116,7 @@ export class PacemakerCib implements LiveClient {
     const read = async () => {
       const before = known ?? (await this.snapshot());
       known = undefined;
+      checkChangeable(before);
       return { before, version: new Cib(before).version };
     };
     return retrying(read, async ({ before }) => {
@@ -147,7 +150,7 @@ export class PacemakerCib implements LiveClient {
       this.pollAfter(root);
       if (root === before) return;
       const patch = writePatchset(diff(before, root));
-      const change = { patch, user: root.get('update-user') ?? '', client: root.get('update-client') ?? '' };
+      const change = { patch, user: root.get('update-user') ?? '', client: clientOf(root) };
       for (const listener of this.listeners) listener(change);
     }, POLL_INTERVAL_MS);
     this.timer = timer;
@@ -157,6 +160,14 @@ export class PacemakerCib implements LiveClient {
     clearTimeout(this.timer);
     this.timer = undefined;
   }
+}
+
+/** @throws CibError if no conditional patch can be made from this snapshot */
+function checkChangeable(snapshot: Element): void {
+  requireSupported(dcVersionOf(snapshot), 'change the CIB');
+  if (snapshot.has('epoch')) return;
+  const remedy = "a change needs the ACL permission 'read xpath:/cib'";
+  throw new CibError('EACCES', `Permission denied: cannot read the CIB's version; ${remedy}; nothing was changed`);
 }
 
 /** Without Pacemaker's refusal, the patch may have reached the other nodes. */

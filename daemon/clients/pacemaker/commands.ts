@@ -16,6 +16,8 @@ export interface Commands {
 interface RunOptions {
   readonly input?: string;
   readonly timeoutMs?: number;
+  /** An exit status that is part of the answer, not a failure. */
+  readonly answerStatus?: number;
   readonly env?: Readonly<Record<string, string | undefined>>;
 }
 
@@ -63,7 +65,7 @@ function run(file: string, args: readonly string[], user: string | undefined, op
   const settings = { env, timeout: options.timeoutMs ?? TIMEOUT_MS, maxBuffer: MAX_OUTPUT_BYTES };
   return new Promise((resolve, reject) => {
     const child = execFile(file, args, settings, (error, stdout, stderr) => {
-      if (!error) return resolve(stdout);
+      if (!error || error.code === (options.answerStatus ?? 0)) return resolve(stdout);
       const code = error.killed ? 'ETIME' : (CODES.get(error.code) ?? 'EIO');
       const silent = code === 'EIO' ? `exit status ${error.code ?? error.signal}` : new CibError(code).message;
       const [reason = silent, ...details] = stderr.split('\n').filter(Boolean);

@@ -1,4 +1,6 @@
 /** The clients of the attribute manager, the controller and the fencer, on Pacemaker's commands. */
+
+import { EXIT } from '../../../cib/result/codes.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
@@ -63,7 +65,9 @@ export const pacemakerController = (commands: Commands): ControllerClient => ({
     return { node, state: controller?.get('state') ?? '', dc: dc?.get('node_name') || undefined };
   },
   async nodes() {
-    const ask = async (flag: string): Promise<string> => (await commands.run('crm_node', [flag])).trim();
+    // Up to Pacemaker 2.1.6, `--quorum` also gives its answer as the exit status.
+    const options = { answerStatus: EXIT.QUORUM.number };
+    const ask = async (flag: string): Promise<string> => (await commands.run('crm_node', [flag], options)).trim();
     const [list, own, quorum] = await Promise.all([ask('--list'), ask('--name'), ask('--quorum')]);
     const nodes = list.split('\n').map((line) => {
       const [id, name = '', state] = line.split(' ');

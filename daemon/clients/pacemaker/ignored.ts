@@ -1,4 +1,6 @@
 /** Settings that our scheduler knows and a running Pacemaker would silently ignore. */
+
+import { dcVersionOf, isOlder } from '../../../cib/document/release.js';
 import { CLUSTER_OPTIONS } from '../../../cib/options/cluster.js';
 import { MAX_FAIL_IGNORE } from '../../../cib/options/fail-ignore.js';
 import { CibError } from '../../../cib/result/error.js';
@@ -7,19 +9,39 @@ import type { Element } from '../../../cib/xml/element.js';
 /** It introduced the new names of all cluster options that have two, such as `fencing-enabled`. */
 const RENAMING_RELEASE = '3.0.2';
 
-/** The version of the Pacemaker on the DC, such as `2.1.5`. */
-export function dcVersionOf(cib: Element): string | undefined {
-  const pairs = [...(cib.child('configuration')?.child('crm_config')?.walk() ?? [])];
-  return /^\d+(?:\.\d+)+/.exec(pairs.find((pair) => pair.get('name') === 'dc-version')?.get('value') ?? '')?.[0];
+interface Setting {
+  readonly set: 'cluster_property_set' | 'meta_attributes';
+  readonly name: string;
+  /** Only this value is new. */
+  readonly value?: string;
+  /** The first release that has it; then that of a later major version which began without it. */
+  readonly since: readonly [string, ...string[]];
+  readonly instead?: string;
 }
 
+/** The settings that are newer than the oldest supported release. */
+const SETTINGS: readonly Setting[] = [
+  { set: 'meta_attributes', name: 'allow-unhealthy-nodes', since: ['2.1.3'] },
+  { set: 'meta_attributes', name: 'multiple-active', value: 'stop_unexpected', since: ['2.1.3'] },
+  { set: 'cluster_property_set', name: 'node-pending-timeout', since: ['2.1.7'] },
+  { set: 'cluster_property_set', name: 'no-quorum-policy', value: 'fence', since: ['2.1.9'], instead: 'suicide' },
+  { set: 'cluster_property_set', name: 'fence-remote-without-quorum', since: ['2.1.10', '3.0.1'] },
+  ...CLUSTER_OPTIONS.options.flatMap(({ name, alias }): Setting[] =>
+    alias ? [{ set: 'cluster_property_set', name, since: [RENAMING_RELEASE], instead: alias }] : [],
+  ),
+];
+
 function reasonFor(pair: Element, version: string | undefined): string | undefined {
-  const name = pair.get('name');
-  const isOption = pair.parent?.name === 'cluster_property_set';
-  if (isOption ? name === 'start-interlock' : name === MAX_FAIL_IGNORE) return `${name} needs metronome's daemons`;
-  const isOld = version !== undefined && version.localeCompare(RENAMING_RELEASE, 'en', { numeric: true }) < 0;
-  const alias = isOption && isOld && CLUSTER_OPTIONS.options.find((option) => option.name === name)?.alias;
-  return alias ? `Pacemaker ${version} ignores ${name}: use ${alias}` : undefined;
+  const [set, name, value] = [pair.parent?.name, pair.get('name'), pair.get('value')?.toLowerCase()];
+  const isOurs = name === (set === 'cluster_property_set' ? 'start-interlock' : MAX_FAIL_IGNORE);
+  if (isOurs) return `${name} needs metronome's daemons`;
+  const setting = SETTINGS.find((each) => each.name === name && each.set === set && (each.value ?? value) === value);
+  if (!setting || version === undefined) return undefined;
+  const { since, instead } = setting;
+  const first = since.find((each) => Number.parseInt(each, 10) === Number.parseInt(version, 10)) ?? since[0];
+  if (!isOlder(version, first)) return undefined;
+  const remedy = instead ? `use ${instead}` : `it needs ${first} or later`;
+  return `Pacemaker ${version} ignores ${name}${setting.value ? `=${value}` : ''}: ${remedy}`;
 }
 
 /** @throws CibError `ENOTSUP` if a change adds such a setting, or gives it another value */

@@ -5,6 +5,7 @@ import { CibError } from '../../../cib/result/error.js';
 import { serialize } from '../../../cib/xml/serialize.js';
 import type { InstalledScheduler } from '../cib/capabilities.js';
 import type { Commands } from './commands.js';
+import { requireSupported } from './minimum.js';
 
 export const pacemakerScheduler = (commands: Commands): InstalledScheduler => ({
   async simulate(cib, args, isSanitized = false) {
@@ -18,6 +19,8 @@ export const pacemakerScheduler = (commands: Commands): InstalledScheduler => ({
       const env = { CIB_file: file, CIB_shadow_dir: directory, CIB_user: undefined };
       return await commands.run('crm_simulate', [source, ...args], { env });
     } catch (error) {
+      const version = await commands.run('crm_simulate', ['--version']).catch(() => '');
+      requireSupported(/\d+(?:\.\d+)+/.exec(version)?.[0], 'compare plans');
       // Its own message follows those of the XML library, of which there can be hundreds.
       const last = error instanceof CibError && error.details.at(-1);
       throw last

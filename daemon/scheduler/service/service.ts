@@ -62,7 +62,7 @@ export class SchedulerService implements Service {
 /** The scheduler reads the newest schema only. */
 async function upgraded(root: Element): Promise<Element> {
   const { upgradeConfigured } = await import('../../../cib/upgrade/configured.js');
-  const { root: result } = await upgradeConfigured(root, {});
+  const { root: result } = await upgradeConfigured(root, { forOurDaemons: true });
   if (!result.child('configuration')) throw new CibError('schema_validation', 'the CIB has no configuration');
   return result;
 }

@@ -4,7 +4,7 @@ import type { Party } from '../../../cib/merge/conflict.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { changedObjects } from '../../../tools/configuration/changes.js';
-import { discardWarnings, Reconciler } from '../../../tools/configuration/commit/conflicts.js';
+import { discardWarnings, type Edits, Reconciler } from '../../../tools/configuration/commit/conflicts.js';
 import { revisionIn } from '../../../tools/configuration/journal/past.js';
 import { objectName } from '../../../tools/configuration/objects.js';
 import { overwrittenBy } from '../../../tools/configuration/shadow/commit.js';
@@ -19,6 +19,8 @@ interface SavedLoad {
   readonly saved: SavedFile;
   /** The command, for advice. */
   readonly line: string;
+  /** The file may refer to objects that it does not define. */
+  readonly isPartial: boolean;
   readonly prefer: Party | undefined;
   /** Put the file's statements into a configuration. */
   loadInto(workspace: Workspace): Promise<void>;
@@ -33,16 +35,13 @@ export async function mergeSaved(session: Session, load: SavedLoad): Promise<voi
     await load.loadInto(workspace);
     return rememberSaved(session, file, { time: saved.time, base, staged: workspace.cib.clone() });
   }
-  const { cib, renames } = await fileVersion(load, base, workspace);
+  const edits = await editsOf(load, base, workspace);
+  const { cib } = edits;
   const since = `since it was saved at revision ${revisionIn(base)}`;
-  const merged = await new Reconciler(
-    await session.cib(),
-    { base, cib, renames },
-    {
-      ...(await conflictPolicy(session, line, prefer)),
-      problem: `${file} conflicts with changes made ${since}; nothing was loaded`,
-    },
-  ).merge(workspace.base);
+  const merged = await new Reconciler(await session.cib(), edits, {
+    ...(await conflictPolicy(session, line, prefer)),
+    problem: `${file} conflicts with changes made ${since}; nothing was loaded`,
+  }).merge(workspace.base);
   const result = editable(workspace.base, merged.cib);
   const changed = changedObjects(workspace.cib, result).filter(({ change }) => change !== 'delete');
   workspace.edit((editor) => {
@@ -56,7 +55,8 @@ export async function mergeSaved(session: Session, load: SavedLoad): Promise<voi
     session.say('warning', `${file} was merged with changes made ${since}: ${kept.join(', ')}`);
     session.say('warning', `to load the file as it is: ${line} overwrite`);
   }
-  return rememberSaved(session, file, { time: saved.time, base, staged: cib });
+  // Edits on another base include objects that the file does not know.
+  return rememberSaved(session, file, { time: saved.time, base, staged: edits.base === base ? cib : undefined });
 }
 
 /** Edits that were committed are part of the base, so that the file can be edited and loaded again. */
@@ -67,17 +67,26 @@ async function baseOf(session: Session, { base, staged }: SavedFile, current: El
 }
 
 /** The file on top of its base; on top of the present configuration if it needs staged edits or later objects. */
-async function fileVersion({ loadInto }: SavedLoad, base: Element, present: Workspace): Promise<Workspace> {
-  const loadedOn = async (cib: Element): Promise<Workspace> => {
-    const workspace = new Workspace(cib);
-    await loadInto(workspace);
-    return workspace;
-  };
-  if (present.isChanged) return loadedOn(present.cib);
-  return loadedOn(base).catch((error: unknown) => {
-    if (error instanceof CibError) return loadedOn(present.cib);
-    throw error;
-  });
+async function editsOf({ loadInto, isPartial }: SavedLoad, base: Element, present: Workspace): Promise<Edits> {
+  const onBase = new Workspace(base);
+  if (!present.isChanged) {
+    try {
+      await loadInto(onBase);
+      return onBase;
+    } catch (error) {
+      if (!isPartial || !(error instanceof CibError)) throw error;
+    }
+  }
+  const mine = new Workspace(present.cib);
+  await loadInto(mine);
+  // Both sides have the later resources, so neither has created them.
+  const extended = base.clone();
+  const resourcesIn = (cib: Element) => cib.child('configuration')?.child('resources');
+  for (const resource of resourcesIn(present.base)?.elements() ?? []) {
+    const isLater = [...resource.walk()].every(({ id }) => id === undefined || !onBase.ids.has(id));
+    if (isLater && mine.find(resource.id ?? '')) resourcesIn(extended)?.append(resource.clone());
+  }
+  return { base: extended, cib: mine.cib };
 }
 
 /** Name the changes since a file was saved that the staged edits revert. */

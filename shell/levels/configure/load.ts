@@ -76,7 +76,7 @@ async function stage(session: Session, workspace: Workspace, load: Load, text: s
   const { mergeSaved, warnOfOverwritten } = await import('./load-merge.js');
   if (isRecent || saved.digest !== digestOf(text)) {
     const line = `load ${xml ? 'xml ' : ''}${method} ${file}`;
-    return mergeSaved(session, { file, saved, line, prefer: resolution, loadInto });
+    return mergeSaved(session, { file, saved, line, isPartial: method === 'update', prefer: resolution, loadInto });
   }
   await put(session, workspace, load, text, true);
   if (!session.options.regression) warnOfOverwritten(session, file, saved, workspace);

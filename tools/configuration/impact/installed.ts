@@ -67,13 +67,28 @@ export class ChangeComparison {
     });
   }
 
+  /** Whether a change is a promotion or demotion that another summary lists as part of a move, restart or stop. */
+  isPartOf(part: TransitionChange, whole: TransitionChange): boolean {
+    if (part.kind === 'node' || whole.kind === 'node' || part.change === whole.change) return false;
+    if (this.nameOf(part.resource) !== this.nameOf(whole.resource) || part.blocked !== whole.blocked) return false;
+    const endsPromoted = whole.change !== 'Stop' && whole.nextRole === Role.promoted;
+    const [source, target] = [whole.origin, whole.destination ?? whole.origin];
+    if (part.change === 'Promote') return endsPromoted && target === (part.destination ?? part.origin);
+    const leavesRole = whole.role === Role.promoted && (!endsPromoted || target !== source);
+    return part.change === 'Demote' && leavesRole && source === part.origin;
+  }
+
+  private nameOf(resource: string): string {
+    return this.unique.has(resource) ? resource : withoutInstance(resource);
+  }
+
   areSame = (a: readonly TransitionChange[], b: readonly TransitionChange[]): boolean =>
     this.without(a, b).length === 0 && this.without(b, a).length === 0;
 
   private readonly keyOf = (each: TransitionChange): string => {
     if (each.kind === 'node') return JSON.stringify([each.task, each.node]);
     const { change, resource, origin, destination, nextRole, blocked } = each;
-    const name = this.unique.has(resource) ? resource : withoutInstance(resource);
+    const name = this.nameOf(resource);
     const endsPromoted = change !== 'Stop' && nextRole === Role.promoted;
     return JSON.stringify([change, name, origin ?? destination, destination ?? origin, endsPromoted, blocked]);
   };

@@ -2,6 +2,7 @@ import { configurationOf } from '../../../cib/merge/configuration.js';
 import type { Merged } from '../../../cib/merge/merge.js';
 import { formatRenames } from '../../../cib/merge/recorded.js';
 import type { CallOptions, Note, Request, Version } from '../../../cib/operations/request.js';
+import { appendingLast } from '../../../cib/patch/append.js';
 import { diff } from '../../../cib/patch/diff.js';
 import { canBeGuarded, guardedPatch } from '../../../cib/patch/guarded.js';
 import { type Patchset, writePatchset } from '../../../cib/patch/patchset.js';
@@ -52,7 +53,7 @@ export async function writeOver(
   if (changes.length === 0) return undefined;
   const renames = formatRenames(wanted.renames);
   const terms = { confirmWithin, note: renames === undefined ? note : { ...note, renames }, options: call };
-  const written = await patchAt(client, version, changes, terms);
+  const written = await patchAt(client, version, appendingLast(changes, wanted.cib), terms);
   if (renames !== undefined && client.backend !== 'live' && !call?.dryRun) {
     await (await import('../shadow/store.js')).ShadowStore.at(client.location)?.record(wanted.renames);
   }

@@ -11,6 +11,7 @@ async function site(t: Test) {
   const [own, colleague] = [bench(directory), bench(directory)];
   const file = join(directory, 'saved.crm');
   const others = async (...lines: string[]): Promise<string> => {
+    colleague.output();
     if (!(await colleague.run(...lines.map((line) => `configure ${line}`)))) throw new Error(colleague.output());
     return colleague.output();
   };

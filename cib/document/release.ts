@@ -1,0 +1,18 @@
+/** What a CIB shows of the Pacemaker release that wrote it. */
+import type { Element } from '../xml/element.js';
+
+/** The version of the Pacemaker on the DC, such as `2.1.5`. The node with the oldest feature set is elected DC. */
+export function dcVersionOf(cib: Element): string | undefined {
+  const pairs = [...(cib.child('configuration')?.child('crm_config')?.walk() ?? [])];
+  return /^\d+(?:\.\d+)+/.exec(pairs.find((pair) => pair.get('name') === 'dc-version')?.get('value') ?? '')?.[0];
+}
+
+/** Compares releases or feature sets. */
+export const isOlder = (version: string, other: string): boolean =>
+  version.localeCompare(other, 'en', { numeric: true }) < 0;
+
+/** Pacemaker 2.1.7 to 3.0.1 records the user as the client, so the program is unknown. */
+export function clientOf(cib: Element): string {
+  const client = cib.get('update-client') ?? '';
+  return client !== '' && client === cib.get('update-user') ? 'unknown' : client;
+}
