@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { Incident, Interruption } from '../../tools/report/incidents/incident.js';
-import { causeText, changeText, downText, longestFirst, sectionsOf } from '../../tools/report/incidents/words.js';
+import { changeText, downText, incidentTitle, longestFirst, sectionsOf } from '../../tools/report/incidents/words.js';
 import type { IncidentList } from '../look/incidents.js';
 import type { ClusterView } from '../view/view.js';
 import { get } from './request.js';
@@ -55,7 +55,7 @@ interface CardProps {
 }
 
 function IncidentCard({ incident, nodes, isFirst }: CardProps) {
-  const { start, cause, planned } = incident;
+  const { start, planned } = incident;
   const interruptions = longestFirst(incident.interruptions);
   const [isOpen, setOpen] = useState(isFirst);
   const [index, select] = useState(0);
@@ -65,7 +65,7 @@ function IncidentCard({ incident, nodes, isFirst }: CardProps) {
   return (
     <details class="incident" open={isOpen} onToggle={(event) => setOpen(event.currentTarget.open)}>
       <summary>
-        <b>{causeText(cause)}</b>{' '}
+        <b>{incidentTitle(incident)}</b>{' '}
         <span class="soft">
           {new Date(start).toLocaleString()} · {count === 1 ? selected?.resource : `${count} resources`} · {longest}
           {planned && ' · planned'}

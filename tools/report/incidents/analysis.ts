@@ -267,11 +267,16 @@ export class Analysis {
 }
 
 function changeOf(outage: Outage, all: readonly Outage[]): Interruption['change'] {
-  const { role, node, end } = outage;
+  const { resource, role, node, start, end } = outage;
   if (end?.action === 'monitor' && end.target === node) return 'recovery';
   if (role === 'Promoted') return 'demotion';
   if (!end) return 'stop';
   if (isMigration(outage)) return 'migration';
-  // A clone has not moved if the first instance to return had run on its node before.
-  return all.some((each) => each.end === end && each.node === end.target) ? 'restart' : 'move';
+  // A clone has not moved if the first instance to return had run on its node since the last recovery.
+  const recovered = all.findLast(
+    (each) => each.resource === resource && !each.isPartial && (each.end?.at ?? NEVER) <= start && each !== outage,
+  );
+  const ranThere = (each: Outage): boolean =>
+    each.end === end && each.node === end.target && each.start >= (recovered?.end?.at ?? 0);
+  return all.some(ranThere) ? 'restart' : 'move';
 }

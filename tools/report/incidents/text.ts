@@ -1,6 +1,6 @@
 import { clockText, dateText } from '../history/time.js';
 import type { Incident, Interruption } from './incident.js';
-import { causeText, changeText, downText, longestFirst, sectionsOf } from './words.js';
+import { changeText, downText, incidentTitle, longestFirst, sectionsOf } from './words.js';
 
 /** Resources that are listed for one incident. */
 const MAX_RESOURCES = 8;
@@ -35,7 +35,8 @@ export function incidentsText(incidents: readonly Incident[]): string {
   return `${outages && `Unplanned outages:\n${outages}\n`}Planned changes:\n${changes}`;
 }
 
-function incidentText({ start, cause, interruptions }: Incident): string {
+function incidentText(incident: Incident): string {
+  const { start, interruptions } = incident;
   const shown = longestFirst(interruptions).slice(0, MAX_RESOURCES);
   const width = Math.max(...shown.map(({ resource }) => resource.length));
   const downWidth = Math.max(...shown.map((each) => downText(each).length));
@@ -43,7 +44,11 @@ function incidentText({ start, cause, interruptions }: Incident): string {
     (each) => `  ${each.resource.padEnd(width)}  ${downText(each).padEnd(downWidth)}  ${changeText(each)}`,
   );
   const more = interruptions.length - shown.length;
-  return printable([`${momentOf(start)} ${causeText(cause)}`, ...lines, ...(more > 0 ? [`  and ${more} more`] : [])]);
+  return printable([
+    `${momentOf(start)} ${incidentTitle(incident)}`,
+    ...lines,
+    ...(more > 0 ? [`  and ${more} more`] : []),
+  ]);
 }
 
 /** Comments and exit reasons must not control the terminal. */

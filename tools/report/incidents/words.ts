@@ -26,7 +26,15 @@ export function changeText({ change, from, to }: Interruption): string {
   }
 }
 
-export const causeText = ({ kind, text }: Cause): string => (kind === 'unknown' ? 'cause unknown' : text);
+const causeText = ({ kind, text }: Cause): string => (kind === 'unknown' ? 'cause unknown' : text);
+
+/** The cause, with what a commit changed and with fencing that the cause does not imply. */
+export function incidentTitle({ cause, interruptions, steps }: Incident): string {
+  const change = cause.kind === 'commit' ? (interruptions[0]?.chain.slice(0, 1) ?? []) : [];
+  const implied = cause.kind === 'node-lost' || cause.kind === 'fencing' ? cause.node : undefined;
+  const fenced = steps.filter(({ kind, failed, node }) => kind === 'fencing' && !failed && node !== implied);
+  return [causeText(cause), ...change, ...new Set(fenced.map(({ node }) => `${node} was fenced`))].join('; ');
+}
 
 /** `1.5s`, `1.5s to 4.0s`, `at least 1.5s` or `up to 4.0s`. */
 export function boundsText({ atLeast, atMost }: Pick<Downtime, 'atLeast' | 'atMost'>): string {

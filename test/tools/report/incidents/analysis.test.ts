@@ -361,3 +361,48 @@ t.test("the CIB manager's log has commits, and the operations of other nodes", a
   t.equal(operations.length, 1, 'not a result without its action, a pending one, or an old one');
   t.match(operations[0], { node: '3', action: 'start', transition: 2, failed: true, reason: 'full, really', took: 70 });
 });
+
+t.test("a monitor's timeout counts as its duration", async (t) => {
+  const results = [
+    'Timed Out after 1m20s (Resource agent did not complete within 1m20s)',
+    'Timed Out | timeout=80000ms',
+  ];
+  const log = logOf(
+    'a',
+    'controld',
+    results.map((text) => `Result of monitor operation for web on a: ${text}`),
+  );
+  t.match(pacemakerEvents([log], NOW), [{ took: 80_000 }, { took: 80_000 }]);
+});
+
+t.test('a move to the node of an earlier second copy is no restart', async (t) => {
+  const recovery = [
+    operation(5, 'c', 'monitor'),
+    operation(7, 'c', 'stop'),
+    operation(8, 'a', 'stop'),
+    operation(10, 'a', 'start'),
+  ];
+  const found = await why(analyse([...recovery, operation(20, 'a', 'stop'), operation(22, 'c', 'start')]));
+  t.match(found, { change: 'move', from: 'a', to: 'c' });
+});
+
+t.test('a second copy is named, and its recovery is not planned', async (t) => {
+  const probed = `<lrm_resource id="web" ${AGENT}><lrm_rsc_op id="web_last_0" operation="monitor" interval="0"
+    call-id="1" rc-code="0" op-status="0" transition-key="1:5:7:dc" transition-magic="0:0;1:5:7:dc"
+    op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8"/></lrm_resource>`;
+  const [before, after] = [0, 1].map(() => inputWith(`<primitive id="web" ${AGENT}/>`, '', probed)) as [Input, Input];
+  const third = after.cib.child('status')?.child('node_state', 'c');
+  third?.child('lrm')?.remove();
+  third?.append(parseDocument(`<lrm id="c"><lrm_resources>${probed}</lrm_resources></lrm>`));
+  const inputs = { of: async ({ at }: Fact) => (at < 9000 ? before : after), beforeLogs: async () => undefined };
+  const facts = [
+    transition(5),
+    operation(7, 'c', 'monitor'),
+    transition(9),
+    operation(11, 'c', 'stop'),
+    operation(12, 'a', 'stop'),
+  ];
+  t.match(await analyse(facts, { inputs }).incidents(), [
+    { planned: false, cause: { text: 'web was found active on 2 nodes: a, c' } },
+  ]);
+});

@@ -22,6 +22,7 @@ import type { Replays, Turn } from '../replay/replays.js';
 import type { Restart } from '../restarts.js';
 import type { Transitions } from '../transitions.js';
 import { commitOf } from './commits.js';
+import { withSecondCopy } from './copies.js';
 import { fencingOf, type Loss, lossOf, NodeEvents, restartOf } from './nodes.js';
 import { timeOf } from './time.js';
 import {
@@ -160,7 +161,7 @@ export class Causes {
       const traces: Trace[] = [];
       for (const difference of differences) {
         const links = verdict.decision.links(planned, resourcesIn(difference), EXCLUDING.has(difference.kind));
-        traces.push(extend(await this.authorOf(difference, verdict), ...links));
+        traces.push(extend(withSecondCopy(await this.authorOf(difference, verdict), difference, verdict), ...links));
       }
       conditions.push(traces);
     }

@@ -1,4 +1,6 @@
 /** Which commit between two inputs made a difference of the configuration. */
+
+import { clientOf } from '../../../../cib/document/release.js';
 import type { Element } from '../../../../cib/xml/element.js';
 import { type Fact, type FactOf, ofKind } from '../evidence.js';
 import type { Turn } from '../replay/replays.js';
@@ -31,11 +33,11 @@ export function commitOf(ids: readonly string[], turn: Turn, events: readonly Fa
   const suspects = commits.filter(({ changed }) => changed?.some((id) => ids.includes(id)) ?? true);
   const last = suspects.at(-1);
   const isComplete = hasAllLogs || (from[0] === to[0] && commits.length === to[1] - from[1]);
-  const [user, client, node] = ['user', 'client', 'origin'].map((name) => after.cib.get(`update-${name}`));
+  const [user, client, node] = [after.cib.get('update-user'), clientOf(after.cib), after.cib.get('update-origin')];
   if (last && (last.changed || (suspects.length === 1 && isComplete))) {
     // Pacemaker logs no user, but a CIB names the author of its own revision.
     const isOwnRevision = last.user === '' && compare(revisionIn(last), to) === 0;
-    return described(isOwnRevision ? { user, client, node } : last, revisionIn(last), last.at);
+    return described(isOwnRevision ? { user, client: last.client || client, node } : last, revisionIn(last), last.at);
   }
   if (from[0] === to[0] && to[1] === from[1] + 1) return described({ user, client, node }, to, transition.at);
   const range =

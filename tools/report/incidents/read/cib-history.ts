@@ -4,6 +4,7 @@ import { isMember } from '../../../../cib/cluster/node-state.js';
 import type { Element } from '../../../../cib/xml/element.js';
 import type { Operation } from '../evidence.js';
 import { timeText } from '../incident.js';
+import { timeoutMsIn } from './timeout.js';
 
 const ACTIVATING: ReadonlySet<string> = new Set(['start', 'promote', 'migrate_from']);
 /** Exit codes of a probe that did not fail: OK, not running, promoted. */
@@ -43,7 +44,8 @@ export function operationOf(entry: Element, resource: string, node: string): Ope
   const isProbe = action === 'monitor' && interval === 0;
   return {
     ...{ kind: 'action', at, time: timeText(at), node, program: 'cib', isCoarse: true },
-    ...{ resource, action, interval, target: node, took, transition: Number(transition), coordinator },
+    ...{ resource, action, interval, target: node, transition: Number(transition), coordinator },
+    took: Math.max(took, timeoutMsIn(entry.get('exit-reason') ?? '')),
     result: status === 0 ? exitText(exit) : executionText(status),
     reason: entry.get('exit-reason') || undefined,
     failed: status !== 0 || (isProbe ? !PROBED.has(exit) : exit !== Number(expected) || isFailure(entry)),

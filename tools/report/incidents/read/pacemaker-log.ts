@@ -3,6 +3,7 @@ import type { ClusterEvent, EventRecord } from '../../../../daemon/host/logging/
 import { lineTime } from '../../collect/logs.js';
 import { stampOf } from '../../history/time.js';
 import { timeText } from '../incident.js';
+import { timeoutMsIn } from './timeout.js';
 
 /** What earlier lines of one node's log have announced. */
 interface Pending {
@@ -112,7 +113,11 @@ function finished(groups: Groups, { at, pending }: Line): ClusterEvent | undefin
   // The first result of a systemd job is followed by the real one.
   if (/^(?:cancelled|pending)/i.test(result)) return undefined;
   const name = `${resource} ${action} ${target}`;
-  const { at: began = at, transition, coordinator } = pending.operations.get(name) ?? {};
+  const {
+    at: began = at - timeoutMsIn(`${outcome} ${details}`),
+    transition,
+    coordinator,
+  } = pending.operations.get(name) ?? {};
   pending.operations.delete(name);
   const status = Number(/\brc=(\d+)/.exec(details)?.[1] ?? /^\d+/.exec(outcome)?.[0]);
   const degraded = DEGRADED.find(([code, text]) => status === code || text.test(result))?.[2];
