@@ -87,7 +87,7 @@ t.test("a promotion that is part of Pacemaker's move is not listed as ours alone
     const scheduler = {
       simulate: async () => `<result><actions>${move}</actions></result>`,
     } as unknown as InstalledScheduler;
-    const result = await replay(parseXml(cib), { now: 0, sanitized: false }, scheduler);
+    const result = await replay(parseXml(cib), { now: 86_400_000, sanitized: false }, scheduler);
     t.same(result.kind === 'differs' && result.metronome.map(({ what }) => what), ours);
   }
 });
