@@ -24,7 +24,11 @@ const NODES = ['n1', 'n2', 'n3'];
 /** User and system seconds of a command. @param {string} command */
 function cpuOf(command, dist = at('dist')) {
   const env = { PATH: `${join(dist, 'bin')}:${process.env['PATH']}`, HOME: home, CIB_file: join(home, 'cib.xml') };
-  const times = execFileSync('bash', ['-ec', `{ ${command}; } >/dev/null; times`], { env, cwd: home, encoding: 'utf8' });
+  const times = execFileSync('bash', ['-ec', `{ ${command}; } >/dev/null; times`], {
+    env,
+    cwd: home,
+    encoding: 'utf8',
+  });
   return [...times.matchAll(/(\d+)m([\d.]+)s/g)].reduce((sum, [, m, s]) => sum + 60 * Number(m) + Number(s), 0);
 }
 
@@ -37,7 +41,9 @@ const write = (name, lines) => writeFileSync(join(home, name), `${lines.join('\n
 
 /** Five primitives: a group of three, one that follows the group, and one with a preferred node. @param {number} i */
 const application = (i) => [
-  ...['disk', 'ip', 'app', 'proxy', 'job'].map((name) => `primitive ${name}${i} ocf:pacemaker:Dummy op monitor interval=10s`),
+  ...['disk', 'ip', 'app', 'proxy', 'job'].map(
+    (name) => `primitive ${name}${i} ocf:pacemaker:Dummy op monitor interval=10s`,
+  ),
   `group g${i} disk${i} ip${i} app${i}`,
   `colocation with${i} inf: proxy${i} g${i}`,
   `order after${i} Mandatory: g${i} proxy${i}`,
@@ -62,7 +68,9 @@ function prepare() {
   ]);
   write('all.test', Array.from({ length: SCENARIOS }, (_, i) => scenario(i % count)).flat());
   cpuOf('cibadmin --empty >cib.xml; crm --force configure load update all.crm 2>&1');
-  cpuOf(`crm_simulate -x cib.xml -q 1 ${NODES.map((name) => `-u ${name}`).join(' ')} -S -O next.xml; mv next.xml cib.xml`);
+  cpuOf(
+    `crm_simulate -x cib.xml -q 1 ${NODES.map((name) => `-u ${name}`).join(' ')} -S -O next.xml; mv next.xml cib.xml`,
+  );
 }
 
 const EDITS = {
@@ -81,7 +89,9 @@ try {
     write('edit.crm', ['configure', edit, 'impact', 'refresh']);
     const seconds = median('crm --force -f edit.crm');
     const ratio = values.previous && seconds / median('crm --force -f edit.crm', values.previous);
-    console.log(`${seconds.toFixed(2)}  impact of ${name}${ratio ? `: ${ratio.toFixed(2)} × the previous build (goal: 1.5)` : ''}`);
+    console.log(
+      `${seconds.toFixed(2)}  impact of ${name}${ratio ? `: ${ratio.toFixed(2)} × the previous build (goal: 1.5)` : ''}`,
+    );
   }
 } finally {
   if (!values.keep) rmSync(home, { recursive: true, force: true });

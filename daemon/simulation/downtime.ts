@@ -1,7 +1,11 @@
 /** Predicts how long resources are down after a node fails, from the critical path of the recovery transition. */
 import type { Action } from '../../cib/cluster/model/action.js';
 import type { Graph, Synapse } from '../../cib/cluster/model/graph.js';
-import { printableId } from '../../cib/cluster/model/relations.js';
+import { primitivesOf, printableId } from '../../cib/cluster/model/relations.js';
+import type { Primitive } from '../../cib/cluster/model/resource.js';
+import { Role } from '../../cib/cluster/model/role.js';
+import type { Outcome } from './prediction/predict.js';
+import { promotedOf, servesClients, serviceOf } from './prediction/services.js';
 
 export interface FencingTime {
   readonly ms: number;
@@ -29,7 +33,7 @@ export interface Downtime {
 }
 
 /** The longest chain of actions up to the end of one. */
-export interface CriticalPath {
+interface CriticalPath {
   readonly ms: number;
   readonly fencingMs: number;
   /** Of all actions that it waits for: any of them could be the slowest. */
@@ -40,8 +44,48 @@ const INSTANT: CriticalPath = { ms: 0, fencingMs: 0, unrecorded: [] };
 const ROLE_CHANGES: ReadonlySet<string> = new Set(['start', 'stop', 'promote', 'demote']);
 const MAX_UNRECORDED = 8;
 
-/** Actions that would never run, since they wait for impossible fencing, are left out. */
-export function criticalPaths({ synapses }: Graph, timing: Timing): Map<Action, CriticalPath> {
+/** A service is down from the failure until its first instance is back in service, unless one stays in service. */
+export function predictDowntime({ before, placement, transitions }: Outcome, timing: Timing): Downtime[] {
+  const interrupted = new Set<string>();
+  const downtimes = new Map<string, Downtime>();
+  let elapsed = INSTANT;
+  for (const { cluster, operations } of transitions) {
+    const paths = criticalPaths(cluster.graph ?? { synapses: [] }, timing, elapsed);
+    const instances = new Map<string | undefined, Primitive[]>();
+    for (const each of primitivesOf(cluster).filter(servesClients))
+      instances.set(serviceOf(each), [...(instances.get(serviceOf(each)) ?? []), each]);
+    const succeeded = new Set(
+      operations.flatMap(({ primitive, task, fault }) => (fault ? [] : `${primitive.id} ${task}`)),
+    );
+    for (const [service, earlier] of before) {
+      const all = instances.get(service) ?? [];
+      const task = promotedOf(earlier).length > 0 ? 'promote' : 'start';
+      const serving = all.filter((each) =>
+        task === 'promote' ? each.role === Role.promoted : each.activeNodes.length > 0,
+      );
+      if (earlier.length > 0 && placement.get(service)?.length && serving.every(isInterrupted))
+        interrupted.add(service);
+      const [first] = all
+        .filter(({ id }) => succeeded.has(`${id} ${task}`))
+        .flatMap(({ actions }) => actions.filter((action) => action.task === task && !action.pseudo))
+        .flatMap((action) => paths.get(action) ?? [])
+        .sort((a, b) => a.ms - b.ms);
+      if (first && interrupted.has(service) && !downtimes.has(service))
+        downtimes.set(service, downtimeOf(service, first, timing));
+    }
+    elapsed = [...paths.values()].reduce((a, b) => (b.ms >= a.ms ? b : a), elapsed);
+  }
+  return [...downtimes.values()];
+}
+
+const isInterrupted = ({ actions }: Primitive): boolean =>
+  actions.some(({ task, optional }) => !optional && (task === 'stop' || task === 'demote'));
+
+/**
+ * Actions that would never run, since they wait for impossible fencing, are left out.
+ * @param elapsed the earlier transitions
+ */
+function criticalPaths({ synapses }: Graph, timing: Timing, elapsed: CriticalPath): Map<Action, CriticalPath> {
   const dependants = new Map<Action, Synapse[]>(synapses.map(({ action }) => [action, []]));
   for (const synapse of synapses) for (const input of synapse.inputs) dependants.get(input)?.push(synapse);
   const waiting = new Map(synapses.map((synapse) => [synapse, synapse.inputs.length]));
@@ -50,7 +94,7 @@ export function criticalPaths({ synapses }: Graph, timing: Timing): Map<Action, 
   for (const { action, inputs } of ready) {
     const own = durationOf(action, timing);
     if (!own) continue;
-    const before = inputs.flatMap((input) => paths.get(input) ?? []);
+    const before = [elapsed, ...inputs.flatMap((input) => paths.get(input) ?? [])];
     const longest = before.reduce((a, b) => (b.ms > a.ms ? b : a), INSTANT);
     const unrecorded = new Set([...before, own].flatMap((path) => path.unrecorded));
     paths.set(action, {
@@ -80,7 +124,7 @@ function durationOf({ pseudo, task, node, resource, meta }: Action, timing: Timi
 
 const inSeconds = (ms: number): number => Math.round(ms / 100) / 10;
 
-export function downtimeOf(resource: string, path: CriticalPath, { detectionMs }: Timing): Downtime {
+function downtimeOf(resource: string, path: CriticalPath, { detectionMs }: Timing): Downtime {
   const detection = inSeconds(detectionMs ?? 0);
   const fencing = inSeconds(path.fencingMs);
   const recovery = inSeconds(path.ms - path.fencingMs);

@@ -9,6 +9,24 @@ export async function currentCib(session: Session): Promise<Element> {
   return (await upgradeConfigured(cib)).root;
 }
 
+/** The same as it would be after a commit of the staged edits. */
+export async function stagedCib(session: Session): Promise<Element> {
+  if (!session.openWorkspace?.isChanged) return currentCib(session);
+  const { pendingCommit } = await import('../following.js');
+  return withCurrentStatus(session, (await pendingCommit(session)).cib);
+}
+
+/** An edited configuration with the cluster's current status and quorum, in a schema that the scheduler works with. */
+export async function withCurrentStatus(session: Session, edited: Element): Promise<Element> {
+  const { upgradeConfigured } = await import('../../cib/upgrade/configured.js');
+  const { replacing } = await import('../../tools/configuration/commit/review.js');
+  const current = (await (await session.cib()).call({ operation: 'query' })).output as Element;
+  const { cib } = replacing(current, edited);
+  const schema = edited.get('validate-with');
+  if (schema !== undefined) cib.set('validate-with', schema);
+  return (await upgradeConfigured(cib)).root;
+}
+
 /** What the scheduler makes of it now. */
 export async function scheduleNow(session: Session, run: Omit<RunOptions, 'now'> = {}): Promise<Cluster> {
   const [cib, { schedule }] = await Promise.all([currentCib(session), import('../../daemon/scheduler/schedule.js')]);

@@ -1,15 +1,17 @@
 /** The basic checks: services, disk space, corosync.conf and the validity of the CIB. They need no running cluster. */
 import { createHash } from 'node:crypto';
+import { CibError } from '../../cib/result/error.js';
 import { reasonOn } from '../../daemon/host/processes/host-error.js';
 import { servicesBy } from '../../daemon/host/processes/services.js';
 import { installPrefix } from '../../daemon/host/processes/subdaemon.js';
+import { FAILED_VALIDATION, verifyCib } from '../configuration/verification.js';
 import type { SetupContext } from '../hosts/context.js';
 import { configurationFile } from '../hosts/corosync/file.js';
 import { onEach } from '../hosts/fanout.js';
 import type { Host } from '../hosts/runner.js';
 import { commitWarning } from '../setup/memory.js';
 import { redirectionWarning } from '../setup/migration/redirect.js';
-import type { HealthFinding } from './codes.js';
+import type { HealthFinding, Severity } from './codes.js';
 import type { BasicFacts, NodeFacts } from './facts.js';
 
 const FULL_PERCENT = 90;
@@ -77,9 +79,28 @@ function sameEverywhere(sums: ReadonlyMap<string, string | undefined>, path: str
   return [{ check: 'corosync.conf', state: same ? 'ok' : 'error', text }];
 }
 
-export async function verifyConfiguration(context: SetupContext): Promise<HealthFinding> {
-  const { status, output, complaints } = await context.runTool('crm_verify', ['-L']);
-  const said = (complaints || output).trim().split('\n')[0];
-  if (status === 0) return { check: 'configuration', state: 'ok', text: 'the configuration is valid' };
-  return { check: 'configuration', state: 'error', text: said || `crm_verify exited with status ${status}` };
+/** What `crm_verify` finds. Only errors make a configuration unusable; a deprecation is a warning. */
+export async function verifyConfiguration(context: SetupContext): Promise<HealthFinding[]> {
+  const found = new Map<string, Severity>();
+  const notices: string[] = [];
+  const ignore = (): void => {};
+  try {
+    const { output } = await (await context.cib()).call({ operation: 'query' });
+    if (!output) throw new CibError('EACCES');
+    const verdict = await verifyCib(output, context.now().getTime(), {
+      fault: ({ level, text }) => found.set(text, level === 'error' ? 'error' : 'warning'),
+      notice: (text) => notices.push(text),
+      invalid: ignore,
+      remark: ignore,
+      log: ignore,
+    });
+    if (verdict === 'valid') found.set('the configuration is valid', 'ok');
+    else for (const text of notices) found.set(text, 'warning');
+    // It follows errors of every kind.
+    if ([...found.values()].filter((state) => state === 'error').length > 1) found.delete(FAILED_VALIDATION);
+  } catch (error) {
+    if (!(error instanceof CibError)) throw error;
+    found.set(`cannot read the CIB: ${error.message}`, 'error');
+  }
+  return [...found].map(([text, state]) => ({ check: 'configuration', state, text }));
 }

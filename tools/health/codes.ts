@@ -54,6 +54,7 @@ export const CODES = {
   'ordering-cycle': ['takeover', 'error'],
   'transition-stalled': ['takeover', 'error'],
   'recovery-blocked': ['takeover', 'error'],
+  'resource-down': ['takeover', 'warning'],
   'no-failover': ['takeover', 'warning'],
 
   'version-differs': ['configuration', 'warning'],
@@ -82,6 +83,8 @@ export interface HealthFinding {
   readonly fix?: string | undefined;
   /** Where no command can know the remedy: one that helps to find it. */
   readonly inspect?: string | undefined;
+  /** Of `not-checked`: the caller chose to leave the check out. */
+  readonly requested?: boolean;
   readonly downtime?: Downtime;
 }
 

@@ -1,5 +1,6 @@
 /** What a node reports about itself. It crosses the network as JSON, and holds no resource parameters. */
 import { type Check, isFlag, isText, listOf, oneOf, optional, record } from '../../daemon/ipc/shape.js';
+import type { QuorumVotes } from '../../daemon/simulation/prediction/votes.js';
 import type { HealthFinding } from './codes.js';
 
 export interface BasicFacts {
@@ -16,6 +17,8 @@ export interface MembershipFacts {
   readonly detection: number;
   /** Members whose loss would leave the others without quorum. */
   readonly essential: readonly string[];
+  /** Absent if the node runs an older build. */
+  readonly votes?: QuorumVotes | undefined;
   readonly twoNode: boolean;
   /** Corosync has one link between the nodes; absent on the embedded engine, which cannot have more. */
   readonly hasSingleLink?: boolean | undefined;
@@ -122,6 +125,15 @@ export interface NodeFacts {
 const isNumber: Check = Number.isFinite;
 const records = (shape: Readonly<Record<string, Check>>): Check => listOf(record(shape));
 
+export const QUORUM_VOTES = record({
+  nodes: records({ name: isText, votes: isNumber }),
+  expected: isNumber,
+  device: isNumber,
+  twoNode: isFlag,
+  waitForAll: isFlag,
+  tieBreaker: optional(isText),
+});
+
 const NODE_FACTS = record({
   node: isText,
   basic: optional(
@@ -136,6 +148,7 @@ const NODE_FACTS = record({
       consensus: isNumber,
       detection: isNumber,
       essential: listOf(isText),
+      votes: optional(QUORUM_VOTES),
       twoNode: isFlag,
       hasSingleLink: optional(isFlag),
       qdevice: optional(record({ timeout: isNumber, syncTimeout: isNumber, voting: isFlag })),

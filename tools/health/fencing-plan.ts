@@ -49,7 +49,9 @@ export const usesSbd = ({ agent }: FencingDevice): boolean => agent === 'fence_s
 export const canFence = ({ effective, watchdog }: FencingPlan): boolean =>
   effective !== undefined || watchdog !== undefined;
 
-export function fencingPlan(survey: Survey, target: string): FencingPlan {
+type Fencers = Pick<Survey, 'fencers' | 'facts'>;
+
+export function fencingPlan(survey: Fencers, target: string): FencingPlan {
   const [configuration] = survey.fencers.values();
   const topology = new Topology();
   for (const level of configuration?.levels ?? []) topology.add(level);
@@ -68,7 +70,7 @@ export function fencingPlan(survey: Survey, target: string): FencingPlan {
   };
 }
 
-function usableSteps({ fencers, facts }: Survey, target: string): Map<string, FencingStep> {
+function usableSteps({ fencers, facts }: Fencers, target: string): Map<string, FencingStep> {
   const disks = [...facts.values()].flatMap(({ sbd }) => sbd?.disks ?? []);
   const steps = new Map<string, FencingStep>();
   for (const [survivor, { devices }] of fencers) {

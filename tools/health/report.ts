@@ -18,8 +18,7 @@ import { drill } from './collect/drill.js';
 import { localFacts, timingFacts } from './collect/local.js';
 import { remoteFacts } from './collect/remote.js';
 import type { NodeFacts } from './facts.js';
-import { auditOptions } from './prediction.js';
-import { hostsOf, membersOf, survey } from './survey.js';
+import { hostsOf, membersOf, type Survey, survey } from './survey.js';
 
 const RESTRICTED = 'ACLs restrict this user, so the findings cover only the readable CIB';
 
@@ -31,7 +30,8 @@ export interface HealthRequest {
   progress(node: string): void;
 }
 
-export async function healthReport(context: SetupContext, request: HealthRequest): Promise<HealthFinding[]> {
+export async function healthReport(context: SetupContext, given: HealthRequest): Promise<HealthFinding[]> {
+  const request = context.env['CIB_file'] || context.env['CIB_shadow'] ? { ...given, cibOnly: true } : given;
   let cluster: Cluster;
   let obstacle: string | undefined;
   try {
@@ -53,7 +53,7 @@ export async function healthReport(context: SetupContext, request: HealthRequest
   const members = membersOf(cluster).map(({ name }) => name);
   return [
     ...(await basics(context, request, members, facts)),
-    ...skipped.map((text) => finding('not-checked', text)),
+    ...skipped.map((text) => finding('not-checked', text, { requested: obstacle !== RESTRICTED })),
     ...findings.filter(({ node }) => !request.local || node === undefined || isThisHost(context, node)),
   ];
 }
@@ -77,11 +77,11 @@ async function factsHere(context: SetupContext, cluster: Cluster, node: string, 
 }
 
 /** What `crm audit` can learn about votes and durations without contacting other nodes. */
-export async function localAuditOptions(context: SetupContext, cib: Element): Promise<ReturnType<typeof auditOptions>> {
+export async function localSurvey(context: SetupContext, cib: Element): Promise<Survey> {
   const now = context.now().getTime();
   const hasFacts = (await whyNoFacts(context)) === undefined;
   const facts = hasFacts ? [await timingFacts(context, unpack(cib, { now }), context.host)] : [];
-  return auditOptions(survey(cib, facts, now));
+  return survey(cib, facts, now);
 }
 
 /** Facts describe the live cluster, and reveal more than ACLs may allow. */
@@ -123,7 +123,7 @@ async function basics(
   members: readonly string[],
   facts: readonly NodeFacts[],
 ): Promise<HealthFinding[]> {
-  if (cibOnly) return [await verifyConfiguration(context)];
+  if (cibOnly) return verifyConfiguration(context);
   const nodes = local ? [context.host] : members.length > 0 ? members : await clusterNodes(context);
-  return [...(await basicChecks(context, nodes, facts, fix)), await verifyConfiguration(context)];
+  return [...(await basicChecks(context, nodes, facts, fix)), ...(await verifyConfiguration(context))];
 }

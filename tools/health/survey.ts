@@ -6,6 +6,7 @@ import type { Primitive } from '../../cib/cluster/model/resource.js';
 import type { Element } from '../../cib/xml/element.js';
 import { type Configuration, readConfiguration } from '../../daemon/fencer/configuration.js';
 import { schedule } from '../../daemon/scheduler/schedule.js';
+import type { QuorumVotes } from '../../daemon/simulation/prediction/votes.js';
 import { DEFAULTS } from '../setup/sbd/disk.js';
 import { Durations } from './durations.js';
 import type { MembershipFacts, NodeFacts } from './facts.js';
@@ -15,6 +16,7 @@ export interface Survey {
   /** By node name; a node that was not asked is absent. */
   readonly facts: ReadonlyMap<string, NodeFacts>;
   readonly membership: MembershipFacts | undefined;
+  readonly votes: QuorumVotes | undefined;
   /** What the fencer of each online cluster node reads from the CIB. */
   readonly fencers: ReadonlyMap<string, Configuration>;
   readonly durations: Durations;
@@ -23,18 +25,21 @@ export interface Survey {
 export function survey(cib: Element, nodes: readonly NodeFacts[], now: number): Survey {
   const cluster = schedule(cib, { now });
   const facts = new Map(nodes.map((each) => [each.node, each]));
-  const fencers = new Map<string, Configuration>();
-  for (const { name } of membersOf(cluster).filter(({ online }) => online)) {
-    const sbd = facts.get(name)?.sbd ?? nodes.find((each) => each.sbd)?.sbd;
-    fencers.set(name, readConfiguration(cib, { node: name, now, watchdogSeconds: sbd?.watchdog ?? DEFAULTS.watchdog }));
-  }
+  const online = membersOf(cluster).filter((node) => node.online);
+  const fencers = new Map(online.map(({ name }) => [name, fencerOn(cluster, name, facts)]));
   return {
     cluster,
     facts,
     membership: nodes.find((each) => each.membership)?.membership,
+    votes: nodes.find((each) => each.membership?.votes)?.membership?.votes,
     fencers,
     durations: new Durations(cluster, nodes),
   };
+}
+
+export function fencerOn({ cib, run }: Cluster, node: string, facts: Survey['facts']): Configuration {
+  const sbd = facts.get(node)?.sbd ?? [...facts.values()].find((each) => each.sbd)?.sbd;
+  return readConfiguration(cib, { node, now: run.now, watchdogSeconds: sbd?.watchdog ?? DEFAULTS.watchdog });
 }
 
 export const membersOf = ({ nodes }: Cluster): Node[] => nodes.filter(({ kind }) => kind === 'cluster');

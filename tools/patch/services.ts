@@ -2,14 +2,13 @@
 import { withoutInstance } from '../../cib/cluster/find.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Node } from '../../cib/cluster/model/node.js';
-import { bundleOf, cloneOf } from '../../cib/cluster/model/relations.js';
+import { bundleOf, cloneOf, primitivesOf } from '../../cib/cluster/model/relations.js';
 import type { Primitive, Resource } from '../../cib/cluster/model/resource.js';
 import { Role } from '../../cib/cluster/model/role.js';
 import { configuredOperations, isRecurringMonitor } from '../../cib/cluster/operations/config.js';
 import { parseScore } from '../../cib/number/score.js';
 import { nodeAttribute } from '../../daemon/scheduler/assignment/attribute.js';
 import { hostName } from '../../daemon/scheduler/explain/subject.js';
-import { primitivesOf } from '../../daemon/simulation/audit.js';
 
 const MAX_SCORE_DELAY_MS = 120_000;
 const MONITOR_RUN_TIME_MS = 3000;

@@ -1,3 +1,4 @@
+import type { Cluster } from './cluster.js';
 import type { Node } from './node.js';
 import type { Bundle, Clone, Group, Primitive, Resource } from './resource.js';
 
@@ -67,4 +68,15 @@ export const printableId = (resource: Resource): string =>
 export function* within(resource: Resource): IterableIterator<Resource> {
   yield resource;
   for (const child of resource.children) yield* within(child);
+}
+
+/** Every primitive of a cluster, with each instance of a clone. */
+export function primitivesOf({ resources }: Cluster): Primitive[] {
+  const found: Primitive[] = [];
+  const visit = (resource: Resource): void => {
+    if (isPrimitive(resource)) found.push(resource);
+    else resource.children.forEach(visit);
+  };
+  resources.forEach(visit);
+  return found;
 }

@@ -1,6 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
 import { CODES, type HealthFinding } from '../../../tools/health/codes.js';
-import { list, maybe, object, oneOf, text } from '../../answer/shape.js';
+import { flag, list, maybe, object, oneOf, text } from '../../answer/shape.js';
 import { oneOf as oneWordOf } from '../../grammar/expectation.js';
 import { type OptionTable, optionsHelp, withOptions } from '../../grammar/options.js';
 import { type CommandResult, command } from '../../level.js';
@@ -40,7 +40,9 @@ export const HEALTH = command({
       if (session.canAsk) session.say('info', `Checking ${node}`);
     };
     const value = await healthReport(session, { ...options, progress });
-    const failed = value.some(({ state, code }) => (options.strict ? state !== 'ok' : state === 'error' && !code));
+    const failed = value.some(({ state, code, requested }) =>
+      options.strict ? state !== 'ok' && !requested : state === 'error' && !code,
+    );
     return { value, failed };
   },
   output: list(
@@ -54,6 +56,7 @@ export const HEALTH = command({
       resource: maybe(text()),
       fix: maybe(text('A command line that clears the finding')),
       inspect: maybe(text('A command line that helps to find the remedy')),
+      requested: maybe(flag('The check was left out on request, which does not fail --strict')),
       downtime: maybe(DOWNTIME),
     }),
   ),

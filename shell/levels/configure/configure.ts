@@ -1,6 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import type { Session } from '../../session.js';
 import { level } from '../define.js';
+import { AUDIT } from '../root/audit.js';
 import { APPLY } from './apply.js';
 import { BLAME } from './blame.js';
 import { CHANGES } from './changes.js';
@@ -64,6 +65,7 @@ export const CONFIGURE = level({
     RSCTEST,
     GRAPH,
     IMPACT,
+    AUDIT,
     COMMIT,
     CONFIRM,
     REBASE,

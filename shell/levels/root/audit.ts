@@ -1,8 +1,8 @@
 import type { Consequence } from '../../../daemon/simulation/audit.js';
-import { either, list, maybe, number, object, oneOf, text } from '../../answer/shape.js';
+import { either, flag, list, maybe, number, object, oneOf, text } from '../../answer/shape.js';
 import { flags } from '../../grammar/argument.js';
 import { command } from '../../level.js';
-import { currentCib } from '../schedule.js';
+import { stagedCib } from '../schedule.js';
 
 const RESOURCES = list('resource', text());
 const SHIFTS = list('resource', object({ resource: text(), from: list('node', text()), to: list('node', text()) }));
@@ -24,9 +24,9 @@ export const DOWNTIME = object({
 export const AUDIT = command({
   name: 'audit',
   summary: 'Audit the cluster for single points of failure',
-  help: 'Simulates the failure of each node and the permanent local failure of each active resource, one at a time, gives its verdict, and lists the resources that would stop, be promoted elsewhere, lose instances or move. For a failed node it also predicts the downtime of each recovered resource. `nodes` or `resources` limits the audit to those. The command fails if any resource would go down, or if the ordering constraints have a cycle. Each failure costs one scheduler run.',
-  examples: ['audit', 'audit nodes'],
-  grammar: flags('nodes', 'resources'),
+  help: 'Simulates the failure of each node and the permanent local failure of each active resource, one at a time, until the cluster is idle again. It accounts for quorum and fencing, and includes staged edits. Lasting outages come first, then the recoveries and the assumptions. `nodes` or `resources` limits the audit to those. `full` lists every consequence, with the predicted downtime of each resource.\n\nThe command fails if a failure would cause a lasting outage, if an enabled resource is already down, if the ordering constraints have a cycle, or if nothing could be simulated. `allow-pinned` accepts the outage of resources that location constraints allow on one node only.',
+  examples: ['audit', 'audit nodes full', 'audit allow-pinned'],
+  grammar: flags('nodes', 'resources', 'full', 'allow-pinned'),
   output: list(
     'consequence',
     object({
@@ -40,36 +40,39 @@ export const AUDIT = command({
       unpromoted: { ...RESOURCES, about: 'Resources that would have no promoted instance' },
       promoted: { ...SHIFTS, about: 'Resources whose promoted instances would be on other nodes' },
       moved: SHIFTS,
+      restarted: list('resource', object({ resource: text(), nodes: list('node', text()) })),
+      pinned: { ...RESOURCES, about: 'Those of `down` that location constraints allow on one node only' },
       fenced: list('node', text()),
+      unfenced: list('node', text(), 'Nodes that would have to be fenced, and cannot be'),
+      losesQuorum: flag('The remaining nodes would have no quorum'),
+      assumptions: list('assumption', text()),
       stalled: maybe(text('Why the recovery would not complete')),
       downtime: list('resource', DOWNTIME, 'Empty unless a node fails'),
       detection: maybe(number('Seconds until a failure counts, if the monitor has max-fail-ignore')),
     }),
   ),
   async run(given, session) {
-    const [cib, { audit, auditSummary, consequenceText, existingFaults, isHarmful }, { localAuditOptions }] =
-      await Promise.all([
-        currentCib(session),
-        import('../../../daemon/simulation/audit.js'),
-        import('../../../tools/health/report.js'),
-      ]);
+    const { audit, existingFaults, harmsOnlyPinned, isHarmful } = await import('../../../daemon/simulation/audit.js');
+    const { auditDetails, auditSummary } = await import('../../../tools/prediction/audit-text.js');
+    const { timedBaseline } = await import('../../../tools/prediction/start.js');
+    const { start, timing } = await timedBaseline(session, await stagedCib(session));
     const isText = session.options.format === 'text';
     const progress = session.isOnTerminal ? session.console.progress : undefined;
-    const faults = existingFaults(cib, session.now().getTime());
+    const faults = existingFaults(start);
     for (const fault of faults) session.say('error', fault);
     const consequences: Consequence[] = [];
-    const all = given.size === 0;
-    const request = { nodes: all || given.has('nodes'), resources: all || given.has('resources') };
-    for (const each of audit(cib, { ...request, ...(await localAuditOptions(session, cib)) })) {
+    const [nodes, resources] = [given.has('nodes'), given.has('resources')];
+    for (const each of audit(start, { nodes: nodes || !resources, resources: resources || !nodes, timing })) {
       consequences.push(each);
       progress?.(`${consequences.length} simulated`);
     }
     progress?.('');
-    if (isText) {
-      const harmfulFirst = consequences.toSorted((a, b) => Number(isHarmful(b)) - Number(isHarmful(a)));
-      session.console.out(auditSummary(consequences, faults) + harmfulFirst.map(consequenceText).join(''));
-    }
-    const failed = faults.length > 0 || consequences.some(isHarmful);
+    const summary = auditSummary(consequences, faults);
+    if (consequences.length === 0) session.say('error', summary.trimEnd());
+    else if (isText) session.console.out(summary + auditDetails(consequences, start.cluster(), given.has('full')));
+    const counts = (each: Consequence): boolean =>
+      isHarmful(each) && !(given.has('allow-pinned') && harmsOnlyPinned(each));
+    const failed = faults.length > 0 || consequences.length === 0 || consequences.some(counts);
     return { failed, ...(isText ? {} : { value: consequences }) };
   },
 });

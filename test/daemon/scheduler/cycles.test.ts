@@ -10,6 +10,7 @@ import { audit, existingFaults } from '../../../daemon/simulation/audit.js';
 import { execute } from '../../../daemon/simulation/execute.js';
 import { meta, primitive } from '../../harness/cib.js';
 import { fc } from '../../harness/property.js';
+import { baselineOf } from '../simulation/baseline.js';
 import { cibOf, type Situation, unpacked } from './placed.js';
 
 const NOW = Date.UTC(2026, 0, 1);
@@ -114,9 +115,9 @@ t.test('why names the cycle, and promises no start', async (t) => {
 t.test('audit finds that running resources would not recover', async (t) => {
   const constraints = `${CYCLE.constraints}<rsc_location id="l" rsc-pattern=".*" node="n1" score="1"/>`;
   const cib = parseXml(cibOf({ ...CYCLE, constraints, active: { a: 'n1', b: 'n1', c: 'n1' } }));
-  t.match(existingFaults(cib, NOW), [/^ordering cycle/]);
+  t.match(existingFaults(baselineOf(cib)), [/^ordering cycle/]);
   t.match(
-    [...audit(cib, { nodes: ['n1'], resources: false, now: NOW })],
+    [...audit(baselineOf(cib), { nodes: ['n1'], resources: false })],
     [{ down: ['a', 'b', 'c'], stalled: /cannot complete/ }],
   );
 });

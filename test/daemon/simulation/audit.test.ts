@@ -1,17 +1,18 @@
 import t from 'tap';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { serialize } from '../../../cib/xml/serialize.js';
-import { audit, auditSummary, type Consequence, consequenceText } from '../../../daemon/simulation/audit.js';
+import { audit, type Consequence } from '../../../daemon/simulation/audit.js';
+import { auditSummary, consequenceText } from '../../../tools/prediction/audit-text.js';
 import { meta, primitive } from '../../harness/cib.js';
 import { cibOf, type Situation } from '../scheduler/placed.js';
+import { baselineOf } from './baseline.js';
 
-const now = Date.UTC(2026, 0, 1);
 const FENCED = { 'fencing-enabled': 'true', 'have-watchdog': 'true', 'stonith-watchdog-timeout': '10s' };
 
 function consequences(situation: Situation, what: 'nodes' | 'resources'): Record<string, Consequence> {
   const cib = parseXml(cibOf({ options: FENCED, ...situation }));
   const before = serialize(cib);
-  const found = [...audit(cib, { nodes: what === 'nodes', resources: what === 'resources', now })];
+  const found = [...audit(baselineOf(cib), { nodes: what === 'nodes', resources: what === 'resources' })];
   t.equal(serialize(cib), before, 'the CIB is only read');
   return Object.fromEntries(
     found.map((each) => [each.failure.kind === 'node' ? each.failure.node : each.failure.resource, each]),
@@ -36,7 +37,10 @@ t.test('a node fails', (t) => {
   t.match(lost['n1']?.moved, [{ resource: 'x', from: ['n1'] }]);
   t.match(lost['n2'], { down: [], moved: [] });
   t.match(consequenceText(lost['n1'] as Consequence), /^If node n1 fails:\n {2}y is not recovered\n/);
-  t.match(auditSummary(Object.values(lost)), '3 failures simulated: 1 of them would cause a lasting outage.');
+  t.match(
+    auditSummary(Object.values(lost)),
+    '3 failures simulated: 1 of them would cause a lasting outage (1 only of pinned resources).',
+  );
   t.end();
 });
 

@@ -309,6 +309,7 @@ export const BROKEN: Broken = {
       constraints: '<rsc_order id="ab" first="a" then="b"/><rsc_order id="ba" first="b" then="a"/>',
     },
     'ordering-cycle',
+    'resource-down',
     'transition-stalled',
   ],
   'a resource tied to one node': [{ ...PAIR, constraints: ban('n2', 'never') }, 'no-failover'],

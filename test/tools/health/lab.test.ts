@@ -55,7 +55,7 @@ t.test('a lab of two nodes', async (t) => {
   t.equal((await sh('crm cluster health --strict')).status, 1);
   await breakAndFix(': no fencing delay yet', 'fencing-race');
   t.match(await run('crm cluster health --drill'), 'node2: web passes validate-all [drill-passed]');
-  t.match(await run('crm audit nodes'), /web is down for at least [\d.]+s \(detection 9s, fencing 7.5s/);
+  t.match(await run('crm audit nodes full'), /web is down for at least [\d.]+s \(detection 9s, fencing 7.5s/);
   await breakAndFix(
     'crm_attribute -N node2 -l reboot -n "fail-count-web#start_0" -v INFINITY',
     'fail-count',

@@ -1,13 +1,12 @@
 /** Is each resource's software installed wherever it may run, and started by the cluster alone? */
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
-import { bundleOf, cloneOf } from '../../../cib/cluster/model/relations.js';
+import { bundleOf, cloneOf, primitivesOf } from '../../../cib/cluster/model/relations.js';
 import type { Primitive, Resource } from '../../../cib/cluster/model/resource.js';
 import { Role } from '../../../cib/cluster/model/role.js';
 import { INFINITY_SCORE } from '../../../cib/number/score.js';
 import { unitName } from '../../../daemon/agents/list.js';
 import { schedule } from '../../../daemon/scheduler/schedule.js';
-import { primitivesOf } from '../../../daemon/simulation/audit.js';
 import { finding, type HealthFinding } from '../codes.js';
 import { agentSpec, configuredId, hostsOf, type Survey } from '../survey.js';
 import { crm, onNode } from './fixes.js';

@@ -1,5 +1,5 @@
 /** Do all nodes have the same software, and the same addresses for each other? */
-import { primitivesOf } from '../../../daemon/simulation/audit.js';
+import { primitivesOf } from '../../../cib/cluster/model/relations.js';
 import { shellLine } from '../../hosts/runner.js';
 import { finding, type HealthFinding } from '../codes.js';
 import type { NodeFacts } from '../facts.js';

@@ -1,32 +1,47 @@
 /** Simulates the loss of each node: which resources come back, how soon, and what keeps the others down. */
-import { audit, type Consequence, primitivesOf } from '../../../daemon/simulation/audit.js';
+
+import { schedule } from '../../../daemon/scheduler/schedule.js';
+import { audit } from '../../../daemon/simulation/audit.js';
 import { downtimeText } from '../../../daemon/simulation/downtime.js';
+import { baseline, type Outcome } from '../../../daemon/simulation/prediction/predict.js';
+import { existingOutages, outagesIn } from '../../../daemon/simulation/prediction/services.js';
+import { infrastructureOf } from '../../prediction/infrastructure.js';
 import { finding, type HealthFinding } from '../codes.js';
-import { auditOptions } from '../prediction.js';
-import { configuredId, type Survey } from '../survey.js';
+import { canFence, fencingPlan } from '../fencing-plan.js';
+import type { Survey } from '../survey.js';
+import { timingOf } from '../timing.js';
 import { crm } from './fixes.js';
 import { type Obstacle, obstaclesIn } from './obstacles.js';
 
-/** Ruling an obstacle out takes two scheduler runs for each lost node. */
+/** Ruling an obstacle out takes a prediction for each lost node. */
 const MAX_RULED_OUT = 16;
-
-const outagesOf = ({ down, unpromoted }: Consequence): string[] => [...down, ...unpromoted];
 
 export function* checkFailover(survey: Survey): Iterable<HealthFinding> {
   const { cluster, membership } = survey;
   const obstacles = obstaclesIn(cluster);
   yield* obstacles.map((each) => each.finding);
-  // A fence device works whether or not its resource is started.
-  const devices = new Set([...primitivesOf(cluster)].filter((each) => each.fenceDevice).map(configuredId));
-  for (const consequence of audit(cluster.cib, { ...auditOptions(survey), nodes: true, resources: false })) {
+  const start = baseline(cluster, infrastructureOf(cluster, survey.votes, survey.facts));
+  yield* alreadyDown(start);
+  for (const consequence of audit(start, { timing: timingOf(survey), nodes: true, resources: false })) {
     const { node } = consequence.failure;
     const losesQuorum = membership?.essential.includes(node) && cluster.options.noQuorumPolicy !== 'ignore';
-    const outages = outagesOf(consequence).filter((resource) => !devices.has(resource));
-    if (outages.length > 0 && !losesQuorum) yield* explainOutages(survey, node, outages, obstacles);
+    const isUnfenceable = consequence.unfenced.includes(node) && !canFence(fencingPlan(survey, node));
+    // The checks of quorum and of fencing report these.
+    if (losesQuorum || isUnfenceable) continue;
+    const outages = outagesIn(consequence);
+    if (outages.length > 0) yield* explainOutages(survey, node, outages, obstacles);
     for (const downtime of consequence.downtime) {
       const { resource } = downtime;
       yield finding('downtime', `if this node fails, ${downtimeText(downtime)}`, { node, resource, downtime });
     }
+  }
+}
+
+function* alreadyDown(start: Outcome): Iterable<HealthFinding> {
+  const outages = existingOutages(start.cluster(), start.placement);
+  for (const resource of outagesIn(outages)) {
+    const problem = outages.down.includes(resource) ? 'is enabled, but does not run' : 'has no promoted instance';
+    yield finding('resource-down', `${resource} ${problem}`, { resource, inspect: crm('resource', 'why', resource) });
   }
 }
 
@@ -62,9 +77,10 @@ function* explainOutages(
   }
 }
 
-function outagesWithout({ cluster, membership }: Survey, node: string, lifted: readonly Obstacle[]): string[] {
+function outagesWithout({ cluster, votes, facts }: Survey, node: string, lifted: readonly Obstacle[]): string[] {
   const cib = cluster.cib.clone();
   for (const element of [...cib.walk()]) if (lifted.some((each) => each.matches(element))) element.remove();
-  const options = { nodes: [node], resources: false, now: cluster.run.now, essential: membership?.essential };
-  return [...audit(cib, options)].flatMap(outagesOf);
+  const changed = schedule(cib, { now: cluster.run.now });
+  const start = baseline(changed, infrastructureOf(changed, votes, facts));
+  return [...audit(start, { nodes: [node], resources: false })].flatMap(outagesIn);
 }

@@ -2,11 +2,10 @@
 import { failures } from '../../../cib/cluster/failcounts.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
-import { bundleOf, printableId, within } from '../../../cib/cluster/model/relations.js';
+import { bundleOf, primitivesOf, printableId, within } from '../../../cib/cluster/model/relations.js';
 import { INFINITY_SCORE } from '../../../cib/number/score.js';
 import { isTrue } from '../../../cib/options/boolean.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { primitivesOf } from '../../../daemon/simulation/audit.js';
 import { finding, type HealthFinding } from '../codes.js';
 import { configuredId, hostsOf } from '../survey.js';
 import { crm, setProperty } from './fixes.js';

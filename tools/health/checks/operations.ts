@@ -1,11 +1,10 @@
 /** Compares operation timeouts with recorded durations. */
-import { bundleOf, cloneOf } from '../../../cib/cluster/model/relations.js';
+import { bundleOf, cloneOf, primitivesOf } from '../../../cib/cluster/model/relations.js';
 import type { Primitive } from '../../../cib/cluster/model/resource.js';
 import { findConfig } from '../../../cib/cluster/operations/config.js';
 import { operationMeta } from '../../../cib/cluster/operations/meta.js';
 import { toleranceText, toleratingMonitors } from '../../../cib/cluster/operations/tolerance.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { primitivesOf } from '../../../daemon/simulation/audit.js';
 import { shellLine } from '../../hosts/runner.js';
 import { finding, type HealthFinding } from '../codes.js';
 import { FENCE_ACTION, type RecordedDuration } from '../facts.js';

@@ -1,6 +1,7 @@
 /** Collects the facts of this node. Whatever fails becomes a gap, and the rest is still collected. */
 import { dirname, join } from 'node:path';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { primitivesOf } from '../../../cib/cluster/model/relations.js';
 import type { Primitive } from '../../../cib/cluster/model/resource.js';
 import { booleanValue } from '../../../cib/options/boolean.js';
 import { WATCHDOG_AGENT } from '../../../cib/options/watchdog.js';
@@ -19,7 +20,6 @@ import { isLab } from '../../../daemon/host/lab.js';
 import { EVENTS_FILE } from '../../../daemon/host/logging/events.js';
 import { findSbd, holdsWatchdog } from '../../../daemon/host/processes/panic.js';
 import { isActive, servicesBy } from '../../../daemon/host/processes/services.js';
-import { primitivesOf } from '../../../daemon/simulation/audit.js';
 import type { SetupContext } from '../../hosts/context.js';
 import type { Runner } from '../../hosts/runner.js';
 import { DEFAULTS, dump, timeoutsIn } from '../../setup/sbd/disk.js';

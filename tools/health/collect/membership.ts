@@ -4,6 +4,7 @@ import { DEVICE_SYNC } from '../../../cib/options/watchdog.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Administration } from '../../../daemon/clients/membership/administration.js';
 import { totemSettings } from '../../../daemon/membership/totem/settings.js';
+import { hasQuorum, type QuorumVotes } from '../../../daemon/simulation/prediction/votes.js';
 import type { MembershipFacts } from '../facts.js';
 
 const QDEVICE_TIMEOUT_MS = 10_000;
@@ -33,6 +34,7 @@ export async function membershipFacts(engine: Engine, nodes: readonly Member[]):
       ? token + consensus
       : totemSettings(nodes.length, { token: configured, tokenCoefficient }).silence,
     essential: await essentialNodes(engine, nodes),
+    votes: await quorumVotes(engine, nodes),
     twoNode: votes?.flags.includes('2Node') ?? false,
     hasSingleLink: isCorosync ? (await engine.keys('nodelist.node.0.ring')).length < 2 : undefined,
     qdevice: (await engine.get('quorum.device.model')) && {
@@ -45,6 +47,23 @@ export async function membershipFacts(engine: Engine, nodes: readonly Member[]):
 
 export async function essentialNodes(engine: Engine, nodes: readonly Member[]): Promise<string[]> {
   const { members } = await engine.quorum();
+  const votes = await quorumVotes(engine, nodes);
+  const names = nodes.filter(({ id }) => members.includes(Number(id))).map(({ name }) => name);
+  return names.filter(
+    (lost) =>
+      votes &&
+      !hasQuorum(
+        votes,
+        names.filter((name) => name !== lost),
+      ),
+  );
+}
+
+/** It ignores the quorum that the engine reports, which can be stale from a reload until the next membership change. */
+export async function quorumVotes(engine: Engine, nodes: readonly Member[]): Promise<QuorumVotes | undefined> {
+  const own = await engine.votes(engine.self);
+  if (!own) return undefined;
+  const { members } = await engine.quorum();
   const setting = (await engine.get('quorum.auto_tie_breaker_node'))?.value ?? 'lowest';
   const ids = nodes.map(({ id }) => Number(id));
   const listed = setting
@@ -52,16 +71,16 @@ export async function essentialNodes(engine: Engine, nodes: readonly Member[]): 
     .map(Number)
     .find((id) => members.includes(id));
   const tieBreaker = listed ?? (setting === 'highest' ? Math.max(...ids) : Math.min(...ids));
-  const essential: string[] = [];
-  for (const { id, name } of nodes.filter((node) => members.includes(Number(node.id)))) {
-    const votes = await engine.votes(Number(id));
-    if (!votes) continue;
-    const left = votes.total - votes.votes;
-    const isTie = votes.flags.includes('AutoTieBreaker') && 2 * left === votes.highestExpected;
-    const winsTie = isTie && tieBreaker !== Number(id) && members.includes(tieBreaker);
-    // After a reload, `votes.quorum` may be stale until the next membership change.
-    const quorum = votes.flags.includes('2Node') && members.length <= 2 ? 1 : Math.floor(votes.highestExpected / 2) + 1;
-    if (left < quorum && !winsTie) essential.push(name);
-  }
-  return essential;
+  const cast = new Map<number, number>();
+  for (const id of members) cast.set(id, (await engine.votes(id))?.votes ?? 0);
+  return {
+    nodes: nodes.map(({ id, name }) => ({ name, votes: cast.get(Number(id)) ?? 1 })),
+    expected: own.highestExpected,
+    device: [...cast.values()].reduce((rest, votes) => rest - votes, own.total),
+    twoNode: own.flags.includes('2Node') && members.length <= 2,
+    waitForAll: own.flags.includes('WaitForAll'),
+    tieBreaker: own.flags.includes('AutoTieBreaker')
+      ? nodes.find(({ id }) => Number(id) === tieBreaker)?.name
+      : undefined,
+  };
 }

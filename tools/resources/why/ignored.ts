@@ -1,11 +1,11 @@
 /** Monitor failures within `max-fail-ignore` are not in the CIB, only in the event log of the resource's node. */
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { primitivesOf } from '../../../cib/cluster/model/relations.js';
 import { toleranceText, toleratingMonitors } from '../../../cib/cluster/operations/tolerance.js';
 import { CibError } from '../../../cib/result/error.js';
 import { describeIgnored, EVENTS_FILE } from '../../../daemon/host/logging/events.js';
 import type { Explanation } from '../../../daemon/scheduler/explain/explanation.js';
-import { primitivesOf } from '../../../daemon/simulation/audit.js';
 import { parseEvent } from '../../health/collect/events.js';
 import type { SetupContext } from '../../hosts/context.js';
 

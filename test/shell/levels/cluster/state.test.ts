@@ -38,7 +38,10 @@ t.test('wait_for_startup', async (t) => {
 t.test('health', async (t) => {
   const full =
     'Filesystem 1024-blocks Used Available Capacity Mounted on\n/dev/a 100 95 5 95% /\n/dev/b 100 1 99 1% /var\n';
-  const { step, node, conf } = nodes(t.testdir(), {
+  const directory = t.testdir();
+  const { step, node, conf } = nodes(directory, {
+    // With a CIB file, health contacts no node.
+    env: { CIB_file: '', METRONOME_DIR: directory },
     program: ([name], { name: where }) => (name === 'df' ? { stdout: where === 'beta' ? full : '' } : undefined),
   });
   for (const name of ['host', 'beta', 'gamma']) {

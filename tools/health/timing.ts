@@ -1,22 +1,14 @@
-/** Turns a survey into what the audit needs to know about the real cluster. */
-import type { AuditOptions } from '../../daemon/simulation/audit.js';
-import type { FencingTime } from '../../daemon/simulation/downtime.js';
+/** The durations in the real cluster, from which downtime is predicted. */
+import type { FencingTime, Timing } from '../../daemon/simulation/downtime.js';
 import { FENCE_ACTION } from './facts.js';
 import { canFence, fencingPlan, total } from './fencing-plan.js';
 import type { Survey } from './survey.js';
 
-export function auditOptions(survey: Survey): Pick<AuditOptions, 'now' | 'essential' | 'timing'> {
-  const { cluster, membership, durations } = survey;
-  return {
-    now: cluster.run.now,
-    essential: membership?.essential,
-    timing: {
-      detectionMs: membership?.detection,
-      fencing: (target, delayMs) => fencingTime(survey, target, delayMs),
-      operationMs: (resource, action) => durations.latest(resource, action),
-    },
-  };
-}
+export const timingOf = (survey: Survey): Timing => ({
+  detectionMs: survey.membership?.detection,
+  fencing: (target, delayMs) => fencingTime(survey, target, delayMs),
+  operationMs: (resource, action) => survey.durations.latest(resource, action),
+});
 
 function fencingTime(survey: Survey, target: string, requestedDelayMs: number): FencingTime | undefined {
   const plan = fencingPlan(survey, target);

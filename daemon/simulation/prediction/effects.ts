@@ -1,0 +1,85 @@
+/** Compares the services before and after the events of a prediction. */
+import type { Outcome } from './predict.js';
+import { hostOf, nodesOf, type Outages, promotedOf, servesClients, serviceOf } from './services.js';
+
+export interface Shift {
+  readonly resource: string;
+  readonly from: readonly string[];
+  readonly to: readonly string[];
+}
+
+export interface Effects extends Outages {
+  /** Clones that have fewer instances. */
+  readonly fewer: readonly { readonly resource: string; readonly before: number; readonly after: number }[];
+  readonly moved: readonly Shift[];
+  /** Services whose promoted instances are on other nodes. */
+  readonly promoted: readonly Shift[];
+  /** Services that were stopped and started on the same nodes. */
+  readonly restarted: readonly { readonly resource: string; readonly nodes: readonly string[] }[];
+}
+
+/** The nodes on which each service was started. A live migration is no start. */
+export function startsOf({ transitions }: Outcome): ReadonlyMap<string | undefined, readonly string[]> {
+  const starts = new Map<string | undefined, string[]>();
+  for (const { primitive, node, task, fault } of transitions.flatMap(({ operations }) => operations)) {
+    const service = serviceOf(primitive);
+    if (task === 'start' && !fault)
+      starts.set(service, [...(starts.get(service) ?? []), hostOf(node, 'assigned').name]);
+  }
+  return starts;
+}
+
+export function effectsOf(outcome: Outcome): Effects {
+  const effects: { [Name in keyof Effects]: Effects[Name][number][] } = {
+    down: [],
+    unpromoted: [],
+    fewer: [],
+    moved: [],
+    promoted: [],
+    restarted: [],
+  };
+  const starts = startsOf(outcome);
+  for (const [resource, before] of outcome.before) {
+    const after = outcome.placement.get(resource);
+    if (!before[0] || !after) continue;
+    if (after.length === 0) {
+      if (servesClients(before[0].primitive)) effects.down.push(resource);
+      continue;
+    }
+    const isSame =
+      before.length === after.length &&
+      before.every(({ node, isPromoted }, at) => node === after[at]?.node && isPromoted === after[at].isPromoted);
+    if (isSame && !starts.has(resource)) continue;
+    const move = shiftOf(resource, nodesOf(before), nodesOf(after));
+    if (after.length < before.length) effects.fewer.push({ resource, before: before.length, after: after.length });
+    else if (move.from.length > 0) effects.moved.push(move);
+    const promotion = shiftOf(resource, nodesOf(promotedOf(before)), nodesOf(promotedOf(after)));
+    if (promotion.to.length > 0) effects.promoted.push(promotion);
+    if (promotion.from.length > 0 && promotedOf(after).length === 0) effects.unpromoted.push(resource);
+    const restarts = without(starts.get(resource) ?? [], move.to);
+    const nodes = without(nodesOf(before), move.from).filter((node) => restarts.includes(node));
+    if (nodes.length > 0) effects.restarted.push({ resource, nodes });
+  }
+  return effects;
+}
+
+const shiftOf = (resource: string, before: readonly string[], after: readonly string[]): Shift => ({
+  resource,
+  from: without(before, after),
+  to: without(after, before),
+});
+
+/** Each of the others removes one occurrence. */
+function without(list: readonly string[], others: readonly string[]): string[] {
+  const rest = [...others];
+  return list.filter((each) => {
+    const at = rest.indexOf(each);
+    if (at >= 0) rest.splice(at, 1);
+    return at < 0;
+  });
+}
+
+/** Why the cluster cannot complete its recovery, other than for the lack of quorum. */
+export function blockageOf({ stalled, unfenced, hasQuorum }: Outcome): string | undefined {
+  return hasQuorum && unfenced.length > 0 ? `${unfenced.join(', ')} cannot be fenced, which blocks recovery` : stalled;
+}

@@ -1,0 +1,57 @@
+/** Stands in for the agents of promotable clones, whose future scores no CIB shows. */
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import type { Node } from '../../../cib/cluster/model/node.js';
+import { cloneOf, primitivesOf, printableId } from '../../../cib/cluster/model/relations.js';
+import type { Primitive } from '../../../cib/cluster/model/resource.js';
+import { Role } from '../../../cib/cluster/model/role.js';
+import { parseScore } from '../../../cib/number/score.js';
+import type { Operation } from './history.js';
+import { hostOf } from './services.js';
+import type { World } from './world.js';
+
+const FIRST_SCORE = 1;
+
+interface Score {
+  /** The node that has the attribute. */
+  readonly holder: Node;
+  readonly name: string;
+  readonly value: number | undefined;
+}
+
+function scoreOf(primitive: Primitive, node: Node, when: 'current' | 'assigned'): Score {
+  const holder = primitive.meta.get('container-attribute-target') === 'host' ? hostOf(node, when) : node;
+  const name = `master-${printableId(primitive)}`;
+  const text = holder.attributes.get(name);
+  return {
+    holder,
+    name,
+    value: text === undefined ? undefined : parseScore(text, primitive.cluster.options.healthScores),
+  };
+}
+
+export const scoreAssumption = ({ xml }: Primitive): string => `the replicas of ${xml.id} keep their promotion scores`;
+
+/**
+ * An instance that starts gets the lowest positive score of its peers, and a new primary trades scores with the old one.
+ * @param before the cluster before the events
+ */
+export function updateScores(world: World, before: Cluster, { primitive, node, task }: Operation): void {
+  if (!cloneOf(primitive)?.promotable || (task !== 'start' && task !== 'promote')) return;
+  const peers = primitivesOf(before)
+    .filter(({ xml }) => xml.id === primitive.xml.id)
+    .flatMap((peer) => peer.activeNodes.map((at) => ({ ...scoreOf(peer, at, 'current'), peer })));
+  const own = scoreOf(primitive, node, 'assigned');
+  if (task === 'start') {
+    const scores = peers.flatMap(({ value }) => (value !== undefined && value > 0 ? value : []));
+    // An agent that has given no running instance a score will not give this one a score either.
+    if (own.value !== undefined || (scores.length === 0 && peers.some(({ holder }) => holder.online))) return;
+    world.setAttribute(own.holder, own.name, String(scores.length > 0 ? Math.min(...scores) : FIRST_SCORE));
+    world.assumptions.add(`an instance of ${primitive.xml.id} that starts gets a positive promotion score`);
+    return;
+  }
+  const [old, second] = peers.filter(({ peer }) => peer.role === Role.promoted);
+  if (second || old?.value === undefined || own.value === undefined || old.value <= own.value) return;
+  world.setAttribute(own.holder, own.name, String(old.value));
+  if (!world.facts.off.has(old.holder.name)) world.setAttribute(old.holder, old.name, String(own.value));
+  world.assumptions.add(`a new primary of ${primitive.xml.id} gets the promotion score of the old one`);
+}

@@ -1,0 +1,30 @@
+/** The settings of votequorum that decide which sets of nodes have quorum. */
+export interface QuorumVotes {
+  readonly nodes: readonly { readonly name: string; readonly votes: number }[];
+  readonly expected: number;
+  /** The votes that a quorum device casts; 0 without a working one. */
+  readonly device: number;
+  readonly twoNode: boolean;
+  readonly waitForAll: boolean;
+  /** With `auto_tie_breaker`: the node whose half of the cluster has quorum. */
+  readonly tieBreaker?: string | undefined;
+}
+
+/** What `crm cluster init` and `pcs cluster setup` configure. */
+export const defaultVotes = (names: readonly string[]): QuorumVotes => ({
+  nodes: names.map((name) => ({ name, votes: 1 })),
+  expected: names.length,
+  device: 0,
+  twoNode: names.length === 2,
+  waitForAll: names.length === 2,
+});
+
+export function hasQuorum(
+  { nodes, expected, device, twoNode, tieBreaker }: QuorumVotes,
+  members: readonly string[],
+): boolean {
+  if (members.length === 0) return false;
+  const total = nodes.reduce((sum, { name, votes }) => sum + (members.includes(name) ? votes : 0), device);
+  if (twoNode) return total >= 1;
+  return 2 * total > expected || (2 * total === expected && members.some((name) => name === tieBreaker));
+}

@@ -1,0 +1,125 @@
+/**
+ * Draws clusters, asks `mcrm audit` about a failure, causes it on Debian's Pacemaker, and compares the prediction with
+ * the agents' records. The failures of a seed add up, so later ones hit a cluster that is already degraded.
+ */
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import t, { type Test } from 'tap';
+import type { Consequence } from '../../daemon/simulation/audit.js';
+import { withDebianHosts } from '../harness/debian/hosts.js';
+import { debianImage } from '../harness/debian/image.js';
+import { PACKAGES } from '../harness/debian/pacemaker.js';
+import { Random } from '../simulator/random.js';
+import { FIRST_SEED } from '../simulator/seeds.js';
+import { REMOTE_PACKAGES, type Running, WitnessCluster } from './prediction/cluster.js';
+import { drawLayout } from './prediction/layouts.js';
+
+const FAILURES = Number(process.env['FAILURES'] ?? 20);
+const FAILURES_PER_SEED = 4;
+
+const total = { failures: 0, outages: 0, missed: 0, falseAlarms: 0, otherNode: 0, otherFencing: 0, otherRestarts: 0 };
+
+/** The nodes of each service, and of its promoted role. */
+function placesOf(running: readonly Running[]): Map<string, string[]> {
+  const places = new Map<string, string[]>();
+  for (const { service, node, isPromoted } of running) {
+    for (const name of isPromoted ? [service, `${service}:Promoted`] : [service])
+      places.set(name, [...(places.get(name) ?? []), node]);
+  }
+  return places;
+}
+
+/** Whether the services that run are where the audit said. Of a clone that loses instances it gives only the number. */
+function isPlacedAsPredicted(
+  { moved, promoted, fewer }: Consequence,
+  before: Map<string, string[]>,
+  after: Map<string, string[]>,
+): boolean {
+  const shifts = [...moved, ...promoted.map((shift) => ({ ...shift, resource: `${shift.resource}:Promoted` }))];
+  return [...before].every(([name, nodes]) => {
+    const [real, shrunk] = [after.get(name), fewer.find(({ resource }) => resource === name)];
+    if (!real) return true;
+    if (shrunk) return shrunk.after === real.length;
+    const shift = shifts.find(({ resource }) => resource === name);
+    return [...nodes.filter((node) => !shift?.from.includes(node)), ...(shift?.to ?? [])].sort().join() === real.join();
+  });
+}
+
+async function compare(t: Test, cluster: WitnessCluster, predicted: Consequence): Promise<void> {
+  const { failure } = predicted;
+  const [before, seen] = [placesOf(cluster.running()), cluster.log.length];
+  cluster.hosts.fenced.length = 0;
+  if (failure.kind === 'node') await cluster.failNode(failure.node);
+  else await cluster.failService(failure.resource.replace(/:\d+$/, ''), failure.node);
+  const after = placesOf(cluster.running());
+  const real = [
+    ...new Set([...before.keys()].filter((name) => !after.has(name)).map((name) => name.replace(/:.*/, ''))),
+  ];
+  const expected = [...predicted.down, ...predicted.unpromoted];
+  const fenced = new Set(cluster.hosts.fenced.map((line) => line.split(' ')[1]));
+  const restarted = [...before].flatMap(([name, nodes]) =>
+    nodes.some((node) => after.get(name)?.includes(node) && cluster.log.includes(`${node} ${name} Stopped`, seen))
+      ? name
+      : [],
+  );
+  const announced = predicted.restarted.map(({ resource }) => resource).filter((name) => before.has(name));
+  const found = {
+    failures: true,
+    outages: real.length > 0,
+    missed: real.some((name) => !expected.includes(name)),
+    falseAlarms: expected.some((name) => !real.includes(name)),
+    otherNode: !isPlacedAsPredicted(predicted, before, after),
+    otherFencing: [...fenced].sort().join() !== predicted.fenced.toSorted().join(),
+    otherRestarts: restarted.sort().join() !== announced.sort().join(),
+  };
+  const names = (Object.keys(found) as (keyof typeof total)[]).filter((name) => found[name]);
+  for (const name of names) total[name]++;
+  t.comment(
+    JSON.stringify({ names, predicted, before: [...before], after: [...after], restarted, fenced: [...fenced] }),
+  );
+  t.same(expected.sort(), real.sort(), `outages after the failure of ${Object.values(failure).join(' ')}`);
+}
+
+async function playSeed(t: Test, cluster: WitnessCluster, seed: number): Promise<void> {
+  const random = new Random(seed);
+  const layout = drawLayout(random);
+  t.comment(JSON.stringify(layout));
+  await cluster.start(layout);
+  for (let step = 0; step < FAILURES_PER_SEED && total.failures < FAILURES && cluster.members.length > 0; step++) {
+    const all: Consequence[] = JSON.parse(await cluster.sh('mcrm -o json audit')).result;
+    const kind = random.chance(0.45) && cluster.members.length > 1 ? 'node' : 'resource';
+    const choices = all.filter(
+      ({ failure }) => failure.kind === kind && !('resource' in failure && failure.resource.startsWith('power')),
+    );
+    if (choices.length === 0) return;
+    const predicted = random.pick(choices);
+    await keep(cluster, `${seed}-${step}-before`);
+    await compare(t, cluster, predicted);
+    await keep(cluster, `${seed}-${step}-after`);
+    if (predicted.unfenced.length > 0 || predicted.losesQuorum) return;
+  }
+}
+
+async function keep(cluster: WitnessCluster, name: string): Promise<void> {
+  const directory = process.env['PREDICTION_CIBS'];
+  if (directory === undefined) return;
+  mkdirSync(directory, { recursive: true });
+  writeFileSync(join(directory, `${name}.xml`), await cluster.sh('cibadmin -Q'));
+  writeFileSync(
+    join(directory, `${name}.log`),
+    (await cluster.sh('grep -E "notice|warning|error" /var/log/pacemaker/pacemaker.log')) + cluster.log,
+  );
+}
+
+if (withDebianHosts(PACKAGES, () => debianImage(REMOTE_PACKAGES))) {
+  const cluster = await WitnessCluster.create();
+  try {
+    const lastSeed = FIRST_SEED + (process.env['SEED'] === undefined ? FAILURES : 0);
+    for (let seed = FIRST_SEED; seed <= lastSeed && total.failures < FAILURES; seed++)
+      await t.test(`SEED=${seed}`, (t) => playSeed(t, cluster, seed));
+    t.comment(JSON.stringify(total));
+    t.ok(total.failures > 0, 'failures were caused');
+  } finally {
+    await cluster.hosts.end();
+  }
+}

@@ -1,0 +1,50 @@
+/** Finds out what a prediction needs beside the CIB. It only reads, and contacts no other node. */
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import { CibError } from '../../cib/result/error.js';
+import type { Element } from '../../cib/xml/element.js';
+import { openAdministration } from '../../daemon/clients/membership/open.js';
+import { schedule } from '../../daemon/scheduler/schedule.js';
+import type { Timing } from '../../daemon/simulation/downtime.js';
+import { baseline, type Outcome } from '../../daemon/simulation/prediction/predict.js';
+import type { QuorumVotes } from '../../daemon/simulation/prediction/votes.js';
+import { membersOf } from '../health/survey.js';
+import type { SetupContext } from '../hosts/context.js';
+import { infrastructureOf } from './infrastructure.js';
+
+/** The votes of the running cluster, also for a shadow copy of it. Undefined if they cannot be read. */
+export async function votesOf(context: SetupContext, cluster: Cluster): Promise<QuorumVotes | undefined> {
+  if (context.env['CIB_file']) return undefined;
+  const { quorumVotes } = await import('../health/collect/membership.js');
+  try {
+    const engine = await openAdministration(context.env, 'crm');
+    try {
+      // A shadow copy may have been imported from another cluster.
+      const members = membersOf(cluster);
+      const isSameCluster = (await engine.quorum()).members.every((id) =>
+        members.some((node) => Number(node.id) === id),
+      );
+      return isSameCluster ? await quorumVotes(engine, members) : undefined;
+    } finally {
+      engine.close();
+    }
+  } catch (error) {
+    if (error instanceof CibError) return undefined;
+    throw error;
+  }
+}
+
+export async function baselineFor(context: SetupContext, cib: Element): Promise<Outcome> {
+  const cluster = schedule(cib, { now: context.now().getTime() });
+  return baseline(cluster, infrastructureOf(cluster, await votesOf(context, cluster)));
+}
+
+/** With the durations that this node has recorded. */
+export async function timedBaseline(context: SetupContext, cib: Element): Promise<{ start: Outcome; timing: Timing }> {
+  const [{ localSurvey }, { timingOf }] = await Promise.all([
+    import('../health/report.js'),
+    import('../health/timing.js'),
+  ]);
+  const survey = await localSurvey(context, cib);
+  const { cluster, facts, votes = await votesOf(context, cluster) } = survey;
+  return { start: baseline(cluster, infrastructureOf(cluster, votes, facts)), timing: timingOf(survey) };
+}
