@@ -27,7 +27,7 @@ export function drawLayout(random: Random): Layout {
       ...members.map((name, at) => `node ${at + 1}: ${name} utilization cpu=${2 + random.below(3)}`),
       `property dc-deadtime=5s startup-fencing=false no-quorum-policy=${policy} placement-strategy=${placement}`,
       // Pacemaker slows down when the load of the test machine is high.
-      'property load-threshold=10000% node-action-limit=8',
+      'property speed: load-threshold=10000% node-action-limit=8',
       `rsc_defaults resource-stickiness=${random.pick([0, 1, 100, 1000])}`,
       'op_defaults timeout=90s',
       ...(hasRemote ? [connection] : []),
