@@ -6,7 +6,7 @@ import { bench, SMALL } from '../../shell/harness.js';
 async function site(t: Test, statements: readonly string[], cib = SMALL) {
   const { run, output, file, saved } = bench(t.testdir(), { cib });
   if (!(await run(...statements.map((line) => `configure ${line}`)))) throw new Error(output());
-  return { saved, run: (line: string) => pcs(`-f ${file} ${line}`) };
+  return { file, saved, run: (line: string) => pcs(`-f ${file} ${line}`) };
 }
 
 t.test('a promotable clone answers to both generated ids', async (t) => {
@@ -56,7 +56,8 @@ t.test('a file is upgraded only to the schema that the command needs', async (t)
 });
 
 t.test('a new ordering cycle gets a warning', async (t) => {
-  const { run } = await site(t, ['order o Mandatory: vip web', 'primitive db Thing']);
+  const { file } = await site(t, ['order o Mandatory: vip web', 'primitive db Thing']);
+  const run = (line: string) => pcs(line, { env: { CIB_file: file } });
   t.match(await run('resource group add g web vip'), { code: 0, stderr: /Warning: .*cycle/ });
   t.notMatch((await run('constraint order db then g')).stderr, /cycle/);
 });

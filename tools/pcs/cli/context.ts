@@ -106,6 +106,8 @@ export class PcsContext {
       if (!(error instanceof CibError)) throw error;
       throw new Refused(['Unable to update cib', error.located, ...error.details].join('\n'));
     }
+    // A file is verified when it is pushed.
+    if (!this.isAboutCluster) return;
     for (const text of await newCycles(workspace, this.world.now().getTime())) this.reports.warning(text);
   }
 }

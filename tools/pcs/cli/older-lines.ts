@@ -62,10 +62,10 @@ const ofNode: Renewal = (rest) => {
 
 const SCORE = /^[-+]?(?:\d+|infinity)$/i;
 
-/** `a b INFINITY`: that form had no roles. */
+/** `a b INFINITY`: that form had no roles. Without a score, today's pcs reads two words as a role and a resource. */
 const withoutWith: Renewal = (rest) => {
   const places = rest.flatMap((word, at) => (isName(word) && !SCORE.test(word) && rest[at - 1] !== '-f' ? at : []));
-  return places.length === 2
+  return places.length === 2 && rest.some((word) => SCORE.test(word.replace(/^score=/, '')))
     ? ['constraint', 'colocation', 'add', ...rest.toSpliced(places[1] as number, 0, 'with')]
     : undefined;
 };

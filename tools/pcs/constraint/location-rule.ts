@@ -14,10 +14,13 @@ import { ruleIn } from '../rules/words.js';
 import { checkValue, oneOf } from '../validation/checks.js';
 import { isScore } from '../validation/forms.js';
 import { checkNewId } from '../validation/ids.js';
-import { RULE_SCHEMA, roleIn, withSchema } from '../validation/schema.js';
+import { roleIn, withSchema } from '../validation/schema.js';
 import { reportDuplicates } from './duplicates.js';
 import { DISCOVERIES } from './location.js';
 import { constrained, parseTarget, type Target } from './resources.js';
+
+/** It has all that a location rule can use, and every supported Pacemaker has it. */
+const RULE_SCHEMA = '3.7';
 
 const OF_RULE = ['id', 'role', 'score', 'score-attribute'];
 const OF_CONSTRAINT = ['constraint-id', 'resource-discovery'];

@@ -10,7 +10,7 @@ import { ruleIn } from '../rules/words.js';
 import { checkNames } from '../validation/checks.js';
 import { isScore } from '../validation/forms.js';
 import { checkNewId } from '../validation/ids.js';
-import { RULE_SCHEMA, withSchema } from '../validation/schema.js';
+import { withSchema } from '../validation/schema.js';
 
 /** What there are defaults for. */
 export interface Defaults {
@@ -70,7 +70,7 @@ export async function createSet(
   const { reports } = context;
   const text = ruleIn(words, context);
   const opened = await context.workspace();
-  const workspace = text === '' ? opened : await withSchema(opened, RULE_SCHEMA, reports);
+  const workspace = text === '' ? opened : await withSchema(opened, '3.9', reports);
   checkNames(reports, options, ['id', 'score'], { forceable: true });
   checkNewId(reports, workspace.cib, options.get('id'), 'id');
   const score = options.get('score');

@@ -25,9 +25,6 @@ export const currentRole = (role: string): string => NEW_ROLES[role] ?? role;
 export const roleIn = (cib: Element, role: string): string =>
   hasSchema(cib, '3.7') ? currentRole(role) : (OLD_ROLES[role] ?? role);
 
-/** It has every rule expression and role name, and every supported Pacemaker has it. */
-export const RULE_SCHEMA = '3.7';
-
 /** What older commands say. */
 export const CLUSTER_UPGRADED = 'Cluster CIB has been upgraded to latest version';
 
