@@ -7,6 +7,11 @@ groups:
         for: 1m
         labels: { severity: critical }
         annotations: { summary: "The cluster daemons on {{ $labels.instance }} do not answer" }
+      - alert: ClusterExporterDown
+        expr: up == 0 and on (job, instance) count_over_time(metronome_up[1d])
+        for: 1m
+        labels: { severity: critical }
+        annotations: { summary: "{{ $labels.instance }} does not answer: the host or its exporter is down" }
       - alert: ClusterNoQuorum
         expr: metronome_quorate == 0
         for: 30s
@@ -35,12 +40,21 @@ groups:
         expr: metronome_operation_duration_seconds / metronome_operation_timeout_seconds > 0.75
         labels: { severity: warning }
         annotations: { summary: "{{ $labels.operation }} of {{ $labels.resource }} took most of its timeout" }
+      # If the fencer did not answer 15 minutes ago, its last answer counts, so that a reboot repeats no alert.
       - alert: ClusterNodeFenced
-        expr: metronome_fencing_actions{state="success",action!="on"} unless metronome_fencing_actions <= metronome_fencing_actions offset 15m
+        expr: >-
+          metronome_fencing_actions{state="success",action!="on"}
+          unless metronome_fencing_actions <= metronome_fencing_actions offset 15m
+          unless (metronome_fencing_actions <= last_over_time(metronome_fencing_actions[1d] offset 15m)
+            unless on (job, instance) metronome_fencer_up offset 15m == 1)
         labels: { severity: warning }
         annotations: { summary: "{{ $labels.target }} was fenced" }
       - alert: ClusterFencingFailed
-        expr: metronome_fencing_actions{state="failed"} unless metronome_fencing_actions <= metronome_fencing_actions offset 15m
+        expr: >-
+          metronome_fencing_actions{state="failed"}
+          unless metronome_fencing_actions <= metronome_fencing_actions offset 15m
+          unless (metronome_fencing_actions <= last_over_time(metronome_fencing_actions[1d] offset 15m)
+            unless on (job, instance) metronome_fencer_up offset 15m == 1)
         labels: { severity: critical }
         annotations: { summary: "Fencing of {{ $labels.target }} failed" }
       - alert: ClusterRollbackFailed

@@ -42,6 +42,36 @@ const HAPROXY = `listen primary
   default-server check inter 1s fall 1 rise 1 on-marked-down shutdown-sessions
 ${NODES.map((node) => `  server ${node} ${addressOf(node)}\n`).join('')}`;
 
+const TARGET = 'job="c",instance="a"';
+const firing = (minute: number, name: string, count: number) => ({
+  expr: `count(ALERTS{alertname="${name}",alertstate="firing"}) or vector(0)`,
+  eval_time: `${minute}m`,
+  exp_samples: [{ labels: '{}', value: count }],
+});
+
+/** A fencing at minute 0, a host that is down from minute 31 to 40, and the history's cleanup at minute 61. */
+const RULE_TESTS = {
+  rule_files: [RULES],
+  tests: [
+    {
+      interval: '1m',
+      input_series: Object.entries({
+        [`up{${TARGET}}`]: '1x30 0x9 1x90',
+        'up{job="other",instance="b"}': '0x130',
+        [`metronome_up{${TARGET}}`]: '1x30 stale _x9 1x90',
+        [`metronome_fencer_up{${TARGET}}`]: '1x30 stale _x9 1x90',
+        [`metronome_fencing_actions{${TARGET},state="success",action="reboot"}`]: '1x30 stale _x9 1x19 stale _x29 1x30',
+      }).map(([series, values]) => ({ series, values })),
+      promql_expr_test: [
+        firing(5, 'ClusterNodeFenced', 1),
+        firing(35, 'ClusterExporterDown', 1),
+        firing(50, 'ClusterNodeFenced', 0),
+        firing(95, 'ClusterNodeFenced', 1),
+      ],
+    },
+  ],
+};
+
 if (inNamespace(['promtool', 'prometheus', 'haproxy']))
   t.test('crm_exporter', async (t) => {
     const { directory, env, lab, sh } = await startLab(t, 3);
@@ -75,6 +105,10 @@ if (inNamespace(['promtool', 'prometheus', 'haproxy']))
     const flags = [`--web.listen-address=${PROMETHEUS}`, `--storage.tsdb.path=${directory}/tsdb`];
     start('prometheus', `--config.file=${file('prometheus.yml', scraping)}`, ...flags);
 
+    t.match(
+      execFileSync('promtool', ['test', 'rules', file('rules.yml', RULE_TESTS)], { encoding: 'utf8' }),
+      'SUCCESS',
+    );
     const first = addressOf('node1');
     await until('the exporter', async () => (await get(first, '/metrics')).text.includes('role="promoted"'));
     const { text } = await get(first, '/metrics');
@@ -89,6 +123,10 @@ if (inNamespace(['promtool', 'prometheus', 'haproxy']))
     t.equal((await get(first, '/resources/unknown/started')).status, 503);
     t.equal((await get(first, '/metrics', { method: 'POST', body: 'x' })).status, 405);
     t.not((await get(first, '/metrics', { headers: { large: 'x'.repeat(20_000) } })).status, 200);
+    const halfClosed = connect(Number(first.split(':')[1]), '127.0.0.1').end(
+      'GET /resources/web/started HTTP/1.0\r\n\r\n',
+    );
+    t.match((await halfClosed.toArray()).join(''), ' 200 ', 'a half-closed probe gets its answer');
     const slow = connect(Number(first.split(':')[1]), '127.0.0.1').on('error', () => {});
     slow.resume().write('GET /metrics HTTP/1.1\r\n');
     const slowClosed = once(slow, 'close');
@@ -118,7 +156,7 @@ if (inNamespace(['promtool', 'prometheus', 'haproxy']))
       return `${node}`;
     };
     const initial = await follows(null);
-    await sh(`crm -w node standby ${initial}`);
+    await sh(`crm -w node standby ${initial}; crm -w resource refresh db`);
     const second = await follows(initial);
     await sh(`crm -w node online ${initial}`);
     const crashed = await follows(null);

@@ -6,9 +6,11 @@ import { parseXml } from '../../cib/xml/parse.js';
 import { schedule } from '../../daemon/scheduler/schedule.js';
 import { SimulatedCluster } from '../../daemon/simulation/simulated-cluster.js';
 import { simulateTransition } from '../../daemon/simulation/transition.js';
+import { MAX_HOLD_MS, type Reading, type RoleAnswer, RoleMemory } from '../../tools/exporter/continuity.js';
 import { metricsText } from '../../tools/exporter/metrics.js';
+import { sharedReads } from '../../tools/exporter/reader.js';
 import { recentResults } from '../../tools/exporter/recent.js';
-import { type CheckedRole, servesRole } from '../../tools/exporter/roles.js';
+import { type CheckedRole, servingParts } from '../../tools/exporter/roles.js';
 import { cibOf } from '../daemon/scheduler/placed.js';
 import { meta, primitive } from '../harness/cib.js';
 
@@ -34,7 +36,7 @@ function startedCluster(): Element {
 
 function serving(cib: Element, id: string, role: CheckedRole): string[] {
   const cluster = unpack(cib, { now: NOW });
-  return NODES.filter((node) => servesRole({ cluster, node, isQuorate: true, trial: undefined }, id, role));
+  return NODES.filter((node) => servingParts({ cluster, node, isQuorate: true }, id, role));
 }
 
 /** Rewrites the last operation of a resource on a node. */
@@ -107,4 +109,81 @@ t.test('a scrape waits for the health check only without a recent result', async
   t.equal(scrapeAt(400, 'third'), 'third');
   t.equal(scrapeAt(470, 'broken'), 'third');
   t.throws(() => scrapeAt(471, 'broken'), /a bug/);
+});
+
+const stateOf = (cib: Element, node: string): Element =>
+  [...cib.walk()].find((each) => each.name === 'node_state' && each.get('uname') === node) as Element;
+
+function refreshed(cib = startedCluster()): Element {
+  stateOf(cib, 'n1').child('lrm')?.remove();
+  return cib;
+}
+
+const reading = (at: number, cib?: Element, node = 'n1', isQuorate = true): Reading => ({
+  at,
+  snapshot: cib && { cluster: unpack(cib, { now: NOW }), node, isQuorate },
+  isPlannedRestart: false,
+});
+
+const PROMOTED = { operation: 'promote', 'rc-code': '0' };
+
+t.test('a role is kept while it is unknown, and no longer', async (t) => {
+  const probed = (exit: string) => withResult('n1', 'cache', { operation: 'monitor', 'rc-code': exit });
+  const planned = (cib?: Element): Reading => ({ ...reading(9, cib), isPlannedRestart: true });
+  const demotion = (node: string) =>
+    parseXml(`<diff><lrm_rsc_op on_node="${node}" operation_key="cache_demote_0"/></diff>`);
+  const cases: Record<string, [RoleAnswer, Reading, ((memory: RoleMemory) => void)?]> = {
+    'a refresh': ['yes', reading(9, refreshed())],
+    'a pending probe': ['yes', reading(9, withResult('n1', 'cache', { operation: 'monitor', 'op-status': '-1' }))],
+    'a probe finds it stopped': ['no', reading(9, probed('7'))],
+    'a probe finds it demoted': ['no', reading(9, probed('0'))],
+    'another node is promoted': ['no', reading(9, refreshed(withResult('n2', 'cache', PROMOTED)))],
+    'no quorum': ['no', reading(9, refreshed(), 'n1', false)],
+    'no probe ever': ['no', reading(MAX_HOLD_MS + 1, refreshed())],
+    'a demotion that no check saw': ['no', reading(9, refreshed()), (memory) => memory.changed(demotion('n1'), 5)],
+    "another node's demotion": ['yes', reading(9, refreshed()), (memory) => memory.changed(demotion('n2'), 5)],
+    'missed changes': ['no', reading(9, refreshed()), (memory) => memory.disconnected(5)],
+    'dead daemons': ['no', reading(9)],
+    'a planned restart': ['yes', planned()],
+    'stopped during a planned restart': ['no', planned(probed('7'))],
+  };
+  for (const [name, [answer, later, meanwhile]] of Object.entries(cases)) {
+    const memory = new RoleMemory();
+    t.equal(memory.check(later, 'cache', 'promoted'), 'no', `${name}, without an earlier check`);
+    memory.check(reading(1, startedCluster()), 'cache', 'promoted');
+    meanwhile?.(memory);
+    t.equal(memory.check(later, 'cache', 'promoted'), answer, name);
+  }
+  const memory = new RoleMemory();
+  memory.check(reading(1, startedCluster()), 'store', 'promoted');
+  t.equal(memory.check(reading(2, refreshed()), 'store', 'promoted'), 'yes', 'a bundle');
+});
+
+t.test('a new primary waits while a node that an upgrade left without daemons may keep the role', async (t) => {
+  const cib = withResult('n2', 'cache', PROMOTED);
+  const former = stateOf(cib, 'n1').set('crmd', 'offline').set('join', 'down').set('expected', 'down');
+  const answerAt = (at: number, memory = new RoleMemory()) => memory.check(reading(at, cib, 'n2'), 'cache', 'promoted');
+  t.equal(answerAt(0), 'yes', 'without an upgrade');
+  const record = '<cluster_property_set id="s"><nvpair id="r" name="migration" value="{}"/></cluster_property_set>';
+  cib.child('configuration')?.child('crm_config')?.append(parseXml(record));
+  const memory = new RoleMemory();
+  t.same([answerAt(0, memory), answerAt(MAX_HOLD_MS, memory)], ['contested', 'yes']);
+  former.set('in_ccm', 'false');
+  t.equal(answerAt(0), 'yes', 'it has left Corosync');
+});
+
+t.test('a bug in a read fails its callers, and not the next read', async (t) => {
+  const timers: (() => void)[] = [];
+  const after = (_: number, callback: () => void) => {
+    timers.push(callback);
+    return () => {};
+  };
+  let reads = 0;
+  const read = sharedReads({ now: () => 0, monotonic: () => 0, after }, async () => {
+    if (++reads === 1) throw new TypeError('a bug');
+    return reads;
+  });
+  await t.rejects(read(), /a bug/);
+  timers.pop()?.();
+  t.equal(await read(), 2);
 });

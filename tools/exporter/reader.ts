@@ -4,14 +4,16 @@ import { unpack } from '../../cib/cluster/unpack.js';
 import type { Trial } from '../../cib/document/trial.js';
 import { CibError } from '../../cib/result/error.js';
 import { upgradeConfigured } from '../../cib/upgrade/configured.js';
+import type { Element } from '../../cib/xml/element.js';
 import { parseXml } from '../../cib/xml/parse.js';
-import type { CibClient, ClientEnvironment } from '../../daemon/clients/cib/client.js';
+import type { CibClient, ClientEnvironment, LiveClient } from '../../daemon/clients/cib/client.js';
 import { openCib } from '../../daemon/clients/cib/open.js';
 import { pendingTrial } from '../../daemon/clients/cib/trial.js';
 import { type ControllerClient, connectController } from '../../daemon/clients/controller/controller.js';
 import type { FencingAction } from '../../daemon/clients/fencer/fencer.js';
 import { connectFencer } from '../../daemon/clients/fencer/live.js';
 import type { Clock } from '../../daemon/host/time/clock.js';
+import { isInProgress } from '../setup/migration/record.js';
 
 const PROGRAM = 'crm_exporter';
 const READ_SPACING_MS = 100;
@@ -30,10 +32,10 @@ export interface Snapshot {
 /**
  * Lets concurrent callers share one read. A caller never gets a read that began before its call: a cached role could
  * have moved to another node.
- * @returns a function whose result is undefined if the read fails or is late
+ * @returns a function whose result is undefined if the read fails or is late. It passes on errors other than CibError
  */
 export function sharedReads<Value>(clock: Clock, read: () => Promise<Value>): () => Promise<Value | undefined> {
-  type Waiter = (value: Value | undefined) => void;
+  type Waiter = (value: Promise<Value | undefined> | undefined) => void;
   let waiting = new Set<Waiter>();
   let isReading = false;
   const serve = async (): Promise<void> => {
@@ -41,10 +43,11 @@ export function sharedReads<Value>(clock: Clock, read: () => Promise<Value>): ()
     while (waiting.size > 0) {
       const served = waiting;
       waiting = new Set();
-      const value = await read().catch((error) => {
+      const value = read().catch((error) => {
         if (!(error instanceof CibError)) throw error;
         return undefined;
       });
+      await value.catch(() => {});
       for (const waiter of served) waiter(value);
       await new Promise<void>((resolve) => clock.after(READ_SPACING_MS, resolve));
     }
@@ -63,8 +66,19 @@ export function sharedReads<Value>(clock: Clock, read: () => Promise<Value>): ()
     });
 }
 
+export interface Watcher {
+  changed(patch: Element): void;
+  /** Later changes are missed, until the next snapshot. */
+  disconnected(): void;
+}
+
 /** Keeps its connections, and opens new ones after an error. */
 export class ClusterReader {
+  /** Follows the CIB from the next snapshot on. */
+  watcher: Watcher | undefined;
+  /** In the last CIB that was read, an upgrade or migration holds the cluster in maintenance mode. */
+  isRestartPlanned = false;
+  private watched: CibClient | undefined;
   private cib: CibClient | undefined;
   private controller: ControllerClient | undefined;
   private last: { readonly text: string; readonly cluster: Cluster; readonly at: number } | undefined;
@@ -78,12 +92,15 @@ export class ClusterReader {
   async snapshot(): Promise<Snapshot> {
     try {
       this.cib ??= await openCib(this.env, PROGRAM);
-      this.controller ??= await connectController(this.env, PROGRAM);
+      await this.watch(this.cib);
       const trial = await pendingTrial(this.cib);
       const cluster = await this.unpacked(await this.cib.queryText({ operation: 'query' }));
+      this.isRestartPlanned = isInProgress(cluster.cib);
+      this.controller ??= await connectController(this.env, PROGRAM);
       const { self, isQuorate } = await this.controller.nodes();
       return { cluster, node: self.name, isQuorate: isQuorate && cluster.quorate, trial };
     } catch (error) {
+      this.watcher?.disconnected();
       this.controller?.close();
       await this.cib?.close().catch(() => {});
       this.cib = this.controller = undefined;
@@ -99,6 +116,13 @@ export class ClusterReader {
     } finally {
       fencer.close();
     }
+  }
+
+  private async watch(client: CibClient): Promise<void> {
+    const { watcher } = this;
+    if (!watcher || client === this.watched || client.backend !== 'live') return;
+    await (client as LiveClient).subscribe(({ patch }) => watcher.changed(patch));
+    this.watched = client;
   }
 
   private async unpacked(text: string): Promise<Cluster> {

@@ -1,9 +1,11 @@
 /** Whether a load balancer may send clients of a resource to this node. */
 import { withoutInstance } from '../../cib/cluster/find.js';
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Node } from '../../cib/cluster/model/node.js';
 import { bundleOf, cloneOf, isGroup, isPrimitive, within } from '../../cib/cluster/model/relations.js';
 import type { Bundle, Replica, Resource } from '../../cib/cluster/model/resource.js';
 import { Role } from '../../cib/cluster/model/role.js';
+import type { Element } from '../../cib/xml/element.js';
 import { displayRole } from '../status/primitive.js';
 import type { Snapshot } from './reader.js';
 
@@ -12,50 +14,101 @@ export type CheckedRole = 'started' | 'promoted' | 'unpromoted';
 const ROLE_CHANGES: ReadonlySet<string | undefined> = new Set(
   'start stop promote demote migrate_to migrate_from'.split(' '),
 );
-const PENDING = '-1';
+const [PENDING, DONE] = ['-1', '0'];
+/** The OCF exit statuses of an active resource, degraded or not. */
+const STATE_BY_EXIT: ReadonlyMap<string | undefined, RecordedState> = new Map([
+  ['0', 'unpromoted'],
+  ['190', 'unpromoted'],
+  ['8', 'promoted'],
+  ['191', 'promoted'],
+]);
 
-export function servesRole({ cluster, node: name, isQuorate }: Snapshot, id: string, role: CheckedRole): boolean {
-  const node = cluster.nodes.find((each) => each.name === name);
-  if (!isQuorate || !isUsable(node)) return false;
-  for (const top of cluster.resources) {
-    for (const each of within(top)) {
-      const isNamed = each.id === id || withoutInstance(each.id) === id;
-      if (isNamed && hasRole(each, node, role)) return true;
-    }
-  }
-  return false;
+/** A primitive's role on a node, on which a positive check rests. */
+export interface Part {
+  /** As the operation history names it. */
+  readonly id: string;
+  readonly node: string;
+  readonly role: CheckedRole;
+  /** No other node may have that role at the same time. */
+  readonly isExclusive: boolean;
 }
 
+type View = Pick<Snapshot, 'cluster' | 'node' | 'isQuorate'>;
+
+/** @returns undefined unless the resource has the role on this node */
+export function servingParts(
+  { cluster, node: name, isQuorate }: View,
+  id: string,
+  role: CheckedRole,
+): Part[] | undefined {
+  const node = cluster.nodes.find((each) => each.name === name);
+  if (!isQuorate || !isUsable(node)) return undefined;
+  for (const top of cluster.resources) {
+    for (const each of within(top)) {
+      const parts = (each.id === id || withoutInstance(each.id) === id) && partsOf(each, node, role);
+      if (parts) return parts;
+    }
+  }
+  return undefined;
+}
+
+const allOf = (lists: readonly (Part[] | undefined)[]): Part[] | undefined =>
+  lists.length > 0 && !lists.includes(undefined) ? (lists as Part[][]).flat() : undefined;
+
+const anyOf = (lists: readonly (Part[] | undefined)[]): Part[] | undefined => lists.find(Boolean);
+
 /** A group needs all its members, and a clone or bundle one instance. */
-function hasRole(resource: Resource, node: Node, role: CheckedRole): boolean {
+function partsOf(resource: Resource, node: Node, role: CheckedRole): Part[] | undefined {
   const bundle = bundleOf(resource);
   if (bundle && (resource === bundle || cloneOf(resource)))
-    return bundle.replicas.some((replica) => replicaHasRole(bundle, replica, node, role));
-  if (isPrimitive(resource)) return primitiveHasRole(resource, node, role);
-  const serving = resource.children.filter((child) => hasRole(child, node, role));
-  return serving.length > 0 && (!isGroup(resource) || serving.length === resource.children.length);
+    return anyOf(bundle.replicas.map((replica) => replicaParts(bundle, replica, node, role)));
+  if (isPrimitive(resource)) return primitiveParts(resource, node, role);
+  return (isGroup(resource) ? allOf : anyOf)(resource.children.map((child) => partsOf(child, node, role)));
 }
 
 /** The container and its address run on the host, and the bundled primitive on the container's guest node. */
-function replicaHasRole({ child }: Bundle, { container, ip, remote }: Replica, host: Node, role: CheckedRole): boolean {
-  if (![container, ip].every((part) => !part || primitiveHasRole(part, host, 'started'))) return false;
-  if (!child) return role === 'started';
+function replicaParts(
+  { child }: Bundle,
+  { container, ip, remote }: Replica,
+  host: Node,
+  role: CheckedRole,
+): Part[] | undefined {
+  const onHost = [container, ip].map((part) => (part ? primitiveParts(part, host, 'started') : []));
+  if (!child) return role === 'started' ? allOf(onHost) : undefined;
   const guest = child.cluster.nodes.find((each) => each.remote === remote);
+  if (!remote || !isUsable(guest)) return undefined;
   // The connection to a container on a remote node runs on a cluster node.
-  const isConnected = remote?.activeNodes.some((each) => primitiveHasRole(remote, each, 'started'));
-  return isUsable(guest) && !!isConnected && child.children.some((each) => primitiveHasRole(each, guest, role));
+  const connection = anyOf(remote.activeNodes.map((each) => primitiveParts(remote, each, 'started')));
+  return allOf([...onHost, connection, anyOf(child.children.map((each) => primitiveParts(each, guest, role)))]);
 }
 
-function primitiveHasRole(resource: Resource, node: Node, role: CheckedRole): boolean {
-  if (resource.failed || !resource.activeNodes.includes(node) || isChangingRole(resource, node)) return false;
-  return role === 'started' ? resource.role >= Role.started : displayRole(resource) === Role[role];
+function primitiveParts(resource: Resource, node: Node, role: CheckedRole): Part[] | undefined {
+  if (resource.failed || !resource.activeNodes.includes(node)) return undefined;
+  if (role === 'started' ? resource.role < Role.started : displayRole(resource) !== Role[role]) return undefined;
+  const { cluster, historyId = resource.id, unique } = resource;
+  const id = cluster.history.get(node.name)?.has(historyId) ? historyId : withoutInstance(historyId);
+  // The scheduler counts a pending start or promotion as done, but the service is not ready yet.
+  if (recordedState(cluster, node.name, id) === 'changing') return undefined;
+  const clone = cloneOf(resource);
+  const isExclusive = !clone || unique || (role === 'promoted' && clone.promotedMax === 1);
+  return [{ id, node: node.name, role, isExclusive }];
 }
 
-const isUsable = (node: Node | undefined): node is Node => node?.online === true && !node.unclean;
+export const isUsable = (node: Node | undefined): node is Node => node?.online === true && !node.unclean;
 
-/** The scheduler counts a pending start or promotion as done, but the service is not ready yet. */
-function isChangingRole({ cluster, id, historyId = id }: Resource, node: Node): boolean {
-  const histories = cluster.history.get(node.name);
-  const entries = (histories?.get(historyId) ?? histories?.get(withoutInstance(historyId)))?.elements('lrm_rsc_op');
-  return (entries ?? []).some((each) => each.get('op-status') === PENDING && ROLE_CHANGES.has(each.get('operation')));
+/** `unknown`: the history was erased, and the probe has no result yet. */
+type RecordedState = 'unknown' | 'changing' | 'down' | 'promoted' | 'unpromoted';
+
+/** The state by the last operation alone. Unlike the scheduler's view, that also exists for a node without daemons. */
+export function recordedState({ history }: Cluster, node: string, id: string): RecordedState {
+  const entries = history.get(node)?.get(id)?.elements('lrm_rsc_op') ?? [];
+  const isPending = (entry: Element): boolean => entry.get('op-status') === PENDING;
+  if (entries.some((entry) => isPending(entry) && ROLE_CHANGES.has(entry.get('operation')))) return 'changing';
+  const [last] = entries
+    .filter((entry) => !isPending(entry))
+    .sort((a, b) => Number(b.get('call-id')) - Number(a.get('call-id')));
+  if (!last) return 'unknown';
+  const [operation, state] = [last.get('operation'), STATE_BY_EXIT.get(last.get('rc-code'))];
+  if (!state || last.get('op-status') !== DONE || operation === 'stop' || operation === 'migrate_to') return 'down';
+  return operation === 'promote' ? 'promoted' : state;
 }

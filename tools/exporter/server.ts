@@ -3,10 +3,11 @@ import { createServer, type IncomingMessage, type Server } from 'node:http';
 import type { ClientEnvironment } from '../../daemon/clients/cib/client.js';
 import type { Clock } from '../../daemon/host/time/clock.js';
 import { assess } from '../health/assess.js';
+import { RoleChecker } from './checker.js';
 import { metricsText } from './metrics.js';
 import { ClusterReader, type Snapshot, sharedReads } from './reader.js';
 import { recentResults } from './recent.js';
-import { type CheckedRole, servesRole } from './roles.js';
+import type { CheckedRole } from './roles.js';
 
 const MAX_CONNECTIONS = 256;
 const MAX_WAITING_REQUESTS = 128;
@@ -25,6 +26,8 @@ function routes(env: ClientEnvironment, clock: Clock): (request: IncomingMessage
   const findingsOf = recentResults(clock, ({ cluster, trial }: Snapshot) =>
     assess(cluster.cib.clone(), [], clock.now(), trial),
   );
+  // It follows every change of the CIB, which metrics alone do not need.
+  let checker: RoleChecker | undefined;
   let rendered:
     | { readonly snapshot: Snapshot | undefined; readonly fencing: unknown; readonly text: string }
     | undefined;
@@ -40,10 +43,12 @@ function routes(env: ClientEnvironment, clock: Clock): (request: IncomingMessage
     }
     const [, id, role] = ROLE_PATH.exec(path) ?? [];
     if (id === undefined) return [404, 'Expected /metrics or /resources/ID/started, /promoted or /unpromoted\n'];
-    const snapshot = await readCluster();
-    if (!snapshot) return [503, 'The cluster daemons of this node do not answer\n'];
-    if (!snapshot.isQuorate) return [503, 'This node has no quorum\n'];
-    return servesRole(snapshot, id, role as CheckedRole) ? [200, `${role}\n`] : [503, `Not ${role} on this node\n`];
+    checker ??= new RoleChecker(env, clock, reader, readCluster);
+    const { answer, reading } = await checker.check(id, role as CheckedRole);
+    if (answer === 'yes') return [200, `${role}\n`];
+    if (answer === 'contested') return [503, `May also be ${role} on a node whose daemons an upgrade has stopped\n`];
+    if (!reading.snapshot) return [503, 'The cluster daemons of this node do not answer\n'];
+    return [503, reading.snapshot.isQuorate ? `Not ${role} on this node\n` : 'This node has no quorum\n'];
   };
 }
 
@@ -60,6 +65,8 @@ export function exporterServer(env: ClientEnvironment, clock: Clock, warn: (text
     response.writeHead(status, { 'Content-Type': 'text/plain; version=0.0.4; charset=utf-8', Connection: 'close' });
     response.end(body);
   });
+  // A probe such as `nc -N` closes its sending side after the request.
+  Object.assign(server, { httpAllowHalfOpen: true });
   let connections = 0;
   return server.on('connection', (socket) => {
     const cancel = clock.after(++connections > MAX_CONNECTIONS ? 0 : CONNECTION_TIMEOUT_MS, () => socket.destroy());

@@ -41,13 +41,19 @@ export async function removeVoidRecord(tools: StackTools): Promise<void> {
   if ((await tools.property(RECORD)) !== undefined && !recordIn(await tools.cib())) await tools.removeOption(RECORD);
 }
 
-/** undefined if no migration has begun, or if somebody has changed the maintenance by hand since. */
-export function recordIn(cib: Element): MigrationRecord | undefined {
-  const pairs = [...(cib.child('configuration')?.child('crm_config')?.walk() ?? [])];
-  const configured = (option: string) => pairs.find((pair) => pair.get('name') === option)?.get('value');
-  const text = configured(RECORD);
-  return text && configured(MAINTENANCE) === OURS ? (JSON.parse(text) as MigrationRecord) : undefined;
-}
+const optionIn = (cib: Element, name: string): string | undefined =>
+  [...(cib.child('configuration')?.child('crm_config')?.walk() ?? [])]
+    .find((pair) => pair.get('name') === name)
+    ?.get('value');
+
+/** Whether there is a record, even a void one. */
+export const hasRecord = (cib: Element): boolean => Boolean(optionIn(cib, RECORD));
+
+/** False if no migration has begun, or if an operator has changed maintenance mode since. */
+export const isInProgress = (cib: Element): boolean => hasRecord(cib) && optionIn(cib, MAINTENANCE) === OURS;
+
+export const recordIn = (cib: Element): MigrationRecord | undefined =>
+  isInProgress(cib) ? (JSON.parse(optionIn(cib, RECORD) as string) as MigrationRecord) : undefined;
 
 /** The CIB as whoever runs here has it, or else as they left it; undefined if there is none. */
 export async function cibAtHand(setup: Setup, stacks: readonly StackTools[]): Promise<Element | undefined> {
