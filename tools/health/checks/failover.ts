@@ -10,18 +10,24 @@ import { finding, type HealthFinding } from '../codes.js';
 import { canFence, fencingPlan } from '../fencing-plan.js';
 import type { Survey } from '../survey.js';
 import { timingOf } from '../timing.js';
+import { withDrillFailures } from './drilled.js';
 import { crm } from './fixes.js';
 import { type Obstacle, obstaclesIn } from './obstacles.js';
 
 /** Ruling an obstacle out takes a prediction for each lost node. */
 const MAX_RULED_OUT = 16;
 
-export function* checkFailover(survey: Survey): Iterable<HealthFinding> {
+const baselineOf = ({ cluster, votes, facts }: Survey): Outcome =>
+  baseline(cluster, infrastructureOf(cluster, votes, facts));
+
+export function* checkFailover(surveyed: Survey): Iterable<HealthFinding> {
+  const survey = withDrillFailures(surveyed);
   const { cluster, membership } = survey;
   const obstacles = obstaclesIn(cluster);
   yield* obstacles.map((each) => each.finding);
-  const start = baseline(cluster, infrastructureOf(cluster, survey.votes, survey.facts));
-  yield* alreadyDown(start);
+  const start = baselineOf(survey);
+  // The drill's own findings explain what cannot start.
+  yield* alreadyDown(survey === surveyed ? start : baselineOf(surveyed));
   for (const consequence of audit(start, { timing: timingOf(survey), nodes: true, resources: false })) {
     const { node } = consequence.failure;
     const losesQuorum = membership?.essential.includes(node) && cluster.options.noQuorumPolicy !== 'ignore';
