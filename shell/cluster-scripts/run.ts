@@ -14,8 +14,8 @@ export interface ScriptHost {
   readonly self: string;
   /** Nodes of the cluster. */
   nodes(): Promise<readonly string[]>;
-  /** Carry out commands of ours, or load crm syntax; what it says if it fails. */
-  crm(how: 'run' | 'load', file: string, force: boolean): Promise<string | undefined>;
+  /** Carry out commands of ours, or load crm syntax. The output has both streams. */
+  crm(how: 'run' | 'load', file: string, force: boolean): Promise<{ readonly ok: boolean; readonly output: string }>;
   /** Where cluster scripts have always found modules that help them. */
   readonly helpers: string;
   readonly isRoot: boolean;

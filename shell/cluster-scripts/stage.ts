@@ -162,9 +162,9 @@ export class Stage {
       return { ok: true, output: '' };
     }
     writeFileSync(file, commands, { mode: 0o600 });
-    const problem = await this.world.crm(how, file, action.force);
-    if (problem !== undefined && problem !== '') this.progress.error(this.world.self, problem);
-    return { ok: problem === undefined, output: '' };
+    const { ok, output } = await this.world.crm(how, file, action.force);
+    if (!ok && output !== '') this.progress.error(this.world.self, output);
+    return { ok, output: ok && how === 'run' ? output : '' };
   }
 
   private async copy(action: Action): Promise<Done> {

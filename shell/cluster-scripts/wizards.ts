@@ -195,6 +195,14 @@ const DATABASE: Source = {
   ],
 };
 
+const HEALTH: Source = {
+  version: FORMAT,
+  category: 'Basic',
+  shortdesc: 'Check the health of the cluster',
+  longdesc: 'Runs `crm cluster health`, which changes nothing.',
+  actions: [{ crm: 'cluster health', shortdesc: 'Check the nodes and the configuration' }],
+};
+
 /** The scripts that come with the shell, by name. A directory may have another of the name. */
 export const WIZARDS: ReadonlyMap<string, Source> = new Map([
   ['virtual-ip', VIRTUAL_IP],
@@ -205,4 +213,5 @@ export const WIZARDS: ReadonlyMap<string, Source> = new Map([
   ['exportfs', EXPORTFS],
   ['nfsserver', NFSSERVER],
   ['database', DATABASE],
+  ['health', HEALTH],
 ]);

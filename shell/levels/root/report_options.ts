@@ -1,5 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
 import { CRITICAL } from '../../../tools/report/collect/analysis.js';
+import { DEFAULT_RULES } from '../../../tools/report/collect/mask.js';
 import type { ReportOptions } from '../../../tools/report/collect/request.js';
 import { parseMoment } from '../../../tools/report/moment.js';
 import type { Grammar } from '../../grammar/argument.js';
@@ -19,7 +20,7 @@ export const REPORT_OPTIONS = {
   noExtra: { flags: ['-M'], summary: 'collect no extra logs except those of -E' },
   without: { flags: ['-e'], value: 'NAME', many: true, summary: 'exclude files of this name; * is a wildcard' },
   log: { flags: ['-l'], value: 'FILE', summary: 'cluster log file, if it is not detected' },
-  sanitize: { flags: ['-s'], summary: 'hide secrets' },
+  sanitize: { flags: ['-s'], summary: 'hide passwords even if report.sanitize_rule is empty' },
   hide: {
     flags: ['-p'],
     value: 'PATTERN',
@@ -50,7 +51,8 @@ export async function reportOptions(session: Session, { options, words, line }: 
     .get('report.sanitize_rule')
     .split(/[\s|]+/)
     .filter(Boolean);
-  for (const pattern of [...options.hide, ...options.lines, ...rules]) checkPattern(pattern);
+  const secrets = [...options.hide, ...rules];
+  for (const pattern of [...secrets, ...options.lines]) checkPattern(pattern);
   const extra = options.noExtra ? [] : split([preferences.get('report.collect_extra_logs')]);
   // A name that says which archive it is asks for that one.
   const [name = `crm_report-${dayName(now)}`] = words;
@@ -67,7 +69,7 @@ export async function reportOptions(session: Session, { options, words, line }: 
     directory: options.directory || !preferences.isOn('report.compress'),
     overwrite: options.overwrite || preferences.isOn('report.remove_exist_dest'),
     compressor: COMPRESSORS[ending ?? ''] ?? preferences.get('report.compress_prog'),
-    hidden: options.sanitize || options.hide.length > 0 ? [...options.hide, ...rules] : undefined,
+    hidden: secrets.length > 0 ? secrets : options.sanitize ? DEFAULT_RULES : undefined,
     patterns: options.lines.length > 0 ? options.lines : CRITICAL,
     destination: stem ?? name,
     call: line.join(' '),

@@ -67,7 +67,7 @@ async function inOtherSession(session: Session, how: 'run' | 'load', file: strin
         ? (await runLine(other, `configure load update '${file}'`)).ok
         : (await runCommands(other, file)) === 0;
     if (session.openWorkspace?.isChanged !== true) session.dropWorkspace();
-    return ok ? undefined : said.trim();
+    return { ok, output: said.trim() };
   } finally {
     await other.disconnect();
   }

@@ -210,7 +210,7 @@ t.test('scripts are listed, shown and checked', async (t) => {
   t.match(listed, 'ERROR: Error when loading script virtual-ip: No meta-data for agent: ocf:heartbeat:IPaddr2\n');
   t.notMatch(listed, 'A part');
   await on.run('script list all names');
-  t.match(on.output(), /^apache\nbroken\ndatabase\nexportfs\nfilesystem\nloop\n/);
+  t.match(on.output(), /^apache\nbroken\ndatabase\nexportfs\nfilesystem\nhealth\nloop\n/);
   await on.run('script show setup');
   t.equal(
     on.output(),
@@ -280,4 +280,15 @@ t.test('programs ask in JSON', async (t) => {
   for (const [request, error] of refused) {
     t.same(await ask(request), [false, `{"error": "${error}"}\n`], request);
   }
+});
+
+t.test('the script health prints the findings of the health check', async (t) => {
+  const directory = t.testdir();
+  // An installed crmsh has a script of that name.
+  const { run, output } = bench(directory, { options: { settings: [['path.sharedir', directory]] } });
+  const ok = await run('cluster health');
+  const findings = output().trim();
+  t.equal(await run('script run health'), ok);
+  t.match(findings, /fencing/);
+  t.match(output(), findings);
 });

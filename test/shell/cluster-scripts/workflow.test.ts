@@ -73,8 +73,8 @@ t.test('the scripts that come along can be put together, and used', async (t) =>
     database: ['id=a'],
   };
   const catalog = new Catalog([], WIZARDS, async () => text([]));
-  t.same(catalog.names, Object.keys(given).sort());
-  for (const name of catalog.names) {
+  t.same(catalog.names, [...Object.keys(given), 'health'].sort());
+  for (const name of Object.keys(given)) {
     const script = await catalog.load(name);
     const actions = actionsOf(script, resolve(script, givenBy(given[name] as string[])));
     t.match(actions.at(-1)?.text, /^primitive /, name);

@@ -4,6 +4,7 @@ import { CibError } from '../../../cib/result/error.js';
 import { nodeDirectories } from '../../../daemon/host/fs/directories.js';
 import { PATHS } from '../../../daemon/pcsd/host.js';
 import { CRITICAL } from '../../report/collect/analysis.js';
+import { DEFAULT_RULES } from '../../report/collect/mask.js';
 import { collectReport } from '../../report/collect/report.js';
 import type { ReportContext } from '../../report/context.js';
 import { parseMoment } from '../../report/moment.js';
@@ -33,7 +34,7 @@ export async function report([destination, ...others]: readonly string[], contex
   if (from >= to) throw new Refused('The start time must be before the finish time');
   const made = await collectReport(await reportContext(context), {
     ...{ from, to, destination, call: world.argv.join(' '), patterns: CRITICAL, compressor: 'bzip2' },
-    ...{ nodes: [], extra: [], without: [], login: {}, hidden: undefined },
+    ...{ nodes: [], extra: [], without: [], login: {}, hidden: DEFAULT_RULES },
     ...{ single: false, directory: false, overwrite: true, quick: false, verbose: true },
   });
   reports.info(`The report of ${made.nodes.join(', ')} is saved in ${made.path}`);

@@ -9,14 +9,17 @@ import { logFile, nodeDirectories } from '../../../daemon/host/fs/directories.js
 import { isLab } from '../../../daemon/host/lab.js';
 import { EVENTS_FILE } from '../../../daemon/host/logging/events.js';
 import { isActive, servicesBy } from '../../../daemon/host/processes/services.js';
+import { systemFile, userFile } from '../../configuration/crm-conf.js';
+import { changesSince } from '../../configuration/journal/past.js';
 import { configurationFile, readConfiguration } from '../../hosts/corosync/file.js';
 import type { Runner } from '../../hosts/runner.js';
 import { devicesOf, readSettings } from '../../setup/sbd/sysconfig.js';
 import type { ReportContext } from '../context.js';
 import { transitionGraph } from '../history/drawing.js';
 import type { Files } from './files.js';
-import { MAIN_LOG, readLog } from './logs.js';
+import { MAIN_LOG, partsOf, readLog } from './logs.js';
 import type { GatherOptions } from './request.js';
+import { DEFAULT_TRACE_DIRECTORY, traceDirectoriesIn, tracesIn } from './traces.js';
 
 /** What is collected on a node, part by part. That a part is not to be had is no hindrance for the others. */
 interface Gathering {
@@ -33,6 +36,7 @@ const PARTS: readonly ((gathering: Gathering) => Promise<void>)[] = [
   journal,
   configurations,
   inputs,
+  traces,
   sbd,
   permissions,
   systemInfo,
@@ -125,14 +129,14 @@ async function logs(gathering: Gathering): Promise<void> {
   const extra = request.extra.map((file) => file.replace(/^~(?=\/)/, env['HOME'] ?? homedir()));
   const taken = new Set<string>();
   const printed = isLab(env) ? [join(nodeDirectories(env).logs, LAB_OUTPUT)] : [];
-  for (const file of [main, ...membership, ...printed, ...extra]) {
-    if (file === undefined || taken.has(file) || !existsSync(file) || !statSync(file).isFile()) continue;
+  for (const file of [main, ...membership, ...printed, systemFile(env), userFile(env), ...extra]) {
+    if (file === undefined || taken.has(file)) continue;
+    // Configuration files are taken whole. Of a log, rotation may have left only older parts.
+    const isLog = !/\.(conf|ya?ml|xml|cfg)$/.test(file);
+    if (existsSync(file) ? !statSync(file).isFile() : !isLog || partsOf(file, request).length === 0) continue;
     taken.add(file);
     const name = file === main ? MAIN_LOG : basename(file);
-    // What is no log is taken as it is.
-    const text = /\.(conf|ya?ml|xml|cfg)$/.test(name)
-      ? readFileSync(file)
-      : await readLog(runner, file, request, context.now());
+    const text = isLog ? await readLog(runner, file, request, context.now()) : readFileSync(file);
     put(gathering, gathering.files.has(name) ? file.slice(1) : name, text);
   }
 }
@@ -218,6 +222,15 @@ async function inputs(gathering: Gathering): Promise<void> {
     if (request.quick || found.length > MOST_DRAWN) continue;
     const drawing = await transitionGraph(context, path);
     if (drawing !== undefined) put(gathering, `pengine/${name.replace(/\.(bz2|xml)$/, '')}.dot`, drawing);
+  }
+}
+
+async function traces({ context, request, files }: Gathering): Promise<void> {
+  // After `untrace`, only the journal knows the directory.
+  const changes = files.has('RUNNING') ? await changesSince(await context.cib(), '0.0.0') : [];
+  const sources = [String(files.get('cib.xml') ?? ''), ...changes.flatMap(({ patch, undo = '' }) => [patch, undo])];
+  for (const directory of new Set([DEFAULT_TRACE_DIRECTORY, ...sources.flatMap(traceDirectoriesIn)])) {
+    for (const [path, content] of tracesIn(directory, request)) files.set(path, content);
   }
 }
 

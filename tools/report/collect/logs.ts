@@ -11,6 +11,9 @@ export const MAIN_LOG = 'ha-log.txt';
 /** Programs that print what a file holds. */
 const UNPACK: Readonly<Record<string, string>> = { '.bz2': 'bzip2', '.xz': 'xz', '.zst': 'zstd' };
 
+/** What rotation appends to a name: a number or date, the ending of a compressor, or both. */
+const ROTATED = /^(?:[-._]\d+)*(?:\.(?:gz|bz2|xz|zst))?$/;
+
 /** Milliseconds since 1970 of a line; undefined if it has no stamp. @param now to tell the year, where stamps have none */
 export function lineTime(line: string, now: Date): number | undefined {
   // Events are lines of JSON that begin with their time
@@ -40,10 +43,7 @@ export function partsOf(log: string, { from }: Span): string[] {
   if (!existsSync(directory)) return [];
   const name = basename(log);
   return readdirSync(directory)
-    .filter(
-      (file) =>
-        file === name || (file.startsWith(name) && /^[-.]\d+(\.(gz|bz2|xz|zst))?$/.test(file.slice(name.length))),
-    )
+    .filter((file) => file.startsWith(name) && ROTATED.test(file.slice(name.length)))
     .map((file) => join(directory, file))
     .map((path) => ({ path, time: statSync(path).mtimeMs }))
     .filter(({ path, time }) => statSync(path).isFile() && time >= from)

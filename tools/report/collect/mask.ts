@@ -1,4 +1,8 @@
 /** Secrets in what is collected: values of attributes whose names match, wherever they stand. */
+import { Element } from '../../../cib/xml/element.js';
+import { serialize } from '../../../cib/xml/serialize.js';
+
+export const DEFAULT_RULES: readonly string[] = ['passw.*'];
 
 const HIDDEN = '******';
 const MARKUP = /<nvpair\b[^>]*>/g;
@@ -55,6 +59,18 @@ export function maskFor(rules: readonly string[], cib: string): Mask {
         .join('\n');
     },
   };
+}
+
+/**
+ * A trace shows secrets in command lines too, without their names. It begins with the agent's environment, which
+ * also has the secrets that are kept out of the CIB.
+ */
+export function maskedTrace(rules: readonly string[], cib: string, trace: string): string {
+  const pairs = [...trace.matchAll(/^OCF_RESKEY_(\w+)=(.+)$/gm)].map(([, name = '', value = '']) =>
+    serialize(new Element('nvpair', { name, value })),
+  );
+  const raw = rules.map((rule) => `${rule.replace(/:raw$/, '')}:raw`);
+  return maskFor(raw, [cib, ...pairs].join('\n')).hide(trace);
 }
 
 /** Hide a value behind its name, not in front of it, nor in the name. */

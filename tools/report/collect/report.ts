@@ -13,8 +13,9 @@ import type { ReportContext } from '../context.js';
 import { analyse, eventsIn } from './analysis.js';
 import { type Files, tar, untar } from './files.js';
 import { gather } from './gather.js';
-import { maskFor } from './mask.js';
+import { DEFAULT_RULES, maskedTrace, maskFor } from './mask.js';
 import type { GatherOptions, ReportOptions } from './request.js';
+import { isTrace } from './traces.js';
 
 /** A report that was made. */
 export interface Collected {
@@ -28,7 +29,6 @@ export interface Collected {
 
 /** Endings of archives, by the program that compresses them. */
 const ENDINGS: Readonly<Record<string, string>> = { gzip: '.gz', bzip2: '.bz2', xz: '.xz' };
-const DEFAULT_RULES = ['passw.*'];
 
 /**
  * Collect logs, state and configuration of the nodes into a directory or an archive.
@@ -116,15 +116,28 @@ const isText = (path: string): boolean => !/\.(gz|bz2|xz|zst)$/.test(path);
 async function hideSecrets(context: ReportContext, files: Files, { hidden }: ReportOptions): Promise<void> {
   const cibs = [...files].filter(([path]) => path.endsWith('/cib.xml')).map(([, content]) => content.toString('utf8'));
   const mask = maskFor(hidden ?? DEFAULT_RULES, cibs.join('\n'));
-  if (!mask.needed) return;
+  if (hidden?.length === 0) return;
   if (!hidden) {
+    if (!mask.needed) return;
     context.say('warning', 'Some PE/CIB/log files contain possibly sensitive data');
     context.say('warning', 'Using "-s" option can replace sensitive data');
     return;
   }
+  // Older inputs and traces can have secrets even if the CIB has none now.
   for (const [path, content] of files) {
-    if (isText(path)) files.set(path, Buffer.from(mask.hide(content.toString('utf8'))));
-    else if (path.endsWith('.bz2')) files.set(path, await maskedInput(path, content, mask.hide));
+    if (isText(path)) {
+      const text = content.toString('utf8');
+      const masked = isTrace(path) ? maskedTrace(hidden, cibs.join('\n'), text) : mask.hide(text);
+      if (masked !== text) files.set(path, Buffer.from(masked));
+    } else if (path.endsWith('.bz2')) {
+      try {
+        files.set(path, await maskedInput(path, content, mask.hide));
+      } catch (error) {
+        if (!(error instanceof CibError)) throw error;
+        files.delete(path);
+        context.say('warning', `Omitting ${path}, which cannot be checked for secrets: ${error.message}`);
+      }
+    }
   }
 }
 

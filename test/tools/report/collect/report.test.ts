@@ -1,5 +1,6 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
 import t from 'tap';
 import { compressed, readText } from '../../../../daemon/host/fs/text.js';
 import { lineOf } from '../../../../shell/main.js';
@@ -74,7 +75,6 @@ t.test('a report is what history reads', NEEDS_BZIP2, async (t) => {
   const archive = join(directory, 'case.tar.gz');
   t.match(made.said, `INFO: The report is saved in ${archive}\n`);
   t.match(made.said, 'INFO: Including nodes: host\n');
-  t.match(made.said, 'WARNING: Some PE/CIB/log files contain possibly sensitive data\n');
   t.equal(statSync(archive).mode & 0o777, 0o600, 'nobody else reads it');
 
   t.ok(await run(`history source ${archive}`), output());
@@ -108,11 +108,11 @@ t.test('a report is what history reads', NEEDS_BZIP2, async (t) => {
   );
 });
 
-t.test('secrets are hidden on demand, everywhere', NEEDS_BZIP2, async (t) => {
+t.test('secrets are hidden by default, everywhere', NEEDS_BZIP2, async (t) => {
   const directory = t.testdir();
   const { step } = await site(directory);
   const root = join(directory, 'masked');
-  const made = await step(`report -S -s -d ${root}`);
+  const made = await step(`report -S -d ${root}`);
   t.ok(made.ok, made.said);
   t.notMatch(made.said, 'sensitive');
   for (const name of readdirSync(root, { recursive: true }).map(String)) {
@@ -121,6 +121,35 @@ t.test('secrets are hidden on demand, everywhere', NEEDS_BZIP2, async (t) => {
   }
   t.match(await readText(join(root, 'host/pengine/pe-input-7.bz2')), 'name="passwd" value="******"');
   t.match(readFileSync(join(root, 'host/ha-log.txt'), 'utf8'), 'passwd=****** changed');
+});
+
+t.test('without a rule, secrets stay unless -s is given', NEEDS_BZIP2, async (t) => {
+  const directory = t.testdir();
+  const { step } = await site(directory, undefined, [['report.sanitize_rule', '']]);
+  for (const option of ['', '-s']) {
+    const { said } = await step(`report -S -Q -Z -d ${option} ${directory}/r`);
+    const cib = readFileSync(join(directory, 'r/host/cib.xml'), 'utf8');
+    t.same([said.includes('sensitive data'), cib.includes('s3cret')], [!option, !option]);
+  }
+});
+
+t.test('traces, preferences and rotated logs are collected', NEEDS_BZIP2, async (t) => {
+  const trace = 'vip.start.2026-03-22.11:00:00';
+  const directory = t.testdir({
+    traces: { Thing: { [trace]: 'OCF_RESKEY_password=outside\n+ login -poutside s3cret\n', other: '' } },
+    'app.log.gz': gzipSync(`${stamp(NOON - HOUR)} host rotated\n`),
+    'system.conf': '[core]\n',
+  });
+  for (const name of [`traces/Thing/${trace}`, 'traces/Thing/other', 'app.log.gz'])
+    utimesSync(join(directory, name), NOON / 1000, NOON / 1000);
+  const { step } = await site(directory);
+  await step(`resource trace vip start ${directory}/traces`);
+  await step(`report -S -Q -d -E ${directory}/app.log ${directory}/r`);
+  const collected = (name: string): string => readFileSync(join(directory, 'r/host', name), 'utf8');
+  t.same(readdirSync(join(directory, 'r/host/traces/Thing')), [trace]);
+  t.equal(collected(`traces/Thing/${trace}`), 'OCF_RESKEY_password=******\n+ login -p****** ******\n');
+  t.match(collected('app.log'), 'rotated');
+  t.equal(collected('system.conf'), '[core]\n');
 });
 
 t.test('options', NEEDS_BZIP2, async (t) => {
