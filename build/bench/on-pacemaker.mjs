@@ -1,6 +1,6 @@
 /**
- * Our shell against crmsh on one node that Debian's Pacemaker runs, in a container. The resources are disabled, so
- * the status has their probes and no monitors run. Each change is committed to an idle cluster. Needs root.
+ * Our shell against crmsh on one node that Debian's Pacemaker runs, in a container. All resources but one are
+ * disabled, so the status has their probes. Each change is committed to an idle cluster. Needs root.
  *
  *   node build/bench/on-pacemaker.mjs
  *
@@ -16,6 +16,9 @@ const median = (list) => list.toSorted((a, b) => a - b)[list.length >> 1];
 const CASES = {
   'configure show': () => 'configure show',
   'one-line commit': (id) => `configure location ${id} r1 100: node1`,
+  restart: () => 'resource restart r0',
+  'restart -w': () => '-w resource restart r0',
+  refresh: () => 'resource refresh',
 };
 
 async function setUp(hosts) {
@@ -25,8 +28,11 @@ async function setUp(hosts) {
   await hosts.run('node1', 'dpkg -i tools.deb; systemctl start pacemaker');
   await waitForNodes(hosts);
   const primitive = (_, i) =>
-    `primitive r${i} ocf:pacemaker:Dummy params fake=${i} op monitor interval=10s meta target-role=Stopped`;
-  const lines = ['property stonith-enabled=false', ...Array.from({ length: resources }, primitive)];
+    `primitive r${i} ocf:pacemaker:Dummy params fake=${i} op monitor interval=10s meta target-role=${i === 0 ? 'Started' : 'Stopped'}`;
+  const lines = [
+    'property stonith-enabled=false load-threshold=10000%',
+    ...Array.from({ length: resources }, primitive),
+  ];
   await hosts.run('node1', 'mcrm configure load update -', lines.join('\n'));
 }
 

@@ -40,6 +40,16 @@ export interface CleanupScope extends ResourceRoute {
   readonly failureOnly?: boolean | undefined;
 }
 
+/** The options of `crm_resource --cleanup` and `--refresh`. */
+export interface WholeCleanup {
+  readonly action: 'cleanup' | 'refresh';
+  readonly resource?: string | undefined;
+  readonly node?: string | undefined;
+  readonly operation?: string | undefined;
+  readonly interval?: string | undefined;
+  readonly force: boolean;
+}
+
 /** What clients ask the controller; without a node, that of the local one. */
 export type ControllerRequest =
   | { readonly kind: 'status'; readonly node?: string | undefined }
@@ -56,6 +66,11 @@ export interface ControllerClient {
   nodes(): Promise<KnownNodes>;
   /** Forget the history of a resource on a node, so that it is looked for again. */
   forget(resource: string, scope: CleanupScope): Promise<void>;
+  /**
+   * Perform a whole clean-up or refresh, fail counts included. Present where each `forget` costs a process.
+   * @returns the report, as `crm_resource` prints it
+   */
+  cleanUp?(request: WholeCleanup): Promise<string>;
   /** Take a resource for failed. */
   fail(resource: string, agent: AgentReference, route: ResourceRoute): Promise<void>;
   /** Have the controller of a node forget another node, unless that is still there. */

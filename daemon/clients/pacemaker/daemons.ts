@@ -80,6 +80,10 @@ export const pacemakerController = (commands: Commands): ControllerClient => ({
     const scope = [`--resource=${resource}`, ...option('node', remote ?? node)];
     await commands.run('crm_resource', [failureOnly ? '--cleanup' : '--refresh', '--force', ...scope]);
   },
+  cleanUp({ action, force, ...filters }) {
+    const scope = Object.entries(filters).flatMap(([name, value]) => option(name, value));
+    return commands.run('crm_resource', [`--${action}`, ...scope, ...(force ? ['--force'] : [])]);
+  },
   async fail(resource, _agent, { node, remote }) {
     await commands.run('crm_resource', ['--fail', `--resource=${resource}`, ...option('node', remote ?? node)]);
   },

@@ -25,7 +25,7 @@ export interface Failures {
 
 /** Has the daemons forget, and says what has become of it. */
 export class Cleaner {
-  private readonly replies: Promise<void>[] = [];
+  private readonly replies: Promise<unknown>[] = [];
 
   constructor(
     private readonly daemons: Rememberers,
@@ -55,6 +55,8 @@ export class Cleaner {
     for (const node of nodes.filter(isReachable))
       for (const resource of this.cluster.resourcesById.values())
         if (resource.children.length === 0 && resource.probed.has(node)) this.forgetHistory(resource, node);
+    // It is reported as one request, as by Pacemaker.
+    if (this.replies.length > 1) this.replies.push(Promise.all(this.replies.splice(0)));
   }
 
   /** Wait until the controllers have done it. @throws Fault */
@@ -99,7 +101,7 @@ const isReachable = ({ online, remote }: Node): boolean =>
  * Whether a resource is the working connection, container or virtual machine of a remote or guest node. Without its
  * history the scheduler would take that node for lost, and recover everything on it.
  */
-const keepsNodeOnline = (resource: Resource, host: Node): boolean =>
+export const keepsNodeOnline = (resource: Resource, host: Node): boolean =>
   !resource.failed &&
   resource.activeNodes.includes(host) &&
   resource.cluster.nodes.some(

@@ -1,6 +1,7 @@
-import { topResource } from '../../../cib/cluster/model/relations.js';
+import { topResource, within } from '../../../cib/cluster/model/relations.js';
 import type { ClusterJob } from '../job.js';
-import { Cleaner, type Failures } from './cleaner.js';
+import { checksOf, checksView } from '../why/checks.js';
+import { Cleaner, type Failures, keepsNodeOnline } from './cleaner.js';
 import { forget } from './forget.js';
 
 /** Forget failures: of the whole that the resource is part of, or of all resources. */
@@ -12,6 +13,7 @@ export async function cleanup(job: ClusterJob): Promise<undefined> {
 /** @param failures to be forgotten; everything if absent */
 export async function clean(job: ClusterJob, failures: Failures | undefined): Promise<void> {
   const { resource, node, request, report, daemons, cluster } = job;
+  if (await cleanAtOnce(job, failures)) return;
   const cleaner = daemons && new Cleaner(daemons, cluster, report);
   const nodes = node ? [node] : cluster.nodes;
   if (resource)
@@ -20,4 +22,24 @@ export async function clean(job: ClusterJob, failures: Failures | undefined): Pr
   else if (failures) await cleaner.forgetFailures(nodes, node, failures);
   else await cleaner.forgetAll(nodes, node);
   await cleaner?.finish();
+}
+
+/** Pass the request on as a whole, if the controller takes that. @returns whether it did */
+async function cleanAtOnce(job: ClusterJob, failures: Failures | undefined): Promise<boolean> {
+  const { resource, node, request, report, daemons } = job;
+  if (!daemons?.controller.cleanUp) return false;
+  // Pacemaker's refresh of a working connection or guest would interrupt everything on that node.
+  const parts = resource && !failures ? [...within(request.force ? resource : topResource(resource))] : [];
+  if (parts.some((part) => part.activeNodes.some((host) => keepsNodeOnline(part, host)))) return false;
+  const output = await daemons.controller.cleanUp({
+    action: failures ? 'cleanup' : 'refresh',
+    resource: request.resource,
+    node: node?.name,
+    force: request.force,
+    ...failures,
+  });
+  for (const line of output.split('\n').filter(Boolean)) report.note(line);
+  // The text has Pacemaker's own checks.
+  if (resource && !report.quiet) report.show({ ...checksView(checksOf(resource, node)), text: () => '' });
+  return true;
 }
