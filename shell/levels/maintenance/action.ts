@@ -8,7 +8,7 @@ import type { CommandResult, Message } from '../../level.js';
 import { failure } from '../../result.js';
 import type { Session } from '../../session.js';
 
-/** Exit statuses that are no failure: a monitor tells by them what state the resource is in. */
+/** Exit statuses by which a monitor reports the state of the resource. */
 const STATES: Readonly<Record<number, string>> = { 7: 'not running', 8: 'promoted' };
 
 const MIN_TIMEOUT_MS = 60_000;
@@ -38,8 +38,9 @@ export async function runAction(
   const state = status === 0 ? 'ok' : action === 'monitor' ? STATES[status] : undefined;
   const value = { ...(state === undefined ? {} : { state }), status, lines };
   if (state === undefined) return { ...failure(`${action} failed with rc=${status} on ${session.host}`), value };
-  session.say('info', `${resource.id}: ${action} on ${session.host}: ${state}`);
-  return { value };
+  const failed = state === 'not running';
+  session.say(failed ? 'error' : 'info', `${resource.id}: ${action} on ${session.host}: ${state}`);
+  return { value, failed };
 }
 
 const agentOf = (resource: Element): AgentName =>
@@ -70,13 +71,20 @@ export async function runEverywhere(
     const { status, state } = result.value;
     if (!isWell(state)) return { level: 'error', text: `${action} failed with rc=${status} on ${result.node}` };
     const told = state === 'stopped' ? 'not running' : state;
-    return { level: 'info', text: `${resource.id}: ${action} on ${result.node}: ${told}` };
+    return {
+      level: state === 'stopped' ? 'error' : 'info',
+      text: `${resource.id}: ${action} on ${result.node}: ${told}`,
+    };
   });
   const lines = results.flatMap((result) => {
     const said = result.ok ? `${result.value.stdout}${result.value.stderr}`.split('\n').filter(Boolean) : [];
     return said.map((line) => `[${result.node}] ${line}`);
   });
   const worst = results.find((result) => !result.ok || !isWell(result.value.state));
+  const stopped = results.find((result) => result.ok && result.value.state === 'stopped');
+  if (!worst && stopped?.ok) {
+    return { messages, value: { state: 'not running', status: stopped.value.status, lines }, failed: true };
+  }
   const status = worst ? (worst.ok ? worst.value.status : 1) : 0;
   return { messages, value: { ...(worst ? {} : { state: 'ok' }), status, lines }, failed: worst !== undefined };
 }

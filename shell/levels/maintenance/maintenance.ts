@@ -93,7 +93,7 @@ const ACTION = command({
   help:
     'The resource or the cluster must be in maintenance mode. The action runs on this node, where the resource ' +
     'must be running for anything but start, monitor, meta-data and validate-all. With `ssh` it runs on all nodes, ' +
-    'except for start, promote, demote, recover and meta-data.',
+    'except for start, promote, demote, recover and meta-data. A monitor fails on a node where the resource is not running.',
   examples: ['action vip monitor', 'action vip validate-all'],
   grammar: sequence({ id: resource, action: choice(...ACTIONS), ssh: optional(choice('ssh')) }),
   skill: 'administrator',

@@ -144,8 +144,8 @@ t.test('maintenance: of the cluster, of a resource, and by hand', async (t) => {
   t.equal(found(saved(), 'nvpair', { name: 'maintenance-mode' })[0]?.get('value'), 'true');
   t.ok(await run('maintenance action vip start'));
   t.match(output(), 'started vip at 10.0.0.1\n');
-  t.ok(await run('maintenance action vip monitor'));
-  t.match(output(), 'INFO: vip: monitor on host: not running\n');
+  t.notOk(await run('maintenance action vip monitor'));
+  t.match(output(), 'ERROR: vip: monitor on host: not running\n');
   t.equal(await run('maintenance action vip stop'), false);
   t.match(output(), 'ERROR: stop failed with rc=3 on host\n');
   t.equal(await run('maintenance action g monitor'), false);

@@ -37,7 +37,8 @@ export const MAINTENANCE_ROWS: LevelRows = {
     action: [
       {
         run: ['maintenance on', 'maintenance action vip monitor'],
-        prints: 'INFO: vip: monitor on host: not running\n',
+        fails: true,
+        prints: 'ERROR: vip: monitor on host: not running\n',
         changes: [
           '+ crm_config <cluster_property_set id="cib-bootstrap-options"><nvpair id="cib-bootstrap-options-maintenance-mode" name="maintenance-mode" value="true"/></cluster_property_set>',
         ],
