@@ -1,4 +1,5 @@
 import type { Element } from '../cib/xml/element.js';
+import type { Goal } from '../tools/configuration/live/goals.js';
 import type { Shape } from './answer/shape.js';
 import type { Grammar } from './grammar/argument.js';
 import type { Word } from './grammar/words.js';
@@ -25,6 +26,8 @@ export interface CommandResult<Value = unknown> {
   readonly quits?: boolean;
   /** The user has said that it is to be done whatever it interrupts: nobody is asked again. */
   readonly agreed?: boolean;
+  /** With --wait, the command fails unless the idle cluster has reached these. */
+  readonly goals?: readonly Goal[];
 }
 
 /** How a value looks; JSON is the value itself. Strings need no text renderer, and XML can be made by the shape. */

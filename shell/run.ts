@@ -206,7 +206,7 @@ async function runCommand(session: Session, command: Command, words: readonly Wo
   throwIfInterrupted();
   await show(session, command, result);
   if (result.failed || !command.waits || !session.options.wait) return result;
-  return { ...result, failed: !(await (await import('./settle.js')).settle(session)) };
+  return { ...result, failed: !(await (await import('./wait.js')).awaitGoals(session, result.goals)) };
 }
 
 /** The arguments up to one that names a secret, whose value may follow. A commit's comment is recorded by itself. */

@@ -260,7 +260,10 @@ async function commit(run: Run): Promise<CommandResult<Value>> {
   const { commitByReplace } = await import('./configuration/shadow/commit.js');
   const fail = failWith(`Could not commit shadow instance '${run.instance}' to the CIB`);
   const { warnings } = await run.real(async (client) =>
-    commitByReplace(await run.readWithBase(), client, { whole: run.args.has('all') }).catch(fail),
+    commitByReplace(await run.readWithBase(), client, {
+      whole: run.args.has('all'),
+      removal: { waiter: run.context, force: true },
+    }).catch(fail),
   );
   return committed(run, warnings);
 }
@@ -280,6 +283,7 @@ async function merge(run: Run): Promise<CommandResult<Value>> {
       advice: `Resolve the conflicts with: crm cib rebase ${run.instance}`,
       reviewer: {
         checks: defaultChecks(context.env),
+        removal: { waiter: context },
         now: () => context.now(),
         verified({ errors, findings, accepted }) {
           lines = [...errors, ...findings.map(({ text }) => text)];

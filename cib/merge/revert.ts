@@ -7,6 +7,7 @@ import type { Draft } from './draft.js';
 import { mergeThreeWay } from './merge.js';
 import { isObject } from './objects.js';
 import { invertRenames, type RecordedAround, type Renames } from './recorded.js';
+import { withoutEndedHolds } from './removal-hold.js';
 import { hasDerivedId, isHolder, ruleOf } from './table.js';
 import type { Unit } from './unit.js';
 
@@ -28,7 +29,7 @@ export interface Reverted {
  */
 export function revertChange(before: Element, after: Element, current: Element, recorded?: RecordedAround): Reverted {
   const { cib, discarded, renames } = mergeThreeWay(
-    { base: after, mine: before, theirs: current },
+    { base: after, mine: withoutEndedHolds(before, after), theirs: current },
     {
       resolve: (conflict) => (wentWithDevice(conflict, current) ? 'mine' : winnerOf(conflict)),
       purpose: 'rollback',

@@ -1,10 +1,12 @@
+import { writeAll } from './stdio.js';
+
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
 /**
- * While `act` runs, a signal that ends the process first waits for `cleanUp`. A second signal does not wait.
- * @param cleanUp reports its own failures
+ * From now on, a signal that ends the process first waits for `cleanUp`. A second signal does not wait.
+ * @returns the function that ends this
  */
-export async function withSignalCleanup<T>(act: () => Promise<T>, cleanUp: () => Promise<unknown>): Promise<T> {
+export function beforeSignal(cleanUp: () => Promise<unknown>): () => void {
   const stopListening = (): void => {
     for (const signal of SIGNALS) process.off(signal, received);
   };
@@ -14,9 +16,17 @@ export async function withSignalCleanup<T>(act: () => Promise<T>, cleanUp: () =>
     const resume = (): void => {
       if (!isHandled) process.kill(process.pid, signal);
     };
-    cleanUp().then(resume, resume);
+    cleanUp()
+      .catch((error: unknown) => writeAll(2, `${error instanceof Error ? error.message : error}\n`))
+      .then(resume, resume);
   };
   for (const signal of SIGNALS) process.on(signal, received);
+  return stopListening;
+}
+
+/** The same, while `act` runs. */
+export async function withSignalCleanup<T>(act: () => Promise<T>, cleanUp: () => Promise<unknown>): Promise<T> {
+  const stopListening = beforeSignal(cleanUp);
   try {
     return await act();
   } finally {

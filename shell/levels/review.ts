@@ -7,6 +7,7 @@ import type { Reviewer } from '../../tools/configuration/commit/review.js';
 import { type Impact, impactText } from '../../tools/configuration/impact/impact.js';
 import type { CheckSettings, Verdict } from '../../tools/configuration/workspace/verify.js';
 import type { Session } from '../session.js';
+import { waiterOf } from '../wait.js';
 import type { CommitWords } from './commit-words.js';
 import { secretNames } from './secrets.js';
 
@@ -23,6 +24,7 @@ export async function checkSettings(session: Session): Promise<CheckSettings> {
     frequency: preferences.get('core.check_frequency') as CheckSettings['frequency'],
     strict: preferences.get('core.check_mode') === 'strict',
     ignoreMissing: preferences.isOn('core.ignore_missing_metadata'),
+    refusesRunning: preferences.get('core.delete_running') === 'refuse',
     isRegression: session.options.regression === true,
   };
 }
@@ -44,6 +46,7 @@ export async function reviewerFor(session: Session, options: ReviewOptions): Pro
   const logs = options.logsImpact === true && !session.options.regression;
   return {
     checks: await checkSettings(session),
+    removal: { waiter: await waiterOf(session), force: options.force || session.options.force },
     now: session.now,
     verified: (verdict) => judge(session, verdict, options.force),
     planned: asks ? (impact) => agree(session, impact, options) : logs ? (impact) => log(session, impact) : undefined,

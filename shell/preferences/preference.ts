@@ -7,7 +7,7 @@ import { type NodeDirectories, nodeDirectories } from '../../daemon/host/fs/dire
 export interface Preference {
   /** `section.name`. */
   readonly name: string;
-  readonly kind: 'string' | 'boolean' | 'choice' | 'choices' | 'program' | 'directory' | 'color';
+  readonly kind: 'string' | 'boolean' | 'choice' | 'choices' | 'program' | 'directory' | 'color' | 'seconds';
   /** If nothing else is set. */
   readonly value: string;
   /** Values of a choice, colours, programs to look for. */
@@ -65,6 +65,9 @@ export function checkValue({ kind, values = [] }: Preference, value: string, env
       break;
     case 'color':
       if (value.split(' ').some((part) => !values.includes(part))) wrong(`Invalid color ${value}`);
+      break;
+    case 'seconds':
+      if (!/^[1-9]\d*$/.test(value)) wrong(`Invalid timeout '${value}': expected a positive number of seconds`);
       break;
     case 'string':
   }

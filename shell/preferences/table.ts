@@ -76,6 +76,8 @@ const CORE: readonly Preference[] = [
   choice('core.check_frequency', 'always', ['always', 'on-verify', 'never'], 'when semantic checks run'),
   choice('core.check_mode', 'strict', ['strict', 'relaxed'], 'whether a failed semantic check is an error'),
   flag('core.wait', 'no', 'wait for the transition to complete after a change'),
+  { name: 'core.idle_timeout', kind: 'seconds', value: '3600', summary: 'seconds to wait for the cluster at most' },
+  choice('core.delete_running', 'stop', ['stop', 'refuse'], 'how a commit deletes or renames a running resource'),
   flag('core.add_quotes', 'yes', 'quote command-line arguments that contain spaces'),
   choice('core.manage_children', 'ask', ['ask', 'never', 'always'], 'clear an attribute in the members of a group'),
   flag('core.force', 'no', 'always behave as with --force'),

@@ -1,4 +1,5 @@
-import { harmless, printable } from '../../daemon/host/logging/printable.js';
+import { harmless } from '../../daemon/host/logging/printable.js';
+import { progressLine } from '../../daemon/host/progress.js';
 import { isTerminal, writeAll } from '../../daemon/host/stdio.js';
 import type { Console } from '../session.js';
 import { isYesOrNo, yesOrNo } from './answers.js';
@@ -32,18 +33,6 @@ export function processConsole(env: Environment, display: Display | undefined): 
     get rows() {
       return process.stdout.rows;
     },
-  };
-}
-
-/** It erases with spaces, which works on a dumb terminal too. */
-function progressLine(): (text: string) => void {
-  let shown = '';
-  return (text) => {
-    const line = printable(text);
-    const erasure = line.length < shown.length ? `\r${' '.repeat(shown.length)}` : '';
-    // As bytes, because `writeAll` replaces a carriage return in text.
-    if (line !== shown) writeAll(2, Buffer.from(`${erasure}\r${line}`));
-    shown = line;
   };
 }
 

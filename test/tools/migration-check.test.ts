@@ -53,7 +53,7 @@ t.test('each input agrees, differs or is reported as not compared', async (t) =>
   const source = reportSource(reportIn(t, cibOf(APP), inputs));
   const request = {
     source,
-    installed: { version: '2.1.5', scheduler: { simulate, isIdle: async () => true } },
+    installed: { version: '2.1.5', scheduler: { simulate } },
     now: 0,
     progress() {},
   };

@@ -19,6 +19,8 @@ export interface Context extends Daemons {
   now(): Date;
   /** Let so many milliseconds pass; real ones, if this is absent. */
   sleep?: Sleep;
+  /** Replaces the line of progress; an empty text erases it. Absent unless standard error is a terminal. */
+  readonly progress?: ((text: string) => void) | undefined;
   /** Command line of the program that runs this one, where that can be told. */
   caller?(): readonly string[];
   /** All of standard input. */

@@ -2,6 +2,7 @@ import { closeSync, constants, readFileSync } from 'node:fs';
 import { fromSystemError } from '../../cib/result/error.js';
 import type { CibClient } from '../../daemon/clients/cib/client.js';
 import { openUnlessPlanted } from '../../daemon/host/fs/link.js';
+import { progressLine } from '../../daemon/host/progress.js';
 import { isTerminal, writeAll } from '../../daemon/host/stdio.js';
 import { useSystemZone } from '../../daemon/host/time/zone.js';
 import type { Context } from './context.js';
@@ -54,6 +55,9 @@ export const processContext: MakeContext = (shape): Context => {
     // Asked only by who cares: making process.stdout costs more than most tools' whole work.
     get terminal() {
       return (shape.format === 'text' || shape.format === 'console') && output === 1 && isTerminal(1);
+    },
+    get progress() {
+      return isTerminal(2) ? progressLine() : undefined;
     },
     now: () => new Date(),
     caller,

@@ -1,5 +1,6 @@
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { within } from '../../cib/cluster/model/relations.js';
+import type { Resource } from '../../cib/cluster/model/resource.js';
 import { unpack } from '../../cib/cluster/unpack.js';
 import { upgradeConfigured } from '../../cib/upgrade/configured.js';
 import type { Element } from '../../cib/xml/element.js';
@@ -33,3 +34,13 @@ export function activeResources(cluster: Cluster): Map<string, Presence> {
   }
   return active;
 }
+
+/** The resource with a configured id, or its instances if it is in a clone or bundle. */
+export const instancesNamed = (cluster: Cluster, id: string): Resource[] =>
+  cluster.resources.flatMap((top) => [...within(top)].filter(({ xml }) => xml.id === id));
+
+/** The id of a resource, or of an active part of it, that the cluster would not stop or start. */
+export const unmanagedPart = (cluster: Cluster, id: string): string | undefined =>
+  instancesNamed(cluster, id)
+    .flatMap((named) => [...within(named)])
+    .find(({ managed, xml, activeNodes }) => !managed && (xml.id === id || activeNodes.length > 0))?.xml.id;

@@ -6,7 +6,7 @@ import assert from 'node:assert/strict';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Node } from '../../cib/cluster/model/node.js';
 import { isYes } from '../configuration/boolean.js';
-import { isSettled } from '../resources/restart/wait.js';
+import { isSettled } from '../configuration/live/pending.js';
 import { absentMembers, attributePair, isUp, obstacle, pairIn } from './nodes.js';
 import { simulateTurn } from './plan.js';
 import type { FormerState } from './record.js';

@@ -11,6 +11,7 @@ import type { Element } from '../../cib/xml/element.js';
 import { serialize } from '../../cib/xml/serialize.js';
 import type { CibClient } from '../../daemon/clients/cib/client.js';
 import { pendingTrialContent } from '../../daemon/clients/cib/trial.js';
+import { localDaemons } from '../../tools/command/daemons.js';
 import { commitReviewed } from '../../tools/configuration/commit/commit.js';
 import type { Edits } from '../../tools/configuration/commit/conflicts.js';
 import type { Reviewer } from '../../tools/configuration/commit/review.js';
@@ -41,9 +42,10 @@ export class OutcomeChanged extends CibError {
 
 export const digestOf = (value: unknown): string => createHash('sha256').update(JSON.stringify(value)).digest('hex');
 
-const reviewerAt = (now: () => number): Pick<Reviewer, 'checks' | 'now'> => ({
+const reviewerAt = (now: () => number): Pick<Reviewer, 'checks' | 'now' | 'removal'> => ({
   checks: defaultChecks(process.env),
   now: () => new Date(now()),
+  removal: { waiter: { ...localDaemons(process.env, 'pcsd'), now: () => new Date(now()) } },
 });
 
 /** @throws CibError on a conflict, an invalid result, or if the daemon would refuse the change to this user */

@@ -31,6 +31,4 @@ export interface InstalledScheduler {
    * @returns the standard output @throws CibError with the command's message
    */
   simulate(cib: Element, args: readonly string[], isSanitized?: boolean): Promise<string>;
-  /** Whether it has nothing left to do for the running cluster. May wait a few seconds for that. */
-  isIdle(): Promise<boolean>;
 }

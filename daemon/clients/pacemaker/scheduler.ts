@@ -30,13 +30,4 @@ export const pacemakerScheduler = (commands: Commands): InstalledScheduler => ({
       rmSync(directory, { recursive: true, force: true });
     }
   },
-  async isIdle() {
-    try {
-      await commands.run('crm_resource', ['--wait', '--timeout=3s']);
-      return true;
-    } catch (error) {
-      if (error instanceof CibError && error.code === 'ETIME') return false;
-      throw error;
-    }
-  },
 });

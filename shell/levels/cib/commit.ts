@@ -114,7 +114,7 @@ async function replace(session: Session, shadow: Shadow, client: CibClient, word
   }
   const reviewer = await reviewerFor(session, { force: words.force, logsImpact: true });
   if (shadow.cib.child('configuration')) await new Review(client, reviewer).run(replacing(current, shadow.cib));
-  return commitByReplace(shadow, client, words);
+  return commitByReplace(shadow, client, { ...words, removal: reviewer.removal });
 }
 
 export const REBASE = command({

@@ -135,7 +135,7 @@ async function leave(session: Session, passing: boolean, agreed = false): Promis
       // The journal names the command, and the last one of a script may have changed nothing.
       if (!passing) session.command = 'configure.commit';
       ok = await commitEdits(session, { force: session.options.force, agreed });
-      if (ok && session.options.wait) ok = await (await import('../../settle.js')).settle(session);
+      if (ok && session.options.wait) ok = await (await import('../../wait.js')).awaitGoals(session);
     }
     // Not committed, whether on purpose or by mistake: nothing typed is lost.
     if (asks && session.openWorkspace?.isChanged) {

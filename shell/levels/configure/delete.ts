@@ -9,7 +9,7 @@ export const DELETE = command({
   name: 'delete',
   aliases: ['rm'],
   summary: 'Delete objects',
-  help: 'Also deletes dependent objects: constraints, tags, containers that would be empty, and the primitives of a template. Members of a deleted container are kept. With --force, a missing object is not an error and interruptions need no confirmation.',
+  help: 'Also deletes dependent objects: constraints, tags, containers that would be empty, and the primitives of a template. Members of a deleted container are kept. The commit first stops a running resource and its dependants. With --force, a missing object is not an error and interruptions need no confirmation.',
   examples: ['delete vip', 'delete --force vip web'],
   grammar: many(word(fromWorld('<id>', (world) => world.ids())), 1),
   async run(words, session) {

@@ -7,7 +7,7 @@ import { command } from '../../level.js';
 export const RENAME = command({
   name: 'rename',
   summary: 'Rename an object',
-  help: 'All references to the object are updated.',
+  help: 'All references to the object are updated. The commit restarts a running primitive and its dependants.',
   examples: ['rename vip virtual-ip'],
   grammar: sequence({ from: word(fromWorld('<id>', (world) => world.ids())), to: word(free('<new id>')) }),
   async run({ from, to }, session) {

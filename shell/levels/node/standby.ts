@@ -17,7 +17,7 @@ const LIFETIMES = ['reboot', 'forever'];
 async function change(
   session: Session,
   words: readonly string[],
-  verb: string,
+  verb: 'standby' | 'online',
   edit: (cib: Element, node: Element, used: Set<string>) => void,
 ): Promise<CommandResult> {
   const all = words.includes('--all');
@@ -53,7 +53,8 @@ async function change(
       ...(value ? ['--update', value] : ['--delete']),
     ]);
   }
-  return remarks(...wanted.map((name) => `${verb} node ${name}`));
+  const goals = verb === 'standby' ? wanted.map((node) => ({ kind: verb, node })) : [];
+  return { ...remarks(...wanted.map((name) => `${verb} node ${name}`)), goals };
 }
 
 const standbyIn = (owner: Element | undefined): Element[] =>

@@ -65,18 +65,20 @@ async function constrain(
   if (action === 'move' && node === undefined && !force) {
     throw new CibError('EINVAL', `No target node: ${title} requires either a target node or 'force'`);
   }
+  let relocated: Relocated;
   try {
-    const { ban } = await relocateNow(session, { action, id, node, lifetime, force });
-    if (action === 'ban' && !session.answer) session.narrate(`${banLines(ban).join('\n')}\n`);
+    relocated = await relocateNow(session, { action, id, node, lifetime, force });
+    if (action === 'ban' && !session.answer) session.narrate(`${banLines(relocated.ban).join('\n')}\n`);
   } catch (error) {
     if (!(error instanceof CibError) || error.code !== 'already') throw error;
     return failure(`${id} already runs on ${node}: nothing was changed (\`force\` creates the constraint anyway)`);
   }
   const place = node === undefined ? '' : ` to ${node}`;
-  return remarks(
+  const result = remarks(
     `${title} constraint created for ${id}${place}`,
     `Use \`crm resource clear ${id}\` to remove this constraint`,
   );
+  return { ...result, goals: [{ kind: action, id, node, before: relocated.before }] };
 }
 
 async function relocateNow(session: Session, relocation: Relocation): Promise<Relocated> {

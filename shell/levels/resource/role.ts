@@ -2,15 +2,24 @@ import { isPromotable } from '../../../tools/configuration/workspace/meta.js';
 import { SETTINGS_OUTPUT } from '../../answer/tools.js';
 import { many, word } from '../../grammar/argument.js';
 import { fromWorld } from '../../grammar/expectation.js';
-import { command } from '../../level.js';
-import { failure, succeeded } from '../../result.js';
+import { type CommandResult, command } from '../../level.js';
+import { failure } from '../../result.js';
 import type { Session } from '../../session.js';
 import { roleName, vocabularyOf } from '../../syntax/vocabulary.js';
 import { showTool } from '../../tool.js';
 import { resource } from '../arguments.js';
-import { setMeta } from './meta.js';
+import { resourcesOf, setMeta } from './meta.js';
 
 const RESOURCES = many(resource, 1);
+
+async function startOrStop(session: Session, words: readonly string[], kind: 'start' | 'stop'): Promise<CommandResult> {
+  if (!(await setMeta(session, words, 'target-role', kind === 'start' ? 'Started' : 'Stopped')))
+    return { failed: true };
+  // Beside staged edits, the change is staged too.
+  if (!session.options.wait || session.openWorkspace?.isChanged) return {};
+  const workspace = await session.workspace();
+  return { goals: words.flatMap((text) => resourcesOf(workspace, text)).map(({ id }) => ({ kind, id })) };
+}
 
 export const START = command({
   name: 'start',
@@ -19,7 +28,7 @@ export const START = command({
   examples: ['start vip', 'start vip web'],
   grammar: RESOURCES,
   waits: true,
-  run: async (ids, session) => succeeded(await setMeta(session, ids, 'target-role', 'Started')),
+  run: (words, session) => startOrStop(session, words, 'start'),
 });
 
 export const STOP = command({
@@ -29,16 +38,17 @@ export const STOP = command({
   examples: ['stop web'],
   grammar: RESOURCES,
   waits: true,
-  run: async (ids, session) => succeeded(await setMeta(session, ids, 'target-role', 'Stopped')),
+  run: (words, session) => startOrStop(session, words, 'stop'),
 });
 
-async function setRole(session: Session, id: string, role: string) {
+async function setRole(session: Session, id: string, role: string): Promise<CommandResult> {
   const workspace = await session.workspace();
   const found = workspace.findResource(id);
   if (!found || !isPromotable(found.element)) return failure(`${id} is not a promotable resource`);
   const name = roleName(role, vocabularyOf(workspace.cib.get('validate-with')));
   const change = ['--meta', '--resource', id, '--set-parameter', 'target-role', '--parameter-value', name];
-  return succeeded(await showTool(session, 'crm_resource', change));
+  if (!(await showTool(session, 'crm_resource', change))) return { failed: true };
+  return { goals: [{ kind: role === 'Promoted' ? 'promote' : 'demote', id }] };
 }
 
 const promotable = word(fromWorld('<rsc>', (world) => world.idsWhere(isPromotable)));

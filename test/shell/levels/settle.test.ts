@@ -43,11 +43,19 @@ async function live(t: Test) {
   await client.call({ operation: 'replace', input: parseXml(CIB) });
   const steps: string[] = [];
   const at = (coordinator: string | undefined, options: Parameters<typeof bench>[1] = {}) => {
+    let time = 1_000_000_000_000;
+    const sleep = async (milliseconds: number): Promise<void> => {
+      time += milliseconds;
+      if (coordinator) await obey(client, steps);
+    };
     const made = bench(home, {
       ...options,
-      now: 1_000_000_000_000,
+      clock: () => time,
       env: { CIB_file: '', METRONOME_DIR: join(home, 'd') },
-      outside: { coordinator: async () => coordinator, sleep: async () => obey(client, steps) },
+      outside: {
+        coordinator: async () => coordinator,
+        sleep,
+      },
     });
     t.teardown(() => made.session.disconnect());
     return made;

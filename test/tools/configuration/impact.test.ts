@@ -47,10 +47,8 @@ t.test('a plan says that a promotion may follow from scores that agents have yet
 t.test('a plan is that of the installed scheduler', async (t) => {
   const after = cib(false);
   after.child('configuration')?.child('resources')?.append(parseXml('<primitive id="new" class="lsb" type="new"/>'));
-  const isIdle = async () => true;
   const planOf = (actions: string) =>
     predict(cib(false), after, NOW, {
-      isIdle,
       simulate: async (input) =>
         `<result><actions>${serialize(input).includes('"new"') ? actions : ''}</actions></result>`,
     });
@@ -64,7 +62,6 @@ t.test('a plan is that of the installed scheduler', async (t) => {
     byPacemaker: true,
   });
   const failed = await predict(cib(false), after, NOW, {
-    isIdle,
     simulate: () => Promise.reject(new CibError('EIO', 'broken')),
   });
   t.strictSame(failed, { ...ours, unknown: 'the installed Pacemaker may decide otherwise (broken)' });

@@ -1,8 +1,8 @@
 import t from 'tap';
 import { within } from '../../../cib/cluster/model/relations.js';
 import { serialize } from '../../../cib/xml/serialize.js';
+import { Hold } from '../../../tools/configuration/live/hold.js';
 import { currentState } from '../../../tools/configuration/state.js';
-import { Hold } from '../../../tools/resources/restart/hold.js';
 import { bench } from '../../shell/harness.js';
 
 const STARTED = 'meta target-role=Started';
@@ -28,8 +28,8 @@ for (const [statements, id, held] of CASES) {
     const read = () => currentState(client, new Date(0));
     const configuration = async () => (await read()).cib.elements('configuration').map((each) => serialize(each));
     const before = await configuration();
-    const hold = new Hold(client, [id]);
-    await hold.apply();
+    const hold = new Hold(client, 'restart');
+    await hold.apply([id]);
     const disabled = (await read()).cluster.resources
       .flatMap((top) => [...within(top)])
       .filter(({ xml, meta }) => /^[ab]$/.test(xml.id ?? '') && meta.get('target-role') === 'Stopped');
@@ -41,11 +41,11 @@ for (const [statements, id, held] of CASES) {
 
 t.test('a release during the write waits for it, and keeps what was set meanwhile', async (t) => {
   const { run, saved, session } = bench(t.testdir());
-  const early = new Hold(await session.cib(), ['vip']);
-  await Promise.all([early.apply(), early.release()]);
+  const early = new Hold(await session.cib(), 'restart');
+  await Promise.all([early.apply(['vip']), early.release()]);
   t.notMatch(saved(), 'target-role');
-  const hold = new Hold(await session.cib(), ['vip']);
-  await hold.apply();
+  const hold = new Hold(await session.cib(), 'restart');
+  await hold.apply(['vip']);
   t.ok(await run('resource meta vip set priority 5'));
   await hold.release();
   t.notMatch(saved(), 'target-role');

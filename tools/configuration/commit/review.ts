@@ -5,10 +5,12 @@ import { impactOfEdits, prefetchStatus, type StatusReader } from '../impact/edit
 import { type Impact, impactText } from '../impact/impact.js';
 import { type CheckSettings, type Verdict, verifyChange } from '../workspace/verify.js';
 import type { Edits } from './conflicts.js';
+import type { RemovalPolicy } from './removal.js';
 
 /** A front end's part in a commit: it shows what was found, and asks. Either step throws a CibError to cancel. */
 export interface Reviewer {
   readonly checks: CheckSettings;
+  readonly removal: RemovalPolicy;
   now(): Date;
   /** Gets the edits as they apply to the current configuration, before they are verified. */
   merged?(edits: Edits): void;

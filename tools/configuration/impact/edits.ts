@@ -2,6 +2,7 @@ import type { Version } from '../../../cib/operations/request.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient, Reply } from '../../../daemon/clients/cib/client.js';
 import type { Edits } from '../commit/conflicts.js';
+import { removedIds } from '../workspace/removed-ids.js';
 import type { Impact } from './impact.js';
 
 /** Milliseconds for which an answer goes, if neither edits nor CIB change: `impact` is often followed by `commit`. */
@@ -38,7 +39,7 @@ export function prefetchStatus(client: CibClient): StatusReader {
  * @param at milliseconds since 1970-01-01 UTC
  */
 export async function impactOfEdits(
-  { base, cib, revision = cib }: Edits,
+  { base, cib, renames, revision = cib }: Edits,
   client: CibClient,
   at: number,
   readStatus: StatusReader = () => queryStatus(client),
@@ -48,7 +49,11 @@ export async function impactOfEdits(
   const known = answers.get(revision);
   if (known && at - known.at < FRESH && isSame(known.version, version)) return known.impact;
   const installed = await client.installedScheduler?.();
-  const impact = await predict(withStatus(base, status), withStatus(cib, status), at, installed);
+  const [before, after] = [withStatus(base, status), withStatus(cib, status)];
+  let impact = await predict(before, after, at, installed);
+  const ids = removedIds({ base, cib, renames });
+  if (ids.length > 0)
+    impact = await (await import('./removal.js')).withOrderedStops(impact, { ids, before, after }, at, installed);
   answers.set(revision, { impact, version, at });
   return impact;
 }

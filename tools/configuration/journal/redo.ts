@@ -1,5 +1,6 @@
 import { droppedChangeId, resolveRequest } from '../../../cib/document/dropped.js';
 import { parseRenames } from '../../../cib/merge/recorded.js';
+import { withoutEndedHolds } from '../../../cib/merge/removal-hold.js';
 import { readPatchset } from '../../../cib/patch/patchset.js';
 import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
@@ -39,7 +40,7 @@ export async function redoChange(client: LiveClient, revision: string, request: 
 function redoEdits(journal: Journal, entry: JournalEntry): Edits {
   if (entry.undo === undefined) return { base: journal.cib, cib: patched(journal.cib, entry.patch) };
   const { before, after } = versionsAround(journal, entry);
-  return { base: before, cib: after, renames: parseRenames(entry.renames) };
+  return { base: withoutEndedHolds(before, after), cib: after, renames: parseRenames(entry.renames) };
 }
 
 /** The configuration that it was made to is gone, but its undo data has the values that it replaced. */

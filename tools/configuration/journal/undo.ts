@@ -1,4 +1,5 @@
 import { invertRenames, parseRenames } from '../../../cib/merge/recorded.js';
+import { withoutEndedHolds } from '../../../cib/merge/removal-hold.js';
 import { readPatchset } from '../../../cib/patch/patchset.js';
 import { CibError } from '../../../cib/result/error.js';
 import { parseXml } from '../../../cib/xml/parse.js';
@@ -16,7 +17,12 @@ import { type Journal, notInHistory, readJournal, revisionOf, versionsAround } f
 export function undoEdits(journal: Journal, revision: string): Edits {
   const entry = undoable(journal, revision);
   const { before, after } = versionsAround(journal, entry);
-  return { base: after, cib: before, renames: invertRenames(parseRenames(entry.renames)), purpose: 'undo' };
+  return {
+    base: after,
+    cib: withoutEndedHolds(before, after),
+    renames: invertRenames(parseRenames(entry.renames)),
+    purpose: 'undo',
+  };
 }
 
 /** @throws CibError unless the journal can revert the change that led to a revision */

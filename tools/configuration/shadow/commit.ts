@@ -1,3 +1,4 @@
+import type { Request } from '../../../cib/operations/request.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
@@ -5,6 +6,7 @@ import type { CibClient } from '../../../daemon/clients/cib/client.js';
 import { changedObjects } from '../changes.js';
 import { type CommitRequest, commitReviewed } from '../commit/commit.js';
 import { type ConflictPolicy, discardWarnings, type Edits } from '../commit/conflicts.js';
+import { OrderedRemoval, type RemovalPolicy } from '../commit/removal.js';
 import { revisionOf } from '../journal/past.js';
 import { objectKey, objectName } from '../objects.js';
 import type { WriteOptions } from '../workspace/commit.js';
@@ -49,6 +51,7 @@ async function keepResolution(branch: Branch, resolved: Edits): Promise<void> {
 export interface ReplaceRequest extends Pick<WriteOptions, 'confirmWithin' | 'note'> {
   /** Replace the status too. */
   readonly whole?: boolean;
+  readonly removal: RemovalPolicy;
 }
 
 /** Replace the cluster's configuration with a copy's. The warnings name what that overwrote. */
@@ -57,12 +60,18 @@ export async function commitByReplace(shadow: Shadow, client: CibClient, request
   const isUsable = !shadow.damage && shadow.cib.child('configuration') !== undefined;
   const branch = isUsable ? await Branch.open(shadow, client) : undefined;
   const { base: current } = await Workspace.open(client);
-  const { version } = await client.call({
+  const replacement: Request = {
     operation: 'replace',
     section: whole ? undefined : 'configuration',
     input: whole ? shadow.cib : shadow.cib.child('configuration'),
     confirmWithin,
     note: { ...request.note, shadow: shadow.store.name },
+  };
+  const { version } = await OrderedRemoval.during(client, request.removal, async (removal) => {
+    const dryRun = () => client.call({ ...replacement, options: { dryRun: true } });
+    // A whole CIB brings its own status, and its version would be outdated after a stop.
+    if (isUsable && !whole) await removal.stopFor({ base: current, cib: shadow.cib }, dryRun);
+    return client.call(replacement);
   });
   const revision = String(version.epoch) === current.get('epoch') ? undefined : revisionOf(version);
   const warnings = (await branch?.markCommitted(confirmWithin ? revision : undefined)) ?? [];

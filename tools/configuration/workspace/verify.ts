@@ -46,6 +46,8 @@ export interface CheckSettings {
   readonly strict: boolean;
   /** It is fine if an agent is not there to be asked. */
   readonly ignoreMissing: boolean;
+  /** Deleting or renaming a running resource is an error, as in crmsh. */
+  readonly refusesRunning?: boolean;
   /** Leave out what crmsh's recorded tests cannot know: deprecations, and the state of running resources. */
   readonly isRegression?: boolean;
 }
@@ -77,7 +79,7 @@ export async function verify(
     ...cluster,
     ...(await watchdogFindings({ base: workspace.base, cib: workspace.cib }, client, settings.env, now.getTime())),
     ...(await checkObjects(workspace, workspace.objects, settings, true)),
-    ...(settings.isRegression ? [] : await removalFindings(client, workspace, now)),
+    ...(settings.isRegression ? [] : await removalFindings(client, workspace, now, settings.refusesRunning)),
     ...(isUsable && !settings.isRegression ? await stallFindings(client, workspace, now) : []),
   ];
   return verdictOn(errors, findings, settings);
@@ -114,7 +116,7 @@ export async function verifyChange(
     ...newInCluster,
     ...(await watchdogFindings({ base, cib }, client, settings.env, now.getTime())),
     ...checked.map((finding) => (blocks(finding, settings) && known.match(finding) ? warning(finding.text) : finding)),
-    ...(settings.isRegression ? [] : await removalFindings(client, workspace, now)),
+    ...(settings.isRegression ? [] : await removalFindings(client, workspace, now, settings.refusesRunning)),
   ];
   return verdictOn(wasInvalid.size > 0 ? [] : invalid, findings, settings);
 }

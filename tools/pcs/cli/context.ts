@@ -7,6 +7,7 @@ import { forced } from '../../../daemon/clients/cib/forced.js';
 import { writeDurably } from '../../../daemon/host/fs/write.js';
 import type { Context } from '../../command/context.js';
 import { newCycles } from '../../configuration/checks/cycles.js';
+import type { RemovalPolicy } from '../../configuration/commit/removal.js';
 import { watchingTrials } from '../../configuration/trial/watch.js';
 import { commit } from '../../configuration/workspace/commit.js';
 import { Workspace } from '../../configuration/workspace/workspace.js';
@@ -96,12 +97,16 @@ export class PcsContext {
 
   /**
    * Write what was edited.
+   * @param removal first stop the running resources that the edits remove
    * @throws Refused if an error was reported, or it cannot be written
    */
-  async commit(workspace: Workspace): Promise<void> {
+  async commit(workspace: Workspace, removal?: RemovalPolicy): Promise<void> {
     this.reports.check();
     try {
-      await commit(await this.cib(), workspace);
+      const client = await this.cib();
+      if (removal)
+        await (await import('../../configuration/commit/commit.js')).commitInOrder(client, workspace, removal);
+      else await commit(client, workspace);
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
       throw new Refused(['Unable to update cib', error.located, ...error.details].join('\n'));

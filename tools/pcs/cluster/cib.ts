@@ -12,11 +12,11 @@ import { writeDurably } from '../../../daemon/host/fs/write.js';
 import type { Answer } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
-import { settle } from '../cli/wait.js';
+import { prepareWait } from '../cli/wait.js';
 import { reasonOf } from '../corosync/file.js';
+import { pushInOrder } from '../resource/ordered.js';
 import { verification } from '../status/cluster.js';
 import { runTool } from '../system/tool.js';
-import { secondsIn } from '../validation/values.js';
 
 const SCOPES = [
   ...['acls', 'alerts', 'configuration', 'constraints', 'crm_config', 'fencing-topology', 'nodes', 'op_defaults'],
@@ -75,18 +75,20 @@ export async function pushCib(words: readonly string[], context: PcsContext): Pr
   const { file, scope, 'diff-against': base } = targetIn(words, context, ['scope', 'diff-against']);
   if (base !== undefined && scope !== undefined) throw new Refused('Cannot use both scope and diff-against');
   if (file === undefined) throw new CommandLineError();
+  const wait = prepareWait(context, false);
+  wait.check();
   const cib = readCib(file);
   if (scope !== undefined && cib.name !== scope && ![...cib.walk()].some(({ name }) => name === scope)) {
     throw new Refused(`unable to push cib, scope '${scope}' not present in new cib`);
   }
   if (base === undefined) await replace(context, file, scope);
-  else if (!(await patch(context, ['--original', base, '--new', file]))) {
+  else if (!(await pushInOrder(context, (on) => patch(on, ['--original', base, '--new', file])))) {
     context.reports.info('The new CIB is the same as the original CIB, nothing to push.');
     return;
   }
   if (!context.has('dry-run')) context.reports.info('CIB updated');
   for (const problem of await verification(context)) context.reports.info(problem);
-  if (context.has('wait')) await settle(context, secondsIn(context.value('wait') ?? ''));
+  await wait.done();
 }
 
 /** `pcs cluster edit` */
@@ -126,7 +128,13 @@ function readCib(file: string): Element {
 const OLD = 103;
 
 /** @param scope the part that is replaced, if not all */
-export async function replace(context: PcsContext, file: string, scope: string | undefined): Promise<void> {
+export function replace(context: PcsContext, file: string, scope: string | undefined): Promise<void> {
+  const push = (on: PcsContext): Promise<void> => replaceNow(on, file, scope);
+  // A whole CIB brings its own status, and its version would be outdated after a stop.
+  return scope === 'configuration' || scope === 'resources' ? pushInOrder(context, push) : push(context);
+}
+
+async function replaceNow(context: PcsContext, file: string, scope: string | undefined): Promise<void> {
   const part = scope === undefined ? [] : [`--scope=${scope}`];
   const { status, output, complaints } = await runTool(context, 'cibadmin', ['--replace', '--xml-file', file, ...part]);
   if (status === 0) return;
@@ -138,7 +146,6 @@ export async function replace(context: PcsContext, file: string, scope: string |
   throw new Refused(`unable to push cib\n${complaints}${output}`);
 }
 
-/** Change only what differs between two files. @returns whether anything does */
 /** The whole CIB, with its status. @throws Refused */
 export async function queryCib(context: PcsContext): Promise<Element> {
   const { status, output, complaints } = await runTool(context, 'cibadmin', ['--query']);

@@ -11,8 +11,10 @@ import { removeElements, reportRemoval } from '../editing/removal.js';
 import { emptyValue, taken, unknownOptions } from '../output/messages.js';
 import { listed, plural } from '../output/text.js';
 import { primitiveWords } from '../resource/create-words.js';
+import { removalPolicy } from '../resource/ordered.js';
 import { checkedPrimitive, primitiveElement, setMeta } from '../resource/primitive.js';
 import { checkGuestConflicts, isRemoteAgent, knownNodes } from '../resource/remote.js';
+import { checkStopped } from '../resource/removal.js';
 import { runTool } from '../system/tool.js';
 import { checkNames, checkValue, type Options, PORT, TIME } from '../validation/checks.js';
 import { addressOf, prepareHost, releaseHosts, sayUnchecked } from './remote-hosts.js';
@@ -124,18 +126,16 @@ export async function removeRemote(words: readonly string[], context: PcsContext
   });
   checkFound(context, found, 'remote', which);
   const ids = found.map(({ id }) => id ?? '');
-  if (!context.isLive) {
-    reports.warning(
-      `Not checking if ${plural(ids, 'resource')} ${listed(ids)} ${plural(ids, 'is')} stopped before deletion because the command does not run on a live cluster. Deleting unstopped resources may result in orphaned resources being present in the cluster.`,
-    );
-  }
+  const stopsFirst = !context.has('no-stop');
+  await checkStopped(context, ids, stopsFirst);
+  reports.check();
   await releaseHosts(context, [...ids].sort());
   reports.info(`Removing ${plural(ids, 'resource')}: ${listed(ids)}`);
   workspace.edit((editor) => {
     reportRemoval(reports, removeElements(editor, ids, reports));
     return [];
   });
-  await context.commit(workspace);
+  await context.commit(workspace, stopsFirst ? removalPolicy(context) : undefined);
   await forget(context, ids);
 }
 

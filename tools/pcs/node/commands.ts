@@ -44,7 +44,7 @@ const switching = (name: 'standby' | 'maintenance', on: boolean, help: string): 
       return [];
     });
     await context.commit(workspace);
-    await wait.done();
+    await wait.reached(name === 'standby' && on ? [...nodes].map((node) => ({ kind: name, node })) : []);
   },
 });
 

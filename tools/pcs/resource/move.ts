@@ -1,13 +1,14 @@
-import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
+import type { Placement } from '../../configuration/live/goals.js';
 import { isPromotable } from '../../configuration/workspace/meta.js';
 import { banLines, lifetimeLines } from '../../resources/locations/text.js';
 import type { PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
-import { CommandLineError, Refused } from '../cli/errors.js';
-import { prepareWait, rolesAmong, settle } from '../cli/wait.js';
+import { CommandLineError } from '../cli/errors.js';
+import { prepareWait } from '../cli/wait.js';
 import { findElement, notOfType, notThere, RESOURCES } from '../editing/elements.js';
 import { containerOf, isClone } from './find.js';
+import { constraintLeft, refuseRelocation } from './move-messages.js';
 import { knownNodes } from './remote.js';
 
 type Action = 'move' | 'ban' | 'clear';
@@ -79,8 +80,8 @@ function problemsOf(resource: Element, action: Action, promoted: boolean): strin
 
 const BAN_WORDING = { creating: 'Warning: Creating location constraint', removed: 'removed' };
 
-/** @throws Refused if it cannot be done */
-async function carryOut(context: PcsContext, action: Action, { id, node, lifetime }: Target): Promise<void> {
+/** @returns where the resource was @throws Refused if it cannot be done */
+async function carryOut(context: PcsContext, action: Action, { id, node, lifetime }: Target): Promise<Placement> {
   const { relocate } = await import('../../resources/locations/relocate.js');
   const relocation = {
     action,
@@ -90,9 +91,11 @@ async function carryOut(context: PcsContext, action: Action, { id, node, lifetim
     promoted: context.has('promoted'),
     expired: context.has('expired'),
   };
-  const { preference, ban, removed } = await relocate(await context.cib(), relocation, context.world.now()).catch(
-    (error) => refuse(error, action, id),
-  );
+  const { preference, ban, removed, before } = await relocate(
+    await context.cib(),
+    relocation,
+    context.world.now(),
+  ).catch((error) => refuseRelocation(error, action, id));
   const lines =
     action === 'clear'
       ? removed.map((constraint) => `Removing constraint: ${constraint}`)
@@ -103,18 +106,7 @@ async function carryOut(context: PcsContext, action: Action, { id, node, lifetim
       `A move constraint has been created and the resource '${id}' may or may not move depending on other configuration`,
     );
   }
-}
-
-async function refuse(error: unknown, action: Action, id: string): Promise<never> {
-  const { NodeRequired } = await import('../../resources/locations/plan.js');
-  if (!(error instanceof CibError)) throw error;
-  if (!(error instanceof NodeRequired)) {
-    throw new Refused([`cannot ${action} resource '${id}'`, error.message, ...error.details].join('\n'));
-  }
-  if (error.activeCount === 0) throw new Refused('You must specify a node when moving/banning a stopped resource');
-  throw new Refused(
-    `more than one instance of resource '${id}' is running, thus the resource cannot be ${action === 'ban' ? 'banned' : 'moved'}, please specify a node`,
-  );
+  return before;
 }
 
 const byConstraint = (action: Action, syntax: string, help: string): PcsCommand => ({
@@ -127,8 +119,13 @@ const byConstraint = (action: Action, syntax: string, help: string): PcsCommand 
     const wait = prepareWait(context);
     wait.check();
     await check(context, target, action);
-    await carryOut(context, action, target);
-    await wait.done([target.id]);
+    const before = await carryOut(context, action, target);
+    const { id, node } = target;
+    if (action === 'clear') return wait.done([id]);
+    await wait.reached([{ kind: action, id, node, before }]).catch((error: unknown) => {
+      context.reports.warning(constraintLeft(id, node));
+      throw error;
+    });
   },
 });
 
@@ -153,53 +150,14 @@ export const clear = byConstraint(
 
 /** `pcs resource move`: the constraint goes when the resource is where it should be. */
 export const move: PcsCommand = {
-  syntax: '<resource id> [destination node] [--promoted] [--strict]',
-  help: 'Move a resource to a node, or off its current node, without leaving a constraint.',
+  syntax: '<resource id> [destination node] [--promoted] [--strict] [--wait[=n]]',
+  help: 'Move a resource to a node, or off its current node, without leaving a constraint. Changes nothing if a simulation shows that it would not move, or would move back. With --strict, no other resource may be affected.',
   options: ['promoted', 'strict', 'wait'],
   changed: '0.12',
   async run([id, node, ...more], context) {
     if (id === undefined) throw new CommandLineError('must specify a resource to move');
     if (more.length > 0) throw new CommandLineError();
-    const target = { id, node };
-    await check(context, target, 'move');
-    const before = await rolesAmong(context, id);
-    if (before === '') {
-      throw new Refused(
-        `It is not possible to move resource '${id}' as it is not running at the moment, use 'pcs resource move-with-constraint' or 'pcs constraint location' commands instead`,
-      );
-    }
-    await carryOut(context, 'move', target);
-    context.reports.info(`Location constraint to move resource '${id}' has been created`);
-    await settle(context);
-    await checkStays(context, target, before);
-    await carryOut(context, 'clear', target);
-    context.reports.info(`Location constraint created to move resource '${id}' has been removed`);
-    await settle(context);
-    context.reports.info(`resource '${id}' is ${await rolesAmong(context, id)}`);
+    await check(context, { id, node }, 'move');
+    await (await import('./move-and-clear.js')).moveAndClear(context, id, node);
   },
 };
-
-/** Has it moved, and would it stay without the constraint? @throws Refused if not */
-async function checkStays(context: PcsContext, { id, node }: Target, before: string): Promise<void> {
-  if ((await rolesAmong(context, id)) === before) {
-    throw new Refused(
-      `Unable to move resource '${id}' using a location constraint. Current location of the resource may be affected by some other constraint.`,
-    );
-  }
-  const { impactOfEdits } = await import('../../configuration/impact/edits.js');
-  const workspace = await context.workspace();
-  workspace.edit((editor) => {
-    for (const constraint of editor.section('constraints').elements('rsc_location')) {
-      if (/^cli-(?:prefer|ban)-/.test(constraint.id ?? '') && constraint.get('rsc') === id) constraint.remove();
-    }
-    return [];
-  });
-  const { effects } = await impactOfEdits(workspace, await context.cib(), context.world.now().getTime());
-  const strict = context.has('strict');
-  if (!effects.some(({ subject }) => strict || subject === id || subject.startsWith(`${id}:`))) return;
-  const others = strict ? ' or other resources' : '';
-  const place = node === undefined ? '' : ` ${node}`;
-  throw new Refused(
-    `Unable to ensure that moved resource '${id}'${others} will stay on the same node after a constraint used for moving it is removed. The constraint to move the resource has not been removed from configuration. Consider removing it manually. Be aware that removing the constraint may cause resources to move to other nodes. Run 'pcs resource clear ${id}${place}' to remove the constraint.`,
-  );
-}

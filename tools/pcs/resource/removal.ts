@@ -1,17 +1,21 @@
 import type { Element } from '../../../cib/xml/element.js';
 import type { PcsContext } from '../cli/context.js';
-import { runningAmong } from '../cli/wait.js';
 import { RESOURCES } from '../editing/elements.js';
 import { valueIn } from '../editing/nvset.js';
 import { type Removal, removeElements, reportRemoval } from '../editing/removal.js';
 import { byCharacters, listed, plural } from '../output/text.js';
+import { removalPolicy } from './ordered.js';
 import { isRemoteAgent } from './remote.js';
 
 /**
  * Remove resources or fence devices with all that only makes sense with them, and write the configuration.
  * @throws Refused if some are not there, still run, or have to go in another way
  */
-export async function removeResources(context: PcsContext, ids: readonly string[]): Promise<void> {
+export async function removeResources(
+  context: PcsContext,
+  ids: readonly string[],
+  { stopsFirst = false } = {},
+): Promise<void> {
   const { reports } = context;
   const workspace = await context.workspace();
   const before = workspace.cib;
@@ -24,10 +28,10 @@ export async function removeResources(context: PcsContext, ids: readonly string[
   for (const resource of resources) checkIsNoNode(context, resource);
   checkFencingStays(context, before, resources);
   const others = resources.filter((resource) => resource.get('class') !== 'stonith');
-  await checkStopped(context, others.map(({ id = '' }) => id).sort(byCharacters));
+  await checkStopped(context, others.map(({ id = '' }) => id).sort(byCharacters), stopsFirst);
   reports.check();
   reportRemoval(reports, removal);
-  await context.commit(workspace);
+  await context.commit(workspace, stopsFirst ? removalPolicy(context) : undefined);
 }
 
 function checkIsNoNode({ reports }: PcsContext, primitive: Element): void {
@@ -67,7 +71,7 @@ export function checkFencingStays({ reports }: PcsContext, cib: Element, going: 
   );
 }
 
-async function checkStopped(context: PcsContext, ids: readonly string[]): Promise<void> {
+export async function checkStopped(context: PcsContext, ids: readonly string[], stopsFirst: boolean): Promise<void> {
   if (ids.length === 0) return;
   const { reports } = context;
   if (!context.isAboutCluster) {
@@ -76,9 +80,12 @@ async function checkStopped(context: PcsContext, ids: readonly string[]): Promis
     );
     return;
   }
-  // A dry run skips the stop that would precede this.
-  if (!context.isLive && !context.has('no-stop')) return;
-  const running = await runningAmong(context, ids);
+  const { activeResources, currentState, unmanagedPart } = await import('../../configuration/state.js');
+  const { cluster } = await currentState(await context.cib(), context.world.now());
+  const active = activeResources(cluster);
+  const running = ids.filter((id) => active.has(id) && (!stopsFirst || unmanagedPart(cluster, id) !== undefined));
+  for (const id of stopsFirst ? running : [])
+    reports.warning(`'${id}' is ${active.get(id)?.isBlocked ? 'blocked' : 'unmanaged'}`);
   if (running.length === 0) return;
   reports.objection(
     `${plural(running, 'Resource')} ${listed(running)} ${plural(running, 'is')} not stopped, removing unstopped resources can lead to orphaned resources being present in the cluster.`,

@@ -1,11 +1,9 @@
 import type { PcsContext } from '../cli/context.js';
-import { CommandLineError, Refused } from '../cli/errors.js';
-import { runningAmong, settle } from '../cli/wait.js';
+import { CommandLineError } from '../cli/errors.js';
 import { distinct } from '../cli/words.js';
 import { finderIn } from '../editing/elements.js';
 import { listed, plural } from '../output/text.js';
-import { findResources, primitivesIn, resourcesBy } from './find.js';
-import { setDisabled } from './primitive.js';
+import { resourcesBy } from './find.js';
 import { removeResources } from './removal.js';
 
 /** `pcs resource remove`: they are stopped first, as nobody would stop what is no longer configured. */
@@ -34,28 +32,6 @@ export async function remove(ids: readonly string[], context: PcsContext): Promi
     context.reports.deprecation(
       "Using '--force' to skip resource stopping is deprecated and will be removed in a future release. Specify '--future' to switch to the future behavior and use '--no-stop' to skip resource stopping.",
     );
-  } else if (!context.has('no-stop') && context.isLive) await stop(context, ids);
+  } else if (!context.has('no-stop')) return removeResources(context, ids, { stopsFirst: true });
   await removeResources(context, ids);
-}
-
-/** Stop resources, and wait until they are. @throws Refused if the cluster does not look after them */
-async function stop(context: PcsContext, ids: readonly string[]): Promise<void> {
-  const workspace = await context.workspace();
-  const running = await runningAmong(context, ids);
-  if (running.length === 0) return;
-  const names = findResources(workspace.cib, ids)
-    .flatMap(primitivesIn)
-    .map(({ id = '' }) => id);
-  context.reports.info(`Stopping ${plural(names, 'resource')} ${listed(names)}`);
-  workspace.edit((editor) => {
-    const found = findResources(editor.cib, ids);
-    const all = [...found.flatMap(primitivesIn), ...found.filter(({ name }) => name === 'bundle')];
-    for (const resource of all) setDisabled(editor, resource, true);
-    return all.flatMap(({ id }) => id ?? []);
-  });
-  await context.commit(workspace);
-  await settle(context);
-  const left = await runningAmong(context, ids);
-  if (left.length > 0 && !context.has('force'))
-    throw new Refused(`${plural(left, 'Resource')} ${listed(left)} could not be stopped`);
 }

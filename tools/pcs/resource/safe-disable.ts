@@ -1,12 +1,11 @@
-import { serialize } from '../../../cib/xml/serialize.js';
 import type { Workspace } from '../../configuration/workspace/workspace.js';
 import type { PcsContext } from '../cli/context.js';
-import { CommandLineError, Refused } from '../cli/errors.js';
+import { CommandLineError } from '../cli/errors.js';
 import type { OptionName } from '../cli/options.js';
 import { prepareWait } from '../cli/wait.js';
 import { byCharacters, listed, plural } from '../output/text.js';
-import { runTool } from '../system/tool.js';
 import { findResources, refuseFencing } from './find.js';
+import { simulation } from './simulation.js';
 import { disable, stopInConfiguration } from './switches.js';
 
 /** Resources are disabled only if that leaves others alone. */
@@ -52,7 +51,7 @@ async function carefully(ids: readonly string[], context: PcsContext): Promise<v
   const others = await affected(context, workspace, ids);
   const brief = context.has('brief');
   if (context.has('simulate')) {
-    const text = brief ? others.join('\n') : await simulation(context, workspace);
+    const text = brief ? others.join('\n') : await simulation(context, workspace.cib);
     if (text !== '') world.write(`${text}\n`);
     return;
   }
@@ -60,7 +59,7 @@ async function carefully(ids: readonly string[], context: PcsContext): Promise<v
     reports.error(
       `Disabling specified ${plural(ids, 'resource')} would have an effect on ${plural(others, 'this', 'these')} ${plural(others, 'resource')}: ${listed(others)}`,
     );
-    if (!brief) reports.info(`\nSimulation result:\n${await simulation(context, workspace)}`);
+    if (!brief) reports.info(`\nSimulation result:\n${await simulation(context, workspace.cib)}`);
   }
   reports.check();
   await context.commit(workspace);
@@ -79,18 +78,4 @@ async function affected(context: PcsContext, workspace: Workspace, ids: readonly
     .filter(({ what }) => strict || what === 'Stop' || what === 'Demote')
     .map(({ subject }) => subject.split(':')[0] ?? '');
   return [...new Set(subjects)].filter((id) => !own.has(id)).sort(byCharacters);
-}
-
-/** What crm_simulate says of the configuration as it would be. */
-async function simulation(context: PcsContext, workspace: Workspace): Promise<string> {
-  const client = await context.cib();
-  const { output: status } = await client.call({ operation: 'query', section: 'status' });
-  const cib = workspace.cib.clone();
-  cib.child('status')?.remove();
-  if (status) cib.append(status.clone());
-  const installed = await client.installedScheduler?.();
-  if (installed) return (await installed.simulate(cib, ['--simulate'])).trimEnd();
-  const ran = await runTool(context, 'crm_simulate', ['--simulate', '--xml-pipe'], serialize(cib));
-  if (ran.status !== 0) throw new Refused(`Unable to simulate changes in CIB: ${ran.complaints.trim()}`);
-  return ran.output.trimEnd();
 }

@@ -4,9 +4,13 @@ import { Cib } from '../../../cib/document/cib.js';
 import { configurationOf } from '../../../cib/merge/configuration.js';
 import { perform } from '../../../cib/operations/perform.js';
 import { CibError } from '../../../cib/result/error.js';
+import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../../daemon/clients/cib/client.js';
+import { withStatus } from '../../configuration/impact/edits.js';
+import { type Placement, placementOf } from '../../configuration/live/goals.js';
 import { currentState } from '../../configuration/state.js';
 import { commit } from '../../configuration/workspace/commit.js';
+import type { State } from '../job.js';
 import { lookup } from '../lookup.js';
 import { removedConstraints } from './constrain.js';
 import { planBan, planClear, planMove, type RelocationOptions, type RelocationPlan } from './plan.js';
@@ -22,6 +26,9 @@ export interface Relocation extends RelocationOptions {
 export interface Relocated extends RelocationPlan {
   /** Ids of the constraints that were removed. */
   readonly removed: readonly string[];
+  readonly before: Placement;
+  /** The CIB with the change, and with the status that it had. */
+  readonly cib: Element;
 }
 
 /**
@@ -29,8 +36,15 @@ export interface Relocated extends RelocationPlan {
  * @throws CibError `ENXIO` for an unknown resource or node, and the errors of the planners
  */
 export async function relocate(client: CibClient, relocation: Relocation, now: Date): Promise<Relocated> {
-  const { action, id } = relocation;
   const state = await currentState(client, now);
+  const relocated = await relocateCopy(state, relocation, now);
+  await commit(client, { base: state.cib, cib: relocated.cib });
+  return relocated;
+}
+
+/** The same, without writing anything. */
+export async function relocateCopy(state: State, relocation: Relocation, now: Date): Promise<Relocated> {
+  const { action, id } = relocation;
   const node = findNode(state.cluster, relocation.node);
   if (relocation.node !== undefined && !node) throw new CibError('ENXIO', `Node '${relocation.node}' not found`);
   const resource = lookup(state.cluster, id, 'anonymous');
@@ -43,6 +57,6 @@ export async function relocate(client: CibClient, relocation: Relocation, now: D
   for (const request of plan.requests) {
     await perform(copy, { ...request, options: { noModificationTime: true } }, { now: now.getTime() });
   }
-  await commit(client, { base: state.cib, cib: copy.root });
-  return { ...plan, removed: removedConstraints(state.cib, copy.root) };
+  const cib = withStatus(copy.root, state.cib.child('status'));
+  return { ...plan, cib, removed: removedConstraints(state.cib, cib), before: placementOf(state.cluster, id) };
 }

@@ -1,5 +1,5 @@
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import { isGroup } from '../../../cib/cluster/model/relations.js';
+import { isGroup, within } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { findConfig } from '../../../cib/cluster/operations/config.js';
 import { operationMeta } from '../../../cib/cluster/operations/meta.js';
@@ -12,6 +12,13 @@ export const activeOn = (resources: readonly Resource[], host: string | undefine
     if (isGroup(resource)) return activeOn(resource.children, host);
     return isRunningOn(resource, host) ? [resource.id] : [];
   });
+
+/** A resource counts as active during its start, and after that has failed. */
+export function isUnready(cluster: Cluster, id: string): boolean {
+  const resource = cluster.resourcesById.get(id);
+  const parts = resource ? [...within(resource)].filter(({ activeNodes }) => activeNodes.length > 0) : [];
+  return parts.some(({ startPending, failed }) => startPending || failed);
+}
 
 /** What is in the first list, and not in the second. */
 export const without = (all: readonly string[], some: readonly string[]): string[] =>

@@ -2,44 +2,21 @@ import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { bundleOf, cloneOf, isCollective } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
-import { unpack } from '../../../cib/cluster/unpack.js';
 import { CibError } from '../../../cib/result/error.js';
-import type { Element } from '../../../cib/xml/element.js';
-import { Changes } from '../../../daemon/clients/cib/changes.js';
 import { withSignalCleanup } from '../../../daemon/host/before-signal.js';
-import { schedule } from '../../../daemon/scheduler/schedule.js';
-import { SimulatedCluster } from '../../../daemon/simulation/simulated-cluster.js';
-import { simulateTransition } from '../../../daemon/simulation/transition.js';
+import { foresee } from '../../configuration/live/foresee.js';
+import { Hold } from '../../configuration/live/hold.js';
+import { WaitTimeout, waitUntil } from '../../configuration/live/wait.js';
 import { type ResourceJob, readInput, readState } from '../job.js';
 import { sendAll } from '../locations/commands.js';
 import { banRequests, clearRequests } from '../locations/constrain.js';
 import { endOf } from '../locations/lifetime.js';
 import { isRunningOn } from '../why/why.js';
-import { activeOn, stopTimeoutFor, toSeconds, without } from './active.js';
-import { Hold } from './hold.js';
-
-/** The state of a cluster once it has done what it will do now. @param root the CIB; it is changed */
-function foresee(root: Element, now: Date): Cluster {
-  const options = { now: now.getTime(), noCounts: true };
-  const cluster = schedule(root, options);
-  const simulated = new SimulatedCluster(root, Math.floor(now.getTime() / 1000));
-  if (cluster.graph) simulateTransition(cluster, cluster.graph, simulated, [], () => {});
-  return unpack(root, options);
-}
+import { activeOn, isUnready, stopTimeoutFor, toSeconds, without } from './active.js';
 
 /** Have the cluster stop a resource and start it again, everywhere or on a node. */
 export async function restart(job: ResourceJob): Promise<undefined> {
-  const resource = runningPart(job);
-  const changes = await Changes.of(job.client, job.context.sleep);
-  try {
-    const restarter = new Restarter(job, resource, changes);
-    await withSignalCleanup(
-      () => restarter.run(),
-      () => restarter.release(),
-    );
-  } finally {
-    changes.end();
-  }
+  await new Restarter(job, runningPart(job)).run();
 }
 
 /** What is to be restarted. @throws CibError if it cannot be, after saying why */
@@ -87,7 +64,6 @@ class Restarter {
   constructor(
     private readonly job: ResourceJob,
     private readonly resource: Resource,
-    private readonly changes: Changes,
   ) {
     const { node, request } = job;
     const clone = cloneOf(job.resource);
@@ -96,20 +72,30 @@ class Restarter {
     this.byBan = node !== undefined && (whole || clone !== undefined);
     const plain = clone?.unique ? resource.id : withoutInstance(resource.id);
     this.name = this.byBan && clone && !whole ? clone.id : plain;
-    this.hold = new Hold(job.client, [resource.xml.id ?? plain]);
+    this.hold = new Hold(job.client, 'restart');
     this.secondsLeft = toSeconds(request.timeoutMs);
   }
 
-  async run(): Promise<void> {
+  run(): Promise<void> {
+    // A hold releases itself on a signal.
+    return this.byBan
+      ? withSignalCleanup(
+          () => this.stopAndStart(),
+          () => this.release(),
+        )
+      : this.stopAndStart();
+  }
+
+  private async stopAndStart(): Promise<void> {
     const { job, host } = this;
     const { cluster } = await this.look('Could not get new resource list');
     const before = activeOn(cluster.resources, host);
     this.current = before;
-    await this.stop();
-    let goal: readonly string[];
     try {
-      const { root } = await readInput(this.job);
-      goal = activeOn(foresee(root, job.context.now()).resources, host);
+      await this.stop();
+      const { cib } = await readInput(this.job);
+      const { cluster: stopped } = await foresee(job.client, cib, job.context.now().getTime());
+      const goal = activeOn(stopped.resources, host);
       await this.wait('stop', () => without(this.current, goal), false, cluster);
     } catch (error) {
       await this.giveUp(error);
@@ -140,7 +126,7 @@ class Restarter {
         const { lifetime, promoted } = request;
         const until = endOf(lifetime, job.context.now());
         await sendAll(job.client, banRequests(job.cib, { resource: name, node: host ?? '', until, promoted }));
-      } else await this.hold.apply();
+      } else await this.hold.apply([this.resource.xml.id ?? name]);
     } catch (error) {
       if (error instanceof CibError) {
         report.error(`Could not set target-role for ${this.resource.id}: ${error.rc.description} (${error.rc.number})`);
@@ -150,7 +136,7 @@ class Restarter {
   }
 
   /** Take back what keeps it stopped. */
-  release(): Promise<unknown> {
+  private release(): Promise<unknown> {
     const { client, request } = this.job;
     if (this.byBan) return sendAll(client, clearRequests(this.name, [this.host ?? ''], { force: request.force }));
     return this.hold.release();
@@ -174,6 +160,7 @@ class Restarter {
       await this.release();
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
+      this.job.report.error(error.message);
     }
     throw reason;
   }
@@ -189,16 +176,18 @@ class Restarter {
     while (goesOn()) {
       const before = delta.length;
       const seconds = request.timeoutMs === 0 ? stopTimeoutFor(seen, delta) : this.secondsLeft;
-      const end = this.seconds() + seconds;
-      while (this.seconds() < end && goesOn()) {
-        await this.change();
-        ({ cluster: seen } = await this.look(
-          `Could not determine which resources were ${starting ? 'started' : 'stopped'}`,
-        ));
+      await this.watch(seconds, (current) => {
+        seen = current;
         // What depends on it may have started anywhere
         this.current = activeOn(seen.resources, starting ? undefined : this.host);
+        if (starting)
+          this.current = without(
+            this.current,
+            delta.filter((id) => isUnready(seen, id)),
+          );
         delta = left();
-      }
+        return !goesOn();
+      });
       if (delta.length !== before) continue;
       const what = starting ? 'restart' : 'shutdown';
       report.error(`Could not complete ${what} of ${this.resource.id}, ${delta.length} resources remaining`);
@@ -211,15 +200,17 @@ class Restarter {
     for (const id of ids) this.job.report.note(` * ${id}`);
   }
 
-  private seconds(): number {
-    return this.job.context.now().getTime() / 1000;
-  }
-
-  private async change(): Promise<void> {
-    const { report, context } = this.job;
-    const begun = this.seconds();
+  /** Returns when the condition holds or the time is over. */
+  private async watch(seconds: number, isDone: (cluster: Cluster) => boolean): Promise<void> {
+    const { client, context, report } = this.job;
+    if (seconds <= 0) return;
+    const begun = context.now().getTime();
     report.flush(context);
-    await this.changes.next();
-    this.secondsLeft = Math.max(0, this.secondsLeft - (this.seconds() - begun));
+    try {
+      await waitUntil(client, { ...context, timeoutMs: seconds * 1000 }, async (read) => isDone(await read()));
+    } catch (error) {
+      if (!(error instanceof WaitTimeout)) throw error;
+    }
+    this.secondsLeft -= (context.now().getTime() - begun) / 1000;
   }
 }

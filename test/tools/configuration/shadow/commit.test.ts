@@ -5,6 +5,7 @@ import { Element } from '../../../../cib/xml/element.js';
 import type { CibClient, LiveClient } from '../../../../daemon/clients/cib/client.js';
 import { openCib } from '../../../../daemon/clients/cib/open.js';
 import { cibadmin } from '../../../../tools/cibadmin.js';
+import { localDaemons } from '../../../../tools/command/daemons.js';
 import { Branch } from '../../../../tools/configuration/shadow/branch.js';
 import { commitByMerge, rebaseShadow } from '../../../../tools/configuration/shadow/commit.js';
 import { ShadowStore } from '../../../../tools/configuration/shadow/store.js';
@@ -241,6 +242,7 @@ scenario('changes during the review and just before the write survive, under con
         reviews++;
         return new Date();
       },
+      removal: { waiter: { ...localDaemons({}, 'test'), now: () => new Date() } },
       verified: () => {},
     },
   });

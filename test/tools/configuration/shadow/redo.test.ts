@@ -4,6 +4,7 @@ import { updateNotices } from '../../../../cib/document/notices.js';
 import { Element } from '../../../../cib/xml/element.js';
 import type { HistoryRange, JournalEntry, LiveClient } from '../../../../daemon/clients/cib/client.js';
 import { openCib } from '../../../../daemon/clients/cib/open.js';
+import { localDaemons } from '../../../../tools/command/daemons.js';
 import { droppedChanges } from '../../../../tools/configuration/journal/dropped.js';
 import { revisionOf } from '../../../../tools/configuration/journal/past.js';
 import { redoChange } from '../../../../tools/configuration/journal/redo.js';
@@ -34,7 +35,12 @@ async function dropped(line: string) {
     history: async (range: HistoryRange) => (range.dropped ? [entry] : []),
     call: client.call.bind(client),
   });
-  const reviewer = { checks: defaultChecks(env), now: () => new Date(), verified: () => {} };
+  const reviewer = {
+    checks: defaultChecks(env),
+    now: () => new Date(),
+    removal: { waiter: { ...localDaemons({}, 'test'), now: () => new Date() } },
+    verified: () => {},
+  };
   return (prefer?: 'mine') => redoChange(node, revision, { reviewer, prefer });
 }
 

@@ -1,0 +1,58 @@
+import type { Cluster } from '../cib/cluster/model/cluster.js';
+import { CibError } from '../cib/result/error.js';
+import { localDaemons } from '../tools/command/daemons.js';
+import type { Goal } from '../tools/configuration/live/goals.js';
+import type { Waiter } from '../tools/configuration/live/wait.js';
+import { throwIfInterrupted, whenLeft } from './interruption.js';
+import { report } from './report.js';
+import type { Session } from './session.js';
+
+export async function waiterOf(session: Session): Promise<Waiter> {
+  return {
+    now() {
+      throwIfInterrupted();
+      return session.now();
+    },
+    sleep: (milliseconds, signal) => session.sleep(milliseconds, signal),
+    controller: localDaemons(session.env, 'crm').controller,
+    progress: session.console.progress,
+    timeoutMs: Number((await session.preferences()).get('core.idle_timeout')) * 1000,
+    onInterrupt: (cleanUp) => whenLeft(() => cleanUp().catch((error: Error) => session.say('error', error.message))),
+  };
+}
+
+/** @throws WaitTimeout, NoDc */
+export async function idleCluster(session: Session): Promise<Cluster> {
+  const { waitForIdle } = await import('../tools/configuration/live/wait.js');
+  return waitForIdle(await session.cib(), await waiterOf(session), { needsDc: true });
+}
+
+/** `--wait`. @returns whether the cluster became idle with all goals reached; if not, the reason was shown */
+export async function awaitGoals(session: Session, goals: readonly Goal[] = []): Promise<boolean> {
+  if ((await session.cib()).backend !== 'live') return true;
+  const [{ missedGoal }, { NoDc }] = await Promise.all([
+    import('../tools/configuration/live/goals.js'),
+    import('../tools/configuration/live/wait.js'),
+  ]);
+  try {
+    const cluster = await idleCluster(session);
+    const problems = goals.flatMap((goal) => {
+      const problem = missedGoal(cluster, goal);
+      return problem === undefined ? [] : `${problem}; ${adviceOn(goal)}`;
+    });
+    for (const problem of problems) session.say('error', problem);
+    return problems.length === 0;
+  } catch (error) {
+    if (!(error instanceof CibError)) throw error;
+    if (error instanceof NoDc) session.say('warning', error.message);
+    else report(session, error);
+    return false;
+  }
+}
+
+function adviceOn(goal: Goal): string {
+  if (goal.kind === 'standby') return 'the node stays in standby: see `crm status`';
+  const left =
+    'before' in goal ? `the constraint stays until \`crm resource clear ${goal.id}\`` : 'target-role stays set';
+  return `${left}: see \`crm resource why ${goal.id}\``;
+}

@@ -1,0 +1,109 @@
+/** What a command is meant to achieve, and whether the state of a cluster shows that. */
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { bundleOf, cloneOf, isGroup, isPrimitive, within } from '../../../cib/cluster/model/relations.js';
+import type { Resource } from '../../../cib/cluster/model/resource.js';
+import { Role } from '../../../cib/cluster/model/role.js';
+import { targetRole } from '../../../cib/cluster/target-role.js';
+import { activeResources, instancesNamed } from '../state.js';
+
+/** The nodes on which a resource works, sorted by name. */
+export interface Placement {
+  readonly started: readonly string[];
+  readonly promoted: readonly string[];
+  readonly unpromoted: readonly string[];
+}
+
+export interface MoveGoal {
+  readonly kind: 'move' | 'ban';
+  readonly id: string;
+  readonly node: string | undefined;
+  readonly before: Placement;
+}
+
+export type Goal =
+  | { readonly kind: 'start' | 'stop' | 'promote' | 'demote'; readonly id: string }
+  | { readonly kind: 'standby'; readonly node: string }
+  | MoveGoal;
+
+/** A group works where its last member does. */
+function decisiveParts(resource: Resource): Resource[] {
+  if (isPrimitive(resource)) return [resource];
+  return (isGroup(resource) ? resource.children.slice(-1) : resource.children).flatMap(decisiveParts);
+}
+
+/** Until its first monitor, an instance of a promotable clone is recorded as started. */
+const roleOf = (part: Resource): Role =>
+  part.role === Role.started && cloneOf(part)?.promotable ? Role.unpromoted : part.role;
+
+/** Failed instances do not count. */
+export function placementOf(cluster: Cluster, id: string): Placement {
+  const parts = instancesNamed(cluster, id).flatMap(decisiveParts);
+  const nodesOf = (role: Role): string[] => {
+    const nodes = parts
+      .filter((part) => roleOf(part) === role && !part.failed)
+      .flatMap(({ activeNodes }) => activeNodes);
+    return [...new Set(nodes.map(({ name }) => name))].sort();
+  };
+  return { started: nodesOf(Role.started), promoted: nodesOf(Role.promoted), unpromoted: nodesOf(Role.unpromoted) };
+}
+
+/** The nodes that provide the service. */
+export const servingNodes = ({ started, promoted }: Placement): string[] => [...started, ...promoted];
+
+export const isRunning = (placement: Placement): boolean => Object.values(placement).flat().length > 0;
+
+export const isSamePlacement = (a: Placement, b: Placement): boolean => JSON.stringify(a) === JSON.stringify(b);
+
+/** @returns what the cluster shows instead, or undefined if the goal is reached */
+export function missedGoal(cluster: Cluster, goal: Goal): string | undefined {
+  switch (goal.kind) {
+    case 'start': {
+      const stopped = enabledParts(cluster, goal.id).filter((id) => !isRunning(placementOf(cluster, id)));
+      return stopped.length > 0 ? `${stopped.join(', ')} did not start` : undefined;
+    }
+    case 'stop': {
+      const presence = activeResources(cluster).get(goal.id);
+      return presence && `${goal.id} did not stop on ${[...presence.nodes].join(', ')}`;
+    }
+    case 'promote':
+      return placementOf(cluster, goal.id).promoted.length === 0 ? `${goal.id} was not promoted` : undefined;
+    case 'demote': {
+      const parts = instancesNamed(cluster, goal.id).flatMap((each) => [...within(each)]);
+      return parts.some(({ role }) => role === Role.promoted) ? `${goal.id} was not demoted` : undefined;
+    }
+    case 'standby':
+      return missedStandby(cluster, goal.node);
+    default:
+      return missedMove(goal, placementOf(cluster, goal.id));
+  }
+}
+
+/** The ids of the primitives in a resource, up to a member that is disabled on its own. */
+function enabledParts(cluster: Cluster, id: string): string[] {
+  const [resource] = instancesNamed(cluster, id);
+  if (!resource) return [];
+  if (bundleOf(resource)) return [resource.xml.child('primitive')?.id ?? id];
+  const primitives = [...within(resource)].filter(isPrimitive);
+  const disabled = primitives.findIndex((each) => targetRole(each) === Role.stopped);
+  return [...new Set(primitives.slice(0, disabled > 0 ? disabled : undefined).flatMap(({ xml }) => xml.id ?? []))];
+}
+
+/** Resources that the configuration leaves unmanaged are meant to stay. */
+function missedStandby(cluster: Cluster, node: string): string | undefined {
+  const left = cluster.resources
+    .flatMap((top) => [...within(top)])
+    .filter((each) => isPrimitive(each) && (each.managed || (each.blocked && each.failed)))
+    .filter(({ activeNodes }) => activeNodes.some(({ name }) => name === node));
+  return left.length > 0 ? `${left.map(({ xml }) => xml.id).join(', ')} did not stop on ${node}` : undefined;
+}
+
+function missedMove({ kind, id, node, before }: MoveGoal, after: Placement): string | undefined {
+  const serving = servingNodes(after);
+  const place = `${id} is ${after.promoted.length > 0 ? 'promoted' : 'running'} on ${serving.join(', ') || 'no node'}`;
+  const isThere = (name: string): boolean => serving.some((each) => each.toLowerCase() === name.toLowerCase());
+  if (kind === 'ban' && (node === undefined ? servingNodes(before) : [node]).some(isThere)) return place;
+  if (servingNodes(before).length === 0) return undefined;
+  if (serving.length === 0) return isRunning(after) ? `${id} is promoted on no node` : place;
+  if (kind === 'ban') return undefined;
+  return (node === undefined ? isSamePlacement(before, after) : !isThere(node)) ? place : undefined;
+}

@@ -1,0 +1,48 @@
+/** Finds the running resources that must stop before a change deletes or renames them. */
+
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { isPrimitive, within } from '../../../cib/cluster/model/relations.js';
+import type { Resource } from '../../../cib/cluster/model/resource.js';
+import { unpack } from '../../../cib/cluster/unpack.js';
+import { configurationOf } from '../../../cib/merge/configuration.js';
+import { CibError } from '../../../cib/result/error.js';
+import { upgradeConfigured } from '../../../cib/upgrade/configured.js';
+import type { Element } from '../../../cib/xml/element.js';
+import { instancesNamed } from '../state.js';
+
+/**
+ * Those of the ids that the cluster would stop as orphans, in no order with their dependants or their new names.
+ * A fence device needs no order, and must stay usable in case a stop fails.
+ * @param before the CIB with its status
+ * @param after the changed CIB, whose options may ask to leave orphans running
+ */
+export async function needingStop(
+  ids: readonly string[],
+  before: Element,
+  after: Element | undefined,
+  now: number,
+): Promise<string[]> {
+  const cluster = await unpacked(before, now);
+  if (!cluster) return [];
+  const running = ids.filter((id) => {
+    const active = instancesNamed(cluster, id).flatMap((each) => [...within(each)].filter(isActive));
+    return active.length > 0 && active.every(({ managed, xml }) => managed && xml.get('class') !== 'stonith');
+  });
+  if (running.length === 0 || !after) return running;
+  const { maintenanceMode, stopRemovedResources } = ((await unpacked(configurationOf(after), now)) ?? cluster).options;
+  return maintenanceMode || !stopRemovedResources ? [] : running;
+}
+
+async function unpacked(cib: Element, now: number): Promise<Cluster | undefined> {
+  try {
+    return unpack((await upgradeConfigured(cib)).root, { now, noCounts: true });
+  } catch (error) {
+    // The part of the CIB that an ACL user sees may not describe a cluster.
+    if (error instanceof CibError) return undefined;
+    throw error;
+  }
+}
+
+/** On an unclean node, only fencing stops it, and everything else waits for that. */
+const isActive = (resource: Resource): boolean =>
+  isPrimitive(resource) && resource.activeNodes.some(({ online, unclean }) => online && !unclean);

@@ -1,0 +1,154 @@
+/** How every command waits for the cluster: with a deadline, and with progress. */
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { CibError } from '../../../cib/result/error.js';
+import { parseInterval } from '../../../cib/time/interval.js';
+import { upgradeConfigured } from '../../../cib/upgrade/configured.js';
+import type { Element } from '../../../cib/xml/element.js';
+import { Changes, realSleep, type Sleep } from '../../../daemon/clients/cib/changes.js';
+import type { CibClient } from '../../../daemon/clients/cib/client.js';
+import type { ControllerClient } from '../../../daemon/clients/controller/controller.js';
+import { schedule } from '../../../daemon/scheduler/schedule.js';
+import { isSettled, isUnderWay, pendingLines, progressText } from './pending.js';
+
+const DEFAULT_TIMEOUT_MS = 3_600_000;
+const PROGRESS_INTERVAL_MS = 1000;
+const ELECTION_TIMEOUT_MS = 20_000;
+/** Time for an idle DC to notice a change. */
+const REACTION_MS = 2000;
+/** Pacemaker's commands cannot report changes, so it is polled: often at first, then more rarely. */
+const POLL_MS = { least: 50, most: 1000 };
+
+/** What a front end supplies for a wait. The context of a tool is one. */
+export interface Waiter {
+  now(): Date;
+  readonly sleep?: Sleep | undefined;
+  controller(): Promise<ControllerClient>;
+  /** Replaces the line of progress; an empty text erases it. */
+  readonly progress?: ((text: string) => void) | undefined;
+  /** An hour if absent or 0. */
+  readonly timeoutMs?: number | undefined;
+  /** Registers a clean-up for a command that is abandoned while the process goes on. */
+  readonly onInterrupt?: ((cleanUp: () => Promise<void>) => void) | undefined;
+}
+
+/** The details list the pending actions. */
+export class WaitTimeout extends CibError {
+  constructor(timeoutMs: number, cluster: Cluster) {
+    super('ETIME', `the cluster did not finish within ${Math.round(timeoutMs / 1000)} s`, {}, pendingLines(cluster));
+  }
+}
+
+export class NoDc extends CibError {
+  constructor() {
+    super('ENOTCONN', "can't find DC");
+  }
+}
+
+/** Reads and schedules the CIB, at most once for each check of a condition. */
+type Read = () => Promise<Cluster>;
+
+async function readScheduled(client: CibClient, now: number): Promise<Cluster> {
+  const { root } = await upgradeConfigured((await client.call({ operation: 'query' })).output as Element);
+  return schedule(root, { now, noCounts: true });
+}
+
+const runsPacemaker = async (client: CibClient): Promise<boolean> =>
+  client.backend === 'live' && (await client.installedScheduler?.()) !== undefined;
+
+/** @returns the cluster once the condition holds @throws WaitTimeout */
+export async function waitUntil(
+  client: CibClient,
+  waiter: Waiter,
+  condition: (read: Read) => Promise<boolean>,
+): Promise<Cluster> {
+  const { sleep = realSleep, progress } = waiter;
+  const timeoutMs = waiter.timeoutMs || DEFAULT_TIMEOUT_MS;
+  const start = waiter.now().getTime();
+  const changes = (await runsPacemaker(client)) ? undefined : await Changes.of(client, sleep);
+  let shownAt = 0;
+  try {
+    for (;;) {
+      let cluster: Promise<Cluster> | undefined;
+      const read: Read = () => (cluster ??= readScheduled(client, waiter.now().getTime()));
+      if (await condition(read)) return await read();
+      const elapsed = waiter.now().getTime() - start;
+      if (elapsed >= timeoutMs) throw new WaitTimeout(timeoutMs, await read());
+      if (progress && elapsed - shownAt >= PROGRESS_INTERVAL_MS) {
+        shownAt = elapsed;
+        progress(progressText(await read(), elapsed));
+      }
+      await (changes?.next() ?? sleep(Math.min(POLL_MS.most, POLL_MS.least + elapsed / 10)));
+    }
+  } finally {
+    changes?.end();
+    progress?.('');
+  }
+}
+
+export interface IdleOptions {
+  /** Fail if no DC is elected in the usual time. Otherwise a cluster that is still starting is waited for. */
+  readonly needsDc?: boolean;
+  /** Ends the wait before the cluster is idle. */
+  readonly orUntil?: (cluster: Cluster) => boolean;
+}
+
+/**
+ * Wait until the cluster has done all that it will do. Neither witness suffices alone: the DC is still idle just
+ * after a change, and the scheduler can show actions for which no transition starts.
+ * @throws WaitTimeout, NoDc
+ */
+export async function waitForIdle(client: CibClient, waiter: Waiter, options: IdleOptions = {}): Promise<Cluster> {
+  const isPacemaker = await runsPacemaker(client);
+  const [leaderless, quiet] = [new Stopwatch(waiter), new Stopwatch(waiter)];
+  let dc: string | undefined;
+  return waitUntil(client, waiter, async (read) => {
+    // Pacemaker's scheduler may plan actions that ours does not, and its DC is cheaper to ask than its CIB.
+    if (isPacemaker && dc === undefined) dc = (await read()).dc?.name;
+    if (isPacemaker && (await dcActivity(waiter, dc)) === 'busy') {
+      quiet.since(undefined);
+      return options.orUntil?.(await read()) ?? false;
+    }
+    const cluster = await read();
+    if (isSettled(cluster) || options.orUntil?.(cluster)) return true;
+    if (client.backend !== 'live') return false;
+    dc = cluster.dc?.name;
+    const version = ['admin_epoch', 'epoch', 'num_updates'].map((name) => cluster.cib.get(name)).join('.');
+    const delay = parseInterval(cluster.options.text.get('transition-delay') ?? '0');
+    if (quiet.since(version) < REACTION_MS + delay) return false;
+    const activity = await dcActivity(waiter, dc);
+    if (options.needsDc && leaderless.since(activity === 'absent' ? version : undefined) >= ELECTION_TIMEOUT_MS) {
+      throw new NoDc();
+    }
+    return activity === 'idle' && !isUnderWay(cluster);
+  });
+}
+
+async function dcActivity(waiter: Waiter, dc: string | undefined): Promise<'idle' | 'busy' | 'absent' | 'unknown'> {
+  if (dc === undefined) return 'absent';
+  let controller: ControllerClient | undefined;
+  try {
+    controller = await waiter.controller();
+    const { state } = await controller.status(dc);
+    return state === 'S_IDLE' ? 'idle' : state === 'S_NOT_DC' ? 'absent' : 'busy';
+  } catch (error) {
+    if (!(error instanceof CibError)) throw error;
+    return error.code === 'EACCES' ? 'unknown' : 'absent';
+  } finally {
+    controller?.close();
+  }
+}
+
+/** Measures for how long a value has stayed the same. */
+class Stopwatch {
+  private value: string | undefined;
+  private start = 0;
+
+  constructor(private readonly clock: Pick<Waiter, 'now'>) {}
+
+  /** @returns milliseconds; 0 for undefined */
+  since(value: string | undefined): number {
+    const now = this.clock.now().getTime();
+    if (value === undefined || value !== this.value) [this.value, this.start] = [value, now];
+    return now - this.start;
+  }
+}
