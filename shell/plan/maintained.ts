@@ -48,9 +48,9 @@ const nameOf = (pair: Element): string => pair.get('name') ?? '';
 
 const pairsIn = (object: Element): Element[] => [...object.walk()].filter(({ name }) => name === 'nvpair');
 
-/** DRBD's fence-peer handler keeps an outdated replica from being promoted with such a constraint. */
+/** DRBD's fence-peer handler and `cluster patch` keep an outdated replica from being promoted with such a constraint. */
 export const isAgentConstraint = ({ name, id }: Element): boolean =>
-  name === 'rsc_location' && id?.startsWith('drbd-fence-by-') === true;
+  name === 'rsc_location' && /^(drbd-fence-by|cluster-patch-ban)-/.test(id ?? '');
 
 /**
  * - `agent`: the file's value is ignored

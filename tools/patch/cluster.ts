@@ -75,6 +75,16 @@ export class ClusterAccess {
     await must(this.setup, this.witness, ['cibadmin', '--delete', '--scope', 'crm_config', '--xml-text', xml]);
   }
 
+  async changeConstraints(change: '--create' | '--delete', constraints: readonly Element[]): Promise<void> {
+    for (const constraint of constraints)
+      await must(
+        this.setup,
+        this.witness,
+        ['cibadmin', change, '--scope', 'constraints', '--xml-pipe'],
+        serialize(constraint),
+      );
+  }
+
   /** @param value null deletes the attribute */
   async setStandby(node: string, lifetime: 'forever' | 'reboot', value: string | null): Promise<void> {
     const attribute = [`--node=${node}`, `--lifetime=${lifetime}`, '--name=standby'];

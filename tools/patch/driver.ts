@@ -2,6 +2,7 @@
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Node } from '../../cib/cluster/model/node.js';
 import { CibError } from '../../cib/result/error.js';
+import { Element } from '../../cib/xml/element.js';
 import { crmOnPeers } from '../../daemon/host/processes/subdaemon.js';
 import type { RollingLock } from '../hosts/lock.js';
 import type { Setup } from '../hosts/setup.js';
@@ -12,6 +13,9 @@ import { JOB_DIRECTORY, Job } from './jobs.js';
 import { type Action, advance, type Effect, type Observation, type TurnState } from './machine.js';
 import { addressOf, attributePair, isUp, membersOf } from './nodes.js';
 import type { FormerState, Patch, PatchRecord } from './record.js';
+import { bansOn, missingBans } from './replicas/bans.js';
+import { probeReplicas } from './replicas/probe.js';
+import type { ReadyCommands } from './replicas/readiness.js';
 
 export interface Run {
   readonly setup: Setup;
@@ -35,6 +39,8 @@ const PROGRESS: Readonly<Record<Action, string>> = {
   start: 'starting the cluster services',
   reconnect: 'enabling the remote connection',
   restore: 'restoring the standby state',
+  ban: 'banning promotion until its replicas are ready',
+  unban: 'allowing promotion again',
 };
 
 export function takeLock(lock: RollingLock, cluster: Cluster): Promise<void> {
@@ -57,7 +63,8 @@ export async function driveTurn(run: Run, node: Node, progress: Progress): Promi
   let awaited = '';
   await poll(setup, async () => {
     const seen = await observe(run, node, job, progress);
-    const { state: next, effect } = advance(state, seen);
+    const readiness = seen.cluster && (await probeReplicas(setup, seen.cluster, [node.name], readyCommands(run)));
+    const { state: next, effect } = advance(state, { ...seen, readiness });
     if (next.failure && !state.failure) progress(`${next.failure}; returning the node to service`);
     state = next;
     if (effect.kind === 'wait') {
@@ -70,6 +77,8 @@ export async function driveTurn(run: Run, node: Node, progress: Progress): Promi
     // Ctrl-C at the shell's prompt takes effect in a sleep.
     await setup.context.sleep(0);
     await takeLock(run.lock, cluster);
+    for (const { id } of effect.kind === 'end' ? bansOn(cluster, node.name) : [])
+      progress(`a replica is not known to be ready, so ${id} stays; when it is, run 'crm configure delete ${id}'`);
     if (effect.kind === 'act') {
       progress(PROGRESS[effect.action]);
       await perform(run, effect.action, { cluster, node, job, former: state.former as FormerState });
@@ -105,6 +114,10 @@ async function recordProgress(run: Run, node: string, effect: Effect & { kind: '
   if (effect.kind === 'end' && effect.failure) throw new CibError('EIO', `Cannot patch ${node}: ${effect.failure}`);
 }
 
+/** `--abort` is given no commands, so it cannot find the replicas that had one ready. */
+const readyCommands = ({ patch, record }: Run): ReadyCommands =>
+  patch?.ready ?? new Map(record.ready?.map((service) => [service, 'false']));
+
 interface Target {
   readonly cluster: Cluster;
   readonly node: Node;
@@ -133,6 +146,13 @@ async function perform(run: Run, action: Action, { cluster, node, job, former }:
       return startStack(setup, node);
     case 'reconnect':
       return access.setTargetRole(name, former.targetRole);
+    case 'ban':
+      return access.changeConstraints('--create', missingBans(cluster, name, readyCommands(run)));
+    case 'unban':
+      return access.changeConstraints(
+        '--delete',
+        bansOn(cluster, name).map(({ id = '' }) => new Element('rsc_location', { id })),
+      );
     case 'restore':
       if (former.transientStandby) await access.setStandby(name, 'reboot', former.transientStandby);
       return access.setStandby(name, 'forever', former.standby);
@@ -156,6 +176,7 @@ async function handOver(run: Run, cluster: Cluster, { command }: Patch): Promise
     '-y',
     '--reboot',
     `--timeout=${run.timeoutSeconds}`,
+    ...[...readyCommands(run)].map((pair) => `--ready=${pair.join('=')}`),
     '--',
     command,
   ]);

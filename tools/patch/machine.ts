@@ -10,7 +10,9 @@ import { isSettled } from '../configuration/live/pending.js';
 import { absentMembers, attributePair, isUp, obstacle, pairIn } from './nodes.js';
 import { simulateTurn } from './plan.js';
 import type { FormerState } from './record.js';
-import { baselineOf, isDisabled, outages, scoreDelayMs, servicesOf, shortfalls } from './services.js';
+import { bansOn, missingBans } from './replicas/bans.js';
+import { isPrimaryOn, NOT_PROBED, type Readiness, replicatedIn, unready } from './replicas/readiness.js';
+import { baselineOf, isDisabled, missingInstances, outages, scoreDelayMs, servicesOf, shortfalls } from './services.js';
 
 /** The result of the command in this run: `none` also if it was killed. */
 export type JobState = 'none' | 'running' | { readonly status: number };
@@ -26,14 +28,16 @@ export interface HostState {
 /** Whatever cannot be reached is undefined. */
 export interface Observation {
   readonly now: number;
+  readonly readiness?: Readiness | undefined;
   readonly cluster: Cluster | undefined;
   readonly host: HostState | undefined;
   /** The nodes without which there is no quorum. */
   readonly essential: readonly string[] | undefined;
 }
 
-/** `disconnect` and `reconnect` disable and enable the connection of a remote node. */
-export type Action = 'drain' | 'disconnect' | 'stop' | 'run' | 'reboot' | 'start' | 'reconnect' | 'restore';
+/** `disconnect` and `reconnect` disable and enable the connection of a remote node. `ban` forbids promotion. */
+export type Action =
+  'drain' | 'disconnect' | 'stop' | 'run' | 'reboot' | 'start' | 'reconnect' | 'ban' | 'restore' | 'unban';
 
 export type Effect =
   | { readonly kind: 'begin'; readonly former: FormerState }
@@ -78,6 +82,8 @@ const AWAITED: Readonly<Record<Action, string>> = {
   reboot: 'the reboot',
   start: 'the cluster services to start',
   reconnect: 'the connection to start',
+  ban: 'the ban on promotion to take effect',
+  unban: 'the ban on promotion to end',
   restore: 'the former standby state to take effect',
 };
 
@@ -135,16 +141,17 @@ function assertSafe(action: Action, { node: name, former }: TurnState, { cluster
 interface View {
   readonly cluster: Cluster;
   readonly node: Node;
+  readonly readiness: Readiness;
   readonly host: HostState;
   readonly essential: readonly string[] | undefined;
 }
 
-function decide(state: TurnState, { cluster, host, essential }: Observation): Decision {
+function decide(state: TurnState, { readiness = NOT_PROBED, cluster, host, essential }: Observation): Decision {
   if (!cluster) return wait('a node that answers for the cluster');
   const node = cluster.nodes.find(({ name }) => name === state.node);
   if (!node) return { kind: 'fail', failure: 'it is no longer a node of the cluster' };
   if (!host) return wait(state.lastAction === 'reboot' ? AWAITED.reboot : 'the node to answer by ssh');
-  const view = { cluster, node, host, essential };
+  const view = { cluster, node, host, essential, readiness };
   const { former, isAborted, isReboot } = state;
   if (!former) return check(view);
   const hasSucceeded = typeof host.job === 'object' && host.job.status === 0;
@@ -167,6 +174,8 @@ function check(view: View): Decision {
   if (!refusal && !isSettled(cluster)) return wait('the cluster to become idle');
   const failure = refusal ?? simulateTurn(cluster, node.name).turn.obstacle;
   if (failure) return { kind: 'fail', failure };
+  const behind = awaitSuccessors(view);
+  if (behind) return behind;
   const transient = standbyOf(view, 'reboot');
   const former = {
     standby: standbyOf(view, 'forever'),
@@ -177,11 +186,38 @@ function check(view: View): Decision {
   return { kind: 'begin', former };
 }
 
+/** Any replica may be the one that the cluster promotes. Undefined if all are ready to take over from this node. */
+function awaitSuccessors({ cluster, node, readiness }: View): Decision | undefined {
+  const problem = unready(
+    replicatedIn(cluster).filter((each) => isPrimaryOn(each, node.name)),
+    readiness,
+  );
+  return problem ? wait(`the replicas: ${problem}`) : undefined;
+}
+
+/** Ends the ban on promotion once this node's replicas are ready. An aborted turn leaves it otherwise. */
+function liftBans(
+  { cluster, node, readiness }: View,
+  { baseline }: FormerState,
+  aborted: Decision | undefined,
+): Decision {
+  const services = replicatedIn(cluster);
+  // An instance that has not started yet would be promoted as soon as it does.
+  const missing = missingInstances(baseline, servicesOf(cluster)).filter((name) =>
+    services.some(({ service }) => service === name),
+  );
+  const problem = unready(services, readiness, node.name) ?? (missing[0] && `${missing.join(', ')} lacks an instance`);
+  const next = problem ? aborted : act('unban');
+  if (!next) return wait(`the replicas: ${problem}`);
+  return { kind: 'hold', ms: scoreDelayMs(cluster), reason: 'the monitors to confirm the replicas', next };
+}
+
 /** Undefined once the node has left the cluster. */
 function takeOut(view: View, { baseline }: FormerState): Decision | undefined {
   const { cluster, node, host, essential } = view;
   // The permanent attribute also keeps resources away if the cluster starts at boot.
-  if (!isYes(standbyOf(view, 'forever') ?? '') || !isYes(standbyOf(view, 'reboot') ?? 'on')) return act('drain');
+  if (!isYes(standbyOf(view, 'forever') ?? '') || !isYes(standbyOf(view, 'reboot') ?? 'on'))
+    return awaitSuccessors(view) ?? act('drain');
   const isConnected = node.remote !== undefined && !isDisabled(node.remote);
   if (host.stack === 'stopped' && !isConnected)
     return node.online || node.unclean ? wait('the node to leave the cluster') : undefined;
@@ -205,9 +241,11 @@ function bringBack(view: View, former: FormerState, { isAborted, failure }: Turn
   if (node.remote && isDisabled(node.remote)) return act('reconnect');
   if (!isUp(node)) return wait('the node to join the cluster');
   const lacksTransient = former.transientStandby !== null && standbyOf(view, 'reboot') !== former.transientStandby;
-  if (lacksTransient || standbyOf(view, 'forever') !== former.standby) return act('restore');
+  if (lacksTransient || standbyOf(view, 'forever') !== former.standby)
+    return act(missingBans(cluster, node.name, view.readiness.commands).length > 0 ? 'ban' : 'restore');
   if (!isSettled(cluster)) return wait('the cluster to become idle');
   const end = { kind: 'end', failure } as const;
+  if (bansOn(cluster, node.name).length > 0) return liftBans(view, former, isAborted ? end : undefined);
   if (isAborted) return end;
   const absent = absentMembers(cluster, node);
   if (absent) return { kind: 'fail', failure: absent };

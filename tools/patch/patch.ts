@@ -15,6 +15,7 @@ import { JOB_DIRECTORY } from './jobs.js';
 import { exemption, isUp, membersOf, obstacle } from './nodes.js';
 import { planOrder, planText } from './plan.js';
 import { digestOf, newRecord, type Patch, type PatchRecord, recordIn, resumed } from './record.js';
+import { checkReplicas } from './replicas/probe.js';
 
 export interface PatchRequest {
   /** Undefined to abort the unfinished run. */
@@ -84,9 +85,12 @@ async function prepare(
     note(`Skipping ${node.name}: ${exemption(node, runsInLab(context))}`);
   if (isLab(context.env)) note('The nodes of this lab share this host: the command runs here, once for each node');
   const earlier = recordIn(cluster.cib);
-  const record = earlier ? resumed(earlier, patch, context.now(), names) : newRecord(patch, context.now(), names);
+  const { ready = new Map<string, string>() } = patch;
+  const begun = earlier ? resumed(earlier, patch, context.now(), names) : newRecord(patch, context.now(), names);
+  const record = { ...begun, ready: [...ready.keys()] };
   if (earlier?.digest === digestOf(record.id, patch)) note(`Resuming the patch run of ${record.id}`);
   else if (earlier) note('The unfinished patch run had another command or --reboot option: starting over on all nodes');
+  await checkReplicas(setup, cluster, record, ready);
   const steps = `Plan: run the command on one node at a time${patch.isReboot ? ', and reboot it' : ''}`;
   if (record.former) {
     note(`${steps}: ${record.pending.join(', then ')}`);

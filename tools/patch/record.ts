@@ -7,6 +7,7 @@
 import { createHash } from 'node:crypto';
 import { CibError } from '../../cib/result/error.js';
 import { Element } from '../../cib/xml/element.js';
+import type { ReadyCommands } from './replicas/readiness.js';
 import type { Baseline } from './services.js';
 
 /** The id of its property set, and the name of the property. */
@@ -28,6 +29,8 @@ export interface PatchRecord {
   readonly digest: string;
   readonly done: readonly string[];
   readonly pending: readonly string[];
+  /** The services that have a readiness command, which a resumed run must give again. */
+  readonly ready?: readonly string[];
   /** Set once the turn of the first pending node has begun. */
   readonly former?: FormerState | undefined;
 }
@@ -35,6 +38,7 @@ export interface PatchRecord {
 export interface Patch {
   readonly command: string;
   readonly isReboot: boolean;
+  readonly ready?: ReadyCommands;
 }
 
 export const digestOf = (id: string, { command, isReboot }: Patch): string =>
@@ -71,9 +75,9 @@ function parse(text: string): PatchRecord | undefined {
     });
   try {
     const record = JSON.parse(text) as PatchRecord;
-    const { id, digest, done, pending, former } = record;
+    const { id, digest, done, pending, former, ready = [] } = record;
     const isValid = /^[\w:.-]+$/.test(id) && [id, digest].every(isText) && done.every(isText) && pending.every(isText);
-    return isValid && (former === undefined || isFormer(former)) ? record : undefined;
+    return isValid && ready.every(isText) && (former === undefined || isFormer(former)) ? record : undefined;
   } catch {
     // It is no JSON, or lacks a list.
     return undefined;

@@ -1,5 +1,6 @@
 /** The services of a cluster: where each runs, and whether it runs as well as it did before. */
 import { withoutInstance } from '../../cib/cluster/find.js';
+import { parameters } from '../../cib/cluster/meta.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Node } from '../../cib/cluster/model/node.js';
 import { bundleOf, cloneOf, primitivesOf } from '../../cib/cluster/model/relations.js';
@@ -20,6 +21,11 @@ export interface Instance {
   readonly isPromoted: boolean;
   /** Its promotion score, or 0. */
   readonly score: number;
+  readonly resource: Primitive;
+  /** The parameter's value for this instance. */
+  parameter(name: string): string | undefined;
+  /** A node attribute that its agent may have set. */
+  attribute(name: string): string | undefined;
 }
 
 /** The active instances of each service. An anonymous clone or a bundle is one service. */
@@ -38,6 +44,9 @@ export function servicesOf(cluster: Cluster): Services {
         node: hostName(node) ?? node.name,
         isPromoted: role === Role.promoted,
         score: promotionScore(primitive, node),
+        resource: primitive,
+        parameter: (key: string) => parameters(primitive, node).get(key) || undefined,
+        attribute: (key: string) => agentAttribute(primitive, node, key),
       }));
     services.set(name, [...(services.get(name) ?? []), ...instances]);
   }
@@ -52,10 +61,13 @@ function isService(primitive: Primitive): boolean {
   return !bundle || (bundle.child ? cloneOf(primitive) !== undefined : primitive.isReplicaContainer);
 }
 
+const agentAttribute = ({ meta }: Primitive, node: Node, name: string): string | undefined =>
+  nodeAttribute(node, name, meta.get('container-attribute-target'), 'current');
+
 function promotionScore(primitive: Primitive, node: Node): number {
   if (!cloneOf(primitive)?.promotable) return 0;
   const name = `master-${primitive.unique ? primitive.id : withoutInstance(primitive.id)}`;
-  const text = nodeAttribute(node, name, primitive.meta.get('container-attribute-target'), 'current');
+  const text = agentAttribute(primitive, node, name);
   return parseScore(text ?? '0', primitive.cluster.options.healthScores) ?? 0;
 }
 
@@ -108,6 +120,10 @@ export const outages = (baseline: Baseline, services: Services): string[] =>
   compare(baseline, services)
     .filter(({ before, now }) => (before.active > 0 && now.active === 0) || (before.promoted > 0 && now.promoted === 0))
     .map(({ name }) => name);
+
+/** The services that have fewer active instances than before. */
+export const missingInstances = (baseline: Baseline, services: Services): string[] =>
+  compare(baseline, services).flatMap(({ name, before, now }) => (now.active < before.active ? name : []));
 
 /** Describes each service that runs less well than it did. */
 export const shortfalls = (baseline: Baseline, services: Services): string[] =>

@@ -19,14 +19,26 @@ const OPTIONS = {
     number: true,
     summary: `limit for each step except the command (default: ${DEFAULT_TIMEOUT_SECONDS})`,
   },
+  ready: {
+    flags: ['--ready'],
+    value: 'RSC=COMMAND',
+    many: true,
+    summary: 'a replica of RSC may be promoted only if COMMAND succeeds on its node',
+  },
   status: { flags: ['--status'], summary: 'show the progress of an unfinished run' },
   abort: { flags: ['--abort'], summary: 'end an unfinished run, and return its current node to service' },
 } as const;
 
+function readyCommand(given: string): [resource: string, command: string] {
+  const [, resource, line] = /^\s*([^\s=]+)=(.*\S.*)$/s.exec(given) ?? [];
+  if (!resource || !line) throw new CibError('EINVAL', `Invalid --ready '${given}': expected RESOURCE=COMMAND`);
+  return [resource, line];
+}
+
 export const PATCH = command({
   name: 'patch',
   summary: 'Run a command on one drained node at a time',
-  help: `For each cluster and remote node: checks that the others keep quorum and can run its resources, puts it in standby, stops the cluster there, runs the shell command as root, reboots it if asked, starts the cluster, restores its standby state, and waits until all resources and replicas are back. The order is chosen to interrupt services as seldom as possible.
+  help: `For each cluster and remote node: checks that the others keep quorum and can run its resources, puts it in standby, stops the cluster there, runs the shell command as root, reboots it if asked, starts the cluster, restores its standby state, and waits until all resources and replicas are back. The order is chosen to interrupt services as seldom as possible. A primary is drained only when its replicas are ready; the plan says how that is checked.
 
 Quote the command; it gets no input. All nodes must be online and reachable as root by SSH. The run stops at the first failure. To resume, run the same command again on any node.
 
@@ -52,7 +64,9 @@ ${optionsHelp(OPTIONS)}`,
     const { patchCluster, patchStatus } = await import('../../../tools/patch/patch.js');
     const setup = await setupFor(session, { ...options, yes: options.yes || status || dryRun, inLab: true });
     if (status) return remarks(...(await patchStatus(setup)));
-    const patch = abort ? undefined : { command: line, isReboot: reboot };
+    const patch = abort
+      ? undefined
+      : { command: line, isReboot: reboot, ready: new Map(options.ready.map(readyCommand)) };
     await patchCluster(setup, { patch, isDryRun: dryRun, timeoutSeconds });
     await session.disconnect();
     return {};

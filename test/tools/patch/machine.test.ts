@@ -1,6 +1,7 @@
 import t from 'tap';
 import { type Action, advance, type Effect, type JobState, type TurnState } from '../../../tools/patch/machine.js';
 import type { FormerState } from '../../../tools/patch/record.js';
+import { missingBans } from '../../../tools/patch/replicas/bans.js';
 import { meta, primitive } from '../../harness/cib.js';
 import { DATABASE, location, sticky, World } from './world.js';
 
@@ -9,11 +10,6 @@ const WHOLE_TURN = ['drain', 'stop', 'run', 'reboot', 'start', 'restore'];
 
 /** The turn of node a, which has the primary and `web`. Each step of the machine takes a second. */
 class Turn {
-  readonly world = new World({
-    nodes: { a: { 'master-db': 1001 }, b: { 'master-db': 1000 }, c: { 'master-db': 990 } },
-    resources: DATABASE + sticky('web'),
-    constraints: location('web', 'a', 10),
-  });
   readonly actions: Action[] = [];
   exitStatus = 0;
   essential: string[] = [];
@@ -24,6 +20,14 @@ class Turn {
   private awaitsReboot = false;
   /** For how many more steps the command runs, and the node boots. */
   private remaining = { job: 0, boot: 0 };
+
+  constructor(
+    readonly world = new World({
+      nodes: { a: { 'master-db': 1001 }, b: { 'master-db': 1000 }, c: { 'master-db': 990 } },
+      resources: DATABASE + sticky('web'),
+      constraints: location('web', 'a', 10),
+    }),
+  ) {}
 
   /** One process, which ends after so many steps. @returns its last effect */
   drive({ steps = 500, isAborted = false } = {}): Effect | undefined {
@@ -65,6 +69,9 @@ class Turn {
     if (action === 'drain') world.setAttribute('a', 'standby', 'on');
     if (action === 'restore') world.setAttribute('a', 'standby', this.former?.standby ?? null);
     if (action === 'stop' || action === 'start') this.setRunning(action === 'start');
+    const constraints = world.cib.child('configuration')?.child('constraints');
+    if (action === 'ban') for (const ban of missingBans(world.cluster, 'a', new Map())) constraints?.append(ban);
+    if (action === 'unban') constraints?.child('rsc_location', 'cluster-patch-ban-dbs-on-a')?.remove();
     if (action === 'run') [this.job, this.remaining.job] = ['running', 3];
     if (action === 'reboot') [this.awaitsReboot, this.remaining.boot] = [false, 3];
   }
@@ -83,6 +90,23 @@ t.test('a turn interrupted after any step resumes, and does each thing once', as
       `after ${steps} steps`,
     );
   }
+});
+
+t.test('neither the drain nor the return promotes a replica that is behind', async (t) => {
+  const world = new World({
+    nodes: { a: { 'master-db': 2, readable: 0 }, b: { 'master-db': 1, readable: 0 } },
+    resources: DATABASE.replace(/type="\w+"/, 'type="mysql"') + sticky('web'),
+  });
+  const turn = new Turn(world);
+  const primary = () =>
+    [...world.cib.walk()].find((each) => each.get('operation') === 'promote')?.parent?.parent?.parent?.id;
+  t.match(turn.drive(), { kind: 'fail', failure: /db on b is not ready: .*readable is 0/ });
+  t.same([turn.actions, primary()], [[], 'a']);
+  world.setAttribute('b', 'readable', '1');
+  t.match(turn.drive(), { kind: 'fail', failure: /db on a is not ready/ });
+  t.same([turn.drive({ isAborted: true }), turn.actions.slice(-2), primary()], [PATCHED, ['ban', 'restore'], 'b']);
+  world.setAttribute('a', 'readable', '1');
+  t.same([turn.drive(), turn.actions.at(-1), primary()], [PATCHED, 'unban', 'a']);
 });
 
 t.test('a node in standby stays so, and one that starts at boot is not started', async (t) => {

@@ -1,0 +1,101 @@
+/** How the common agents show that a replica is up to date. For these, a positive promotion score does not. */
+import { withoutInstance } from '../../../cib/cluster/find.js';
+import { isTrue } from '../../../cib/options/boolean.js';
+import type { Instance } from '../services.js';
+
+/** A busy server's lag is seldom 0. The agent applies the rest of the relay log before it promotes. */
+const MAX_LAG_SECONDS = 2;
+
+export interface Sign {
+  /** For the plan: completes "a replica is ready if". */
+  describe(replica: Instance): string;
+  /** A program for the replica's host, whose output `problem` gets if it succeeds. */
+  query?(replica: Instance): { readonly argv: readonly string[]; readonly input: string };
+  problem(replica: Instance, output: string | undefined): string | undefined;
+}
+
+/** The last of its four scores is for an up-to-date disk. */
+const topScore = ({ parameter }: Instance): number =>
+  Number(parameter('adjust_master_score')?.trim().split(/\s+/)[3] ?? 10_000);
+
+const DRBD: Sign = {
+  describe: (replica) => `its promotion score is ${topScore(replica)}`,
+  problem: (replica) =>
+    replica.score >= topScore(replica)
+      ? undefined
+      : `its promotion score is ${replica.score}, not ${topScore(replica)}`,
+};
+
+const dataStatus = ({ id }: Instance): string => `${withoutInstance(id)}-data-status`;
+
+const PGSQL: Sign = {
+  describe: (replica) => `${dataStatus(replica)} is STREAMING`,
+  problem(replica) {
+    const status = replica.attribute(dataStatus(replica)) ?? 'not set';
+    return status.startsWith('STREAMING') ? undefined : `${dataStatus(replica)} is ${status}`;
+  },
+};
+
+/** Logs in as the agent does, or else as root. The password comes on standard input. MySQL 8.4 has only the second statement. */
+const SHOW_STATUS = `IFS= read -r password; user=$1; shift
+client=$(command -v mariadb || command -v mysql) || exit
+for statement in 'SHOW SLAVE STATUS' 'SHOW REPLICA STATUS'; do
+  MYSQL_PWD=$password "$client" --user="$user" "$@" -Ee "$statement" && exit
+  "$client" "$@" -Ee "$statement" && exit
+done`;
+
+const readerAttribute = ({ parameter }: Instance): string => parameter('reader_attribute') ?? 'readable';
+
+/** The reader attribute is second best: only a monitor of depth 10 updates it, and by default it allows an hour's lag. */
+const MYSQL: Sign = {
+  describe: (replica) =>
+    `it replicates at most ${MAX_LAG_SECONDS} s behind (if the server cannot be queried: ${readerAttribute(replica)}=1)`,
+  query({ parameter }) {
+    const socket = parameter('socket');
+    const options = socket ? [`--socket=${socket}`] : [];
+    const argv = ['sh', '-c', SHOW_STATUS, 'sh', parameter('replication_user') ?? 'root', ...options];
+    return { argv, input: `${parameter('replication_passwd') ?? ''}\n` };
+  },
+  problem(replica, output) {
+    if (output !== undefined) return replicationProblem(output);
+    const value = replica.attribute(readerAttribute(replica)) ?? 'not set';
+    return value === '1' ? undefined : `the server cannot be queried, and ${readerAttribute(replica)} is ${value}`;
+  },
+};
+
+function replicationProblem(status: string): string | undefined {
+  const threads = [...status.matchAll(/^ *(?:Slave|Replica)_(IO|SQL)_Running: (.*)$/gm)];
+  if (threads.length === 0) return 'replication is not configured';
+  const [, stopped] = threads.find(([, , state]) => state !== 'Yes') ?? [];
+  const error = /^ *Last_(?:IO|SQL)_Error: (.+)$/m.exec(status)?.[1];
+  if (stopped) return `its ${stopped} thread is not running${error ? ` (${error})` : ''}`;
+  const lag = /^ *Seconds_Behind_(?:Master|Source): (.*)$/m.exec(status)?.[1];
+  return Number(lag) <= MAX_LAG_SECONDS ? undefined : `it is more than ${MAX_LAG_SECONDS} s behind`;
+}
+
+const SIGNS: ReadonlyMap<string, Sign> = new Map([
+  ['drbd', DRBD],
+  ['pgsql', PGSQL],
+  ['mysql', MYSQL],
+  ['mariadb', MYSQL],
+]);
+
+export const signOf = ({ resource }: Instance): Sign | undefined => SIGNS.get(resource.agent.type);
+
+/** Whether the agent gives a replica that is behind no positive score. */
+export function scoreShowsLag({ resource: { agent }, parameter }: Instance): boolean {
+  return agent.type === 'pgsqlms'
+    ? Number(parameter('maxlag')) > 0
+    : /^(?:galera|SAPHana(?:Controller)?)$/.test(agent.type);
+}
+
+/** Why a run cannot finish by itself with this agent. */
+export function caveatOf({ resource: { agent }, parameter }: Instance): string | undefined {
+  if (agent.type === 'pgsql')
+    return 'the former primary does not start until you resynchronize it, remove PGSQL.lock and clean up the resource';
+  if (/^SAPHana(?:Controller)?$/.test(agent.type) && !isTrue(parameter('AUTOMATED_REGISTER')))
+    return 'without AUTOMATED_REGISTER=true, the former primary stays down until you register it and clean up the resource';
+  if (agent.type === 'mariadb')
+    return 'its agent scores only the primary, so no takeover can be predicted: patch these nodes by hand';
+  return undefined;
+}

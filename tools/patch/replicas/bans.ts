@@ -1,0 +1,30 @@
+/** A node that returns is behind, yet a location preference would promote it at once. A ban holds that back. */
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { bundleOf, cloneOf } from '../../../cib/cluster/model/relations.js';
+import { Element } from '../../../cib/xml/element.js';
+import { sanitizeId } from '../../../cib/xml/name.js';
+import { RECORD } from '../record.js';
+import { signOf } from './agents.js';
+import { isPrimaryOn, type ReadyCommands, replicatedIn } from './readiness.js';
+
+const PREFIX = `${RECORD}-ban-`;
+
+export const bansOn = ({ cib }: Cluster, node: string): Element[] =>
+  (cib.child('configuration')?.child('constraints')?.elements('rsc_location') ?? []).filter(
+    (each) => each.id?.startsWith(PREFIX) && each.get('node') === node,
+  );
+
+/** For each service whose replicas can be checked, and whose primary is elsewhere. */
+export function missingBans(cluster: Cluster, node: string, commands: ReadyCommands): Element[] {
+  const clones = replicatedIn(cluster)
+    .filter((each) => !isPrimaryOn(each, node) && (commands.has(each.service) || signOf(each.primaries[0])))
+    .flatMap(({ primaries: [{ resource }] }) => (bundleOf(resource) ?? cloneOf(resource))?.id ?? []);
+  const banned = bansOn(cluster, node).map((ban) => ban.get('rsc'));
+  return [...new Set(clones)]
+    .filter((rsc) => !banned.includes(rsc))
+    .map((rsc) => {
+      const id = sanitizeId(`${PREFIX}${rsc}-on-${node}`);
+      // Schemas before 3.7 have only this name for the role, and later ones still accept it.
+      return new Element('rsc_location', { id, rsc, node, role: 'Master', score: '-INFINITY' });
+    });
+}
