@@ -131,7 +131,7 @@ t.test('a role is kept while it is unknown, and no longer', async (t) => {
   const probed = (exit: string) => withResult('n1', 'cache', { operation: 'monitor', 'rc-code': exit });
   const planned = (cib?: Element): Reading => ({ ...reading(9, cib), isPlannedRestart: true });
   const demotion = (node: string) =>
-    parseXml(`<diff><lrm_rsc_op on_node="${node}" operation_key="cache_demote_0"/></diff>`);
+    parseXml(`<diff><change><lrm_rsc_op on_node="${node}" operation_key="cache_demote_0"/></change></diff>`);
   const cases: Record<string, [RoleAnswer, Reading, ((memory: RoleMemory) => void)?]> = {
     'a refresh': ['yes', reading(9, refreshed())],
     'a pending probe': ['yes', reading(9, withResult('n1', 'cache', { operation: 'monitor', 'op-status': '-1' }))],

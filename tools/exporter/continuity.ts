@@ -45,9 +45,7 @@ export class RoleMemory {
       if (at - time <= MAX_HOLD_MS) break;
       this.operations.delete(key);
     }
-    for (const entry of patch.walk()) {
-      if (entry.name !== 'lrm_rsc_op' || entry.id?.endsWith('_last_failure_0')) continue;
-      const key = `${entry.get('on_node')} ${entry.get('operation_key')}`;
+    for (const key of patch.elements('change').flatMap(operationKeysIn)) {
       this.operations.delete(key);
       this.operations.set(key, at);
     }
@@ -94,6 +92,14 @@ export class RoleMemory {
     const holders = [...this.absentSince].filter(([node, since]) => node !== part.node && at - since < MAX_HOLD_MS);
     return part.isExclusive && holders.some(([node]) => hasRole(cluster, { ...part, node }));
   }
+}
+
+/** On a guest node, `on_node` is the host, and the id in the path is the guest's name. */
+function operationKeysIn(change: Element): string[] {
+  const stateId = /node_state\[@id='([^']*)'/.exec(change.get('path') ?? '')?.[1];
+  return [...change.walk()]
+    .filter(({ name, id }) => name === 'lrm_rsc_op' && !id?.endsWith('_last_failure_0'))
+    .flatMap((entry) => [entry.get('on_node'), stateId].map((node) => `${node} ${entry.get('operation_key')}`));
 }
 
 function hasRole(cluster: Cluster, { id, node, role }: Part): boolean {

@@ -121,8 +121,13 @@ export class ClusterReader {
   private async watch(client: CibClient): Promise<void> {
     const { watcher } = this;
     if (!watcher || client === this.watched || client.backend !== 'live') return;
-    await (client as LiveClient).subscribe(({ patch }) => watcher.changed(patch));
+    const live = client as LiveClient;
+    await live.subscribe(({ patch }) => watcher.changed(patch));
     this.watched = client;
+    live.onClosed(() => {
+      if (this.watched === client) this.watched = undefined;
+      watcher.disconnected();
+    });
   }
 
   private async unpacked(text: string): Promise<Cluster> {

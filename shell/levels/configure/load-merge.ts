@@ -33,7 +33,7 @@ export async function mergeSaved(session: Session, load: SavedLoad): Promise<voi
   const base = await baseOf(session, saved, workspace.base);
   if (isSameConfiguration(base, workspace.base)) {
     await load.loadInto(workspace);
-    return rememberSaved(session, file, { time: saved.time, base, staged: workspace.cib.clone() });
+    return rememberSaved(session, file, { ...saved, base, staged: workspace.cib.clone() });
   }
   const edits = await editsOf(load, base, workspace);
   const { cib } = edits;
@@ -56,7 +56,7 @@ export async function mergeSaved(session: Session, load: SavedLoad): Promise<voi
     session.say('warning', `to load the file as it is: ${line} overwrite`);
   }
   // Edits on another base include objects that the file does not know.
-  return rememberSaved(session, file, { time: saved.time, base, staged: edits.base === base ? cib : undefined });
+  return rememberSaved(session, file, { ...saved, base, staged: edits.base === base ? cib : undefined });
 }
 
 /** Edits that were committed are part of the base, so that the file can be edited and loaded again. */

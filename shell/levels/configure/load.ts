@@ -74,9 +74,17 @@ async function stage(session: Session, workspace: Workspace, load: Load, text: s
   if (!found) return put(session, workspace, load, text, method !== 'update');
   const { saved, isRecent } = found;
   const { mergeSaved, warnOfOverwritten } = await import('./load-merge.js');
-  if (isRecent || saved.digest !== digestOf(text)) {
+  const isEdited = saved.digest !== digestOf(text);
+  if (isRecent || isEdited) {
     const line = `load ${xml ? 'xml ' : ''}${method} ${file}`;
-    return mergeSaved(session, { file, saved, line, isPartial: method === 'update', prefer: resolution, loadInto });
+    return mergeSaved(session, {
+      file,
+      saved: isEdited ? { ...saved, digest: undefined } : saved,
+      line,
+      isPartial: method === 'update',
+      prefer: resolution,
+      loadInto,
+    });
   }
   await put(session, workspace, load, text, true);
   if (!session.options.regression) warnOfOverwritten(session, file, saved, workspace);

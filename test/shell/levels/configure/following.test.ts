@@ -1,6 +1,7 @@
 /** What a session in `configure` sees and commits while others change the cluster. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import t, { type Test } from 'tap';
+import type { LiveClient } from '../../../../daemon/clients/cib/client.js';
 import { startSite } from '../../../tools/configuration/shadow/site.js';
 import { type BenchOptions, bench } from '../../harness.js';
 
@@ -149,4 +150,18 @@ t.test('a rename that leaves no trace is known from the record of a copy, and fr
     await other('configure delete b');
     t.match(await refused('cib commit s'), /(mine|theirs) is deleted/, 'it does not return under its new name');
   }
+});
+
+t.test('an undo shows what it reverts, and asks if the history has several changes as one', async (t) => {
+  const { type, session } = await operator(t, { rows: 50, answers: [false, false] });
+  await crm('configure set a.x 2');
+  t.match(await type('cib undo'), /- params x=2\n +\+ params x=1\nUndo the last change, /);
+  const client = (await session.cib()) as LiveClient;
+  const history = client.history.bind(client);
+  client.history = async (range) => (await history(range)).map((entry) => ({ ...entry, revisions: 10 }));
+  const [revision] = /\d+\.\d+\.0/.exec(await crm('cib log 1')) ?? [];
+  t.match(await type(`cib undo ${revision}`), /reverts 10 changes.*x=1\nUndo all 10 changes/s);
+  t.match(await show('a'), 'x=2');
+  await type(`cib undo ${revision} force`);
+  t.match(await show('a'), 'x=1');
 });

@@ -28,7 +28,8 @@ for (const size of SIZES) {
     await terminal.dialogue(
       [`configure${ENTER}`, CONFIGURE],
       [`property stonith-enabled=false${ENTER}`, /\n\[1 staged\] crm.*# $/],
-      [`primitive a Thing ip=1${ENTER}`, /\n\[2 staged\] crm.*# $/],
+      [`primitive a Thing ip=0${ENTER}`, /\n\[2 staged\] crm.*# $/],
+      [`set a.ip 1${ENTER}`, /ip 1\n\[2 staged\] crm.*# $/],
       [`primitive b Thing ip=2${ENTER}`, CONFIGURE],
       [`group g a b${ENTER}`, CONFIGURE],
       [`commit confirm 5${ENTER}`, /\n\[rollback in [45]:\d\d\] crm.*# $/],
