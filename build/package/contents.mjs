@@ -18,6 +18,7 @@ import {
 import { basename, dirname, join, relative } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { at } from '../bootstrap.mjs';
+import { thirdPartyLicences } from './licences.mjs';
 
 export const SUMMARY = 'Pacemaker-compatible high-availability cluster stack';
 export const DESCRIPTION = `metronome runs services on a cluster of hosts and recovers them after
@@ -133,6 +134,12 @@ function configuration({ settingsDirectory = '/etc/default', pam = { auth: 'logi
   ];
 }
 
+const documentation = (directory) => [
+  ...tree(at('docs'), directory),
+  { path: `${directory}/copyright`, content: template('copyright') },
+  { path: `${directory}/third-party-licences`, content: thirdPartyLicences() },
+];
+
 /** @param conventions where a distribution differs: see the defaults above */
 export const contents = (build, conventions) => [
   ...(build.executable ? compiledProgram(build) : programOnNode(build)),
@@ -142,8 +149,7 @@ export const contents = (build, conventions) => [
   ...units(conventions),
   ...agents(conventions),
   ...configuration(conventions),
-  ...tree(at('docs'), 'share/doc/metronome'),
-  { path: 'share/doc/metronome/copyright', content: template('copyright') },
+  ...documentation('share/doc/metronome'),
 ];
 
 export const TOOLS_SUMMARY = "metronome's crm and pcs for a cluster that runs Pacemaker";
@@ -168,8 +174,7 @@ export function toolsContents(build, { zshDirectory = 'site-functions' }) {
     completion('fish/vendor_completions.d/crm.fish', 'fish/vendor_completions.d/mcrm.fish'),
     manual('crm', 'mcrm'),
     manual('pcs', 'metronome-pcs'),
-    ...tree(at('docs'), 'share/doc/metronome-tools'),
-    { path: 'share/doc/metronome-tools/copyright', content: template('copyright') },
+    ...documentation('share/doc/metronome-tools'),
   ];
 }
 
