@@ -4,7 +4,7 @@
  *
  *   --ref PATH         the crm_simulate to compare with
  *   --generators A,B   how inputs are made (default: all; see compare/generators.mjs)
- *   --inputs DIR       CIBs to begin with (default: the conformance cases beside the repository)
+ *   --inputs DIR       CIBs to begin with (default: those of `npm run scheduler-cases`)
  *   --bundles          also inputs with bundles: a reference that was not built for /usr names other paths there
  *   --count N          how many inputs of each generator (default 100)
  *   --seed S           of the first (default 1); a number from a report repeats that one with --count 1
@@ -25,7 +25,10 @@ const { values } = parseArgs({
   options: {
     ref: { type: 'string' },
     generators: { type: 'string', default: Object.keys(GENERATORS).join(',') },
-    inputs: { type: 'string', default: at('..', 'shared', 'conformance', 'scheduler', 'xml') },
+    inputs: {
+      type: 'string',
+      default: join(process.env.METRONOME_CONFORMANCE ?? at('.conformance', 'cts', 'scheduler'), 'xml'),
+    },
     bundles: { type: 'boolean', default: false },
     count: { type: 'string', default: '100' },
     seed: { type: 'string', default: '1' },

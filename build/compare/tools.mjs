@@ -6,7 +6,7 @@
  *   --ref DIR       the executables to compare with
  *   --ours DIR      our executables by name (default dist/bin)
  *   --tools A,B     which (default: all; see compare/lines/generate.mjs)
- *   --inputs DIR    CIBs (default: the conformance cases beside the repository)
+ *   --inputs DIR    CIBs (default: those of `npm run scheduler-cases`)
  *   --bundles       also CIBs with bundles: a reference that was not built for /usr names other paths there
  *   --count N       how many command lines of each tool (default 200)
  *   --seed S        of the first (default 1); a number from a report repeats that one with --count 1
@@ -27,7 +27,10 @@ const { values } = parseArgs({
     ref: { type: 'string' },
     ours: { type: 'string', default: at('dist', 'bin') },
     tools: { type: 'string', default: Object.keys(MAKERS).join(',') },
-    inputs: { type: 'string', default: at('..', 'shared', 'conformance', 'scheduler', 'xml') },
+    inputs: {
+      type: 'string',
+      default: join(process.env.METRONOME_CONFORMANCE ?? at('.conformance', 'cts', 'scheduler'), 'xml'),
+    },
     bundles: { type: 'boolean', default: false },
     count: { type: 'string', default: '200' },
     seed: { type: 'string', default: '1' },

@@ -1,6 +1,5 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 
 /** Nearest folder upwards with a package of ours, wherever the compiled tests lie. */
 export function repository(from: string): string {
@@ -13,11 +12,6 @@ export function repository(from: string): string {
   }
 }
 
-function defaultCases(): string {
-  const root = repository(dirname(fileURLToPath(import.meta.url)));
-  const fetched = join(root, '.conformance', 'cts', 'scheduler');
-  return existsSync(fetched) ? fetched : join(root, '..', 'shared', 'conformance', 'scheduler');
-}
-
 /** Where Pacemaker's scheduler cases are, if they are anywhere. `npm run scheduler-cases` fetches them. */
-export const CONFORMANCE = process.env['METRONOME_CONFORMANCE'] ?? defaultCases();
+export const CONFORMANCE =
+  process.env['METRONOME_CONFORMANCE'] ?? join(repository(import.meta.dirname), '.conformance', 'cts', 'scheduler');

@@ -1,12 +1,11 @@
 /** Every command of every level, tried with its effect on a CIB. */
-import { existsSync, mkdirSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { mkdirSync } from 'node:fs';
+import { join } from 'node:path';
 import t from 'tap';
 import { isLevel, type Level } from '../../../../shell/level.js';
 import { COMMON, UP } from '../../../../shell/levels/common.js';
 import { ROOT } from '../../../../shell/levels/root/root.js';
-import { repository } from '../../../harness/repository.js';
+import { readPage } from '../../../harness/examples.js';
 import { LEVELS } from './levels.js';
 import { tryRow } from './row.js';
 
@@ -52,17 +51,7 @@ t.test('every command of ours has a row', async (t) => {
 });
 
 t.test('every command of crmsh has a row', async (t) => {
-  const shared = join(dirname(repository(dirname(fileURLToPath(import.meta.url)))), 'shared', 'surface', 'crmsh.json');
-  if (!existsSync(shared)) return void t.pass('crmsh commands', { skip: 'their list is not beside the repository' });
-  const { levels } = JSON.parse(readFileSync(shared, 'utf8')) as {
-    levels: Record<string, { commands: Record<string, { type: string }> }>;
-  };
-  const names = Object.entries(levels).flatMap(([level, { commands }]) => {
-    const path = level === 'root' ? '' : level.replaceAll('/', ' ');
-    // An underscore marks what crmsh keeps to itself
-    const own = Object.entries(commands).filter(([name, { type }]) => type === 'command' && !name.startsWith('_'));
-    return own.map(([name]) => `${path} ${name}`.trim());
-  });
+  const names = readPage('test/shell/levels/commands/crmsh-commands.txt').trim().split('\n');
   t.not(names.length, 0);
   t.same(
     names.filter((name) => !tried.has(name)),
