@@ -15,6 +15,13 @@ export const RENAME = command({
     const workspace = await session.workspace();
     const { rename } = await import('../../../tools/configuration/workspace/remove.js');
     workspace.editInPlace((editor) => rename(editor, from, to, (remark) => session.say('info', remark)));
+    const { SECRET } = await import('../../../daemon/agents/secrets.js');
+    const parameters = workspace.findResource(to)?.element.elements('instance_attributes') ?? [];
+    for (const pair of parameters.flatMap((set) => set.elements('nvpair'))) {
+      if (pair.get('value') !== SECRET) continue;
+      const command = `crm resource secret ${to} set ${pair.get('name')} VALUE`;
+      session.say('warning', `a secret stays stored under ${from}, so ${to} cannot start until you run \`${command}\``);
+    }
     return undefined;
   },
 });

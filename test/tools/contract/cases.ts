@@ -192,6 +192,11 @@ const REMOVALS: readonly Case[] = [
     has: /"z"/,
     isOursOnly: true,
   },
+  {
+    run: "printf 'primitive s ocf:test:Service key=lrm://\\nrename s z\\nrefresh\\n' | crm configure",
+    status: 0,
+    output: /z cannot start until you run `crm resource secret z set key/,
+  },
   deletesG1('crm configure delete g1'),
   deletesG1('pcs resource delete g1'),
   deletesG1('crm cib new s force; crm -c s configure delete g1; crm cib commit s'),
