@@ -8,6 +8,7 @@ import { manPage } from './man.js';
 import { crmManPage } from './man-crm.js';
 import { pcsdManPage, pcsManPage } from './man-pcs.js';
 import { pcsCompletion, pcsFishCompletion, pcsZshCompletion } from './pcs.js';
+import { referencePages } from './reference.js';
 import { CRM_ZSH_COMPLETION, zshCompletion } from './zsh.js';
 
 /** Where each generated file goes below the share directory of an installation. */
@@ -38,11 +39,19 @@ export async function shellFiles(): Promise<Record<string, string>> {
 
 /** Write the completions and man pages of every command into a share directory, made anew. */
 export async function writeGenerated(share: string): Promise<void> {
-  rmSync(share, { recursive: true, force: true });
   const files = await shellFiles();
   for (const load of Object.values(TOOLS)) Object.assign(files, generatedFiles(await load()));
+  replaceDirectory(share, files);
+}
+
+export async function writeReference(directory: string): Promise<void> {
+  replaceDirectory(directory, await referencePages());
+}
+
+function replaceDirectory(directory: string, files: Readonly<Record<string, string>>): void {
+  rmSync(directory, { recursive: true, force: true });
   for (const [file, text] of Object.entries(files)) {
-    mkdirSync(dirname(join(share, file)), { recursive: true });
-    writeFileSync(join(share, file), text);
+    mkdirSync(dirname(join(directory, file)), { recursive: true });
+    writeFileSync(join(directory, file), text);
   }
 }

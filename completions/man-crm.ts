@@ -1,47 +1,26 @@
 import type { OptionSpec } from '../daemon/host/options/option.js';
 import { commandHelp } from '../shell/help.js';
-import { type Command, isLevel, type Level } from '../shell/level.js';
-import { COMMON, UP } from '../shell/levels/common.js';
-import { ROOT } from '../shell/levels/root/root.js';
+import type { Command } from '../shell/level.js';
 import { OPTIONS } from '../shell/options.js';
-import { TOPICS } from '../shell/topics.js';
+import { commandParagraphs, crmLevels, NAVIGATION, SHOWN_TOPICS } from './outline.js';
 import { definition, header, option, prose, seeAlso, troff } from './troff.js';
 
-const NAVIGATION = [...COMMON, UP];
+const commandEntry = (path: readonly string[], command: Command): string[] =>
+  definition([...path, commandHelp(command).usage].join(' '), commandParagraphs(command).join('\n\n'));
 
-function commandEntry(path: readonly string[], command: Command): string[] {
-  const { summary, help, usage, aliases, examples, needsLive } = commandHelp(command);
-  const paragraphs = [`${summary}.`];
-  if (help) paragraphs.push(help);
-  if (needsLive) paragraphs.push('Needs a running cluster.');
-  if (aliases.length > 0) paragraphs.push(`Aliases: ${aliases.join(', ')}`);
-  if (examples.length > 0) paragraphs.push(['Examples:', ...examples].join('\n  '));
-  return definition([...path, usage].join(' '), paragraphs.join('\n\n'));
-}
-
-/** A subsection for each level. A level with several parents is described once, under its shortest path. */
-async function levelSections(): Promise<string[]> {
-  const paths = new Map<Level, readonly string[]>([[ROOT, ['crm']]]);
-  const lines: string[] = [];
-  // Breadth first: the loop also visits the levels that it adds.
-  for (const [level, path] of paths) {
-    lines.push(`.SS ${troff(path.join(' '))}`, ...prose(level.help));
-    for (const entry of level.entries) {
-      if (isLevel(entry)) {
-        const sublevel = await entry.load();
-        const known = paths.get(sublevel);
-        const here = [...path, entry.name];
-        if (!known) paths.set(sublevel, here);
-        lines.push(...definition(`${here.join(' ')} ...`, known ? `Same as ${known.join(' ')}.` : `${entry.summary}.`));
-      } else if (!entry.hidden && !NAVIGATION.includes(entry)) lines.push(...commandEntry(path, entry));
-    }
-  }
-  return lines;
-}
+const levelSections = async (): Promise<string[]> =>
+  (await crmLevels()).flatMap(({ path, help, entries }) => [
+    `.SS ${troff(path.join(' '))}`,
+    ...prose(help),
+    ...entries.flatMap((entry) =>
+      'command' in entry
+        ? commandEntry(path, entry.command)
+        : definition(`${path.join(' ')} ${entry.sublevel} ...`, entry.text),
+    ),
+  ]);
 
 /** crm(8), from the same tables as `crm help`. */
 export async function crmManPage(): Promise<string> {
-  const topics = TOPICS.filter(({ name }) => name !== 'CommandLine');
   const lines = [
     ...header('crm', 'cluster configuration and management shell'),
     '.SH SYNOPSIS',
@@ -49,7 +28,7 @@ export async function crmManPage(): Promise<string> {
     '.SH DESCRIPTION',
     'With a command, crm runs it and exits.',
     'Without one, it starts an interactive shell on a terminal, and otherwise reads commands from standard input.',
-    ...topics.flatMap(({ name, summary, text }) => [`.SS ${troff(`${summary} (help ${name})`)}`, ...prose(text)]),
+    ...SHOWN_TOPICS.flatMap(({ name, summary, text }) => [`.SS ${troff(`${summary} (help ${name})`)}`, ...prose(text)]),
     '.SH OPTIONS',
     ...Object.entries<OptionSpec>(OPTIONS).flatMap(option),
     '.SH COMMANDS',

@@ -1,24 +1,17 @@
 import type { Command } from '../tools/command/command.js';
-import { allOptions, groupsOf } from '../tools/command/help.js';
+import { optionGroups } from './outline.js';
 import { header, option, troff } from './troff.js';
 
 /** The man page of one command, section 8. */
 export function manPage(command: Command): string {
-  const table = Object.entries(allOptions(command)).filter(([, spec]) => !spec.hidden);
   const lines = [
     ...header(command.name, command.summary),
     '.SH SYNOPSIS',
     `\\fB${troff(command.name)}\\fR [\\fIOPTION\\fR]...${command.usage ? ` ${troff(command.usage)}` : ''}`,
   ];
   if (command.description) lines.push('.SH DESCRIPTION', troff(command.description).replaceAll('\n\n', '\n.PP\n'));
-  for (const group of [
-    { id: undefined, title: 'OPTIONS' },
-    ...groupsOf(command),
-    { id: 'help', title: 'HELP OPTIONS' },
-  ]) {
-    const listed = table.filter(([, spec]) => spec.group === group.id);
-    if (listed.length > 0)
-      lines.push(`.SH ${troff(group.title.replace(/:$/, '').toUpperCase())}`, ...listed.flatMap(option));
+  for (const { title, options } of optionGroups(command)) {
+    lines.push(`.SH ${troff(title.toUpperCase())}`, ...options.flatMap(option));
   }
   if (command.examples?.length) {
     lines.push('.SH EXAMPLES');

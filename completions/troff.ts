@@ -1,5 +1,6 @@
 import { METRONOME_VERSION } from '../cib/document/product.js';
 import type { OptionSpec } from '../daemon/host/options/option.js';
+import { optionHelp } from './outline.js';
 
 /** Escape backslashes, hyphens, quotes and leading control characters, so that text is printed as written. */
 export const troff = (text: string): string =>
@@ -50,9 +51,7 @@ export function option([name, spec]: [string, OptionSpec]): string[] {
   const value = `=\\fI${troff(spec.arg ?? 'VALUE')}\\fR`;
   const argument = spec.kind === 'value' ? value : spec.kind === 'optional' ? `[${value}]` : '';
   const short = spec.short === undefined ? '' : `\\fB\\-${troff(spec.short)}\\fR, `;
-  // The help of --output-as already lists its values.
-  const values = spec.values && spec.group !== 'output' ? ` (one of: ${spec.values.join(', ')})` : '';
-  return ['.TP', `${short}\\fB\\-\\-${troff(name)}\\fR${argument}`, troff(`${spec.help}${values}`)];
+  return ['.TP', `${short}\\fB\\-\\-${troff(name)}\\fR${argument}`, troff(optionHelp(spec))];
 }
 
 export const seeAlso = (...names: readonly string[]): string[] => [

@@ -23,6 +23,7 @@ const PAGES = [
   'docs/agents.md',
   'docs/concepts.md',
   'docs/differences.md',
+  'docs/durability.md',
   'docs/fencing-and-quorum.md',
   'docs/first-cluster.md',
   'docs/health.md',
@@ -30,7 +31,9 @@ const PAGES = [
   'docs/node.md',
   'docs/operations.md',
   'docs/patching.md',
+  'docs/remote-nodes.md',
   'docs/scripting.md',
+  'docs/secrets.md',
   'docs/shell.md',
   'docs/troubleshooting.md',
 ];

@@ -1,4 +1,4 @@
-/** The examples of the concepts and operations pages, each page in a new lab with the configuration of `npm start`. */
+/** The examples of the guides, each page in a new lab with the configuration of `npm start`. */
 import t, { type Test } from 'tap';
 import { outputPattern } from '../harness/examples.js';
 import { runUntil } from './polling.js';

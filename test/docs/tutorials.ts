@@ -5,7 +5,15 @@ import type { Test } from 'tap';
 import { CHECKOUT, type Example, examplesOf, PROMOTE_ON_NODE1 } from '../harness/examples.js';
 import { startLab } from '../harness/lab-shell.js';
 
-export const TUTORIALS = ['docs/concepts.md', 'docs/operations.md'];
+export const TUTORIALS = [
+  'docs/concepts.md',
+  'docs/configuration.md',
+  'docs/crm-and-pcs.md',
+  'docs/operations.md',
+  'docs/remote-nodes.md',
+  'docs/secrets.md',
+  'docs/tools.md',
+];
 
 /** Masks what an incident and an alert show differently in each run. Other node names are part of the lesson. */
 export const mask = (text: string): string =>
@@ -40,5 +48,5 @@ export async function startTutorialLab(t: Test) {
   chmodSync(directory, 0o755);
   t.match(await sh('crm -w configure load update build/examples/lab.crm'), { status: 0 });
   t.match(await sh(PROMOTE_ON_NODE1), { status: 0 });
-  return { lab, sh };
+  return { directory, lab, sh };
 }

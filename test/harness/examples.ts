@@ -9,7 +9,7 @@ export interface Example {
   /** `$` in a lab, `#` for root on a real host, or the prompt of the crm shell. */
   readonly prompt: string;
   readonly command: string;
-  /** A line `...` stands for any lines. */
+  /** A line `...` stands for any lines, and ` ...` for the rest of one. */
   readonly output: string;
 }
 
@@ -47,5 +47,15 @@ export const stable = (text: string): string =>
 /** Matches the masked form of the output that an example shows. */
 export function outputPattern({ output }: Example, mask = stable): RegExp {
   const parts = mask(output).split(/^\.\.\.\n/m);
-  return new RegExp(`^${parts.map((part) => part.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')).join('(?:.*\n)*')}$`);
+  const literal = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+  return new RegExp(
+    `^${parts
+      .map((part) =>
+        part
+          .split(/ \.\.\.$/m)
+          .map(literal)
+          .join(' .*'),
+      )
+      .join('(?:.*\n)*')}$`,
+  );
 }

@@ -48,7 +48,7 @@ const TOKEN = 1000;
 const KEY_BYTES = 256;
 
 /** What nodes have in common, beside `lab.json`. */
-const SHARED = 'authkey corosync.conf fence hosts ocf page secrets shadow ssh_key ssh_key.pub'.split(' ');
+const SHARED = 'authkey corosync.conf fence hosts ocf page remote-key secrets shadow ssh_key ssh_key.pub'.split(' ');
 
 export const ON_LOOPBACK: LabKind = { netns: false, engine: 'embedded' };
 /** A machine on the network of a lab that is none of its nodes. */
@@ -165,6 +165,7 @@ export class LabLayout {
       CIB_shadow_dir: join(this.directory, 'shadow'),
       // All nodes have them at once.
       PCMK_secrets_dir: join(this.directory, 'secrets'),
+      PCMK_authkey_location: env['PCMK_authkey_location'] ?? join(this.directory, 'remote-key'),
     };
   }
 
