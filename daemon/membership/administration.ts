@@ -17,6 +17,7 @@ import type { Configuration } from './configuration.js';
 import type { EngineEvent } from './core.js';
 import type { Process } from './groups.js';
 import type { Quorum, QuorumOptions } from './quorum.js';
+import { expectVotes } from './quorum.js';
 import { CANCEL_WAIT_KEY, runtimeKeys } from './runtime-keys.js';
 
 /** The engine as administrators see it. */
@@ -81,7 +82,7 @@ export class EngineAdministration implements Omit<Administration, 'self' | 'clos
     ];
     return {
       votes: known.votes,
-      expected: options.expectedVotes,
+      expected: expectedVotes,
       highestExpected: expectedVotes,
       total: totalVotes,
       quorum: quorum.quorum,
@@ -94,7 +95,14 @@ export class EngineAdministration implements Omit<Administration, 'self' | 'clos
   }
 
   async expectVotes(votes: number): Promise<void> {
-    this.engine.post({ kind: 'expect', votes: Number(votes) });
+    const { configuration, quorum } = this.engine;
+    const expected = Number(votes);
+    const invalid = (reason: string) => new CibError('EINVAL', `Unable to set expected votes to ${votes}: ${reason}`);
+    if (!(expected >= quorum.totalVotes)) throw invalid(`the members already have ${quorum.totalVotes}`);
+    if (quorum.quorate && !expectVotes(configuration.engine.quorum, quorum, expected).quorate) {
+      throw invalid('the cluster would lose quorum');
+    }
+    this.engine.post({ kind: 'expect', votes: expected });
   }
 
   async forgetDevice(): Promise<void> {
