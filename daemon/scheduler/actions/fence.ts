@@ -11,7 +11,7 @@ import { clusterAction } from './cluster-action.js';
 
 const DELAY = 'priority-fencing-delay';
 /** Not the name of any operation: digests for unfencing are kept apart from those of operations. */
-const UNFENCING_TASK = 'stonith-on';
+export const UNFENCING_TASK = 'stonith-on';
 
 export interface Fencing {
   /** What the device is to do: `on`, `off`, `reboot`; by default, as the cluster is configured. */

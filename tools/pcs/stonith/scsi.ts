@@ -1,6 +1,8 @@
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { calculateDigests } from '../../../cib/cluster/operations/digest.js';
 import { unpack } from '../../../cib/cluster/unpack.js';
 import type { Element } from '../../../cib/xml/element.js';
+import { UNFENCING_TASK } from '../../../daemon/scheduler/actions/fence.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { byKeyword } from '../cli/words.js';
@@ -11,6 +13,7 @@ import { findElement, searchProblem } from '../editing/elements.js';
 import { valueIn } from '../editing/nvset.js';
 import { askApi, demand } from '../hosts/client.js';
 import { listed, plural } from '../output/text.js';
+import { runTool } from '../system/tool.js';
 
 /**
  * Disks of fence_scsi and fence_mpath change while the cluster runs. A change of parameters would have the device
@@ -85,14 +88,57 @@ export async function updateDisks([id, ...words]: readonly string[], context: Pc
   for (const pair of device.elements('instance_attributes').flatMap((set) => set.elements('nvpair'))) {
     if (pair.get('name') === 'devices') pair.set('value', wanted.join(','));
   }
-  rewriteHistory(after, id, context.world.now().getTime());
+  const cluster = unpack(after, { now: context.world.now().getTime() });
+  rewriteHistory(after, cluster, id);
+  const attributes = rewriteUnfencing(after, cluster, id);
   await letIn(context, device, current, wanted);
   await patchCib(context, before, after);
+  // Otherwise the attribute manager would restore the old values when it next writes them.
+  for (const { node, name, value } of attributes) {
+    const { status, complaints } = await runTool(context, 'attrd_updater', ['-N', node, '-n', name, '-U', value]);
+    if (status !== 0) context.reports.warning(`Unable to update ${name} of ${node}: ${complaints.trim()}`);
+  }
+}
+
+interface NodeAttribute {
+  readonly node: string;
+  readonly name: string;
+  readonly value: string;
+}
+
+/**
+ * Each node has attributes with `ID:AGENT:DIGEST,` for the devices that unfenced it. With an outdated digest it is
+ * unfenced again, which restarts its resources.
+ * @returns the rewritten attributes
+ */
+function rewriteUnfencing(cib: Element, cluster: Cluster, id: string): NodeAttribute[] {
+  const device = cluster.resourcesById.get(id);
+  const rewritten: NodeAttribute[] = [];
+  for (const state of cib.child('status')?.elements('node_state') ?? []) {
+    const node = cluster.nodes.find(({ name }) => name === state.get('uname'));
+    if (!device || !node) continue;
+    const { all, secure } = calculateDigests(device, node, { task: UNFENCING_TASK, intervalMs: 0, secure: true });
+    const digests = new Map([
+      ['#digests-all', all],
+      ['#digests-secure', secure],
+    ]);
+    for (const pair of state.child('transient_attributes')?.walk() ?? []) {
+      const name = pair.get('name') ?? '';
+      const digest = digests.get(name);
+      if (digest === undefined) continue;
+      const entries = (pair.get('value') ?? '').split(',');
+      const value = entries
+        .map((entry) => (entry.startsWith(`${id}:`) ? entry.replace(/[^:]*$/, digest) : entry))
+        .join(',');
+      pair.set('value', value);
+      rewritten.push({ node: node.name, name, value });
+    }
+  }
+  return rewritten;
 }
 
 /** Digests of the device's operations become those of its new parameters. */
-function rewriteHistory(cib: Element, id: string, now: number): void {
-  const cluster = unpack(cib, { now });
+function rewriteHistory(cib: Element, cluster: Cluster, id: string): void {
   const resource = cluster.resourcesById.get(id);
   const [node, ...others] = resource?.activeNodes ?? [];
   if (!resource || !node) throw unable(`resource '${id}' is not running on any node`);
