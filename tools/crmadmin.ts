@@ -56,7 +56,7 @@ export const crmadmin = command({
       short: 'B',
       group: 'additional',
     }),
-    'ipc-name': value('NAME', 'IPC name to use (with -P)', { short: 'i', group: 'additional' }),
+    'ipc-name': value('NAME', 'Ignored; accepted for compatibility', { short: 'i', group: 'additional' }),
   },
   async run(args, context): Promise<CommandResult<Value>> {
     const timeoutMs = parseTimeout(args.value('timeout') ?? DEFAULT_TIMEOUT);

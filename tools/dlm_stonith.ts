@@ -1,9 +1,6 @@
-import { CibError } from '../cib/result/error.js';
-import { openMembership } from '../daemon/clients/membership/open.js';
 import { value } from '../daemon/host/options/option.js';
-import { systemClock } from '../daemon/host/time/clock.js';
 import { type CommandResult, command } from './command/command.js';
-import type { Context } from './command/context.js';
+import { nameOfNodeId } from './fencing/node-id.js';
 
 /** Milliseconds that all devices together may take. */
 const TIMEOUT = 300_000;
@@ -29,7 +26,7 @@ export const dlmStonith = command({
     const id = args.value('node') ?? from('node');
     if (id === undefined) return { exit: 'USAGE', errors: ['dlm_stonith: no node specified: use --node ID'] };
     const failedAt = Number(args.value('time') ?? from('fail_time') ?? Number.NaN) * 1000;
-    const target = await nameOf(id, context);
+    const target = await nameOfNodeId(id, context);
     const fencer = await context.fencer();
     const past = await fencer.history(target);
     const isDown = past.some(
@@ -43,25 +40,3 @@ export const dlmStonith = command({
   },
   render: { text: () => '', xml: () => [] },
 });
-
-/** @throws CibError `ENXIO` if no node has this id */
-async function nameOf(id: string, context: Context): Promise<string> {
-  const { output } = await (await context.cib()).call({ operation: 'query', section: 'nodes' });
-  const name =
-    output
-      ?.elements('node')
-      .find((node) => node.id === id)
-      ?.get('uname') ?? (await configuredName(id, context));
-  if (name === undefined) throw new CibError('ENXIO', `unknown node ID ${id}`);
-  return name;
-}
-
-/** A node that has never joined is not in the CIB, and DLM may want it fenced all the same when it starts. */
-async function configuredName(id: string, { env }: Context): Promise<string | undefined> {
-  const membership = await openMembership(env, systemClock).catch(() => undefined);
-  try {
-    return (await membership?.nodes())?.find((node) => node.id === Number(id))?.name;
-  } finally {
-    membership?.close();
-  }
-}

@@ -7,6 +7,7 @@ import { type Args, UsageError } from '../daemon/host/options/parse.js';
 import { type CommandResult, command } from './command/command.js';
 import { helpText } from './command/help.js';
 import { askFencer, countedList, type FencerReport, reportText, reportXml } from './fencing/live.js';
+import { nameOfNodeId } from './fencing/node-id.js';
 import { COMMANDS, type CommandName, OPTIONS } from './fencing/options.js';
 import { type Validation, validate, validationText, validationXml } from './fencing/validate.js';
 
@@ -66,15 +67,23 @@ export const stonithAdmin = command<Value, typeof OPTIONS>({
       case 'validate':
         return check(agent ?? '', args.values('device')[0], parameters, (timeout || DEFAULT_TIMEOUT_S) * 1000, env);
       default: {
+        const isId = name === 'last' && args.has('as-node-id');
+        const nodeName = isId ? await nameOfNodeId(args.value('last') ?? '', context) : undefined;
         let fencer: Fencer;
         try {
-          fencer = await context.fencer();
+          fencer = await context.fencer(args.value('tag'));
         } catch (error) {
           if (!(error instanceof CibError)) throw error;
           return unreachable(name, args);
         }
         const timeoutMs = (timeout || DEFAULT_TIMEOUT_S) * 1000;
-        const outcome = await askFencer(fencer, name, { args, timeout: timeoutMs, parameters, verbose: verbosity > 0 });
+        const outcome = await askFencer(fencer, name, {
+          args,
+          timeout: timeoutMs,
+          parameters,
+          verbose: verbosity > 0,
+          nodeName,
+        });
         fencer.close();
         return outcome;
       }

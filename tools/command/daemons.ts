@@ -7,7 +7,8 @@ import type { Fencer } from '../../daemon/clients/fencer/fencer.js';
 export interface Daemons {
   attributes(): Promise<Attributes>;
   controller(): Promise<ControllerClient>;
-  fencer(): Promise<Fencer>;
+  /** @param tag follows the program's name in the log and the fencing history */
+  fencer(tag?: string): Promise<Fencer>;
 }
 
 /** Each loads its client only when it is asked for. */
@@ -15,5 +16,6 @@ export const localDaemons = (env: ClientEnvironment, program: string): Daemons =
   attributes: async () => (await import('../../daemon/clients/attributes/live.js')).connectAttributes(env, program),
   controller: async () =>
     (await import('../../daemon/clients/controller/controller.js')).connectController(env, program),
-  fencer: async () => (await import('../../daemon/clients/fencer/live.js')).connectFencer(env, program),
+  fencer: async (tag) =>
+    (await import('../../daemon/clients/fencer/live.js')).connectFencer(env, tag ? `${program}.${tag}` : program),
 });

@@ -44,6 +44,8 @@ export interface Asked {
   readonly timeout: number;
   readonly parameters: ReadonlyMap<string, string>;
   readonly verbose: boolean;
+  /** The target's name, if the command line gives its Corosync ID. */
+  readonly nodeName?: string | undefined;
 }
 
 const NOTHING: CommandResult<FencerReport> = { value: { kind: 'nothing', notes: [] } };
@@ -98,7 +100,9 @@ export async function askFencer(fencer: Fencer, name: CommandName, asked: Asked)
       await fencer.confirm(about);
       return NOTHING;
     case 'last': {
-      const done = (await fencer.history(about)).find(({ state, action }) => state === 'success' && action !== 'on');
+      const done = (await fencer.history(asked.nodeName ?? about)).find(
+        ({ state, action }) => state === 'success' && action !== 'on',
+      );
       return { value: { kind: 'last', target: about, at: done?.completedAt } };
     }
     default:
