@@ -150,14 +150,36 @@ export async function authMembers(words: readonly string[], context: PcsContext)
     context.reports.deprecation("Use 'pcs host auth' to authenticate hosts.");
     return auth(words, context);
   }
-  const members = membersOf(readCorosync(context));
-  await auth(
-    members.flatMap(({ name, addresses }) => {
-      const [address] = addresses.values();
-      return name === undefined ? [] : [name, ...(address === undefined ? [] : [`addr=${address}`])];
-    }),
+  const all = membersOf(readCorosync(context));
+  const authorized = await authorizedOf(
     context,
+    all.flatMap(({ name }) => name ?? []),
   );
+  for (const name of Object.keys(authorized)) context.reports.info(`${name}: Already authorized`);
+  const members = all.filter(({ name = '' }) => !Object.hasOwn(authorized, name));
+  if (members.length > 0 || all.length === 0)
+    await auth(
+      members.flatMap(({ name, addresses }) => {
+        const [address] = addresses.values();
+        return name === undefined ? [] : [name, ...(address === undefined ? [] : [`addr=${address}`])];
+      }),
+      context,
+    );
+  // The nodes that were not authorized may also lack the others' tokens.
+  if (members.length < all.length) await tellMembers(context, authorized);
+  context.reports.check('');
+}
+
+/** The hosts whose stored token works. They keep their pcsd address and port, which may differ from Corosync's. */
+async function authorizedOf(context: PcsContext, names: readonly string[]): Promise<Record<string, KnownHost>> {
+  const known = Object.entries(readKnownHosts(context).known_hosts).filter(([name]) => names.includes(name));
+  const replies = await askHosts(
+    context,
+    known.map(([name]) => name),
+    'check_auth',
+  );
+  const working = [...replies].filter(([name, reply]) => problemOf(name, reply) === undefined).map(([name]) => name);
+  return Object.fromEntries(known.filter(([name]) => working.includes(name)));
 }
 
 /** `pcs client local-auth`: users other than root keep hosts that they know in their home. */
