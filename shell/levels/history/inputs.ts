@@ -105,7 +105,9 @@ const comparing = (name: 'diff' | 'wdiff', program: string, args: (a: string, b:
     grammar: sequence({ one: word(PE), other: word(PE), status: statusToo }),
     skill: 'administrator',
     async run({ one, other, status }, session) {
-      const texts = await Promise.all([one, other].map((which) => rendered(session, which, status.has('status'))));
+      // In turn, since the first may collect the logs from all nodes.
+      const texts: string[] = [];
+      for (const which of [one, other]) texts.push(await rendered(session, which, status.has('status')));
       const directory = mkdtempSync(join(tmpdir(), 'crm-diff-'));
       try {
         const files = texts.map((text, at) => {
@@ -113,7 +115,10 @@ const comparing = (name: 'diff' | 'wdiff', program: string, args: (a: string, b:
           writeFileSync(file, text);
           return file;
         });
-        const { stdout, error } = spawnSync(program, [...args(one, other), ...files], { encoding: 'utf8' });
+        const { stdout, error } = spawnSync(program, [...args(one, other), ...files], {
+          encoding: 'utf8',
+          env: session.env,
+        });
         if (error) throw new CibError('ENOENT', `${program} is not installed`);
         return { value: stdout.split('\n').slice(0, -1) };
       } finally {

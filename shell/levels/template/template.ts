@@ -49,7 +49,8 @@ const NEW = command({
   summary: 'Create a configuration from templates',
   help:
     'Creates a text file with parameters to fill in; `params` presets them. Required templates are included ' +
-    'automatically. The name defaults to that of the template.',
+    'automatically. The name defaults to that of the template. None are built in: they are read from ' +
+    '`templates` in the directory that the option path.sharedir names.',
   examples: ['new vip virtual-ip params ip=10.0.0.1', 'new web apache filesystem'],
   grammar: {
     ...sequence({ name: word(TEMPLATE), words: many(word(TEMPLATE)) }),

@@ -92,7 +92,10 @@ export const HISTORY_ROWS: LevelRows = {
     show: [
       { run: ['history source DIR/report', 'history show 8'], prints: /primitive vip Thing \\\n\tparams ip=10.0.0.2/ },
     ],
-    diff: [{ run: ['history source DIR/report', 'history diff 7 8'], prints: /^-.*ip=10.0.0.1.*\n\+.*ip=10.0.0.2/m }],
+    diff: [
+      { run: ['history source DIR/report', 'history diff 7 8'], prints: /^-.*ip=10.0.0.1.*\n\+.*ip=10.0.0.2/m },
+      { run: 'history diff 7 8', fails: true, prints: /^INFO: Retrieving(?!.*Retrieving)/s },
+    ],
     wdiff: [
       {
         run: ['history source DIR/report', 'history wdiff 7 8'],
