@@ -35,11 +35,20 @@ const OTHER_COMMANDS = [
   'pcsd',
 ];
 
-/** A command that runs on Node, where Bun cannot compile an executable. */
-const nodeScript = (name) => `#!/bin/sh
-here=$(dirname "$(readlink -f "$0")")
+/** Writes commands that run on Node, with these variables set. */
+function writeNodeScripts(names, env = {}) {
+  const exports = Object.entries(env).map(([name, text]) => `export ${name}='${text.replaceAll("'", "'\\''")}'\n`);
+  for (const name of names) {
+    const file = at('dist', 'bin', name);
+    const script = `#!/bin/sh
+${exports.join('')}here=$(dirname "$(readlink -f "$0")")
 METRONOME_ARGV0=${name} exec node "$here/../js/main.js" "$@"
 `;
+    rmSync(file, { force: true });
+    writeFileSync(file, script);
+    chmodSync(file, 0o755);
+  }
+}
 
 /** @param options those of build/bun/compile.js */
 export function compileExecutable(bun, options) {
@@ -150,11 +159,16 @@ async function compileExecutables() {
     for (const name of names) symlinkSync('../metronome', at('dist', 'bin', name));
   } else {
     console.error('Bun is missing: the commands will run on Node.');
-    for (const name of names) {
-      writeFileSync(at('dist', 'bin', name), nodeScript(name));
-      chmodSync(at('dist', 'bin', name), 0o755);
-    }
+    writeNodeScripts(names);
   }
+}
+
+/** Replaces the executable with scripts for Node, until the next build. */
+export function runCommandsOnNode(env) {
+  for (const name of [COMPILED, 'metronome']) rmSync(at('dist', name), { force: true });
+  const names = readdirSync(at('dist', 'bin'));
+  writeNodeScripts(names, env);
+  process.on('exit', () => writeNodeScripts(names));
 }
 
 /** Completions for bash, zsh and fish, and man pages, from the tables of the commands. */

@@ -1,4 +1,5 @@
 import { CibError, fromFileError } from '../cib/result/error.js';
+import { reportSuccess } from '../tools/command/success.js';
 import type { Answer } from './answer/answer.js';
 import { HELP_OUTPUT } from './answer/help.js';
 import { noteEditAttempt } from './edit-attempt.js';
@@ -202,9 +203,12 @@ async function runCommand(session: Session, command: Command, words: readonly Wo
     session.commandArguments = await recordedArguments(session, words);
   }
   session.debug(`running ${session.command}`);
+  const path = ['crm', ...session.command.split('.')];
   const result = (await command.run(input, session)) ?? {};
   throwIfInterrupted();
   await show(session, command, result);
+  const given = words.slice(1).map(({ text }) => text);
+  if (!result.failed && !result.status) reportSuccess(path, given);
   if (result.failed || !command.waits || !session.options.wait) return result;
   return { ...result, failed: !(await (await import('./wait.js')).awaitGoals(session, result.goals)) };
 }

@@ -1,13 +1,18 @@
-/** `main.mjs SUITE [NAME…]`: build, then run the suite's test files, or those whose path contains a NAME. */
+/** `main.mjs SUITE [--coverage] [NAME…]`: build, then run the suite's test files, or those whose path contains a NAME. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { at, bootstrap } from '../bootstrap.mjs';
 import { buildExecutables, generate } from '../compile.mjs';
 import { buildJs } from '../typescript.mjs';
+import { checkCommands, commandCoverage, recordCommands } from './commands.mjs';
 import { startsProcesses } from './imports.mjs';
+import { lineCoverage, recordLines } from './lines.mjs';
 import { SUITES } from './suites.mjs';
 
-const [suiteName = 'default', ...names] = process.argv.slice(2);
+const [suiteName = 'default', ...words] = process.argv.slice(2);
 const suite = SUITES[suiteName];
+const measuresCoverage = words.includes('--coverage');
+const names = words.filter((word) => word !== '--coverage');
+const runsChecks = suite === SUITES.default && names.length === 0 && !measuresCoverage;
 const compiled = (path) => at('dist', 'js', 'test', path);
 
 function filesOf({ includes }) {
@@ -19,7 +24,7 @@ function filesOf({ includes }) {
 }
 
 bootstrap();
-if (suite === SUITES.default && names.length === 0) await import('../check.mjs');
+if (runsChecks) await import('../check.mjs');
 buildJs();
 
 const files = filesOf(suite);
@@ -30,11 +35,21 @@ if (files.length === 0) {
   process.exit(1);
 }
 
-if (startsProcesses(files)) {
+if (measuresCoverage || startsProcesses(files)) {
   await buildExecutables();
   await generate();
 }
 
 // Imported late: it needs the dependencies that bootstrap() installs.
 const { runTests } = await import('./run.mjs');
-process.exit((await runTests(files, suite)) ? 0 : 1);
+if (suite === SUITES.default) recordCommands();
+if (measuresCoverage) recordLines();
+const report = await runTests(files, suite);
+if (runsChecks) report.addCheck(await checkCommands(report.results));
+const passed = report.finish();
+if (measuresCoverage) {
+  const { neverRun, summary } = await commandCoverage();
+  console.log(['', 'Never run to success:', ...neverRun, '', ...summary, ''].join('\n'));
+  console.log(lineCoverage().join('\n'));
+}
+process.exit(passed ? 0 : 1);

@@ -19,6 +19,16 @@ export class Report {
     this.#total = total;
   }
 
+  get results() {
+    return this.#results;
+  }
+
+  /** Adds the result of a check that follows the test files. */
+  addCheck(result) {
+    this.#total++;
+    this.add({ passed: 0, failed: 0, skips: [], output: '', seconds: 0, ...result });
+  }
+
   add(result) {
     this.#results.push(result);
     const { name, passed, failed, skips, problem, output } = result;

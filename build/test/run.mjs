@@ -21,7 +21,6 @@ const SLOW_DIRECTORIES = new Set(['companions', 'long', 'simulator', 'system']);
 
 const nameOf = (file) => relative(at('dist', 'js', 'test'), file).replace(/\.test\.js$/, '');
 
-/** @returns whether every test passed or was skipped */
 export async function runTests(files, suite) {
   const env = { ...suite.env, ...process.env, TAP_TIMEOUT: String(suite.fileTimeoutSeconds) };
   if (env.FIRST_SEED) console.log(`To repeat this run, set FIRST_SEED=${env.FIRST_SEED}`);
@@ -32,7 +31,7 @@ export async function runTests(files, suite) {
     while (batches.length > 0) await runBatch(job === 0 ? batches.pop() : batches.shift(), env, report);
   };
   await Promise.all(Array.from({ length: Number(env.JOBS) || suite.jobs }, work));
-  return report.finish();
+  return report;
 }
 
 /** The files of each process: shared processes first. */

@@ -1,5 +1,6 @@
 import type { Session } from '../session.js';
 import { type Expectation, except } from './expectation.js';
+import type { OptionTable } from './options.js';
 import type { Reader } from './reader.js';
 
 /**
@@ -8,6 +9,8 @@ import type { Reader } from './reader.js';
  */
 export interface Grammar<T> {
   readonly usage: string;
+  /** The options that `[<option> ...]` in the usage stands for. */
+  readonly options?: OptionTable;
   read(reader: Reader, session: Session): T;
 }
 
@@ -84,7 +87,7 @@ export const sequence = <T extends Record<string, unknown>>(
 
 /** What a grammar reads, made into something else. @param make throws CibError if it cannot be */
 export const made = <A, B>(grammar: Grammar<A>, make: (value: A) => B): Grammar<B> => ({
-  usage: grammar.usage,
+  ...grammar,
   read: (reader, session) => make(grammar.read(reader, session)),
 });
 

@@ -49,6 +49,7 @@ export const withOptions = <const Table extends OptionTable>(
   words?: Expectation,
 ): Grammar<GivenOptions<Table>> => ({
   usage: `[<option> ...]${words ? ` [${words.title} ...]` : ''}`,
+  options: table,
   read(reader) {
     const values = new Map<string, string[]>();
     const others: string[] = [];

@@ -39,7 +39,7 @@ async function checkCrm(line: string, wordsAfterOptions: number, session: Sessio
       continue;
     }
     const args = words.slice(at + 1);
-    if (args.length === 0) return;
+    if (args.length === 0 || entry.raw) return;
     const reader = new Reader([word, ...(entry.split?.(args, line) ?? args)]);
     reader.any({ title: entry.name });
     entry.grammar.read(reader, session);

@@ -5,6 +5,7 @@ import { openCib } from '../../daemon/clients/cib/open.js';
 import type { Fencer } from '../../daemon/clients/fencer/fencer.js';
 import type { Command } from '../../tools/command/command.js';
 import type { Context } from '../../tools/command/context.js';
+import { localDaemons } from '../../tools/command/daemons.js';
 import { logPolicy } from '../../tools/command/log.js';
 import { type MakeContext, runCommand, type Shape, type Streams } from '../../tools/command/run.js';
 
@@ -22,6 +23,8 @@ export interface World {
   /** Daemons that run; by default there are none. */
   readonly attributes?: Attributes;
   readonly fencer?: Fencer;
+  /** Connect to the daemons of the lab node that `env` names. */
+  readonly isLive?: boolean;
 }
 
 const absent = async (): Promise<never> => {
@@ -64,6 +67,7 @@ export async function inWorld(
     attributes: async () => world.attributes ?? absent(),
     controller: absent,
     fencer: async () => world.fencer ?? absent(),
+    ...(world.isLive && localDaemons(env, program)),
   });
   const code = await run(make, { stdout: out, stderr: err, redirect: () => {} });
   // A client that could not be had is the command's to report.

@@ -1,7 +1,11 @@
+import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import t from 'tap';
 import { parseArgs, UsageError } from '../../daemon/host/options/parse.js';
 import { crmReport, reportWords } from '../../shell/crm_report.js';
 import { allOptions } from '../../tools/command/help.js';
+import { MAIN } from '../harness/crm.js';
+import { SMALL } from './harness.js';
 
 const words = (...args: string[]): string => {
   const given = parseArgs(allOptions(crmReport), args);
@@ -25,4 +29,11 @@ for (const [args, expected] of CALLS) {
 
 t.test('another way to other nodes than ssh', async (t) => {
   t.throws(() => words('-e', 'rsh -x'), UsageError);
+});
+
+t.test('it collects the CIB of this node', async (t) => {
+  const cwd = t.testdir({ 'cib.xml': SMALL });
+  const env = { ...process.env, HOME: cwd, METRONOME_DIR: cwd, METRONOME_NODE: 'alpha', CIB_file: `${cwd}/cib.xml` };
+  execFileSync(process.execPath, [MAIN, 'crm_report', '-S', '-M', '-d', '--dest', 'out'], { cwd, env, stdio: 'pipe' });
+  t.match(readFileSync(`${cwd}/out/alpha/cib.xml`, 'utf8'), 'id="vip"');
 });

@@ -9,6 +9,7 @@ import { cibWith } from '../harness/cib.js';
 import { repository } from '../harness/repository.js';
 
 const BIN = join(repository(dirname(fileURLToPath(import.meta.url))), 'dist', 'bin');
+const skip = !existsSync(join(BIN, '..', 'metronome')) && 'the executable is not built';
 const PRIMITIVES = 3000;
 
 /** A CIB of more than 256 KiB, from which on the executable starts anew with other settings of its engine. */
@@ -34,7 +35,7 @@ function run(words: readonly string[], env: Record<string, string> = {}, input?:
   return { status, stdout, stderr };
 }
 
-t.test('a large CIB is worked on as any other', { skip: !existsSync(BIN) && 'nothing is built' }, (t) => {
+t.test('a large CIB is worked on as any other', { skip }, (t) => {
   const file = join(t.testdir(), 'large.xml');
   const cib = large();
   writeFileSync(file, cib);
@@ -52,31 +53,27 @@ t.test('a large CIB is worked on as any other', { skip: !existsSync(BIN) && 'not
   t.end();
 });
 
-t.test(
-  'a daemon is told what it was told, also if it starts anew',
-  { skip: !existsSync(BIN) && 'nothing is built' },
-  (t) => {
-    const asItIs = { MIMALLOC_PURGE_DELAY: '100' };
-    for (const words of [
-      ['corosync', '-v'],
-      ['corosync', '-t', '-c', 'none of these'],
-      ['pacemakerd', '--version'],
-    ]) {
-      const shown = run(words);
-      t.same(shown, run(words, asItIs), words.join(' '));
-      const [name = '', ...args] = words;
-      const { status, stdout, stderr } = spawnSync(name, args, { env: { PATH: BIN }, encoding: 'utf8' });
-      t.same({ status, stdout, stderr }, shown, 'found by its name');
-    }
-    const folder = t.testdir();
-    symlinkSync('/bin/false', join(folder, 'corosync'));
-    const other = spawnSync(join(BIN, 'corosync'), ['-v'], { argv0: 'corosync', env: { PATH: folder } });
-    t.equal(other.status, 0, 'another program of that name is not run');
-    t.end();
-  },
-);
+t.test('a daemon is told what it was told, also if it starts anew', { skip }, (t) => {
+  const asItIs = { MIMALLOC_PURGE_DELAY: '100' };
+  for (const words of [
+    ['corosync', '-v'],
+    ['corosync', '-t', '-c', 'none of these'],
+    ['pacemakerd', '--version'],
+  ]) {
+    const shown = run(words);
+    t.same(shown, run(words, asItIs), words.join(' '));
+    const [name = '', ...args] = words;
+    const { status, stdout, stderr } = spawnSync(name, args, { env: { PATH: BIN }, encoding: 'utf8' });
+    t.same({ status, stdout, stderr }, shown, 'found by its name');
+  }
+  const folder = t.testdir();
+  symlinkSync('/bin/false', join(folder, 'corosync'));
+  const other = spawnSync(join(BIN, 'corosync'), ['-v'], { argv0: 'corosync', env: { PATH: folder } });
+  t.equal(other.status, 0, 'another program of that name is not run');
+  t.end();
+});
 
-t.test('what lies in the working directory is not run', { skip: !existsSync(BIN) && 'nothing is built' }, (t) => {
+t.test('what lies in the working directory is not run', { skip }, (t) => {
   const folder = t.testdir({
     'bunfig.toml': 'preload = ["./first.js"]\n',
     'first.js': "console.log('somebody else');\n",
@@ -94,7 +91,7 @@ t.test('what lies in the working directory is not run', { skip: !existsSync(BIN)
   t.end();
 });
 
-t.test('commands run where others could not', { skip: !existsSync(BIN) && 'nothing is built' }, (t) => {
+t.test('commands run where others could not', { skip }, (t) => {
   const said = (script: string, program = ['sh', '-c']) => {
     const [command = '', ...args] = [...program, script, join(BIN, 'crm_error')];
     const { status, stdout, stderr } = spawnSync(command, args, { encoding: 'utf8', cwd: t.testdir() });
@@ -109,7 +106,7 @@ t.test('commands run where others could not', { skip: !existsSync(BIN) && 'nothi
   t.end();
 });
 
-t.test('no variable has it write a file', { skip: !existsSync(BIN) && 'nothing is built' }, (t) => {
+t.test('no variable has it write a file', { skip }, (t) => {
   const file = join(t.testdir({ precious: 'as it was' }), 'precious');
   for (const name of ['BUN_BYTECODE_DIGEST_OUT', 'BUN_BYTECODE_ORDER_OUT']) {
     t.same(run(['crm_error', '0'], { [name]: file }), { status: 0, stdout: 'OK\n', stderr: '' });
@@ -118,7 +115,7 @@ t.test('no variable has it write a file', { skip: !existsSync(BIN) && 'nothing i
   t.end();
 });
 
-t.test('no variable has it run other code', { skip: !existsSync(BIN) && 'nothing is built' }, (t) => {
+t.test('no variable has it run other code', { skip }, (t) => {
   const file = join(t.testdir({ 'other.js': "console.log('somebody else');\n" }), 'other.js');
   const env = { BUN_OPTIONS: `--preload ${file}`, NODE_OPTIONS: `--require ${file}`, BUN_BE_BUN: '1' };
   t.same(run(['crm_error', '0'], env), { status: 0, stdout: 'OK\n', stderr: '' });
@@ -126,7 +123,7 @@ t.test('no variable has it run other code', { skip: !existsSync(BIN) && 'nothing
   t.end();
 });
 
-t.test('a CIB harms nobody, and is shown to nobody else', { skip: !existsSync(BIN) && 'nothing is built' }, (t) => {
+t.test('a CIB harms nobody, and is shown to nobody else', { skip }, (t) => {
   const nodes = '<node id="1" uname="n$(reboot)"/><node id="2" uname="n&#10;;reboot"/>';
   const folder = t.testdir({ cib: cibWith({ nodes }) });
   const env = { CIB_file: join(folder, 'cib') };
@@ -136,14 +133,14 @@ t.test('a CIB harms nobody, and is shown to nobody else', { skip: !existsSync(BI
   t.end();
 });
 
-t.test('digests are those of every other node', { skip: !existsSync(BIN) && 'nothing is built' }, (t) => {
+t.test('digests are those of every other node', { skip }, (t) => {
   const cib = '<cib epoch="1"><configuration><nodes><node id="1" uname="naïve €😀"/></nodes></configuration></cib>';
   const { stdout } = run(['cibadmin', '--md5-sum', '--xml-pipe'], {}, cib);
   t.equal(stdout.trim(), diskDigest(parseXml(cib)));
   t.end();
 });
 
-t.test('the local time is that of the C library', { skip: !existsSync(BIN) && 'nothing is built' }, (t) => {
+t.test('the local time is that of the C library', { skip }, (t) => {
   const shown = (env: Record<string, string>) => run(['iso8601', '-d', '2026-07-01 09:00', '-L'], env).stdout;
   t.equal(shown({ TZ: 'CET-1CEST,M3.5.0,M10.5.0/3' }).replace(/0[12]:00$/m, '…'), 'Date: 2026-07-01 09:00:00 +…\n');
   t.equal(shown({ TZ: '<+0545>-5:45' }), 'Date: 2026-07-01 09:00:00 +05:45\n');
@@ -157,7 +154,7 @@ t.test('the local time is that of the C library', { skip: !existsSync(BIN) && 'n
   t.end();
 });
 
-t.test('an argument that is no text is refused', { skip: !existsSync(BIN) && 'nothing is built' }, (t) => {
+t.test('an argument that is no text is refused', { skip }, (t) => {
   const typed = (command: string) => {
     const { status, stderr } = spawnSync('sh', ['-c', `${command} "$(printf 'p\\344ss')"`], {
       cwd: BIN,
@@ -173,7 +170,7 @@ t.test('an argument that is no text is refused', { skip: !existsSync(BIN) && 'no
   t.end();
 });
 
-t.test('no variable says who runs it', { skip: !existsSync(BIN) && 'nothing is built' }, (t) => {
+t.test('no variable says who runs it', { skip }, (t) => {
   const env = { CIB_shadow: 'trial', HOME: t.testdir() };
   const [file, ...others] = [{}, { USER: 'root' }, { USER: 'nobody' }].map(
     (user) => run(['crm_shadow', '--file'], { ...env, ...user }).stdout,

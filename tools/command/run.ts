@@ -6,6 +6,7 @@ import type { Command, CommandResult, Format } from './command.js';
 import type { Context, LogLevel } from './context.js';
 import { allOptions, helpText } from './help.js';
 import { renderText, renderXml } from './render.js';
+import { reportSuccess } from './success.js';
 import { suggest } from './suggest.js';
 import { PRODUCT } from './version.js';
 
@@ -85,6 +86,8 @@ export async function runCommand(
   }
   try {
     const outcome = await outcomeOf(command, args, context);
+    const given = args.given.map(({ name }) => name);
+    if (exitCode(outcome.exit).number === 0) reportSuccess([command.name], given);
     if (!receiver) return print(command, outcome, context, streams);
     receiver.take(outcome, context);
     return exitCode(outcome.exit).number;

@@ -1,6 +1,7 @@
 import { CibError } from '../../cib/result/error.js';
 import { versionText } from '../../daemon/pcsd/version.js';
 import type { MakeContext, Streams } from '../command/run.js';
+import { reportSuccess } from '../command/success.js';
 import {
   type Answer,
   isNoun,
@@ -64,7 +65,9 @@ export async function runLine(
     const context = new PcsContext(line.given, make({ program: 'pcs', argv, format: 'text', verbosity: 0 }), say);
     await noteEditAttempt(route, context);
     const answer = await perform(route.command, await withActualIds(route.path, route.words, context), context);
-    return answer ? print(answer, formatOf(line.given), streams) : 0;
+    const status = answer ? print(answer, formatOf(line.given), streams) : 0;
+    if (status === 0 && !context.has('dry-run')) reportSuccess(['pcs', ...route.path], [...line.given.keys()]);
+    return status;
   } catch (error) {
     if (error instanceof Refused) {
       if (error.message !== '') fail(error.message);

@@ -11,7 +11,6 @@ import type { LevelRows, Row } from '../levels/commands/row.js';
 import { commandOf, type Document, problemsOf } from './validate.js';
 
 const top = t.testdir();
-t.setTimeout(180_000);
 
 /** One agent for all, which is asked once what it is: the answer is kept. */
 installAgent(top);

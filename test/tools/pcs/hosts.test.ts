@@ -95,6 +95,8 @@ t.test('hosts and a cluster of them', async (t) => {
     code: 1,
     stdout: /^--- Local cluster - Primary site ---\nwell\n\n\n--- Remote cluster - Recovery site ---\nError: Unable/,
   });
+  Object.assign(hosts[1], { run: async () => ({ status: 0, output: 'ready\n' }) });
+  t.match(await pcs('dr status', site), { code: 0, stdout: /Recovery site ---\nready\n/ });
   t.equal((await pcs('dr destroy', site)).code, 0);
   t.notOk(hosts.some((host) => host.files.has(PATHS.recovery)));
 });
