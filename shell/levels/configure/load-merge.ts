@@ -6,7 +6,7 @@ import type { Element } from '../../../cib/xml/element.js';
 import { changedObjects } from '../../../tools/configuration/changes.js';
 import { discardWarnings, type Edits, Reconciler } from '../../../tools/configuration/commit/conflicts.js';
 import { revisionIn } from '../../../tools/configuration/journal/past.js';
-import { objectName } from '../../../tools/configuration/objects.js';
+import { objectName, objectsOf } from '../../../tools/configuration/objects.js';
 import { overwrittenBy } from '../../../tools/configuration/shadow/commit.js';
 import { editable } from '../../../tools/configuration/workspace/commit.js';
 import { Workspace } from '../../../tools/configuration/workspace/workspace.js';
@@ -89,9 +89,10 @@ async function editsOf({ loadInto, isPartial }: SavedLoad, base: Element, presen
   return { base: extended, cib: mine.cib };
 }
 
-/** Name the changes since a file was saved that the staged edits revert. */
+/** Name the changes since a file was saved that the staged edits discard. Restoring a deleted object discards nothing. */
 export function warnOfOverwritten(session: Session, file: string, { base }: SavedFile, staged: Workspace): void {
-  const names = overwrittenBy(staged.cib, base, staged.base);
+  const existing = new Set(objectsOf(staged.base).map(objectName));
+  const names = overwrittenBy(staged.cib, base, staged.base).filter((name) => existing.has(name));
   if (names.length > 0)
     session.say('warning', `${file} overwrites changes made since it was saved: ${names.join(', ')}`);
 }
