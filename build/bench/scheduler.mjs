@@ -1,38 +1,39 @@
 /**
- * node build/bench/scheduler.mjs [--gencib PATH] [--ref CRM_SIMULATE] [--runs N] [--largest SIZE] [CIB…]
+ * node build/bench/scheduler.mjs [--ref CRM_SIMULATE] [--runs N] [--largest SIZE] [CIB…]
  *
  * What deciding costs. In a warm process: how soon there is a new transition after one operation failed
- * on a settled cluster. Given a generator of CIBs,
- * every kind and size of them, and given a crm_simulate to compare with, both tools in turn as whole
+ * on a settled cluster. Without a CIB,
+ * every kind and size of generated ones, and given a crm_simulate to compare with, both tools in turn as whole
  * processes: wall time, CPU time and peak memory, their ratios, and the exponent by which each of
  * ours grows with nodes times resources.
  */
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
+import { serializePretty } from '../../dist/js/cib/xml/serialize.js';
+import { largeCib } from '../../dist/js/test/harness/large-cib/cib.js';
+import { KINDS } from '../../dist/js/test/harness/large-cib/kinds.js';
 import { at } from '../bootstrap.mjs';
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: {
-    gencib: { type: 'string' },
     ref: { type: 'string' },
     runs: { type: 'string', default: '3' },
     largest: { type: 'string', default: '64x3000' },
   },
 });
 
-const KINDS = ['primitives', 'groups', 'clones', 'promotable', 'mixed', 'colocated', 'utilization'];
 const SIZES = ['3x30', '16x200', '32x1000', '64x3000', '100x5000'];
 const ours = at('dist', 'bin', 'crm_simulate');
 const temporary = mkdtempSync(join(tmpdir(), 'metronome-bench-'));
 
-function generate(size, kind, ...more) {
-  const [nodes, resources] = size.split('x');
+function generate(size, kind, probes, event) {
+  const [nodes, instances] = size.split('x').map(Number);
   const file = join(temporary, 'cib.xml');
-  execFileSync(values.gencib, ['--nodes', nodes, '--resources', resources, '--kind', kind, ...more, '-o', file]);
+  writeFileSync(file, serializePretty(largeCib({ nodes, instances, kind, event, isProbed: probes === 'all' })));
   return file;
 }
 
@@ -74,13 +75,13 @@ const REFERENCE = ['ref wall', 'ref CPU', 'ref MB', 'wall :1', 'CPU :1'];
 function table() {
   console.log(`\n${cells('crm_simulate -S', ...HEAD, ...(values.ref ? REFERENCE : []))}`);
   for (const file of positionals) line(file.slice(-23), pair(file));
-  if (!values.gencib) return;
+  if (positionals.length > 0) return;
   const sizes = SIZES.slice(0, SIZES.indexOf(values.largest) + 1);
   for (const probes of ['none', 'all']) {
-    for (const kind of KINDS) {
+    for (const kind of Object.keys(KINDS)) {
       let before;
       for (const size of sizes) {
-        const file = generate(size, kind, '--event', 'failed-node', '--probes', probes);
+        const file = generate(size, kind, probes, 'failed-node');
         const figures = pair(file);
         const [nodes, resources] = size.split('x').map(Number);
         const here = { size: nodes * resources, cpu: figures.ours.cpu };
@@ -120,9 +121,9 @@ async function reschedule(title, file) {
   console.log(`  minimum ${warm[0].toFixed(0)} ms, median ${warm[20].toFixed(0)} ms, CPU ${cpu.toFixed(0)} ms`);
 }
 
-if (values.gencib) {
+if (positionals.length === 0) {
   for (const probes of ['none', 'all']) {
-    const file = generate('32x1000', 'mixed', '--event', 'none', '--probes', probes);
+    const file = generate('32x1000', 'mixed', probes);
     await reschedule(`32 x 1,000, mixed, probes ${probes}, ${process.versions.bun ? 'Bun' : 'Node'}`, file);
   }
 }
