@@ -1,4 +1,5 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
+import { withSignalCleanup } from '../daemon/host/before-signal.js';
 
 /** Ctrl-C: the command is left, and what it still wants to do is not done. */
 export class Interrupted extends Error {
@@ -36,4 +37,16 @@ export function whenLeft(cleanUp: () => Promise<void>): void {
  */
 export function throwIfInterrupted(): void {
   if (current.getStore()?.left) throw new Interrupted();
+}
+
+/** For a command that handles Ctrl-C itself: `act` goes on, and the prompt or the exit waits for `onInterrupt`. */
+export function withOwnInterruption<T>(act: () => Promise<T>, onInterrupt: () => Promise<unknown>): Promise<T> {
+  throwIfInterrupted();
+  let isRunning = true;
+  whenLeft(async () => {
+    if (isRunning) await onInterrupt();
+  });
+  return withSignalCleanup(() => interruptible(act).result, onInterrupt).finally(() => {
+    isRunning = false;
+  });
 }

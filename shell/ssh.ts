@@ -5,15 +5,21 @@ import { insideLab } from '../tools/lab/reach.js';
 import type { Preferences } from './preferences/preferences.js';
 import type { Session } from './session.js';
 
+export const loginsIn = (preferences: Preferences): string[] =>
+  preferences
+    .get('core.hosts')
+    .split(/[\s,]+/)
+    .filter(Boolean);
+
 /** Runs programs on the nodes as the user's options say. */
 export const runnerFor = (session: Session, preferences: Preferences, login: Login = {}): Runner =>
   sshRunner({
     self: [session.host, hostname(), 'localhost'],
     env: session.env,
-    users: preferences
-      .get('core.hosts')
-      .split(/[\s,]+/)
-      .filter(Boolean),
+    // `init` and `join` add entries while they run.
+    get users() {
+      return loginsIn(preferences);
+    },
     disabled: preferences.isOn('core.no_ssh'),
     as: preferences.get('core.user') || undefined,
     interactive: session.canAsk,

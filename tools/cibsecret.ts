@@ -1,4 +1,6 @@
 import { hostname } from 'node:os';
+import { isRemoteNode } from '../cib/cluster/model/relations.js';
+import { unpack } from '../cib/cluster/unpack.js';
 import { CibError } from '../cib/result/error.js';
 import { Element, Text } from '../cib/xml/element.js';
 import { SecretStore } from '../daemon/agents/secrets.js';
@@ -8,7 +10,10 @@ import { UsageError } from '../daemon/host/options/parse.js';
 import { type CommandResult, command } from './command/command.js';
 import type { Context } from './command/context.js';
 import { helpText } from './command/help.js';
+import type { Embedder } from './embedded.js';
+import { sshRunner } from './hosts/ssh.js';
 import { listNodes } from './nodes/list.js';
+import { addressOf } from './patch/nodes.js';
 import { type Job, SUBCOMMANDS } from './secrets/commands.js';
 import { Peers } from './secrets/peers.js';
 
@@ -23,7 +28,7 @@ export const cibsecret = command({
   summary: 'manage sensitive information in the CIB',
   usage: '<subcommand> [options]',
   description: `Stores sensitive resource parameters in root-owned files, with only a reference in the CIB. The files
-are not encrypted and must be identical on all nodes. Changes are copied to the other nodes with pssh, pdsh or ssh;
+are not encrypted and must be identical on all nodes. Changes are copied to the other nodes with ssh;
 run "cibsecret sync" later for nodes that are offline. Restart the resource for a change to take effect.
 
 Sub-commands:
@@ -84,5 +89,18 @@ async function prepare(noCib: boolean, context: Context, note: (line: string) =>
   const names = client ? (await listNodes(client, [])).map(({ name }) => name) : [];
   // The nodes of a lab have one place for them.
   const others = isLab(env) ? [] : names.filter((name): name is string => name !== undefined && name !== hostname());
-  return { client, context, note, store: SecretStore.of(env), peers: new Peers(env, others, note) };
+  const cib = others.length > 0 ? (await client?.call({ operation: 'query' }))?.output : undefined;
+  // Guest and bundle nodes rarely run sshd.
+  const online = cib
+    ? unpack(cib, { now: context.now().getTime() }).nodes.filter(
+        (node) => node.online && (!node.remote || isRemoteNode(node)),
+      )
+    : [];
+  const peers = others.map((name) => {
+    const node = online.find((each) => each.name === name);
+    return { name: node ? addressOf(node) : name, isOnline: node !== undefined };
+  });
+  const { runner: lent }: Context & Pick<Embedder, 'runner'> = context;
+  const runner = (await lent?.()) ?? sshRunner({ self: [], env, users: [], disabled: false, interactive: false });
+  return { client, context, note, store: SecretStore.of(env), peers: new Peers(runner, peers, note) };
 }

@@ -7,12 +7,15 @@ import type { Context } from './command/context.js';
 import type { Daemons } from './command/daemons.js';
 import { type MakeContext, type ResultReceiver, runCommand, type Streams } from './command/run.js';
 import type { ToolRun } from './hosts/context.js';
+import type { Runner } from './hosts/runner.js';
 import { TOOLS } from './registry.js';
 
 /** What the caller lends to a tool. */
 export interface Embedder extends Daemons, Pick<Context, 'env' | 'now' | 'sleep' | 'cib'> {
   /** The tool's standard input. */
   readonly input?: string | undefined;
+  /** Reaches other nodes with the caller's SSH settings. */
+  runner?(): Promise<Runner>;
 }
 
 export interface ToolAnswer extends ToolRun {

@@ -57,6 +57,15 @@ export function parseDocument(text: string, file?: string): Section {
   return root;
 }
 
+/** Empty for a missing or malformed file, for callers that leave the error to Corosync. */
+export function parseLeniently(text = ''): Section {
+  try {
+    return parseDocument(text);
+  } catch {
+    return parseDocument('');
+  }
+}
+
 export function writeDocument({ entries }: Section, depth = 0): string {
   const indent = '\t'.repeat(depth);
   return entries

@@ -1,24 +1,11 @@
 import { continuesCibFile } from '../cib/store/stored.js';
-import { logFolders, parseDocument, type Section, valuesAt } from '../corosync/document.js';
+import { logFolders, parseLeniently, type Section } from '../corosync/document.js';
+import { COMPONENTS, UNITS, unitsToStart, unitsToStop } from '../corosync/stack.js';
 import { PATHS, type PcsdHost, type Ran, type ServiceName } from './host.js';
 
 /** The cluster's services on this host, as a whole. */
 
-/** Empty for a file that cannot be read: Corosync tells what is wrong with it. */
-function configurationOf(host: PcsdHost): Section {
-  const text = host.read(PATHS.corosync)?.toString('utf8') ?? '';
-  try {
-    return parseDocument(text);
-  } catch {
-    return parseDocument('');
-  }
-}
-
-/** In the order in which they start. */
-const servicesOf = (host: PcsdHost): readonly ServiceName[] =>
-  valuesAt(configurationOf(host), 'quorum.device.model').length > 0
-    ? ['corosync', 'corosync-qdevice', 'pacemaker']
-    : ['corosync', 'pacemaker'];
+const configurationOf = (host: PcsdHost): Section => parseLeniently(host.read(PATHS.corosync)?.toString('utf8'));
 
 const failed = (service: string, verb: string, { output }: Ran): Ran => ({
   status: 1,
@@ -42,20 +29,14 @@ export async function startCluster(host: PcsdHost): Promise<Ran> {
     return { status: 1, output: 'Error: cluster is not currently configured on this node\n' };
   }
   for (const folder of logFolders(configurationOf(host))) await host.run('mkdir', ['-p', folder]);
-  const done = await controlAll(host, servicesOf(host), 'start');
+  const done = await controlAll(host, unitsToStart(configurationOf(host)), 'start');
   return done.status === 0 ? { status: 0, output: 'Starting Cluster...\n' } : done;
 }
 
 /** Pacemaker has to end while there is quorum, and before Corosync. @param component only that part */
 export async function stopCluster(host: PcsdHost, component?: string): Promise<Ran> {
-  const wanted: readonly ServiceName[] =
-    component === 'pacemaker'
-      ? ['pacemaker']
-      : component === 'corosync'
-        ? ['corosync-qdevice', 'corosync']
-        : ['pacemaker', 'corosync-qdevice', 'corosync'];
-  const running: ServiceName[] = [];
-  for (const service of wanted) if ((await host.state(service)).running) running.push(service);
+  const only = COMPONENTS.find((each) => each === component);
+  const running = await unitsToStop(async (unit) => (await host.state(unit)).running, only);
   const done = await controlAll(host, running, 'stop');
   const part = component === undefined ? '' : ` (${component})`;
   return done.status === 0 ? { status: 0, output: `Stopping Cluster${part}...\n` } : done;
@@ -64,7 +45,7 @@ export async function stopCluster(host: PcsdHost, component?: string): Promise<R
 const switching =
   (verb: 'enable' | 'disable', output: string) =>
   async (host: PcsdHost): Promise<Ran> => {
-    const done = await controlAll(host, servicesOf(host), verb);
+    const done = await controlAll(host, unitsToStart(configurationOf(host)), verb);
     return done.status === 0 ? { status: 0, output } : done;
   };
 
@@ -76,15 +57,12 @@ const isState = (name: string): boolean => /^cib[-.]/.test(name) || continuesCib
 
 /** Make this host one that belongs to no cluster: what runs is stopped, what can't be is no reason to go on with it. */
 export async function destroyCluster(host: PcsdHost): Promise<Ran> {
-  const problems: string[] = [];
-  for (const service of ['pacemaker', 'corosync-qdevice', 'corosync'] as const) {
-    const { running, enabled } = await host.state(service);
-    if (running) problems.push(...complaint(service, 'stop', await host.control(service, 'stop')));
-    if (enabled) await host.control(service, 'disable');
-  }
-  if (problems.length > 0) return { status: 1, output: problems.join('') };
+  const stopped = await stopCluster(host);
   // Debian enables sbd when it is installed, and Pacemaker then fails to start unless sbd is configured
-  if ((await host.state('sbd')).enabled) await host.control('sbd', 'disable');
+  for (const unit of UNITS.toReversed())
+    if ((unit !== 'sbd' || stopped.status === 0) && (await host.state(unit)).enabled)
+      await host.control(unit, 'disable');
+  if (stopped.status !== 0) return stopped;
   const state = host.list(PATHS.state).filter(isState);
   const files = [PATHS.corosync, PATHS.corosyncKey, PATHS.pacemakerKey, PATHS.recovery];
   for (const path of [...files, ...state.map((name) => `${PATHS.state}/${name}`)]) host.remove(path);
@@ -96,6 +74,3 @@ export async function destroyCluster(host: PcsdHost): Promise<Ran> {
 export function forgetCertificates(host: PcsdHost): void {
   for (const name of host.list(PATHS.qdevice)) host.remove(`${PATHS.qdevice}/${name}`);
 }
-
-const complaint = (service: string, verb: string, done: Ran): string[] =>
-  done.status === 0 ? [] : [failed(service, verb, done).output];

@@ -73,37 +73,34 @@ t.test('other nodes get a copy', async (t) => {
     chmodSync(join(bin, name), 0o755);
   };
   mkdirSync(bin);
-  program('ping', '[ "$4" = up ]');
   const file = join(secrets, 'bare', 'key');
-  t.match(await run('set bare key s5'), { code: 5, stderr: 'Please install one of pssh, pdsh, or ssh\n' });
+  t.match(await run('set bare key s5'), { code: 5, stderr: 'Please install ssh\n' });
   t.notMatch(cib.text, 'bare-instance_attributes-key', 'nothing is done by halves');
 
-  for (const name of ['ssh', 'scp']) program(name, `echo ${name} "$@" >> ${log}`);
+  program('ssh', `case $* in *' down '*) exit 255;; esac; echo "$@" >> ${log}`);
+  program('sh', 'PATH=/usr/bin:/bin exec /bin/sh "$@"');
   t.same(await run('set bare key s5'), {
     ...done,
     stdout: `Node down is down - you'll need to update it with \`cibsecret sync\` later\nSyncing ${file} to up ...\n`,
   });
-  const hosts = '-o StrictHostKeyChecking=no';
-  t.same(readFileSync(log, 'utf8').split('\n'), [
-    `ssh ${hosts} up -- mkdir -p ${join(secrets, 'bare')}`,
-    `scp -pqr ${hosts} ${file} up:${join(secrets, 'bare')}`,
-    `scp -pqr ${hosts} ${file}.sign up:${join(secrets, 'bare')}`,
-    '',
-  ]);
+  for (const path of [file, `${file}.sign`]) t.match(readFileSync(log, 'utf8'), `mv -f ${path}.part ${path})`);
+  t.notMatch(readFileSync(log, 'utf8'), /StrictHostKeyChecking=no|\bs5\b/);
   writeFileSync(log, '');
   t.match(await run('sync'), { code: 0, stdout: `Syncing ${secrets} to up ...\n` });
-  t.match(readFileSync(log, 'utf8'), `scp -pqr ${hosts} ${secrets} up:${cib.directory}\n`);
+  t.match(readFileSync(log, 'utf8'), `unpack ${secrets})`);
 
   // Whoever may name nodes must not choose options for root's ssh.
   const evil = '-oProxyCommand=reboot';
   cib.reset({ ...SECTIONS, nodes: `<node id="1" uname="up"/><node id="3" uname="${evil}"/>` });
-  program('ping', 'true');
   writeFileSync(log, '');
   t.match(await run('sync'), { code: 0, stdout: `Node ${evil} is down` });
   t.notMatch(readFileSync(log, 'utf8'), 'Proxy');
 
   program('ssh', 'echo no route >&2; exit 255');
-  t.match(await run('delete bare key'), { code: 1, stderr: 'Child process exited with code 255\nno route\n' });
+  const status = '<node_state id="1" uname="up" in_ccm="true" crmd="online" join="member" expected="member"/>';
+  cib.reset({ ...SECTIONS, nodes: '<node id="1" uname="up"/>', status });
+  t.match(await run('delete bare key'), { code: 1, stderr: /no route\nup is online/ });
+  t.ok(existsSync(file));
 });
 
 t.test('misuse', async (t) => {

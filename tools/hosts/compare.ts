@@ -73,9 +73,3 @@ async function differences(path: string, versions: readonly Version[], self: str
   });
   return { path, text: texts.join(''), same: texts.every((text) => text === '') };
 }
-
-/** Copy a file to nodes. @returns for each how it went */
-export async function pushFile(context: SetupContext, path: string, nodes: readonly string[]) {
-  const runner = await context.runner();
-  return onEach(nodes, (node) => runner.copy(node, path, path));
-}

@@ -30,5 +30,28 @@ export const nodeError = (node: string, error: CibError): string => `${node}: ${
 /** @throws CibError the first fault, with the name of its node */
 export async function everywhere(nodes: readonly string[], task: (node: string) => Promise<unknown>): Promise<void> {
   for (const result of await onEach(nodes, task))
-    if (!result.ok) throw new HostError(result.error.code, result.node, reasonOn(result.node, result.error));
+    if (!result.ok)
+      throw new HostError(result.error.code, result.node, reasonOn(result.node, result.error), result.error.details);
+}
+
+/** Undefined if the host cannot be reached. */
+export async function ifReachable<Value>(request: Promise<Value>): Promise<Value | undefined> {
+  try {
+    return await request;
+  } catch (error) {
+    if (isUnreachable(error)) return undefined;
+    throw error;
+  }
+}
+
+export const isUnreachable = (error: unknown): boolean => error instanceof HostError && error.code === 'ENOTCONN';
+
+/** The nodes for which a test holds. @throws CibError as `everywhere` */
+export async function nodesWhere(
+  nodes: readonly string[],
+  test: (node: string) => Promise<boolean>,
+): Promise<string[]> {
+  const found = new Set<string>();
+  await everywhere(nodes, async (node) => (await test(node)) && found.add(node));
+  return nodes.filter((node) => found.has(node));
 }

@@ -1,82 +1,121 @@
 import { CibError } from '../../cib/result/error.js';
-import { onEach } from './fanout.js';
-import { must, type Setup } from './setup.js';
+import { JOIN_LOCK, ownStartTime } from '../../daemon/host/cluster-lock.js';
+import { isUnreachable, onEach } from './fanout.js';
+import type { HostEngine } from './hosts.js';
+import { viewOf } from './quorum.js';
 
-/** A lab's node has its own /run. Released builds use the same file. */
-const LOCK = '"$METRONOME_DIR/run/cluster-upgrade"';
-/** Replaces the owner `$1` with `$2`, and prints who owns the lock then. */
-const SWAP = `exec 9>>${LOCK} && flock 9 && { [ "$(cat ${LOCK})" != "$1" ] || echo "$2" > ${LOCK}; cat ${LOCK}; }`;
+const RETRY_INTERVAL_MS = 3000;
 
 export interface LockOwner {
   readonly host: string;
   readonly pid: string;
   readonly operation: string;
+  readonly startTime: string;
 }
 
-/**
- * Admits one upgrade or patch run at a time: a second could stop a node, or end maintenance mode, while the first has
- * a node stopped. The lock is a file on nodes, and is taken over from a process that no longer runs.
- */
-export class RollingLock {
+/** Admits one operation on the cluster's hosts at a time. It is a file on each node, which a dead owner loses. */
+export class ClusterLock {
   private readonly self: string;
   private readonly held = new Set<string>();
 
   /** @param host the name by which other nodes reach this one */
   constructor(
-    private readonly setup: Setup,
-    operation: 'upgrade' | 'patch',
-    host = setup.context.host,
+    private readonly engine: HostEngine,
+    operation: string,
+    private readonly host = engine.context.host,
   ) {
-    this.self = `${host} ${process.pid} ${operation}`;
+    this.self = `${host} ${process.pid} ${operation} ${ownStartTime()}`;
   }
 
   /**
-   * Takes the lock on those nodes that can be reached. A reboot removes it, so it can be taken again.
-   * @param nodes any two callers must have one in common
-   * @param offline an owner on one of these has ended if it cannot be reached
+   * Takes the lock on those nodes that can be reached, in a fixed order so that one of two callers wins.
+   * A reboot removes it, so it can be taken again.
    * @throws CibError `EBUSY`, or `ENOTCONN` if no node can be reached
    */
-  async take(nodes: readonly string[], offline: readonly string[] = []): Promise<void> {
-    const results = await onEach(nodes, (node) => this.takeOn(node, offline));
-    const errors = results.flatMap((result) => (result.ok ? [] : result.error));
-    const error = errors.length === nodes.length ? errors[0] : errors.find(({ code }) => code !== 'ENOTCONN');
-    if (error) throw error;
+  async take(nodes: readonly string[]): Promise<void> {
+    const errors: unknown[] = [];
+    for (const node of nodes.toSorted()) {
+      // Before the request, which may take effect although it is interrupted.
+      this.held.add(node);
+      await this.takeOn(node).catch((error) => {
+        if (!isUnreachable(error)) throw error;
+        this.held.delete(node);
+        errors.push(error);
+      });
+    }
+    if (errors.length > 0 && errors.length === nodes.length) throw errors[0];
+  }
+
+  /** Like `take`, but waits for another owner. */
+  async waitFor(nodes: readonly string[], seconds: number): Promise<void> {
+    const { context, note } = this.engine;
+    const deadline = context.now().getTime() + seconds * 1000;
+    for (let isFirst = true; ; isFirst = false) {
+      try {
+        return await this.take(nodes);
+      } catch (error) {
+        if (!(error instanceof CibError) || error.code !== 'EBUSY' || seconds === 0) throw error;
+        if (context.now().getTime() >= deadline)
+          throw new CibError('EBUSY', `Timed out after ${seconds} seconds. ${error.message}`, {}, error.details);
+        if (isFirst) note(`${error.message}: waiting up to ${seconds} seconds`);
+      }
+      await this.release();
+      await context.sleep(RETRY_INTERVAL_MS);
+    }
   }
 
   async release(): Promise<void> {
-    await onEach([...this.held], (node) => swap(this.setup, node, this.self, ''));
+    await onEach([...this.held], (node) => this.engine.hosts.swapLock(node, this.self, ''));
     this.held.clear();
   }
 
-  private async takeOn(node: string, offline: readonly string[]): Promise<void> {
-    const { setup, self } = this;
-    for (let text = await swap(setup, node, '', self); text !== self; text = await swap(setup, node, text, self)) {
-      const owner = await runningOwner(setup, text, offline);
+  private async takeOn(node: string): Promise<void> {
+    const { engine, self } = this;
+    const swap = (from: string): Promise<string> => engine.hosts.swapLock(node, from, self);
+    for (let text = await swap(''); text !== self; text = await swap(text)) {
+      if (text === JOIN_LOCK)
+        throw new CibError(
+          'EBUSY',
+          `Cannot continue since the lock directory exists at the node (${node}:${JOIN_LOCK})`,
+          {},
+          ['A join by crmsh or an older release created it. If none is running, remove it with rmdir'],
+        );
+      // An earlier command of this shell may have been unable to release it.
+      const isOurs = text.startsWith(`${this.host} ${process.pid} `);
+      const owner = isOurs ? undefined : await runningOwner(engine, node, text);
       if (owner)
         throw new CibError('EBUSY', `Another ${owner.operation} is running on ${owner.host} (process ${owner.pid})`);
     }
-    this.held.add(node);
+  }
+}
+
+/** For an operation that keeps its progress in the CIB, and is resumed instead of rolled back. */
+export async function withLock(
+  engine: HostEngine,
+  operation: string,
+  nodes: readonly string[],
+  task: () => Promise<void>,
+): Promise<void> {
+  const lock = new ClusterLock(engine, operation);
+  try {
+    await lock.take(nodes);
+    await task();
+  } finally {
+    await lock.release();
   }
 }
 
 /** The running process that holds the lock on a node. */
-export const lockOwner = async (
-  setup: Setup,
-  node: string,
-  offline: readonly string[],
-): Promise<LockOwner | undefined> => runningOwner(setup, await swap(setup, node, '', ''), offline);
+export const lockOwner = async (engine: HostEngine, node: string): Promise<LockOwner | undefined> =>
+  runningOwner(engine, node, await engine.hosts.swapLock(node, '', ''));
 
-const swap = async (setup: Setup, node: string, from: string, to: string): Promise<string> =>
-  (await must(setup, node, ['sh', '-c', SWAP, 'sh', from, to])).trim();
-
-async function runningOwner(
-  { runner }: Setup,
-  text: string,
-  offline: readonly string[],
-): Promise<LockOwner | undefined> {
-  const [host = '', pid, operation = 'upgrade'] = text.split(' ');
+/** An owner whose host does not answer counts as running while that host is a Corosync member. */
+async function runningOwner(engine: HostEngine, node: string, text: string): Promise<LockOwner | undefined> {
+  const [host = '', pid, operation = 'upgrade', startTime = ''] = text.split(' ');
   if (!pid) return undefined;
-  const [result] = await onEach([host], () => runner.run(host, ['grep', '-qs', 'crm', `/proc/${pid}/cmdline`]));
-  const isRunning = result?.ok ? result.value.status === 0 : !offline.includes(host);
-  return isRunning ? { host, pid, operation } : undefined;
+  const owner = { host, pid, operation, startTime };
+  const isRunning =
+    (await engine.hosts.isRunning(owner, node)) ??
+    (await viewOf(engine, node))?.members.some(({ name }) => name === host);
+  return isRunning ? owner : undefined;
 }

@@ -1,9 +1,11 @@
 import { existsSync } from 'node:fs';
 import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
-import { sectionsAt, valueIn } from '../../daemon/corosync/document.js';
+import type { Section } from '../../daemon/corosync/document.js';
 import type { SetupContext } from './context.js';
+import { nodeSections } from './corosync/edit.js';
 import { configurationFile, readConfiguration } from './corosync/file.js';
+import { labelsOf } from './corosync/nodes.js';
 
 /**
  * Names of the nodes of the cluster that can be logged in to: those of the CIB, remote nodes by
@@ -43,7 +45,7 @@ async function namesInCib(context: SetupContext): Promise<string[] | undefined> 
 
 export function namesInConfiguration({ env }: SetupContext): string[] {
   if (!existsSync(configurationFile(env))) return [];
-  return sectionsAt(readConfiguration(env), ['nodelist', 'node']).flatMap(
-    (node) => valueIn(node, 'name') ?? valueIn(node, 'ring0_addr') ?? [],
-  );
+  return namesIn(readConfiguration(env));
 }
+
+export const namesIn = (root: Section): string[] => nodeSections(root).flatMap((node) => labelsOf(node)[0] ?? []);

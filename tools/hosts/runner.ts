@@ -29,6 +29,9 @@ export interface Runner {
 /** How to log in to other nodes, if not as usual. */
 export interface Login {
   readonly user?: string;
+  /** Commands run as the user who logs in, not as root through sudo. */
+  readonly withoutSudo?: boolean;
+  readonly forwardsAgent?: boolean;
   /** For ssh. */
   readonly options?: readonly string[];
 }
@@ -37,3 +40,23 @@ export interface Login {
 export const shellLine = (argv: readonly string[]): string => argv.map(quoted).join(' ');
 
 const quoted = (word: string): string => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`);
+
+/** A new host's key is recorded, and a changed key is refused. */
+export const SSH_OPTIONS = ['-o', 'StrictHostKeyChecking=accept-new', '-o', 'ConnectTimeout=10'];
+export const BATCH_MODE = ['-o', 'BatchMode=yes'];
+
+/** The command by which one remote node runs a program on another. @param address `[user@]host` */
+export const sshCommand = (address: string, argv: readonly string[]): string[] => [
+  'ssh',
+  ...SSH_OPTIONS,
+  ...BATCH_MODE,
+  '--',
+  address,
+  shellLine(argv),
+];
+
+/** Splits `[user@]host`. */
+export function parseAddress(address: string): { readonly user: string | undefined; readonly host: string } {
+  const at = address.lastIndexOf('@');
+  return { user: at > 0 ? address.slice(0, at) : undefined, host: address.slice(at + 1) };
+}

@@ -1,14 +1,24 @@
 import { spawn } from 'node:child_process';
-import { chmodSync, mkdirSync, readFileSync, statSync } from 'node:fs';
+import { chmodSync, existsSync, mkdirSync, readFileSync, statSync } from 'node:fs';
 import { constants } from 'node:os';
 import { dirname } from 'node:path';
 import { CibError, fromSystemError } from '../../cib/result/error.js';
+import { systemAccounts } from '../../daemon/host/accounts.js';
 import { writeDurably } from '../../daemon/host/fs/write.js';
 import { nodeFile, withheld } from '../../daemon/host/lab.js';
 import { HostError } from '../../daemon/host/processes/host-error.js';
-import { type Host, type Ran, type Runner, shellLine } from './runner.js';
+import {
+  BATCH_MODE,
+  type Host,
+  type Login,
+  parseAddress,
+  type Ran,
+  type Runner,
+  SSH_OPTIONS,
+  shellLine,
+} from './runner.js';
 
-export interface SshSettings {
+export interface SshSettings extends Login {
   /** Names of this node: what is asked of them is done here. */
   readonly self: readonly string[];
   readonly env: Readonly<Record<string, string | undefined>>;
@@ -18,9 +28,6 @@ export interface SshSettings {
   readonly disabled: boolean;
   /** User that programs run as here, by sudo. */
   readonly as?: string | undefined;
-  /** Whom to log in as everywhere, and how. */
-  readonly user?: string;
-  readonly options?: readonly string[];
   /** The program that runs a shell's line on a host which takes no ssh to reach. */
   inside?(host: string, line: string): readonly string[] | undefined;
   /** Where such a host has a file, if not where others have it. */
@@ -34,32 +41,74 @@ export interface SshSettings {
 /** What ssh itself exits with if it does not get through. */
 const UNREACHED = 255;
 
+/** Marks a program's own status 255. */
+const OWN_STATUS = '[exit status 255]';
+const withOwnStatus = (line: string): string =>
+  `(${line}); s=$?; [ $s != ${UNREACHED} ] || echo '${OWN_STATUS}' >&2; exit $s`;
+
+export const KEY_FILES = ['id_ed25519', 'id_ecdsa', 'id_rsa'];
+
+/** The user who ran this command through sudo. */
+export const sudoerOf = ({ SUDO_USER: user }: SshSettings['env']): string | undefined =>
+  user && user !== 'root' ? user : undefined;
+
+/** Under sudo, the caller's keys are offered after root's. Naming any key turns ssh's defaults off. */
+function sudoerKeys(env: SshSettings['env']): string[] {
+  const sudoer = sudoerOf(env);
+  const homes =
+    sudoer === undefined ? [] : ['root', sudoer].flatMap((name) => systemAccounts().byName(name)?.home ?? []);
+  const files = homes.flatMap((home) => KEY_FILES.map((name) => `${home}/.ssh/${name}`));
+  return files.filter((file) => existsSync(file)).flatMap((file) => ['-o', `IdentityFile="${file}"`]);
+}
+
+/** Runs a shell's line on another host, as root or through sudo. */
+function remoteShell(
+  settings: SshSettings,
+): (address: string, line: string, input?: string | Uint8Array) => Promise<Done> {
+  const { env, forwardsAgent } = settings;
+  const options = [
+    ...SSH_OPTIONS,
+    // A node that dies meanwhile does not say so.
+    ...['-o', 'ServerAliveInterval=10', '-o', 'ServerAliveCountMax=3'],
+    ...(settings.interactive ? [] : BATCH_MODE),
+    ...(forwardsAgent ? ['-o', 'ForwardAgent=yes'] : []),
+    ...(settings.options ?? []),
+  ];
+  const sudo = ['sudo', '-n', '-H', ...(forwardsAgent ? ['--preserve-env=SSH_AUTH_SOCK'] : []), 'sh', '-c'];
+  const refusingRoot = new Set<string>();
+  return async function remote(address, line, input): Promise<Done> {
+    const { host, user: given } = parseAddress(address);
+    const inside = settings.inside?.(host, line);
+    if (inside) return execute(inside, env, input);
+    if (settings.disabled) throw new HostError('ENOTCONN', host, 'ssh is disabled by the option core.no_ssh');
+    if (address.startsWith('-')) throw new CibError('EINVAL', `invalid node name '${address}'`);
+    const configured = settings.users.map(parseAddress).find((each) => each.host === host)?.user;
+    const user = settings.user ?? given ?? configured ?? (refusingRoot.has(host) ? sudoerOf(env) : undefined);
+    const isRoot = user === undefined || user === 'root';
+    const needsSudo = !isRoot && !settings.withoutSudo && settings.user === undefined;
+    const login = [...(isRoot ? [] : sudoerKeys(env)), user === undefined ? host : `${user}@${host}`];
+    settings.trace?.(`on ${host}: ${line}`);
+    const command = withOwnStatus(needsSudo ? shellLine([...sudo, line]) : line);
+    const done = await execute(['ssh', ...options, ...login, command], env, input);
+    // Otherwise sudo's status would pass for the answer of a test.
+    if (needsSudo && done.status !== 0 && SUDO_REFUSAL.test(done.stderr))
+      throw new HostError('EACCES', host, `${user} needs sudo without a password: ${lastLine(done.stderr)}`);
+    if (done.status !== UNREACHED) return done;
+    if (done.stderr.includes(OWN_STATUS)) return { ...done, stderr: done.stderr.replace(`${OWN_STATUS}\n`, '') };
+    if (user !== undefined || !sudoerOf(env) || !done.stderr.includes('Permission denied ('))
+      throw unreached(host, done.stderr);
+    refusingRoot.add(host);
+    return remote(address, line, input);
+  };
+}
+
+const SUDO_REFUSAL =
+  /^sudo: (a password is required|sorry)|sudo: (command )?not found|not in the sudoers|is not allowed to/m;
+
 /** Runs programs here, and on other nodes by ssh. */
 export function sshRunner(settings: SshSettings): Runner {
   const isHere = (host: Host): host is undefined => host === undefined || settings.self.includes(host);
-  const addressOf = (host: string) =>
-    settings.user === undefined
-      ? (settings.users.find((user) => user.endsWith(`@${host}`)) ?? host)
-      : `${settings.user}@${host}`;
-  const options = [
-    ...['-o', 'StrictHostKeyChecking=accept-new', '-o', 'ConnectTimeout=10'],
-    // A node that dies meanwhile does not say so.
-    ...['-o', 'ServerAliveInterval=10', '-o', 'ServerAliveCountMax=3'],
-    ...(settings.interactive ? [] : ['-o', 'BatchMode=yes']),
-    ...(settings.options ?? []),
-  ];
-
-  async function remote(host: string, line: string, input?: string | Uint8Array) {
-    const inside = settings.inside?.(host, line);
-    if (inside) return execute(inside, settings.env, input);
-    if (settings.disabled) throw new HostError('ENOTCONN', host, 'ssh is disabled by the option core.no_ssh');
-    if (host.startsWith('-')) throw new CibError('EINVAL', `invalid node name '${host}'`);
-    settings.trace?.(`on ${host}: ${line}`);
-    const done = await execute(['ssh', ...options, addressOf(host), line], settings.env, input);
-    if (done.status === UNREACHED) throw unreached(host, done.stderr);
-    return done;
-  }
-
+  const remote = remoteShell(settings);
   const at = (host: Host, path: string): string =>
     host === undefined || isHere(host) ? nodeFile(settings.env, path) : (settings.place?.(host, path) ?? path);
 
@@ -92,7 +141,7 @@ export function sshRunner(settings: SshSettings): Runner {
     async write(host, name, content, mode = 0o644) {
       const path = at(host, name);
       if (isHere(host)) return writeHere(path, content, mode);
-      const done = await remote(host, writing(path, mode), content);
+      const done = await remote(host, writing(path, mode, Buffer.byteLength(content)), content);
       if (done.status !== 0) throw failed(host, `cannot write ${path}`, done);
     },
   };
@@ -100,11 +149,13 @@ export function sshRunner(settings: SshSettings): Runner {
 }
 
 /** A shell's commands that write a file beside its place, and then put it there. */
-function writing(path: string, mode: number): string {
+function writing(path: string, mode: number, bytes: number): string {
   const [file, part] = [shellLine([path]), shellLine([`${path}.part`])];
   const directory = shellLine([dirname(path)]);
   const bits = mode.toString(8);
-  return `umask 077 && mkdir -p ${directory} && cat > ${part} && chmod ${bits} ${part} && mv -f ${part} ${file}`;
+  // A broken connection looks like the end of the input.
+  const receive = `cat > ${part} && [ $(wc -c < ${part}) = ${bytes} ] && sync ${part}`;
+  return `umask 077 && mkdir -p ${directory} && ${receive} && chmod ${bits} ${part} && mv -f ${part} ${file}`;
 }
 
 function readHere(path: string): Buffer | undefined {

@@ -7,12 +7,12 @@ import { CibError } from '../../cib/result/error.js';
 import { Element } from '../../cib/xml/element.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import { serialize } from '../../cib/xml/serialize.js';
-import { openAdministration } from '../../daemon/clients/membership/open.js';
 import { scheduleConfigured } from '../configuration/impact/predict.js';
-import { essentialNodes } from '../health/collect/membership.js';
 import { namesInConfiguration } from '../hosts/members.js';
+import { viewOf } from '../hosts/quorum.js';
 import type { Host } from '../hosts/runner.js';
 import { must, type Setup } from '../hosts/setup.js';
+import { essentialMembers, type VotingMember } from '../hosts/votes.js';
 import { membersOf } from './nodes.js';
 import { type PatchRecord, RECORD, recordXml } from './record.js';
 
@@ -55,14 +55,20 @@ export class ClusterAccess {
     return cluster;
   }
 
-  /** The nodes without which there is no quorum. @throws CibError unless Corosync runs on this node */
-  async essential(cluster: Cluster): Promise<string[]> {
-    const engine = await openAdministration(this.setup.context.env, 'crm');
-    try {
-      return await essentialNodes(engine, membersOf(cluster));
-    } finally {
-      engine.close();
-    }
+  /**
+   * The nodes without which there is no quorum, and those that lack the quorum device's vote while others have it.
+   * @throws CibError unless Corosync runs on the node that answered last
+   */
+  async votes(cluster: Cluster): Promise<{ essential: string[]; withoutDeviceVote: string[] }> {
+    const view = await viewOf(this.setup, this.witness ?? this.setup.context.host);
+    if (!view) throw new CibError('ENOTCONN', 'Corosync does not report the votes');
+    const names = (members: readonly VotingMember[]): string[] =>
+      membersOf(cluster).flatMap((node) => (members.some(({ id }) => id === Number(node.id)) ? node.name : []));
+    const lacking = view.members.filter(({ hasDeviceVote }) => !hasDeviceVote);
+    return {
+      essential: names(essentialMembers(view)),
+      withoutDeviceVote: lacking.length < view.members.length ? names(lacking) : [],
+    };
   }
 
   async save(record: PatchRecord): Promise<void> {

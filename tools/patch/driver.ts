@@ -4,7 +4,7 @@ import type { Node } from '../../cib/cluster/model/node.js';
 import { CibError } from '../../cib/result/error.js';
 import { Element } from '../../cib/xml/element.js';
 import { crmOnPeers } from '../../daemon/host/processes/subdaemon.js';
-import type { RollingLock } from '../hosts/lock.js';
+import type { ClusterLock } from '../hosts/lock.js';
 import type { Setup } from '../hosts/setup.js';
 import { type Progress, poll } from '../hosts/turns.js';
 import { attempt, type ClusterAccess } from './cluster.js';
@@ -20,7 +20,7 @@ import type { ReadyCommands } from './replicas/readiness.js';
 export interface Run {
   readonly setup: Setup;
   readonly access: ClusterAccess;
-  readonly lock: RollingLock;
+  readonly lock: ClusterLock;
   /** Undefined for `--abort`. */
   readonly patch: Patch | undefined;
   readonly timeoutSeconds: number;
@@ -43,10 +43,8 @@ const PROGRESS: Readonly<Record<Action, string>> = {
   unban: 'allowing promotion again',
 };
 
-export function takeLock(lock: RollingLock, cluster: Cluster): Promise<void> {
-  const names = (nodes: readonly Node[]) => nodes.map(({ name }) => name);
-  const members = membersOf(cluster);
-  return lock.take(names(members.filter(isUp)), names(members.filter((node) => !isUp(node))));
+export function takeLock(lock: ClusterLock, cluster: Cluster): Promise<void> {
+  return lock.take(membersOf(cluster).flatMap((node) => (isUp(node) ? node.name : [])));
 }
 
 /** @throws CibError */
@@ -93,11 +91,19 @@ async function observe({ setup, access }: Run, node: Node, job: Job, progress: P
   for (const line of result?.output ?? []) progress(`| ${line}`);
   const stack = result && (await attempt(stackState(setup, node)));
   const cluster = await access.read();
+  const votes = cluster && (await attempt(access.votes(cluster)));
   return {
     now: setup.context.now().getTime(),
     cluster,
-    host: result && stack && { stack, job: result.state, awaitsReboot: result.isSameBoot },
-    essential: cluster && (await attempt(access.essential(cluster))),
+    host: result &&
+      stack && {
+        stack,
+        job: result.state,
+        awaitsReboot: result.isSameBoot,
+        isShutdownScheduled: result.isShutdownScheduled,
+      },
+    essential: votes?.essential,
+    lacksDeviceVote: votes?.withoutDeviceVote.includes(node.name) ?? false,
   };
 }
 

@@ -1,16 +1,17 @@
 /** The services and the power of a node that is patched. */
 import type { Node } from '../../cib/cluster/model/node.js';
 import { CibError } from '../../cib/result/error.js';
+import { parseLeniently } from '../../daemon/corosync/document.js';
+import { COMPONENTS, unitsToStart } from '../../daemon/corosync/stack.js';
 import { isLab } from '../../daemon/host/lab.js';
 import { HostError } from '../../daemon/host/processes/host-error.js';
+import { isStopped } from '../../daemon/host/processes/services.js';
 import type { SetupContext } from '../hosts/context.js';
 import { must, type Setup } from '../hosts/setup.js';
-import { isDeviceConfigured } from '../setup/bootstrap/qdevice.js';
 import type { HostState } from './machine.js';
 import { addressOf } from './nodes.js';
 
-const QDEVICE = 'corosync-qdevice';
-const STOPPED = ['inactive', 'failed', 'unknown'];
+const REMOTE = 'pacemaker_remote';
 /** The nodes of a lab share the kernel of their host, which must never be rebooted. */
 const REBOOT = '[ -z "$METRONOME_DIR$METRONOME_NODE" ] && [ -d /run/systemd/system ] && systemctl reboot';
 const IDENTIFY = 'id -u; uname -n; [ -d /run/systemd/system ]; echo $?; command -v flock && command -v setsid';
@@ -34,28 +35,21 @@ export async function checkHost({ context, runner }: Setup, node: Node, isReboot
   return hostname;
 }
 
-/** In the order in which they start. */
-const stackOf = ({ remote }: Node): string[] => (remote ? ['pacemaker_remote'] : ['corosync', 'pacemaker']);
-
-export async function stackState({ services }: Setup, node: Node): Promise<HostState['stack']> {
-  const states = await Promise.all(stackOf(node).map((service) => services.state(addressOf(node), service)));
-  if (states.every(({ active }) => active === 'active')) return 'running';
-  return states.every(({ active }) => STOPPED.includes(active)) ? 'stopped' : 'partial';
-}
-
-export async function stopStack(setup: Setup, node: Node): Promise<void> {
-  const { services } = setup;
+export async function stackState({ services, hosts }: Setup, node: Node): Promise<HostState['stack']> {
   const host = addressOf(node);
-  for (const service of withQdevice(setup, node).reverse())
-    if (!STOPPED.includes((await services.state(host, service)).active)) await services.stop(host, service);
+  const units = node.remote ? [REMOTE] : unitsToStart(parseLeniently(await hosts.readConfiguration(host)));
+  const states = await Promise.all(units.map((unit) => services.state(host, unit)));
+  if (states.every(({ active }) => active === 'active')) return 'running';
+  return states.every(isStopped) ? 'stopped' : 'partial';
 }
 
-export async function startStack(setup: Setup, node: Node): Promise<void> {
-  for (const service of withQdevice(setup, node)) await setup.services.start(addressOf(node), service);
+export async function stopStack({ services, hosts }: Setup, node: Node): Promise<void> {
+  if (node.remote) return services.stop(addressOf(node), REMOTE);
+  for (const component of COMPONENTS) await hosts.stop(node.name, component);
 }
 
-const withQdevice = (setup: Setup, node: Node): string[] =>
-  !node.remote && isDeviceConfigured(setup) ? stackOf(node).toSpliced(1, 0, QDEVICE) : stackOf(node);
+export const startStack = ({ services, hosts }: Setup, node: Node): Promise<void> =>
+  node.remote ? services.start(addressOf(node), REMOTE) : hosts.start(node.name);
 
 /** Returns once the reboot is requested. */
 export async function reboot(setup: Setup, node: Node): Promise<void> {

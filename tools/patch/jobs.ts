@@ -31,11 +31,12 @@ setsid -f sh -c 'job=$0 mark=$1 id=$2
   touch "$mark"
   echo "$id $status" >"$job.status"' "$job" "$mark" "$id" "$@" </dev/null >"$job.log" 2>&1`;
 
-/** Prints three lines of state, then the log from line `$2` on. */
+/** Prints four lines of state, then the log from line `$2` on. */
 const INSPECT = `${PRELUDE}
 [ ! -e "$job.lock" ] || flock -n "$job.lock" true; echo $?
 echo "$(cat "$job.status")"
 [ -e "$mark" ]; echo $?
+grep -qsE '^MODE=(reboot|poweroff|halt|kexec|soft-reboot)' "$METRONOME_DIR/run/systemd/shutdown/scheduled"; echo $?
 [ "$2" = 0 ] || tail -n "+$2" "$job.log"
 exit 0`;
 
@@ -57,16 +58,21 @@ export class Job {
   }
 
   /** @returns also the lines of output since the last call @throws CibError */
-  async inspect(): Promise<{ state: JobState; isSameBoot: boolean; output: string[] }> {
+  async inspect(): Promise<{ state: JobState; isSameBoot: boolean; isShutdownScheduled: boolean; output: string[] }> {
     const text = await must(this.setup, this.host, ['sh', '-c', INSPECT, 'sh', this.name, String(this.line)]);
-    const [locked, result = '', unmarked, ...output] = text.split('\n');
+    const [locked, result = '', unmarked, unscheduled, ...output] = text.split('\n');
     const isRunning = locked !== '0';
     // The last line may be incomplete.
     if (isRunning || output.at(-1) === '') output.pop();
     if (isRunning || this.line > 0) this.line = Math.max(1, this.line) + output.length;
     const [id, status] = result.split(' ');
     const ended = id === this.id ? { status: Number(status) } : 'none';
-    return { state: isRunning ? 'running' : ended, isSameBoot: unmarked === '0', output: output.map(lastRedraw) };
+    return {
+      state: isRunning ? 'running' : ended,
+      isSameBoot: unmarked === '0',
+      isShutdownScheduled: unscheduled === '0',
+      output: output.map(lastRedraw),
+    };
   }
 }
 

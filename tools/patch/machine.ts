@@ -23,6 +23,8 @@ export interface HostState {
   readonly job: JobState;
   /** The node has not booted since the command succeeded. */
   readonly awaitsReboot: boolean;
+  /** As by `shutdown -r +1`. The node would leave during another node's turn. */
+  readonly isShutdownScheduled?: boolean;
 }
 
 /** Whatever cannot be reached is undefined. */
@@ -33,6 +35,8 @@ export interface Observation {
   readonly host: HostState | undefined;
   /** The nodes without which there is no quorum. */
   readonly essential: readonly string[] | undefined;
+  /** The quorum device votes for other nodes, but not for this one. */
+  readonly lacksDeviceVote?: boolean;
 }
 
 /** `disconnect` and `reconnect` disable and enable the connection of a remote node. `ban` forbids promotion. */
@@ -146,7 +150,8 @@ interface View {
   readonly essential: readonly string[] | undefined;
 }
 
-function decide(state: TurnState, { readiness = NOT_PROBED, cluster, host, essential }: Observation): Decision {
+function decide(state: TurnState, seen: Observation): Decision {
+  const { readiness = NOT_PROBED, cluster, host, essential, lacksDeviceVote } = seen;
   if (!cluster) return wait('a node that answers for the cluster');
   const node = cluster.nodes.find(({ name }) => name === state.node);
   if (!node) return { kind: 'fail', failure: 'it is no longer a node of the cluster' };
@@ -155,7 +160,12 @@ function decide(state: TurnState, { readiness = NOT_PROBED, cluster, host, essen
   const { former, isAborted, isReboot } = state;
   if (!former) return check(view);
   const hasSucceeded = typeof host.job === 'object' && host.job.status === 0;
-  if (isAborted || (hasSucceeded && !(isReboot && host.awaitsReboot))) return bringBack(view, former, state);
+  if (isAborted) return bringBack(view, former, state);
+  if (hasSucceeded && !(isReboot && host.awaitsReboot)) {
+    if (host.isShutdownScheduled) return wait("the scheduled reboot or shutdown ('shutdown -c' cancels it)");
+    if (host.stack === 'running' && lacksDeviceVote) return wait("the quorum device's vote");
+    return bringBack(view, former, state);
+  }
   // A node that shuts down for its reboot may not report its services truthfully.
   if (state.lastAction === 'reboot') return wait(AWAITED.reboot);
   if (state.lastAction === 'run' && host.job === 'none') return { kind: 'fail', failure: 'the command was killed' };

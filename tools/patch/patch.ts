@@ -4,15 +4,16 @@ import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Node } from '../../cib/cluster/model/node.js';
 import { CibError } from '../../cib/result/error.js';
 import { isLab } from '../../daemon/host/lab.js';
-import { onEach } from '../hosts/fanout.js';
-import { lockOwner, RollingLock } from '../hosts/lock.js';
+import { crmOnPeers } from '../../daemon/host/processes/subdaemon.js';
+import { everywhere, onEach } from '../hosts/fanout.js';
+import { ClusterLock, lockOwner } from '../hosts/lock.js';
 import type { Setup } from '../hosts/setup.js';
 import { takeTurns, withResumeAdvice } from '../hosts/turns.js';
 import { ClusterAccess } from './cluster.js';
 import { driveTurn, type Run, takeLock } from './driver.js';
 import { checkHost, runsInLab } from './host.js';
 import { JOB_DIRECTORY } from './jobs.js';
-import { exemption, isUp, membersOf, obstacle } from './nodes.js';
+import { addressOf, exemption, isUp, membersOf, obstacle } from './nodes.js';
 import { planOrder, planText } from './plan.js';
 import { digestOf, newRecord, type Patch, type PatchRecord, recordIn, resumed } from './record.js';
 import { checkReplicas } from './replicas/probe.js';
@@ -35,7 +36,7 @@ export async function patchCluster(setup: Setup, request: PatchRequest): Promise
   const access = new ClusterAccess(setup);
   const cluster = await readCluster(access);
   const ownNode = await checkHosts(setup, cluster, request.patch?.isReboot ?? false);
-  const lock = new RollingLock(setup, 'patch', ownNode);
+  const lock = new ClusterLock(setup, 'patch', ownNode);
   try {
     await takeLock(lock, cluster);
     // The previous owner of the lock may have changed the record.
@@ -43,6 +44,7 @@ export async function patchCluster(setup: Setup, request: PatchRequest): Promise
     const { patch, timeoutSeconds } = request;
     const record = patch ? await prepare(setup, access, current, patch, ownNode) : recordIn(current.cib);
     if (!record) return setup.note('No patch run is unfinished');
+    if (patch?.isReboot && ownNode && record.pending.includes(ownNode)) await checkSuccessors(setup, current, ownNode);
     if (request.isDryRun || !(await setup.confirm(patch ? 'Patch the nodes?' : 'Abort the patch run?'))) return;
     const run: Run = { setup, access, lock, patch, timeoutSeconds, ownNode, record };
     await withResumeAdvice(execute(run, current), async () => advice(run.record));
@@ -68,6 +70,28 @@ async function checkHosts(setup: Setup, cluster: Cluster, isReboot: boolean): Pr
   for (const result of results) if (!result.ok && !(isResumed && result.error.code === 'ENOTCONN')) throw result.error;
   if (isLab(setup.context.env)) return undefined;
   return results.find((result) => result.ok && result.value === hostname())?.node;
+}
+
+/** Another node reboots this one and finishes the run, after this login and its forwarded SSH agent have ended. */
+async function checkSuccessors(setup: Setup, cluster: Cluster, ownNode: string): Promise<void> {
+  const addresses = targetsOf(setup, cluster)
+    .filter((node) => isUp(node) || node.name === ownNode)
+    .map(addressOf);
+  const successors = membersOf(cluster).flatMap((node) => (isUp(node) && node.name !== ownNode ? node.name : []));
+  await everywhere(successors, async (node) => {
+    const { status, stderr } = await setup.runner.run(node, [
+      'env',
+      '-u',
+      'SSH_AUTH_SOCK',
+      crmOnPeers(),
+      'cluster',
+      'run',
+      'true',
+      ...addresses,
+    ]);
+    const problem = `to continue the run when ${ownNode} reboots, this node must log in to all others without an SSH agent`;
+    if (status !== 0) throw new CibError('EACCES', problem, {}, stderr.split('\n').filter(Boolean));
+  });
 }
 
 /** Shows the plan. @returns the record with which to start or resume @throws CibError if a node cannot be patched */
@@ -96,7 +120,7 @@ async function prepare(
     note(`${steps}: ${record.pending.join(', then ')}`);
     return record;
   }
-  const essential = await access.essential(cluster);
+  const { essential } = await access.votes(cluster);
   for (const node of targets.filter(({ name }) => record.pending.includes(name)))
     refuse(node.name, isUp(node) ? obstacle(cluster, node, essential) : 'it is offline');
   const turns = planOrder(cluster, record.pending, ownNode);
@@ -143,9 +167,8 @@ export async function patchStatus(setup: Setup): Promise<string[]> {
   const record = recordIn(cluster.cib);
   if (!record) return ['No patch run is unfinished'];
   const members = membersOf(cluster);
-  const offline = members.flatMap((node) => (isUp(node) ? [] : node.name));
   const online = members.flatMap((node) => (isUp(node) ? node.name : []));
-  const locks = await onEach(online, (node) => lockOwner(setup, node, offline));
+  const locks = await onEach(online, (node) => lockOwner(setup, node));
   const [first] = locks;
   if (first?.ok === false && !locks.some(({ ok }) => ok)) throw first.error;
   const owner = locks.map((lock) => (lock.ok ? lock.value : undefined)).find((each) => each?.operation === 'patch');

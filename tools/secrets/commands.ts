@@ -63,9 +63,9 @@ async function set(job: Job, resource: string, parameter: string, value?: string
     const where = `CIB value <${current}> different for ${resource} rsc parameter ${parameter}`;
     throw new CibError('unpack_error', `${where}; please delete it first`);
   }
-  peers.check();
+  await peers.check();
   store.set(resource, parameter, secret);
-  share(job, resource, parameter, false);
+  await share(job, resource, parameter, false);
   if (client) await setParameter(client, resource, parameter, SECRET);
 }
 
@@ -85,26 +85,27 @@ async function unstash(job: Job, resource: string, parameter: string): Promise<u
   if (client && (await getParameter(client, resource, parameter)) !== SECRET) {
     job.note(`R${subject.slice(1)} is not set as secret, but we have a local value so proceeding anyway`);
   }
-  peers.check();
+  await peers.check();
   store.remove(resource, parameter);
-  share(job, resource, parameter, true);
+  await share(job, resource, parameter, true);
   if (client) await setParameter(client, resource, parameter, value);
 }
 
 async function remove(job: Job, resource: string, parameter: string): Promise<undefined> {
   const { client, store, peers } = job;
   if (client) await getParameter(client, resource, parameter);
-  peers.check();
+  await peers.check();
   store.remove(resource, parameter);
-  share(job, resource, parameter, true);
+  await share(job, resource, parameter, true);
   if (client) await removeParameter(client, resource, parameter);
 }
 
 async function sync({ store, peers }: Job): Promise<undefined> {
-  peers.syncDirectory(store.directory);
+  await peers.check();
+  await peers.syncDirectory(store.directory);
 }
 
-function share({ store, peers }: Job, resource: string, parameter: string, gone: boolean): void {
+function share({ store, peers }: Job, resource: string, parameter: string, gone: boolean): Promise<void> {
   const file = store.fileOf(resource, parameter);
-  peers.sync([file, signOf(file)], gone);
+  return peers.sync([file, signOf(file)], gone);
 }

@@ -1,127 +1,65 @@
-import { spawnSync } from 'node:child_process';
-import { accessSync, constants } from 'node:fs';
-import { delimiter, dirname, join } from 'node:path';
+import { existsSync } from 'node:fs';
 import { CibError } from '../../cib/result/error.js';
+import { packDirectory, replaceDirectory } from '../hosts/copy.js';
+import { everywhere, nodeError, onEach } from '../hosts/fanout.js';
+import type { Runner } from '../hosts/runner.js';
+import { must } from '../hosts/setup.js';
 
-type Environment = Readonly<Record<string, string | undefined>>;
-
-/** How other nodes are reached, by programs of this one. */
-export interface Shell {
-  readonly program: string;
-  /** Command lines that run a command on all nodes. */
-  run(nodes: readonly string[], command: readonly string[]): string[][];
-  /** Command lines that copy a file or directory into a directory of all nodes. */
-  copy(nodes: readonly string[], from: string, to: string): string[][];
+export interface Peer {
+  readonly name: string;
+  readonly isOnline: boolean;
 }
 
-const UNKNOWN_HOSTS = 'StrictHostKeyChecking=no';
-
-/** In order of preference. */
-const SHELLS: readonly Shell[] = [
-  {
-    program: 'pssh',
-    run: (nodes, command) => [['pssh', '-i', '-H', nodes.join(' '), '-O', UNKNOWN_HOSTS, '--', ...command]],
-    copy: (nodes, from, to) => [['pscp.pssh', '-H', nodes.join(' '), '-x', '-pr', '-O', UNKNOWN_HOSTS, '--', from, to]],
-  },
-  {
-    program: 'pdsh',
-    run: (nodes, command) => [['pdsh', '-w', nodes.join(','), '--', ...command]],
-    copy: (nodes, from, to) => [['pdcp', '-pr', '-w', nodes.join(','), '--', from, to]],
-  },
-  {
-    program: 'ssh',
-    run: (nodes, command) => nodes.map((node) => ['ssh', '-o', UNKNOWN_HOSTS, node, '--', ...command]),
-    copy: (nodes, from, to) => nodes.map((node) => ['scp', '-pqr', '-o', UNKNOWN_HOSTS, from, `${node}:${to}`]),
-  },
-];
-
-/** Names come from the CIB: to `ssh` and the like, one that begins with a dash is an option, which may run anything. */
-const HOST = /^\w[\w.:-]*$/;
-
-/** The other nodes of the cluster, and the means to bring secrets there. */
+/** The other nodes of the cluster, which need a copy of each secret. */
 export class Peers {
+  private reachable: readonly string[] = [];
+
   constructor(
-    private readonly env: Environment,
-    private readonly nodes: readonly string[],
-    private readonly tell: (line: string) => void,
+    private readonly runner: Runner,
+    private readonly peers: readonly Peer[],
+    private readonly note: (line: string) => void,
   ) {}
 
-  /** @throws CibError if there are other nodes, but no program to reach them */
-  check(): void {
-    if (this.nodes.length > 0) this.shell();
-  }
-
-  /** Copy files to, or if they are gone delete them from, the nodes that can be reached. */
-  sync(files: readonly string[], gone: boolean): void {
-    const nodes = this.reachable();
-    const [file] = files;
-    if (nodes.length === 0 || file === undefined) return;
-    this.tell(`${gone ? `Deleting ${file} from` : `Syncing ${file} to`} ${nodes.join(' ')} ...`);
-    const shell = this.shell();
-    this.run(shell.run(nodes, ['mkdir', '-p', dirname(file)]));
-    if (gone) this.run(shell.run(nodes, ['rm', '-f', ...files]));
-    else for (const each of files) this.run(shell.copy(nodes, each, dirname(each)));
-  }
-
-  /** Have the nodes that can be reached hold just what a directory holds here. */
-  syncDirectory(directory: string): void {
-    const nodes = this.reachable();
-    if (nodes.length === 0) return;
-    this.tell(`Syncing ${directory} to ${nodes.join(' ')} ...`);
-    const shell = this.shell();
-    this.run(shell.run(nodes, ['rm', '-rf', directory]));
-    this.run(shell.run(nodes, ['mkdir', '-p', dirname(directory)]));
-    this.run(shell.copy(nodes, directory, dirname(directory)));
-  }
-
-  private shell(): Shell {
-    const shell = SHELLS.find(({ program }) => isInstalled(program, this.env));
-    if (!shell) throw new CibError('ENOPKG', 'Please install one of pssh, pdsh, or ssh');
-    return shell;
-  }
-
-  private reachable(): string[] {
-    const hosts = this.nodes.filter((name) => HOST.test(name));
-    const alive = isInstalled('fping', this.env) && process.geteuid?.() === 0 ? this.fping(hosts) : this.ping(hosts);
-    for (const node of this.nodes.filter((name) => !alive.includes(name))) {
-      this.tell(`Node ${node} is down - you'll need to update it with \`cibsecret sync\` later`);
+  /** Must precede a change. @throws CibError if an online node cannot be reached: its resources would fail to start */
+  async check(): Promise<void> {
+    const names = this.peers.map(({ name }) => name);
+    const results = await onEach(names, async (node) => {
+      const { status } = await this.runner.run(node, ['true']);
+      if (status === 127) throw new CibError('ENOPKG', 'Please install ssh');
+      if (status !== 0) throw new CibError('EIO', `the login failed with exit status ${status}`);
+    });
+    for (const [at, result] of results.entries()) {
+      if (result.ok) continue;
+      const { node, error } = result;
+      if (error.code === 'ENOPKG') throw error;
+      if (this.peers[at]?.isOnline)
+        throw new CibError('error', nodeError(node, error), {}, [
+          `${node} is online and needs the secrets, so nothing was changed`,
+        ]);
+      this.note(`Node ${node} is down - you'll need to update it with \`cibsecret sync\` later`);
     }
-    return alive;
+    this.reachable = results.flatMap(({ node, ok }) => (ok ? node : []));
   }
 
-  private fping(hosts: readonly string[]): string[] {
-    if (hosts.length === 0) return [];
-    const answered = this.spawn(['fping', '-a', '-q', ...hosts]).stdout.split('\n');
-    return hosts.filter((node) => answered.includes(node));
+  /** Copies files to the nodes, or deletes them there. */
+  async sync(files: readonly string[], isDeleted: boolean): Promise<void> {
+    const { runner, reachable } = this;
+    if (reachable.length === 0) return;
+    this.note(`${isDeleted ? `Deleting ${files[0]} from` : `Syncing ${files[0]} to`} ${reachable.join(' ')} ...`);
+    await everywhere(reachable, async (node) => {
+      if (isDeleted) await must({ runner }, node, ['rm', '-f', ...files]);
+      else for (const file of files) await runner.copy(node, file, file);
+    });
   }
 
-  private ping(hosts: readonly string[]): string[] {
-    return hosts.filter((node) => this.spawn(['ping', '-c', '2', '-q', node]).status === 0);
+  /** Makes a directory on the nodes equal to the local one. */
+  async syncDirectory(directory: string): Promise<void> {
+    const { runner, reachable } = this;
+    if (reachable.length === 0) return;
+    if (!existsSync(directory))
+      throw new CibError('ENOENT', `${directory} does not exist: run this on a node that has the secrets`);
+    this.note(`Syncing ${directory} to ${reachable.join(' ')} ...`);
+    const archive = await packDirectory(runner, undefined, directory);
+    await everywhere(reachable, (node) => replaceDirectory(runner, node, directory, archive));
   }
-
-  private run(commands: readonly string[][]): void {
-    for (const command of commands) {
-      const { status, stderr, error } = this.spawn(command);
-      if (error) throw new CibError('error', `Failed to execute child process “${command[0]}”: ${error.message}`);
-      if (status === 0) continue;
-      const details = stderr.split('\n').filter((line) => line !== '');
-      throw new CibError('error', `Child process exited with code ${status}`, {}, details);
-    }
-  }
-
-  private spawn([program = '', ...args]: readonly string[]) {
-    const env = { ...this.env, PDSH_SSH_ARGS_APPEND: `-o ${UNKNOWN_HOSTS}` };
-    return spawnSync(program, args, { env, encoding: 'utf8', stdio: ['ignore', 'pipe', 'pipe'] });
-  }
-}
-
-function isInstalled(program: string, { PATH = '' }: Environment): boolean {
-  return PATH.split(delimiter).some((directory) => {
-    try {
-      accessSync(join(directory, program), constants.X_OK);
-      return directory !== '';
-    } catch {
-      return false;
-    }
-  });
 }

@@ -6,8 +6,9 @@ export class HostError extends CibError {
     code: ErrorCode,
     readonly host: string | undefined,
     readonly reason: string,
+    details: readonly string[] = [],
   ) {
-    super(code, host === undefined ? reason : `${host}: ${reason}`);
+    super(code, host === undefined ? reason : `${host}: ${reason}`, {}, details);
   }
 }
 

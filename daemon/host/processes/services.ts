@@ -42,6 +42,9 @@ export interface Services {
 export const isActive = async (services: Services, host: ServiceHost, service: string): Promise<boolean> =>
   (await services.state(host, service)).active === 'active';
 
+/** A service that is starting or stopping is neither active nor stopped. */
+export const isStopped = ({ active }: ServiceState): boolean => ['inactive', 'failed', 'unknown'].includes(active);
+
 /** Tells the directory of a lab's node, and fails elsewhere: the services of its host are others. */
 const LAB = ['printenv', 'METRONOME_DIR'];
 
@@ -57,7 +60,14 @@ export function servicesBy(runner: ProgramRunner): Services {
   const withSystemd = new Map<ServiceHost, Promise<boolean>>();
   const test = async (host: ServiceHost, ...words: string[]): Promise<boolean> =>
     (await runner.run(host, ['test', ...words])).status === 0;
-  async function managerOf(host: ServiceHost, service: string): Promise<Services> {
+  /** A host that could not be reached is probed again the next time. */
+  const managerOf = (host: ServiceHost, service: string): Promise<Services> =>
+    findManager(host, service).catch((error) => {
+      inLab.delete(host);
+      withSystemd.delete(host);
+      throw error;
+    });
+  async function findManager(host: ServiceHost, service: string): Promise<Services> {
     let lab = inLab.get(host);
     if (!lab) {
       lab = runner
@@ -84,7 +94,13 @@ export function servicesBy(runner: ProgramRunner): Services {
 function systemd(runner: ProgramRunner): Services {
   const act = (verb: string) => async (host: ServiceHost, service: string) => {
     const done = await runner.run(host, ['systemctl', verb, unit(service)]);
-    if (done.status !== 0) throw refused(host, verb, service, done);
+    if (done.status === 0) return;
+    const error = refused(host, verb, service, { ...done, stderr: done.stderr.replace(/\nSee "systemctl.*/, '') });
+    if (verb !== 'start') throw error;
+    // systemctl only refers to the journal, which has the daemon's own error.
+    const journal = ['journalctl', '--quiet', '--output=cat', '--since=-2min', '--lines=8', '--unit', unit(service)];
+    const { stdout } = await runner.run(host, journal);
+    throw new HostError('EIO', host, error.reason, stdout.split('\n').filter(Boolean));
   };
   return {
     async state(host, service) {
@@ -248,7 +264,7 @@ const NONE = { status: 1, stdout: '', stderr: 'no service manager found (systemd
 
 const unit = (service: string): string => (/\.(service|socket)$/.test(service) ? service : `${service}.service`);
 
-const refused = (host: ServiceHost, verb: string, service: string, { status, stderr, stdout }: Ran): CibError => {
+const refused = (host: ServiceHost, verb: string, service: string, { status, stderr, stdout }: Ran): HostError => {
   const said = (stderr.trim() || stdout.trim()).split('\n').at(-1) || `exit status ${status}`;
   return new HostError('EIO', host, `cannot ${verb} ${service}: ${said}`);
 };

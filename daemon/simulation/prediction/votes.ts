@@ -1,6 +1,8 @@
+import { isQuorate } from '../../corosync/quorum.js';
+
 /** The settings of votequorum that decide which sets of nodes have quorum. */
 export interface QuorumVotes {
-  readonly nodes: readonly { readonly name: string; readonly votes: number }[];
+  readonly nodes: readonly { readonly name: string; readonly votes: number; readonly lacksDeviceVote?: boolean }[];
   readonly expected: number;
   /** The votes that a quorum device casts; 0 without a working one. */
   readonly device: number;
@@ -23,8 +25,12 @@ export function hasQuorum(
   { nodes, expected, device, twoNode, tieBreaker }: QuorumVotes,
   members: readonly string[],
 ): boolean {
-  if (members.length === 0) return false;
-  const total = nodes.reduce((sum, { name, votes }) => sum + (members.includes(name) ? votes : 0), device);
-  if (twoNode) return total >= 1;
-  return 2 * total > expected || (2 * total === expected && members.some((name) => name === tieBreaker));
+  const present = nodes.filter(({ name }) => members.includes(name));
+  return isQuorate({
+    members: present.map(({ votes, lacksDeviceVote }) => ({ votes, hasDeviceVote: !lacksDeviceVote })),
+    expected,
+    deviceVotes: device,
+    isTwoNode: twoNode,
+    winsTie: members.some((name) => name === tieBreaker),
+  });
 }

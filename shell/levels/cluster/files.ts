@@ -1,4 +1,6 @@
-import { type Comparison, compareFile, pushFile } from '../../../tools/hosts/compare.js';
+import { resolve } from 'node:path';
+import { type Comparison, compareFile } from '../../../tools/hosts/compare.js';
+import { pushFile } from '../../../tools/hosts/copy.js';
 import { nodeError, onEach } from '../../../tools/hosts/fanout.js';
 import { clusterNodes, otherNodes } from '../../../tools/hosts/members.js';
 import { flag, list, number, object, type Shape, text } from '../../answer/shape.js';
@@ -67,11 +69,12 @@ export async function push(session: Session, path: string, nodes: readonly strin
 
 export const COPY = command({
   name: 'copy',
-  summary: 'Copy a file to other nodes',
+  summary: 'Copy a file or directory to other nodes',
   help: 'Keeps the path and permissions. Defaults to all other nodes.',
   examples: ['copy /etc/hosts', 'copy /etc/drbd.conf beta'],
   grammar: sequence({ path: word(FILE), nodes: many(word(NODE)) }),
-  run: async ({ path, nodes }, session) => push(session, path, nodes.length > 0 ? nodes : await otherNodes(session)),
+  run: async ({ path, nodes }, session) =>
+    push(session, resolve(path), nodes.length > 0 ? nodes : await otherNodes(session)),
 });
 
 const NODE_OR_CHECKSUM: Expectation = {
@@ -110,7 +113,7 @@ export const DIFF = command({
     'first two. `--checksum` shows only checksums.',
   examples: ['diff /etc/hosts', 'diff /etc/hosts --checksum', 'diff /etc/hosts beta gamma'],
   grammar: sequence({ path: word(FILE), words: compared }),
-  run: ({ path, words }, session) => compare(session, path, words),
+  run: ({ path, words }, session) => compare(session, resolve(path), words),
   output: COMPARISON_OUTPUT,
   render: comparison,
 });

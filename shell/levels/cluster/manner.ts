@@ -1,27 +1,40 @@
 import { CibError } from '../../../cib/result/error.js';
 import { isLab } from '../../../daemon/host/lab.js';
 import { servicesBy } from '../../../daemon/host/processes/services.js';
-import { shellLine } from '../../../tools/hosts/runner.js';
+import { Interruption } from '../../../tools/hosts/interruption.js';
+import { parseAddress, SSH_OPTIONS, shellLine } from '../../../tools/hosts/runner.js';
 import type { Setup } from '../../../tools/hosts/setup.js';
+import { sshHosts } from '../../../tools/hosts/ssh-hosts.js';
+import { withOwnInterruption } from '../../interruption.js';
+import type { Preferences } from '../../preferences/preferences.js';
 import type { Session } from '../../session.js';
+import { loginsIn } from '../../ssh.js';
 
 export interface Manner {
   readonly quiet: boolean;
   readonly yes: boolean;
   /** It changes nothing but what a lab has, too. */
   readonly inLab?: boolean;
+  readonly dryRun?: boolean;
+  readonly noAgent?: boolean;
+  /** The operation validates its options first, and then calls `requireConfirmation` itself. */
+  readonly validatesFirst?: boolean;
 }
 
 /**
  * How nodes are set up, as the user wants it.
  * @throws CibError `ENOTSUP` if there are questions and nobody to answer them
  */
-export async function setupFor(session: Session, { quiet, yes, inLab }: Manner): Promise<Setup> {
-  if (!yes && !session.canAsk && !session.options.force) {
+export async function setupFor(session: Session, manner: Manner): Promise<Setup> {
+  const { quiet, inLab, dryRun = false } = manner;
+  const yes = manner.yes || dryRun;
+  const requireConfirmation = (): void => {
+    if (yes || session.canAsk || session.options.force) return;
     throw new CibError('ENOTSUP', 'No pseudo-tty detected! Use -t option to ssh if calling remotely.', {}, [
       'Confirmation requires a terminal: use --yes',
     ]);
-  }
+  };
+  if (!manner.validatesFirst) requireConfirmation();
   // It would change the host's own files.
   if (!inLab && isLab(session.env)) {
     throw new CibError(
@@ -29,7 +42,10 @@ export async function setupFor(session: Session, { quiet, yes, inLab }: Manner):
       "not available in this lab: use 'crm lab add' or 'pcs cluster node remove', or start the lab with 'crm lab up --netns'",
     );
   }
-  const [runner, preferences] = await Promise.all([session.runner(), session.preferences()]);
+  const preferences = await session.preferences();
+  const interruption = new Interruption(withOwnInterruption);
+  const runner = interruption.guard(await session.runner());
+  const services = servicesBy(runner);
   const lockTimeoutSeconds = Number(preferences.get('core.lock_timeout'));
   if (!(lockTimeoutSeconds >= 0))
     throw new CibError('EINVAL', 'Invalid core.lock_timeout: expected a number of seconds');
@@ -37,7 +53,15 @@ export async function setupFor(session: Session, { quiet, yes, inLab }: Manner):
   return {
     context: session,
     runner,
-    services: servicesBy(runner),
+    services,
+    hosts: sshHosts(session, runner, services),
+    interruption,
+    isDryRun: dryRun,
+    isForced: session.options.force,
+    usesAgent: Boolean(session.env['SSH_AUTH_SOCK']) && !manner.noAgent,
+    requireConfirmation,
+    ...loginSettings(preferences),
+    warn: (text) => session.say('warning', text),
     note: (text) => {
       if (!quiet) session.say('info', text);
     },
@@ -46,7 +70,24 @@ export async function setupFor(session: Session, { quiet, yes, inLab }: Manner):
     makesKeys: !preferences.isOn('core.no_generating_ssh_key'),
     ...(runInTerminal && {
       runWithPassword: (node: string, argv: readonly string[]) =>
-        runInTerminal('ssh', ['-o', 'StrictHostKeyChecking=accept-new', '--', node, shellLine(argv)]),
+        runInTerminal('ssh', [...SSH_OPTIONS, '--', node, shellLine(argv)]),
     }),
+  };
+}
+
+/** Root is the default, and needs no entry in core.hosts. */
+function loginSettings(preferences: Preferences): Pick<Setup, 'setLogin' | 'saveLogins'> {
+  let isChanged = false;
+  return {
+    setLogin(host, user) {
+      const before = loginsIn(preferences);
+      const others = before.filter((entry) => parseAddress(entry).host !== host);
+      if (user === 'root' && others.length === before.length) return;
+      preferences.set('core.hosts', [...others, ...(user === 'root' ? [] : [`${user}@${host}`])].join(', '));
+      isChanged = true;
+    },
+    saveLogins() {
+      if (isChanged) preferences.save();
+    },
   };
 }

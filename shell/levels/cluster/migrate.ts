@@ -1,5 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import { commandFolder, installPrefix } from '../../../daemon/host/processes/subdaemon.js';
+import { withLock } from '../../../tools/hosts/lock.js';
+import { namesInConfiguration } from '../../../tools/hosts/members.js';
 import type { MigrationCheck } from '../../../tools/migration-check/check.js';
 import { FINDING_CODES } from '../../../tools/migration-check/findings.js';
 import { checkLines } from '../../../tools/migration-check/text.js';
@@ -45,7 +47,7 @@ const CHECK_OUTPUT = object(
 
 const OPTIONS = {
   ...MANNER,
-  check: { flags: ['--check'], summary: 'only check the cluster, or a report, and change nothing' },
+  check: { flags: ['--check', '--dry-run'], summary: 'only check the cluster, or a report, and change nothing' },
   inputs: {
     flags: ['--inputs'],
     value: 'N',
@@ -97,7 +99,9 @@ ${optionsHelp(OPTIONS)}`,
     if (options.status) return remarks(...(await standing(setup, [metronome, pacemaker])));
     if (!options.back) await checkFirst(session, setup, checking);
     if (!(await setup.confirm('Replace the cluster daemons on all nodes? Resources keep running.'))) return {};
-    await switchStacks(setup, pacemaker, metronome, options.back);
+    await withLock(setup, 'migration', namesInConfiguration(session), () =>
+      switchStacks(setup, pacemaker, metronome, options.back),
+    );
     await session.disconnect();
     return {};
   },

@@ -9,6 +9,7 @@ export interface NodeChoice {
   readonly all: boolean;
   /** Also now, not only from the next start of the system on. */
   readonly now: boolean;
+  readonly dryRun: boolean;
   readonly nodes: readonly string[];
 }
 
@@ -16,18 +17,18 @@ const NODES = fromWorld('<node>', (world) => ['--all', ...world.nodes()]);
 
 /** `[--now] [--all | <node> ...]` @param withNow whether --now makes a difference */
 export const nodeChoice = (withNow = false): Grammar<NodeChoice> => ({
-  usage: `${withNow ? '[--now] ' : ''}[--all | <node> ...]`,
+  usage: `${withNow ? '[--now] ' : '[--dry-run] '}[--all | <node> ...]`,
   read(reader, session) {
     const given = new Set<string>();
     const nodes: string[] = [];
     while (!reader.done) {
-      for (const flag of flags('--all', ...(withNow ? ['--now'] : [])).read(reader, session)) given.add(flag);
+      for (const flag of flags('--all', withNow ? '--now' : '--dry-run').read(reader, session)) given.add(flag);
       if (reader.done) break;
       if (reader.next?.startsWith('-')) reader.fail(`Unknown option ${reader.next}`);
       nodes.push(reader.any(NODES));
     }
     reader.expect(NODES);
-    return { all: given.has('--all'), now: given.has('--now'), nodes };
+    return { all: given.has('--all'), now: given.has('--now'), dryRun: given.has('--dry-run'), nodes };
   },
 });
 

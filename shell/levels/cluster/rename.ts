@@ -1,11 +1,13 @@
 import { CibError } from '../../../cib/result/error.js';
-import { setAt, valuesAt } from '../../../daemon/corosync/document.js';
+import { parseLeniently, setAt, valuesAt, writeDocument } from '../../../daemon/corosync/document.js';
 import { clusterOptions } from '../../../tools/configuration/make.js';
 import { configure } from '../../../tools/configuration/workspace/configure.js';
-import { configurationFile, readConfiguration, writeConfiguration } from '../../../tools/hosts/corosync/file.js';
-import { otherNodes } from '../../../tools/hosts/members.js';
+import { readConfiguration } from '../../../tools/hosts/corosync/file.js';
+import { runOperation, type Step } from '../../../tools/hosts/driver.js';
+import { nodesWhere } from '../../../tools/hosts/fanout.js';
+import { namesInConfiguration } from '../../../tools/hosts/members.js';
+import { configurationStep } from '../../../tools/hosts/steps/configuration.js';
 import { checkRunning } from '../../../tools/setup/bootstrap/cluster.js';
-import { pushTo } from '../../../tools/setup/bootstrap/spread.js';
 import { word } from '../../grammar/argument.js';
 import { free } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
@@ -23,16 +25,25 @@ export const RENAME = command({
     const setup = await setupFor(session, { quiet: false, yes: true, inLab: true });
     await checkRunning(setup, undefined, true, "Can't rename cluster when cluster service is stopped");
     if (!/^[\w.-]+$/.test(name)) throw new CibError('EINVAL', `invalid cluster name '${name}'`);
-    const root = readConfiguration(session.env);
-    if (valuesAt(root, 'totem.cluster_name')[0] === name) throw new CibError('EINVAL', 'Expected a different name');
-    const nodes = await otherNodes(session);
-    setAt(root, 'totem.cluster_name', name);
-    writeConfiguration(root, session.env);
-    if (nodes.length > 0) {
-      setup.note(`Copy cluster config file to "${nodes.join(' ')}"`);
-      await pushTo(session, configurationFile(session.env), nodes);
-    }
-    await configure(await session.cib(), [clusterOptions({ 'cluster-name': name })]);
+    const nodes = namesInConfiguration(session);
+    const nameIn = (text: string | undefined) => valuesAt(parseLeniently(text), 'totem.cluster_name')[0];
+    const setProperty = async (value: string) =>
+      configure(await session.cib(), [clusterOptions({ 'cluster-name': value })]);
+    const plan = async (): Promise<Step[]> => {
+      const pending = await nodesWhere(
+        nodes,
+        async (node) => nameIn(await setup.hosts.readConfiguration(node)) !== name,
+      );
+      if (pending.length === 0) throw new CibError('EINVAL', 'Expected a different name');
+      const root = readConfiguration(session.env);
+      const former = nameIn(writeDocument(root)) ?? name;
+      setAt(root, 'totem.cluster_name', name);
+      return [
+        { name: 'property', run: () => setProperty(name), undo: () => setProperty(former) },
+        configurationStep(setup, nodes, writeDocument(root), false),
+      ];
+    };
+    await runOperation(setup, { name: 'rename', nodes, plan });
     return remarks('To apply the change, restart the cluster service at convenient time');
   },
 });

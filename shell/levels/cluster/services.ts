@@ -1,87 +1,119 @@
-import { existsSync } from 'node:fs';
 import { CibError } from '../../../cib/result/error.js';
-import { valuesAt } from '../../../daemon/corosync/document.js';
-import { isActive, type Services, servicesBy } from '../../../daemon/host/processes/services.js';
-import { configurationFile, readConfiguration } from '../../../tools/hosts/corosync/file.js';
-import { nodeError, onEach } from '../../../tools/hosts/fanout.js';
+import { parseLeniently } from '../../../daemon/corosync/document.js';
+import { QDEVICE, UNITS, type Unit, unitsToStart } from '../../../daemon/corosync/stack.js';
+import { isActive, isStopped } from '../../../daemon/host/processes/services.js';
+import { runOperation, type Step, waitUntil } from '../../../tools/hosts/driver.js';
+import { ifReachable, nodeError, onEach } from '../../../tools/hosts/fanout.js';
+import { lossByStopping } from '../../../tools/hosts/quorum.js';
+import type { Setup } from '../../../tools/hosts/setup.js';
+import { type Fanout, startStep, stopSteps } from '../../../tools/hosts/steps/stack.js';
 import { type Command, type CommandResult, command, type Message } from '../../level.js';
 import type { Session } from '../../session.js';
+import { setupFor } from './manner.js';
 import { chosenNodes, type NodeChoice, nodeChoice } from './nodes.js';
 
-/** The services that make up a cluster: membership below, resources above. */
-export const MEMBERSHIP = 'corosync';
-export const MANAGER = 'pacemaker';
-export const QDEVICE = 'corosync-qdevice';
-const SBD = 'sbd';
+/** A command on several nodes, which goes on without those that fail. */
+class NodeRun {
+  private readonly failures = new Map<string, CibError>();
+  private readonly messages: Message[] = [];
 
-/** A device votes with the nodes. */
-function hasQdevice({ env }: Session): boolean {
-  if (!existsSync(configurationFile(env))) return false;
-  return valuesAt(readConfiguration(env), 'quorum.device.model').length > 0;
-}
+  private constructor(
+    readonly setup: Setup,
+    readonly nodes: readonly string[],
+  ) {}
 
-/** Do it on every node, and say of each how it went. */
-async function act(
-  session: Session,
-  nodes: readonly string[],
-  task: (services: Services, node: string) => Promise<string>,
-): Promise<CommandResult<never>> {
-  const services = servicesBy(await session.runner());
-  const results = await onEach(nodes, (node) => task(services, node));
-  return {
-    messages: results.map(
-      (result): Message =>
-        result.ok
-          ? { level: 'info', text: `Cluster services ${result.value} on ${result.node}` }
-          : { level: 'error', text: nodeError(result.node, result.error) },
-    ),
-    failed: results.some(({ ok }) => !ok),
+  static async of(session: Session, choice: NodeChoice): Promise<NodeRun> {
+    const { dryRun } = choice;
+    const setup = await setupFor(session, { quiet: !dryRun && !session.canAsk, yes: true, inLab: true, dryRun });
+    return new NodeRun(setup, await chosenNodes(session, choice));
+  }
+
+  readonly fanout: Fanout = async (nodes, task) => {
+    const results = await onEach(
+      nodes.filter((node) => !this.failures.has(node)),
+      task,
+    );
+    this.setup.interruption.check();
+    for (const result of results) if (!result.ok) this.failures.set(result.node, result.error);
   };
-}
 
-async function start(session: Session, choice: NodeChoice): Promise<CommandResult<never>> {
-  const nodes = await chosenNodes(session, choice);
-  const qdevice = hasQdevice(session);
-  const needed = [MEMBERSHIP, MANAGER, ...(qdevice ? [QDEVICE] : [])];
-  return act(session, nodes, async (services, node) => {
-    const running = await Promise.all(needed.map((service) => isActive(services, node, service)));
-    if (running.every(Boolean)) return 'already started';
-    // systemd starts what these need by itself, init scripts do not.
-    for (const service of needed) await services.start(node, service);
-    return 'started';
-  });
-}
+  async where(test: (node: string) => Promise<boolean>): Promise<string[]> {
+    const found = new Set<string>();
+    await this.fanout(this.nodes, async (node) => (await test(node)) && found.add(node));
+    return this.nodes.filter((node) => found.has(node));
+  }
 
-/** A cluster without a coordinator is about to start, or to stop: to stop it then can take for ever. */
-async function needsCoordinator(session: Session): Promise<void> {
-  if ((await session.coordinator()) !== undefined || session.options.force) return;
-  throw new CibError('ENXIO', 'No DC found currently, please wait if the cluster is still starting');
-}
-
-async function stop(session: Session, choice: NodeChoice): Promise<CommandResult<never>> {
-  const nodes = await chosenNodes(session, choice);
-  const running = servicesBy(await session.runner());
-  const states = await onEach(nodes, (node) => isActive(running, node, MANAGER));
-  if (states.some((state) => state.ok && state.value)) await needsCoordinator(session);
-  // Resources first, on all nodes, while there is quorum to stop them with: SBD resets a node that loses it.
-  const managers = await onEach(nodes, async (node) => {
-    if (await isActive(running, node, MEMBERSHIP)) await running.stop(node, MANAGER);
-  });
-  return act(session, nodes, async (services, node) => {
-    const manager = managers.find((result) => result.node === node);
-    if (manager && !manager.ok) throw manager.error;
-    const active = (service: string) => isActive(services, node, service);
-    if (!(await active(MEMBERSHIP))) {
-      if (!(await active(SBD))) return 'already stopped';
-      // SBD goes with the membership it is part of.
-      await services.stop(node, MEMBERSHIP);
-      return 'stopped';
+  /** Without the lock: an operator must be able to start and stop nodes while another operation hangs. */
+  async perform(outcome: string, pending: readonly string[], steps: readonly Step[]): Promise<void> {
+    if (pending.length > 0) await runOperation(this.setup, { name: outcome, nodes: [], plan: () => steps });
+    for (const node of this.nodes.filter((each) => !this.failures.has(each))) {
+      const wasDone = !pending.includes(node);
+      if (wasDone || !this.setup.isDryRun)
+        this.messages.push({
+          level: 'info',
+          text: `Cluster services ${wasDone ? 'already ' : ''}${outcome} on ${node}`,
+        });
     }
-    if (await active(QDEVICE)) await services.stop(node, QDEVICE);
-    await services.stop(node, MEMBERSHIP);
-    return 'stopped';
+  }
+
+  get result(): CommandResult<never> {
+    const errors = [...this.failures].map(
+      ([node, error]): Message => ({ level: 'error', text: [nodeError(node, error), ...error.details].join('\n') }),
+    );
+    return { messages: [...this.messages, ...errors], failed: errors.length > 0 };
+  }
+}
+
+const unitsOf = async ({ hosts }: Setup, node: string): Promise<Unit[]> =>
+  unitsToStart(parseLeniently(await hosts.readConfiguration(node)));
+
+async function start(run: NodeRun, isRestart = false): Promise<void> {
+  const { setup } = run;
+  const pending = await run.where(async (node) => {
+    if (isRestart) return true;
+    for (const unit of await unitsOf(setup, node)) if (!(await isActive(setup.services, node, unit))) return true;
+    return false;
+  });
+  await run.perform('started', pending, [startStep(setup, pending, run.fanout)]);
+}
+
+/** A node shuts down through the DC, so without one the stop could hang. */
+async function waitForDc(run: NodeRun): Promise<void> {
+  const { context, runner, services } = run.setup;
+  await waitUntil(run.setup, async () => {
+    const running = await run.where((node) => isActive(services, node, 'pacemaker'));
+    const [first] = running;
+    if (first === undefined) return undefined;
+    const hasDc = running.includes(context.host)
+      ? (await context.coordinator()) !== undefined
+      : (await ifReachable(runner.run(first, ['crmadmin', '--dc_lookup', '--timeout=5s'])))?.status === 0;
+    return hasDc ? undefined : 'No DC found currently, please wait if the cluster is still starting';
   });
 }
+
+async function stop(session: Session, run: NodeRun): Promise<void> {
+  const { setup } = run;
+  const pending = await run.where(async (node) => {
+    for (const unit of UNITS.toReversed()) if (!isStopped(await setup.services.state(node, unit))) return true;
+    return false;
+  });
+  if (!setup.isForced) await waitForDc(run);
+  const loss = await lossByStopping(setup, pending);
+  if (loss !== undefined) {
+    setup.warn(loss);
+    if (session.canAsk && !setup.isDryRun && !(await session.ask('Stop anyway?')))
+      throw new CibError('ECANCELED', 'No node was stopped');
+  }
+  await run.perform('stopped', pending, stopSteps(setup, pending, run.fanout));
+}
+
+const onNodes =
+  (task: (run: NodeRun, session: Session, choice: NodeChoice) => Promise<void>) =>
+  async (choice: NodeChoice, session: Session): Promise<CommandResult<never>> => {
+    const run = await NodeRun.of(session, choice);
+    await task(run, session, choice);
+    return run.result;
+  };
 
 const switching = (name: 'enable' | 'disable', summary: string, extra: string): Command<NodeChoice> =>
   command({
@@ -91,19 +123,17 @@ const switching = (name: 'enable' | 'disable', summary: string, extra: string): 
     examples: [name, `${name} --all`],
     grammar: nodeChoice(true),
     skill: 'administrator',
-    async run(choice: NodeChoice, session: Session) {
-      const nodes = await chosenNodes(session, choice);
-      const services = servicesBy(await session.runner());
-      const results = await act(session, nodes, async (_, node) => {
-        await services[name](node, MANAGER);
-        const { enabled } = await services.state(node, QDEVICE);
-        if (enabled !== '' && (name === 'disable' || hasQdevice(session))) await services[name](node, QDEVICE);
-        return `${name}d`;
-      });
-      if (!choice.now || results.failed) return results;
-      const done = await (name === 'enable' ? start : stop)(session, choice);
-      return { ...done, messages: [...(results.messages ?? []), ...(done.messages ?? [])] };
-    },
+    run: onNodes(async (run, session, { now }) => {
+      const { setup, nodes } = run;
+      const switchUnits = async (node: string): Promise<void> => {
+        await setup.services[name](node, 'pacemaker');
+        const { enabled } = await setup.services.state(node, QDEVICE);
+        if (enabled !== '' && (name === 'disable' || (await unitsOf(setup, node)).includes(QDEVICE)))
+          await setup.services[name](node, QDEVICE);
+      };
+      await run.perform(`${name}d`, nodes, [{ name, run: () => run.fanout(nodes, switchUnits) }]);
+      if (now && !run.result.failed) await (name === 'enable' ? start(run) : stop(session, run));
+    }),
   });
 
 export const START = command({
@@ -113,17 +143,17 @@ export const START = command({
   examples: ['start', 'start --all', 'start alpha beta'],
   grammar: nodeChoice(),
   skill: 'administrator',
-  run: (choice, session) => start(session, choice),
+  run: onNodes((run) => start(run)),
 });
 
 export const STOP = command({
   name: 'stop',
   summary: 'Stop the cluster on nodes',
-  help: 'Defaults to the local node. Its resources are moved or stopped first.',
+  help: 'Defaults to the local node. Its resources are moved or stopped first. If the other nodes would lose quorum, it asks on a terminal, and warns in a script.',
   examples: ['stop', 'stop --all'],
   grammar: nodeChoice(),
   skill: 'administrator',
-  run: (choice, session) => stop(session, choice),
+  run: onNodes((run, session) => stop(session, run)),
 });
 
 export const RESTART = command({
@@ -132,12 +162,10 @@ export const RESTART = command({
   help: 'Defaults to the local node.',
   grammar: nodeChoice(),
   skill: 'administrator',
-  async run(choice, session) {
-    const stopped = await stop(session, choice);
-    if (stopped.failed) return stopped;
-    const started = await start(session, choice);
-    return { ...started, messages: [...(stopped.messages ?? []), ...(started.messages ?? [])] };
-  },
+  run: onNodes(async (run, session) => {
+    await stop(session, run);
+    await start(run, true);
+  }),
 });
 
 export const ENABLE = switching('enable', 'Enable the cluster services at boot', 'also starts the services');

@@ -1,10 +1,11 @@
 import { CibError } from '../../../cib/result/error.js';
 import type { Device } from '../../../tools/hosts/corosync/device.js';
+import { parseAddress } from '../../../tools/hosts/runner.js';
 import { checkRunning } from '../../../tools/setup/bootstrap/cluster.js';
 import { INIT_STAGES, type InitRequest, type InitStage, init } from '../../../tools/setup/bootstrap/init.js';
 import { JOIN_STAGES, join } from '../../../tools/setup/bootstrap/join.js';
-import { dropDevice } from '../../../tools/setup/bootstrap/qdevice.js';
-import { remove } from '../../../tools/setup/bootstrap/remove.js';
+import { type DeviceRequest, dropDevice } from '../../../tools/setup/bootstrap/qdevice.js';
+import { removeFromCluster } from '../../../tools/setup/bootstrap/remove.js';
 import { made } from '../../grammar/argument.js';
 import { oneOf } from '../../grammar/expectation.js';
 import { type GivenOptions, type OptionTable, optionsHelp, withOptions } from '../../grammar/options.js';
@@ -20,6 +21,8 @@ export const MANNER = {
   yes: { flags: ['-y', '--yes'], summary: 'answer yes to all prompts; overwrites existing configuration' },
 } as const satisfies OptionTable;
 
+const DRY_RUN = { flags: ['--dry-run'], summary: 'run the checks and show the steps' } as const;
+
 const INTERFACE = {
   flags: ['-i', '--interface'],
   value: 'IF',
@@ -28,17 +31,18 @@ const INTERFACE = {
 } as const;
 const AGENT = {
   agent: { flags: ['--use-ssh-agent'], summary: 'use the keys of the ssh agent', old: true },
-  noAgent: { flags: ['--no-use-ssh-agent'], summary: 'do not use the ssh agent', old: true },
+  noAgent: { flags: ['--no-use-ssh-agent'], summary: 'generate SSH keys even if an agent has one' },
 } as const satisfies OptionTable;
 
 const INIT = {
   ...MANNER,
+  dryRun: DRY_RUN,
   name: { flags: ['-n', '--name'], value: 'NAME', summary: 'name of the cluster (hacluster)' },
   nodes: {
     flags: ['-N', '--node'],
     value: 'NODE',
     many: true,
-    summary: 'additional node to join after initialization',
+    summary: 'additional node to join, as [USER@]HOST',
   },
   interfaces: INTERFACE,
   transport: {
@@ -65,7 +69,7 @@ const INIT = {
     flags: ['--qdevice-port', '--qnetd-port'],
     value: 'PORT',
     number: true,
-    summary: 'qnetd port (5403)',
+    summary: 'qnetd port (as configured there, or 5403)',
   },
   qdeviceAlgorithm: {
     flags: ['--qdevice-algo'],
@@ -136,11 +140,10 @@ function initOptions(options: InitOptions, stage: InitStage | undefined): InitRe
         ? { devices, diskless: options.diskless, watchdog: options.watchdog }
         : undefined,
     device: deviceIn(options, stage),
-    yes: options.yes || options.force,
   };
 }
 
-function deviceIn(options: InitOptions, stage: InitStage | undefined): Device | undefined {
+function deviceIn(options: InitOptions, stage: InitStage | undefined): DeviceRequest | undefined {
   const { qnetd, qdevicePort, qdeviceAlgorithm, qdeviceTieBreaker, qdeviceTls, heuristics, heuristicsMode } = options;
   if (qnetd === undefined) {
     const given = [qdevicePort, qdeviceAlgorithm, qdeviceTieBreaker, qdeviceTls, heuristics, heuristicsMode];
@@ -156,7 +159,7 @@ function deviceIn(options: InitOptions, stage: InitStage | undefined): Device | 
     .filter(Boolean);
   return {
     host: qnetd,
-    port: qdevicePort ?? '5403',
+    port: qdevicePort,
     algorithm: (qdeviceAlgorithm ?? 'ffsplit') as Device['algorithm'],
     tieBreaker: qdeviceTieBreaker ?? 'lowest',
     tls: (qdeviceTls ?? 'on') as Device['tls'],
@@ -174,9 +177,9 @@ const withStage = <const Table extends OptionTable, Stage extends string>(table:
     return { options, stage };
   });
 
-async function done(session: Session): Promise<CommandResult<never>> {
+async function done(session: Session, isDryRun: boolean): Promise<CommandResult<never>> {
   await session.disconnect();
-  return { messages: [{ level: 'info', text: 'Done' }] };
+  return { messages: [{ level: 'info', text: isDryRun ? 'Dry run: nothing was changed' : 'Done' }] };
 }
 
 export const INIT_COMMAND = command({
@@ -196,14 +199,16 @@ ${optionsHelp(INIT)}`,
   skill: 'administrator',
   async run({ options, stage }, session): Promise<CommandResult<never>> {
     const request = initOptions(options, stage);
-    await init(await setupFor(session, { quiet: options.quiet, yes: request.yes }), request, stage);
-    return done(session);
+    const manner = { ...options, yes: options.yes || options.force, validatesFirst: true };
+    await init(await setupFor(session, manner), request, stage);
+    return done(session, options.dryRun);
   },
 });
 
 const JOIN = {
   ...MANNER,
-  seed: { flags: ['-c', '--cluster-node'], value: 'HOST', summary: 'an existing cluster node' },
+  dryRun: DRY_RUN,
+  seed: { flags: ['-c', '--cluster-node'], value: 'HOST', summary: 'an existing cluster node, as [USER@]HOST' },
   interfaces: INTERFACE,
   watchdog: {
     flags: ['-w', '--watchdog'],
@@ -226,17 +231,18 @@ ${optionsHelp(JOIN)}`,
   skill: 'administrator',
   async run({ options, stage }, session): Promise<CommandResult<never>> {
     const { seed, interfaces } = options;
-    if (seed === undefined) throw invalid('No existing IP/hostname specified (use -c option)');
-    if (seed === session.host) throw invalid('this node cannot join itself');
+    if (!seed?.trim()) throw invalid('No existing IP/hostname specified (use -c option)');
+    if (parseAddress(seed).host === session.host) throw invalid('this node cannot join itself');
     await join(await setupFor(session, options), { seed, interfaces }, stage);
-    return done(session);
+    return done(session, options.dryRun);
   },
 });
 
 const REMOVE = {
   ...MANNER,
+  dryRun: DRY_RUN,
   node: { flags: ['-c', '--cluster-node'], value: 'HOST', summary: 'node to remove' },
-  force: { flags: ['-F', '--force'], summary: 'allow removing the local node' },
+  force: { flags: ['-F', '--force'], summary: 'remove the local node or one that is down' },
   qdevice: { flags: ['--qdevice'], summary: 'remove the quorum device instead of a node' },
   ...AGENT,
 } as const satisfies OptionTable;
@@ -260,9 +266,7 @@ ${optionsHelp(REMOVE)}`,
     if (options.qdevice) {
       await checkRunning(setup, undefined, true, "Cluster is not active - can't execute removing action");
       await dropDevice(setup);
-    }
-    const force = options.force || session.options.force;
-    for (const node of nodes) await remove(setup, node, force);
-    return done(session);
+    } else await removeFromCluster(setup, nodes, options.force || session.options.force);
+    return done(session, options.dryRun);
   },
 });

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { CibError } from '../../../cib/result/error.js';
 import { valuesAt } from '../../../daemon/corosync/document.js';
+import { COMPONENTS } from '../../../daemon/corosync/stack.js';
 import { type ServiceState, servicesBy } from '../../../daemon/host/processes/services.js';
 import { configurationFile, readConfiguration } from '../../../tools/hosts/corosync/file.js';
 import { byName, maybe, object, text } from '../../answer/shape.js';
@@ -8,7 +9,6 @@ import { nothing, optional, word } from '../../grammar/argument.js';
 import { oneOf } from '../../grammar/expectation.js';
 import { type Command, command } from '../../level.js';
 import type { Session } from '../../session.js';
-import { MANAGER, MEMBERSHIP } from './services.js';
 
 interface ClusterState {
   readonly name: string | undefined;
@@ -29,7 +29,7 @@ export const STATUS: Command = command({
   async run(_, session) {
     const runner = await session.runner();
     const services = servicesBy(runner);
-    const names = [MEMBERSHIP, MANAGER];
+    const names = COMPONENTS.toReversed();
     const states = await Promise.all(names.map((service) => services.state(undefined, service)));
     const { status, stdout } = await runner.run(undefined, ['corosync-cfgtool', '-s']);
     const value: ClusterState = {

@@ -1,6 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
-import { pathsOf, type Section, setAt, valuesAt } from '../../../daemon/corosync/document.js';
+import { pathsOf, type Section, setAt, valuesAt, writeDocument } from '../../../daemon/corosync/document.js';
 import {
   configurationFile,
   configurationText,
@@ -8,6 +8,7 @@ import {
   writeConfiguration,
 } from '../../../tools/hosts/corosync/file.js';
 import { addNode, removeNode } from '../../../tools/hosts/corosync/nodes.js';
+import { checkChange } from '../../../tools/hosts/corosync/validate.js';
 import { ELEMENTS, Elements } from '../../answer/elements.js';
 import { LINES, list, text } from '../../answer/shape.js';
 import { nothing, optional, sequence, word } from '../../grammar/argument.js';
@@ -31,11 +32,12 @@ const PATH: Expectation = {
   },
 };
 
-/** Change the configuration, unless the result is none. */
-export function changeConfiguration({ env }: Session, change: (root: Section) => void): void {
-  const root = readConfiguration(env);
-  change(root);
-  writeConfiguration(root, env);
+/** Changes the local file, unless Corosync would reject the result. */
+export async function changeConfiguration(session: Session, change: (root: Section) => unknown): Promise<void> {
+  const root = readConfiguration(session.env);
+  await change(root);
+  await checkChange(session, await session.runner(), undefined, writeDocument(root));
+  writeConfiguration(root, session.env);
 }
 
 /** Other nodes have the old one still. */
@@ -61,9 +63,9 @@ const SET = command({
   examples: ['set totem.token 5000', 'set nodelist.node.name gamma 2'],
   grammar: sequence({ path: word(PATH), value: word(free('<value>')), index: optional(word(free('<index>'))) }),
   skill: 'administrator',
-  run({ path, value, index = '0' }, session) {
+  async run({ path, value, index = '0' }, session) {
     if (!/^\d+$/.test(index)) throw new CibError('EINVAL', `invalid index '${index}'`);
-    changeConfiguration(session, (root) => setAt(root, path, value, Number(index)));
+    await changeConfiguration(session, (root) => setAt(root, path, value, Number(index)));
     return changed(session);
   },
 });
@@ -92,7 +94,7 @@ const SHOW = command({
 const EDIT = command({
   name: 'edit',
   summary: 'Change the configuration in an editor',
-  help: 'A file with syntax errors is rejected.',
+  help: 'A file that Corosync would not load is rejected.',
   grammar: nothing,
   skill: 'administrator',
   async run(_, session) {
@@ -102,6 +104,7 @@ const EDIT = command({
     const after = await editText(session, before, 'corosync.conf', (text) => void parseDocument(text));
     if (after === undefined) return { failed: true };
     if (after === before) return undefined;
+    await checkChange(session, await session.runner(), undefined, after);
     writeConfiguration(parseDocument(after), session.env);
     return changed(session);
   },
@@ -136,8 +139,8 @@ const ADD_NODE = command({
   examples: ['add-node 10.10.10.3 gamma'],
   grammar: sequence({ address: word(free('<address>')), name: optional(word(free('<name>'))) }),
   skill: 'administrator',
-  run({ address, name }, session) {
-    changeConfiguration(session, (root) => addNode(root, [address], name));
+  async run({ address, name }, session) {
+    await changeConfiguration(session, (root) => addNode(root, [address], name));
     return changed(session);
   },
 });
@@ -149,8 +152,8 @@ const DEL_NODE = command({
   help: 'Specify the node by name or address.',
   grammar: node,
   skill: 'administrator',
-  run(which, session) {
-    changeConfiguration(session, (root) => removeNode(root, which));
+  async run(which, session) {
+    await changeConfiguration(session, (root) => removeNode(root, which));
     return changed(session);
   },
 });

@@ -1,4 +1,6 @@
+import { isIP, isIPv6, SocketAddress } from 'node:net';
 import { CibError } from '../../../cib/result/error.js';
+import { isLab } from '../../../daemon/host/lab.js';
 import { readConfiguration } from '../../../tools/hosts/corosync/file.js';
 import {
   type Addresses,
@@ -9,6 +11,8 @@ import {
   removeLink,
   updateLink,
 } from '../../../tools/hosts/corosync/links.js';
+import { onEach } from '../../../tools/hosts/fanout.js';
+import { localAddresses } from '../../../tools/setup/bootstrap/network.js';
 import { byName, number as integer, list, object, text } from '../../answer/shape.js';
 import { type Grammar, many, nothing, sequence, word } from '../../grammar/argument.js';
 import { free, fromWorld } from '../../grammar/expectation.js';
@@ -64,6 +68,22 @@ function pairOf(text: string, what: string, emptyToo: boolean): [string, string]
   return [name, value];
 }
 
+/** @throws CibError `EINVAL` if a node lacks its address, unless --force is given */
+async function checkAddresses(session: Session, addresses: Addresses): Promise<void> {
+  if (session.options.force || isLab(session.env)) return;
+  const runner = await session.runner();
+  for (const [node, given] of Object.entries(addresses).filter(([, address]) => isIP(address))) {
+    const wanted = new SocketAddress({ address: given, family: isIPv6(given) ? 'ipv6' : 'ipv4' }).address;
+    const [result] = await onEach([node], () => localAddresses({ runner }, isIPv6(given), node));
+    if (!result?.ok) session.say('warning', `Cannot check the address ${given}: ${result?.error.message}`);
+    else if (!result.value.some(({ address }) => address === wanted))
+      throw new CibError(
+        'EINVAL',
+        `${given} is not a configured interface address on ${node}: add it first, or use 'crm --force'`,
+      );
+  }
+}
+
 const told = (text: string) => remarks(text, 'Run `corosync push` to copy the configuration to the other nodes');
 
 const SHOW = command({
@@ -100,10 +120,11 @@ const ADD = command({
   summary: 'Add a link: an address for every node',
   examples: ['add alpha=10.1.0.1 beta=10.1.0.2', 'add alpha=10.1.0.1 beta=10.1.0.2 options knet_link_priority=2'],
   grammar: given(false),
-  run({ addresses, options }, session: Session) {
+  async run({ addresses, options }, session: Session) {
     let added = 0;
-    changeConfiguration(session, (root) => {
+    await changeConfiguration(session, (root) => {
       added = addLink(root, addresses, options);
+      return checkAddresses(session, addresses);
     });
     return told(`link ${added} added`);
   },
@@ -115,9 +136,12 @@ const UPDATE = command({
   help: 'An option without a value is reset to its default.',
   examples: ['update 1 alpha=10.1.0.9', 'update 0 options knet_link_priority='],
   grammar: sequence({ which: number, change: given(true) }),
-  run({ which, change: { addresses, options } }, session) {
+  async run({ which, change: { addresses, options } }, session) {
     if (Object.keys(addresses).length + Object.keys(options).length === 0) return remarks('Nothing is updated.');
-    changeConfiguration(session, (root) => updateLink(root, which, addresses, options));
+    await changeConfiguration(session, (root) => {
+      updateLink(root, which, addresses, options);
+      return checkAddresses(session, addresses);
+    });
     return told(`link ${which} updated`);
   },
 });
@@ -126,8 +150,8 @@ const REMOVE = command({
   name: 'remove',
   summary: 'Remove a link',
   grammar: number,
-  run(which, session) {
-    changeConfiguration(session, (root) => removeLink(root, which));
+  async run(which, session) {
+    await changeConfiguration(session, (root) => removeLink(root, which));
     return told(`link ${which} removed`);
   },
 });

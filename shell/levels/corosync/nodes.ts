@@ -1,6 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
-import { parseDocument } from '../../../daemon/corosync/document.js';
-import { configurationFile, writeConfiguration } from '../../../tools/hosts/corosync/file.js';
+import { parseDocument, writeDocument } from '../../../daemon/corosync/document.js';
+import { configurationFile, readConfiguration, writeConfiguration } from '../../../tools/hosts/corosync/file.js';
+import { rejectionOf } from '../../../tools/hosts/corosync/validate.js';
 import { otherNodes } from '../../../tools/hosts/members.js';
 import { many } from '../../grammar/argument.js';
 import { type CommandResult, command } from '../../level.js';
@@ -14,12 +15,16 @@ import { COMPARISON_OUTPUT, compare, compared, comparison, push } from '../clust
 export const PUSH = command({
   name: 'push',
   summary: 'Copy the configuration to other nodes',
-  help: 'Defaults to all other nodes. Run `reload` afterwards to apply it.',
+  help: 'Defaults to all other nodes. A file that Corosync would not load is refused. Run `reload` afterwards to apply it.',
   examples: ['push', 'push beta gamma'],
   grammar: many(node),
   skill: 'administrator',
-  run: async (nodes, session) =>
-    push(session, configurationFile(session.env), nodes.length > 0 ? nodes : await otherNodes(session)),
+  async run(nodes, session) {
+    const text = writeDocument(readConfiguration(session.env));
+    const rejection = await rejectionOf(session, await session.runner(), undefined, text);
+    if (rejection && !session.options.force) throw rejection;
+    return push(session, configurationFile(session.env), nodes.length > 0 ? nodes : await otherNodes(session));
+  },
 });
 
 export const PULL = command({

@@ -1,8 +1,8 @@
 import { CibError } from '../../../cib/result/error.js';
 import { valuesAt } from '../../../daemon/corosync/document.js';
+import { hasDevice } from '../../../daemon/corosync/stack.js';
 import { isActive, servicesBy } from '../../../daemon/host/processes/services.js';
 import { nodesOf } from '../../../tools/configuration/workspace/nodes.js';
-import { hasDevice } from '../../../tools/hosts/corosync/edit.js';
 import { readConfiguration } from '../../../tools/hosts/corosync/file.js';
 import { reload } from '../../../tools/hosts/corosync/reload.js';
 import type { Host } from '../../../tools/hosts/runner.js';

@@ -18,7 +18,7 @@ const TRUE = /^(true|online|[1-9]\d*)$/;
 export const DELETE = command({
   name: 'delete',
   summary: 'Remove a node from the cluster',
-  help: 'Also deletes its attributes, state and history. Stop the cluster on the node first.',
+  help: 'Also deletes its attributes, state and history. Stop the cluster on the node first. With --force, a running node is removed as by `cluster remove`.',
   grammar: node,
   async run(given, session) {
     const name = await nodeName(session, given);
@@ -26,11 +26,20 @@ export const DELETE = command({
     if (!nodesOf(cib).some((each) => each.get('uname') === name))
       throw new CibError('ENXIO', `node ${name} not found in the CIB`, { object: name });
     const { onlineNodes } = await import('../../../tools/nodes/online.js');
-    if (onlineNodes(cib, session.now().getTime()).has(name) && !session.options.force) {
+    const isOnline = onlineNodes(cib, session.now().getTime()).has(name);
+    if (isOnline && !session.options.force) {
       throw new CibError('EBUSY', `node ${name} is still active`);
     }
     const client = await session.cib();
     requireCapability(client, 'nodeRemoval');
+    if (isOnline && client.backend === 'live') {
+      // A running node would rejoin at once.
+      const { setupFor } = await import('../cluster/manner.js');
+      const { removeFromCluster } = await import('../../../tools/setup/bootstrap/remove.js');
+      await removeFromCluster(await setupFor(session, { quiet: false, yes: true }), [name], true);
+      await session.disconnect();
+      return remarks(`node ${name} deleted`);
+    }
     const [problem, ...rest] =
       client.backend === 'live' ? await forgetMember(session, name, session.options.force) : [];
     if (problem !== undefined) session.say('warning', problem);

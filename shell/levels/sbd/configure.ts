@@ -6,18 +6,16 @@ import {
   withMargin,
 } from '../../../cib/options/watchdog.js';
 import { CibError } from '../../../cib/result/error.js';
-import { clusterOptions } from '../../../tools/configuration/make.js';
-import { configure } from '../../../tools/configuration/workspace/configure.js';
-import { checkDevices, dump, initialise, type Timeouts, timeoutsIn } from '../../../tools/setup/sbd/disk.js';
+import type { SbdChange } from '../../../tools/setup/sbd/change.js';
+import { checkDevices, dump, type Timeouts, timeoutsIn } from '../../../tools/setup/sbd/disk.js';
 import { effectiveLines, settingOf } from '../../../tools/setup/sbd/sysconfig.js';
 import { text } from '../../answer/shape.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { assignments } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
-import { remarks } from '../../result.js';
 import { wholeCib } from '../node/show.js';
 import { scheduleNow } from '../schedule.js';
-import { hostOf, needsRunning, restartFor, type SbdState, sbdState, withForce, writeSettings } from './state.js';
+import { applyChange, hostOf, needsRunning, type SbdState, sbdState, withForce } from './state.js';
 
 const VIEWS = ['disk_metadata', 'sysconfig', 'property'] as const;
 type View = (typeof VIEWS)[number];
@@ -123,11 +121,8 @@ const same = (a: Timeouts, b: Timeouts): boolean =>
 /** The cluster has to wait for longer than the disks and watchdogs do. */
 const fencingTimeout = (seconds: number): number => fencingTimeoutFor(30 + seconds);
 
-async function change(
-  state: SbdState,
-  changes: ReadonlyMap<string, string>,
-  force: boolean,
-): Promise<CommandResult<never>> {
+async function plan(state: SbdState, changes: ReadonlyMap<string, string>): Promise<SbdChange | undefined> {
+  await needsRunning(state, 'pacemaker', 'sbd');
   const { devices, runner, settings, session } = state;
   const diskless = devices.length === 0;
   const refused = diskless
@@ -136,12 +131,13 @@ async function change(
   if (refused !== undefined) throw new CibError('EINVAL', `${refused} applies only to disk-based SBD`);
   const dumping = changes.get('crashdump-watchdog-timeout');
   const device = changes.get('watchdog-device');
-  const updates: Record<string, string | undefined> = {
+  const updates: Record<string, string> = {
     ...(device === undefined ? {} : { SBD_WATCHDOG_DEV: device }),
-    ...(dumping === undefined ? {} : { SBD_OPTS: dumpOptions(settings, Number(dumping), diskless) }),
+    ...(dumping === undefined ? {} : { SBD_OPTS: dumpOptions(settings, Number(dumping), diskless) ?? '' }),
   };
   const watchdog = changes.get('watchdog-timeout');
   const options: Record<string, string> = {};
+  let disks: SbdChange['disks'];
   if (diskless) {
     if (watchdog !== undefined) updates['SBD_WATCHDOG_TIMEOUT'] = watchdog;
     const seconds =
@@ -164,20 +160,13 @@ async function change(
       session.say('warning', "It's recommended to set msgwait timeout >= 2*watchdog timeout");
     }
     if (!same(now, wanted)) {
-      session.say(
-        'info',
-        `Initializing ${devices.join(';')}: watchdog ${wanted.watchdog}s, msgwait ${wanted.msgwait}s`,
-      );
-      await initialise(runner, devices, wanted);
+      disks = { devices, timeouts: wanted };
       options['stonith-timeout'] = `${fencingTimeout(wanted.msgwait)}s`;
     }
   }
   const unchanged = Object.entries(updates).every(([name, value]) => settingOf(settings, name) === value);
-  if (unchanged && Object.keys(options).length === 0) return remarks('No change in SBD configuration');
-  await writeSettings(state, updates);
-  if (Object.keys(options).length > 0) await configure(await session.cib(), [clusterOptions(options)]);
-  await restartFor(state, force);
-  return remarks('SBD configuration updated');
+  if (unchanged && Object.keys(options).length === 0) return undefined;
+  return { settings: updates, disks, properties: options, summary: 'SBD configuration updated' };
 }
 
 export const CONFIGURE = command({
@@ -195,10 +184,10 @@ export const CONFIGURE = command({
   ],
   grammar: withForce(GRAMMAR),
   output: text('SBD settings, by source'),
-  async run({ input: { show, changes }, force }, session): Promise<CommandResult<string>> {
+  async run(given, session): Promise<CommandResult<string>> {
+    const { show, changes } = given.input;
     const state = await sbdState(session);
     if (show) return { value: await shown(state, show) };
-    await needsRunning(state, 'pacemaker', 'sbd');
-    return change(state, changes, force);
+    return applyChange(state, given, { command: JSON.stringify([...changes]), plan: () => plan(state, changes) });
   },
 });

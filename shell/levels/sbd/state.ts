@@ -1,11 +1,14 @@
 import { CibError } from '../../../cib/result/error.js';
 import { isActive, type Services, servicesBy } from '../../../daemon/host/processes/services.js';
-import { nodeError, onEach } from '../../../tools/hosts/fanout.js';
 import { clusterNodes } from '../../../tools/hosts/members.js';
 import type { Host, Runner } from '../../../tools/hosts/runner.js';
-import { devicesOf, readSettings, type Settings, withSettings } from '../../../tools/setup/sbd/sysconfig.js';
+import { changeSbd, type SbdOperation } from '../../../tools/setup/sbd/change.js';
+import { devicesOf, readSettings, type Settings } from '../../../tools/setup/sbd/sysconfig.js';
 import type { Grammar } from '../../grammar/argument.js';
+import type { CommandResult } from '../../level.js';
+import { remarks } from '../../result.js';
 import type { Session } from '../../session.js';
+import { setupFor } from '../cluster/manner.js';
 
 /** SBD as it is set up on this node, and the nodes that it is for. */
 export interface SbdState {
@@ -32,61 +35,43 @@ export async function sbdState(session: Session): Promise<SbdState> {
 
 export const hostOf = ({ session }: SbdState, node: string): Host => (node === session.host ? undefined : node);
 
-/** @throws CibError `ENOTCONN` if one of the services does not run here, or a node cannot be reached */
+/** @throws CibError `ENOTCONN` if one of the services does not run here */
 export async function needsRunning(state: SbdState, ...names: readonly string[]): Promise<void> {
   for (const name of names) {
     if (!(await isActive(state.services, undefined, name)))
       throw new CibError('ENOTCONN', `${name}.service is not active`);
   }
-  const results = await onEach(state.nodes, (node) => state.runner.run(hostOf(state, node), ['true']));
-  const lost = results.find(({ ok }) => !ok);
-  if (lost && !lost.ok) throw new CibError('ENOTCONN', nodeError(lost.node, lost.error));
-}
-
-/** Write settings on all nodes. @throws CibError with the nodes that do not have them now */
-export async function writeSettings(
-  { runner, settings, nodes, session }: SbdState,
-  changes: Readonly<Record<string, string | undefined>>,
-): Promise<void> {
-  const text = withSettings(settings.text, changes);
-  const results = await onEach(nodes, (node) =>
-    runner.write(node === session.host ? undefined : node, settings.path, text),
-  );
-  const [first, ...rest] = results.flatMap((result) => (result.ok ? [] : [nodeError(result.node, result.error)]));
-  if (first !== undefined)
-    throw new CibError('EIO', `${settings.path} was not written on all nodes: ${first}`, {}, rest);
 }
 
 /** What a command takes, and whether --force stands behind it. */
 export interface Forced<Input> {
   readonly input: Input;
   readonly force: boolean;
+  readonly dryRun: boolean;
 }
 
+const FLAG = /-F|--force|--dry-run/;
+
 export const withForce = <Input>(grammar: Grammar<Input>): Grammar<Forced<Input>> => ({
-  usage: `${grammar.usage} [--force]`,
+  usage: `${grammar.usage} [--force] [--dry-run]`,
   read(reader, session) {
-    const force = reader.takeLast(/-F|--force/) !== undefined || session.options.force;
-    return { input: grammar.read(reader, session), force };
+    const given = [reader.takeLast(FLAG)?.[0], reader.takeLast(FLAG)?.[0]];
+    const force = given.includes('-F') || given.includes('--force') || session.options.force;
+    return { input: grammar.read(reader, session), force, dryRun: given.includes('--dry-run') };
   },
 });
 
-/** SBD reads its settings when it starts: the cluster has to, too. With --force that is done. */
-export async function restartFor({ session, services, nodes }: SbdState, force: boolean): Promise<void> {
-  if (!force) {
+/** With --force, the cluster is restarted to apply the change. */
+export async function applyChange(
+  { session, nodes }: SbdState,
+  { force, dryRun }: Forced<unknown>,
+  operation: Omit<SbdOperation, 'nodes' | 'restarts'>,
+): Promise<CommandResult<never>> {
+  const setup = await setupFor(session, { quiet: false, yes: true, inLab: true, dryRun });
+  const summary = await changeSbd(setup, { ...operation, nodes, restarts: force });
+  if (summary === undefined) return remarks('No change in SBD configuration');
+  if (dryRun) return remarks('Dry run: nothing was changed');
+  if (!force)
     session.say('warning', 'Restart the cluster to apply the change: run `cluster restart --all`, or use --force');
-    return;
-  }
-  session.say('info', 'Restarting cluster service');
-  const hosts = nodes.map((node) => (node === session.host ? undefined : node));
-  const each = async (task: (host: Host) => Promise<void>) => {
-    const results = await onEach(
-      hosts.map((host) => host ?? ''),
-      (name) => task(name || undefined),
-    );
-    for (const result of results) if (!result.ok) throw result.error;
-  };
-  await each((host) => services.stop(host, 'pacemaker'));
-  await each((host) => services.stop(host, 'corosync'));
-  await each((host) => services.start(host, 'pacemaker'));
+  return remarks(summary);
 }

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { CibError } from '../../../cib/result/error.js';
 import { HostError } from '../../../daemon/host/processes/host-error.js';
 import type { Ran, Runner } from '../../../tools/hosts/runner.js';
@@ -23,6 +23,9 @@ export interface FakeCluster {
   node(name: string): FakeNode;
 }
 
+const QUERIES = ['test', 'printenv', 'corosync-quorumtool', 'crmadmin'];
+export const LOCK = '/run/cluster-upgrade';
+
 /** Nodes that are made up: files in memory, services that start and stop, other programs as given. @param directory of the test */
 export function fakeCluster(
   names: readonly string[],
@@ -44,8 +47,8 @@ export function fakeCluster(
   const runner: Runner = {
     async run(host, argv, input = '') {
       const node = reach(host);
-      const done = systemd(argv, node) ?? program(argv, node, String(input));
-      if (!(argv[0] === 'test' || argv[0] === 'printenv' || argv[1] === 'show'))
+      const done = systemd(argv, node) ?? script(argv, node, directory) ?? program(argv, node, String(input));
+      if (!(QUERIES.includes(argv[0] ?? '') || argv[1] === 'show' || argv[3] === 'swap-lock'))
         log.push(`${node.name}: ${argv.join(' ')}`);
       return { status: done ? 0 : 127, stdout: '', stderr: done ? '' : `${argv[0]}: command not found\n`, ...done };
     },
@@ -58,7 +61,7 @@ export function fakeCluster(
     async write(host, path, content, mode = 0o644) {
       const node = reach(host);
       log.push(`${node.name}: write ${path} ${mode.toString(8)}`);
-      node.files.set(path, Buffer.from(content));
+      store(node, path, Buffer.from(content), directory);
       node.modes.set(path, mode);
     },
   };
@@ -66,8 +69,45 @@ export function fakeCluster(
 }
 
 /** The local node has the files of the test's directory, too. */
-function contentOf({ name, files }: FakeNode, path: string, directory: string): Buffer | undefined {
+export function contentOf({ name, files }: FakeNode, path: string, directory: string): Buffer | undefined {
   return name === 'host' && path.startsWith(directory) && existsSync(path) ? readFileSync(path) : files.get(path);
+}
+
+function store({ name, files }: FakeNode, path: string, content: Buffer | undefined, directory: string): void {
+  if (content) files.set(path, content);
+  else for (const key of files.keys()) if (key === path || key.startsWith(`${path}/`)) files.delete(key);
+  if (name !== 'host' || path !== `${directory}/corosync.conf`) return;
+  if (content) writeFileSync(path, content);
+  else rmSync(path, { force: true });
+}
+
+/** The commands of the host engine that keep state in files. Its shell scripts are known by their names. */
+function script(argv: readonly string[], node: FakeNode, directory: string): Partial<Ran> | undefined {
+  const [name, first = '', ...rest] = argv[0] === 'sh' ? argv.slice(3) : argv;
+  const text = (path: string): string | undefined => contentOf(node, path, directory)?.toString('latin1');
+  const put = (path: string, value?: string): void =>
+    store(node, path, value === undefined ? value : Buffer.from(value, 'latin1'), directory);
+  const isRecord = rest.some((path) => path.startsWith('/var/lib/cluster-setup'));
+  switch (name) {
+    case 'swap-lock':
+      if ((text(LOCK) ?? '') === first) put(LOCK, rest[0] || undefined);
+      return { stdout: text(LOCK) ?? '' };
+    case 'find-key':
+      return { stdout: text(`${first}.pub`) ?? '' };
+    case 'snapshot':
+      put(first, JSON.stringify(Object.fromEntries(rest.map((path) => [path, text(path)]))));
+      return {};
+    case 'restore':
+      for (const path of text(first) ? [...rest, first] : []) put(path, JSON.parse(text(first) as string)[path]);
+      return {};
+    case 'rm':
+      if (isRecord) for (const path of rest) put(path);
+      return isRecord ? {} : undefined;
+    case 'test':
+      return isRecord ? { status: text(rest[0] as string) === undefined ? 1 : 0 } : undefined;
+    default:
+      return undefined;
+  }
 }
 
 function systemd([name, verb = '', ...args]: readonly string[], { services }: FakeNode): Partial<Ran> | undefined {

@@ -13,15 +13,19 @@ function runner(directory: string, settings: Partial<SshSettings> = {}) {
 echo "$*" >> ${log}
 while [ "$1" = -o ]; do shift 2; done
 case $1 in down) echo 'ssh: connect to host down port 22: No route to host' >&2; exit 255;; esac
+case $1 in noroot) echo 'root@noroot: Permission denied (publickey).' >&2; exit 255;; esac
+case $1 in cut) head -c 2 | sh -c "$2"; exit 255;; esac
 exec sh -c "$2"
 `,
   );
   chmodSync(join(directory, 'ssh'), 0o755);
+  const sudo = `[ "$5" != forbidden ] || { echo 'sudo: a password is required' >&2; exit 1; }; shift 2; exec "$@"`;
+  writeFileSync(join(directory, 'sudo'), `#!/bin/sh\n${sudo}\n`, { mode: 0o755 });
   return {
     log: () => readFileSync(log, 'utf8'),
     at: sshRunner({
       self: ['here'],
-      env: { PATH: `${directory}:/usr/bin:/bin` },
+      env: { PATH: `${directory}:/usr/bin:/bin`, SUDO_USER: 'a-sudoer' },
       users: [],
       disabled: false,
       interactive: false,
@@ -66,7 +70,8 @@ t.test('options of the user', async (t) => {
   t.equal((await off.at.run('here', ['true'])).status, 0);
   const named = runner(t.testdir(), { users: ['bob@other'], interactive: true });
   await named.at.run('other', ['true']);
-  t.match(named.log(), / bob@other true\n/);
+  t.match(named.log(), ' bob@other (sudo -n -H sh -c true)');
+  await t.rejects(named.at.run('other', ['forbidden']), { message: /bob needs sudo without a password/ });
   t.notMatch(named.log(), /BatchMode/);
 });
 
@@ -88,4 +93,14 @@ t.test('files, here and there', async (t) => {
   await t.rejects(at.write('other', join(directory, 'from/x'), ''), { message: /^other: cannot write/ });
   await t.rejects(at.read('other', directory), { message: /^other: cannot read/ });
   t.notOk(existsSync(join(directory, 'copies/to.part')));
+});
+
+t.test("a program's status 255, a refused root login and a broken connection", async (t) => {
+  const directory = t.testdir({ file: 'former' });
+  const { at, log } = runner(directory);
+  t.same(await at.run('other', ['sh', '-c', 'exit 255']), { status: 255, stdout: '', stderr: '' });
+  t.match(await at.run('noroot', ['echo', 'in']), { stdout: 'in' });
+  t.match(log(), 'a-sudoer@noroot (sudo');
+  await t.rejects(at.write('cut', join(directory, 'file'), 'new text'));
+  t.equal(readFileSync(join(directory, 'file'), 'utf8'), 'former');
 });

@@ -2,9 +2,10 @@
 import type { Node } from '../../../cib/cluster/model/node.js';
 import { DEVICE_SYNC } from '../../../cib/options/watchdog.js';
 import { CibError } from '../../../cib/result/error.js';
-import type { Administration } from '../../../daemon/clients/membership/administration.js';
+import type { Administration, Votes } from '../../../daemon/clients/membership/administration.js';
 import { totemSettings } from '../../../daemon/membership/totem/settings.js';
 import { hasQuorum, type QuorumVotes } from '../../../daemon/simulation/prediction/votes.js';
+import { tieBreakerOf } from '../../hosts/votes.js';
 import type { MembershipFacts } from '../facts.js';
 
 const QDEVICE_TIMEOUT_MS = 10_000;
@@ -45,7 +46,7 @@ export async function membershipFacts(engine: Engine, nodes: readonly Member[]):
   };
 }
 
-export async function essentialNodes(engine: Engine, nodes: readonly Member[]): Promise<string[]> {
+async function essentialNodes(engine: Engine, nodes: readonly Member[]): Promise<string[]> {
   const { members } = await engine.quorum();
   const votes = await quorumVotes(engine, nodes);
   const names = nodes.filter(({ id }) => members.includes(Number(id))).map(({ name }) => name);
@@ -64,19 +65,18 @@ export async function quorumVotes(engine: Engine, nodes: readonly Member[]): Pro
   const own = await engine.votes(engine.self);
   if (!own) return undefined;
   const { members } = await engine.quorum();
-  const setting = (await engine.get('quorum.auto_tie_breaker_node'))?.value ?? 'lowest';
-  const ids = nodes.map(({ id }) => Number(id));
-  const listed = setting
-    .split(/\s+/)
-    .map(Number)
-    .find((id) => members.includes(id));
-  const tieBreaker = listed ?? (setting === 'highest' ? Math.max(...ids) : Math.min(...ids));
-  const cast = new Map<number, number>();
-  for (const id of members) cast.set(id, (await engine.votes(id))?.votes ?? 0);
+  const tieBreaker = tieBreakerOf((await engine.get('quorum.auto_tie_breaker_node'))?.value, members);
+  const views = new Map<number, Votes | undefined>();
+  for (const id of members) views.set(id, await engine.votes(id));
+  // A member's total includes the device only if the device votes for that member.
+  const best = Math.max(own.total, ...[...views.values()].map((view) => view?.total ?? 0));
   return {
-    nodes: nodes.map(({ id, name }) => ({ name, votes: cast.get(Number(id)) ?? 1 })),
+    nodes: nodes.map(({ id, name }) => {
+      const { votes = 1, total = best } = views.get(Number(id)) ?? {};
+      return { name, votes, ...(total < best && { lacksDeviceVote: true }) };
+    }),
     expected: own.highestExpected,
-    device: [...cast.values()].reduce((rest, votes) => rest - votes, own.total),
+    device: [...views.values()].reduce((rest, view) => rest - (view?.votes ?? 0), best),
     twoNode: own.flags.includes('2Node') && members.length <= 2,
     waitForAll: own.flags.includes('WaitForAll'),
     tieBreaker: own.flags.includes('AutoTieBreaker')

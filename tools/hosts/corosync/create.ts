@@ -15,7 +15,7 @@ export interface NewCluster {
 /** Each link a port of its own, with one left out that `udp` uses for sending. */
 const portOf = (link: number): number => 5405 + 2 * link;
 
-/** A configuration for a cluster of one node. Only knet encrypts more than one link. */
+/** A configuration for a cluster of one node. Only knet has encryption, and more than one link. */
 export function newConfiguration({ name, transport, addresses, node, ipv6, multicast }: NewCluster): Section {
   const interfaces = addresses.map((address, link) =>
     [
@@ -34,7 +34,7 @@ totem {
 	version: 2
 	cluster_name: ${name}
 	transport: ${transport}
-${transport === 'knet' ? '	crypto_cipher: aes256\n	crypto_hash: sha256' : '	secauth: on'}
+${transport === 'knet' ? '	crypto_cipher: aes256\n	crypto_hash: sha256' : '	crypto_cipher: none\n	crypto_hash: none'}
 	token: 5000
 	token_retransmits_before_loss_const: 10
 ${ipv6 ? '	ip_version: ipv6\n' : ''}${interfaces.join('\n')}

@@ -13,6 +13,7 @@ import {
   valuesAt,
   valuesIn,
 } from '../../../daemon/corosync/document.js';
+import { hasDevice } from '../../../daemon/corosync/stack.js';
 
 /** Names and values, in the order to write them. An empty or undefined value removes the name. */
 export type Values = Iterable<readonly [name: string, value: string | undefined]>;
@@ -95,8 +96,6 @@ export function deleteLink(root: Section, link: number | string): void {
   deleteFrom(root, 'totem', interfacesOf(root, link));
   for (const node of nodeSections(root)) setValue(node, addressKey(link), undefined);
 }
-
-export const hasDevice = (root: Section): boolean => valuesAt(root, 'quorum.device.model').length > 0;
 
 /** Configure the quorum device, replacing any other. @param subsections the model's options and the heuristics */
 export function replaceDevice(root: Section, values: Values, subsections: Readonly<Record<string, Values>>): void {

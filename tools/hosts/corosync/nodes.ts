@@ -1,6 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import { type Section, sectionsIn, setAt, setValue, valueIn, valuesAt } from '../../../daemon/corosync/document.js';
-import { deleteNodes, hasDevice, insertNode, needsTwoNode, nodeSections } from './edit.js';
+import { hasDevice } from '../../../daemon/corosync/stack.js';
+import { deleteNodes, insertNode, needsTwoNode, nodeSections } from './edit.js';
 
 /** The nodes of corosync.conf, and the votes that follow from how many there are. */
 

@@ -1,22 +1,26 @@
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { CibError } from '../../../cib/result/error.js';
-import { setAt } from '../../../daemon/corosync/document.js';
+import { setAt, valuesAt, writeDocument } from '../../../daemon/corosync/document.js';
 import { OP_DEFAULTS, RSC_DEFAULTS } from '../../configuration/kinds.js';
 import { clusterOptions, defaultsOf, primitive } from '../../configuration/make.js';
 import { configure } from '../../configuration/workspace/configure.js';
 import { newConfiguration } from '../../hosts/corosync/create.js';
-import type { Device } from '../../hosts/corosync/device.js';
-import { configurationFile, readConfiguration, writeConfiguration } from '../../hosts/corosync/file.js';
-import { shellLine } from '../../hosts/runner.js';
-import { must, type Setup, type Step, takeSteps } from '../../hosts/setup.js';
-import { checkRunning, forgetCib, openFirewall, startCluster, waitForCluster } from './cluster.js';
+import { configurationFile, configurationText, readConfiguration } from '../../hosts/corosync/file.js';
+import { runOperation, type Step } from '../../hosts/driver.js';
+import { everywhere } from '../../hosts/fanout.js';
+import { openFirewall } from '../../hosts/firewall.js';
+import { namesInConfiguration } from '../../hosts/members.js';
+import { viewOf } from '../../hosts/quorum.js';
+import { parseAddress, shellLine } from '../../hosts/runner.js';
+import { must, type Setup } from '../../hosts/setup.js';
+import { checkRunning, firstStartSteps, forgetCib, localCib } from './cluster.js';
 import { makeCorosyncKey, makeRemoteKey } from './keys.js';
-import { arrangeLogins } from './logins.js';
+import { arrangeLogins, findKey, loginUser, ownUser } from './logins.js';
 import { checkFreeAddress, linkAddresses, multicastGroups } from './network.js';
-import { checkPrerequisites, isClusterActive, removeSampleCluster } from './prerequisites.js';
-import { addDevice, checkDevice, isDeviceConfigured } from './qdevice.js';
-import { withRollback } from './rollback.js';
+import { checkPrerequisites, hasSampleCluster, isClusterActive, removeSampleCluster } from './prerequisites.js';
+import { addDeviceSteps, checkDevice, type DeviceRequest, isDeviceConfigured } from './qdevice.js';
+import { finishStep, isUnfinished, snapshotStep } from './rollback.js';
 import { checkSbd, configureSbd, disableSbd, type SbdOptions, setUpSbd } from './sbd.js';
 import { addSbd } from './sbd-running.js';
 
@@ -50,8 +54,7 @@ export interface InitRequest {
   readonly ipv6: boolean;
   readonly adminAddress: string | undefined;
   readonly sbd: SbdOptions | undefined;
-  readonly device: Device | undefined;
-  readonly yes: boolean;
+  readonly device: DeviceRequest | undefined;
 }
 
 export const INIT_STAGES = [
@@ -76,108 +79,135 @@ const EITHER: readonly InitStage[] = ['ssh', 'firewalld', 'csync2', 'sbd'];
  * @throws CibError with the step, and the node, that it stopped at
  */
 export async function init(setup: Setup, request: InitRequest, stage: InitStage | undefined): Promise<void> {
-  await checkOptions(setup, request, stage);
-  const { sbd } = request;
-  if (stage === 'sbd' && sbd && (await isClusterActive(setup)))
-    return takeSteps([{ name: stage, run: () => addSbd(setup, sbd, isDeviceConfigured(setup)) }]);
-  const steps = stepsFor(setup, request);
-  if (stage !== undefined) return takeSteps(steps.filter(({ name }) => name === stage));
-  await checkPrerequisites(setup);
-  await linkAddresses(setup, request.interfaces, request);
-  await withRollback(setup, () => takeSteps(steps));
-  await takeSteps(request.nodes.map((node) => ({ name: 'nodes', run: () => addNode(setup, request, node) })));
+  const { context } = setup;
+  const isResumed = (stage === undefined || stage === 'cluster') && (await isUnfinished(setup, 'init'));
+  const isActive = await isClusterActive(setup);
+  await checkOptions(setup, request, stage, isActive && isResumed);
+  if (stage === undefined) await checkPrerequisites(setup);
+  if (stage === undefined || stage === 'corosync') await linkAddresses(setup, request.interfaces, request);
+  setup.requireConfirmation();
+  if (isResumed) setup.note('Resuming an interrupted init');
+  const { sbd, device } = request;
+  const members = isActive ? namesInConfiguration(context) : [context.host];
+  const joining = request.nodes.filter((address) => parseAddress(address).host !== context.host);
+  const plan = async (): Promise<Step[]> => {
+    if (stage === 'sbd' && sbd && isActive)
+      return [{ name: stage, title: 'Configuring SBD', run: () => addSbd(setup, sbd, isDeviceConfigured(setup)) }];
+    if (stage === 'qdevice' && device) return addDeviceSteps(setup, device, configurationText(context.env));
+    const text = stage === undefined || stage === 'corosync' ? await corosyncText(setup, request) : '';
+    const all = [
+      ...accessSteps(setup, members, joining),
+      ...fileSteps(setup, request, text),
+      ...clusterSteps(setup, request),
+    ];
+    const steps = all.filter(({ name }) => name === (stage ?? name));
+    if (stage === 'cluster') return [snapshotStep(setup, 'init'), ...steps, finishStep(setup, 'init')];
+    if (stage !== undefined) return steps;
+    const voting = device ? await addDeviceSteps(setup, device, text) : [];
+    return [snapshotStep(setup, 'init'), ...steps, ...voting];
+  };
+  await runOperation(setup, { name: 'init', nodes: stage === 'ssh' ? [] : members, plan });
+  if (stage !== undefined) return;
+  // Each join takes the lock itself.
+  const joins = [...joining.map((address) => joinStep(setup, request, address)), finishStep(setup, 'init')];
+  await runOperation(setup, { name: 'init', nodes: [], plan: () => joins });
 }
 
 async function checkOptions(
   setup: Setup,
-  { adminAddress, device, nodes, interfaces, sbd }: InitRequest,
-  stage?: InitStage,
-) {
-  const { context } = setup;
-  const running = await isClusterActive(setup);
+  request: InitRequest,
+  stage: InitStage | undefined,
+  isResumed: boolean,
+): Promise<void> {
+  const { adminAddress, device, nodes, interfaces, sbd, transport, name } = request;
   const which = stage === undefined ? '' : ` ${stage} stage`;
+  const continues = isResumed && valuesAt(readConfiguration(setup.context.env), 'totem.cluster_name')[0] === name;
   if (stage !== undefined && RUNNING.includes(stage)) {
     await checkRunning(setup, undefined, true, `Cluster is inactive - can't run${which}`);
-  } else if (running && !(stage !== undefined && EITHER.includes(stage))) {
+  } else if (!continues && (await isClusterActive(setup)) && !(stage !== undefined && EITHER.includes(stage))) {
     throw new CibError('EBUSY', `Cluster is currently active - can't run${which}`);
   }
+  if (name.trim() === '') throw new CibError('EINVAL', 'Empty value not allowed for -n/--name');
+  if (transport !== 'knet' && request.second)
+    throw new CibError('EINVAL', `Only one link is allowed for the '${transport}' transport type`);
+  if (stage === 'cluster' && (!existsSync(configurationFile(setup.context.env)) || (await hasSampleCluster(setup))))
+    throw new CibError('ENOENT', "Please run 'corosync' stage first");
   const twice = nodes.find((node, at) => nodes.indexOf(node) !== at);
   if (twice !== undefined) throw new CibError('EINVAL', 'Duplicated input for -N/--nodes option');
   if (nodes.length > 0 && stage !== undefined) {
     throw new CibError('EINVAL', `Can't use -N/--nodes option and stage(${stage}) together`);
   }
-  if (interfaces.length > 8) throw new CibError('EINVAL', 'Maximum number of interface is 8');
+  if (interfaces.length > 8) throw new CibError('EINVAL', 'Maximum number of interfaces is 8');
   if (new Set(interfaces).size < interfaces.length) {
     throw new CibError('EINVAL', 'Duplicated input for -i/--interface option');
   }
-  if (adminAddress !== undefined) await checkFreeAddress(setup, adminAddress);
+  if (adminAddress !== undefined && !isResumed) await checkFreeAddress(setup, adminAddress);
   else if (stage === 'admin') throw new CibError('EINVAL', 'the address is missing: specify --admin-ip');
-  if (device) checkDevice(device, context.host);
+  if (device) await checkDevice(setup, device);
   if (sbd) await checkSbd(setup, sbd);
   else if (stage === 'sbd') {
     throw new CibError('EINVAL', 'Stage sbd should specify sbd device by -s or diskless sbd by -S option');
   }
 }
 
-function stepsFor(setup: Setup, request: InitRequest): Step[] {
-  const { context, note } = setup;
-  const { nodes, sbd, device, adminAddress } = request;
-  const hasQdevice = () => device !== undefined || isDeviceConfigured(setup);
-  return [
-    {
-      name: 'ssh',
-      run: () =>
-        arrangeLogins(
-          setup,
-          nodes.filter((node) => node !== context.host),
-        ),
-    },
-    { name: 'firewalld', run: () => openFirewall(setup) },
-    { name: 'csync2', run: async () => note('Files are copied to the other nodes over ssh: csync2 is not needed') },
+const accessSteps = (setup: Setup, members: readonly string[], joining: readonly string[]): Step[] => [
+  { name: 'ssh', title: 'Setting up SSH keys', run: () => arrangeLogins(setup, joining) },
+  {
+    name: 'firewalld',
+    title: 'Opening the firewall, if there is one',
+    run: () => everywhere(members, (node) => openFirewall(setup, node)),
+  },
+  { name: 'csync2', run: async () => setup.note('Files are copied to the other nodes over ssh: csync2 is not needed') },
+];
+
+/** A resumed run must not replace the files of a running node. @param text of corosync.conf */
+function fileSteps(setup: Setup, { sbd, device, transport }: InitRequest, text: string): Step[] {
+  const steps: Step[] = [
     {
       name: 'corosync',
+      title: `Configuring corosync (${transport})`,
       async run() {
         await removeSampleCluster(setup);
         await makeCorosyncKey(setup);
-        await writeCorosync(setup, request);
+        await setup.runner.write(undefined, configurationFile(setup.context.env), text);
       },
     },
     { name: 'remote_auth', run: () => makeRemoteKey(setup) },
-    {
-      name: 'sbd',
-      async run() {
-        if (sbd) await setUpSbd(setup, sbd, hasQdevice());
-        else await disableSbd(setup);
-      },
-    },
-    {
-      name: 'cluster',
-      async run() {
-        await forgetCib(setup);
-        await startCluster(setup);
-        await waitForCluster(setup);
-        note('Loading initial cluster configuration');
-        await configure(await context.cib(), INITIAL);
-        if (sbd) await configureSbd(setup, sbd, hasQdevice());
-      },
-    },
-    {
-      name: 'admin',
-      async run() {
-        if (adminAddress === undefined) return;
-        note(`Configuring virtual IP (${adminAddress})`);
-        const monitor = { interval: '10', timeout: '20' };
-        const address = primitive('admin-ip', 'ocf:heartbeat:IPaddr2', { parameters: { ip: adminAddress }, monitor });
-        await configure(await context.cib(), [address]);
-      },
-    },
-    {
-      name: 'qdevice',
-      async run() {
-        if (device) await addDevice(setup, device);
-      },
-    },
+    sbd
+      ? {
+          name: 'sbd',
+          title: 'Configuring SBD',
+          run: () => setUpSbd(setup, sbd, device !== undefined || isDeviceConfigured(setup)),
+        }
+      : { name: 'sbd', run: () => disableSbd(setup) },
+    { name: 'cluster', run: () => forgetCib(setup) },
   ];
+  return steps.map((step) => ({ ...step, isDone: () => isClusterActive(setup) }));
+}
+
+function clusterSteps(setup: Setup, { sbd, device, adminAddress }: InitRequest): Step[] {
+  const { context } = setup;
+  const steps = firstStartSteps(setup);
+  steps.push({
+    name: 'cluster',
+    title: 'Loading initial cluster configuration',
+    // Loading it again would turn off fencing that was configured since.
+    async isDone() {
+      const configuration = (await localCib(setup))?.child('configuration');
+      return ['op_defaults', 'resources'].some((name) => configuration?.child(name)?.elements().length);
+    },
+    run: async () => configure(await context.cib(), INITIAL),
+  });
+  if (sbd)
+    steps.push({
+      name: 'cluster',
+      run: () => configureSbd(setup, sbd, device !== undefined || isDeviceConfigured(setup)),
+    });
+  if (adminAddress === undefined) return steps;
+  const monitor = { interval: '10', timeout: '20' };
+  const address = primitive('admin-ip', 'ocf:heartbeat:IPaddr2', { parameters: { ip: adminAddress }, monitor });
+  const title = `Configuring virtual IP (${adminAddress})`;
+  return [...steps, { name: 'admin', title, run: async () => configure(await context.cib(), [address]) }];
 }
 
 /** Until there are fence devices, nothing is fenced: everything else is what most people want. */
@@ -187,14 +217,15 @@ const INITIAL = [
   defaultsOf(RSC_DEFAULTS, { 'migration-threshold': '3', 'resource-stickiness': '1' }),
 ];
 
-async function writeCorosync(setup: Setup, { name, transport, interfaces, second, ipv6 }: InitRequest): Promise<void> {
-  const { context, note, confirm } = setup;
+/** The new corosync.conf, or the existing one if that is to stay. */
+async function corosyncText(setup: Setup, { name, transport, interfaces, second, ipv6 }: InitRequest): Promise<string> {
+  const { context, confirm } = setup;
   const file = configurationFile(context.env);
-  if (existsSync(file) && !(await confirm(`${file} already exists - overwrite?`))) {
-    readConfiguration(context.env);
-    return;
-  }
-  note(`Configuring corosync (${transport})`);
+  const exists = existsSync(file) && !(await hasSampleCluster(setup));
+  if (exists && ((await isClusterActive(setup)) || !(await confirm(`${file} already exists - overwrite?`))))
+    return writeDocument(readConfiguration(context.env));
+  if (transport !== 'knet')
+    setup.warn(`Transport ${transport} supports neither encryption nor authentication: prefer knet`);
   const addresses = await linkAddresses(setup, interfaces, { ipv6, second });
   const digest = createHash('sha256')
     .update(`${name} ${addresses.join(' ')}`)
@@ -202,17 +233,30 @@ async function writeCorosync(setup: Setup, { name, transport, interfaces, second
   const multicast = multicastGroups(digest, addresses.length, ipv6);
   const root = newConfiguration({ name, transport, addresses, node: context.host, ipv6, multicast });
   for (const [key, value] of await readProfile(setup)) {
+    if (transport !== 'knet' && key.startsWith('corosync.totem.crypto_')) continue;
     if (key.startsWith('corosync.')) setAt(root, key.slice('corosync.'.length), value);
   }
-  writeConfiguration(root, context.env);
+  return writeDocument(root);
 }
 
-async function addNode(setup: Setup, { interfaces }: InitRequest, node: string): Promise<void> {
-  if (node === setup.context.host) return;
-  // The other node has no terminal to ask on
-  const options = ['-y', '-c', setup.context.host, ...interfaces.flatMap((name) => ['-i', name])];
-  const line = ['crm', 'cluster', 'join', ...options];
-  setup.note(`Adding node ${node} to cluster`);
-  setup.note(`Running command on ${node}: ${shellLine(line)}`);
-  await must(setup, node, line);
+function joinStep(setup: Setup, { interfaces }: InitRequest, address: string): Step {
+  const { context } = setup;
+  const { host } = parseAddress(address);
+  return {
+    name: 'nodes',
+    title: `Adding node ${host} to cluster`,
+    isDone: async () =>
+      !setup.isDryRun &&
+      (await viewOf(setup, host))?.members.some(({ name }) => name === context.host) === true &&
+      !(await isUnfinished(setup, 'join', host)),
+    async run() {
+      const user = ownUser(setup, await loginUser(setup, host));
+      const seed = user === 'root' ? context.host : `${user}@${context.host}`;
+      // The other node has no terminal to ask on
+      const line = ['crm', 'cluster', 'join', '-y', '-c', seed, ...interfaces.flatMap((name) => ['-i', name])];
+      setup.note(`Running command on ${host}: ${shellLine(line)}`);
+      const forwardsAgent = setup.usesAgent && (await findKey(setup, host)) === undefined;
+      await must({ runner: await context.runner({ forwardsAgent }) }, host, line);
+    },
+  };
 }

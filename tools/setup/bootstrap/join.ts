@@ -1,27 +1,33 @@
 import { CibError } from '../../../cib/result/error.js';
 import { parseDocument, type Section, valueIn, valuesAt, writeDocument } from '../../../daemon/corosync/document.js';
+import { hasDevice, unitsToStart } from '../../../daemon/corosync/stack.js';
 import { HostError } from '../../../daemon/host/processes/host-error.js';
 import { isActive } from '../../../daemon/host/processes/services.js';
-import { hasDevice, nodeSections } from '../../hosts/corosync/edit.js';
-import { configurationFile, readConfiguration, writeConfiguration } from '../../hosts/corosync/file.js';
+import { nodeSections } from '../../hosts/corosync/edit.js';
+import { configurationFile } from '../../hosts/corosync/file.js';
 import { linksOf } from '../../hosts/corosync/links.js';
-import { addNode, labelsOf, nodeNamed, removeNode } from '../../hosts/corosync/nodes.js';
-import { reload } from '../../hosts/corosync/reload.js';
-import { everywhere } from '../../hosts/fanout.js';
-import { type Setup, type Step, takeSteps } from '../../hosts/setup.js';
-import { forgetCib, openFirewall, SHARED_FILES, startCluster, waitForCluster } from './cluster.js';
+import { addNode, nodeNamed } from '../../hosts/corosync/nodes.js';
+import { runOperation, type Step } from '../../hosts/driver.js';
+import { onEach } from '../../hosts/fanout.js';
+import { openFirewall } from '../../hosts/firewall.js';
+import { namesIn } from '../../hosts/members.js';
+import { viewOf } from '../../hosts/quorum.js';
+import { parseAddress } from '../../hosts/runner.js';
+import type { Setup } from '../../hosts/setup.js';
+import { checkVotes, configurationStep } from '../../hosts/steps/configuration.js';
+import { missingDeviceVote } from '../../hosts/steps/device.js';
+import { firstStartSteps, forgetCib, SHARED_FILES } from './cluster.js';
 import { REMOTE_KEY } from './keys.js';
-import { locked } from './lock.js';
-import { arrangeLogins } from './logins.js';
+import { arrangeLogins, arrangeLoginTo, loginsOn, loginUser, useAddress } from './logins.js';
 import { linkAddresses } from './network.js';
 import { checkPrerequisites, isClusterActive, removeSampleCluster } from './prerequisites.js';
-import { joinDevice } from './qdevice.js';
-import { type Undo, withRollback } from './rollback.js';
+import { checkDeviceClient } from './qdevice.js';
+import { fetchCertificates } from './qnetd.js';
+import { finishStep, isUnfinished, snapshotStep } from './rollback.js';
 import { joinSbd } from './sbd.js';
-import { pushTo } from './spread.js';
 
 export interface JoinOptions {
-  /** A node of the cluster. */
+  /** A node of the cluster, as `[user@]host`. */
   readonly seed: string;
   readonly interfaces: readonly string[];
 }
@@ -31,23 +37,37 @@ export type JoinStage = (typeof JOIN_STAGES)[number];
 
 /** Adds this node to the cluster of another node. @throws CibError with the step and the node */
 export async function join(setup: Setup, options: JoinOptions, stage: JoinStage | undefined): Promise<void> {
-  const { seed } = options;
-  if (stage !== 'ssh' && (await isClusterActive(setup)))
-    throw new CibError('EBUSY', 'Abort: Cluster is currently active. Run this command on a node joining the cluster.');
-  const ssh = { name: 'ssh', run: () => arrangeLogins(setup, [seed]) };
-  const merge = { name: 'ssh_merge', run: () => trustMembers(setup, seed) };
-  const firewall = { name: 'firewalld', run: () => openFirewall(setup) };
-  const files = { name: 'csync2', run: () => fetchShared(setup, seed) };
-  const cluster = (undos: Undo[]): Step => ({
-    name: 'cluster',
-    run: () => locked(setup, seed, () => enter(setup, options, undos)),
+  const isResumed = await isUnfinished(setup, 'join');
+  if (stage !== 'ssh' && !isResumed && (await isClusterActive(setup))) throw alreadyActive();
+  const seed = useAddress(setup, options.seed);
+  const isJoining = stage === undefined || stage === 'cluster';
+  if (isJoining) await checkPrerequisites(setup);
+  const trusted = new Set([seed]);
+  const access: Step[] = [
+    { name: 'ssh', title: 'Setting up SSH keys', run: () => arrangeLogins(setup, [options.seed]) },
+    seedStep(setup, seed),
+    { name: 'ssh_merge', run: () => trustMembers(setup, seed, trusted) },
+    { name: 'firewalld', title: 'Opening the firewall, if there is one', run: () => openFirewall(setup, undefined) },
+  ];
+  const files: Step = { name: 'csync2', title: `Fetching the keys from ${seed}`, run: () => fetchShared(setup, seed) };
+  const first = isJoining ? access : [...access, files].filter(({ name }) => name === stage);
+  await runOperation(setup, { name: 'join', nodes: [], plan: () => first });
+  if (!isJoining) return;
+  if (isResumed) setup.note('Resuming an interrupted join');
+  await runOperation(setup, {
+    name: 'join',
+    nodes: otherMembers(setup, await configurationOn(setup, seed)),
+    lockTimeoutSeconds: setup.lockTimeoutSeconds,
+    async plan() {
+      // Another node may have joined while this one waited for the lock
+      if (!setup.isDryRun) await trustMembers(setup, seed, trusted);
+      return joinSteps(setup, { ...options, seed });
+    },
   });
-  if (stage === 'cluster') return withRollback(setup, (undos) => takeSteps([cluster(undos)]));
-  if (stage !== undefined) return takeSteps([ssh, merge, firewall, files].filter(({ name }) => name === stage));
-  await checkPrerequisites(setup);
-  await takeSteps([ssh, { name: 'seed', run: () => awaitSeed(setup, seed) }, merge]);
-  await withRollback(setup, (undos) => takeSteps([firewall, files, cluster(undos)]));
 }
+
+const alreadyActive = (): CibError =>
+  new CibError('EBUSY', 'Abort: Cluster is currently active. Run this command on a node joining the cluster.');
 
 async function configurationOn({ runner, context }: Setup, node: string): Promise<Section> {
   const path = configurationFile(context.env);
@@ -57,36 +77,45 @@ async function configurationOn({ runner, context }: Setup, node: string): Promis
 }
 
 const otherMembers = ({ context }: Setup, root: Section): string[] =>
-  nodeSections(root)
-    .map((node) => labelsOf(node)[0] ?? '')
-    .filter((name) => name !== context.host);
+  namesIn(root).filter((name) => name !== context.host);
 
-/** This also shows that every member is reachable, before any of them is reconfigured. */
-async function trustMembers(setup: Setup, seed: string): Promise<void> {
+/**
+ * This also shows that every member is reachable, before any of them is reconfigured.
+ * @param trusted the nodes to skip; the others are added to it
+ */
+async function trustMembers(setup: Setup, seed: string, trusted: Set<string>): Promise<void> {
+  const root = await configurationOn(setup, seed);
+  const members = otherMembers(setup, root).filter((name) => !trusted.has(name));
+  const servers = valuesAt(root, 'quorum.device.net.host').filter((name) => !trusted.has(name));
+  if (members.length + servers.length === 0) return;
   await mergeKnownHosts(setup, seed);
-  const members = otherMembers(setup, await configurationOn(setup, seed));
-  await arrangeLogins(
-    setup,
-    members.filter((name) => name !== seed),
-    seed,
-  );
+  const user = await loginUser(setup, seed);
+  const logins = user === 'root' ? [] : await loginsOn(setup, seed);
+  const addressOf = (host: string): string =>
+    logins.find((entry) => parseAddress(entry).host === host) ?? `${user}@${host}`;
+  await arrangeLogins(setup, members.map(addressOf), seed);
+  // Only `corosync status qnetd` needs this login, so it is worth no password prompt.
+  const { runWithPassword: _, ...unattended } = setup;
+  for (const result of await onEach(servers, (server) => arrangeLoginTo(unattended, addressOf(server), seed)))
+    if (!result.ok) setup.warn(`No login to the qnetd host: ${result.error.message}`);
+  for (const name of [...members, ...servers]) trusted.add(name);
 }
 
-const TRIES = 60;
-const STEP = 10_000;
+const SEED_TIMEOUT_MS = 120_000;
 
-/** The other node may be starting itself. @throws CibError `ENOTCONN` */
-async function awaitSeed({ services, context, note }: Setup, seed: string): Promise<void> {
-  for (let at = 0; at < TRIES; at++) {
-    if (await isActive(services, seed, 'pacemaker')) return;
-    note(`Cluster is inactive on ${seed}. Retry in ${STEP / 1000} seconds`);
-    await context.sleep(STEP);
-  }
-  throw new CibError('ENOTCONN', `Cluster is inactive on ${seed}`);
+/** The other node may be starting itself. */
+function seedStep({ services }: Setup, seed: string): Step {
+  const isDone = (): Promise<boolean> => isActive(services, seed, 'pacemaker');
+  return {
+    name: 'seed',
+    title: `Waiting up to ${SEED_TIMEOUT_MS / 1000} seconds for the cluster to start on ${seed}`,
+    isDone,
+    verify: async () => ((await isDone()) ? undefined : `Cluster is inactive on ${seed}`),
+    timeoutMs: SEED_TIMEOUT_MS,
+  };
 }
 
-async function fetchShared({ runner, note }: Setup, seed: string): Promise<void> {
-  note(`Fetching the cluster configuration from ${seed}`);
+async function fetchShared({ runner }: Setup, seed: string): Promise<void> {
   for (const [path, mode, needed] of SHARED_FILES) {
     const content = await runner.read(seed, path);
     if (content) await runner.write(undefined, path, content, mode);
@@ -103,51 +132,69 @@ async function mergeKnownHosts({ runner, context }: Setup, seed: string): Promis
   if (lines.size > 0) await runner.write(undefined, path, [...lines, ''].join('\n'), 0o600);
 }
 
-/** Add this node to the configuration, give that to all others, and start. */
-async function enter(setup: Setup, { seed, interfaces }: JoinOptions, undos: Undo[]): Promise<void> {
-  const { context, note } = setup;
-  const path = configurationFile(context.env);
-  const root = await configurationOn(setup, seed);
-  const others = otherMembers(setup, root);
-  // Another node may have joined while this one waited for the lock
-  await trustMembers(setup, seed);
-  if (!nodeNamed(root, context.host)) {
-    addNode(root, await ownAddresses(setup, root, interfaces), context.host);
-    note('Adding this node to corosync.conf');
-    undos.push(() => locked(setup, seed, () => withdraw(setup, seed)));
-  }
-  await removeSampleCluster(setup);
-  await joinSbd(setup, seed);
-  writeConfiguration(root, context.env);
-  await forgetCib(setup);
-  await pushTo(context, path, others);
-  await reload(context, seed);
-  await startCluster(setup, () => waitForMembership(setup));
-  await waitForCluster(setup);
-  if (hasDevice(readConfiguration(context.env))) await joinDevice(setup, seed);
-}
-
-const MEMBERSHIP_TIMEOUT_S = 60;
-
-/** Behind a firewall this node would form a partition of its own. @throws CibError `ETIME` */
-async function waitForMembership({ context, runner }: Setup): Promise<void> {
-  for (let seconds = 0; seconds < MEMBERSHIP_TIMEOUT_S; seconds++) {
-    if (!/^Nodes:\s+1$/m.test((await runner.run(undefined, ['corosync-quorumtool', '-s'])).stdout)) return;
-    await context.sleep(1000);
-  }
-  const problem = `Corosync reached no other node within ${MEMBERSHIP_TIMEOUT_S} seconds`;
-  throw new CibError('ETIME', `${problem}; check that UDP ports 5405-5412 are open`);
-}
-
-/** Removes this node from the configuration of the others, after a failed join. */
-async function withdraw(setup: Setup, seed: string): Promise<void> {
+/** Everything that can fail locally comes before the others expect this node's vote. */
+async function joinSteps(setup: Setup, { seed, interfaces }: JoinOptions): Promise<Step[]> {
   const { context, runner } = setup;
   const root = await configurationOn(setup, seed);
-  if (nodeNamed(root, context.host)) removeNode(root, context.host);
+  const others = otherMembers(setup, root);
+  const isListed = nodeNamed(root, context.host) !== undefined;
+  const isRunning = await isClusterActive(setup);
+  if (isRunning && !isListed) throw alreadyActive();
+  if (!isListed) addNode(root, await ownAddresses(setup, root, interfaces), context.host);
   const text = writeDocument(root);
-  await everywhere(otherMembers(setup, root), (node) => runner.write(node, configurationFile(context.env), text));
-  await reload(context, seed);
-  await runner.run(seed, ['crm_node', '--force', '--remove', context.host]);
+  if (hasDevice(root)) await checkDeviceClient(setup, context.host, root);
+  await checkVotes(setup, others, text);
+  // A device that is down for the others must not keep a node from joining.
+  const awaitsDevice = hasDevice(root) && (await missingDeviceVote(setup, [seed])) === undefined;
+  const prepare: Step = {
+    name: 'csync2',
+    title: `Fetching the cluster configuration from ${seed}`,
+    isDone: async () => isRunning,
+    async run() {
+      await removeSampleCluster(setup);
+      // At a boot before the others know this node, Corosync would form a cluster of its own.
+      for (const unit of unitsToStart(root)) await setup.services.disable(undefined, unit);
+      await fetchShared(setup, seed);
+      await joinSbd(setup, seed);
+      if (hasDevice(root)) await fetchCertificates(setup, seed);
+      await forgetCib(setup);
+      await runner.write(undefined, configurationFile(context.env), text);
+    },
+    undo: async () => isListed || runner.run(seed, ['crm_node', '--force', '--remove', context.host]),
+  };
+  return [
+    snapshotStep(setup, 'join'),
+    prepare,
+    configurationStep(setup, others, text),
+    ...firstStartSteps(setup, () => missingPeers(setup, seed)),
+    ...(awaitsDevice ? [{ name: 'qdevice', verify: () => missingDeviceVote(setup, [context.host]) }] : []),
+    ...(others.length === 1 ? [quorumPolicyStep(setup)] : []),
+    finishStep(setup, 'join'),
+  ];
+}
+
+/** Behind a firewall this node would form a partition of its own. */
+async function missingPeers(setup: Setup, seed: string): Promise<string | undefined> {
+  const members = (await viewOf(setup, setup.context.host))?.members ?? [];
+  return members.length > 1
+    ? undefined
+    : `Cannot see peer node "${seed}", please check the communication IP and UDP ports 5405-5412`;
+}
+
+/** Ignoring quorum is harmless on a single node, but lets both sides of a split run resources. */
+function quorumPolicyStep({ context }: Setup): Step {
+  const property = ['--type=crm_config', '--name=no-quorum-policy'];
+  return {
+    name: 'cluster',
+    title: 'Removing no-quorum-policy=ignore',
+    isIrreversible: true,
+    isDone: async () =>
+      (await context.runTool('crm_attribute', [...property, '--query', '--quiet'])).output.trim() !== 'ignore',
+    async run() {
+      const { status, complaints } = await context.runTool('crm_attribute', [...property, '--delete']);
+      if (status !== 0) throw new CibError('EIO', complaints.trim());
+    },
+  };
 }
 
 /** As many addresses as the other nodes have links. */

@@ -1,93 +1,118 @@
+/** SSH keys, so that root on every node can log in to every node: as root, or as a user with sudo. */
+
 import { CibError } from '../../../cib/result/error.js';
-import { type Host, shellLine } from '../../hosts/runner.js';
+import { crmOnPeers } from '../../../daemon/host/processes/subdaemon.js';
+import { ifReachable } from '../../hosts/fanout.js';
+import { BATCH_MODE, type Host, parseAddress, sshCommand } from '../../hosts/runner.js';
 import { must, type Setup } from '../../hosts/setup.js';
-
-/** SSH keys, so that root can log in from every node to every node. */
-
-const KEY_FILES = ['id_ed25519', 'id_ecdsa', 'id_rsa'];
-const BATCH_MODE = ['-o', 'BatchMode=yes'];
-/** For use on another node. It hides status 255, which would mean that this other node is unreachable. */
-const SSH = [
-  'sh',
-  '-c',
-  'ssh -o BatchMode=yes -o StrictHostKeyChecking=accept-new -o ConnectTimeout=10 -- "$@" || exit 1',
-  'sh',
-];
+import { KEY_FILES, sudoerOf } from '../../hosts/ssh.js';
 
 /** Appends, so that concurrent joins lose no key and the file keeps its owner and labels. */
-const AUTHORIZE = `umask 077; mkdir -p "$0" && file=$0/authorized_keys &&
-  { grep -qsxF -- "$1" "$file" || { [ -z "$(tail -c 1 "$file")" ] || echo; printf '%s\\n' "$1"; } >> "$file"; }`;
+const AUTHORIZE = `umask 077; mkdir -p ~/.ssh && file=~/.ssh/authorized_keys && touch "$file" &&
+  { grep -qF -- "$(echo "$1" | cut -d ' ' -f 2)" "$file" ||
+    { [ -z "$(tail -c 1 "$file")" ] || echo; printf '%s\\n' "$1"; } >> "$file"; }`;
+
+const authorizing = (key: string): string[] => ['sh', '-c', AUTHORIZE, 'authorize', key];
 
 const directoryOn = ({ context }: Setup, host: Host): string =>
   `${(host === undefined && context.env['HOME']) || '/root'}/.ssh`;
 
-const authorizing = (setup: Setup, host: Host, key: string): string[] => [
-  'sh',
-  '-c',
-  AUTHORIZE,
-  directoryOn(setup, host),
-  key,
-];
+const authorizeHere = (setup: Setup, user: string, key: string): Promise<string> =>
+  must(setup, undefined, [...(user === 'root' ? [] : ['sudo', '-H', '-u', user]), ...authorizing(key)]);
+
+/** Uses the user of `[user@]host` for that host from now on. @returns the host */
+export function useAddress(setup: Setup, address: string): string {
+  const { user = 'root', host } = parseAddress(address);
+  setup.setLogin(host, user);
+  return host;
+}
+
+/** The user as whom a peer logs in here, given the user as whom this node logs in there. */
+export const ownUser = ({ context }: Setup, peerUser: string): string =>
+  peerUser === 'root' ? 'root' : (sudoerOf(context.env) ?? peerUser);
 
 /**
  * Exchanges keys with nodes, one node at a time, so that password prompts never overlap.
+ * @param addresses `[user@]host`
  * @param via a node that already trusts this one: it installs our key wherever it can log in, which saves a password
  * @throws CibError `ENOENT` if there is no key and none may be made; `ENOTCONN` if a node refuses the login
  */
-export async function arrangeLogins(setup: Setup, nodes: readonly string[], via?: string): Promise<void> {
+export async function arrangeLogins(setup: Setup, addresses: readonly string[], via?: string): Promise<void> {
   const key = await publicKey(setup, undefined);
-  await must(setup, undefined, authorizing(setup, undefined, key));
-  for (const node of nodes) {
-    await gainAccess(setup, node, key, via);
-    if ((await setup.runner.run(node, [...SSH, setup.context.host, 'true'])).status === 0) continue;
-    await must(setup, undefined, authorizing(setup, undefined, await publicKey(setup, node)));
+  await authorizeHere(setup, 'root', key);
+  for (const address of addresses) {
+    const { host } = parseAddress(address);
+    const user = ownUser(setup, await gainAccess(setup, address, key, via));
+    const self = `${user}@${setup.context.host}`;
+    if (user !== 'root') await recordLoginOn(setup, host, self);
+    const known = await findKey(setup, host);
+    // The peer may get in by a certificate or another key.
+    if (known === undefined && (await setup.runner.run(host, sshCommand(self, ['true']))).status === 0) continue;
+    await authorizeHere(setup, user, known ?? (await publicKey(setup, host)));
   }
 }
 
 /** Lets this node log in to a host outside the cluster, but not the reverse. Otherwise like `arrangeLogins`. */
-export async function arrangeLoginTo(setup: Setup, host: string, via?: string): Promise<void> {
-  if (await keyLoginFailure(setup, host)) await gainAccess(setup, host, await publicKey(setup, undefined), via);
+export async function arrangeLoginTo(setup: Setup, address: string, via?: string): Promise<void> {
+  await gainAccess(setup, address, undefined, via);
 }
 
-/** For programs that reach this node by SSH, too: authorizes root's own key, and records the host key. */
-export async function arrangeLoginToSelf(setup: Setup): Promise<void> {
-  const { status } = await setup.runner.run(undefined, [...SSH, setup.context.host, 'true']);
-  if (status !== 0) await arrangeLogins(setup, []);
+/** The entries of core.hosts on a node. */
+export async function loginsOn({ runner }: Setup, node: string): Promise<string[]> {
+  const { stdout } = await runner.run(node, [crmOnPeers(), 'options', 'show', 'core.hosts']);
+  return stdout.match(/\w[^\s,"]*@[^\s,"]+/g) ?? [];
 }
 
-async function gainAccess(setup: Setup, node: string, key: string, via: string | undefined): Promise<void> {
-  let failure = await keyLoginFailure(setup, node);
-  if (failure && via !== undefined) {
-    await setup.runner.run(via, [...SSH, node, shellLine(authorizing(setup, node, key))]);
-    failure = await keyLoginFailure(setup, node);
+async function recordLoginOn(setup: Setup, node: string, address: string): Promise<void> {
+  const others = (await loginsOn(setup, node)).filter(
+    (entry) => parseAddress(entry).host !== parseAddress(address).host,
+  );
+  await must(setup, node, [crmOnPeers(), 'options', 'set', 'core.hosts', [...others, address].join(',')]);
+}
+
+/** The user as whom this node logs in to a host. It never prompts: a password would not show that the key works. */
+export async function loginUser({ context }: Setup, host: string): Promise<string> {
+  const runner = await context.runner({ options: BATCH_MODE, withoutSudo: true });
+  return (await must({ runner }, host, ['id', '-un'])).trim().split('\n').at(-1) || 'root';
+}
+
+/** @param ownKey undefined to look for it only if it is needed @returns the user who can log in */
+async function gainAccess(
+  setup: Setup,
+  address: string,
+  ownKey: string | undefined,
+  via: string | undefined,
+): Promise<string> {
+  const host = useAddress(setup, address);
+  const key = async (): Promise<string> => ownKey ?? publicKey(setup, undefined);
+  const user = await loginUser(setup, host).catch(async (error) => {
+    if (!(error instanceof CibError) || !error.message.includes('Permission denied')) throw error;
+    const command = authorizing(await key());
+    const isInstalled = via !== undefined && (await setup.runner.run(via, sshCommand(address, command))).status === 0;
+    if (!isInstalled && setup.runWithPassword) {
+      setup.note(`Exchanging SSH keys with ${host}`);
+      await setup.runWithPassword(address, command);
+    }
+    const found = isInstalled || setup.runWithPassword ? await ifReachable(loginUser(setup, host)) : undefined;
+    if (found !== undefined) return found;
+    throw new CibError(error.code, error.message, {}, [
+      `Add this line to ~${parseAddress(address).user ?? 'root'}/.ssh/authorized_keys on ${host}, or allow a password there and use a terminal:`,
+      await key(),
+    ]);
+  });
+  setup.setLogin(host, user);
+  if (user !== 'root') {
+    await must(setup, host, ['true']);
+    // The login may have used the key of sudo's caller, which root's own sessions lack.
+    await must({ runner: await setup.context.runner({ withoutSudo: true }) }, host, authorizing(await key()));
   }
-  if (!failure) return;
-  if (!failure.message.includes('Permission denied')) throw failure;
-  if (setup.runWithPassword) {
-    setup.note(`Exchanging SSH keys with ${node}`);
-    await setup.runWithPassword(node, authorizing(setup, node, key));
-    if (!(await keyLoginFailure(setup, node))) return;
-  }
-  throw new CibError(failure.code, failure.message, {}, [
-    `Add this line to /root/.ssh/authorized_keys on ${node}, or allow root's password there and use a terminal:`,
-    key,
-  ]);
+  setup.saveLogins();
+  return user;
 }
 
-/** Never prompts: a login by password would not show that the key works. */
-async function keyLoginFailure({ context }: Setup, node: string): Promise<CibError | undefined> {
-  try {
-    await (await context.runner({ options: BATCH_MODE })).run(node, ['true']);
-    return undefined;
-  } catch (error) {
-    if (error instanceof CibError) return error;
-    throw error;
-  }
-}
-
-/** Root's public key on a host; it is generated if there is none. */
+/** Root's public key on a host, or else the SSH agent's. One is generated if there is neither. */
 async function publicKey(setup: Setup, host: Host): Promise<string> {
-  const existing = await findKey(setup, host);
+  const existing = (await findKey(setup, host)) ?? (await agentKey(setup));
   if (existing !== undefined) return existing;
   if (!setup.makesKeys)
     throw new CibError('ENOENT', 'no SSH key found, and core.no_generating_ssh_key prevents generating one');
@@ -95,30 +120,23 @@ async function publicKey(setup: Setup, host: Host): Promise<string> {
   const directory = directoryOn(setup, host);
   const file = `${directory}/id_ed25519`;
   await must(setup, host, ['mkdir', '-p', '-m', '700', directory]);
-  await must(setup, host, [
-    'ssh-keygen',
-    '-q',
-    '-t',
-    'ed25519',
-    '-N',
-    '',
-    '-C',
-    host ?? setup.context.host,
-    '-f',
-    file,
-  ]);
+  const comment = host ?? setup.context.host;
+  await must(setup, host, ['ssh-keygen', '-q', '-t', 'ed25519', '-N', '', '-C', comment, '-f', file]);
   const generated = await findKey(setup, host);
   if (generated === undefined) throw new CibError('EIO', `ssh-keygen did not write ${file}`);
   return generated;
 }
 
-async function findKey(setup: Setup, host: Host): Promise<string | undefined> {
-  const { runner } = setup;
-  for (const name of KEY_FILES) {
-    const file = `${directoryOn(setup, host)}/${name}`;
-    const text = await runner.read(host, `${file}.pub`);
-    const key = text?.toString('utf8') ?? (await runner.run(host, ['ssh-keygen', '-y', '-P', '', '-f', file])).stdout;
-    if (key.trim() !== '') return key.trim();
-  }
-  return undefined;
+async function agentKey({ runner, usesAgent }: Setup): Promise<string | undefined> {
+  if (!usesAgent) return undefined;
+  const { status, stdout } = await runner.run(undefined, ['ssh-add', '-L']);
+  return status === 0 ? stdout.split('\n')[0] : undefined;
+}
+
+const FIND_KEY = `for file; do [ -e "$file" ] && { cat "$file.pub" || ssh-keygen -y -P '' -f "$file"; } && break; done`;
+
+/** Root's own public key on a host. */
+export async function findKey(setup: Setup, host: Host): Promise<string | undefined> {
+  const files = KEY_FILES.map((name) => `${directoryOn(setup, host)}/${name}`);
+  return (await setup.runner.run(host, ['sh', '-c', FIND_KEY, 'find-key', ...files])).stdout.trim() || undefined;
 }

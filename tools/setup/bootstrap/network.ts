@@ -9,8 +9,8 @@ export interface Address {
 }
 
 /** Addresses of this node by which others can reach it. */
-export async function localAddresses(setup: Setup, ipv6: boolean): Promise<Address[]> {
-  const text = await must(setup, undefined, ['ip', '-o', ipv6 ? '-6' : '-4', 'addr', 'show']);
+export async function localAddresses(setup: Pick<Setup, 'runner'>, ipv6: boolean, host?: string): Promise<Address[]> {
+  const text = await must(setup, host, ['ip', '-o', ipv6 ? '-6' : '-4', 'addr', 'show']);
   return text.split('\n').flatMap((line): Address[] => {
     const [, name, address, scope] = /^\d+:\s+(\S+)\s+inet6?\s+([^/\s]+)\S*.*\bscope (\w+)/.exec(line) ?? [];
     if (name === undefined || address === undefined || scope === 'link' || scope === 'host') return [];
@@ -37,9 +37,15 @@ export async function linkAddresses(
   const all = await localAddresses(setup, ipv6);
   if (all.length === 0) throw new CibError('ENXIO', `this node has no ${ipv6 ? 'IPv6' : 'IPv4'} address to use`);
   if (wanted.length > 0) {
+    const used = new Set<string>();
     return wanted.map((name) => {
       const found = all.find((each) => each.interface === name || each.address === name);
-      if (found) return found.address;
+      if (found && used.has(found.address))
+        throw new CibError('EINVAL', `Invalid input '${name}': another link already uses ${found.address}`);
+      if (found) {
+        used.add(found.address);
+        return found.address;
+      }
       const known = all.map((each) => each.interface).join(', ');
       throw new CibError('ENXIO', `${name} is not an interface or address of this node (available: ${known})`);
     });

@@ -29,7 +29,7 @@ export async function checkPrerequisites(setup: Setup): Promise<void> {
 }
 
 /** Debian's Corosync package starts a one-node cluster on loopback. It is a sample unless Pacemaker runs on it. */
-async function hasSampleCluster({ runner, services, context }: Setup): Promise<boolean> {
+export async function hasSampleCluster({ runner, services, context }: Setup): Promise<boolean> {
   const file = configurationFile(context.env);
   const text = (await runner.read(undefined, file))?.toString('utf8') ?? '';
   if (!/^\s*cluster_name: debian$/m.test(text)) return false;

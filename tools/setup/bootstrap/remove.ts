@@ -1,79 +1,146 @@
+/** `crm cluster remove`: finds the nodes, and removes cluster nodes by the shared steps and remote nodes by their resource. */
+
+import { isRemoteNode } from '../../../cib/cluster/model/relations.js';
+import { unpack } from '../../../cib/cluster/unpack.js';
 import { CibError } from '../../../cib/result/error.js';
 import { requireCapability } from '../../../daemon/clients/cib/capabilities.js';
-import { isActive } from '../../../daemon/host/processes/services.js';
+import { parseDocument, type Section, valueIn, writeDocument } from '../../../daemon/corosync/document.js';
+import { crmOnPeers } from '../../../daemon/host/processes/subdaemon.js';
 import { deleteNode } from '../../configuration/workspace/change.js';
-import { forgetMember } from '../../hosts/controller.js';
-import { readConfiguration, writeConfiguration } from '../../hosts/corosync/file.js';
-import { nodeNamed, removeNode } from '../../hosts/corosync/nodes.js';
-import { reload } from '../../hosts/corosync/reload.js';
-import { clusterNodes } from '../../hosts/members.js';
-import { must, type Setup, takeSteps } from '../../hosts/setup.js';
-import { checkRunning, forgetCib, TRACES } from './cluster.js';
-import { pushToOthers } from './spread.js';
+import { deleteNodes, nodeSections } from '../../hosts/corosync/edit.js';
+import { readConfiguration } from '../../hosts/corosync/file.js';
+import { nodeNamed, settleVotes } from '../../hosts/corosync/nodes.js';
+import { runOperation, type Step } from '../../hosts/driver.js';
+import { namesIn, namesInConfiguration } from '../../hosts/members.js';
+import { viewsOf } from '../../hosts/quorum.js';
+import { must, type Setup } from '../../hosts/setup.js';
+import { loadedNames, removalSteps } from '../../hosts/steps/removal.js';
+import { checkRunning, localCib } from './cluster.js';
+import { isClusterActive } from './prerequisites.js';
 
-const SERVICES = ['corosync-qdevice', 'pacemaker', 'corosync', 'sbd'];
+interface Target {
+  /** As the CIB has it. */
+  readonly name: string;
+  readonly isRemote: boolean;
+  /** Its section of corosync.conf, unless an interrupted run has deleted it. */
+  readonly section: Section | undefined;
+}
 
 /**
- * Remove a node from the cluster: it is stopped, and forgets that it was one of it.
- * @param force this node itself may be removed
- * @throws CibError with the step and the node
+ * Stops the cluster on nodes, and deletes their configuration.
+ * @param isForced allows removing this node, or one that is down, but not a loss of quorum
  */
-export async function remove(setup: Setup, node: string, force: boolean): Promise<void> {
-  const { context, confirm } = setup;
-  await checkRunning(setup, undefined, true, "Cluster is not active - can't execute removing action");
-  const known = await clusterNodes(context);
-  if (!known.includes(node)) {
-    throw new CibError('ENXIO', `Specified node ${node} is not configured in cluster! Unable to remove.`);
-  }
-  // The last node can leave while no CIB manager runs.
-  const client = await context.cib().catch(() => undefined);
-  if (client) requireCapability(client, 'nodeRemoval');
-  if (!force && !(await confirm(`Removing node "${node}" from the cluster: Are you sure?`))) return;
-  if (node !== context.host) return removeOther(setup, node, force);
-  if (!force) throw new CibError('EPERM', 'Removing self requires --force');
-  const other = known.find((each) => each !== node);
-  // Another node has to tell the others, and what is left of the cluster.
-  if (other !== undefined) await must(setup, other, ['crm', 'cluster', 'remove', '-y', '-c', node]);
-  else await clear(setup, undefined);
+export async function removeFromCluster(setup: Setup, names: readonly string[], isForced: boolean): Promise<void> {
+  const { context } = setup;
+  const members = namesInConfiguration(context);
+  // An interrupted removal of this node may have stopped it.
+  if (!names.includes(context.host) || members.length === 0)
+    await checkRunning(setup, undefined, true, "Cluster is not active - can't execute removing action");
+  await runOperation(setup, { name: 'remove', nodes: members, plan: () => plan(setup, names, isForced) });
 }
 
-async function removeOther(setup: Setup, node: string, force: boolean): Promise<void> {
-  const { context, note } = setup;
-  await takeSteps([
-    { name: 'stop', run: () => clear(setup, node) },
+async function plan(setup: Setup, names: readonly string[], isForced: boolean): Promise<Step[]> {
+  const { context } = setup;
+  const root = await currentConfiguration(setup);
+  const targets: Target[] = [];
+  for (const target of await findTargets(setup, root, names)) {
+    if (target.name === context.host && !isForced) throw new CibError('EPERM', 'Removing self requires --force');
+    if (isForced || (await setup.confirm(`Removing node "${target.name}" from the cluster: Are you sure?`)))
+      targets.push(target);
+  }
+  const remoteSteps = targets.filter(({ isRemote }) => isRemote).flatMap(({ name }) => remoteNodeSteps(setup, name));
+  const leaving = targets.filter(({ isRemote }) => !isRemote).map(({ name }) => name);
+  if (leaving.length === 0) return remoteSteps;
+  deleteNodes(
+    root,
+    targets.flatMap(({ section }) => section ?? []),
+  );
+  settleVotes(root);
+  const steps = await removalSteps(setup, {
+    leaving,
+    remaining: namesIn(root),
+    configuration: writeDocument(root),
+    onUnreachable(node, error) {
+      if (!isForced)
+        throw new CibError('ENOTCONN', error.message, {}, [
+          `If ${node} is powered off, use --force to go on without it`,
+        ]);
+      const remedy = leaving.includes(node) ? 'delete it there' : `run 'crm corosync push ${node}'`;
+      setup.warn(`${node} cannot be reached and keeps its corosync.conf: ${remedy} before the cluster starts on it`);
+    },
+    forget: (node, via) => forget(setup, node, via),
+  });
+  return [...remoteSteps, ...steps];
+}
+
+/** A stopped node's own file may be outdated. */
+async function currentConfiguration(setup: Setup): Promise<Section> {
+  const own = readConfiguration(setup.context.env);
+  if (await isClusterActive(setup)) return own;
+  const [running] = (await viewsOf(setup, namesIn(own))).keys();
+  const text = running && (await setup.hosts.readConfiguration(running));
+  return text ? parseDocument(text) : own;
+}
+
+async function findTargets(setup: Setup, root: Section, names: readonly string[]): Promise<Target[]> {
+  const { context, runner } = setup;
+  const cib = await localCib(setup);
+  if (cib) requireCapability(await context.cib(), 'nodeRemoval');
+  const inCib = cib ? unpack(cib, { now: context.now().getTime() }).nodes : [];
+  const removable = inCib.filter((node) => !node.remote || isRemoteNode(node)).map(({ name }) => name);
+  const loaded = loadedNames((await runner.run(undefined, ['corosync-cmapctl', 'nodelist.node.'])).stdout);
+  const known = [...new Set([...removable, ...namesInConfiguration(context), ...loaded])];
+  return names.map((given) => {
+    const name = known.find((each) => each.toLowerCase() === given.toLowerCase());
+    if (name === undefined)
+      throw new CibError('ENXIO', `Node ${given} is not configured in cluster! (valid nodes: ${known.join(', ')})`);
+    const node = inCib.find((each) => each.name === name);
+    const unnamed = nodeSections(root).find(
+      (each) => !valueIn(each, 'name') && node && valueIn(each, 'nodeid') === node.id,
+    );
+    return { name, isRemote: node !== undefined && node.kind !== 'cluster', section: nodeNamed(root, name) ?? unnamed };
+  });
+}
+
+async function forget(setup: Setup, node: string, via: string): Promise<void> {
+  const { context } = setup;
+  await must(setup, via, ['crm_node', '--force', '--remove', node]);
+  if (via === context.host) await deleteNode(await context.cib(), node);
+}
+
+const DRAIN_TIMEOUT_MS = 600_000;
+
+/** The connection stops first, so that the node's resources move instead of being orphaned. */
+function remoteNodeSteps(setup: Setup, name: string): Step[] {
+  const { context } = setup;
+  const connection = async () => {
+    const cib = await localCib(setup);
+    if (!cib) throw new CibError('ENOTCONN', 'The cluster is not running on this node');
+    return unpack(cib, { now: context.now().getTime() }).nodes.find((node) => node.name === name)?.remote;
+  };
+  const isDone = async (): Promise<boolean> => (await connection()) === undefined;
+  const stop = [
+    'crm_resource',
+    `--resource=${name}`,
+    '--meta',
+    '--set-parameter=target-role',
+    '--parameter-value=Stopped',
+  ];
+  return [
+    {
+      name: 'stop',
+      title: `Stopping the connection to ${name}`,
+      isDone,
+      run: () => must(setup, undefined, stop),
+      verify: async () => ((await connection())?.activeNodes.length ? `${name} is still connected` : undefined),
+      timeoutMs: DRAIN_TIMEOUT_MS,
+    },
     {
       name: 'delete',
-      async run() {
-        note(`Removing the node ${node}`);
-        for (const line of await forgetMember(context, node, force)) note(line);
-        await deleteNode(await context.cib(), node);
-      },
+      title: `Removing the node ${name}`,
+      isDone,
+      run: () => must(setup, undefined, [crmOnPeers(), 'configure', 'delete', name]),
     },
-    {
-      name: 'corosync',
-      async run() {
-        const root = readConfiguration(context.env);
-        if (!nodeNamed(root, node)) return;
-        removeNode(root, node);
-        writeConfiguration(root, context.env);
-        note('Propagating configuration changes across the remaining nodes');
-        await pushToOthers(setup);
-        await reload(context, undefined);
-      },
-    },
-  ]);
-}
-
-/** Stop the cluster on a node, and remove what makes it one of it. */
-async function clear(setup: Setup, host: string | undefined): Promise<void> {
-  const { services, note } = setup;
-  for (const service of SERVICES) {
-    if (await isActive(services, host, service)) {
-      note(`Stopping the ${service}.service${host === undefined ? '' : ` on ${host}`}`);
-      await services.stop(host, service);
-    }
-    if ((await services.state(host, service)).enabled === 'enabled') await services.disable(host, service);
-  }
-  await must(setup, host, ['rm', '-f', ...TRACES]);
-  await forgetCib(setup, host);
+    { name: 'delete', run: () => forget(setup, name, context.host) },
+  ];
 }

@@ -1,65 +1,57 @@
-import { CibError } from '../../../cib/result/error.js';
+/** The snapshot of a host before it becomes a node. While it exists, the `init` or `join` is unfinished. */
+
 import { CIB_DIRECTORY } from '../../../cib/store/disk.js';
-import { isActive } from '../../../daemon/host/processes/services.js';
+import { UNITS, type Unit } from '../../../daemon/corosync/stack.js';
+import type { ServiceState } from '../../../daemon/host/processes/services.js';
 import { configurationFile } from '../../hosts/corosync/file.js';
+import type { Step } from '../../hosts/driver.js';
 import { must, type Setup } from '../../hosts/setup.js';
+import { DEVICE_CERTIFICATES, SETUP_DIRECTORY } from '../../hosts/ssh-hosts.js';
 import { SHARED_FILES } from './cluster.js';
+import { isClusterActive } from './prerequisites.js';
 
-/** Reverts one change. */
-export type Undo = () => Promise<unknown>;
+type Bootstrap = 'init' | 'join';
 
-/** In the order in which they stop. */
-const SERVICES = ['pacemaker', 'corosync-qdevice', 'corosync', 'sbd'];
+const archiveOf = (operation: Bootstrap): string => `${SETUP_DIRECTORY}/before-${operation}.tar`;
 
-const SAVE = `set -e; archive=$(mktemp /var/tmp/before-cluster-setup.XXXXXX)
-  for path; do [ ! -e "$path" ] || echo "$path"; done | tar -cPf "$archive" -T -; echo "$archive"`;
-const RESTORE = `rm -rf ${CIB_DIRECTORY}/* "$@" && tar -xpPf "$0" && rm "$0"`;
+const SAVE = `set -e; archive=$1; shift; mkdir -p -m 700 ${SETUP_DIRECTORY}; rm -f ${SETUP_DIRECTORY}/before-*
+  for path; do [ ! -e "$path" ] || echo "$path"; done | tar -cPf "$archive.part" -T -
+  sync "$archive.part"; mv "$archive.part" "$archive"`;
+const RESTORE = `archive=$1; shift; [ -e "$archive" ] || exit 0
+  rm -rf ${CIB_DIRECTORY}/* "$@" && tar -xpPf "$archive" && rm "$archive"`;
 
-/**
- * Runs a task that makes this host a node. If it fails, the host gets its former files, CIB and services back.
- * SSH keys, firewall rules and initialised SBD disks stay.
- * @param task adds to `undos` how to revert what it changes on other nodes
- */
-export async function withRollback(setup: Setup, task: (undos: Undo[]) => Promise<void>): Promise<void> {
+export const isUnfinished = async ({ runner }: Setup, operation: Bootstrap, host?: string): Promise<boolean> =>
+  (await runner.run(host, ['test', '-e', archiveOf(operation)])).status === 0;
+
+/** Undone, the host gets its files, CIB and services back. SSH keys, firewall rules and SBD disks stay as they are. */
+export function snapshotStep(setup: Setup, operation: Bootstrap): Step {
   const { services, context } = setup;
-  const files = [configurationFile(context.env), ...SHARED_FILES.map(([path]) => path)];
-  const before = await Promise.all(
-    SERVICES.map(async (name) => ({ name, ...(await services.state(undefined, name)) })),
-  );
-  const installed = before.filter(({ active }) => active !== 'unknown');
-  const archive = (await must(setup, undefined, ['sh', '-c', SAVE, 'sh', `${CIB_DIRECTORY}/.`, ...files])).trim();
-  const undos: Undo[] = [];
-  try {
-    await task(undos);
-  } catch (error) {
-    setup.note('Rolling back');
-    const failures = await attemptAll([
-      ...installed.map(({ name, enabled }) => async () => {
-        if (await isActive(services, undefined, name)) await services.stop(undefined, name);
-        if (enabled === 'disabled') await services.disable(undefined, name);
-        if (enabled === 'enabled') await services.enable(undefined, name);
-      }),
-      ...undos,
-      () => must(setup, undefined, ['sh', '-c', RESTORE, archive, ...files]),
-      ...installed
-        .filter(({ active }) => active === 'active')
-        .map(
-          ({ name }) =>
-            () =>
-              services.start(undefined, name),
-        ),
-    ]);
-    if (!(error instanceof CibError)) throw error;
-    const outcome = failures.length === 0 ? ['The changes were rolled back'] : failures;
-    throw new CibError(error.code, error.message, error.place, [...error.details, ...outcome]);
-  }
-  await setup.runner.run(undefined, ['rm', '-f', archive]);
+  const archive = archiveOf(operation);
+  const files = [configurationFile(context.env), DEVICE_CERTIFICATES, ...SHARED_FILES.map(([path]) => path)];
+  const before = new Map<Unit, ServiceState>();
+  return {
+    name: 'snapshot',
+    // An earlier run's snapshot is never restored: the node may have been in service since.
+    isDone: () => isClusterActive(setup),
+    async run() {
+      await must(setup, undefined, ['rm', '-f', archive]);
+      for (const unit of UNITS) before.set(unit, await services.state(undefined, unit));
+      await must(setup, undefined, ['sh', '-c', SAVE, 'snapshot', archive, ...files, `${CIB_DIRECTORY}/.`]);
+    },
+    async undo() {
+      if (before.size === 0) return;
+      for (const [unit, { enabled }] of before) {
+        if (enabled === 'disabled') await services.disable(undefined, unit);
+        if (enabled === 'enabled') await services.enable(undefined, unit);
+      }
+      await must(setup, undefined, ['sh', '-c', RESTORE, 'restore', archive, ...files]);
+      if (before.get('corosync')?.active === 'active') await services.start(undefined, 'corosync');
+    },
+  };
 }
 
-/** @returns a line for each that failed */
-async function attemptAll(undos: readonly Undo[]): Promise<string[]> {
-  const failures: string[] = [];
-  for (const undo of undos)
-    await undo().catch((error: Error) => failures.push(`Rollback incomplete: ${error.message}`));
-  return failures;
-}
+export const finishStep = (setup: Setup, operation: Bootstrap): Step => ({
+  name: 'finish',
+  isIrreversible: true,
+  run: () => must(setup, undefined, ['rm', '-f', archiveOf(operation)]),
+});

@@ -100,11 +100,7 @@ async function takeBack(
   throw new CibError(error.code, nodeError(node, error));
 }
 
-/** Who is still about to stop is waited for. */
-export async function stop({ services }: Setup, node: string): Promise<void> {
-  const { active } = await services.state(node, SERVICE);
-  if (!['inactive', 'failed', 'unknown'].includes(active)) await services.stop(node, SERVICE);
-}
+export const stop = ({ hosts }: Setup, node: string): Promise<void> => hosts.stop(node, SERVICE);
 
 export const start = ({ services }: Setup, node: string): Promise<void> => services.start(node, SERVICE);
 

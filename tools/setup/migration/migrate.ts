@@ -1,8 +1,9 @@
 import { CibError } from '../../../cib/result/error.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
+import { takeSteps } from '../../hosts/driver.js';
 import { everywhere, onEach } from '../../hosts/fanout.js';
-import { type Setup, takeSteps } from '../../hosts/setup.js';
+import type { Setup } from '../../hosts/setup.js';
 import { MARK, PAUSE, putInCharge, REJOIN_TIMEOUT_MS, withoutRestarted } from './charge.js';
 import { featureSetOf, replaceDaemons } from './daemons.js';
 import { begin, cibAtHand, cibOnDisk, end, MAINTENANCE, type MigrationRecord, recordIn } from './record.js';
@@ -57,7 +58,7 @@ async function replace(setup: Setup, old: StackTools, next: StackTools): Promise
     await back().catch(expected);
     throw error;
   };
-  await takeSteps([
+  await takeSteps(setup, [
     {
       name: 'maintenance',
       async run() {

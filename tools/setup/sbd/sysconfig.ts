@@ -11,12 +11,12 @@ export interface Settings {
   readonly exists: boolean;
 }
 
-export async function readSettings(runner: Runner, host: Host): Promise<Settings> {
-  for (const path of FILES) {
+export async function readSettings(runner: Runner, host: Host, files = FILES): Promise<Settings> {
+  for (const path of files) {
     const content = await runner.read(host, path);
     if (content) return { path, text: content.toString('utf8'), exists: true };
   }
-  return { path: FILES[0] as string, text: '', exists: false };
+  return { path: files[0] as string, text: '', exists: false };
 }
 
 const LINE = /^\s*([A-Z_]+)=(.*)$/;

@@ -1,7 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { everywhere, onEach } from '../../hosts/fanout.js';
-import { RollingLock } from '../../hosts/lock.js';
+import { withLock } from '../../hosts/lock.js';
 import { namesInConfiguration } from '../../hosts/members.js';
 import type { Setup } from '../../hosts/setup.js';
 import { takeTurns, withResumeAdvice } from '../../hosts/turns.js';
@@ -57,14 +57,12 @@ export async function openRecord(setup: Setup, tools: StackTools): Promise<Migra
 /** @throws CibError; resources keep running in any case */
 export async function upgrade(setup: Setup, request: UpgradeRequest): Promise<void> {
   const members = memberNodes(setup);
-  const [first] = members;
-  if (first === undefined) throw new CibError('ENXIO', 'This host is not a cluster node: corosync.conf lists no nodes');
+  if (members.length === 0)
+    throw new CibError('ENXIO', 'This host is not a cluster node: corosync.conf lists no nodes');
   const unknown = request.nodes.find((node) => !members.includes(node));
   if (unknown !== undefined)
     throw new CibError('ENXIO', `Unknown node '${unknown}': expected one of ${members.join(', ')}`);
-  const lock = new RollingLock(setup, 'upgrade');
-  await lock.take([first]);
-  await checkAndRun(setup, request, members).finally(() => lock.release());
+  await withLock(setup, 'upgrade', members, () => checkAndRun(setup, request, members));
 }
 
 async function checkAndRun(setup: Setup, request: UpgradeRequest, members: readonly string[]): Promise<void> {

@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type FakeCluster, fakeCluster, install, type Program } from '../../../tools/hosts/fake.js';
+import { contentOf, type FakeCluster, fakeCluster, install, type Program } from '../../../tools/hosts/fake.js';
+import { Votequorum } from '../../../tools/hosts/votequorum.js';
 import { type Bench, type BenchOptions, bench } from '../../harness.js';
 
 /** Three nodes: the one at hand is called `host`. */
@@ -47,6 +48,7 @@ nodelist {
 export interface Nodes extends Bench, FakeCluster {
   /** Path of corosync.conf on all of them. */
   readonly conf: string;
+  readonly votes: Votequorum;
   /** Run a line: whether it went well, what was printed, what was done on nodes. */
   step(line: string): Promise<{ ok: boolean; said: string; log: string[] }>;
 }
@@ -56,7 +58,15 @@ export function nodes(
   directory: string,
   { program, conf: text = CONF, ...options }: BenchOptions & { program?: Program; conf?: string | undefined } = {},
 ): Nodes {
-  const cluster = fakeCluster(['beta', 'gamma'], program, directory);
+  const votes: Votequorum = new Votequorum(
+    () => ['host', 'beta', 'gamma'].map(cluster.node),
+    (node) => contentOf(node, conf, directory)?.toString(),
+  );
+  const cluster = fakeCluster(
+    ['beta', 'gamma', 'arbiter'],
+    (...call) => votes.program(...call) ?? program?.(...call),
+    directory,
+  );
   for (const name of ['host', 'beta', 'gamma']) install(cluster.node(name), 'corosync', 'pacemaker');
   const conf = join(directory, 'corosync.conf');
   if (text !== '') writeFileSync(conf, text);
@@ -79,6 +89,7 @@ export function nodes(
     ...made,
     ...cluster,
     conf,
+    votes,
     async step(line) {
       cluster.log.length = 0;
       const ok = await made.run(line);
@@ -86,3 +97,18 @@ export function nodes(
     },
   };
 }
+
+const ADDRESSES = `1: lo    inet 127.0.0.1/8 scope host lo\\       valid_lft forever
+2: eth0    inet 10.0.0.1/24 brd 10.0.0.255 scope global eth0\\       valid_lft forever
+3: eth1    inet 10.1.0.1/24 scope global eth1
+`;
+
+/** A host on which everything that is run goes well. */
+export const willing: Program = ([name, ...args], { files }) => {
+  if (name === 'ip') return { stdout: args.includes('route') ? 'default via 10.0.0.254 dev eth0\n' : ADDRESSES };
+  if (name === 'ssh-keygen' && args[0] !== '-y') files.set(`${args.at(-1)}.pub`, Buffer.from('ssh-ed25519 KEY host\n'));
+  if (name === 'ping') return { status: 1 };
+  // No firewall is installed.
+  if (name === 'sh' && /^(firewall-cmd|ufw)$/.test(args[2] ?? '')) return { status: 1 };
+  return {};
+};

@@ -1,9 +1,9 @@
 import t from 'tap';
 import { install } from '../../../tools/hosts/fake.js';
-import { CONF, nodes } from './nodes.js';
+import { CONF, nodes, willing } from './nodes.js';
 
 t.test('start, stop, enable, disable: on this node unless told otherwise', async (t) => {
-  const { step, node } = nodes(t.testdir());
+  const { step, node } = nodes(t.testdir(), { program: willing });
   t.same(await step('cluster start'), {
     ok: true,
     said: 'INFO: Cluster services started on host\n',
@@ -44,7 +44,7 @@ t.test('a device that votes is started and stopped with the nodes', async (t) =>
   const conf = `${CONF}quorum {\n\tdevice {\n\t\tmodel: net\n\t}\n}\n`;
   const { step, node } = nodes(t.testdir(), { conf });
   install(node('host'), 'corosync-qdevice');
-  t.match((await step('cluster start')).log, [/corosync/, /pacemaker/, /start corosync-qdevice/]);
+  t.match((await step('cluster start')).log, [/corosync/, /start corosync-qdevice/, /pacemaker/]);
   t.match((await step('cluster stop')).log, [/stop pacemaker/, /stop corosync-qdevice/, /stop corosync\.service/]);
   t.match((await step('cluster enable')).log, [/enable pacemaker/, /enable corosync-qdevice/]);
 });

@@ -1,24 +1,8 @@
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, readFileSync } from 'node:fs';
 import t from 'tap';
 import { parseDocument, valuesAt } from '../../../../daemon/corosync/document.js';
-import { type FakeNode, install, type Program } from '../../../tools/hosts/fake.js';
-import { CONF, nodes } from './nodes.js';
-
-const ADDRESSES = `1: lo    inet 127.0.0.1/8 scope host lo\\       valid_lft forever
-2: eth0    inet 10.0.0.1/24 brd 10.0.0.255 scope global eth0\\       valid_lft forever
-3: eth1    inet 10.1.0.1/24 scope global eth1
-`;
-
-/** A host on which everything that is run goes well. */
-const willing: Program = ([name, ...args], { files }) => {
-  if (name === 'ip') return { stdout: args.includes('route') ? 'default via 10.0.0.254 dev eth0\n' : ADDRESSES };
-  if (name === 'ssh-keygen' && args[0] !== '-y') files.set(`${args.at(-1)}.pub`, Buffer.from('ssh-ed25519 KEY host\n'));
-  if (name === 'ping') return { status: 1 };
-  // No firewall is installed.
-  if (name === 'sh' && /^(firewall-cmd|ufw)$/.test(args[2] ?? '')) return { status: 1 };
-  return {};
-};
+import { type FakeNode, install, LOCK, type Program } from '../../../tools/hosts/fake.js';
+import { CONF, nodes, willing } from './nodes.js';
 
 const written = (conf: string, path: string): string[] => valuesAt(parseDocument(readFileSync(conf, 'utf8')), path);
 
@@ -38,7 +22,7 @@ t.test('init makes a cluster', async (t) => {
   t.ok(new Set(key).size > 50, 'it is random');
   t.equal(node('host').modes.get('/etc/corosync/authkey'), 0o400);
   t.equal(node('host').modes.get('/etc/pacemaker/authkey'), 0o640);
-  t.match(log.join('\n'), `${join(directory, '.ssh')} ssh-ed25519 KEY host`, 'the key is authorized');
+  t.match(log.join('\n'), 'authorize ssh-ed25519 KEY host', 'the key is authorized');
   for (const line of ['systemctl start corosync.service', 'systemctl enable pacemaker.service']) {
     t.ok(log.includes(`host: ${line}`), line);
   }
@@ -56,15 +40,16 @@ t.test('defaults: one link, where the default route leads', async (t) => {
   t.notMatch(saved(), 'admin-ip');
 });
 
-t.test('multicast, profiles, a second heartbeat', async (t) => {
+t.test('multicast and profiles', async (t) => {
   const { step, conf, node } = nodes(t.testdir(), { conf: '', program: willing });
   node('host').files.set(
     '/etc/crm/profiles.yml',
     Buffer.from('# site\ndefault:\n  corosync.totem.token: "7000"\nother:\n  corosync.totem.token: 1\n'),
   );
-  t.ok((await step('cluster init -y -U -M corosync')).ok);
+  t.ok((await step('cluster init -y -U corosync')).ok);
   t.same(written(conf, 'totem.transport'), ['udp']);
-  t.same(written(conf, 'totem.interface.bindnetaddr'), ['10.0.0.1', '10.1.0.1']);
+  t.same(written(conf, 'totem.interface.bindnetaddr'), ['10.0.0.1']);
+  t.same(written(conf, 'totem.crypto_cipher'), ['none'], 'Corosync encrypts only knet');
   for (const group of written(conf, 'totem.interface.mcastaddr')) t.match(group, /^239\.\d+\.\d+\.[1-9]\d*$/);
   t.same(written(conf, 'totem.token'), ['7000']);
 });
@@ -134,7 +119,10 @@ t.test('SBD is added to all nodes of a running cluster, which counts on it only 
 t.test('a device that votes', async (t) => {
   const { step, conf, node } = nodes(t.testdir(), { program: willing });
   for (const name of ['host', 'beta', 'gamma']) install(node(name), 'corosync-qdevice', 'corosync-qnetd');
-  node('host').services.set('corosync', { active: true, enabled: true });
+  for (const name of ['host', 'beta', 'gamma']) {
+    node(name).files.set(conf, Buffer.from(CONF));
+    node(name).services.set('corosync', { active: true, enabled: true });
+  }
   const line =
     'cluster init -y qdevice --qnetd-hostname gamma --qdevice-algo lms --qdevice-heuristics "/bin/true;/bin/x y"';
   const { ok, said, log } = await step(line);
@@ -143,8 +131,7 @@ t.test('a device that votes', async (t) => {
   t.same(written(conf, 'quorum.device.votes'), ['2'], 'lms: one less than there are nodes');
   t.same(written(conf, 'quorum.expected_votes'), ['5']);
   t.same(written(conf, 'quorum.device.heuristics.exec_script2'), ['/bin/x y']);
-  t.ok(log.includes('host: corosync-qdevice-net-certutil -Q -n web gamma host beta gamma'));
-  t.match(log.join('\n'), /accept-new[^\n]* host true.*certutil -Q/s, 'the script logs in to this node, too');
+  t.ok(log.some((line) => line.startsWith('gamma: ') && line.endsWith('sign-certificate web')));
   t.ok(node('beta').services.get('corosync-qdevice')?.active);
   t.ok(node('gamma').services.get('corosync-qnetd')?.enabled);
   t.match(String(node('beta').files.get(conf)), 'algorithm: lms');
@@ -165,6 +152,8 @@ t.test('what is asked for is checked before anything is done', async (t) => {
     ['cluster init -y --bogus', /Unknown option --bogus/],
     ['cluster init -y -t tcp', /-t must be one of knet, udpu, udp/],
     ['cluster init -y -i eth0 -i eth0', /Duplicated input for -i/],
+    ['cluster init -y -i eth0 -i 10.0.0.1', /another link already uses 10.0.0.1/],
+    ['cluster init -U -M', /Only one link is allowed/],
     ['cluster init -y -N beta -N beta', /Duplicated input for -N/],
     ['cluster init -y -N beta ssh', /Can't use -N\/--nodes option and stage\(ssh\) together/],
     ['cluster init -y -s /dev/a -S', /Can't use -s and -S options together/],
@@ -235,7 +224,7 @@ function seeded(node: FakeNode, conf: string): void {
 
 t.test('who joins nodes that run SBD runs it, too', async (t) => {
   const { step, conf, node } = nodes(t.testdir(), { conf: '', program: willing });
-  seeded(node('beta'), conf);
+  for (const name of ['beta', 'gamma']) seeded(node(name), conf);
   node('beta').services.set('sbd', { active: true, enabled: true });
   install(node('host'), 'sbd');
   const { log } = await step('cluster join -y -c beta');
@@ -245,7 +234,7 @@ t.test('who joins nodes that run SBD runs it, too', async (t) => {
 t.test('join', async (t) => {
   const directory = t.testdir();
   const { step, conf, node } = nodes(directory, { conf: '', program: willing });
-  seeded(node('beta'), conf);
+  for (const name of ['beta', 'gamma']) seeded(node(name), conf);
   const { ok, said, log } = await step('cluster join -y -c beta');
   t.ok(ok, said);
   t.same(written(conf, 'nodelist.node.name'), ['beta', 'gamma', 'host']);
@@ -254,21 +243,14 @@ t.test('join', async (t) => {
   t.same(node('host').files.get('/etc/corosync/authkey'), Buffer.from([1, 2, 3]));
   t.equal(node('host').modes.get('/etc/corosync/authkey'), 0o400);
   t.match(String(node('host').files.get('/etc/sysconfig/sbd')), '/dev/a');
-  const order = ['beta: mkdir /run', 'beta: corosync-cfgtool -R', 'host: systemctl start', 'beta: rmdir /run'];
-  const places = order.map((start) => log.findIndex((line) => line.startsWith(start)));
-  t.same(
-    [...places].sort((a, b) => a - b),
-    places,
-    'nobody else changes the membership meanwhile',
-  );
-  t.ok(places[0] !== -1);
+  t.match(log.join('\n'), /beta: corosync-cfgtool -R.*host: systemctl start/s);
 });
 
 t.test('join gives up where it has to', async (t) => {
   const quiet = nodes(t.testdir(), { conf: '', program: willing });
   t.match((await quiet.step('cluster join -y -c beta')).said, /step 'seed': Cluster is inactive on beta/);
   const keyless = nodes(t.testdir(), { conf: '', program: willing });
-  seeded(keyless.node('beta'), keyless.conf);
+  for (const name of ['beta', 'gamma']) seeded(keyless.node(name), keyless.conf);
   keyless.node('beta').files.delete('/etc/corosync/authkey');
   t.match(
     (await keyless.step('cluster join -y -c beta')).said,
@@ -276,12 +258,15 @@ t.test('join gives up where it has to', async (t) => {
   );
   const busy = nodes(t.testdir(), {
     conf: '',
-    program: (argv, at, input) =>
-      argv[0] === 'mkdir' && at.name === 'beta' ? { status: 1 } : willing(argv, at, input),
+    program: willing,
     options: { settings: [['core.lock_timeout', '30']] },
   });
   seeded(busy.node('beta'), busy.conf);
-  t.match((await busy.step('cluster join -y -c beta')).said, /step 'cluster': Timed out after 30 seconds/);
+  busy.node('beta').files.set(LOCK, Buffer.from('gamma 7 patch'));
+  t.match(
+    (await busy.step('cluster join -y -c beta')).said,
+    /Timed out after 30 seconds. Another patch is running on gamma/,
+  );
   const unkeyed = nodes(t.testdir(), {
     conf: '',
     program: willing,
@@ -294,30 +279,30 @@ t.test('remove', async (t) => {
   const directory = t.testdir();
   const { step, conf, node, saved } = nodes(directory, { program: willing, options: { force: true } });
   for (const name of ['host', 'beta', 'gamma']) seeded(node(name), conf);
-  writeFileSync(conf, CONF);
+  for (const name of ['beta', 'gamma']) node(name).files.set(conf, Buffer.from(CONF));
   const { ok, said, log } = await step('cluster remove -y beta');
   t.ok(ok, said);
   t.same(written(conf, 'nodelist.node.name'), ['host', 'gamma']);
   t.same(written(conf, 'quorum.two_node'), ['1']);
-  t.match(
-    log.join('\n'),
-    /beta: systemctl stop pacemaker\.service\n.*\n*[\s\S]*beta: rm -f \/etc\/corosync\/corosync\.conf/,
-  );
+  t.match(log.join('\n'), /beta: systemctl stop pacemaker\.service\n.*\n*[\s\S]*beta: rm -rf .*corosync\.conf/);
   t.notOk(node('beta').services.get('corosync')?.enabled);
   t.notMatch(saved(), 'uname="beta"');
   t.notMatch(String(node('gamma').files.get(conf)), 'beta');
   t.match(await step('cluster remove -y delta'), { ok: false, said: /delta is not configured in cluster/ });
-  t.match(await step('cluster remove -y -F host'), { ok: true, log: ['gamma: crm cluster remove -y -c host'] });
+  t.match(await step('cluster remove -y -F host'), { ok: true });
+  t.notMatch(String(node('gamma').files.get(conf)), 'name: host');
+  t.notOk(existsSync(conf));
 });
 
 t.test('rename', async (t) => {
   const { step, conf, node, saved } = nodes(t.testdir());
   node('host').services.set('corosync', { active: true, enabled: true });
+  for (const name of ['beta', 'gamma']) node(name).files.set(conf, Buffer.from(CONF));
   t.match(await step('cluster rename web'), { ok: false, said: /Expected a different name/ });
   t.match(await step('cluster rename "a b"'), { ok: false, said: /invalid cluster name/ });
   const { ok, said } = await step('cluster rename db');
   t.ok(ok, said);
-  t.match(said, /Copy cluster config file to "beta gamma"\n.*restart the cluster service/);
+  t.match(said, /Propagating corosync.conf to host, beta, gamma\n.*restart the cluster service/);
   t.same(written(conf, 'totem.cluster_name'), ['db']);
   t.match(String(node('gamma').files.get(conf)), 'cluster_name: db');
   t.match(saved(), /name="cluster-name" value="db"/);

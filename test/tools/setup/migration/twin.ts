@@ -3,8 +3,10 @@ import { CibError } from '../../../../cib/result/error.js';
 import { servicesBy } from '../../../../daemon/host/processes/services.js';
 import { cibadmin } from '../../../../tools/cibadmin.js';
 import { crmAttribute } from '../../../../tools/crm_attribute.js';
+import { Interruption } from '../../../../tools/hosts/interruption.js';
 import type { Ran, Runner } from '../../../../tools/hosts/runner.js';
 import type { Setup } from '../../../../tools/hosts/setup.js';
+import { sshHosts } from '../../../../tools/hosts/ssh-hosts.js';
 import { CibFile } from '../../../harness/cib-file.js';
 import { type FakeCluster, fakeCluster, install } from '../../hosts/fake.js';
 
@@ -79,6 +81,7 @@ export class ClusterTwin {
   get setup(): Setup {
     const { runner } = this;
     const context = {
+      env: {},
       now: () => new Date(this.milliseconds),
       sleep: async (milliseconds: number) => {
         this.milliseconds += milliseconds;
@@ -88,11 +91,10 @@ export class ClusterTwin {
       context,
       runner,
       services: servicesBy(runner),
-      note: (text) => this.said.push(text),
-      confirm: async () => true,
-      lockTimeoutSeconds: 0,
-      makesKeys: false,
-    };
+      hosts: sshHosts(context, runner, servicesBy(runner)),
+      interruption: new Interruption(),
+      note: (text: string): void => void this.said.push(text),
+    } as Setup;
   }
 
   private readonly runner: Runner = {

@@ -1,6 +1,7 @@
 import t from 'tap';
 import { servicesBy } from '../../../../daemon/host/processes/services.js';
 import type { Setup } from '../../../../tools/hosts/setup.js';
+import { sshHosts } from '../../../../tools/hosts/ssh-hosts.js';
 import { restartNodes } from '../../../../tools/setup/upgrade/restart.js';
 import { fakeCluster } from '../../hosts/fake.js';
 
@@ -42,7 +43,8 @@ async function restart({ batch = NODES, stopped = [], refusals = 0 }: Conditions
   const sleep = async (milliseconds: number): Promise<void> => {
     now += milliseconds;
   };
-  const setup = { runner, services, context: { now: () => new Date(now), sleep } } as Setup;
+  const context = { env: {}, now: () => new Date(now), sleep } as Setup['context'];
+  const setup = { runner, services, context, hosts: sshHosts(context, runner, services) } as Setup;
   await restartNodes(setup, batch, { target: TARGET, previous: undefined }).catch(({ message }) => steps.push(message));
   return steps;
 }

@@ -1,0 +1,46 @@
+/** One node's part of the cluster lock, as commands that run through SSH or pcsd. */
+import { readFileSync } from 'node:fs';
+
+/** Release 0.4.0 locks this file for a patch run or an upgrade. */
+export const LOCK_FILE = '/run/cluster-upgrade';
+/** crmsh and release 0.4.0 create this directory for a join. It names no owner. */
+export const JOIN_LOCK = '/run/.crmsh_lock_directory';
+
+/** A lab's node has its own /run. The join lock is ours if it holds our mark, and appears and goes atomically. */
+const SWAP = `set -e
+file=$METRONOME_DIR${LOCK_FILE} join=$METRONOME_DIR${JOIN_LOCK}
+exec 9>>"$file"
+flock 9
+if [ "$1" != "$2" ] && [ "$(cat "$file")" = "$1" ]; then
+  rm -rf "$join.part"
+  if [ -n "$2" ]; then
+    mkdir -p "$join.part/metronome"
+    [ -e "$join" ] || mv -nT "$join.part" "$join" || true
+    [ -e "$join/metronome" ] || { echo ${JOIN_LOCK}; exit; }
+  elif [ -e "$join/metronome" ]; then
+    mv -T "$join" "$join.part"
+  fi
+  rm -rf "$join.part"
+  echo "$2" >"$file"
+fi
+cat "$file"`;
+
+/** Replaces the owner `from` with `to`, and prints the owner after that, or JOIN_LOCK. A free lock has the owner ''. */
+export const swapCommand = (from: string, to: string): string[] => ['sh', '-c', SWAP, 'swap-lock', from, to];
+
+const IS_RUNNING = `[ -n "$2" ] || exec grep -qs crm "/proc/$1/cmdline"
+grep -qs . "/proc/$1/cmdline" && [ "$(sed 's/.*) //' "/proc/$1/stat" | cut -d ' ' -f 20)" = "$2" ]`;
+
+/** Succeeds if a process runs. @param startTime guards against a reused pid; empty in the locks of release 0.4.0 */
+export const processCommand = (pid: string, startTime: string): string[] => [
+  'sh',
+  '-c',
+  IS_RUNNING,
+  'is-running',
+  pid,
+  startTime,
+];
+
+/** Field 22 of proc_pid_stat(5). */
+export const ownStartTime = (): string =>
+  readFileSync('/proc/self/stat', 'utf8').replace(/.*\) /s, '').split(' ')[19] ?? '';

@@ -1,0 +1,125 @@
+/** A cluster of fake nodes that counts every loss of quorum, and injects a fault at a given request. */
+import { mkdtempSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Runner } from '../../../tools/hosts/runner.js';
+import type { BenchOptions } from '../../shell/harness.js';
+import { type Nodes, nodes, willing } from '../../shell/levels/cluster/nodes.js';
+import { type FakeNode, install, LOCK, type Program } from './fake.js';
+
+export const NAMES = ['host', 'beta', 'gamma'];
+export const SBD_FILE = '/etc/sysconfig/sbd';
+const DEAD_PID = '0';
+
+export interface Layout {
+  readonly members: readonly string[];
+  readonly hasDevice?: boolean;
+  readonly hasSbd?: boolean;
+  readonly stopped?: readonly string[];
+  readonly down?: readonly string[];
+}
+
+function configuration({ members, hasDevice }: Layout): string {
+  const entries = members.map((name) => {
+    const id = NAMES.indexOf(name) + 1;
+    return ` node {\n ring0_addr: 10.0.0.${id}\n name: ${name}\n nodeid: ${id}\n }\n`;
+  });
+  const device = ' device {\n model: net\n votes: 1\n net {\n host: arbiter\n algorithm: ffsplit\n }\n }\n';
+  const votes = hasDevice ? device : ` two_node: ${Number(members.length === 2)}\n`;
+  const expected = members.length > 1 ? ` expected_votes: ${members.length + Number(hasDevice ?? 0)}\n` : '';
+  return `totem {\n cluster_name: web\n}\nquorum {\n${expected}${votes}}\nnodelist {\n${entries.join('')}}\n`;
+}
+
+export class Site {
+  readonly shell: Nodes;
+  /** Each request after which a node that runs Pacemaker no longer had quorum. */
+  readonly losses: string[] = [];
+  /** Called after each request that changed a node. */
+  onChange: () => void = () => {};
+  /** While it is set, no request has any effect: the command's process has died. */
+  isDead = false;
+
+  constructor(parent: string, layout: Layout, options: BenchOptions & { program?: Program } = {}) {
+    const { members, hasDevice, hasSbd, stopped = [], down = [] } = layout;
+    const text = configuration(layout);
+    const program: Program = (argv, ...rest) =>
+      argv[3] === 'is-running'
+        ? { status: Number(argv[4] === DEAD_PID) }
+        : (options.program?.(argv, ...rest) ?? willing(argv, ...rest));
+    this.shell = nodes(mkdtempSync(join(parent, 'site')), {
+      ...options,
+      conf: members.includes('host') ? text : '',
+      program,
+    });
+    const { node, conf, runner } = this.shell;
+    install(node('arbiter'), 'corosync-qnetd');
+    for (const each of this.all) install(each, 'corosync-qdevice', 'sbd');
+    for (const name of members) {
+      node(name).files.set(conf, Buffer.from(text)).set('/etc/corosync/authkey', Buffer.from('key'));
+      if (hasSbd) node(name).files.set(SBD_FILE, Buffer.from('SBD_WATCHDOG_TIMEOUT=35\n'));
+      for (const unit of [
+        'corosync',
+        'pacemaker',
+        ...(hasDevice ? ['corosync-qdevice'] : []),
+        ...(hasSbd ? ['sbd'] : []),
+      ])
+        node(name).services.set(unit, { active: !stopped.includes(name), enabled: true });
+      node(name).down = down.includes(name);
+    }
+    this.watch(runner);
+  }
+
+  get all(): FakeNode[] {
+    return NAMES.map(this.shell.node);
+  }
+
+  /** The nodes that run Pacemaker and have, or lack, quorum. */
+  withQuorum(quorate = true): string[] {
+    const { votes } = this.shell;
+    votes.update();
+    const running = [...votes.loaded.keys()].filter(({ services }) => services.get('pacemaker')?.active);
+    return running.flatMap((node) => (votes.count(node).quorate === quorate ? node.name : [])).sort();
+  }
+
+  /** Makes the locks those of a process that has ended. */
+  orphanLocks(): void {
+    for (const { files } of this.all)
+      if (files.has(LOCK)) files.set(LOCK, Buffer.from(String(files.get(LOCK)).replace(/ \d+/, ` ${DEAD_PID}`)));
+  }
+
+  boot(node: FakeNode): void {
+    this.shell.votes.update();
+    node.down = false;
+    node.files.delete(LOCK);
+    for (const service of node.services.values()) service.active = service.enabled;
+  }
+
+  private watch(runner: Runner): void {
+    const watched =
+      <Args extends unknown[], Value>(request: (...args: Args) => Promise<Value>) =>
+      async (...args: Args): Promise<Value> => {
+        if (this.isDead) throw new Error('killed');
+        const [quorate, state] = [this.withQuorum(), this.fingerprint()];
+        // The fake acts at once, so parallel requests are judged one by one.
+        const result = request(...args);
+        const [host = 'host', words] = args as unknown[];
+        if (/^systemctl,(start|stop),corosync\.service$/.test(String(words)))
+          followCorosync(this.shell.node(String(host)));
+        if (this.withQuorum(false).some((name) => quorate.includes(name))) this.losses.push(`${host}: ${words}`);
+        if (this.fingerprint() !== state) this.onChange();
+        return result;
+      };
+    Object.assign(runner, { run: watched(runner.run), write: watched(runner.write) });
+  }
+
+  fingerprint(): string {
+    const { loaded } = this.shell.votes;
+    return this.all.map((node) => `${[...node.files]}${JSON.stringify([...node.services])}${loaded.get(node)}`).join();
+  }
+}
+
+/** The dependencies between the systemd units. */
+function followCorosync({ services }: FakeNode): void {
+  const isActive = services.get('corosync')?.active === true;
+  for (const [unit, service] of services)
+    service.active = isActive && (unit === 'sbd' ? service.enabled : service.active);
+}

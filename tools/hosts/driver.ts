@@ -1,0 +1,125 @@
+/** Runs an operation on hosts: the lock, progress, --dry-run, deadlines and rollback. See docs/design/hosts.md. */
+
+import { CibError } from '../../cib/result/error.js';
+import { isUnreachable } from './fanout.js';
+import type { HostEngine } from './hosts.js';
+import { ClusterLock } from './lock.js';
+
+const POLL_INTERVAL_MS = 500;
+const VERIFY_TIMEOUT_MS = 60_000;
+
+export interface Step {
+  /** Names the step in errors. The steps of one stage of `init` or `join` share it. */
+  readonly name: string;
+  /** For progress and --dry-run. */
+  readonly title?: string;
+  /** Asks the hosts. A step without it must be safe to repeat. */
+  isDone?(): Promise<boolean>;
+  run?(): Promise<unknown>;
+  /** Polled after `run`, until it returns undefined. @returns what is still wrong */
+  verify?(): Promise<string | undefined>;
+  readonly timeoutMs?: number;
+  /** Reverts `run`, also one that failed halfway. */
+  undo?(): Promise<unknown>;
+  /** Once this step has begun, the earlier ones are no longer rolled back. */
+  readonly isIrreversible?: boolean;
+}
+
+export interface HostOperation {
+  /** One word, which the lock records. */
+  readonly name: string;
+  /** The nodes to lock. */
+  readonly nodes: readonly string[];
+  /** How long to wait for the lock; by default not at all. */
+  readonly lockTimeoutSeconds?: number;
+  /** Runs the checks, under the lock, and changes nothing. */
+  plan(): Promise<readonly Step[]> | readonly Step[];
+}
+
+/** @throws CibError with the failed step and the outcome of the rollback */
+export async function runOperation(engine: HostEngine, operation: HostOperation): Promise<void> {
+  if (engine.isDryRun) return showPlan(engine, await operation.plan());
+  const lock = new ClusterLock(engine, operation.name);
+  const begun: Step[] = [];
+  await engine.interruption.during(async () => {
+    try {
+      await lock.waitFor(operation.nodes, operation.lockTimeoutSeconds ?? 0);
+      await takeSteps(engine, await operation.plan(), begun);
+    } catch (error) {
+      const wasInterrupted = engine.interruption.beginCleanup();
+      const outcome = await rollBack(engine, begun);
+      if (error instanceof CibError && !wasInterrupted)
+        throw new CibError(error.code, error.message, error.place, [...error.details, ...outcome]);
+      // After a signal, the process ends before an error could be printed.
+      for (const line of outcome) engine.warn(line);
+      throw wasInterrupted ? new CibError('ECANCELED', 'Interrupted') : error;
+    } finally {
+      engine.interruption.beginCleanup();
+      await lock.release();
+    }
+  });
+}
+
+async function showPlan({ note }: HostEngine, steps: readonly Step[]): Promise<void> {
+  // A later step's state may depend on an earlier step that has not run.
+  let isDone = true;
+  for (const step of steps.filter(({ title }) => title !== undefined)) {
+    isDone &&= (await step.isDone?.()) ?? false;
+    note(`${isDone ? 'Already done' : 'Planned'}: ${step.title}`);
+  }
+}
+
+/** Runs steps without a lock or a rollback. @param begun receives each step before it runs */
+export async function takeSteps(engine: HostEngine, steps: readonly Step[], begun: Step[] = []): Promise<void> {
+  for (const step of steps) {
+    try {
+      const isDone = await step.isDone?.();
+      engine.interruption.check();
+      if (!isDone) {
+        if (step.title) engine.note(step.title);
+        begun.push(step);
+        await step.run?.();
+      }
+      if (step.verify) await waitUntil(engine, step.verify, step.timeoutMs);
+    } catch (error) {
+      if (!(error instanceof CibError)) throw error;
+      throw new CibError(error.code, `step '${step.name}': ${error.message}`, error.place, error.details);
+    }
+  }
+}
+
+/** @param findProblem returns undefined when the wait is over @throws CibError `ETIME` with the last problem */
+export async function waitUntil(
+  { context, interruption }: HostEngine,
+  findProblem: () => Promise<string | undefined>,
+  timeoutMs = VERIFY_TIMEOUT_MS,
+): Promise<void> {
+  const deadline = context.now().getTime() + timeoutMs;
+  for (let problem = await findProblem(); problem !== undefined; problem = await findProblem()) {
+    if (context.now().getTime() >= deadline)
+      throw new CibError('ETIME', `${problem} (waited ${timeoutMs / 1000} seconds)`);
+    await context.sleep(POLL_INTERVAL_MS);
+    interruption.check();
+  }
+}
+
+const RESUME = 'Run the command again to finish it';
+
+/** Skips a lost host, but stops at any other failure: an earlier step's undo relies on the later ones. */
+async function rollBack(engine: HostEngine, begun: readonly Step[]): Promise<string[]> {
+  if (!begun.some(({ run }) => run)) return [];
+  const barrier = begun.findLastIndex(({ isIrreversible }) => isIrreversible);
+  const undos = begun.slice(barrier + 1).flatMap(({ undo }) => undo ?? []);
+  if (undos.length === 0) return [RESUME];
+  engine.note('Rolling back');
+  const failures = new Set<string>();
+  for (const undo of undos.toReversed()) {
+    try {
+      await undo();
+    } catch (error) {
+      failures.add(`Rollback incomplete: ${(error as Error).message}`);
+      if (!isUnreachable(error)) break;
+    }
+  }
+  return failures.size > 0 || barrier >= 0 ? [...failures, RESUME] : ['The changes were rolled back'];
+}

@@ -1,0 +1,42 @@
+/** What the steps that crm and pcs share need from their front end. */
+
+import type { Component, Unit } from '../../daemon/corosync/stack.js';
+import type { SetupContext } from './context.js';
+import type { Interruption } from './interruption.js';
+import type { LockOwner } from './lock.js';
+
+export type ServiceVerb = 'start' | 'stop' | 'enable' | 'disable';
+
+/** Requests to a node, through SSH or pcsd. Each throws HostError: `ENOTCONN` if the node cannot be reached. */
+export interface Hosts {
+  /** The text of corosync.conf; undefined if there is none. */
+  readConfiguration(node: string): Promise<string | undefined>;
+  /** Replaces corosync.conf atomically on each node. */
+  writeConfiguration(nodes: readonly string[], text: string): Promise<void>;
+  /** Makes all members of the node's partition reload corosync.conf. */
+  reload(node: string): Promise<void>;
+  /** The output of `corosync-quorumtool -p -s`. */
+  quorumStatus(node: string): Promise<string>;
+  state(node: string, unit: Unit): Promise<{ readonly running: boolean; readonly enabled: boolean }>;
+  start(node: string): Promise<void>;
+  stop(node: string, component: Component): Promise<void>;
+  controlDevice(node: string, verb: ServiceVerb): Promise<void>;
+  /** Disables the stack, and deletes the node's configuration, keys and CIB. */
+  destroy(node: string): Promise<void>;
+  /** See `swapCommand`. */
+  swapLock(node: string, from: string, to: string): Promise<string>;
+  /** @param via the node whose lock names the owner @returns undefined if the owner's host seems to be down */
+  isRunning(owner: LockOwner, via: string): Promise<boolean | undefined>;
+}
+
+export interface HostEngine {
+  readonly context: Pick<SetupContext, 'host' | 'now' | 'sleep'>;
+  readonly hosts: Hosts;
+  readonly interruption: Interruption;
+  readonly isDryRun: boolean;
+  /** A loss of quorum is a warning instead of an error. */
+  readonly isForced: boolean;
+  /** Reports progress. */
+  note(text: string): void;
+  warn(text: string): void;
+}

@@ -1,0 +1,88 @@
+/** `Hosts` through commands, which run locally or over SSH. */
+
+import { CIB_DIRECTORY } from '../../cib/store/disk.js';
+import { logFolders, parseLeniently } from '../../daemon/corosync/document.js';
+import { QDEVICE, UNITS, unitsToStart, unitsToStop } from '../../daemon/corosync/stack.js';
+import { processCommand, swapCommand } from '../../daemon/host/cluster-lock.js';
+import { isStopped, type Services } from '../../daemon/host/processes/services.js';
+import type { SetupContext } from './context.js';
+import { configurationFile } from './corosync/file.js';
+import { reload } from './corosync/reload.js';
+import { checkChange } from './corosync/validate.js';
+import { everywhere, onEach } from './fanout.js';
+import { closeFirewall } from './firewall.js';
+import type { Hosts } from './hosts.js';
+import type { LockOwner } from './lock.js';
+import { type Runner, sshCommand } from './runner.js';
+import { must } from './setup.js';
+
+export const DEVICE_CERTIFICATES = '/etc/corosync/qdevice/net/nssdb';
+/** Holds the records of unfinished operations. */
+export const SETUP_DIRECTORY = '/var/lib/cluster-setup';
+
+const STATE_DIRECTORIES = [CIB_DIRECTORY, '/var/lib/pacemaker/pengine', '/var/lib/corosync'];
+const NODE_FILES = [
+  '/etc/corosync/authkey',
+  '/etc/pacemaker/authkey',
+  '/etc/sysconfig/sbd',
+  DEVICE_CERTIFICATES,
+  SETUP_DIRECTORY,
+];
+const EMPTY = 'for path; do [ ! -d "$path" ] || find "$path/" -mindepth 1 -delete || exit; done';
+
+export const emptyCommand = (...directories: string[]): string[] => ['sh', '-c', EMPTY, 'empty', ...directories];
+
+export function sshHosts(context: SetupContext, runner: Runner, services: Services): Hosts {
+  const path = configurationFile(context.env);
+  const run = (node: string, argv: readonly string[]): Promise<string> => must({ runner }, node, argv);
+  const read = async (node: string): Promise<string | undefined> => (await runner.read(node, path))?.toString('utf8');
+  return {
+    readConfiguration: read,
+    async writeConfiguration(nodes, text) {
+      await everywhere(nodes.slice(0, 1), (node) => checkChange(context, runner, node, text));
+      await everywhere(nodes, (node) => runner.write(node, path, text));
+    },
+    reload: (node) => reload(context, node),
+    quorumStatus: async (node) => (await runner.run(node, ['corosync-quorumtool', '-p', '-s'])).stdout,
+    async state(node, unit) {
+      const { active, enabled } = await services.state(node, unit);
+      return { running: active === 'active', enabled: enabled === 'enabled' };
+    },
+    async start(node) {
+      const root = parseLeniently(await read(node));
+      for (const directory of logFolders(root)) await run(node, ['mkdir', '-p', directory]);
+      for (const unit of unitsToStart(root)) await services.start(node, unit);
+    },
+    async stop(node, component) {
+      const units = await unitsToStop(async (unit) => !isStopped(await services.state(node, unit)), component);
+      for (const unit of units) await services.stop(node, unit);
+    },
+    controlDevice: (node, verb) => services[verb](node, QDEVICE),
+    async destroy(node) {
+      for (const unit of UNITS.toReversed())
+        if ((await services.state(node, unit)).enabled === 'enabled') await services.disable(node, unit);
+      await run(node, emptyCommand(...STATE_DIRECTORIES));
+      await closeFirewall({ runner }, node);
+      await run(node, ['rm', '-rf', ...NODE_FILES, path]);
+    },
+    swapLock: async (node, from, to) => (await run(node, swapCommand(from, to))).trim(),
+    isRunning: (owner, via) => isRunning(runner, owner, via),
+  };
+}
+
+/** Failures of ssh that do not suggest that the host is down. */
+const NO_ACCESS = /Permission denied|Host key|resolve hostname|Connection (reset|closed)|no_ssh|sudo/;
+
+async function isRunning(
+  runner: Runner,
+  { host, pid, startTime }: LockOwner,
+  via: string,
+): Promise<boolean | undefined> {
+  const command = processCommand(pid, startTime);
+  const [result] = await onEach([host], () => runner.run(host, command));
+  if (result?.ok) return result.value.status === 0;
+  if (!NO_ACCESS.test(result?.error.message ?? '')) return undefined;
+  // Two joining nodes have no keys for each other, but a member has keys for both.
+  const { status } = await runner.run(via, sshCommand(host, command));
+  return status === 0 || status > 2;
+}

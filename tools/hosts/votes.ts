@@ -1,0 +1,117 @@
+/** Pure functions on the running votes: would the remaining nodes have quorum after a change? */
+
+import { type Section, valueIn, valuesAt } from '../../daemon/corosync/document.js';
+import { isQuorate } from '../../daemon/corosync/quorum.js';
+import { hasDevice } from '../../daemon/corosync/stack.js';
+import { nodeSections } from './corosync/edit.js';
+
+export interface VotingMember {
+  readonly id: number;
+  readonly name: string;
+  readonly votes: number;
+  readonly hasDeviceVote: boolean;
+}
+
+/** The nodes that see each other, and the settings that their Corosync has loaded. */
+export interface Tally {
+  readonly members: readonly VotingMember[];
+  readonly expected: number;
+  readonly deviceVotes: number;
+  readonly isTwoNode: boolean;
+  /** The id of the node whose half wins under `auto_tie_breaker`. */
+  readonly tieBreaker: number | undefined;
+}
+
+/** As one node reports it. */
+export interface QuorumView extends Tally {
+  readonly self: number;
+  readonly isQuorate: boolean;
+}
+
+const sumOf = (members: readonly { readonly votes: number }[]): number =>
+  members.reduce((sum, { votes }) => sum + votes, 0);
+
+/** The "Quorum" figure that Corosync reports is unused: it is stale after a reload. */
+export const hasQuorum = (tally: Tally): boolean =>
+  isQuorate({ ...tally, winsTie: tally.members.some(({ id }) => id === tally.tieBreaker) });
+
+export const withoutNodes = (tally: Tally, ids: readonly number[]): Tally => ({
+  ...tally,
+  members: tally.members.filter(({ id }) => !ids.includes(id)),
+});
+
+export const withoutDevice = (tally: Tally): Tally => ({ ...tally, deviceVotes: 0 });
+
+/** The members without which the others have no quorum. */
+export const essentialMembers = (tally: Tally): VotingMember[] =>
+  tally.members.filter(({ id }) => !hasQuorum(withoutNodes(tally, [id])));
+
+/** @param setting of `auto_tie_breaker_node` @param ids of the members when the tie arises */
+export function tieBreakerOf(setting: string | undefined, ids: readonly number[]): number | undefined {
+  if (setting === undefined || setting === 'lowest') return Math.min(...ids);
+  if (setting === 'highest') return Math.max(...ids);
+  return setting
+    .split(/\s+/)
+    .map(Number)
+    .find((id) => ids.includes(id));
+}
+
+const quorumOption = (root: Section, name: string): string | undefined => valuesAt(root, `quorum.${name}`).at(-1);
+
+const configuredVotes = (root: Section): { id: number; votes: number }[] =>
+  nodeSections(root).map((node) => ({
+    id: Number(valueIn(node, 'nodeid')),
+    votes: Number(valueIn(node, 'quorum_votes') ?? 1),
+  }));
+
+/** The same members after they have reloaded a corosync.conf. */
+export function withConfiguration(tally: Tally, root: Section): Tally {
+  const nodes = configuredVotes(root);
+  const members = tally.members.map((member) => ({ ...member, ...nodes.find(({ id }) => id === member.id) }));
+  const given = quorumOption(root, 'device.votes');
+  const deviceVotes = hasDevice(root) ? Number(given ?? nodes.length - 1) : 0;
+  // Corosync adds the device to the node list's total only if it has chosen the device's votes itself.
+  const listed = sumOf(nodes) + (given === undefined ? deviceVotes : 0);
+  const expected = Math.max(Number(quorumOption(root, 'expected_votes') ?? listed), sumOf(members) + deviceVotes);
+  const isTwoNode = quorumOption(root, 'two_node') === '1' && nodes.length <= 2 && tally.tieBreaker === undefined;
+  return { ...tally, members, deviceVotes, expected, isTwoNode };
+}
+
+/** With these, the expected votes depend on the cluster's history. */
+const DYNAMIC_OPTIONS = ['last_man_standing', 'allow_downscale', 'expected_votes_tracking'];
+
+/** Whether the running votes are those of a corosync.conf. */
+export function matchesConfiguration(tally: Tally, root: Section): boolean {
+  if (DYNAMIC_OPTIONS.some((name) => quorumOption(root, name) === '1')) return true;
+  const { expected, deviceVotes, isTwoNode } = withConfiguration(tally, root);
+  const highest = Math.max(expected, sumOf(configuredVotes(root)) + deviceVotes);
+  return tally.isTwoNode === isTwoNode && tally.expected >= expected && tally.expected <= highest;
+}
+
+/** Parses `corosync-quorumtool -p -s`. @returns undefined if Corosync does not run */
+export function parseQuorumStatus(text: string, root: Section): QuorumView | undefined {
+  const field = (name: string): string | undefined => new RegExp(`^${name}: +(.*)$`, 'm').exec(text)?.[1]?.trim();
+  if (field('Quorate') === undefined) return undefined;
+  const rows = [...text.matchAll(/^ *(\d+) +(\d+) +(?:(NR|N?A,N?V,N?MW) +)?(\S+)(?: \(votes (\d+)\))?/gm)].map(
+    ([, id, votes, device = '', name = '', withheld]) => ({
+      id: Number(id),
+      name,
+      votes: Number(withheld ?? votes),
+      hasDeviceVote: device.includes(',V,'),
+    }),
+  );
+  const members = rows.filter(({ id }) => id !== 0);
+  const flags = field('Flags')?.split(' ') ?? [];
+  const ids = members.map(({ id }) => id);
+  return {
+    self: Number(field('Node ID')),
+    isQuorate: field('Quorate') === 'Yes',
+    members,
+    expected: Number(field('Highest expected')),
+    deviceVotes: sumOf(rows) - sumOf(members),
+    isTwoNode: flags.includes('2Node'),
+    tieBreaker: flags.includes('AutoTieBreaker')
+      ? tieBreakerOf(quorumOption(root, 'auto_tie_breaker_node'), ids)
+      : undefined,
+  };
+}
