@@ -36,7 +36,8 @@ const INSPECT = `${PRELUDE}
 [ ! -e "$job.lock" ] || flock -n "$job.lock" true; echo $?
 echo "$(cat "$job.status")"
 [ -e "$mark" ]; echo $?
-grep -qsE '^MODE=(reboot|poweroff|halt|kexec|soft-reboot)' "$METRONOME_DIR/run/systemd/shutdown/scheduled"; echo $?
+grep -qsE '^MODE=(reboot|poweroff|halt|kexec|soft-reboot)' "$METRONOME_DIR/run/systemd/shutdown/scheduled" ||
+  { [ -z "$METRONOME_DIR" ] && [ "$(systemctl is-system-running)" = stopping ]; }; echo $?
 [ "$2" = 0 ] || tail -n "+$2" "$job.log"
 exit 0`;
 

@@ -14,6 +14,8 @@ class Turn {
   exitStatus = 0;
   essential: string[] = [];
   startsAtBoot = false;
+  isShutdownScheduled = false;
+  lacksDeviceVote = false;
   former: FormerState | undefined;
   private isRunning = true;
   private job: JobState = 'none';
@@ -33,10 +35,10 @@ class Turn {
   drive({ steps = 500, isAborted = false } = {}): Effect | undefined {
     let state: TurnState = { node: 'a', isReboot: true, timeoutMs: TIMEOUT_MS, former: this.former, isAborted };
     for (let step = 0; step < steps; step++) {
-      const { world, job, awaitsReboot, essential } = this;
-      const host = { stack: this.isRunning ? 'running' : 'stopped', job, awaitsReboot } as const;
+      const { world, job, awaitsReboot, essential, isShutdownScheduled, lacksDeviceVote } = this;
+      const host = { stack: this.isRunning ? 'running' : 'stopped', job, awaitsReboot, isShutdownScheduled } as const;
       const seen = { now: world.now, cluster: world.cluster, host: this.remaining.boot > 0 ? undefined : host };
-      const { state: next, effect } = advance(state, { ...seen, essential });
+      const { state: next, effect } = advance(state, { ...seen, lacksDeviceVote, essential });
       state = next;
       if (effect.kind === 'end' || effect.kind === 'fail') return effect;
       if (effect.kind === 'begin') this.former = effect.former;
@@ -115,6 +117,20 @@ t.test('a node in standby stays so, and one that starts at boot is not started',
   turn.startsAtBoot = true;
   t.same([turn.drive(), turn.actions], [PATCHED, ['stop', 'run', 'reboot']]);
   t.equal(turn.world.attribute('a', 'standby'), 'true');
+});
+
+t.test("a turn does not end before a scheduled shutdown, or without the quorum device's vote", async (t) => {
+  for (const [condition, failure] of [
+    ['isShutdownScheduled', /scheduled reboot/],
+    ['lacksDeviceVote', /quorum device/],
+  ] as const) {
+    const turn = new Turn();
+    turn[condition] = true;
+    t.match(turn.drive(), { kind: 'fail', failure });
+    t.equal(turn.world.attribute('a', 'standby'), 'on');
+    turn[condition] = false;
+    t.same([turn.drive(), turn.actions], [PATCHED, WHOLE_TURN]);
+  }
 });
 
 t.test('a failed command leaves the node out', async (t) => {
