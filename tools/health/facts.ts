@@ -126,7 +126,7 @@ const isNumber: Check = Number.isFinite;
 const records = (shape: Readonly<Record<string, Check>>): Check => listOf(record(shape));
 
 export const QUORUM_VOTES = record({
-  nodes: records({ name: isText, votes: isNumber }),
+  nodes: records({ name: isText, votes: isNumber, lacksDeviceVote: optional(isFlag) }),
   expected: isNumber,
   device: isNumber,
   twoNode: isFlag,

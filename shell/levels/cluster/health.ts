@@ -21,11 +21,11 @@ const COMPONENTS = ['hawk2', 'sbd', 'sles16'];
 export const HEALTH = command({
   name: 'health',
   summary: 'Check that the cluster is ready to fail over',
-  help: `The basic checks cover services, disk space, corosync.conf and the validity of the CIB; an error there fails the command.\n\nThe readiness check compares timeouts, rehearses fencing without fencing a node, checks that every node can take over, and predicts downtime. Its findings have a code in brackets, and fail the command only with --strict.\n\n${optionsHelp(OPTIONS)}`,
+  help: `The basic checks cover services, disk space, corosync.conf and the validity of the CIB; an error there fails the command.\n\nThe readiness check compares timeouts, rehearses fencing without fencing a node, checks that every node can take over, and predicts downtime. Its findings have a code in brackets, and fail the command only with --strict.\n\nWith sbd, it checks only SBD's service, settings and timeouts, and fails on any error.\n\n${optionsHelp(OPTIONS)}`,
   examples: ['health', 'health --strict', 'health --local', 'health --drill'],
   grammar: withOptions(OPTIONS, oneWordOf('<component>', COMPONENTS)),
   async run({ options, words: [component] }, session): Promise<CommandResult<HealthFinding[]>> {
-    if (component !== undefined) {
+    if (component !== undefined && component !== 'sbd') {
       throw new CibError(
         'ENOTSUP',
         `the health of ${component} is not checked here: omit the name to check the cluster`,
@@ -39,9 +39,14 @@ export const HEALTH = command({
     const progress = (node: string): void => {
       if (session.canAsk) session.say('info', `Checking ${node}`);
     };
-    const value = await healthReport(session, { ...options, progress });
+    const sbd = component === undefined ? undefined : await import('../../../tools/health/sbd.js');
+    if (sbd && options.fix)
+      throw new CibError('EINVAL', '--fix does not change SBD: run the fixes that the check prints');
+    const sbdSetup = sbd && !options.cibOnly ? await sbd.checkSbdSetup(session, options.local) : [];
+    const report = await healthReport(session, { ...options, progress });
+    const value = sbd ? [...sbdSetup, ...report.filter(sbd.concernsSbd)] : report;
     const failed = value.some(({ state, code, requested }) =>
-      options.strict ? state !== 'ok' && !requested : state === 'error' && !code,
+      options.strict ? state !== 'ok' && !requested : state === 'error' && (!code || sbd !== undefined),
     );
     return { value, failed };
   },

@@ -155,3 +155,14 @@ t.test('what is missing is named', async (t) => {
   stopped.node('beta').down = true;
   t.match(await stopped.step('sbd purge'), { ok: false, said: /beta: cannot be reached/, log: [] });
 });
+
+t.test('cluster health sbd', async (t) => {
+  const { step, node } = site(t.testdir());
+  t.match(await step('cluster health sbd'), { ok: true, said: /OK +gamma: sbd is running/ });
+  node('beta').services.set('sbd', { active: true, enabled: false });
+  node('gamma').files.set('/etc/sysconfig/sbd', Buffer.from(SETTINGS.replace('=5', '=9')));
+  t.match(await step('cluster health sbd'), {
+    ok: false,
+    said: /beta: sbd is not enabled.*gamma: SBD_WATCHDOG_TIMEOUT differs/s,
+  });
+});
