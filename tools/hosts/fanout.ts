@@ -49,7 +49,7 @@ export const isUnreachable = (error: unknown): boolean => error instanceof HostE
 /** The nodes for which a test holds. @throws CibError as `everywhere` */
 export async function nodesWhere(
   nodes: readonly string[],
-  test: (node: string) => Promise<boolean>,
+  test: (node: string) => Promise<boolean | undefined>,
 ): Promise<string[]> {
   const found = new Set<string>();
   await everywhere(nodes, async (node) => (await test(node)) && found.add(node));

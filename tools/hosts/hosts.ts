@@ -17,7 +17,8 @@ export interface Hosts {
   reload(node: string): Promise<void>;
   /** The output of `corosync-quorumtool -p -s`. */
   quorumStatus(node: string): Promise<string>;
-  state(node: string, unit: Unit): Promise<{ readonly running: boolean; readonly enabled: boolean }>;
+  /** Both are absent if the node does not report the unit. */
+  state(node: string, unit: Unit): Promise<{ readonly running?: boolean; readonly enabled?: boolean }>;
   start(node: string): Promise<void>;
   stop(node: string, component: Component): Promise<void>;
   controlDevice(node: string, verb: ServiceVerb): Promise<void>;

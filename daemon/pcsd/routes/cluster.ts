@@ -1,8 +1,9 @@
+import { processCommand, swapCommand } from '../../host/cluster-lock.js';
 import { destroyCluster, disableCluster, enableCluster, startCluster, stopCluster } from '../cluster.js';
 import type { Answer } from '../exchange.js';
 import { BadRequest, type ItemResult, result } from '../files.js';
 import { PATHS, type PcsdHost, type ServiceName } from '../host.js';
-import { type Form, itemsOf, json, type Routes, ran, results } from './route.js';
+import { type Form, itemsOf, json, type Routes, ran, refused, results } from './route.js';
 
 /** The cluster's services on this host, and whether it can become part of one. */
 
@@ -66,11 +67,23 @@ async function versions(host: PcsdHost): Promise<Answer> {
   return json({ rhel: null, pcs, pacemaker, corosync });
 }
 
+/** With `pid`, reports whether that lock owner runs on this host. Otherwise swaps the owner `from` for `to`. */
+async function clusterLock(form: Form, host: PcsdHost): Promise<Answer> {
+  const [from = '', to = '', pid = '', start = ''] = ['from', 'to', 'pid', 'start'].map((name) => form.get(name));
+  if (!/^(\w[\w.:-]* \d+ \w+ \d+)?$/.test(to) || !/^\d*$/.test(pid + start) || /[^ -~]/.test(from))
+    throw new BadRequest('invalid lock owner');
+  const [program = '', ...args] = pid ? processCommand(pid, start) : swapCommand(from, to);
+  const { status, output, answer } = await host.run(program, args);
+  if (pid) return json(status === 0);
+  return status === 0 && answer !== undefined ? json(answer.trim()) : refused(output);
+}
+
 export const CLUSTER_ROUTES: Routes = {
   check_host: { needs: 'read', run: (_, host) => checkHost(host) },
   cluster_destroy: { needs: 'full', run: async (_, host) => ran(await destroyCluster(host)) },
   cluster_disable: { needs: 'write', run: async (_, host) => ran(await disableCluster(host)) },
   cluster_enable: { needs: 'write', run: async (_, host) => ran(await enableCluster(host)) },
+  cluster_lock: { needs: 'full', run: clusterLock },
   cluster_start: { needs: 'write', run: async (_, host) => ran(await startCluster(host)) },
   cluster_stop: {
     needs: 'write',

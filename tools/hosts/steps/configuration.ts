@@ -3,7 +3,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import { parseLeniently } from '../../../daemon/corosync/document.js';
 import type { Step } from '../driver.js';
-import { everywhere, onEach } from '../fanout.js';
+import { everywhere, nodesWhere, onEach } from '../fanout.js';
 import type { HostEngine } from '../hosts.js';
 import { lossByChange, refuseLoss, refuseLossInRollback, viewsOf } from '../quorum.js';
 import { matchesConfiguration, type QuorumView, withConfiguration } from '../votes.js';
@@ -45,7 +45,11 @@ export function configurationStep(engine: HostEngine, nodes: readonly string[], 
       const views = await viewsOf(engine, nodes);
       refuseLoss(engine, lossByLoading(views, text));
       progress = 'reloaded';
-      await reloadPartitions(engine, views);
+      if (views.size > 0) return reloadPartitions(engine, views);
+      // Corosync reports no votes while it is busy, or has no quorum provider.
+      const [running] = await nodesWhere(nodes, async (node) => (await hosts.state(node, 'corosync')).running);
+      if (running !== undefined) await hosts.reload(running);
+      else engine.warn('Corosync is not running, therefore reload of the corosync configuration is not possible');
     },
     async verify() {
       const root = parseLeniently(text);
@@ -68,4 +72,11 @@ export function configurationStep(engine: HostEngine, nodes: readonly string[], 
       for (const result of restored) if (!result.ok) throw result.error;
     },
   };
+}
+
+/** Whether an interrupted step has left different files, or votes that are not loaded. */
+export async function isHalfApplied(engine: HostEngine, nodes: readonly string[], text: string): Promise<boolean> {
+  const differing = await nodesWhere(nodes, async (node) => (await engine.hosts.readConfiguration(node)) !== text);
+  const views = [...(await viewsOf(engine, nodes)).values()];
+  return differing.length > 0 || views.some((view) => !matchesConfiguration(view, parseLeniently(text)));
 }

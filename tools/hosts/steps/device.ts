@@ -5,7 +5,7 @@ import { parseDocument, parseLeniently } from '../../../daemon/corosync/document
 import { hasDevice, QDEVICE } from '../../../daemon/corosync/stack.js';
 import { nodeSections } from '../corosync/edit.js';
 import { type Step, waitUntil } from '../driver.js';
-import { everywhere, nodesWhere } from '../fanout.js';
+import { everywhere, ifReachable, nodesWhere } from '../fanout.js';
 import type { HostEngine, ServiceVerb } from '../hosts.js';
 import { lossByChange, refuseLoss, refuseLossInRollback, viewOf, viewsOf } from '../quorum.js';
 import { type QuorumView, withConfiguration, withoutDevice } from '../votes.js';
@@ -19,6 +19,8 @@ export interface DeviceChange {
   readonly preparation?: readonly Step[];
   /** A single node has no quorum while its device starts or stops, which is harmless if no resource would stop. */
   readonly isIdle: boolean;
+  /** Only the device's options change, so its service is not enabled. */
+  readonly keepsBootState?: boolean;
 }
 
 /** corosync-qdevice reads its settings when it starts, and qnetd refuses nodes that differ in theirs: all stop first. */
@@ -39,7 +41,8 @@ export async function deviceSteps(given: HostEngine, change: DeviceChange): Prom
   }
   const [stop, propagate] = [stopDeviceStep(engine, nodes), configurationStep(engine, nodes, configuration)];
   if (!hasDevice(root)) return [bootStep(engine, nodes, 'disable'), stop, propagate];
-  return [stop, ...preparation, bootStep(engine, nodes, 'enable'), propagate, startDeviceStep(engine, nodes)];
+  const enable = change.keepsBootState ? [] : [bootStep(engine, nodes, 'enable')];
+  return [stop, ...preparation, ...enable, propagate, startDeviceStep(engine, nodes)];
 }
 
 const lossByStoppingDevice = async (engine: HostEngine, nodes: readonly string[]): Promise<string | undefined> =>
@@ -54,7 +57,7 @@ function stopDeviceStep(engine: HostEngine, nodes: readonly string[]): Step {
     name: 'qdevice',
     title: `Stopping ${QDEVICE}`,
     async isDone() {
-      running = await nodesWhere(nodes, async (node) => (await engine.hosts.state(node, QDEVICE)).running);
+      running = await nodesWhere(nodes, async (node) => (await engine.hosts.state(node, QDEVICE)).running !== false);
       return running.length === 0;
     },
     async run() {
@@ -62,8 +65,11 @@ function stopDeviceStep(engine: HostEngine, nodes: readonly string[]): Step {
       await control(engine, running, 'stop');
     },
     async undo() {
-      await control(engine, running, 'start');
-      await waitUntil(engine, () => missingDeviceVote(engine, running));
+      const configured = await nodesWhere(running, async (node) =>
+        hasDevice(parseLeniently(await ifReachable(engine.hosts.readConfiguration(node)))),
+      );
+      await control(engine, configured, 'start');
+      await waitUntil(engine, () => missingDeviceVote(engine, configured));
     },
   };
 }

@@ -1,18 +1,23 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { readKnownHosts } from '../../../daemon/clients/pcsd/known-hosts-file.js';
-import { problemOf } from '../../../daemon/clients/pcsd/request.js';
-import { valueIn } from '../../../daemon/corosync/document.js';
+import { type Section, valueIn } from '../../../daemon/corosync/document.js';
+import { reasonOn } from '../../../daemon/host/processes/host-error.js';
 import { PATHS } from '../../../daemon/pcsd/host.js';
 import { deleteNodes, insertNode, nodeSections } from '../../hosts/corosync/edit.js';
+import { ifReachable } from '../../hosts/fanout.js';
+import { lossByStopping } from '../../hosts/quorum.js';
+import { isHalfApplied } from '../../hosts/steps/configuration.js';
+import { removalSteps } from '../../hosts/steps/removal.js';
 import { sendAllBooths } from '../booth/transfer.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { distinct } from '../cli/words.js';
 import { prune, settleTwoNode } from '../corosync/edit.js';
 import { deviceOf, membersOf, optionOf, transportOf } from '../corosync/facts.js';
-import { readCorosync } from '../corosync/file.js';
-import { nodeNames, saveCorosync } from '../corosync/save.js';
-import { askApi, askHosts, demand } from '../hosts/client.js';
+import { layout, readCorosync, textOf } from '../corosync/file.js';
+import { knownNodes, nodeNames, saveCorosync } from '../corosync/save.js';
+import { askApi, demand } from '../hosts/client.js';
+import { changeHosts, pcsdEngine } from '../hosts/engine.js';
 import { type SentFiles, sendFiles } from '../hosts/files.js';
 import { listed } from '../output/text.js';
 import { setUpCertificates } from '../quorum/certificates.js';
@@ -22,7 +27,7 @@ import { runTool } from '../system/tool.js';
 import { checkNodes } from './check.js';
 import { checkHosts } from './live.js';
 import { nodesIn } from './new.js';
-import { checkQuorum, untilStarted } from './operate.js';
+import { untilStarted } from './operate.js';
 import { addressOf } from './remote-hosts.js';
 
 /** Nodes join a cluster that is there, or leave it. */
@@ -46,7 +51,11 @@ export async function addNode(words: readonly string[], context: PcsContext): Pr
   const members = membersOf(root);
   const { name } = typed;
   const node = typed.addresses.length > 0 ? typed : { name, addresses: [addressOf(context, name)] };
-  if (members.some((member) => member.name === name)) {
+  const existing = members.find((member) => member.name === name);
+  if (existing) {
+    const isSame = [...existing.addresses.values()].join() === node.addresses.join();
+    if (isSame && (await ifReachable(isHalfApplied(pcsdEngine(context), knownNodes(context, root), textOf(context)))))
+      return finishAdding(context, root, name);
     reports.error(`Node names ${listed([name])} are already used by existing nodes; please, use other names`);
   }
   const used = node.addresses.filter((address) =>
@@ -77,6 +86,11 @@ export async function addNode(words: readonly string[], context: PcsContext): Pr
   if (Object.keys(keys).length > 0) await sendFiles(context, [name], keys);
   insertNode(root, name, node.addresses);
   settleTwoNode(root);
+  await finishAdding(context, root, name);
+}
+
+async function finishAdding(context: PcsContext, root: Section, name: string): Promise<void> {
+  const { reports } = context;
   await saveCorosync(context, root);
   if (context.has('enable')) await demand(context, [name], 'cluster_enable');
   if (context.has('start')) await demand(context, [name], 'cluster_start');
@@ -125,7 +139,9 @@ export async function removeNodes(names: readonly string[], context: PcsContext)
   const { reports } = context;
   const root = readCorosync(context);
   const all = nodeNames(root);
-  for (const name of names.filter((each) => !all.includes(each))) {
+  const unlisted = names.filter((each) => !all.includes(each));
+  const halfRemoved = unlisted.length > 0 ? await runtimeNodes(context) : [];
+  for (const name of unlisted.filter((each) => !halfRemoved.includes(each))) {
     reports.error(`Node '${name}' does not appear to exist in configuration`);
   }
   if (all.every((name) => names.includes(name))) {
@@ -142,20 +158,44 @@ export async function removeNodes(names: readonly string[], context: PcsContext)
     }
   }
   reports.check();
-  if (!context.has('force')) await checkQuorum(context, names);
-  reports.info(`Destroying cluster on hosts: ${listed(names)}...`);
-  for (const [name, reply] of await askHosts(context, names, 'cluster_destroy')) {
-    const problem = problemOf(name, reply);
-    // It may be gone for good: the others go on without it in any case.
-    if (problem === undefined) reports.info(`${name}: Successfully destroyed cluster`);
-    else reports.warning(problem);
-  }
   deleteNodes(
     root,
     nodeSections(root).filter((node) => names.includes(valueIn(node, 'name') ?? '')),
   );
   prune(root);
   settleTwoNode(root);
-  await saveCorosync(context, root);
-  for (const name of names) await runTool(context, 'crm_node', ['--force', '--remove', name]);
+  await changeHosts(context, 'remove', all, async (engine) => {
+    if (!engine.isForced && (await lossByStopping(engine, names)))
+      throw new Refused('Stopping the node(s) will cause a loss of the quorum, use --force to override');
+    const steps = await removalSteps(engine, {
+      leaving: names,
+      remaining: nodeNames(root),
+      configuration: layout(root),
+      onUnreachable(node, error) {
+        const isSkipped = context.has('skip-offline') || (names.includes(node) && context.has('force'));
+        reports.objection(reasonOn(node, error), 'skip-offline', isSkipped);
+        reports.check();
+      },
+      forget: (node, via) => forget(context, node, names.includes(engine.context.host) ? via : undefined),
+    });
+    reports.info(`Destroying cluster on hosts: ${listed(names)}...`);
+    return steps;
+  });
+}
+
+/** @param via the node that does it, if this one has left */
+async function forget(context: PcsContext, node: string, via: string | undefined): Promise<void> {
+  const form = { data_json: JSON.stringify({ node_list: [node] }) };
+  const isRemoved =
+    via === undefined
+      ? (await runTool(context, 'crm_node', ['--force', '--remove', node])).status === 0
+      : (await demand(context, [via], 'remove_nodes_from_cib', form)).get(via)?.includes('"success"');
+  if (!isRemoved)
+    context.reports.warning(`Node '${node}' stays in the CIB: run 'crm_node --force -R ${node}' on a running node`);
+}
+
+/** The cluster nodes that the local daemons know. After an interrupted removal they are more than the file lists. */
+async function runtimeNodes(context: PcsContext): Promise<string[]> {
+  const { output } = await runTool(context, 'crm_node', ['--list']);
+  return output.split('\n').flatMap((line) => /^\d+ (\S+)/.exec(line)?.[1] ?? []);
 }

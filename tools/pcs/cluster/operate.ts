@@ -1,6 +1,10 @@
 import { hostname, networkInterfaces } from 'node:os';
 import { problemOf, type Reply } from '../../../daemon/clients/pcsd/request.js';
+import { COMPONENTS } from '../../../daemon/corosync/stack.js';
+import { reasonOn } from '../../../daemon/host/processes/host-error.js';
 import { PATHS } from '../../../daemon/pcsd/host.js';
+import { onEach } from '../../hosts/fanout.js';
+import { lossByStopping, viewOf } from '../../hosts/quorum.js';
 import { killPrograms } from '../../lab/processes.js';
 import type { Answer } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
@@ -9,6 +13,7 @@ import { membersOf } from '../corosync/facts.js';
 import { pathOf, readCorosync, textOf } from '../corosync/file.js';
 import { nodeNames } from '../corosync/save.js';
 import { askHosts, demand } from '../hosts/client.js';
+import { type Ask, pcsdEngine } from '../hosts/engine.js';
 import { isKnown } from '../hosts/known.js';
 import { labOf } from '../hosts/lab.js';
 import { askThisHost } from '../hosts/local.js';
@@ -20,12 +25,6 @@ import { secondsIn } from '../validation/values.js';
 /** `pcs cluster start`, `stop` and the like: on this host, on those that are named, or on all. */
 
 type Fields = Readonly<Record<string, string>>;
-type Ask = (
-  context: PcsContext,
-  names: readonly string[],
-  action: string,
-  form?: Fields,
-) => ReturnType<typeof askHosts>;
 
 /** Nodes that are meant, and how they are reached. */
 interface Targets {
@@ -110,45 +109,32 @@ export async function stop(words: readonly string[], context: PcsContext): Promi
   const { nodes, ask } = targets;
   // The node may have another name than its host.
   if (!context.has('force')) await checkQuorum(context, ask === askHere ? [ownName(context)] : nodes, ask);
-  const only = (['pacemaker', 'corosync'] as const).filter((name) => context.has(name));
-  for (const component of only.length > 0 ? only : ['pacemaker', 'corosync']) {
+  const only = COMPONENTS.filter((name) => context.has(name));
+  for (const component of only.length > 0 ? only : COMPONENTS) {
     await tell(context, targets, 'cluster_stop', { component, ...FORCED }, 'unable to stop all nodes');
   }
 }
 
 /** Nodes that go on need quorum. @throws Refused if they would lose it */
-export async function checkQuorum(
-  context: PcsContext,
-  stopping: readonly string[],
-  ask: Ask = askHosts,
-): Promise<void> {
+async function checkQuorum(context: PcsContext, stopping: readonly string[], ask: Ask = askHosts): Promise<void> {
   const all = nodeNames(readCorosync(context));
   const unknown = stopping.filter((name) => !all.includes(name));
   if (unknown.length > 0) {
     throw new Refused(`nodes '${[...unknown].sort().join("', '")}' do not appear to exist in configuration`);
   }
   if (all.every((name) => stopping.includes(name))) return;
-  const problems: string[] = [];
-  for (const [name, reply] of await ask(context, stopping, 'get_quorum_info')) {
-    const problem = problemOf(name, reply);
-    if (problem !== undefined || reply.kind !== 'answered') problems.push(problem ?? name);
-    else if (/^Quorate:\s+Yes/m.test(reply.body)) {
-      if (votesLeft(reply.body, stopping) >= Number(/^Quorum:\s+(\d+)/m.exec(reply.body)?.[1])) return;
-      throw new Refused('Stopping the node(s) will cause a loss of the quorum, use --force to override');
-    }
+  const engine = pcsdEngine(context, ask);
+  const results = await onEach(stopping, (node) => viewOf(engine, node));
+  if (results.some((result) => result.ok && result.value?.isQuorate)) {
+    if ((await lossByStopping(engine, stopping)) === undefined) return;
+    throw new Refused('Stopping the node(s) will cause a loss of the quorum, use --force to override');
   }
+  const problems = results.flatMap((result) => (result.ok ? [] : reasonOn(result.node, result.error)));
   if (problems.length === 0) return;
   const text =
     'Unable to determine whether stopping the nodes will cause a loss of the quorum, use --force to override';
   throw new Refused([text, ...problems].join('\n'));
 }
-
-/** Votes in corosync-quorumtool's list of members, without those of some nodes. */
-const votesLeft = (text: string, without: readonly string[]): number =>
-  text
-    .split('\n')
-    .map((line) => /^\s*\d+\s+(\d+)\s+(?:[A-Z,]+\s+)?(\S+)(?:\s+\(local\))?$/.exec(line))
-    .reduce((votes, row) => votes + (row && !without.includes(row[2] as string) ? Number(row[1]) : 0), 0);
 
 export const enable = (verb: 'enable' | 'disable') => async (words: readonly string[], context: PcsContext) => {
   await tell(context, targetsIn(words, context), `cluster_${verb}`, {}, `unable to ${verb} all nodes`);

@@ -1,9 +1,12 @@
 import type { Section } from '../../../daemon/corosync/document.js';
 import { writeDurably } from '../../../daemon/host/fs/write.js';
+import { checkVotes, configurationStep } from '../../hosts/steps/configuration.js';
+import { deviceSteps } from '../../hosts/steps/device.js';
 import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';
 import { demand } from '../hosts/client.js';
-import { distribute } from '../hosts/files.js';
+import { changeHosts } from '../hosts/engine.js';
+import { isKnown } from '../hosts/known.js';
 import { listed, plural } from '../output/text.js';
 import { membersOf } from './facts.js';
 import { layout, pathOf, reasonOf } from './file.js';
@@ -39,8 +42,8 @@ export function nodeNames(root: Section): string[] {
   return members.map(({ name }) => name as string);
 }
 
-/** First it is made sure that all nodes can take it; then they get it, and only then does Corosync read it. */
-async function update(context: PcsContext, root: Section, { stopped, device }: ChangeNeeds): Promise<void> {
+/** The nodes that are to get a change. @throws Refused if one cannot take it */
+export async function readyNodes(context: PcsContext, root: Section, stopped = false): Promise<string[]> {
   const { reports } = context;
   const names = nodeNames(root);
   const online = await demand(context, names, stopped ? 'status' : 'check_auth', stopped ? { version: '2' } : {});
@@ -54,17 +57,17 @@ async function update(context: PcsContext, root: Section, { stopped, device }: C
     }
   }
   reports.check();
-  reports.info('Sending updated corosync.conf to nodes...');
-  const file = { type: 'corosync_conf', data: layout(root), rewrite_existing: true };
-  const sent = await distribute(context, [...online.keys()], { 'corosync.conf': file });
-  for (const name of sent) reports.info(`${name}: Succeeded`);
-  if (!stopped) await reload(context, sent);
-  if (device) {
-    reports.info('Reloading qdevice configuration on nodes...');
-    await demand(context, sent, 'qdevice_client_stop');
-    await demand(context, sent, 'qdevice_client_start');
-    reports.check();
-  }
+  return [...online.keys()];
+}
+
+async function update(context: PcsContext, root: Section, { stopped, device }: ChangeNeeds): Promise<void> {
+  const nodes = await readyNodes(context, root, stopped);
+  const configuration = layout(root);
+  await changeHosts(context, 'reconfiguration', nodes, async (engine) => {
+    if (device) return deviceSteps(engine, { nodes, configuration, isIdle: true, keepsBootState: true });
+    if (!stopped) await checkVotes(engine, nodes, configuration);
+    return [configurationStep(engine, nodes, configuration, !stopped)];
+  });
 }
 
 /** Does Corosync run, as the answer to `status` has it? */
@@ -91,3 +94,9 @@ export async function reload(context: PcsContext, names: readonly string[]): Pro
   }
   reports.check();
 }
+
+/** The nodes that can be asked for the traces of an interrupted command. */
+export const knownNodes = (context: PcsContext, root: Section): string[] =>
+  context.has('corosync_conf')
+    ? []
+    : membersOf(root).flatMap(({ name }) => (name && isKnown(context, name) ? name : []));

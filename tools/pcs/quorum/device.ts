@@ -1,14 +1,17 @@
 import type { Section } from '../../../daemon/corosync/document.js';
+import { ifReachable } from '../../hosts/fanout.js';
+import { deviceSteps, hasDeviceAnywhere, missingDeviceVote } from '../../hosts/steps/device.js';
 import type { Answer } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { byKeyword, pairs } from '../cli/words.js';
 import { addDevice, type DeviceOptions, removeDevice, removeHeuristics, updateDevice } from '../corosync/edit.js';
 import { deviceModel, deviceOf, membersOf } from '../corosync/facts.js';
-import { readCorosync } from '../corosync/file.js';
+import { layout, readCorosync } from '../corosync/file.js';
 import { checkCharacters, checkGroup, checkText, DEVICE, deviceNet, HEURISTICS } from '../corosync/options.js';
-import { nodeNames, saveCorosync } from '../corosync/save.js';
+import { knownNodes, readyNodes, saveCorosync } from '../corosync/save.js';
 import { demand } from '../hosts/client.js';
+import { changeHosts, pcsdEngine } from '../hosts/engine.js';
 import { emptyValue, wrongValue } from '../output/messages.js';
 import { runTool } from '../system/tool.js';
 import { setUpCertificates } from './certificates.js';
@@ -46,7 +49,10 @@ export async function addDeviceCommand(words: readonly string[], context: PcsCon
   if (model === undefined || model.includes('=')) throw new CommandLineError();
   const options = optionsIn(group(''), rest, group('heuristics'));
   const root = readCorosync(context);
-  if (deviceModel(root) !== undefined) throw new Refused('quorum device is already defined');
+  if (deviceModel(root) !== undefined) {
+    if (!(await isUnfinished(context, model, options))) throw new Refused('quorum device is already defined');
+    removeDevice(root);
+  }
   if (model !== 'net') {
     context.reports.objection(wrongValue('model', model, ['net']));
     checkText(context.reports, 'model', model);
@@ -55,23 +61,21 @@ export async function addDeviceCommand(words: readonly string[], context: PcsCon
   context.reports.check();
   const stopped = addDevice(root, model, options);
   warnOfIdleHeuristics(context, root);
-  const names = context.has('corosync_conf') ? [] : nodeNames(root);
-  await setUpCertificates(context, root, names);
-  await control(context, names, 'enable');
-  await saveCorosync(context, root, { stopped });
-  await control(context, names, 'start');
+  if (context.has('corosync_conf')) return saveCorosync(context, root);
+  const nodes = await readyNodes(context, root, stopped);
+  const preparation = [{ name: 'qdevice', run: () => setUpCertificates(context, root, nodes) }];
+  await changeHosts(context, 'qdevice', nodes, (engine) =>
+    deviceSteps(engine, { nodes, configuration: layout(root), preparation, isIdle: true }),
+  );
 }
 
-const CONTROL = { enable: 'Enabling', start: 'Starting', disable: 'Disabling', stop: 'Stopping' } as const;
-
-/** The service on each node that speaks to the device. */
-async function control(context: PcsContext, names: readonly string[], verb: keyof typeof CONTROL): Promise<void> {
-  if (names.length === 0) return;
-  context.reports.info(`${CONTROL[verb]} corosync-qdevice...`);
-  for (const [name, said] of await demand(context, names, `qdevice_client_${verb}`)) {
-    context.reports.info(`${name}: ${said}`);
-  }
-  context.reports.check();
+/** Whether this very device is configured, but an interrupted command has not made it vote. */
+async function isUnfinished(context: PcsContext, model: string, options: DeviceOptions): Promise<boolean> {
+  const [current, wanted] = [readCorosync(context), readCorosync(context)];
+  removeDevice(wanted);
+  addDevice(wanted, model, options);
+  if (layout(wanted) !== layout(current)) return false;
+  return (await missingDeviceVote(pcsdEngine(context), knownNodes(context, current))) !== undefined;
 }
 
 /** `pcs quorum device update` */
@@ -91,13 +95,17 @@ export async function updateDeviceCommand(words: readonly string[], context: Pcs
 export async function removeDeviceCommand(words: readonly string[], context: PcsContext): Promise<void> {
   if (words.length > 0) throw new CommandLineError();
   const root = readCorosync(context);
-  const model = modelOf(root);
+  const isResumed =
+    deviceModel(root) === undefined &&
+    (await ifReachable(hasDeviceAnywhere(pcsdEngine(context), knownNodes(context, root))));
+  const model = isResumed ? 'net' : modelOf(root);
   removeDevice(root);
-  const names = context.has('corosync_conf') ? [] : nodeNames(root);
-  await control(context, names, 'disable');
-  await control(context, names, 'stop');
-  await saveCorosync(context, root);
-  if (names.length === 0 || model !== 'net') return;
+  if (context.has('corosync_conf')) return saveCorosync(context, root);
+  const names = await readyNodes(context, root);
+  await changeHosts(context, 'qdevice', names, (engine) =>
+    deviceSteps(engine, { nodes: names, configuration: layout(root), isIdle: true }),
+  );
+  if (model !== 'net') return;
   context.reports.info('Removing qdevice certificates from nodes...');
   const forgotten = await demand(context, names, 'qdevice_net_client_destroy');
   for (const name of forgotten.keys()) context.reports.info(`${name}: Succeeded`);

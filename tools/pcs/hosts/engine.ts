@@ -1,0 +1,121 @@
+/** The host engine over pcsd. Progress is reported request by request, in the words of pcs. */
+
+import { hostname } from 'node:os';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { CibError } from '../../../cib/result/error.js';
+import { problemOf, type Reply } from '../../../daemon/clients/pcsd/request.js';
+import { QDEVICE } from '../../../daemon/corosync/stack.js';
+import { HostError } from '../../../daemon/host/processes/host-error.js';
+import { type HostOperation, runOperation } from '../../hosts/driver.js';
+import { everywhere, ifReachable } from '../../hosts/fanout.js';
+import type { HostEngine, Hosts } from '../../hosts/hosts.js';
+import { Interruption } from '../../hosts/interruption.js';
+import type { PcsContext } from '../cli/context.js';
+import { Refused } from '../cli/errors.js';
+import { askHosts } from './client.js';
+import { distribute } from './files.js';
+import { isKnown } from './known.js';
+
+export type Ask = (
+  context: PcsContext,
+  names: readonly string[],
+  action: string,
+  form?: Readonly<Record<string, string>>,
+) => ReturnType<typeof askHosts>;
+
+type Fields = Readonly<Record<string, string>>;
+
+export function pcsdEngine(context: PcsContext, ask: Ask = askHosts): HostEngine {
+  return {
+    context: { host: context.env['METRONOME_NODE'] ?? hostname(), now: () => context.world.now(), sleep },
+    hosts: pcsdHosts(context, ask),
+    interruption: new Interruption(),
+    isDryRun: false,
+    isForced: context.has('force'),
+    note: (text) => context.reports.debug(text),
+    warn: (text) => context.reports.warning(text),
+  };
+}
+
+/** Runs an operation under the cluster lock. @throws Refused */
+export async function changeHosts(
+  context: PcsContext,
+  name: string,
+  nodes: readonly string[],
+  plan: (engine: HostEngine) => ReturnType<HostOperation['plan']>,
+): Promise<void> {
+  const engine = pcsdEngine(context);
+  try {
+    await runOperation(engine, { name, nodes, plan: () => plan(engine) });
+  } catch (error) {
+    throw error instanceof CibError ? new Refused([error.message, ...error.details].join('\n')) : error;
+  }
+}
+
+/** @throws HostError unless the request succeeded */
+function bodyOf(node: string, reply: Reply): string {
+  if (reply.kind === 'answered' && reply.status === 200) return reply.body;
+  const reason = (problemOf(node, reply) ?? '').replace(`${node}: `, '');
+  throw new HostError(reply.kind === 'answered' ? 'EIO' : 'ENOTCONN', node, reason);
+}
+
+interface ReportedService {
+  readonly installed: boolean;
+  readonly running: boolean;
+  readonly enabled: boolean;
+}
+
+function pcsdHosts(context: PcsContext, ask: Ask): Hosts {
+  const { reports } = context;
+  const send = async (node: string, action: string, form?: Fields): Promise<Reply> =>
+    (await ask(context, [node], action, form)).get(node) as Reply;
+  const request = async (node: string, action: string, form?: Fields): Promise<string> =>
+    bodyOf(node, await send(node, action, form));
+  /** Undefined if pcsd refuses the request, or does not know it. */
+  const optional = async (node: string, action: string, form?: Fields): Promise<string | undefined> => {
+    const reply = await send(node, action, form);
+    return reply.kind === 'answered' && [400, 404].includes(reply.status) ? undefined : bodyOf(node, reply);
+  };
+  return {
+    readConfiguration: (node) => optional(node, 'get_corosync_conf'),
+    async writeConfiguration(nodes, data) {
+      // `distribute` refuses to run after a reported error, as in a rollback.
+      if (reports.failed)
+        return everywhere(nodes, (node) => request(node, 'set_corosync_conf', { corosync_conf: data }));
+      reports.info('Sending updated corosync.conf to nodes...');
+      const file = { type: 'corosync_conf', data, rewrite_existing: true };
+      for (const node of await distribute(context, nodes, { 'corosync.conf': file }))
+        reports.info(`${node}: Succeeded`);
+    },
+    async reload(node) {
+      const { code, message } = JSON.parse(await request(node, 'reload_corosync_conf')) as Fields;
+      if (code !== 'reloaded') throw new HostError('EIO', node, message || 'Unable to reload corosync configuration');
+      reports.info(`${node}: Corosync configuration reloaded`);
+    },
+    quorumStatus: (node) => request(node, 'get_quorum_info'),
+    async state(node, unit) {
+      const { services } = JSON.parse(await request(node, 'check_host')) as {
+        services: Record<string, ReportedService>;
+      };
+      if (unit !== QDEVICE) return services[unit] ?? {};
+      // The pcsd of pcs looks for a unit named `qdevice`, and never finds it.
+      return services['qdevice']?.installed ? services['qdevice'] : {};
+    },
+    start: async (node) => void (await request(node, 'cluster_start')),
+    stop: async (node, component) => void (await request(node, 'cluster_stop', { component, force: '1' })),
+    controlDevice: async (node, verb) => reports.info(`${node}: ${await request(node, `qdevice_client_${verb}`)}`),
+    async destroy(node) {
+      await request(node, 'cluster_destroy');
+      reports.info(`${node}: Successfully destroyed cluster`);
+    },
+    // The pcsd of pcs, and ours up to release 0.4.0, have no lock.
+    swapLock: async (node, from, to) =>
+      JSON.parse((await optional(node, 'cluster_lock', { from, to })) ?? 'null') ?? to,
+    async isRunning({ host, pid, startTime: start }) {
+      const body = isKnown(context, host)
+        ? await ifReachable(optional(host, 'cluster_lock', { pid, start }))
+        : undefined;
+      return body === undefined ? undefined : body === 'true';
+    },
+  };
+}
