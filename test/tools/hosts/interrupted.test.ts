@@ -49,7 +49,7 @@ async function interrupt(site: Site, line: string, fault: (typeof FAULTS)[number
     if (++changes !== at) return;
     if (fault === 'Ctrl-C') void leave();
     site.isDead = fault === 'death';
-    peer.down = fault === 'peer loss';
+    if (fault === 'peer loss') site.crash(peer);
   };
   await result.catch((error) => assert.match(String(error), /killed|Interrupted/));
   // Parallel requests of a dead command must end before the next command begins.

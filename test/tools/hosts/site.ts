@@ -86,6 +86,13 @@ export class Site {
       if (files.has(LOCK)) files.set(LOCK, Buffer.from(String(files.get(LOCK)).replace(/ \d+/, ` ${DEAD_PID}`)));
   }
 
+  /** Requests that were sent together with the last one cannot react to the crash, so a loss is the crash's. */
+  crash(node: FakeNode): void {
+    node.down = true;
+    const { length } = this.losses;
+    queueMicrotask(() => this.losses.splice(length));
+  }
+
   boot(node: FakeNode): void {
     this.shell.votes.update();
     node.down = false;
@@ -98,10 +105,11 @@ export class Site {
       <Args extends unknown[], Value>(request: (...args: Args) => Promise<Value>) =>
       async (...args: Args): Promise<Value> => {
         if (this.isDead) throw new Error('killed');
+        const [host = 'host', words] = args as unknown[];
+        if (/^(test|printenv|corosync-quorumtool|systemctl,show),/.test(String(words))) return request(...args);
         const [quorate, state] = [this.withQuorum(), this.fingerprint()];
         // The fake acts at once, so parallel requests are judged one by one.
         const result = request(...args);
-        const [host = 'host', words] = args as unknown[];
         if (/^systemctl,(start|stop),corosync\.service$/.test(String(words)))
           followCorosync(this.shell.node(String(host)));
         if (this.withQuorum(false).some((name) => quorate.includes(name))) this.losses.push(`${host}: ${words}`);

@@ -11,7 +11,7 @@ import { deleteNodes, nodeSections } from '../../hosts/corosync/edit.js';
 import { readConfiguration } from '../../hosts/corosync/file.js';
 import { nodeNamed, settleVotes } from '../../hosts/corosync/nodes.js';
 import { runOperation, type Step } from '../../hosts/driver.js';
-import { namesIn, namesInConfiguration } from '../../hosts/members.js';
+import { clusterNodes, namesIn, namesInConfiguration } from '../../hosts/members.js';
 import { viewsOf } from '../../hosts/quorum.js';
 import { must, type Setup } from '../../hosts/setup.js';
 import { loadedNames, removalSteps } from '../../hosts/steps/removal.js';
@@ -36,7 +36,13 @@ export async function removeFromCluster(setup: Setup, names: readonly string[], 
   // An interrupted removal of this node may have stopped it.
   if (!names.includes(context.host) || members.length === 0)
     await checkRunning(setup, undefined, true, "Cluster is not active - can't execute removing action");
-  await runOperation(setup, { name: 'remove', nodes: members, plan: () => plan(setup, names, isForced) });
+  // An interrupted run has locked a node that the file no longer lists.
+  const named = (await clusterNodes(context)).filter((node) => names.includes(node));
+  await runOperation(setup, {
+    name: 'remove',
+    nodes: [...new Set([...members, ...named])],
+    plan: () => plan(setup, names, isForced),
+  });
 }
 
 async function plan(setup: Setup, names: readonly string[], isForced: boolean): Promise<Step[]> {
@@ -61,6 +67,10 @@ async function plan(setup: Setup, names: readonly string[], isForced: boolean): 
     remaining: namesIn(root),
     configuration: writeDocument(root),
     onUnreachable(node, error) {
+      if (!leaving.includes(node) && !setup.isForced)
+        throw new CibError('ENOTCONN', error.message, {}, [
+          `${node} needs the new corosync.conf: start it, remove it too, or put --force before the command`,
+        ]);
       if (!isForced)
         throw new CibError('ENOTCONN', error.message, {}, [
           `If ${node} is powered off, use --force to go on without it`,
