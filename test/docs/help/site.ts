@@ -4,7 +4,8 @@ import { dirname, join } from 'node:path';
 import { cibWith, pairs } from '../../harness/cib.js';
 import { bench } from '../../shell/harness.js';
 import { CONF } from '../../shell/levels/cluster/nodes.js';
-import { fakeCluster, install, type Program } from '../../tools/hosts/fake.js';
+import { contentOf, fakeCluster, install, type Program } from '../../tools/hosts/fake.js';
+import { Votequorum } from '../../tools/hosts/votequorum.js';
 
 export function put(directory: string, files: Readonly<Record<string, string>>): void {
   for (const [name, text] of Object.entries(files)) {
@@ -73,7 +74,9 @@ export const CIB = cibWith({
 export const HOSTS = [...NODES, 'arbiter', '192.168.1.1', '192.168.10.10'];
 
 const OCF_NOT_RUNNING = 7;
-const ADDRESSES = '2: eth0    inet 10.0.0.1/24 scope global eth0\n3: eth1    inet 10.1.0.1/24 scope global eth1\n';
+const ADDRESSES = ['10.0.0.1', '10.1.0.1', '10.1.0.2', '10.1.0.9']
+  .map((address, at) => `${at + 2}: eth${at}    inet ${address}/24 scope global\n`)
+  .join('');
 const SBD_HEADER =
   'UUID : 1\nTimeout (watchdog) : 5\nTimeout (allocate) : 2\nTimeout (loop) : 1\nTimeout (msgwait) : 10\n';
 
@@ -93,7 +96,12 @@ function programs(): Program {
 
 /** A crm session on a running cluster of simulated hosts. The local one is called `host`. */
 export function openSite(directory: string, env: Record<string, string>) {
-  const hosts = fakeCluster(HOSTS, programs(), directory);
+  const votes: Votequorum = new Votequorum(
+    () => MEMBERS.map(hosts.node),
+    (node) => contentOf(node, conf, directory)?.toString(),
+  );
+  const others = programs();
+  const hosts = fakeCluster(HOSTS, (...call) => votes.program(...call) ?? others(...call), directory);
   const conf = join(directory, 'corosync.conf');
   writeFileSync(conf, CONF);
   for (const node of HOSTS.map(hosts.node)) {
