@@ -31,7 +31,7 @@ const STORY: readonly (readonly [line: string, prints: RegExp])[] = [
   ['status', /is pacemaker running\?/],
   ['cluster start --wait', /node2: Started/],
   ['cluster stop node1 node3', /Error: .*loss of the quorum/s],
-  ['cluster node remove node3', /node3: Successfully destroyed cluster.*node1: Corosync configuration reloaded/s],
+  ['cluster node remove node3', /node1: Corosync configuration reloaded.*node3: Successfully destroyed cluster/s],
   ['status nodes corosync', /Online: node1 node2\n/],
   ['cluster cib', /^(?!.*uname="node3").*uname="node2"/s],
   ['cluster node add node3 --start --wait', /using '127\.0\.0\.3'.*node3: Started/s],

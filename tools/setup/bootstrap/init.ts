@@ -113,6 +113,11 @@ export async function init(setup: Setup, request: InitRequest, stage: InitStage 
   await runOperation(setup, { name: 'init', nodes: [], plan: () => joins });
 }
 
+/** A resumed run must not make the cluster rely on an sbd that the first run has not set up. */
+const isSameRequest = async ({ context, hosts }: Setup, { name, sbd }: InitRequest): Promise<boolean> =>
+  valuesAt(readConfiguration(context.env), 'totem.cluster_name')[0] === name &&
+  (!sbd || (await hosts.state(context.host, 'sbd')).running === true);
+
 async function checkOptions(
   setup: Setup,
   request: InitRequest,
@@ -121,7 +126,7 @@ async function checkOptions(
 ): Promise<void> {
   const { adminAddress, device, nodes, interfaces, sbd, transport, name } = request;
   const which = stage === undefined ? '' : ` ${stage} stage`;
-  const continues = isResumed && valuesAt(readConfiguration(setup.context.env), 'totem.cluster_name')[0] === name;
+  const continues = isResumed && (await isSameRequest(setup, request));
   if (stage !== undefined && RUNNING.includes(stage)) {
     await checkRunning(setup, undefined, true, `Cluster is inactive - can't run${which}`);
   } else if (!continues && (await isClusterActive(setup)) && !(stage !== undefined && EITHER.includes(stage))) {
