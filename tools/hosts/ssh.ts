@@ -150,12 +150,15 @@ export function sshRunner(settings: SshSettings): Runner {
 
 /** A shell's commands that write a file beside its place, and then put it there. */
 function writing(path: string, mode: number, bytes: number): string {
-  const [file, part] = [shellLine([path]), shellLine([`${path}.part`])];
+  const file = shellLine([path]);
+  // The nodes of a lab share some files.
+  const part = `${file}.part$$`;
   const directory = shellLine([dirname(path)]);
+  const cleanUp = shellLine(['trap', `rm -f ${part}`, 'EXIT']);
   const bits = mode.toString(8);
   // A broken connection looks like the end of the input.
   const receive = `cat > ${part} && [ $(wc -c < ${part}) = ${bytes} ] && sync ${part}`;
-  return `umask 077 && mkdir -p ${directory} && ${receive} && chmod ${bits} ${part} && mv -f ${part} ${file}`;
+  return `${cleanUp}; umask 077 && mkdir -p ${directory} && ${receive} && chmod ${bits} ${part} && mv -f ${part} ${file}`;
 }
 
 function readHere(path: string): Buffer | undefined {

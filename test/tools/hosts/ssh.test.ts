@@ -1,4 +1,4 @@
-import { chmodSync, existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { chmodSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
 import { shellLine } from '../../../tools/hosts/runner.js';
@@ -92,7 +92,7 @@ t.test('files, here and there', async (t) => {
   await t.rejects(at.copy('other', join(directory, 'none'), '/tmp/none'), { message: /none: No such file/ });
   await t.rejects(at.write('other', join(directory, 'from/x'), ''), { message: /^other: cannot write/ });
   await t.rejects(at.read('other', directory), { message: /^other: cannot read/ });
-  t.notOk(existsSync(join(directory, 'copies/to.part')));
+  t.same(readdirSync(join(directory, 'copies')), ['to']);
 });
 
 t.test("a program's status 255, a refused root login and a broken connection", async (t) => {

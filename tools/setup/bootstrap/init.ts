@@ -250,10 +250,12 @@ function joinStep(setup: Setup, { interfaces }: InitRequest, address: string): S
   return {
     name: 'nodes',
     title: `Adding node ${host} to cluster`,
-    isDone: async () =>
-      !setup.isDryRun &&
-      (await viewOf(setup, host))?.members.some(({ name }) => name === context.host) === true &&
-      !(await isUnfinished(setup, 'join', host)),
+    async isDone() {
+      const members = (setup.isDryRun ? undefined : await viewOf(setup, host))?.members ?? [];
+      // The single node of Debian's sample cluster is called node1, as this one may be.
+      const hasJoined = members.length > 1 && members.some(({ name }) => name === context.host);
+      return hasJoined && !(await isUnfinished(setup, 'join', host));
+    },
     async run() {
       const user = ownUser(setup, await loginUser(setup, host));
       const seed = user === 'root' ? context.host : `${user}@${context.host}`;
