@@ -77,6 +77,7 @@ const EDITS = {
   'a parameter': 'set ip0.fake 1',
   'a new resource': 'primitive new ocf:pacemaker:Dummy',
   'a ban': 'location ban g0 -inf: n1',
+  'a cluster property': 'property no-quorum-policy=freeze',
   'a lost failover': 'location pin g0 rule -inf: #uname ne n1',
 };
 

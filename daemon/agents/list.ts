@@ -1,7 +1,8 @@
 import { readdirSync, type Stats, statSync } from 'node:fs';
 import { join } from 'node:path';
-import type { AgentName, Environment } from './name.js';
+import { type AgentName, agentName, type Environment } from './name.js';
 import { pluginFile, pluginNames } from './plugins.js';
+import { snapshotAgents, snapshotNames } from './snapshot.js';
 
 const INIT_DIRECTORY = '/etc/init.d';
 const FENCE_DIRECTORY = '/usr/sbin';
@@ -29,7 +30,7 @@ export function standards(env: Environment): string[] {
     'ocf',
     'service',
     'lsb',
-    ...(units().length > 0 ? ['systemd'] : []),
+    ...(types('systemd', undefined, env).length > 0 ? ['systemd'] : []),
     ...(types('stonith', undefined, env).length > 0 ? ['stonith'] : []),
   ];
 }
@@ -37,8 +38,18 @@ export function standards(env: Environment): string[] {
 export const ocfDirectory = (env: Environment): string => join(env['OCF_ROOT'] || '/usr/lib/ocf', 'resource.d');
 
 /** Providers of OCF agents, sorted. */
-export const providers = (env: Environment): string[] =>
-  entries(ocfDirectory(env)).filter((name) => isDirectory(join(ocfDirectory(env), name)));
+export function providers(env: Environment): string[] {
+  const saved = snapshotNames(env, 'ocf:');
+  if (saved) return [...new Set(saved.map((name) => name.replace(/:.*/, '')))];
+  return entries(ocfDirectory(env)).filter((name) => isDirectory(join(ocfDirectory(env), name)));
+}
+
+export const installedAgents = (env: Environment): AgentName[] =>
+  standards(env).flatMap((standard) =>
+    (standard === 'ocf' ? providers(env) : [undefined]).flatMap((provider) =>
+      types(standard, provider, env).map((type) => agentName(standard, provider, type)),
+    ),
+  );
 
 /** Providers of an OCF agent of this type, sorted; letter case does not matter, as for Pacemaker. */
 export function providersOf(type: string, env: Environment): string[] {
@@ -51,10 +62,12 @@ export function providersOf(type: string, env: Environment): string[] {
  * @param provider of OCF agents: those of every provider if absent
  */
 export function types(standard: string, provider: string | undefined, env: Environment): string[] {
+  const saved = standard === 'ocf' ? undefined : snapshotNames(env, `${standard}:`);
+  if (saved) return saved;
   switch (standard) {
     case 'ocf':
       return (provider === undefined ? providers(env) : [provider])
-        .flatMap((name) => programs(join(ocfDirectory(env), name)))
+        .flatMap((name) => snapshotNames(env, `ocf:${name}:`) ?? programs(join(ocfDirectory(env), name)))
         .sort();
     case 'lsb':
       return programs(INIT_DIRECTORY);
@@ -79,6 +92,7 @@ function foldersOf({ standard, provider }: AgentName, env: Environment): string[
 
 /** The file that is an agent, if it is there. Units of systemd are none. */
 export function agentFile(agent: AgentName, env: Environment): string | undefined {
+  if (snapshotAgents(env)) return undefined;
   const { standard, provider, type } = agent;
   if ((standard === 'lsb' || standard === 'service') && type.startsWith('/')) return [type].find(isProgram);
   const path = standard === 'stonith' ? type.replace(/^external\//, '') : type;

@@ -7,6 +7,7 @@ import type { AgentMetadata } from './metadata.js';
 import { type AgentName, agentText, type Environment } from './name.js';
 import { pluginMetadata } from './plugins.js';
 import { scriptMetadata, unitMetadata } from './service-metadata.js';
+import { snapshotAgents } from './snapshot.js';
 
 /** Milliseconds an agent may take to answer. */
 const AGENT_TIMEOUT_MS = 30_000;
@@ -21,8 +22,8 @@ const parsed = new Map<string, Promise<AgentMetadata>>();
  * @throws CibError `ENOENT` if there is no such agent, `EIO` if it gives no answer, `bad_xml` if the
  * answer is no metadata
  */
-export function readAgent(agent: AgentName, env: Environment): Promise<AgentMetadata> {
-  const key = `${ocfDirectory(env)} ${agentText(agent)}`;
+export async function readAgent(agent: AgentName, env: Environment): Promise<AgentMetadata> {
+  const key = `${snapshotAgents(env) ? env['CIB_file'] : ocfDirectory(env)} ${agentText(agent)}`;
   let known = parsed.get(key);
   if (!known) {
     known = readMetadata(agent, env).then(async (text) => (await import('./parse-metadata.js')).parseMetadata(text));
@@ -34,6 +35,12 @@ export function readAgent(agent: AgentName, env: Environment): Promise<AgentMeta
 /** The same as text, as the agent printed it. @throws as `readAgent`, apart from `bad_xml` */
 export async function readMetadata(agent: AgentName, env: Environment): Promise<string> {
   const name = agentText(agent);
+  const saved = snapshotAgents(env);
+  if (saved) {
+    const metadata = saved.get(name) ?? saved.get(name.replace(/\.service$/, ''));
+    if (metadata === undefined) throw new CibError('ENOENT', `${name}: no such agent in the snapshot`);
+    return metadata;
+  }
   const file = agentFile(agent, env);
   if (file === undefined) {
     const unit = ['systemd', 'service'].includes(agent.standard) ? unitMetadata(agent.type) : undefined;

@@ -1,5 +1,5 @@
 import { CibError } from '../../cib/result/error.js';
-import type { Word } from './words.js';
+import type { LogicalLine, Word } from './words.js';
 
 /** A command line that cannot be understood: what is wrong, and at which word. */
 export class SyntaxFault extends CibError {
@@ -26,4 +26,15 @@ function describe(problem: string, words: readonly Word[], at: number, context: 
   const near = words[at]?.text;
   const line = words.map(({ text }) => text).join(' ');
   return `syntax${context ? ` in ${context}` : ''}: ${problem}${near ? ` near <${near}>` : ''} parsing '${line}'`;
+}
+
+/** An error about a line, with its place in the file. */
+export function located(error: CibError, line: LogicalLine, file: string | undefined): CibError {
+  const offset = error instanceof SyntaxFault ? error.offset : (error.place.column ?? 1) - 1;
+  return new CibError(
+    error.code,
+    error.message,
+    { ...line.place(offset), ...(file !== undefined && { file }) },
+    error.details,
+  );
 }

@@ -1,4 +1,5 @@
 import type { Element } from '../../cib/xml/element.js';
+import { conditionText } from '../../daemon/scheduler/explain/rule.js';
 import { withTemplate } from '../../tools/configuration/workspace/template.js';
 import type { Workspace } from '../../tools/configuration/workspace/workspace.js';
 
@@ -13,6 +14,9 @@ export const STYLES: Styles = {
   rsc_template: { fillcolor: '#ffd457', color: '#b9b9b9', shape: 'box', style: 'rounded,filled,dashed' },
   'class:stonith': { shape: 'box', style: 'dashed' },
   location: { style: 'dashed', dir: 'none' },
+  colocation: { color: '#00aeef', arrowhead: 'dot', constraint: 'false' },
+  'colocation:negative': { color: '#ed1c24', arrowhead: 'tee' },
+  rule: { shape: 'note', color: '#7ac142' },
   clone: { color: '#ec008c' },
   ms: { color: '#f8981d' },
   bundle: { color: '#00aeef', style: 'rounded' },
@@ -30,7 +34,7 @@ function attributes(pairs: Readonly<Record<string, string>>): string {
 
 /**
  * The configuration as a graph for dot(1): nodes and resources, groups as boxes around their members,
- * orders as arrows, and locations as dashed lines to nodes.
+ * orders as arrows, colocations as coloured lines, and locations as dashed lines to nodes or to their rules.
  */
 export function configurationGraph(workspace: Workspace, styles: Styles = STYLES): string {
   const drawing = new Drawing(workspace, styles);
@@ -59,6 +63,8 @@ class Drawing {
         return this.order(element);
       case 'location':
         return this.location(element);
+      case 'colocation':
+        return this.colocation(element);
       default:
         return [];
     }
@@ -119,16 +125,53 @@ class Drawing {
     return lines;
   }
 
+  /** From each dependent resource to its primary. */
+  private colocation(element: Element): string[] {
+    const score = scoreLabel(element);
+    const style = { ...this.styles['colocation'], ...(score.startsWith('-') && this.styles['colocation:negative']) };
+    const edge = (dependent?: string, primary?: string, roles: (string | undefined)[] = []): string => {
+      const label = [score, roles[0], roles[1] && `with ${roles[1]}`].filter(Boolean).join(' ');
+      return this.edge(this.first(dependent), this.first(primary), { label, ...style });
+    };
+    const sets = element.elements('resource_set').map((set) => ({
+      ids: set.elements('resource_ref').map(({ id }) => id),
+      isSequential: set.get('sequential') !== 'false',
+      role: set.get('role'),
+    }));
+    if (sets.length === 0)
+      return [
+        edge(element.get('rsc'), element.get('with-rsc'), [element.get('rsc-role'), element.get('with-rsc-role')]),
+      ];
+    // A member depends on the one before it, but a set on the one after it.
+    return sets.flatMap(({ ids, isSequential, role }, at) => {
+      const next = sets[at + 1];
+      const primaries = next?.ids.slice(next.isSequential ? -1 : 0) ?? [];
+      return [
+        ...(isSequential ? ids.slice(1).map((id, before) => edge(id, ids[before], [role, role])) : []),
+        ...(isSequential ? ids.slice(0, 1) : ids).flatMap((id) =>
+          primaries.map((primary) => edge(id, primary, [role, next?.role])),
+        ),
+      ];
+    });
+  }
+
   private location(element: Element): string[] {
-    const resource = element.get('rsc');
-    if (resource === undefined) return [];
-    const rules = [...element.elements('rule')];
-    const expression = rules.length === 1 ? rules[0]?.child('expression') : undefined;
-    const named = expression?.get('attribute') === '#uname' && expression.get('operation') === 'eq';
-    const node = element.get('node') ?? (named ? expression?.get('value') : undefined);
-    if (node === undefined) return [];
-    const label = (element.get('score') ?? rules[0]?.get('score') ?? '').replace('INFINITY', 'inf');
-    return [this.edge(node, this.first(resource), { ...(label ? { label } : {}), ...this.styles['location'] })];
+    const pattern = element.get('rsc-pattern');
+    const ids = [...element.walk()].flatMap((each) => (each.name === 'resource_ref' ? each.id : each.get('rsc')) ?? []);
+    const targets = pattern === undefined ? ids.map((id) => this.first(id)) : [`/${pattern}/`];
+    return (element.has('node') ? [element] : element.elements('rule')).flatMap((source, at) => {
+      const [expression, other] = source.elements();
+      const named = !other && expression?.get('attribute') === '#uname' && expression.get('operation') === 'eq';
+      const node = source.get('node') ?? (named ? expression.get('value') : undefined);
+      const from = node ?? `${element.id} ${at + 1}`;
+      const label = scoreLabel(source);
+      return [
+        ...(node === undefined ? [this.vertex(from, conditionText(source).replaceAll('\\', '\\\\'), ['rule'])] : []),
+        ...targets.map((target) =>
+          this.edge(from, target, { ...(label ? { label } : {}), ...this.styles['location'] }),
+        ),
+      ];
+    });
   }
 
   private edge(from: string, to: string, style: Readonly<Record<string, string>>): string {
@@ -144,3 +187,6 @@ class Drawing {
 }
 
 const HOLDERS: Readonly<Record<string, string>> = { clone: 'clone', master: 'ms', bundle: 'bundle' };
+
+const scoreLabel = (element: Element): string =>
+  (element.get('score') ?? element.get('score-attribute') ?? '').replace('INFINITY', 'inf');

@@ -5,7 +5,7 @@ import { CibError } from '../../cib/result/error.js';
 import { whyMissing } from '../../daemon/clients/cib/capabilities.js';
 import type { CibClient } from '../../daemon/clients/cib/client.js';
 import { pendingTrial } from '../../daemon/clients/cib/trial.js';
-import { free } from '../grammar/expectation.js';
+import { FILE, free } from '../grammar/expectation.js';
 import type { Reader } from '../grammar/reader.js';
 import type { Session } from '../session.js';
 
@@ -19,6 +19,8 @@ export interface CommitWords {
   /** Milliseconds. */
   confirmWithin?: number;
   note?: Note;
+  /** A file of failover tests that the result must pass. */
+  test?: string | undefined;
 }
 
 const OPPOSITES: Readonly<Record<string, string>> = {
@@ -38,6 +40,7 @@ export function commitWords(reader: Reader, session: Session, allowed: readonly 
     if (word === 'force') words.force = true;
     else if (word === 'mine' || word === 'theirs') words.prefer = word;
     else if (word === 'merge' || word === 'replace') words.mode = word;
+    else if (word === 'test') words.test = reader.any(FILE);
     else if (word === 'comment') words.note = { comment: reader.any(free('<text>')) };
     else {
       const minutes = Number(reader.take(/\d+(\.\d+)?/, free('<minutes>'))?.[0] ?? '10');

@@ -3,6 +3,7 @@ import type { Impact } from '../../tools/configuration/impact/impact.js';
 import type { Workspace } from '../../tools/configuration/workspace/workspace.js';
 import { report } from '../report.js';
 import type { Session } from '../session.js';
+import { exposureFinder } from './schedule.js';
 
 /**
  * Change the configuration from a level where nothing is edited: what was changed is written at once.
@@ -44,5 +45,11 @@ async function write(session: Session, workspace: Workspace): Promise<boolean> {
 export async function impactNow(session: Session): Promise<Impact> {
   const { impactOfEdits } = await import('../../tools/configuration/impact/edits.js');
   const { pendingCommit } = await import('../following.js');
-  return impactOfEdits(await pendingCommit(session), await session.cib(), session.now().getTime());
+  return impactOfEdits(
+    await pendingCommit(session),
+    await session.cib(),
+    session.now().getTime(),
+    undefined,
+    exposureFinder(session),
+  );
 }

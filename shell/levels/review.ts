@@ -9,6 +9,7 @@ import type { CheckSettings, Verdict } from '../../tools/configuration/workspace
 import type { Session } from '../session.js';
 import { waiterOf } from '../wait.js';
 import type { CommitWords } from './commit-words.js';
+import { exposureFinder } from './schedule.js';
 import { secretNames } from './secrets.js';
 
 /** The user declined, or could not be asked. The reason was already shown. */
@@ -32,7 +33,7 @@ export async function checkSettings(session: Session): Promise<CheckSettings> {
 export const isInteractive = ({ canAsk, options }: Session, { force }: Pick<CommitWords, 'force'>): boolean =>
   canAsk && !force && !options.regression;
 
-export interface ReviewOptions extends Pick<CommitWords, 'force'> {
+export interface ReviewOptions extends Pick<CommitWords, 'force' | 'test'> {
   /** The user has accepted whatever the change interrupts. */
   readonly agreed?: boolean | undefined;
   /** A script gets the impact too, on stderr. */
@@ -49,9 +50,14 @@ export async function reviewerFor(session: Session, options: ReviewOptions): Pro
     removal: { waiter: await waiterOf(session), force: options.force || session.options.force },
     now: session.now,
     verified: (verdict) => judge(session, verdict, options.force),
+    test: await testGateFor(session, options.test),
+    findExposures: asks ? exposureFinder(session) : undefined,
     planned: asks ? (impact) => agree(session, impact, options) : logs ? (impact) => log(session, impact) : undefined,
   };
 }
+
+export const testGateFor = async (session: Session, file: string | undefined): Promise<Reviewer['test']> =>
+  file === undefined ? undefined : (await import('../scenarios/run.js')).testGate(session, file);
 
 async function judge(session: Session, { errors, findings, accepted }: Verdict, force: boolean): Promise<void> {
   for (const text of errors) session.say('error', text);
@@ -104,6 +110,6 @@ export async function commitRequest(session: Session, line: string, words: Commi
     confirmWithin: words.confirmWithin,
     note: words.note,
     call: { withoutQuorum: words.force },
-    reviewer: await reviewerFor(session, { force: words.force, logsImpact: true }),
+    reviewer: await reviewerFor(session, { force: words.force, test: words.test, logsImpact: true }),
   };
 }

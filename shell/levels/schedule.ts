@@ -1,5 +1,7 @@
 import type { Cluster, RunOptions } from '../../cib/cluster/model/cluster.js';
 import type { Element } from '../../cib/xml/element.js';
+import type { CibClient } from '../../daemon/clients/cib/client.js';
+import type { ExposureFinder } from '../../tools/configuration/impact/impact.js';
 import type { Session } from '../session.js';
 
 /** The CIB at hand, in a schema that the scheduler works with. */
@@ -13,14 +15,14 @@ export async function currentCib(session: Session): Promise<Element> {
 export async function stagedCib(session: Session): Promise<Element> {
   if (!session.openWorkspace?.isChanged) return currentCib(session);
   const { pendingCommit } = await import('../following.js');
-  return withCurrentStatus(session, (await pendingCommit(session)).cib);
+  return withCurrentStatus(await session.cib(), (await pendingCommit(session)).cib);
 }
 
 /** An edited configuration with the cluster's current status and quorum, in a schema that the scheduler works with. */
-export async function withCurrentStatus(session: Session, edited: Element): Promise<Element> {
+export async function withCurrentStatus(client: CibClient, edited: Element): Promise<Element> {
   const { upgradeConfigured } = await import('../../cib/upgrade/configured.js');
   const { replacing } = await import('../../tools/configuration/commit/review.js');
-  const current = (await (await session.cib()).call({ operation: 'query' })).output as Element;
+  const current = (await client.call({ operation: 'query' })).output as Element;
   const { cib } = replacing(current, edited);
   const schema = edited.get('validate-with');
   if (schema !== undefined) cib.set('validate-with', schema);
@@ -32,3 +34,11 @@ export async function scheduleNow(session: Session, run: Omit<RunOptions, 'now'>
   const [cib, { schedule }] = await Promise.all([currentCib(session), import('../../daemon/scheduler/schedule.js')]);
   return schedule(cib, { now: session.now().getTime(), ...run });
 }
+
+export const exposureFinder =
+  (session: Session): ExposureFinder =>
+  async (change) => {
+    const { addedExposures } = await import('../../tools/prediction/exposure.js');
+    const { votesOf } = await import('../../tools/prediction/start.js');
+    return addedExposures(change, await votesOf(session, change.after));
+  };

@@ -3,7 +3,7 @@ import { Comment, Element } from '../../cib/xml/element.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import { kindOf, type ObjectKind, OP_DEFAULTS, PRIMITIVE, RSC_DEFAULTS } from '../../tools/configuration/kinds.js';
 import type { DraftObject, PlacedDraft } from '../../tools/configuration/objects.js';
-import { SyntaxFault } from '../grammar/fault.js';
+import { located, SyntaxFault } from '../grammar/fault.js';
 import { Reader } from '../grammar/reader.js';
 import { logicalLines, splitWords, type Word } from '../grammar/words.js';
 import type { ParseContext } from './kind.js';
@@ -80,15 +80,7 @@ export function readText(text: string, reading: ParseContext, file?: string): Pl
       if (draft.kind === PRIMITIVE) primitives.set(draft.element.id, draft.element);
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
-      const offset = error instanceof SyntaxFault ? error.offset : (error.place.column ?? 1) - 1;
-      errors.push(
-        new CibError(
-          error.code,
-          error.message,
-          { ...line.place(offset), ...(file !== undefined && { file }) },
-          error.details,
-        ),
-      );
+      errors.push(located(error, line, file));
     }
   }
   throwAll(errors);

@@ -24,6 +24,7 @@ const PAGES = [
   'docs/concepts.md',
   'docs/differences.md',
   'docs/durability.md',
+  'docs/failover-tests.md',
   'docs/fencing-and-quorum.md',
   'docs/first-cluster.md',
   'docs/health.md',
@@ -83,6 +84,8 @@ t.test('docs/labs.md', async (t) => {
   t.match((await runUntilMatch('crm status', /website.*Started/)).output, /website.*Started/);
   t.match(await run('crm_resource --wait'), { status: 0 });
 });
+
+t.test('docs/failover-tests.md', (t) => follow(t, examplesOf('docs/failover-tests.md')));
 
 t.test('docs/scripting.md', (t) => follow(t, examplesOf('docs/scripting.md')));
 

@@ -3,13 +3,15 @@ import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Node } from '../../cib/cluster/model/node.js';
 import { bundleOf } from '../../cib/cluster/model/relations.js';
 import type { Primitive } from '../../cib/cluster/model/resource.js';
+import { snapshotIn } from '../../cib/document/snapshot.js';
+import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import { type Configuration, readConfiguration } from '../../daemon/fencer/configuration.js';
 import { schedule } from '../../daemon/scheduler/schedule.js';
 import type { QuorumVotes } from '../../daemon/simulation/prediction/votes.js';
 import { DEFAULTS } from '../setup/sbd/disk.js';
 import { Durations } from './durations.js';
-import type { MembershipFacts, NodeFacts } from './facts.js';
+import { type MembershipFacts, type NodeFacts, QUORUM_VOTES } from './facts.js';
 
 export interface Survey {
   readonly cluster: Cluster;
@@ -31,10 +33,23 @@ export function survey(cib: Element, nodes: readonly NodeFacts[], now: number): 
     cluster,
     facts,
     membership: nodes.find((each) => each.membership)?.membership,
-    votes: nodes.find((each) => each.membership?.votes)?.membership?.votes,
+    votes: nodes.find((each) => each.membership?.votes)?.membership?.votes ?? savedVotes(cib),
     fencers,
     durations: new Durations(cluster, nodes),
   };
+}
+
+/** The votes in a snapshot. */
+export function savedVotes(cib: Element): QuorumVotes | undefined {
+  const json = snapshotIn(cib)?.votes;
+  if (json === undefined) return undefined;
+  try {
+    const votes: unknown = JSON.parse(json);
+    if (QUORUM_VOTES(votes)) return votes as QuorumVotes;
+  } catch (error) {
+    if (!(error instanceof SyntaxError)) throw error;
+  }
+  throw new CibError('EINVAL', 'invalid votes in the snapshot: save it again with `crm snapshot`');
 }
 
 export function fencerOn({ cib, run }: Cluster, node: string, facts: Survey['facts']): Configuration {

@@ -7,13 +7,14 @@ import { schedule } from '../../daemon/scheduler/schedule.js';
 import type { Timing } from '../../daemon/simulation/downtime.js';
 import { baseline, type Outcome } from '../../daemon/simulation/prediction/predict.js';
 import type { QuorumVotes } from '../../daemon/simulation/prediction/votes.js';
-import { membersOf } from '../health/survey.js';
+import { membersOf, savedVotes } from '../health/survey.js';
 import type { SetupContext } from '../hosts/context.js';
 import { infrastructureOf } from './infrastructure.js';
 
-/** The votes of the running cluster, also for a shadow copy of it. Undefined if they cannot be read. */
+/** The votes of a snapshot, or of the running cluster, also for a shadow copy of it. Undefined if they cannot be read. */
 export async function votesOf(context: SetupContext, cluster: Cluster): Promise<QuorumVotes | undefined> {
-  if (context.env['CIB_file']) return undefined;
+  const saved = savedVotes(cluster.cib);
+  if (saved || context.env['CIB_file']) return saved;
   const { quorumVotes } = await import('../health/collect/membership.js');
   try {
     const engine = await openAdministration(context.env, 'crm');

@@ -82,6 +82,7 @@ function Remedy({ explanation: { remedy } }: { readonly explanation: Explanation
   return (
     <p>
       Suggested change: {remedy.change}. Then {remedy.result}.{' '}
+      {remedy.cost.length > 0 && `Cost: ${remedy.cost.join('; ')}. `}
       {lines && (
         <button type="button" onClick={() => run(...lines)}>
           Preview changes

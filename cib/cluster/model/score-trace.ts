@@ -32,6 +32,8 @@ export interface Cause {
   readonly id?: string | undefined;
   /** The other resource of a colocation. */
   readonly other?: string | undefined;
+  /** Facts that are known only while the score is given. */
+  readonly detail?: string | undefined;
 }
 
 /** A part of what a node is worth to a resource, or of what the resource is worth to be promoted there. */

@@ -4,7 +4,7 @@ import { isClone } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { INFINITY_SCORE } from '../../../cib/number/score.js';
 import { kindOf } from '../kinds/kind.js';
-import { compareCapacities, hasRoom, needsOf } from './capacity.js';
+import { compareCapacities, hasRoom, needsOf, utilizationValue } from './capacity.js';
 import { affects } from './colocation/apply.js';
 import { colocationsOf, colocationsWithThis } from './colocation/lists.js';
 import { candidatesInHashOrder, isAvailable } from './nodes.js';
@@ -28,9 +28,25 @@ export function forbidFullNodes(resource: Resource): Node | undefined {
   const roomiest = any ? undefined : roomiestOf(resource);
   const needed = any ? needs : needsOf(resource);
   for (const { node } of available) {
-    if (!hasRoom(node, needed)) prefer(resource, node, -INFINITY_SCORE, { source: 'utilization' });
+    if (hasRoom(node, needed)) continue;
+    const detail = resource.cluster.scoreTrace && shortageText(node, needed, needsOf(resource));
+    prefer(resource, node, -INFINITY_SCORE, { source: 'utilization', detail });
   }
   return roomiest;
+}
+
+/** For example `needs cpu=4, but 1 is free (used by db)`. */
+function shortageText(node: Node, needed: ReadonlyMap<string, number>, own: ReadonlyMap<string, number>): string {
+  const shortages = [...needed].flatMap(([name, amount]) => {
+    const free = utilizationValue(node.utilization.get(name));
+    if (amount <= free) return [];
+    const users = node.assigned
+      .filter(({ utilization }) => utilizationValue(utilization.get(name)) > 0)
+      .map(({ id }) => id);
+    const company = amount === own.get(name) ? '' : ' together with colocated resources';
+    return `needs ${name}=${amount}${company}, but ${free} is free${users.length > 0 ? ` (used by ${users.join(', ')})` : ''}`;
+  });
+  return shortages.join('; ');
 }
 
 /** The node with the most room; of equals, the one that Pacemaker comes across first. */

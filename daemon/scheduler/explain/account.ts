@@ -5,6 +5,7 @@ import { addScores } from '../../../cib/number/score.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { NodeAccount, Part } from './explanation.js';
 import { countText, operationText } from './failure.js';
+import { ruleFacts } from './rule.js';
 import type { Subject } from './subject.js';
 import { destinationOf } from './subject.js';
 
@@ -102,10 +103,10 @@ const IMPLIED: Readonly<Record<string, string>> = {
   '#replica-remote-with-host-remote': "the remote connection to its container's host",
 };
 
-function textOf({ source, id, other, resource, node, score }: Contribution): string {
+function textOf({ source, id, other, resource, node, score, detail }: Contribution): string {
   switch (source) {
     case 'location':
-      return `location constraint ${id}`;
+      return `location constraint ${id}${ruleFacts(resource.cluster, id ?? '', node)}`;
     case 'health':
       return `node health (${id})`;
     case 'stickiness':
@@ -133,9 +134,9 @@ function textOf({ source, id, other, resource, node, score }: Contribution): str
     case 'role':
       return 'next role is Stopped';
     case 'promotion':
-      return 'promotion score set by the agent';
+      return detail ?? 'promotion score set by the agent';
     case 'utilization':
-      return 'insufficient capacity (utilization)';
+      return `insufficient capacity (utilization): ${detail}`;
     case 'remote':
       return 'this resource type cannot run on this node type';
     case 'container':

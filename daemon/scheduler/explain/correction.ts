@@ -5,9 +5,10 @@ export type Correction =
   | { readonly kind: 'start' | 'manage' | 'end-maintenance'; readonly resource: string }
   | { readonly kind: 'meta'; readonly resource: string; readonly name: string; readonly value: string }
   | { readonly kind: 'cleanup'; readonly resource: string; readonly node: string | undefined }
-  | { readonly kind: 'move'; readonly resource: string; readonly node: string }
+  | { readonly kind: 'move' | 'move-promoted'; readonly resource: string; readonly node: string }
   | { readonly kind: 'end-standby' | 'end-node-maintenance'; readonly node: string }
   | { readonly kind: 'delete-attribute'; readonly node: string; readonly name: string }
+  | { readonly kind: 'set-attribute'; readonly node: string; readonly name: string; readonly value: string }
   | { readonly kind: 'start-nodes'; readonly nodes: readonly string[] }
   | { readonly kind: 'grant'; readonly ticket: string };
 
@@ -27,6 +28,10 @@ export function crmCommand(correction: Correction): string {
     case 'cleanup':
     case 'move':
       return `crm resource ${correction.kind} ${correction.resource}${correction.node ? ` ${correction.node}` : ''}`;
+    case 'move-promoted':
+      return `crm_resource --move --promoted --resource ${correction.resource} --node ${correction.node}`;
+    case 'set-attribute':
+      return `crm node attribute ${correction.node} set ${correction.name} ${correction.value}`;
     case 'end-standby':
       return `crm node online ${correction.node}`;
     case 'end-node-maintenance':

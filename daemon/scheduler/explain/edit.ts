@@ -129,6 +129,30 @@ export const clearNodeAttribute = (node: string, name: string, text: string, cor
   },
 });
 
+/** The attribute is permanent if any node has it in the configuration, and otherwise one that an agent maintains. */
+export function setNodeAttribute(original: Element, node: string, name: string, value: string): Edit {
+  const isTransient = !configuration(original)
+    ?.child('nodes')
+    ?.some((each) => each.get('name') === name);
+  return {
+    text: isTransient
+      ? `fix what keeps the node attribute ${name} of ${node} from being ${value}`
+      : `set the node attribute ${name} of ${node} to ${value}`,
+    // Overwriting what an agent has found would only defeat the rule.
+    corrections: isTransient ? [] : [{ kind: 'set-attribute', node, name, value }],
+    apply(cib) {
+      const section = isTransient ? cib.child('status') : configuration(cib)?.child('nodes');
+      const entry = section?.elements().find((each) => each.get('uname') === node);
+      if (!entry) return false;
+      const owner = isTransient
+        ? (entry.child('transient_attributes') ?? entry.append(new Element('transient_attributes')))
+        : entry;
+      setPair(owner, 'instance_attributes', name, value);
+      return true;
+    },
+  };
+}
+
 export const setOption = (name: string, value: string): Edit => ({
   text: `set the cluster option ${name} to ${value}`,
   corrections: [{ kind: 'option', name, value }],
@@ -153,15 +177,23 @@ export const grantTicket = (ticket: string): Edit => ({
 });
 
 /** Bind a resource to a node, as `crm_resource --move` does. */
-export const moveTo = (resource: string, node: string): Edit => ({
-  text: `move ${resource} to ${node}`,
-  corrections: [{ kind: 'move', resource, node }],
+export const moveTo = (resource: string, node: string, isPromoted = false): Edit => ({
+  text: `move ${isPromoted ? 'the promoted role of ' : ''}${resource} to ${node}`,
+  corrections: [{ kind: isPromoted ? 'move-promoted' : 'move', resource, node }],
   apply(cib) {
     const whole = configuration(cib);
     const constraints = whole?.child('constraints') ?? whole?.append(new Element('constraints'));
     const id = `cli-prefer-${resource}`;
     constraintOf(cib, id)?.remove();
-    constraints?.append(new Element('rsc_location', { id, rsc: resource, node, score: 'INFINITY' }));
+    constraints?.append(
+      new Element('rsc_location', {
+        id,
+        rsc: resource,
+        node,
+        score: 'INFINITY',
+        ...(isPromoted && { role: 'Promoted' }),
+      }),
+    );
     return constraints !== undefined;
   },
 });

@@ -76,6 +76,8 @@ export interface Obstacle {
     | 'joining'
     /** One of `blocksOf`. */
     | 'safeguard'
+    /** A promotable clone runs, and no instance will be promoted. */
+    | 'unpromoted'
     | 'no-node';
   readonly resource?: string;
   readonly text: string;
@@ -101,4 +103,6 @@ export interface Remedy {
   readonly arguments?: readonly string[];
   /** What would come of it. */
   readonly result: string;
+  /** What it would interrupt besides, e.g. `db would stop on n1`. */
+  readonly cost: readonly string[];
 }

@@ -2,13 +2,14 @@ import { blocksOf } from '../../../cib/cluster/blocks.js';
 import { type Action, OrderingFlag } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
-import { within } from '../../../cib/cluster/model/relations.js';
+import { cloneOf, isPrimitive, printableId, within } from '../../../cib/cluster/model/relations.js';
 import type { Primitive, Resource } from '../../../cib/cluster/model/resource.js';
 import { Role, roleName } from '../../../cib/cluster/model/role.js';
 import { targetRole } from '../../../cib/cluster/target-role.js';
 import { latestAction } from '../actions/find.js';
 import { isAvailable } from '../assignment/nodes.js';
 import { stallOf } from '../graph/stall.js';
+import { promotionScores } from '../kinds/clone/promotion-score.js';
 import { orderingCycles } from '../orderings/cycles.js';
 import type { Obstacle } from './explanation.js';
 import type { Subject } from './subject.js';
@@ -17,7 +18,7 @@ import { blockedStopOf, destinationOf } from './subject.js';
 /** What keeps a resource from running, or the cluster from touching it; not what scores of nodes say. */
 export function obstaclesOf({ primitives, resource }: Subject): Obstacle[] {
   const found = [...clusterObstacles(resource.cluster), ...deadlocks(resource.cluster, primitives)];
-  found.push(...safeguardObstacles(resource.cluster, primitives));
+  found.push(...safeguardObstacles(resource.cluster, primitives), ...promotionObstacles(primitives));
   for (const each of primitives) found.push(...ownObstacles(each));
   const seen = new Set<string>();
   return found.filter(({ text }) => !seen.has(text) && seen.add(text));
@@ -48,6 +49,21 @@ function* safeguardObstacles(cluster: Cluster, primitives: readonly Primitive[])
   for (const { resource, text, release } of blocksOf(cluster))
     if (resource === undefined || primitives.some(({ xml }) => xml.id === resource))
       yield { kind: 'safeguard', ...(resource !== undefined && { resource }), text: `${text}. ${release}` };
+}
+
+function* promotionObstacles(primitives: readonly Primitive[]): IterableIterator<Obstacle> {
+  const active = primitives.find(
+    (each) => cloneOf(each)?.promotable && each.activeNodes.length > 0 && destinationOf(each),
+  );
+  const clone = active && cloneOf(active);
+  if (!active || !clone || targetRole(active) === Role.unpromoted) return;
+  const instances = [...within(clone)].filter(isPrimitive);
+  if (instances.some((each) => destinationOf(each)?.role === Role.promoted)) return;
+  const hasScore = instances.some((each) => each.assigned && promotionScores(each)(each.assigned).known);
+  const reason = hasScore
+    ? ''
+    : `: no promotion score exists (the agent sets it in the node attribute master-${printableId(active)})`;
+  yield { kind: 'unpromoted', resource: clone.id, text: `no instance of ${clone.id} can be promoted${reason}` };
 }
 
 /** A cycle is reported even while its resources run: they will not come back after their next stop. */

@@ -2,11 +2,14 @@ import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { cloneOf, isPrimitive, outermost, topResource, within } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
+import { Role } from '../../../cib/cluster/model/role.js';
 import { isDisabled } from '../../../cib/cluster/target-role.js';
+import { INFINITY_SCORE } from '../../../cib/number/score.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { schedule } from '../schedule.js';
 import { chainOf } from './chain.js';
 import type { Correction } from './correction.js';
+import { costOf } from './cost.js';
 import {
   both,
   clearFailures,
@@ -22,10 +25,13 @@ import {
 } from './edit.js';
 import type { NodeAccount, Obstacle, Remedy } from './explanation.js';
 import { holdersOf } from './obstacles.js';
+import { attributeEdits } from './rule.js';
 import { destinationOf, isUp, type Subject, subjectNamed } from './subject.js';
 
 /** Each costs a run of the scheduler. */
 const MOST_TRIES = 60;
+/** Leaves tries for other changes in a large cluster. */
+const MAX_GUARDED_NODES = 4;
 
 /** What is known, to make guesses from. */
 export interface Findings {
@@ -59,8 +65,9 @@ export function findRemedy(
       change: edit.text,
       command: commands.join('; '),
       commands,
-      ...(argumentsOf && { arguments: edit.corrections.map(argumentsOf) }),
+      ...(argumentsOf && commands.length > 0 && { arguments: edit.corrections.map(argumentsOf) }),
       result: resultOf(after),
+      cost: costOf(subject, cluster, after.resource.cluster),
     };
   }
   return undefined;
@@ -98,6 +105,8 @@ function* candidates(cluster: Cluster, findings: Findings): IterableIterator<Edi
   yield* ownState(findings);
   // Before constraints: what they ask for was wanted, what failed was not
   yield* othersDown(cluster, findings.subject);
+  yield* ruleAttributes(cluster, findings);
+  if (findings.node !== undefined) yield* movePrimaries(findings.subject, findings.node);
   yield* constraintsBehind(cluster.cib, findings, (score) => score < 0);
   yield* constraintsBehind(cluster.cib, findings, (score) => score > 0);
   yield* nodeStates(cluster, findings);
@@ -169,6 +178,27 @@ function* constraintsBehind(
         const constraint = constraintOf(cib, id);
         if (constraint) yield removeConstraint(constraint);
       }
+    }
+  }
+}
+
+/** A rule on a node attribute is a guard: the node should meet it, rather than the guard be removed. */
+function* ruleAttributes(cluster: Cluster, { accounts, node: asked }: Findings): IterableIterator<Edit> {
+  const usable = accounts.filter(({ node, unavailable }) => unavailable.length === 0 && node === (asked ?? node));
+  for (const { node, contributions } of usable.slice(0, MAX_GUARDED_NODES)) {
+    for (const { source, id, score } of contributions)
+      if (source === 'location' && id && score < 0) yield* attributeEdits(cluster, id, node);
+  }
+}
+
+/** Moves of the resources, or promoted roles, that the subject must run with. */
+function* movePrimaries({ primitives }: Subject, node: string): IterableIterator<Edit> {
+  const reached = new Set(primitives.flatMap((each) => [...around(each)]));
+  for (const { thisWithColocations } of reached) {
+    for (const { id, primary, primaryRole, score } of thisWithColocations) {
+      if (score < INFINITY_SCORE) continue;
+      if (!id.startsWith('#')) yield moveTo(outermost(primary).id, node, primaryRole === Role.promoted);
+      for (const each of around(primary)) reached.add(each);
     }
   }
 }

@@ -1,9 +1,9 @@
 import { scoreText } from '../../../cib/number/score.js';
-import { passes } from './explain.js';
+import { type ExplainOptions, passes } from './explain.js';
 import type { Explanation, NodeAccount, Part, Standing } from './explanation.js';
 
 /** An explanation as sentences, a paragraph for each part. */
-export function explanationText(explanation: Explanation): string {
+export function explanationText(explanation: Explanation, options: Pick<ExplainOptions, 'remedy'> = {}): string {
   const { standings, nodes, tie, obstacles, node, runs, remedy } = explanation;
   const states = standings.map((each) => `  ${standingText(each)}`);
   const noted = obstacles.map(({ text }) => `  ${text}`);
@@ -22,8 +22,14 @@ export function explanationText(explanation: Explanation): string {
   const chosen = nodes.filter((each) => node === undefined || each.node === node || each.chosen);
   if (chosen.length > 0) paragraphs.push(['Node scores:', ...chosen.flatMap(accountLines)]);
   if (tie !== undefined) paragraphs.push([`${tie}.`]);
-  if (remedy) paragraphs.push([`Suggested change: ${remedy.change}. Then ${remedy.result}.`, `  ${remedy.command}`]);
-  else if (!runs && !passes(obstacles)) paragraphs.push(['No single change was found that would resolve this.']);
+  if (remedy)
+    paragraphs.push([
+      `Suggested change: ${remedy.change}. Then ${remedy.result}.`,
+      ...(remedy.command ? [`  ${remedy.command}`] : []),
+      ...(remedy.cost.length > 0 ? [`Cost: ${remedy.cost.join('; ')}.`] : []),
+    ]);
+  else if (options.remedy !== false && !runs && !passes(obstacles))
+    paragraphs.push(['No single change was found that would resolve this.']);
   return `${paragraphs.map((lines) => lines.join('\n')).join('\n\n')}\n`;
 }
 
@@ -34,6 +40,8 @@ function verdict({ resource, node, runs, standings, obstacles }: Explanation): s
     return `${resource} is running${where}; it has to stop, but cannot.`;
   if (is && runs && node === undefined && standings.some(moves)) return `${resource} is running, and will be moved.`;
   if (is && runs && standings.some(restarts)) return `${resource} is running${where}, and will be restarted.`;
+  if (is && runs && obstacles.some(({ kind }) => kind === 'unpromoted'))
+    return `${resource} is running${where}, but no instance will be promoted.`;
   if (is && runs) return `${resource} is running${where}.`;
   if (is && node !== undefined) return `${resource} is running on ${node}, but will not stay there.`;
   if (is && standings.some(({ next }) => next)) return `${resource} is running, but will be partly stopped.`;

@@ -84,10 +84,12 @@ export const monitorOf = (primitive: Resource): OperationConfig | undefined =>
 function crash(world: World, primitive: Resource, isPermanent: boolean): void {
   const [node] = primitive.activeNodes;
   if (!node || !isPrimitive(primitive)) return;
+  world.facts.crashed.add(instanceKey(primitive, node));
+  // No monitor runs in maintenance mode.
+  if (primitive.maintenance || node.maintenance) return;
   const intervalMs = monitorOf(primitive)?.intervalMs ?? ASSUMED_MONITOR_INTERVAL_MS;
   const monitor = { primitive, node, task: 'monitor', intervalMs };
   if (!monitorOf(primitive)) world.assumptions.add('the cluster notices the failure of a resource that has no monitor');
-  world.facts.crashed.add(instanceKey(primitive, node));
   record(world, monitor, OCF_NOT_RUNNING, primitive.role === Role.promoted ? OCF_RUNNING_PROMOTED : OCF_SUCCESS);
   const restarts = (task: string, interval: number): boolean =>
     (metaOf(primitive, node, task, interval, findConfig(primitive, task, interval)).get('on-fail') ?? 'restart') ===

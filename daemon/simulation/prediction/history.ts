@@ -23,7 +23,10 @@ const historyName = (resource: Resource): string => resourceXml(resource).id ?? 
 
 function historyOf(world: World, primitive: Primitive, node: Node): Element {
   const [state, name] = [world.stateOf(node), historyName(primitive)];
-  return world.simulated.history(state, name) ?? world.simulated.addHistory(state, name, {});
+  // A history can name an instance of an anonymous clone with its number.
+  const [plain, numbered] = [name, primitive.historyId ?? primitive.id].map((id) => world.simulated.history(state, id));
+  const known = primitive.activeNodes.includes(node) ? (numbered ?? plain) : (plain ?? numbered);
+  return known ?? world.simulated.addHistory(state, name, {});
 }
 
 export function record(
@@ -37,6 +40,8 @@ export function record(
     if (value === undefined) history.unset(name);
     else history.set(name, value);
   }
+  // Old entries lack the node, and would not be ordered by their call IDs.
+  for (const entry of history.elements()) entry.set('on_node', node.name);
   const resource = history.id ?? '';
   recordResult(
     history,
@@ -68,7 +73,9 @@ export function eraseHistory(
   node: Node,
   matches: (entry: Element) => boolean = () => true,
 ): void {
-  for (const entry of historyOf(world, primitive, node).elements()) if (matches(entry)) entry.remove();
+  const history = historyOf(world, primitive, node);
+  for (const entry of history.elements()) if (matches(entry)) entry.remove();
+  if (history.children.length === 0) history.unset('shutdown-lock');
 }
 
 export const isFailureEntry = ({ id }: Element): boolean => id?.endsWith('_last_failure_0') === true;

@@ -10,6 +10,7 @@ import type { Node } from '../../../cib/cluster/model/node.js';
 import { isPrimitive } from '../../../cib/cluster/model/relations.js';
 import { int } from '../../../cib/number/int.js';
 import { INFINITY_SCORE } from '../../../cib/number/score.js';
+import type { Element } from '../../../cib/xml/element.js';
 import { eventKind } from '../../scheduler/graph/graph-xml.js';
 import { type ActionResult, execute } from '../execute.js';
 import {
@@ -21,12 +22,13 @@ import {
   record,
   recordReload,
 } from './history.js';
-import { hostOf } from './services.js';
+import { hostOf, servesClients } from './services.js';
 import { type Fault, instanceKey, type World } from './world.js';
 
 const OCF_ERR_GENERIC = 1;
 
 export interface PlayedOperation extends Operation {
+  readonly action: Action;
   /** The reason why it failed. */
   readonly fault: Fault | undefined;
 }
@@ -75,7 +77,7 @@ function perform(world: World, action: Action, played: PlayedTransition): Action
   if (eventKind(action) === 'pseudo_event' || !isPrimitive(resource) || task === 'notify') return 'done';
   const operation = { primitive: resource, node, task, intervalMs: int(meta.get('interval'), 0) };
   const fault = faultOf(world, operation);
-  played.operations.push({ ...operation, fault });
+  played.operations.push({ ...operation, action, fault });
   if (fault) fail(world, operation);
   else succeed(world, operation, Math.max(0, int(meta.get('op_target_rc'), 0)));
   return fault ? 'failed' : 'done';
@@ -110,7 +112,9 @@ function fail(world: World, given: Operation): void {
   const { migrationThreshold, cluster } = primitive;
   record(world, operation, OCF_ERR_GENERIC, 0);
   if (task === 'start') world.facts.crashed.add(instanceKey(primitive, node));
-  const isFatal = task === 'stop' || (task === 'start' && cluster.options.startFailureIsFatal);
+  // Endless attempts to start a connection or a fence device keep no service down.
+  const isFatal =
+    task === 'stop' || (task === 'start' && (cluster.options.startFailureIsFatal || !servesClients(primitive)));
   // Each retry would fail too, until the threshold is reached.
   raiseFailCount(
     world,
@@ -121,9 +125,13 @@ function fail(world: World, given: Operation): void {
 
 function succeed(world: World, operation: Operation, expected: number): void {
   const { primitive, node, task, intervalMs } = operation;
+  const isSameRecurring = (entry: Element): boolean =>
+    intervalOf(entry) === intervalMs &&
+    !isFailureEntry(entry) &&
+    (task === 'cancel' || entry.get('operation') === task);
   switch (task) {
     case 'cancel':
-      eraseHistory(world, primitive, node, (entry) => intervalOf(entry) === intervalMs && !isFailureEntry(entry));
+      eraseHistory(world, primitive, node, isSameRecurring);
       break;
     case 'delete':
     case 'lrm_delete':
@@ -144,7 +152,13 @@ function succeed(world: World, operation: Operation, expected: number): void {
       record(world, { ...operation, task: 'start' }, expected, expected);
       noteStart(world, operation);
       break;
+    case 'stop':
+      // It supersedes all earlier results but a failure, which counts until it is cleaned up.
+      eraseHistory(world, primitive, node, (entry) => !isFailureEntry(entry));
+      record(world, operation, expected, expected);
+      break;
     default:
+      if (intervalMs > 0) eraseHistory(world, primitive, node, isSameRecurring);
       record(world, operation, expected, expected);
   }
 }

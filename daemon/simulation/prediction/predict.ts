@@ -67,7 +67,7 @@ function playUntilIdle(world: World, origin: Cluster, before: Placement, first: 
     }
     const played = play(world, cluster);
     if (played.operations.length === 0 && !played.changesNodes) {
-      return outcomeOf(world, cluster, { before, transitions, stalled: stallOf(cluster)?.text });
+      return outcomeOf(world, cluster, { before, transitions, stalled: stallText(cluster) });
     }
     transitions.push(played);
     for (const operation of played.operations) if (!operation.fault) updateScores(world, origin, operation);
@@ -90,6 +90,14 @@ const isLast = ({ cluster, operations, changesNodes, isComplete }: PlayedTransit
     ({ primitive, task, fault }) =>
       !fault && PLAIN_TASKS.has(task) && !primitive.isRemoteConnection && !cloneOf(primitive),
   );
+
+/** A transition can be left with the monitors of resources that do not start. That alone does no harm. */
+function stallText(cluster: Cluster): string | undefined {
+  const stall = stallOf(cluster);
+  return [...(stall?.actions ?? [])].some(({ pseudo, task }) => !pseudo && task !== 'monitor')
+    ? stall?.text
+    : undefined;
+}
 
 function loopText(transitions: readonly PlayedTransition[]): string {
   const operations = transitions.slice(-2).flatMap((each) => each.operations);

@@ -9,7 +9,8 @@ import type { Operation } from './history.js';
 import { hostOf } from './services.js';
 import type { World } from './world.js';
 
-const FIRST_SCORE = 1;
+/** More than 1, which is what the scheduler leaves a primary whose dependants cannot run beside it. */
+const FIRST_SCORE = 10;
 
 interface Score {
   /** The node that has the attribute. */

@@ -3,6 +3,7 @@ import type { Cluster, RunOptions } from '../../../cib/cluster/model/cluster.js'
 import type { Node } from '../../../cib/cluster/model/node.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { isMember } from '../../../cib/cluster/node-state.js';
+import { SNAPSHOT_ELEMENT } from '../../../cib/document/snapshot.js';
 import { Element } from '../../../cib/xml/element.js';
 import { schedule } from '../../scheduler/schedule.js';
 import { SimulatedCluster } from '../simulated-cluster.js';
@@ -75,7 +76,9 @@ export class World {
   ) {
     this.cib = cib.cloneShallow();
     this.cib.children.push(...cib.elements('configuration'));
-    this.cib.append(cib.child('status')?.clone() ?? new Element('status'));
+    const status = this.cib.append(new Element('status'));
+    for (const each of cib.child('status')?.elements() ?? [])
+      if (each.name !== SNAPSHOT_ELEMENT) status.append(each.clone());
     this.run = run;
     this.infrastructure = infrastructure;
     this.facts = { ...facts, off: new Map(facts.off), crashed: new Set(facts.crashed) };

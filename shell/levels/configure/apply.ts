@@ -1,16 +1,17 @@
 import { diff } from '../../../cib/patch/diff.js';
 import { CibError } from '../../../cib/result/error.js';
+import type { Reviewer } from '../../../tools/configuration/commit/review.js';
 import { type Impact, impactText } from '../../../tools/configuration/impact/impact.js';
 import type { Workspace } from '../../../tools/configuration/workspace/workspace.js';
 import { flag, list, maybe, object } from '../../answer/shape.js';
 import type { Grammar } from '../../grammar/argument.js';
-import { FILE } from '../../grammar/expectation.js';
+import { FILE, literal } from '../../grammar/expectation.js';
 import { type CommandResult, command, type Message } from '../../level.js';
 import { PLANNED_CHANGE, type PlannedChange, planOf, planText } from '../../plan/plan.js';
 import type { Session } from '../../session.js';
 import { impactNow } from '../edits.js';
-import { checkSettings, Declined, reviewerFor } from '../review.js';
-import { secretNames } from '../secrets.js';
+import { checkSettings, Declined, reviewerFor, testGateFor } from '../review.js';
+import { maskAsInSnapshot, secretNames } from '../secrets.js';
 import { refuseEmpty } from './excerpt.js';
 import { IMPACT_OUTPUT } from './impact.js';
 import { contentOf, draftsIn } from './load.js';
@@ -19,6 +20,8 @@ import { SELECTOR, select } from './selection.js';
 interface Apply {
   readonly file: string;
   readonly plan: boolean;
+  /** A file of failover tests that the result must pass. */
+  readonly test: string | undefined;
   readonly selectors: readonly string[];
 }
 
@@ -35,21 +38,23 @@ type Result = CommandResult<Applied>;
 const CHANGES = 2;
 
 const APPLIED: Grammar<Apply> = {
-  usage: '<file> [--plan] [<selector> ...]',
+  usage: '<file> [--plan] [--test <file>] [<selector> ...]',
   read(reader) {
     const words: string[] = [];
     let plan = false;
+    let test: string | undefined;
     while (!reader.done) {
       if (reader.next === '--plan') {
         reader.any({ title: '--plan' });
         plan = true;
-      } else words.push(reader.any(words.length === 0 ? FILE : SELECTOR));
+      } else if (test === undefined && reader.keyword('--test')) test = reader.any(FILE);
+      else words.push(reader.any(words.length === 0 ? FILE : SELECTOR));
     }
     reader.expect(words.length === 0 ? FILE : { title: '--plan', complete: () => [{ text: '--plan' }] });
-    if (words.length > 0) reader.expect(SELECTOR);
+    if (words.length > 0) for (const each of [literal('--test'), SELECTOR]) reader.expect(each);
     const [file, ...selectors] = words;
     if (file === undefined) return reader.fail('Expected <file>');
-    return { file, plan, selectors };
+    return { file, plan, test, selectors };
   },
 };
 
@@ -61,16 +66,17 @@ export const APPLY = command({
     'the file are deleted, except nodes and the attributes and constraints that the cluster and its agents maintain. Selectors ' +
     'limit the command to the matching objects. It is idempotent: nothing is written if nothing differs. A file ' +
     'without statements is refused, unless crm runs with --force. The change is verified and confirmed as in `commit`.\n\n' +
-    '--plan only shows the changes and their impact; the exit status is 0 without changes, 2 with changes, and 1 if verification would refuse them.',
+    '--plan only shows the changes and their impact; the exit status is 0 without changes, 2 with changes, and 1 if verification would refuse them. ' +
+    'With --test, the result must also pass the failover tests in that file.',
   examples: ['apply cluster.crm', 'apply cluster.crm --plan', 'apply web.crm type:location'],
   grammar: APPLIED,
   skill: 'administrator',
   edits: (words) => !words.includes('--plan'),
-  async run({ file, plan, selectors }, session) {
+  async run(request, session) {
     if ((await session.workspace()).isChanged) throw new CibError('EBUSY', 'commit or discard the staged edits first');
     session.dropWorkspace();
     try {
-      return await applied(session, file, plan, selectors);
+      return await applied(session, request);
     } finally {
       session.dropWorkspace();
     }
@@ -88,37 +94,53 @@ export const APPLY = command({
   },
 });
 
-async function applied(session: Session, file: string, plan: boolean, selectors: readonly string[]) {
+async function applied(session: Session, { file, plan, test, selectors }: Apply) {
   const workspace = await session.workspace();
   const text = await contentOf(file);
   const xml = /^\s*</.test(text);
   const drafts = draftsIn(text, file, xml, await session.readingOf(workspace));
+  await maskAsInSnapshot(session, workspace.base, drafts);
   refuseEmpty(session, drafts, file);
   const { declare } = await import('../../plan/declare.js');
   declare(workspace, drafts, selectors.length === 0 ? workspace.objects : existing(session, selectors));
   const changed = diff(workspace.base, workspace.cib, { ignoreVersion: true, exact: true }).changes.length > 0;
-  if (!changed) return { value: { changes: [], applied: false } };
+  const gate = await testGateFor(session, test);
+  if (!changed) {
+    await gate?.(workspace.cib, await session.cib());
+    return { value: { changes: [], applied: false } };
+  }
   const found = await (await import('../../drafts/saved.js')).findSaved(session, file);
   if (found) (await import('./load-merge.js')).warnOfOverwritten(session, file, found.saved, workspace);
   const changes = await planOf(workspace.base, workspace.cib);
-  return plan ? planned(session, workspace, changes) : committed(session, workspace, changes);
+  return plan ? planned(session, workspace, changes, gate) : committed(session, workspace, changes, gate);
 }
 
-async function planned(session: Session, workspace: Workspace, changes: PlannedChange[]): Promise<Result> {
+async function planned(
+  session: Session,
+  workspace: Workspace,
+  changes: PlannedChange[],
+  test: Reviewer['test'],
+): Promise<Result> {
   const { verifyChange } = await import('../../../tools/configuration/workspace/verify.js');
   const [client, settings] = [await session.cib(), await checkSettings(session)];
   const { errors, findings, accepted } = await verifyChange(workspace, client, settings, session.now());
   const messages: Message[] = [...errors.map((text) => ({ level: 'error', text }) as const), ...findings];
   // The CIB refuses what the schema does not allow, even with --force.
   if (errors.length > 0) return { value: { changes, applied: false }, messages, failed: true };
+  if (accepted || session.options.force) await test?.(workspace.cib, client);
   const value = { changes, impact: await impactNow(session), applied: false };
   return accepted || session.options.force ? { value, messages, status: CHANGES } : { value, messages, failed: true };
 }
 
-async function committed(session: Session, workspace: Workspace, changes: PlannedChange[]): Promise<Result> {
+async function committed(
+  session: Session,
+  workspace: Workspace,
+  changes: PlannedChange[],
+  test: Reviewer['test'],
+): Promise<Result> {
   const { commitReviewed } = await import('../../../tools/configuration/commit/commit.js');
   const isShadow = session.env['CIB_shadow'] !== undefined;
-  const reviewer = await reviewerFor(session, { force: session.options.force, isShadow });
+  const reviewer = { ...(await reviewerFor(session, { force: session.options.force, isShadow })), test };
   try {
     await commitReviewed(await session.cib(), workspace, { secret: await secretNames(session), reviewer });
   } catch (error) {

@@ -65,18 +65,25 @@ async function tell(session: Session, error: CibError): Promise<void> {
   session.say('info', 'resolve with `commit mine` or `commit theirs`; non-conflicting changes are merged');
 }
 
-const WORDS = ['force', 'replace', 'mine', 'theirs', 'confirm', 'comment'];
+const WORDS = ['force', 'replace', 'mine', 'theirs', 'confirm', 'comment', 'test'];
 
 const REQUEST: Grammar<CommitRequest> = {
-  usage: '[force] [replace] [mine|theirs] [confirm [<minutes>]] [comment <text>]',
+  usage: '[force] [replace] [mine|theirs] [confirm [<minutes>]] [comment <text>] [test <file>]',
   read: (reader, session) => commitWords(reader, session, WORDS),
 };
 
 export const COMMIT = command({
   name: 'commit',
   summary: 'Commit the staged edits to the CIB',
-  help: 'Merges the edits with concurrent changes and verifies the result: new errors stop the commit unless `force` is given, warnings do not. On a terminal, shows the impact and asks for confirmation if a running resource would be interrupted.\n\nA conflict shows the base and both versions, with the other author. On a terminal you keep one of them or edit the object; a script writes nothing. `mine` or `theirs` resolves all conflicts.\n\nWith `confirm`, the cluster rolls the commit back unless `confirm` follows within that many minutes (default: 10), even if this host fails. All edits become one change, which `cib log` shows with its `comment`.',
-  examples: ['commit', 'commit force', 'commit confirm 5', 'commit mine', 'commit comment "longer timeouts"'],
+  help: 'Merges the edits with concurrent changes and verifies the result: new errors stop the commit unless `force` is given, warnings do not. On a terminal, shows the impact and asks for confirmation if a running resource would be interrupted.\n\nA conflict shows the base and both versions, with the other author. On a terminal you keep one of them or edit the object; a script writes nothing. `mine` or `theirs` resolves all conflicts.\n\nWith `test`, the merged result must pass the failover tests in that file, even with `force`. With `confirm`, the cluster rolls the commit back unless `confirm` follows within that many minutes (default: 10), even if this host fails. All edits become one change, which `cib log` shows with its `comment`.',
+  examples: [
+    'commit',
+    'commit force',
+    'commit confirm 5',
+    'commit mine',
+    'commit test failover.test',
+    'commit comment "longer timeouts"',
+  ],
   grammar: REQUEST,
   waits: true,
   async run(request, session) {

@@ -2,6 +2,7 @@ import { CibError } from '../../../cib/result/error.js';
 import type { Session } from '../../session.js';
 import { level } from '../define.js';
 import { AUDIT } from '../root/audit.js';
+import { TEST } from '../root/test.js';
 import { APPLY } from './apply.js';
 import { BLAME } from './blame.js';
 import { CHANGES } from './changes.js';
@@ -66,6 +67,7 @@ export const CONFIGURE = level({
     GRAPH,
     IMPACT,
     AUDIT,
+    TEST,
     COMMIT,
     CONFIRM,
     REBASE,

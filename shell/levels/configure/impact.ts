@@ -23,6 +23,16 @@ export const IMPACT_OUTPUT: Shape = object({
   byPacemaker: maybe(
     flag("The effects are from the installed Pacemaker's scheduler, which disagrees with metronome's"),
   ),
+  deferred: maybe(
+    list('effect', EFFECT_OUTPUT, 'Effects that wait for the end of maintenance mode, or for a resource to be managed'),
+  ),
+  exposures: maybe(
+    list(
+      'exposure',
+      object({ node: text(), resources: list('resource', text()), reason: maybe(text()) }),
+      'Nodes whose loss becomes a lasting outage',
+    ),
+  ),
   unknown: maybe(text('Why the impact is unknown or incomplete')),
 });
 
@@ -31,7 +41,8 @@ export const IMPACT = command({
   summary: 'Summarize the impact of committing the staged edits',
   help:
     'Lists the starts, stops, moves, restarts and fencing that the edits would cause, omitting actions that would ' +
-    'happen anyway. On a terminal, `commit` shows the same summary and asks before interrupting a running resource.',
+    'happen anyway. It also lists what maintenance mode defers, and warns if the loss of a node would newly cause ' +
+    'a lasting outage. On a terminal, `commit` shows the same summary and asks before interrupting a running resource.',
   grammar: nothing,
   run: async (_, session) => ({ value: await impactNow(session) }),
   output: IMPACT_OUTPUT,

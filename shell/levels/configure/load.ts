@@ -15,6 +15,7 @@ import { updateKeepingState } from '../../plan/declare.js';
 import { knownState } from '../../plan/maintained.js';
 import type { Session } from '../../session.js';
 import { readText } from '../../syntax/read.js';
+import { maskAsInSnapshot } from '../secrets.js';
 import { draftsOfXml, refuseEmpty } from './excerpt.js';
 
 interface Load {
@@ -99,6 +100,7 @@ async function put(
 ): Promise<void> {
   const { xml, method, file } = load;
   const drafts = draftsIn(text, file, xml, await session.readingOf(workspace));
+  await maskAsInSnapshot(session, workspace.base, drafts);
   if (method !== 'update') refuseEmpty(session, drafts, file);
   const part = method === 'update' ? [] : workspace.objects.filter(({ kind }) => kind !== NODE);
   const adding = method !== 'replace' && !xml;

@@ -65,6 +65,7 @@ const EXPLANATION = object({
       command: text('The command that applies the change'),
       commands: list('command', text(), 'The same, one command each'),
       result: text('The expected result'),
+      cost: list('effect', text(), 'What the change would do to other resources'),
     }),
   ),
 });

@@ -3,7 +3,9 @@ import { level } from '../define.js';
 import { AUDIT } from './audit.js';
 import { REPORT } from './report.js';
 import { SCHEMA } from './schema.js';
+import { SNAPSHOT } from './snapshot.js';
 import { STATUS, VERIFY } from './status.js';
+import { TEST } from './test.js';
 import { WATCH } from './watch.js';
 import { WEB } from './web.js';
 
@@ -91,5 +93,5 @@ export const ROOT = level({
   help:
     'Configure and manage a cluster. Enter a level by its name, or put a whole command on one line, as in ' +
     '`configure show`.',
-  entries: [...LEVELS, STATUS, WATCH, VERIFY, AUDIT, REPORT, SCHEMA, WEB],
+  entries: [...LEVELS, STATUS, WATCH, VERIFY, AUDIT, TEST, SNAPSHOT, REPORT, SCHEMA, WEB],
 });

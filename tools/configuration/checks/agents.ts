@@ -4,7 +4,7 @@ import { PRIMITIVE_META } from '../../../cib/options/primitive.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { type AgentFinding, checkOperations, checkParameters } from '../../../daemon/agents/check.js';
-import { agentFile, providers, standards, types } from '../../../daemon/agents/list.js';
+import { agentFile, installedAgents } from '../../../daemon/agents/list.js';
 import type { AgentMetadata } from '../../../daemon/agents/metadata.js';
 import { type AgentName, agentName, agentText, type Environment } from '../../../daemon/agents/name.js';
 import { readAgent } from '../../../daemon/agents/read.js';
@@ -61,11 +61,7 @@ function hintedParameter({ unknown, ...finding }: AgentFinding): CheckFinding {
 
 /** The installed agent with the most similar type; among equals, that of the same class and provider. */
 function nearestAgent(agent: AgentName, env: Environment): string | undefined {
-  const installed = standards(env).flatMap((standard) =>
-    (standard === 'ocf' ? providers(env) : [undefined]).flatMap((provider) =>
-      types(standard, provider, env).map((type) => agentName(standard, provider, type)),
-    ),
-  );
+  const installed = installedAgents(env);
   const likeness = ({ standard, provider }: AgentName): number =>
     Number(standard === agent.standard) + Number(provider === agent.provider);
   installed.sort((a, b) => likeness(b) - likeness(a));

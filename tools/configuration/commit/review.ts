@@ -2,7 +2,7 @@ import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../../daemon/clients/cib/client.js';
 import { warning } from '../checks/finding.js';
 import { impactOfEdits, prefetchStatus, type StatusReader } from '../impact/edits.js';
-import { type Impact, impactText } from '../impact/impact.js';
+import { type ExposureFinder, type Impact, impactText } from '../impact/impact.js';
 import { type CheckSettings, type Verdict, verifyChange } from '../workspace/verify.js';
 import type { Edits } from './conflicts.js';
 import type { RemovalPolicy } from './removal.js';
@@ -16,6 +16,9 @@ export interface Reviewer {
   merged?(edits: Edits): void;
   /** Unless the verdict is `accepted`, the commit needs force or the user's consent. */
   verified(verdict: Verdict): Promise<void> | void;
+  /** Gets the merged configuration after its verification, and throws if that fails the user's tests. */
+  test?: ((cib: Element, client: CibClient) => Promise<void>) | undefined;
+  findExposures?: ExposureFinder | undefined;
   /** Called if the change has an impact. Without it, the impact is not calculated. */
   planned?: ((impact: Impact) => Promise<void> | void) | undefined;
 }
@@ -44,9 +47,11 @@ export class Review {
     const findings = [...warnings.map(warning), ...verdict.findings];
     const texts = [...verdict.errors, ...findings.map(({ text }) => text)];
     if (this.isNew(texts)) await reviewer.verified({ ...verdict, findings });
+    await reviewer.test?.(edits.cib, client);
     if (!reviewer.planned) return;
-    const impact = await impactOfEdits(edits, client, now.getTime(), this.status);
-    const hasImpact = impact.effects.length > 0 || impact.stalled !== undefined;
+    const impact = await impactOfEdits(edits, client, now.getTime(), this.status, reviewer.findExposures);
+    const hasImpact =
+      impact.effects.length > 0 || (impact.stalled ?? impact.deferred ?? impact.exposures) !== undefined;
     if (hasImpact && this.isNew([impactText(impact)])) await reviewer.planned(impact);
   }
 

@@ -3,7 +3,7 @@ import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient, Reply } from '../../../daemon/clients/cib/client.js';
 import type { Edits } from '../commit/conflicts.js';
 import { removedIds } from '../workspace/removed-ids.js';
-import type { Impact } from './impact.js';
+import type { ExposureFinder, Impact } from './impact.js';
 
 /** Milliseconds for which an answer goes, if neither edits nor CIB change: `impact` is often followed by `commit`. */
 const FRESH = 30_000;
@@ -43,6 +43,7 @@ export async function impactOfEdits(
   client: CibClient,
   at: number,
   readStatus: StatusReader = () => queryStatus(client),
+  findExposures?: ExposureFinder,
 ): Promise<Impact> {
   const { predict } = await import('./predict.js');
   const { output: status, version } = await readStatus();
@@ -50,7 +51,7 @@ export async function impactOfEdits(
   if (known && at - known.at < FRESH && isSame(known.version, version)) return known.impact;
   const installed = await client.installedScheduler?.();
   const [before, after] = [withStatus(base, status), withStatus(cib, status)];
-  let impact = await predict(before, after, at, installed);
+  let impact = await predict(before, after, at, installed, findExposures);
   const ids = removedIds({ base, cib, renames });
   if (ids.length > 0)
     impact = await (await import('./removal.js')).withOrderedStops(impact, { ids, before, after }, at, installed);

@@ -1,3 +1,6 @@
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import type { Element } from '../../../cib/xml/element.js';
+
 /** What a change of the configuration would set going in the cluster. */
 export interface Impact {
   /** In the order in which the scheduler tells them. */
@@ -10,7 +13,27 @@ export interface Impact {
   readonly stalled?: string;
   /** The effects are those of the installed Pacemaker's scheduler, which disagrees with ours. */
   readonly byPacemaker?: true;
+  /** The effects that follow when maintenance mode ends, or when unmanaged resources are managed again. */
+  readonly deferred?: readonly Effect[];
+  readonly exposures?: readonly Exposure[];
 }
+
+/** After the change, but not before it, the loss of this node would be a lasting outage. */
+export interface Exposure {
+  readonly node: string;
+  readonly resources: readonly string[];
+  readonly reason?: string;
+}
+
+export interface ScheduledChange {
+  /** The CIB before the change, and the scheduler's result for it. */
+  readonly base: Element;
+  before(): Cluster;
+  readonly after: Cluster;
+}
+
+/** A front end provides it, since it knows how to reach the membership layer. */
+export type ExposureFinder = (change: ScheduledChange) => Promise<readonly Exposure[]>;
 
 export interface Effect {
   /** `Start`, `Stop`, `Move`, `Restart`, `Promote`, `Fence (reboot)` … */
@@ -32,7 +55,22 @@ export interface Effect {
  * One line each, for people.
  * @param isShadow a shadow copy was changed: nothing happens until that is committed
  */
-export function impactText({ effects, unknown, stalled, byPacemaker }: Impact, isShadow = false): string {
+export function impactText(impact: Impact, isShadow = false): string {
+  const { deferred = [], exposures = [] } = impact;
+  const later = deferred.map((effect) => `  * ${effectText(effect)}\n`).join('');
+  return [
+    plannedText(impact, isShadow),
+    later && `Deferred until maintenance mode ends, or the resources are managed again:\n${later}`,
+    ...exposures.map(exposureText),
+  ].join('');
+}
+
+function exposureText({ node, resources, reason }: Exposure): string {
+  const outage = resources.length > 0 ? `${resources.join(', ')} would not be recovered` : undefined;
+  return `WARNING: new single point of failure: if ${node} fails, ${[outage, reason].filter(Boolean).join('; ')}\n`;
+}
+
+function plannedText({ effects, unknown, stalled, byPacemaker }: Impact, isShadow: boolean): string {
   const lines = effects.map((effect) => `  * ${effectText(effect)}\n`);
   if (unknown !== undefined) lines.push(`  * further impact is unknown: ${unknown}\n`);
   if (stalled !== undefined) lines.push(`  * ${stalled}\n`);

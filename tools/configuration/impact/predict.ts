@@ -1,7 +1,7 @@
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { TransitionChange, Verb } from '../../../cib/cluster/model/graph.js';
-import { within } from '../../../cib/cluster/model/relations.js';
+import { primitivesOf, within } from '../../../cib/cluster/model/relations.js';
 import { Role } from '../../../cib/cluster/model/role.js';
 import { CibError } from '../../../cib/result/error.js';
 import { upgradeConfigured } from '../../../cib/upgrade/configured.js';
@@ -10,7 +10,7 @@ import type { InstalledScheduler } from '../../../daemon/clients/cib/capabilitie
 import { stallOf } from '../../../daemon/scheduler/graph/stall.js';
 import { schedule } from '../../../daemon/scheduler/schedule.js';
 import { Causes, type Evidence } from './causes.js';
-import type { Effect, Impact } from './impact.js';
+import type { Effect, ExposureFinder, Impact } from './impact.js';
 
 /** What runs goes on meanwhile. */
 const HARMLESS: ReadonlySet<Verb> = new Set(['Start', 'Promote', 'Migrate', 'Reload']);
@@ -26,6 +26,7 @@ export async function predict(
   changed: Element,
   now: number,
   installed?: InstalledScheduler,
+  findExposures?: ExposureFinder,
 ): Promise<Impact> {
   try {
     const cibs = { before: (await upgradeConfigured(given)).root, after: (await upgradeConfigured(changed)).root };
@@ -41,11 +42,39 @@ export async function predict(
       effects.push(withCause(effect, await causes.of(effect)));
     const isNewStall = stall && before && !stallOf(before);
     const impact = isNewStall ? { effects, interrupts: true, stalled: stall.text } : impactOf(effects, after);
-    return installed ? await asInstalled(impact, { given, changed, before, after }, installed) : impact;
+    const deferred = deferredEffects(cibs.before, after, wanted);
+    const exposures = await findExposures?.({
+      base: cibs.before,
+      before: () => before ?? schedule(cibs.before, { now }),
+      after,
+    });
+    return {
+      ...(installed ? await asInstalled(impact, { given, changed, before, after }, installed) : impact),
+      ...(deferred.length > 0 && { deferred }),
+      ...(exposures?.length && { exposures }),
+    };
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
     return { effects: [], interrupts: false, unknown: error.message };
   }
+}
+
+const SUSPENDING: ReadonlySet<string | undefined> = new Set(['maintenance-mode', 'maintenance', 'is-managed']);
+
+/** What the change would cause in addition if the cluster managed all resources. */
+function deferredEffects(base: Element, after: Cluster, planned: readonly Effect[]): Effect[] {
+  const suspends = (element: Element): boolean => element.name === 'nvpair' && SUSPENDING.has(element.get('name'));
+  const isAllManaged =
+    primitivesOf(after).every(({ managed }) => managed) && !after.nodes.some(({ maintenance }) => maintenance);
+  if (isAllManaged || !after.cib.some(suspends)) return [];
+  const whenManaged = (original: Element): Effect[] => {
+    const cib = original.clone();
+    for (const pair of [...cib.walk()].filter(suspends)) pair.remove();
+    return effectsOf(schedule(cib, { now: after.run.now }));
+  };
+  const effects = whenManaged(after.cib);
+  const known = new Set(effects.length === 0 ? [] : [...planned, ...whenManaged(base)].map(keyOf));
+  return effects.filter((effect) => !known.has(keyOf(effect)));
 }
 
 const withCause = (effect: Effect, cause: string | undefined): Effect =>

@@ -23,6 +23,10 @@ export function pcsArguments(correction: Correction): string {
       return `resource cleanup ${correction.resource}${correction.node ? ` node=${correction.node}` : ''}`;
     case 'move':
       return `resource move ${correction.resource} ${correction.node}`;
+    case 'move-promoted':
+      return `resource move-with-constraint ${correction.resource} ${correction.node} --promoted`;
+    case 'set-attribute':
+      return `node attribute ${correction.node} ${correction.name}=${correction.value}`;
     case 'end-standby':
       return `node unstandby ${correction.node}`;
     case 'end-node-maintenance':

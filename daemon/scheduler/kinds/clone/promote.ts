@@ -74,7 +74,8 @@ function setPriority(instance: Resource, clone: Clone): void {
   if (role === Role.started || role === Role.unknown) {
     const { score, known } = promotionScores(instance)(node);
     instance.priority = known ? score : -1;
-    instance.cluster.scoreTrace?.add(instance, node, instance.priority, { source: 'promotion' }, 'promotion');
+    const cause = { source: 'promotion', detail: known ? undefined : 'the agent has set no promotion score' } as const;
+    instance.cluster.scoreTrace?.add(instance, node, instance.priority, cause, 'promotion');
   } else if (role !== Role.promoted) instance.priority = -INFINITY_SCORE;
   addPromotedLocations(instance, instance.locations, node);
   addPromotedLocations(instance, clone.locations, node);

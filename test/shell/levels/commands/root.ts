@@ -6,6 +6,8 @@ export const ROOT_ROWS: LevelRows = {
     status: [{ run: 'status', prints: /vip\t\(ocf:heartbeat:Thing\):\t Started alpha/ }],
     verify: [{ run: 'verify', fails: true, prints: /Current cluster status:/ }],
     audit: [{ run: 'audit', fails: true, prints: /./ }],
+    test: [{ run: 'test DIR/none', fails: true, prints: /DIR\/none: No such file/ }],
+    snapshot: [{ run: 'snapshot - configured', prints: /<agent name="ocf:heartbeat:Thing"/ }],
     report: [
       {
         run: 'report DIR/x',

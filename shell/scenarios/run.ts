@@ -1,0 +1,38 @@
+/** Runs a file of failover tests for `test`, and as the condition of a commit. */
+import { CibError } from '../../cib/result/error.js';
+import type { Element } from '../../cib/xml/element.js';
+import type { Reviewer } from '../../tools/configuration/commit/review.js';
+import { runScenarios, type ScenarioResult } from '../../tools/prediction/scenarios/run.js';
+import type { TestFile } from '../../tools/prediction/scenarios/scenario.js';
+import { baselineFor } from '../../tools/prediction/start.js';
+import { contentOf } from '../levels/configure/load.js';
+import { withCurrentStatus } from '../levels/schedule.js';
+import type { Session } from '../session.js';
+import { readTestFile } from './read.js';
+import { countText, resultText } from './text.js';
+
+export const loadTests = async (session: Session, file: string): Promise<TestFile> =>
+  readTestFile(await contentOf(file), file, session.now());
+
+export async function runTests(session: Session, tests: TestFile, cib: Element): Promise<ScenarioResult[]> {
+  const progress = session.isOnTerminal ? session.console.progress : undefined;
+  const results: ScenarioResult[] = [];
+  for (const result of runScenarios(tests, await baselineFor(session, cib))) {
+    results.push(result);
+    progress?.(`${results.length} simulated`);
+  }
+  progress?.('');
+  return results;
+}
+
+/** The file is read once, although a concurrent change makes the tests run again. `force` does not override them. */
+export async function testGate(session: Session, file: string): Promise<NonNullable<Reviewer['test']>> {
+  const tests = await loadTests(session, file);
+  return async (cib, client) => {
+    const results = await runTests(session, tests, await withCurrentStatus(client, cib));
+    const failed = results.filter(({ passed }) => !passed);
+    for (const each of failed) session.say('error', resultText(each, session.console.paint).trimEnd());
+    if (failed.length > 0) throw new CibError('EINVAL', `${countText(results)}; nothing was changed`, { file });
+    session.say('info', `${file}: ${countText(results)}`);
+  };
+}

@@ -1,0 +1,78 @@
+/** Finds the part of a configuration whose failover a change can affect, so that only this part is simulated. */
+import { withoutInstance } from '../../cib/cluster/find.js';
+import { type Element, equal } from '../../cib/xml/element.js';
+
+const SECTIONS: ReadonlySet<string> = new Set(['resources', 'constraints', 'tags']);
+const IRRELEVANT: ReadonlySet<string> = new Set(['acls', 'alerts']);
+/** Attributes that hold an ID: the element's own, or that of another. */
+const ID_ATTRIBUTES: ReadonlySet<string> = new Set(['id', 'id-ref', 'rsc', 'with-rsc', 'first', 'then', 'template']);
+
+const sectionsOf = (cib: Element): Element[] => cib.child('configuration')?.elements() ?? [];
+
+const objectsOf = (cib: Element): Element[] =>
+  sectionsOf(cib).flatMap((section) => (SECTIONS.has(section.name) ? section.elements() : []));
+
+/** It provides fencing or a node, or can refer to any resource. */
+const affectsAll = (element: Element): boolean =>
+  element.name === 'nvpair'
+    ? element.get('name') === 'remote-node'
+    : element.name === 'bundle' ||
+      element.get('class') === 'stonith' ||
+      element.get('type') === 'remote' ||
+      element.has('rsc-pattern');
+
+function idsIn(element: Element, found: string[] = []): string[] {
+  const { flat } = element;
+  for (let at = 0; at < flat.length; at += 2)
+    if (ID_ATTRIBUTES.has(flat[at] as string)) found.push(flat[at + 1] as string);
+  if (element.get('name') === 'container') found.push(element.get('value') ?? '');
+  for (const child of element.children) if (child.kind === 'element') idsIn(child, found);
+  return found;
+}
+
+/**
+ * The IDs in the changed objects, in the objects that all others rely on, and in whatever is tied to those. The caller
+ * has to rule out placement by utilization, which ties all resources together.
+ * @returns undefined if the change can affect any resource
+ */
+export function relatedIds(before: Element, after: Element): ReadonlySet<string> | undefined {
+  const [earlier = [], later = []] = [before, after].map((cib) =>
+    sectionsOf(cib).filter(({ name }) => !SECTIONS.has(name) && !IRRELEVANT.has(name)),
+  );
+  if (earlier.length !== later.length || earlier.some((section, at) => !equal(section, later[at] as Element)))
+    return undefined;
+  const replaced = new Map(objectsOf(before).map((object) => [object.id, object]));
+  const current = objectsOf(after);
+  const added = current.filter((object) => {
+    const old = replaced.get(object.id);
+    return !(old && equal(old, object) && replaced.delete(object.id));
+  });
+  const all = [...current, ...replaced.values()];
+  const users = new Map<string, Element[]>();
+  for (const object of all) for (const id of idsIn(object)) if (!users.get(id)?.push(object)) users.set(id, [object]);
+  const tiedTo = (objects: readonly Element[]): Element[] => {
+    const found = new Set(objects);
+    for (const object of found) for (const id of idsIn(object)) for (const user of users.get(id) ?? []) found.add(user);
+    return [...found];
+  };
+  const changed = tiedTo([...added, ...replaced.values()]);
+  if (changed.some((object) => object.some(affectsAll))) return undefined;
+  const shared = tiedTo([...later, ...all.filter((object) => object.some(affectsAll))]);
+  return new Set([...changed, ...shared].flatMap((object) => idsIn(object)));
+}
+
+/** A view of a CIB without the other objects and their history. It shares elements with the CIB. */
+export function restrictedTo(cib: Element, ids: ReadonlySet<string>): Element {
+  const others = objectsOf(cib).filter(({ id }) => !ids.has(id ?? ''));
+  const dropped = new Set(others.flatMap((object) => idsIn(object)));
+  const view = (element: Element): Element => {
+    const copy = element.cloneShallow();
+    const isList = SECTIONS.has(element.name) || element.name === 'lrm_resources';
+    for (const child of element.elements()) {
+      if (!isList) copy.append(view(child));
+      else if (!dropped.has(withoutInstance(child.id ?? ''))) copy.children.push(child);
+    }
+    return copy;
+  };
+  return view(cib);
+}
