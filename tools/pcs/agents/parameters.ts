@@ -1,4 +1,5 @@
 import type { Element } from '../../../cib/xml/element.js';
+import { snapshotAgents } from '../../../daemon/agents/snapshot.js';
 import { ON_BEHALF } from '../../../daemon/pcsd/host.js';
 import type { PcsContext } from '../cli/context.js';
 import { valueIn, valuesIn } from '../editing/nvset.js';
@@ -149,6 +150,7 @@ const isOf = ({ name }: Agent, element: Element): boolean =>
 
 const canValidate = ({ env }: PcsContext, { name, actions }: Agent): boolean =>
   env[ON_BEHALF] === undefined &&
+  !snapshotAgents(env) &&
   (name.standard === 'ocf' || isStonith(name)) &&
   actions.some((action) => action.name === 'validate-all');
 
