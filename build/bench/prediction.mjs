@@ -32,9 +32,8 @@ function cpuOf(command, dist = at('dist')) {
   return [...times.matchAll(/(\d+)m([\d.]+)s/g)].reduce((sum, [, m, s]) => sum + 60 * Number(m) + Number(s), 0);
 }
 
-/** @param {string} command @param {string} [dist] */
-const median = (command, dist) =>
-  Array.from({ length: RUNS }, () => cpuOf(command, dist)).sort((a, b) => a - b)[RUNS >> 1] ?? Number.NaN;
+/** @param {() => number} measure */
+const median = (measure, runs = RUNS) => Array.from({ length: runs }, measure).sort((a, b) => a - b)[runs >> 1] ?? Number.NaN;
 
 /** @param {string} name @param {string[]} lines */
 const write = (name, lines) => writeFileSync(join(home, name), `${lines.join('\n')}\n`);
@@ -42,7 +41,7 @@ const write = (name, lines) => writeFileSync(join(home, name), `${lines.join('\n
 /** Five primitives: a group of three, one that follows the group, and one with a preferred node. @param {number} i */
 const application = (i) => [
   ...['disk', 'ip', 'app', 'proxy', 'job'].map(
-    (name) => `primitive ${name}${i} ocf:pacemaker:Dummy op monitor interval=10s`,
+    (name) => `primitive ${name}${i} ocf:pacemaker:Dummy params fake=0 op monitor interval=10s`,
   ),
   `group g${i} disk${i} ip${i} app${i}`,
   `colocation with${i} inf: proxy${i} g${i}`,
@@ -84,12 +83,14 @@ const EDITS = {
 try {
   prepare();
   console.log(`median CPU seconds of ${RUNS} runs, with ${values.resources} resources`);
-  console.log(`${median('crm test all.test').toFixed(2)}  crm test, ${SCENARIOS} scenarios (goal: 2)`);
-  console.log(`${median('crm audit').toFixed(2)}  crm audit (goal: 5)`);
+  console.log(`${median(() => cpuOf('crm test all.test')).toFixed(2)}  crm test, ${SCENARIOS} scenarios (goal: 2)`);
+  console.log(`${median(() => cpuOf('crm audit')).toFixed(2)}  crm audit (goal: 5)`);
   for (const [name, edit] of Object.entries(EDITS)) {
     write('edit.crm', ['configure', edit, 'impact', 'refresh']);
-    const seconds = median('crm --force -f edit.crm');
-    const ratio = values.previous && seconds / median('crm --force -f edit.crm', values.previous);
+    const command = 'crm --force -f edit.crm';
+    const seconds = median(() => cpuOf(command));
+    // The builds take turns, so that a change of the machine's load affects both.
+    const ratio = values.previous && median(() => cpuOf(command) / cpuOf(command, values.previous), 3 * RUNS);
     console.log(
       `${seconds.toFixed(2)}  impact of ${name}${ratio ? `: ${ratio.toFixed(2)} × the previous build (goal: 1.5)` : ''}`,
     );

@@ -3,6 +3,7 @@ import { withoutInstance } from '../../cib/cluster/find.js';
 import { type Element, equal } from '../../cib/xml/element.js';
 
 const SECTIONS: ReadonlySet<string> = new Set(['resources', 'constraints', 'tags']);
+const COLLECTIVES: ReadonlySet<string> = new Set(['group', 'clone', 'master']);
 const IRRELEVANT: ReadonlySet<string> = new Set(['acls', 'alerts']);
 /** Attributes that hold an ID: the element's own, or that of another. */
 const ID_ATTRIBUTES: ReadonlySet<string> = new Set(['id', 'id-ref', 'rsc', 'with-rsc', 'first', 'then', 'template']);
@@ -64,7 +65,12 @@ export function relatedIds(before: Element, after: Element): ReadonlySet<string>
 /** A view of a CIB without the other objects and their history. It shares elements with the CIB. */
 export function restrictedTo(cib: Element, ids: ReadonlySet<string>): Element {
   const others = objectsOf(cib).filter(({ id }) => !ids.has(id ?? ''));
-  const dropped = new Set(others.flatMap((object) => idsIn(object)));
+  const dropped = new Set<string | undefined>();
+  const drop = (object: Element): void => {
+    dropped.add(object.id);
+    if (COLLECTIVES.has(object.name)) object.elements().forEach(drop);
+  };
+  others.forEach(drop);
   const view = (element: Element): Element => {
     const copy = element.cloneShallow();
     const isList = SECTIONS.has(element.name) || element.name === 'lrm_resources';
