@@ -33,7 +33,8 @@ function cpuOf(command, dist = at('dist')) {
 }
 
 /** @param {() => number} measure */
-const median = (measure, runs = RUNS) => Array.from({ length: runs }, measure).sort((a, b) => a - b)[runs >> 1] ?? Number.NaN;
+const median = (measure, runs = RUNS) =>
+  Array.from({ length: runs }, measure).sort((a, b) => a - b)[runs >> 1] ?? Number.NaN;
 
 /** @param {string} name @param {string[]} lines */
 const write = (name, lines) => writeFileSync(join(home, name), `${lines.join('\n')}\n`);

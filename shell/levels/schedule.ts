@@ -42,3 +42,9 @@ export const exposureFinder =
     const { votesOf } = await import('../../tools/prediction/start.js');
     return addedExposures(change, await votesOf(session, change.after));
   };
+
+export async function warnOfOtherScheduler(session: Session, client: CibClient): Promise<void> {
+  const { schedulerWarning } = await import('../../tools/prediction/start.js');
+  const warning = await schedulerWarning(client, session.now().getTime());
+  if (warning !== undefined) session.say('warning', warning);
+}

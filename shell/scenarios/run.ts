@@ -6,7 +6,7 @@ import { runScenarios, type ScenarioResult } from '../../tools/prediction/scenar
 import type { TestFile } from '../../tools/prediction/scenarios/scenario.js';
 import { baselineFor } from '../../tools/prediction/start.js';
 import { contentOf } from '../levels/configure/load.js';
-import { withCurrentStatus } from '../levels/schedule.js';
+import { warnOfOtherScheduler, withCurrentStatus } from '../levels/schedule.js';
 import type { Session } from '../session.js';
 import { readTestFile } from './read.js';
 import { countText, resultText } from './text.js';
@@ -30,6 +30,7 @@ export async function testGate(session: Session, file: string): Promise<NonNulla
   const tests = await loadTests(session, file);
   return async (cib, client) => {
     const results = await runTests(session, tests, await withCurrentStatus(client, cib));
+    await warnOfOtherScheduler(session, client);
     const failed = results.filter(({ passed }) => !passed);
     for (const each of failed) session.say('error', resultText(each, session.console.paint).trimEnd());
     if (failed.length > 0) throw new CibError('EINVAL', `${countText(results)}; nothing was changed`, { file });

@@ -2,6 +2,7 @@
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
+import type { CibClient } from '../../daemon/clients/cib/client.js';
 import { openAdministration } from '../../daemon/clients/membership/open.js';
 import { schedule } from '../../daemon/scheduler/schedule.js';
 import type { Timing } from '../../daemon/simulation/downtime.js';
@@ -48,4 +49,25 @@ export async function timedBaseline(context: SetupContext, cib: Element): Promis
   const survey = await localSurvey(context, cib);
   const { cluster, facts, votes = await votesOf(context, cluster) } = survey;
   return { start: baseline(cluster, infrastructureOf(cluster, votes, facts)), timing: timingOf(survey) };
+}
+
+/** A warning if the cluster runs a Pacemaker whose scheduler already plans other actions than ours does. */
+export async function schedulerWarning(
+  client: Pick<CibClient, 'call' | 'installedScheduler'>,
+  now: number,
+): Promise<string | undefined> {
+  const installed = await client.installedScheduler?.();
+  const cib = installed && (await client.call({ operation: 'query' })).output;
+  if (!cib) return undefined;
+  const { ChangeComparison, installedChanges } = await import('../configuration/impact/installed.js');
+  const { scheduleConfigured } = await import('../configuration/impact/predict.js');
+  try {
+    const ours = await scheduleConfigured(cib, now);
+    if (new ChangeComparison(ours).areSame(await installedChanges(installed, cib, { now }), ours.changes))
+      return undefined;
+    return "the prediction may be wrong: metronome's scheduler and the installed Pacemaker's disagree about the current placement (see `cluster migrate --check`)";
+  } catch (error) {
+    if (!(error instanceof CibError)) throw error;
+    return `cannot compare with the installed Pacemaker's scheduler: ${error.message}`;
+  }
 }

@@ -46,6 +46,8 @@ export function baseline(cluster: Cluster, infrastructure: Infrastructure): Outc
     world.assumptions.add('all nodes are online, since the CIB has no status');
     for (const node of nodes.filter(({ kind }) => kind === 'cluster')) world.powerOn(node);
   }
+  if (!isNew && cluster.changes.some((change) => change.kind === 'node' || !change.blocked))
+    world.assumptions.add('the pending actions complete first');
   for (const name of attributesInRules(world)) world.assumptions.add(`agents do not change the node attribute ${name}`);
   const before = placementOf(cluster, (_, node) => isRunning(world, node));
   return playUntilIdle(world, cluster, before, completePending(world) || isNew ? world.schedule() : cluster);

@@ -40,9 +40,9 @@ export const COMMIT = command({
   help: "Merges the edits of the copy (by default the one in use) with what changed in the cluster since the copy was made, verifies the result, shows its impact and commits it as one change. If both sides changed the same setting, you choose or edit on a terminal; a script fails and nothing changes. `mine` or `theirs` resolves all conflicts, and `force` commits despite verification errors.\n\nA copy on which no edit was made or attempted is a snapshot: committing it restores it, on a terminal after a question if that overwrites newer changes. A snapshot, a copy without a base (empty or imported) and `replace` overwrite the cluster's configuration, with a warning that names what was overwritten. `merge` never replaces.\n\nWith `test`, the merged result must pass the failover tests in that file, even with `force`. With `confirm`, the cluster rolls the commit back unless `confirm` follows within that many minutes (default 10). `log` shows the `comment` and the name of the copy.",
   examples: [
     'commit',
-    'commit trial theirs',
-    'commit trial confirm 5',
-    'commit trial comment "longer timeouts"',
+    'commit test theirs',
+    'commit test confirm 5',
+    'commit test comment "longer timeouts"',
     'commit trial test failover.test',
     'commit backup replace',
   ],

@@ -2,7 +2,7 @@ import type { Consequence } from '../../../daemon/simulation/audit.js';
 import { either, flag, list, maybe, number, object, oneOf, text } from '../../answer/shape.js';
 import { flags } from '../../grammar/argument.js';
 import { command } from '../../level.js';
-import { stagedCib } from '../schedule.js';
+import { stagedCib, warnOfOtherScheduler } from '../schedule.js';
 
 const RESOURCES = list('resource', text());
 const SHIFTS = list('resource', object({ resource: text(), from: list('node', text()), to: list('node', text()) }));
@@ -56,6 +56,7 @@ export const AUDIT = command({
     const { auditDetails, auditSummary } = await import('../../../tools/prediction/audit-text.js');
     const { timedBaseline } = await import('../../../tools/prediction/start.js');
     const { start, timing } = await timedBaseline(session, await stagedCib(session));
+    await warnOfOtherScheduler(session, await session.cib());
     const isText = session.options.format === 'text';
     const progress = session.isOnTerminal ? session.console.progress : undefined;
     const faults = existingFaults(start);

@@ -2,7 +2,7 @@ import { flag, list, maybe, number, object, text } from '../../answer/shape.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { FILE } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
-import { stagedCib } from '../schedule.js';
+import { stagedCib, warnOfOtherScheduler } from '../schedule.js';
 
 const GRAMMAR: Grammar<{ readonly file: string; readonly isTap: boolean }> = {
   usage: '[--tap] <file>',
@@ -73,6 +73,7 @@ export const TEST = command({
     const { loadTests, runTests } = await import('../../scenarios/run.js');
     const { resultsText, tapText } = await import('../../scenarios/text.js');
     const results = await runTests(session, await loadTests(session, file), await stagedCib(session));
+    await warnOfOtherScheduler(session, await session.cib());
     const failed = results.some(({ passed }) => !passed);
     if (session.options.format !== 'text') return { failed, value: results };
     session.console.out(isTap ? tapText(results) : resultsText(results, session.console.paint));

@@ -15,6 +15,7 @@ export const NOT_SIMULATED: readonly (readonly [example: RegExp, reason: string]
   [/^(lab|resource secret|cluster (patch|health --strict))\b/, 'needs all daemons'],
   [/^cluster (migrate|upgrade)\b/, 'needs installed packages'],
   [/^cib (redo|dismiss) 0/, 'needs a change that was lost in a partition'],
+  [/^snapshot \S+$/, "runs this machine's fence agents"],
   [/^ra .* systemd/, "reads this machine's systemd units"],
 ];
 
@@ -98,6 +99,8 @@ export const SETUP: readonly (readonly [example: RegExp, ...steps: Step[]])[] = 
 
   [/^cib (log|show|undo|dismiss|diff 0)|^configure blame|commit.* confirm/, cibDaemon],
   [/^cib (use|status|rebase|commit|diff$)|shadow:test/, 'cib new test', 'configure property batch-limit=9'],
+  [/^cib commit trial/, 'cib new trial', 'configure property batch-limit=8'],
+  [/failover\.test/, files({ 'failover.test': 'scenario drain\nstandby node of vip\nexpect vip started\n' })],
   [/^cib commit backup/, 'cib new backup'],
   [/^cib import/, files({ 'var/lib/pacemaker/pengine/pe-input-12.bz2': CIB })],
   [/^cibstatus op monitor/, 'cibstatus op monitor:10000 vip success done alpha'],

@@ -2,8 +2,8 @@
 import t from 'tap';
 import type { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
-import { audit } from '../../../daemon/simulation/audit.js';
 import { schedule } from '../../../daemon/scheduler/schedule.js';
+import { audit } from '../../../daemon/simulation/audit.js';
 import { addedExposures } from '../../../tools/prediction/exposure.js';
 import { baselineOf } from '../../daemon/simulation/baseline.js';
 import { drawLayout } from '../../long/prediction/layouts.js';
@@ -27,12 +27,23 @@ for (let seed = FIRST_SEED; seed < FIRST_SEED + seedsOr(3); seed++) {
       const { cib: base, run } = baselineOf(without);
       const changed = base.clone();
       constraintsOf(changed)?.append(constraint.clone());
-      const change = { base, before: () => schedule(base, { now: run.now }), after: schedule(changed, { now: run.now }) };
+      const change = {
+        base,
+        before: () => schedule(base, { now: run.now }),
+        after: schedule(changed, { now: run.now }),
+      };
       const warned = addedExposures(change, undefined).flatMap(({ node, resources }) =>
         resources.flatMap((id) => (id === 'g' ? ['g1', 'g2'] : id)).map((service) => `${node} ${service}`),
       );
       const old = outagesOf(base);
-      t.same(warned.sort(), outagesOf(changed).filter((each) => !old.includes(each)).sort(), `adding ${constraint.id}`, { statements });
+      t.same(
+        warned.sort(),
+        outagesOf(changed)
+          .filter((each) => !old.includes(each))
+          .sort(),
+        `adding ${constraint.id}`,
+        { statements },
+      );
     }
   });
 }

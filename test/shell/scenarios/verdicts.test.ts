@@ -1,6 +1,7 @@
 /** What `audit`, health, `why` and the graph say about configurations that vendors recommend. */
 import { writeFileSync } from 'node:fs';
 import t, { type Test } from 'tap';
+import { schedulerWarning } from '../../../tools/prediction/start.js';
 import { clusterOf, DATABASE, POWER, service, start } from './cluster.js';
 
 async function running(t: Test, statements: readonly string[], nodes = 3) {
@@ -128,4 +129,20 @@ t.test('why names missing capacity, and what a start would evict', async (t) => 
   t.match((await step('resource why b')).said, /^Cost: .*a would stop on node1/m);
   await run('resource start b');
   t.match((await step('resource why a node1')).said, 'needs cpu=3, but 2 is free (used by b)');
+});
+
+t.test('a Pacemaker that plans other actions is reported', async (t) => {
+  const client = await (await running(t, [...WITH_PRIMARY, 'rsc_defaults resource-stickiness=1'])).session.cib();
+  const warningFor = (actions: string) => {
+    const simulate = async () => `<pacemaker-result><actions>${actions}</actions></pacemaker-result>`;
+    return schedulerWarning(
+      { call: (request) => client.call(request), installedScheduler: async () => ({ simulate }) },
+      0,
+    );
+  };
+  t.equal(await warningFor(''), undefined);
+  t.match(
+    await warningFor('<rsc_action action="move" resource="ip" source="node1" dest="node2"/>'),
+    'the prediction may be wrong',
+  );
 });

@@ -1,4 +1,5 @@
 import type { LevelRows } from './row.js';
+import { CHECKOUT } from '../../../harness/examples.js';
 
 export const ROOT_ROWS: LevelRows = {
   level: '',
@@ -7,7 +8,8 @@ export const ROOT_ROWS: LevelRows = {
     verify: [{ run: 'verify', fails: true, prints: /Current cluster status:/ }],
     audit: [{ run: 'audit', fails: true, prints: /./ }],
     test: [{ run: 'test DIR/none', fails: true, prints: /DIR\/none: No such file/ }],
-    snapshot: [{ run: 'snapshot - configured', prints: /<agent name="ocf:heartbeat:Thing"/ }],
+    // With a snapshot as its source, it runs no agent of this machine.
+    snapshot: [{ run: 'snapshot -', bench: { env: { CIB_file: `${CHECKOUT}/test/golden/snapshot-1.xml` } }, prints: /<agent name="ocf:metronome:Dummy"/ }],
     report: [
       {
         run: 'report DIR/x',
