@@ -137,7 +137,7 @@ t.test('a Pacemaker that plans other actions is reported', async (t) => {
     const simulate = async () => `<pacemaker-result><actions>${actions}</actions></pacemaker-result>`;
     return schedulerWarning(
       { call: (request) => client.call(request), installedScheduler: async () => ({ simulate }) },
-      0,
+      Date.UTC(2026, 0, 1),
     );
   };
   t.equal(await warningFor(''), undefined);

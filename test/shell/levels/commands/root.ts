@@ -1,5 +1,5 @@
-import type { LevelRows } from './row.js';
 import { CHECKOUT } from '../../../harness/examples.js';
+import type { LevelRows } from './row.js';
 
 export const ROOT_ROWS: LevelRows = {
   level: '',
@@ -9,7 +9,13 @@ export const ROOT_ROWS: LevelRows = {
     audit: [{ run: 'audit', fails: true, prints: /./ }],
     test: [{ run: 'test DIR/none', fails: true, prints: /DIR\/none: No such file/ }],
     // With a snapshot as its source, it runs no agent of this machine.
-    snapshot: [{ run: 'snapshot -', bench: { env: { CIB_file: `${CHECKOUT}/test/golden/snapshot-1.xml` } }, prints: /<agent name="ocf:metronome:Dummy"/ }],
+    snapshot: [
+      {
+        run: 'snapshot -',
+        bench: { env: { CIB_file: `${CHECKOUT}/test/golden/snapshot-1.xml` } },
+        prints: /<agent name="ocf:metronome:Dummy"/,
+      },
+    ],
     report: [
       {
         run: 'report DIR/x',
