@@ -4,7 +4,7 @@ import { CIB_DIRECTORY } from '../../cib/store/disk.js';
 import { logFolders, parseLeniently } from '../../daemon/corosync/document.js';
 import { QDEVICE, UNITS, unitsToStart, unitsToStop } from '../../daemon/corosync/stack.js';
 import { processCommand, swapCommand } from '../../daemon/host/cluster-lock.js';
-import { isStopped, type Services } from '../../daemon/host/processes/services.js';
+import { isActive, isStopped, type Services } from '../../daemon/host/processes/services.js';
 import type { SetupContext } from './context.js';
 import { configurationFile } from './corosync/file.js';
 import { reload } from './corosync/reload.js';
@@ -51,7 +51,9 @@ export function sshHosts(context: SetupContext, runner: Runner, services: Servic
     async start(node) {
       const root = parseLeniently(await read(node));
       for (const directory of logFolders(root)) await run(node, ['mkdir', '-p', directory]);
-      for (const unit of unitsToStart(root)) await services.start(node, unit);
+      // Without systemd, starting a daemon twice fails.
+      for (const unit of unitsToStart(root))
+        if (!(await isActive(services, node, unit))) await services.start(node, unit);
     },
     async stop(node, component) {
       const units = await unitsToStop(async (unit) => !isStopped(await services.state(node, unit)), component);
