@@ -53,7 +53,9 @@ t.test('the same as XML', async (t) => {
 });
 
 t.test('an exit status that is no failure', async (t) => {
-  const directory = t.testdir({ 'wanted.crm': 'node 1: alpha\nnode 2: beta\nprimitive new Thing\n' });
+  const directory = t.testdir({
+    'wanted.crm': 'node 1: alpha\nnode 2: beta\nprimitive new Thing\nproperty stonith-enabled=false\n',
+  });
   const { run, stdout, result } = bench(directory, JSON_FORMAT);
   t.ok(await run(`configure apply ${join(directory, 'wanted.crm')} --plan`));
   t.equal(result().status, 2);
