@@ -1,10 +1,11 @@
 /** Runs a file of failover tests for `test`, and as the condition of a commit. */
 import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
+import type { CibClient } from '../../daemon/clients/cib/client.js';
 import type { Reviewer } from '../../tools/configuration/commit/review.js';
 import { runScenarios, type ScenarioResult } from '../../tools/prediction/scenarios/run.js';
 import type { TestFile } from '../../tools/prediction/scenarios/scenario.js';
-import { baselineFor } from '../../tools/prediction/start.js';
+import { baselineAfterCommit } from '../../tools/prediction/start.js';
 import { contentOf } from '../levels/configure/load.js';
 import { warnOfOtherScheduler, withCurrentStatus } from '../levels/schedule.js';
 import type { Session } from '../session.js';
@@ -14,10 +15,17 @@ import { countText, resultText } from './text.js';
 export const loadTests = async (session: Session, file: string): Promise<TestFile> =>
   readTestFile(await contentOf(file), file, session.now());
 
-export async function runTests(session: Session, tests: TestFile, cib: Element): Promise<ScenarioResult[]> {
+/** @param target the CIB that `cib` would be committed to; absent if there are no edits */
+export async function runTests(
+  session: Session,
+  tests: TestFile,
+  cib: Element,
+  target?: CibClient,
+): Promise<ScenarioResult[]> {
   const progress = session.isOnTerminal ? session.console.progress : undefined;
   const results: ScenarioResult[] = [];
-  for (const result of runScenarios(tests, await baselineFor(session, cib))) {
+  const base = (await target?.call({ operation: 'query' }))?.output ?? cib;
+  for (const result of runScenarios(tests, await baselineAfterCommit(session, base, cib))) {
     results.push(result);
     progress?.(`${results.length} simulated`);
   }
@@ -29,7 +37,7 @@ export async function runTests(session: Session, tests: TestFile, cib: Element):
 export async function testGate(session: Session, file: string): Promise<NonNullable<Reviewer['test']>> {
   const tests = await loadTests(session, file);
   return async (cib, client) => {
-    const results = await runTests(session, tests, await withCurrentStatus(client, cib));
+    const results = await runTests(session, tests, await withCurrentStatus(client, cib), client);
     await warnOfOtherScheduler(session, client);
     const failed = results.filter(({ passed }) => !passed);
     for (const each of failed) session.say('error', resultText(each, session.console.paint).trimEnd());

@@ -1,6 +1,7 @@
 /** Finds out what a prediction needs beside the CIB. It only reads, and contacts no other node. */
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { CibError } from '../../cib/result/error.js';
+import { upgradeConfigured } from '../../cib/upgrade/configured.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { CibClient } from '../../daemon/clients/cib/client.js';
 import { openAdministration } from '../../daemon/clients/membership/open.js';
@@ -8,6 +9,10 @@ import { schedule } from '../../daemon/scheduler/schedule.js';
 import type { Timing } from '../../daemon/simulation/downtime.js';
 import { baseline, type Outcome } from '../../daemon/simulation/prediction/predict.js';
 import type { QuorumVotes } from '../../daemon/simulation/prediction/votes.js';
+import { withStatus } from '../configuration/impact/edits.js';
+import { heldCopy } from '../configuration/live/hold.js';
+import { needingStop } from '../configuration/live/removed.js';
+import { removedIds } from '../configuration/workspace/removed-ids.js';
 import { membersOf, savedVotes } from '../health/survey.js';
 import type { SetupContext } from '../hosts/context.js';
 import { infrastructureOf } from './infrastructure.js';
@@ -38,6 +43,16 @@ export async function votesOf(context: SetupContext, cluster: Cluster): Promise<
 export async function baselineFor(context: SetupContext, cib: Element): Promise<Outcome> {
   const cluster = schedule(cib, { now: context.now().getTime() });
   return baseline(cluster, infrastructureOf(cluster, await votesOf(context, cluster)));
+}
+
+/** The same after a commit, which first stops the running resources that it removes. Both CIBs have the status. */
+export async function baselineAfterCommit(context: SetupContext, base: Element, cib: Element): Promise<Outcome> {
+  const removed = removedIds({ base, cib });
+  const ids = removed.length > 0 ? await needingStop(removed, base, cib, context.now().getTime()) : [];
+  if (ids.length === 0) return baselineFor(context, cib);
+  const stopped = await baselineFor(context, (await upgradeConfigured(heldCopy(base, ids))).root);
+  const changed = await baselineFor(context, withStatus(cib, stopped.cib.child('status')));
+  return { ...changed, before: stopped.before, transitions: [...stopped.transitions, ...changed.transitions] };
 }
 
 /** With the durations that this node has recorded. */

@@ -72,7 +72,8 @@ export const TEST = command({
   async run({ file, isTap }, session) {
     const { loadTests, runTests } = await import('../../scenarios/run.js');
     const { resultsText, tapText } = await import('../../scenarios/text.js');
-    const results = await runTests(session, await loadTests(session, file), await stagedCib(session));
+    const target = session.openWorkspace?.isChanged ? await session.cib() : undefined;
+    const results = await runTests(session, await loadTests(session, file), await stagedCib(session), target);
     await warnOfOtherScheduler(session, await session.cib());
     const failed = results.some(({ passed }) => !passed);
     if (session.options.format !== 'text') return { failed, value: results };

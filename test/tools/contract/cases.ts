@@ -197,6 +197,11 @@ const REMOVALS: readonly Case[] = [
     status: 0,
     output: /z cannot start until you run `crm resource secret z set key/,
   },
+  refused(
+    `printf 'scenario quiet\\nexpect b not restarted\\nexpect g2 not restarted\\n' > quiet
+printf 'delete g1\\ncommit test quiet\\n' | crm configure`,
+    /^(?!.*b is started).*g2 is started on node3, and was restarted/s,
+  ),
   deletesG1('crm configure delete g1'),
   deletesG1('pcs resource delete g1'),
   deletesG1('crm cib new s force; crm -c s configure delete g1; crm cib commit s'),
