@@ -79,7 +79,10 @@ for (const broken of tried) {
     const { scenario, ...byChance } = broken;
     const triesSeeds = scenario === undefined || (wanted !== undefined && broken.seed !== undefined);
     const number = BREAKS.indexOf(broken);
-    if (scenario !== undefined) t.ok(await find(broken, number), 'by its scenario');
+    if (scenario !== undefined) {
+      const seed = await find(broken, number);
+      t.ok(seed, `by its scenario, with SEED=${seed}`);
+    }
     if (!triesSeeds) return;
     const seed = await find(byChance, number);
     t.ok(seed, `by SEED=${seed}`);

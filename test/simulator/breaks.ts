@@ -84,6 +84,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'an unknown name is taken for a remote node',
+    scenario: 'fencing an unknown name records no remote node',
     seed: 19,
     story: 'stack',
     isQuick: true,

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { fencerOver } from '../../../../daemon/clients/fencer/live.js';
 import type { Member } from '../../../../daemon/clients/membership/membership.js';
 import { pairs } from '../../../harness/cib.js';
 import { REMOTE } from '../configuration.js';
@@ -9,6 +10,19 @@ import type { Run } from '../run.js';
 import { after, keepFencerDown, logOf, place, rolesOf, type Scenario, slowDown, untilPerforming } from './steps.js';
 
 export const FENCING: Readonly<Record<string, Scenario>> = {
+  'fencing an unknown name records no remote node': {
+    async play(run) {
+      const { site } = run;
+      const { dc } = site;
+      assert(dc);
+      void dc.connect(dc.system, 'fencer', 'stonith_admin').then((link) => fencerOver(link).confirm('stranger'));
+      assert.match(await logOf(run, 2000), /stranger/);
+      const cib = site.query(dc);
+      await run.pass(1000);
+      assert.match((await cib) ?? '', /<node_state /);
+      assert.doesNotMatch((await cib) ?? '', /stranger/);
+    },
+  },
   'a node of protocol 1 that is fenced from its disk is not unfenced before it has joined again': {
     // It names no boot.
     features: { fencing: 'disk', oldNodes: ['node2', 'node3'] },
