@@ -191,10 +191,10 @@ export const LIVE: Trials = {
     ['pcs resource relocate dry-run b', /b prefers node1/],
     'pcs constraint location add pcs-relocate-b b node2 score=1',
     ['pcs resource relocate clear', 'pcs constraint ref b', butNot(/order-a-b/, /relocate/)],
-    ['pcs resource move-with-constraint db-clone node2 --promoted --wait', /promoted on node 'node2'/],
-    ['pcs resource clear db-clone --promoted --wait', 'pcs constraint ref db-clone', /No Matches/],
     ['pcs resource ban db-clone node2 --promoted --wait', /promoted on node 'node1'/],
     ['pcs resource clear db-clone --expired', 'pcs constraint ref db-clone', /cli-ban/],
+    ['pcs resource clear db-clone --promoted --wait', 'pcs constraint ref db-clone', /No Matches/],
+    ['pcs resource move-with-constraint db-clone node2 --promoted --wait', /promoted on node 'node2'/],
     // The probe finds it running although it is disabled, so the cluster stops it.
     'pcs resource debug-start manual',
     ['pcs resource refresh manual node=node1 --strict', ROLE, /returned 7/],
