@@ -1,5 +1,6 @@
 import { resolve } from 'node:path';
 import { CibError, fromFileError } from '../../../cib/result/error.js';
+import { maybe, text } from '../../answer/shape.js';
 import { flags, sequence, word } from '../../grammar/argument.js';
 import { FILE } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
@@ -10,6 +11,7 @@ export const SNAPSHOT = command({
   help: 'Saves the CIB with its status, the votes, and the metadata of all installed agents; with `configured`, only of those in use. Passwords are masked. - is standard output.\n\nWith CIB_file set to that file, the shell completes, verifies, plans, audits and tests without agents, root or a network. A snapshot is not a backup: never load it into a cluster.',
   examples: ['snapshot cluster.xml', 'snapshot cluster.xml configured'],
   grammar: sequence({ file: word(FILE), given: flags('configured') }),
+  output: maybe(text('The snapshot, if the file is -')),
   async run({ file, given }, session) {
     const { takeSnapshot } = await import('../../../tools/prediction/snapshot.js');
     const { serializePretty } = await import('../../../cib/xml/serialize.js');
@@ -17,19 +19,19 @@ export const SNAPSHOT = command({
     const source = session.env['CIB_file'];
     if (source && resolve(source) === resolve(file))
       throw new CibError('EINVAL', `${file} is the CIB in use, and would lose its passwords: name another file`);
-    const progress = (text: string): void => void (session.isOnTerminal && session.console.progress?.(text));
+    const progress = (line: string): void => void (session.isOnTerminal && session.console.progress?.(line));
     const { cib, agents, masked, warnings } = await takeSnapshot(session, {
       onlyConfigured: given.has('configured'),
       progress,
     });
     for (const warning of warnings) session.say('warning', warning);
+    if (file === '-') return { value: serializePretty(cib) };
     try {
-      if (file === '-') session.console.out(serializePretty(cib));
-      else writeDurably(file, serializePretty(cib));
+      writeDurably(file, serializePretty(cib));
     } catch (error) {
       throw fromFileError(error, file);
     }
-    if (file !== '-') session.say('info', `saved ${file} (agents: ${agents}, masked values: ${masked})`);
+    session.say('info', `saved ${file} (agents: ${agents}, masked values: ${masked})`);
     return undefined;
   },
 });
