@@ -13,7 +13,6 @@ import { findElement, searchProblem } from '../editing/elements.js';
 import { valueIn } from '../editing/nvset.js';
 import { askApi, demand } from '../hosts/client.js';
 import { listed, plural } from '../output/text.js';
-import { runTool } from '../system/tool.js';
 
 /**
  * Disks of fence_scsi and fence_mpath change while the cluster runs. A change of parameters would have the device
@@ -93,11 +92,18 @@ export async function updateDisks([id, ...words]: readonly string[], context: Pc
   const attributes = rewriteUnfencing(after, cluster, id);
   await letIn(context, device, current, wanted);
   await patchCib(context, before, after);
-  // Otherwise the attribute manager would restore the old values when it next writes them.
-  for (const { node, name, value } of attributes) {
-    const { status, complaints } = await runTool(context, 'attrd_updater', ['-N', node, '-n', name, '-U', value]);
-    if (status !== 0) context.reports.warning(`Unable to update ${name} of ${node}: ${complaints.trim()}`);
-  }
+  await updateAttributeManager(context, attributes);
+}
+
+/**
+ * It would restore the old values when it next writes them. It writes an attribute for all nodes at once, so they
+ * must change in one request. Pacemaker's commands cannot make such a request.
+ */
+async function updateAttributeManager(context: PcsContext, attributes: readonly NodeAttribute[]): Promise<void> {
+  const client = await context.cib();
+  if (attributes.length === 0 || client.backend !== 'live' || (await client.installedScheduler?.())) return;
+  const manager = await context.world.attributes();
+  await manager.update(attributes, 'cluster').finally(() => manager.close());
 }
 
 interface NodeAttribute {
