@@ -22,6 +22,8 @@ export const runnerFor = (session: Session, preferences: Preferences, login: Log
     },
     disabled: preferences.isOn('core.no_ssh'),
     as: preferences.get('core.user') || undefined,
+    // A caller gets no more rights on another node than on this one.
+    withoutSudo: process.getuid?.() !== 0,
     interactive: session.canAsk,
     trace: (text) => session.debug(text),
     ...insideLab(session.env),
