@@ -8,6 +8,7 @@ import { unpack } from '../../cib/cluster/unpack.js';
 import { HIDDEN } from '../../cib/options/secrets.js';
 import { upgradeConfigured } from '../../cib/upgrade/configured.js';
 import type { Element } from '../../cib/xml/element.js';
+import { SECRET } from '../../daemon/agents/secrets.js';
 import { UNFENCING_TASK } from '../../daemon/scheduler/actions/fence.js';
 
 /** Wider than what `show` masks, because the file leaves the cluster. */
@@ -16,8 +17,6 @@ const SECRET_NAME = /passw|passphrase|secret|token$|(?:^|[_-])(?:pass|pwd)$|(?:a
 const SECRET_VALUE = /passw\w*\s*=|:\/\/[^\s/:@]*:[^\s/@]+@/i;
 /** The names of these node attributes contain the ID of a resource. */
 const ABOUT_RESOURCE = /^(?:master|fail-count|last-failure)-/;
-/** `cibsecret` keeps the value outside the CIB. */
-const KEPT_ELSEWHERE = 'lrm://';
 
 /** @param configured the names that the user's preferences declare secret */
 export async function maskedCib(
@@ -29,7 +28,7 @@ export async function maskedCib(
   const secrets: string[] = [];
   for (const element of cib.walk()) {
     const [name = '', value] = [element.get('name'), element.get('value')];
-    if (!value || value === KEPT_ELSEWHERE || ABOUT_RESOURCE.test(name)) continue;
+    if (!value || value === SECRET || ABOUT_RESOURCE.test(name)) continue;
     if (!SECRET_NAME.test(name) && !configured.test(name) && !SECRET_VALUE.test(value)) continue;
     secrets.push(value);
     element.set('value', HIDDEN);

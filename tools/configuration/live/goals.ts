@@ -1,6 +1,6 @@
 /** What a command is meant to achieve, and whether the state of a cluster shows that. */
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import { bundleOf, cloneOf, isGroup, isPrimitive, within } from '../../../cib/cluster/model/relations.js';
+import { bundleOf, cloneOf, isGroup, isPrimitive, primitivesOf, within } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { Role } from '../../../cib/cluster/model/role.js';
 import { targetRole } from '../../../cib/cluster/target-role.js';
@@ -90,9 +90,8 @@ function enabledParts(cluster: Cluster, id: string): string[] {
 
 /** Resources that the configuration leaves unmanaged are meant to stay. */
 function missedStandby(cluster: Cluster, node: string): string | undefined {
-  const left = cluster.resources
-    .flatMap((top) => [...within(top)])
-    .filter((each) => isPrimitive(each) && (each.managed || (each.blocked && each.failed)))
+  const left = primitivesOf(cluster)
+    .filter(({ managed, blocked, failed }) => managed || (blocked && failed))
     .filter(({ activeNodes }) => activeNodes.some(({ name }) => name === node));
   return left.length > 0 ? `${left.map(({ xml }) => xml.id).join(', ')} did not stop on ${node}` : undefined;
 }

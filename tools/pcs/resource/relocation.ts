@@ -1,6 +1,6 @@
 /** Finds where resources would go without stickiness. */
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import { bundleOf, cloneOf, isPrimitive, within } from '../../../cib/cluster/model/relations.js';
+import { bundleOf, cloneOf, primitivesOf } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { withStatus } from '../../configuration/impact/edits.js';
@@ -46,7 +46,7 @@ export async function destinations(context: PcsContext, ids: readonly string[]):
   const { cluster } = await currentState(client, now);
   const isChosen = (resource: Resource | undefined): boolean =>
     resource !== undefined && (ids.length === 0 || ids.includes(resource.xml.id ?? '') || isChosen(resource.parent));
-  const primitives = wanted.resources.flatMap((top) => [...within(top)].filter(isPrimitive)).filter(isChosen);
+  const primitives = primitivesOf(wanted).filter(isChosen);
   const subjects = new Set(primitives.map((each) => (bundleOf(each) ?? cloneOf(each) ?? each).id));
   return [...subjects].flatMap((id) => placesOf(wanted, id)).filter((place) => !isAt(cluster, place));
 }
