@@ -15,6 +15,8 @@ type Labels = Record<string, string>;
 
 interface Case {
   readonly metric: string;
+  /** The metric is Prometheus's own, about the scrape of an exporter. */
+  readonly isOfScrape?: boolean;
   readonly labels?: Labels;
   /** Before the fault, during it, and after it. */
   readonly values: readonly [number, number, number];
@@ -37,6 +39,11 @@ const START = { resource: 'db', node: 'n1', operation: 'start', interval: '0s' }
 
 const CASES: Record<string, Case> = {
   ClusterDown: { ...falls('up'), ...critical(60, 'The cluster daemons on n1 do not answer') },
+  ClusterExporterDown: {
+    ...falls('up'),
+    isOfScrape: true,
+    ...critical(60, 'n1 does not answer: the host or its exporter is down'),
+  },
   ClusterNoQuorum: { ...falls('quorate'), ...critical(30, 'n1 has no quorum') },
   ClusterNodeOffline: { ...falls('node_state', { node: 'n2', state: 'online' }), ...warning(60, 'n2 is offline') },
   ClusterNodeUnclean: {
@@ -72,10 +79,10 @@ const CASES: Record<string, Case> = {
 };
 
 /** Each value lasts `FAULT_SECONDS`. */
-function series(metric: string, labels: Labels, values: readonly number[]) {
+function series(metric: string, labels: Labels, values: readonly number[], prefix = 'metronome_') {
   const pairs = Object.entries({ instance: 'n1', ...labels }).map(([name, value]) => `${name}="${value}"`);
   const runs = values.map((value) => `${value}x${FAULT_SECONDS / SAMPLE_SECONDS - 1}`);
-  return { series: `metronome_${metric}{${pairs}}`, values: runs.join(' ') };
+  return { series: `${prefix}${metric}{${pairs}}`, values: runs.join(' ') };
 }
 
 /** Part of every case. None of them may fire a rule. */
@@ -87,13 +94,19 @@ const HARMLESS = [
   series('health_findings', { code: 'node-standby', severity: 'warning' }, [0, 1, 0]),
 ];
 
-function ruleTest(alertname: string, { metric, labels = {}, values, firesAfterSeconds, severity, summary }: Case) {
+function ruleTest(
+  alertname: string,
+  { metric, isOfScrape, labels = {}, values, firesAfterSeconds, severity, summary }: Case,
+) {
   const firing = { exp_labels: { instance: 'n1', ...labels, severity }, exp_annotations: { summary } };
   const at = (seconds: number, ...exp_alerts: object[]) => ({ eval_time: `${seconds}s`, alertname, exp_alerts });
+  const own = isOfScrape
+    ? [series(metric, labels, values, ''), series('up', {}, [1])]
+    : [series(metric, labels, values)];
   const firesAt = FAULT_SECONDS + firesAfterSeconds;
   return {
     interval: `${SAMPLE_SECONDS}s`,
-    input_series: [series(metric, labels, values), ...HARMLESS],
+    input_series: [...own, ...HARMLESS],
     alert_rule_test: [at(firesAt - SAMPLE_SECONDS), at(firesAt, firing), at(2 * FAULT_SECONDS)],
   };
 }
