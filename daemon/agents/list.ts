@@ -76,7 +76,7 @@ export function types(standard: string, provider: string | undefined, env: Envir
     case 'service':
       return [...new Set([...programs(INIT_DIRECTORY), ...units()])].sort();
     case 'stonith':
-      return [...pluginNames(env).sort(), ...fenceAgents()];
+      return [...pluginNames(env).sort(), ...fenceAgents(env)];
     default:
       return [];
   }
@@ -86,8 +86,12 @@ export function types(standard: string, provider: string | undefined, env: Envir
 function foldersOf({ standard, provider }: AgentName, env: Environment): string[] {
   if (standard === 'ocf') return [join(ocfDirectory(env), provider ?? '')];
   if (standard === 'lsb' || standard === 'service') return [INIT_DIRECTORY];
+  return standard === 'stonith' ? fenceDirectories(env) : [];
+}
+
+function fenceDirectories(env: Environment): string[] {
   const own = env['METRONOME_FENCE_AGENTS'];
-  return standard === 'stonith' ? [...(own ? [own] : []), FENCE_DIRECTORY] : [];
+  return [...(own ? [own] : []), FENCE_DIRECTORY];
 }
 
 /** The file that is an agent, if it is there. Units of systemd are none. */
@@ -115,8 +119,11 @@ export function unitFile(name: string, directories: readonly string[] = UNIT_DIR
   return [...names].flatMap((each) => directories.map((directory) => join(directory, each))).find(isFile);
 }
 
-const fenceAgents = (): string[] =>
-  entries(FENCE_DIRECTORY).filter((name) => name.startsWith('fence_') && isFile(join(FENCE_DIRECTORY, name)));
+function fenceAgents(env: Environment): string[] {
+  const agentsIn = (directory: string): string[] =>
+    entries(directory).filter((name) => name.startsWith('fence_') && isFile(join(directory, name)));
+  return [...new Set(fenceDirectories(env).flatMap(agentsIn))];
+}
 
 /** Units that can be resources: services by their bare name, others with their kind. Templates are none. */
 function units(): string[] {

@@ -130,6 +130,8 @@ export class LabLayout {
     const links = [
       [join(ownAgents(), 'ocf', 'metronome'), join(resources, 'metronome')],
       ...['heartbeat', 'pacemaker'].map((name) => [join(SYSTEM_OCF, 'resource.d', name), join(resources, name)]),
+      // For a host without Pacemaker's agents: a remote node needs one of them.
+      [join(ownAgents(), 'pacemaker'), join(resources, 'pacemaker')],
       [join(SYSTEM_OCF, 'lib'), join(this.directory, 'ocf', 'lib')],
       [join(programFolder(), FENCE_AGENT), join(fences, FENCE_AGENT)],
     ] as const;

@@ -161,7 +161,8 @@ t.test('other nodes', async (t) => {
   await runner.run('gamma', ['true']);
   await runner.run(undefined, ['ls']);
   const called = readFileSync(join(directory, 'called'), 'utf8');
-  t.match(called, / ann@gamma \(sudo -n -H sh -c true\).*\nsudo -E -u bob ls\n$/);
+  const remote = process.getuid?.() === 0 ? 'sudo -n -H sh -c true' : 'true';
+  t.match(called, new RegExp(` ann@gamma \\(${remote}\\).*\nsudo -E -u bob ls\n$`));
   const off = await set(directory, { 'core.no_ssh': 'yes' });
   await t.rejects(runnerFor(off.session, await off.session.preferences()).run('beta', ['true']), /core\.no_ssh/);
 });
