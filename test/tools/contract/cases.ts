@@ -178,7 +178,7 @@ const REMOVALS: readonly Case[] = [
   },
   {
     given: 'gated a.stop',
-    run: 'crm configure rename a z & appears faults/reached; kill $!; wait $!',
+    run: 'crm configure rename a z & appears faults/reached; until cibadmin -Q | grep -q \'a_stop_0.*rc-code="193"\'; do :; done; crm status; kill $!; wait $!',
     status: 143,
     actions: A_RESTARTS,
   },

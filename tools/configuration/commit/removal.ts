@@ -6,6 +6,7 @@ import type { CibClient } from '../../../daemon/clients/cib/client.js';
 import { forced } from '../../../daemon/clients/cib/forced.js';
 import { mayBeOutdated } from '../../../daemon/clients/cib/retry.js';
 import { type Hold, heldCopy, withHold } from '../live/hold.js';
+import { isUnderWay } from '../live/pending.js';
 import type { Waiter } from '../live/wait.js';
 import { removedIds } from '../workspace/removed-ids.js';
 import type { Edits } from './conflicts.js';
@@ -85,7 +86,9 @@ export class OrderedRemoval {
     try {
       const cluster = await waitForIdle(client, policy.waiter, {
         needsDc: true,
-        orUntil: (current) => hold.isReleased || leftIn(activeResources(current)).length === 0,
+        // A pending stop replaces the record of the start, so the resource can look stopped before it is.
+        orUntil: (current) =>
+          hold.isReleased || (leftIn(activeResources(current)).length === 0 && !isUnderWay(current)),
       });
       if (!hold.isReleased) this.refuse(leftIn(activeResources(cluster)), 'did not stop');
     } catch (error) {
