@@ -1,5 +1,6 @@
 import {
   fencingTimeoutFor,
+  fencingWatchdogSeconds,
   msgwaitFor,
   selfFencingTime,
   watchdogSeconds,
@@ -7,7 +8,9 @@ import {
 } from '../../../cib/options/watchdog.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { SbdChange } from '../../../tools/setup/sbd/change.js';
-import { checkDevices, dump, type Timeouts, timeoutsIn } from '../../../tools/setup/sbd/disk.js';
+import { watchdogOption } from '../../../cib/options/self-fencing.js';
+import { crashdumpSeconds, crashdumpSettings, nodesWithoutDumpFencing, nodesWithoutKdump } from '../../../tools/setup/sbd/crashdump.js';
+import { DEFAULTS, checkDevices, dump, type Timeouts, timeoutsIn } from '../../../tools/setup/sbd/disk.js';
 import { effectiveLines, settingOf } from '../../../tools/setup/sbd/sysconfig.js';
 import { text } from '../../answer/shape.js';
 import type { Grammar } from '../../grammar/argument.js';
@@ -85,35 +88,26 @@ async function shown(state: SbdState, views: readonly View[]): Promise<string> {
     .join('\n');
 }
 
-const CRASHDUMP = /-C\s+\d+(\s+-Z)?/;
-
-/** Options of the daemon that leave time for a dump after a crash. */
-export function dumpOptions(
-  settings: SbdState['settings'],
-  seconds: number | undefined,
-  diskless: boolean,
-): string | undefined {
-  const rest = (settingOf(settings, 'SBD_OPTS') ?? '').replace(CRASHDUMP, '').split(/\s+/).filter(Boolean);
-  const own = seconds === undefined ? [] : ['-C', String(seconds), ...(diskless ? ['-Z'] : [])];
-  return [...rest, ...own].join(' ') || undefined;
-}
-
 /** Of two that belong together, one is made to fit the other. */
-function timeoutsWanted(now: Timeouts, changes: ReadonlyMap<string, string>): Timeouts {
+function timeoutsWanted(now: Timeouts, changes: ReadonlyMap<string, string>, dumpSeconds: number): Timeouts {
   const given = (name: string) => {
     const value = changes.get(`${name}-timeout`);
     return value === undefined ? undefined : Number(value);
   };
   const [watchdog, msgwait] = [given('watchdog'), given('msgwait')];
-  const dumping = given('crashdump-watchdog');
-  const wanted = {
-    watchdog: watchdog ?? (msgwait === undefined ? now.watchdog : Math.max(1, Math.floor(msgwait / 2))),
-    msgwait: msgwait ?? (watchdog === undefined ? now.msgwait : msgwaitFor(watchdog)),
+  const fitted = msgwait === undefined ? now.watchdog : Math.floor((msgwait - dumpSeconds) / 2);
+  if (watchdog === undefined && fitted < 1)
+    throw new CibError('EINVAL', `Invalid msgwait-timeout ${msgwait}: expected at least ${msgwaitFor(1) + dumpSeconds}`);
+  return {
+    watchdog: watchdog ?? fitted,
+    msgwait: msgwait ?? (changesResetTime(changes) ? msgwaitFor(watchdog ?? fitted) + dumpSeconds : now.msgwait),
     allocate: given('allocate') ?? now.allocate,
     loop: given('loop') ?? now.loop,
   };
-  return dumping === undefined ? wanted : { ...wanted, msgwait: msgwaitFor(wanted.watchdog) + dumping };
 }
+
+const changesResetTime = (changes: ReadonlyMap<string, string>): boolean =>
+  changes.has('watchdog-timeout') || changes.has('crashdump-watchdog-timeout');
 
 const same = (a: Timeouts, b: Timeouts): boolean =>
   (Object.keys(a) as (keyof Timeouts)[]).every((name) => a[name] === b[name]);
@@ -121,52 +115,81 @@ const same = (a: Timeouts, b: Timeouts): boolean =>
 /** The cluster has to wait for longer than the disks and watchdogs do. */
 const fencingTimeout = (seconds: number): number => fencingTimeoutFor(30 + seconds);
 
+type PartialChange = Omit<SbdChange, 'summary'>;
+
+async function planDiskless(
+  { session, settings }: SbdState,
+  changes: ReadonlyMap<string, string>,
+  dumpSeconds: number,
+): Promise<PartialChange> {
+  const refused = ['allocate-timeout', 'loop-timeout', 'msgwait-timeout'].find((name) => changes.has(name));
+  if (refused !== undefined) throw new CibError('EINVAL', `${refused} applies only to disk-based SBD`);
+  if (!changesResetTime(changes)) return {};
+  const given = changes.get('watchdog-timeout');
+  const former = watchdogSeconds(settingOf(settings, 'SBD_WATCHDOG_TIMEOUT')) ?? DEFAULTS.watchdog;
+  const seconds = selfFencingTime(Number(given ?? former)) + dumpSeconds;
+  const current = fencingWatchdogSeconds(watchdogOption(await wholeCib(session), session.now().getTime()), former);
+  const { fencingTimeoutMs } = (await scheduleNow(session, { validateOnly: true })).options;
+  const properties = {
+    'stonith-watchdog-timeout': `${seconds}s`,
+    ...(fencingTimeoutMs < 1000 * withMargin(seconds) && { 'stonith-timeout': `${fencingTimeoutFor(seconds)}s` }),
+  };
+  return {
+    settings: given === undefined ? {} : { SBD_WATCHDOG_TIMEOUT: given },
+    ...(seconds < (current ?? selfFencingTime(former)) ? { propertiesAfterRestart: properties } : { properties }),
+  };
+}
+
+async function planDisks(
+  state: SbdState,
+  changes: ReadonlyMap<string, string>,
+  dumpSeconds: number,
+): Promise<PartialChange> {
+  const { devices, runner, session } = state;
+  await checkDevices(
+    runner,
+    devices,
+    state.nodes.map((node) => hostOf(state, node)),
+  );
+  const now = timeoutsIn(await dump(runner, devices[0] as string), devices[0] as string);
+  const timeouts = timeoutsWanted(now, changes, dumpSeconds);
+  if (timeouts.msgwait < msgwaitFor(timeouts.watchdog) + dumpSeconds) {
+    const extra = dumpSeconds > 0 ? ' + crashdump watchdog timeout' : '';
+    session.say('warning', `It's recommended to set msgwait timeout >= 2*watchdog timeout${extra}`);
+  }
+  if (same(now, timeouts)) return {};
+  return { disks: { devices, timeouts }, properties: { 'stonith-timeout': `${fencingTimeout(timeouts.msgwait)}s` } };
+}
+
+async function planCrashdump(
+  { session, runner, nodes, devices, settings: former }: SbdState,
+  seconds: number,
+): Promise<PartialChange> {
+  const lacking = await nodesWithoutKdump(runner, nodes);
+  if (lacking.length > 0) session.say('warning', `kdump is not active on ${lacking.join(', ')}: a crash dump needs it`);
+  const settings = crashdumpSettings(former, seconds, devices.length === 0);
+  if (devices.length === 0) return { settings };
+  const unable = await nodesWithoutDumpFencing(runner, nodes);
+  if (unable.length === 0) return { settings, fencesWithCrashdump: true };
+  session.say(
+    'warning',
+    `fence_sbd has no crashdump parameter on ${unable.join(', ')}: only a node that self-fences takes a dump`,
+  );
+  return { settings };
+}
+
 async function plan(state: SbdState, changes: ReadonlyMap<string, string>): Promise<SbdChange | undefined> {
   await needsRunning(state, 'pacemaker', 'sbd');
-  const { devices, runner, settings, session } = state;
-  const diskless = devices.length === 0;
-  const refused = diskless
-    ? ['allocate-timeout', 'loop-timeout', 'msgwait-timeout'].find((name) => changes.has(name))
-    : undefined;
-  if (refused !== undefined) throw new CibError('EINVAL', `${refused} applies only to disk-based SBD`);
   const dumping = changes.get('crashdump-watchdog-timeout');
+  const dumpSeconds = Number(dumping ?? crashdumpSeconds(state.settings));
+  const timeouts = await (state.devices.length === 0 ? planDiskless : planDisks)(state, changes, dumpSeconds);
+  const crashdump = dumping === undefined ? {} : await planCrashdump(state, dumpSeconds);
   const device = changes.get('watchdog-device');
-  const updates: Record<string, string> = {
-    ...(device === undefined ? {} : { SBD_WATCHDOG_DEV: device }),
-    ...(dumping === undefined ? {} : { SBD_OPTS: dumpOptions(settings, Number(dumping), diskless) ?? '' }),
-  };
-  const watchdog = changes.get('watchdog-timeout');
-  const options: Record<string, string> = {};
-  let disks: SbdChange['disks'];
-  if (diskless) {
-    if (watchdog !== undefined) updates['SBD_WATCHDOG_TIMEOUT'] = watchdog;
-    const seconds =
-      selfFencingTime(watchdogSeconds(watchdog ?? settingOf(settings, 'SBD_WATCHDOG_TIMEOUT')) ?? 5) +
-      Number(dumping ?? 0);
-    if (watchdog !== undefined || dumping !== undefined) {
-      options['stonith-watchdog-timeout'] = `${seconds}s`;
-      const { fencingTimeoutMs } = (await scheduleNow(session, { validateOnly: true })).options;
-      if (fencingTimeoutMs < 1000 * withMargin(seconds)) options['stonith-timeout'] = `${fencingTimeoutFor(seconds)}s`;
-    }
-  } else {
-    await checkDevices(
-      runner,
-      devices,
-      state.nodes.map((node) => hostOf(state, node)),
-    );
-    const now = timeoutsIn(await dump(runner, devices[0] as string), devices[0] as string);
-    const wanted = timeoutsWanted(now, changes);
-    if (wanted.msgwait < msgwaitFor(wanted.watchdog)) {
-      session.say('warning', "It's recommended to set msgwait timeout >= 2*watchdog timeout");
-    }
-    if (!same(now, wanted)) {
-      disks = { devices, timeouts: wanted };
-      options['stonith-timeout'] = `${fencingTimeout(wanted.msgwait)}s`;
-    }
-  }
-  const unchanged = Object.entries(updates).every(([name, value]) => settingOf(settings, name) === value);
-  if (unchanged && Object.keys(options).length === 0) return undefined;
-  return { settings: updates, disks, properties: options, summary: 'SBD configuration updated' };
+  const settings = { ...(device && { SBD_WATCHDOG_DEV: device }), ...timeouts.settings, ...crashdump.settings };
+  const change = { ...timeouts, ...crashdump, settings, summary: 'SBD configuration updated' };
+  const changesFile = Object.entries(settings).some(([name, value]) => settingOf(state.settings, name) !== value);
+  const changesCib = change.properties ?? change.propertiesAfterRestart ?? change.fencesWithCrashdump;
+  return changesFile || changesCib ? change : undefined;
 }
 
 export const CONFIGURE = command({
@@ -175,7 +198,8 @@ export const CONFIGURE = command({
   help:
     'Shows the disk metadata, the sysconfig file and the related cluster properties, or sets the watchdog device ' +
     'and timeouts (in seconds). Timeouts are written to the disk metadata. If only one of two related timeouts is ' +
-    'given, the other is derived from it.',
+    'given, the other is derived from it. With `crashdump-watchdog-timeout`, sbd takes a kernel crash dump instead of ' +
+    'rebooting, and fencing waits that much longer.',
   examples: [
     'configure show',
     'configure show sysconfig',

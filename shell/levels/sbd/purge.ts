@@ -3,18 +3,17 @@ import { clusterOptions } from '../../../tools/configuration/make.js';
 import { configure } from '../../../tools/configuration/workspace/configure.js';
 import { remove } from '../../../tools/configuration/workspace/remove.js';
 import type { SbdChange } from '../../../tools/setup/sbd/change.js';
-import { settingOf } from '../../../tools/setup/sbd/sysconfig.js';
+import { crashdumpSettings, hasCrashdump } from '../../../tools/setup/sbd/crashdump.js';
 import { choice, optional } from '../../grammar/argument.js';
 import { type CommandResult, command } from '../../level.js';
 import type { Session } from '../../session.js';
 import { editNow } from '../edits.js';
-import { dumpOptions } from './configure.js';
 import { applyChange, needsRunning, sbdState, withForce } from './state.js';
 
 export const PURGE = command({
   name: 'purge',
   summary: 'Remove SBD from the cluster',
-  help: 'Disables the SBD service on all nodes and removes its fence devices. If no other fence device remains, fencing is disabled. With `crashdump`, removes only the crash dump timeout.',
+  help: 'Disables the SBD service on all nodes and removes its fence devices. If no other fence device remains, fencing is disabled. With `crashdump`, only makes sbd reboot again instead of taking a crash dump; the longer fencing timeouts stay until `configure watchdog-timeout` recalculates them.',
   examples: ['purge', 'purge crashdump'],
   grammar: withForce(optional(choice('crashdump'))),
   async run(given, session): Promise<CommandResult<never>> {
@@ -22,11 +21,9 @@ export const PURGE = command({
     const plan = async (): Promise<SbdChange> => {
       await needsRunning(state, 'sbd');
       if (given.input !== 'crashdump') return { disables: true, summary: 'SBD is removed from the cluster' };
-      if (!settingOf(state.settings, 'SBD_TIMEOUT_ACTION')?.includes('crashdump')) {
-        throw new CibError('ENXIO', 'SBD crashdump is not configured');
-      }
-      const settings = { SBD_OPTS: dumpOptions(state.settings, undefined, false) ?? '', SBD_TIMEOUT_ACTION: '' };
-      return { settings, summary: 'Crash dump timeout removed' };
+      if (!hasCrashdump(state.settings)) throw new CibError('ENXIO', 'SBD crashdump is not configured');
+      const settings = crashdumpSettings(state.settings, undefined, false);
+      return { settings, fencesWithCrashdump: false, summary: 'Crash dump timeout removed' };
     };
     return applyChange(state, given, {
       command: `purge ${given.input ?? ''}`,

@@ -92,7 +92,7 @@ t.test('timeouts are written to the disks, and the cluster waits for longer', as
 t.test('the watchdog alone', async (t) => {
   const { step, saved, of } = site(t.testdir(), 'SBD_WATCHDOG_TIMEOUT=5\nSBD_OPTS="-W"\n');
   t.ok((await step('sbd configure watchdog-timeout=20 crashdump-watchdog-timeout=60')).ok);
-  t.equal(of('beta'), 'SBD_WATCHDOG_TIMEOUT=20\nSBD_OPTS="-W -C 60 -Z"\n');
+  t.equal(of('beta'), 'SBD_WATCHDOG_TIMEOUT=20\nSBD_OPTS="-W -C 60 -Z"\nSBD_TIMEOUT_ACTION="flush,crashdump"\n');
   t.match(saved(), 'name="stonith-watchdog-timeout" value="100s"');
   t.match(saved(), 'name="stonith-timeout" value="120s"');
   t.match(await step('sbd configure msgwait-timeout=20'), {
@@ -101,6 +101,41 @@ t.test('the watchdog alone', async (t) => {
   });
   t.match(await step('sbd device add /dev/a'), { ok: false, said: /Only works for disk-based SBD/ });
 });
+
+t.test('crash dumps', async (t) => {
+  let metadata = '';
+  const program: Program = (argv, ...rest) => (argv[0] === 'fence_sbd' ? { stdout: metadata } : sbd(argv, ...rest));
+  const { step, node, saved, of } = site(t.testdir(), `${SETTINGS}SBD_TIMEOUT_ACTION=noflush,reboot\n`, { program });
+  node('host').services.set('kdump', { active: true, enabled: true });
+  node('beta').services.set('kdump-tools', { active: true, enabled: true });
+  const line = 'sbd configure crashdump-watchdog-timeout=60';
+  t.match(await step(line), { ok: true, said: /kdump is not active on gamma:.*has no crashdump parameter/s });
+  t.match(of('gamma'), 'SBD_TIMEOUT_ACTION="noflush,crashdump"\nSBD_OPTS="-C 60"\n');
+  t.notMatch(saved(), 'crashdump');
+  metadata = '<parameter name="crashdump">';
+  await step(line);
+  t.match(saved(), 'name="crashdump" value="1"');
+  for (const later of ['watchdog-timeout=20', 'msgwait-timeout=100'])
+    t.match((await step(`sbd configure ${later}`)).log.join(), '-1 20 -2 2 -3 1 -4 100', `${later} allows for the dump`);
+  t.match(await step('sbd configure msgwait-timeout=30'), { ok: false, said: /expected at least 62/ });
+  t.match(await step('sbd purge crashdump'), { ok: true });
+  t.equal(of('gamma'), `${SETTINGS}SBD_TIMEOUT_ACTION="noflush,reboot"\n`);
+  t.notMatch(saved(), 'crashdump');
+});
+
+for (const name of ['stonith-watchdog-timeout', 'fencing-watchdog-timeout'])
+  t.test(`${name} is lowered only after sbd has restarted`, async (t) => {
+    const cib = CONFIGURED.replace('<nvpair', `<nvpair id="p0" name="${name}" value="70s"/><nvpair`);
+    const { step, saved } = site(t.testdir(), 'SBD_WATCHDOG_TIMEOUT=35\n', { cib });
+    const values = () => [...saved().matchAll(/watchdog-timeout" value="(\w+)"/g)].map(([, value]) => value);
+    const line = 'sbd configure watchdog-timeout=5';
+    for (const run of ['first', 'second']) {
+      t.match(await step(line), { ok: true, said: /After the restart, run .*watchdog-timeout=15s/ });
+      t.same(values(), ['70s'], `${run} run`);
+    }
+    t.match(await step(`${line} --force`), { ok: true, said: /Starting.*Setting \w+-watchdog-timeout/s });
+    t.same(values(), ['15s']);
+  });
 
 t.test('disks', async (t) => {
   const { step, of } = site(t.testdir());
@@ -135,7 +170,7 @@ t.test('purge', async (t) => {
     `${SETTINGS}SBD_TIMEOUT_ACTION=flush,crashdump\nSBD_OPTS="-C 5"\n`,
   );
   t.ok((await step('sbd purge crashdump')).ok);
-  t.notMatch(of('beta'), /SBD_OPTS|SBD_TIMEOUT_ACTION/);
+  t.notMatch(of('beta'), /SBD_OPTS|crashdump/);
   t.match(await step('sbd purge crashdump'), { ok: false, said: /SBD crashdump is not configured/ });
   const { ok, said } = await step('sbd purge');
   t.ok(ok, said);

@@ -1,5 +1,6 @@
 /** Changes SBD on a running cluster. sbd reads its settings only when the cluster starts. */
 
+import { CibError } from '../../../cib/result/error.js';
 import { parseLeniently } from '../../../daemon/corosync/document.js';
 import { hasDevice } from '../../../daemon/corosync/stack.js';
 import { nodeFile } from '../../../daemon/host/lab.js';
@@ -20,6 +21,10 @@ export interface SbdChange {
   readonly settings?: Readonly<Record<string, string>>;
   readonly disks?: { readonly devices: readonly string[]; readonly timeouts: Timeouts } | undefined;
   readonly properties?: Readonly<Record<string, string>>;
+  /** A shorter wait for self-fencing is unsafe while sbd runs with its former timeout. */
+  readonly propertiesAfterRestart?: Readonly<Record<string, string>> | undefined;
+  /** Sets or removes the parameter `crashdump` of the fence_sbd devices. */
+  readonly fencesWithCrashdump?: boolean;
   readonly disables?: boolean;
   /** Reports the result. */
   readonly summary: string;
@@ -57,11 +62,15 @@ export async function changeSbd(setup: Setup, operation: SbdOperation): Promise<
     const change = unfinished ?? (await operation.plan());
     if (!change) return [];
     summary = change.summary;
+    const { propertiesAfterRestart } = change;
+    for (const [name, value] of Object.entries(restarts ? {} : (propertiesAfterRestart ?? {})))
+      setup.warn(`After the restart, run 'crm configure property ${name}=${value}'`);
     return [
       ...(unfinished ? [] : [{ name: 'record', run: () => save(change), undo: clear }]),
       ...changeSteps(setup, operation, change),
-      { name: 'record', isIrreversible: true, run: () => save({ summary: change.summary }) },
+      { name: 'record', isIrreversible: true, run: () => save({ summary: change.summary, propertiesAfterRestart }) },
       ...(restarts ? await restartSteps(setup, nodes) : []),
+      ...(restarts && propertiesAfterRestart ? [electionStep(setup), propertiesStep(setup, propertiesAfterRestart)] : []),
       { name: 'record', run: clear },
     ];
   };
@@ -72,7 +81,7 @@ export async function changeSbd(setup: Setup, operation: SbdOperation): Promise<
 function changeSteps(
   setup: Setup,
   { nodes, unconfigure }: SbdOperation,
-  { settings = {}, disks, properties = {}, disables }: SbdChange,
+  { settings = {}, disks, properties = {}, fencesWithCrashdump, disables }: SbdChange,
 ): Step[] {
   const steps = Object.keys(settings).length > 0 ? [settingsStep(setup, nodes, settings)] : [];
   const add = (title: string, run: () => Promise<unknown>): number =>
@@ -83,13 +92,35 @@ function changeSteps(
     // Before the settings name a new disk.
     steps.unshift({ name: 'sbd', title, isIrreversible: true, run: () => initialise(setup.runner, devices, timeouts) });
   }
-  if (Object.keys(properties).length > 0)
-    add(`Setting ${Object.keys(properties).join(', ')}`, async () =>
-      configure(await setup.context.cib(), [clusterOptions(properties)]),
-    );
+  if (Object.keys(properties).length > 0) steps.push(propertiesStep(setup, properties));
+  if (fencesWithCrashdump !== undefined)
+    add('Updating the fence_sbd devices', () => setDumpFencing(setup, fencesWithCrashdump));
   if (disables && unconfigure) add('Removing SBD fencing from the CIB', unconfigure);
   if (disables) add('Disabling sbd', () => everywhere(nodes, (node) => setup.services.disable(node, 'sbd')));
   return steps;
+}
+
+const propertiesStep = ({ context }: Setup, properties: Readonly<Record<string, string>>): Step => ({
+  name: 'sbd',
+  title: `Setting ${Object.keys(properties).join(', ')}`,
+  isIrreversible: true,
+  run: async () => configure(await context.cib(), [clusterOptions(properties)]),
+});
+
+const electionStep = ({ context }: Setup): Step => ({
+  name: 'restart',
+  verify: async () => ((await context.coordinator()) === undefined ? 'No DC elected: see pacemaker.log' : undefined),
+});
+
+async function setDumpFencing({ context }: Setup, isOn: boolean): Promise<void> {
+  const { output: cib } = await (await context.cib()).call({ operation: 'query' });
+  const resources = [...(cib?.child('configuration')?.child('resources')?.walk() ?? [])];
+  const change = isOn ? ['--set-parameter=crashdump', '--parameter-value=1'] : ['--delete-parameter=crashdump'];
+  for (const device of resources.filter((each) => each.name === 'primitive' && each.get('type') === 'fence_sbd')) {
+    if (!isOn && ![...device.walk()].some((pair) => pair.get('name') === 'crashdump')) continue;
+    const { status, complaints } = await context.runTool('crm_resource', [`--resource=${device.id}`, ...change]);
+    if (status !== 0) throw new CibError('EIO', complaints.trim());
+  }
 }
 
 /** Each node keeps its other settings, such as its own watchdog device. */
