@@ -4,7 +4,7 @@ import { made } from '../../grammar/argument.js';
 import { type OptionTable, optionsHelp, withOptions } from '../../grammar/options.js';
 import { command } from '../../level.js';
 import { setupFor } from './manner.js';
-import { MANNER } from './setup.js';
+import { AGENT, DRY_RUN, MANNER } from './setup.js';
 
 /** Clusters at several sites. */
 
@@ -13,14 +13,10 @@ const CLUSTERS = {
   value: 'DESC',
   summary: 'the sites: name=address, separated by commas or spaces',
 } as const;
-const NODE = { flags: ['-c', '--cluster-node'], value: 'HOST', summary: 'a node of the existing geo cluster' } as const;
-const AGENT = {
-  agent: { flags: ['--use-ssh-agent'], summary: 'use the keys of the ssh agent', old: true },
-  noAgent: { flags: ['--no-use-ssh-agent'], summary: 'do not use the ssh agent', old: true },
-} as const;
+const NODE = { flags: ['-c', '--cluster-node'], value: 'HOST', summary: 'a node of the existing geo cluster, as [USER@]HOST' } as const;
 
 const INIT = {
-  ...MANNER,
+  ...MANNER, dryRun: DRY_RUN,
   clusters: CLUSTERS,
   arbitrator: { flags: ['-a', '--arbitrator'], value: 'IP', summary: 'address of the arbitrator' },
   tickets: { flags: ['-t', '--tickets'], value: 'LIST', summary: 'tickets to create, separated by commas or spaces' },
@@ -50,7 +46,7 @@ export const GEO_INIT = command({
   },
 });
 
-const JOIN = { ...MANNER, node: NODE, clusters: CLUSTERS, ...AGENT } as const satisfies OptionTable;
+const JOIN = { ...MANNER, dryRun: DRY_RUN, node: NODE, clusters: CLUSTERS, ...AGENT } as const satisfies OptionTable;
 
 export const GEO_JOIN = command({
   name: 'geo_join',
@@ -71,7 +67,7 @@ export const GEO_JOIN = command({
   },
 });
 
-const ARBITRATOR = { ...MANNER, node: NODE, ...AGENT } as const satisfies OptionTable;
+const ARBITRATOR = { ...MANNER, dryRun: DRY_RUN, node: NODE, ...AGENT } as const satisfies OptionTable;
 
 export const GEO_INIT_ARBITRATOR = command({
   name: 'geo_init_arbitrator',

@@ -21,7 +21,7 @@ export const MANNER = {
   yes: { flags: ['-y', '--yes'], summary: 'answer yes to all prompts; overwrites existing configuration' },
 } as const satisfies OptionTable;
 
-const DRY_RUN = { flags: ['--dry-run'], summary: 'run the checks and show the steps' } as const;
+export const DRY_RUN = { flags: ['--dry-run'], summary: 'run the checks and show the steps' } as const;
 
 const INTERFACE = {
   flags: ['-i', '--interface'],
@@ -29,7 +29,7 @@ const INTERFACE = {
   many: true,
   summary: 'interface or address to bind to; one for each link',
 } as const;
-const AGENT = {
+export const AGENT = {
   agent: { flags: ['--use-ssh-agent'], summary: 'use the keys of the ssh agent', old: true },
   noAgent: { flags: ['--no-use-ssh-agent'], summary: 'generate SSH keys even if an agent has one' },
 } as const satisfies OptionTable;
@@ -172,7 +172,7 @@ const withStage = <const Table extends OptionTable, Stage extends string>(table:
   made(withOptions(table, oneOf('<stage>', stages)), ({ options, words }) => {
     const stage = stages.find((each) => each === words[0]);
     if (words.length > 1 || (words.length > 0 && stage === undefined)) {
-      throw invalid(`Invalid stage (${words.join(' ')})`);
+      throw invalid(`Invalid stage (${words.join(' ')}): expected one of ${stages.join(', ')}`);
     }
     return { options, stage };
   });
