@@ -17,7 +17,7 @@ import { devicesOf, readSettings } from '../../setup/sbd/sysconfig.js';
 import type { ReportContext } from '../context.js';
 import { transitionGraph } from '../history/drawing.js';
 import type { Files } from './files.js';
-import { MAIN_LOG, partsOf, readLog } from './logs.js';
+import { contentIfUnstamped, MAIN_LOG, partsOf, readLog } from './logs.js';
 import type { GatherOptions } from './request.js';
 import { DEFAULT_TRACE_DIRECTORY, traceDirectoriesIn, tracesIn } from './traces.js';
 
@@ -27,6 +27,7 @@ interface Gathering {
   readonly runner: Runner;
   readonly request: GatherOptions;
   readonly files: Files;
+  remark(text: string): void;
 }
 
 const PARTS: readonly ((gathering: Gathering) => Promise<void>)[] = [
@@ -56,7 +57,7 @@ export async function gather(
   for (const part of PARTS) {
     if (isLab(context.env) && OF_HOST.has(part)) continue;
     try {
-      await part({ context, runner, request, files });
+      await part({ context, runner, request, files, remark });
     } catch (error) {
       const system = (error as NodeJS.ErrnoException).code !== undefined;
       if (!(error instanceof CibError) && !system) throw error;
@@ -136,7 +137,10 @@ async function logs(gathering: Gathering): Promise<void> {
     if (existsSync(file) ? !statSync(file).isFile() : !isLog || partsOf(file, request).length === 0) continue;
     taken.add(file);
     const name = file === main ? MAIN_LOG : basename(file);
-    const text = isLog ? await readLog(runner, file, request, context.now()) : readFileSync(file);
+    const whole = extra.includes(file) ? contentIfUnstamped(file, context.now()) : undefined;
+    const text = isLog
+      ? (whole ?? (await readLog(runner, file, request, context.now(), gathering.remark)))
+      : readFileSync(file);
     put(gathering, gathering.files.has(name) ? file.slice(1) : name, text);
   }
 }
@@ -145,7 +149,7 @@ async function logs(gathering: Gathering): Promise<void> {
 async function events(gathering: Gathering): Promise<void> {
   const { context, runner, request } = gathering;
   const folder = dirname((await mainLog(gathering)) ?? logFile(context.env));
-  const text = await readLog(runner, join(folder, EVENTS_FILE), request, context.now());
+  const text = await readLog(runner, join(folder, EVENTS_FILE), request, context.now(), gathering.remark);
   if (text !== '') put(gathering, EVENTS_FILE, text);
 }
 

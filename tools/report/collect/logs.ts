@@ -51,16 +51,46 @@ export function partsOf(log: string, { from }: Span): string[] {
     .map(({ path }) => path);
 }
 
-/** What a log says of a span, its older parts included. */
-export async function readLog(runner: Runner, log: string, span: Span, now: Date): Promise<string> {
-  let text = '';
-  for (const part of partsOf(log, span)) text += linesWithin(await readPart(runner, part), span, now);
-  return text;
+/** What a log says of a span, its older parts included. @param warn receives each part that cannot be read whole */
+export async function readLog(
+  runner: Runner,
+  log: string,
+  span: Span,
+  now: Date,
+  warn: (text: string) => void,
+): Promise<string> {
+  let result = '';
+  for (const part of partsOf(log, span)) {
+    const { text, problem } = await readPart(runner, part);
+    if (problem !== undefined) warn(`When reading file "${part}": ${problem}`);
+    result += linesWithin(text, span, now);
+  }
+  return result;
 }
 
-async function readPart(runner: Runner, path: string): Promise<string> {
-  if (path.endsWith('.gz')) return gunzipSync(readFileSync(path)).toString('utf8');
+async function readPart(runner: Runner, path: string): Promise<{ text: string; problem?: string }> {
   const program = UNPACK[path.slice(path.lastIndexOf('.'))];
-  if (program === undefined) return readFileSync(path, 'utf8');
-  return (await runner.run(undefined, [program, '-dc', path])).stdout;
+  if (program !== undefined) {
+    const { status, stdout: text, stderr } = await runner.run(undefined, [program, '-dc', path]);
+    return status === 0 ? { text } : { text, problem: stderr.trim().split('\n')[0] || `${program} failed` };
+  }
+  try {
+    const content = readFileSync(path);
+    return { text: (path.endsWith('.gz') ? gunzipSync(content) : content).toString('utf8') };
+  } catch (error) {
+    return { text: '', problem: (error as Error).message };
+  }
+}
+
+/** The whole file if it has no timestamps by which to select a span. An unreadable file is left to `readLog`. */
+export function contentIfUnstamped(path: string, now: Date): Buffer | undefined {
+  // Secrets in a compressed file could not be masked.
+  if (/\.(gz|bz2|xz|zst)$/.test(path)) return undefined;
+  try {
+    const content = readFileSync(path);
+    const lines = content.toString('utf8').split('\n');
+    return content.length > 0 && lines.every((line) => lineTime(line, now) === undefined) ? content : undefined;
+  } catch {
+    return undefined;
+  }
 }

@@ -13,6 +13,7 @@ import type { ReportContext } from '../context.js';
 import { analyse, eventsIn } from './analysis.js';
 import { type Files, tar, untar } from './files.js';
 import { gather } from './gather.js';
+import { MAIN_LOG } from './logs.js';
 import { DEFAULT_RULES, maskedTrace, maskFor } from './mask.js';
 import type { GatherOptions, ReportOptions } from './request.js';
 import { isTrace } from './traces.js';
@@ -48,8 +49,17 @@ export async function collectReport(context: ReportContext, options: ReportOptio
   if (told.length === 0) throw new CibError('ENXIO', 'could not collect data from any node');
   await hideSecrets(context, files, options);
   describe(context, files, told, options);
+  addPacemakerLogs(files, told);
   await write(files, path, options, context.now().getTime(), await compressor(runner, options));
   return { path, nodes: told, from: options.from, to: options.to };
+}
+
+/** Readers of crmsh's reports look for the main log under its own name. */
+function addPacemakerLogs(files: Files, nodes: readonly string[]): void {
+  for (const node of nodes) {
+    const [log, path] = [files.get(`${node}/${MAIN_LOG}`), `${node}/pacemaker.log`];
+    if (log && !files.has(path)) files.set(path, log);
+  }
 }
 
 function destinationOf({ destination, directory, overwrite, compressor: program }: ReportOptions): string {
@@ -82,6 +92,8 @@ export const decodeOptions = (word: string): GatherOptions =>
 
 /** What another node prints in front of its files. */
 const MARK = 'REPORT:';
+/** Tells its warnings from ssh's own output, such as a banner. */
+const WARNING_MARK = 'REPORT WARNING: ';
 
 async function filesOf(context: ReportContext, runner: Runner, node: string, options: ReportOptions): Promise<Files> {
   const { from, to, extra, without, log, quick, verbose } = options;
@@ -98,6 +110,8 @@ async function filesOf(context: ReportContext, runner: Runner, node: string, opt
   if (status !== 0 || line === undefined) {
     throw new HostError('EIO', node, `collection failed: ${stderr.trim().split('\n').at(-1) || `status ${status}`}`);
   }
+  for (const text of stderr.split('\n'))
+    if (text.startsWith(WARNING_MARK)) context.say('warning', `${node}: ${text.slice(WARNING_MARK.length)}`);
   return untar(gunzipSync(Buffer.from(line.slice(MARK.length), 'base64')));
 }
 
@@ -107,7 +121,7 @@ export async function gatherForOther(
   options: GatherOptions,
   remark: (text: string) => void,
 ): Promise<string> {
-  const files = await gather(context, options, remark);
+  const files = await gather(context, options, (text) => remark(`${WARNING_MARK}${text}`));
   return `${MARK}${gzipSync(await tar(files, context.now().getTime())).toString('base64')}\n`;
 }
 

@@ -2,7 +2,7 @@ import { utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import t from 'tap';
-import { linesWithin, lineTime, partsOf, readLog } from '../../../../tools/report/collect/logs.js';
+import { contentIfUnstamped, linesWithin, lineTime, partsOf, readLog } from '../../../../tools/report/collect/logs.js';
 import { fakeCluster } from '../../hosts/fake.js';
 
 const NOW = new Date(2026, 0, 2, 12);
@@ -56,6 +56,13 @@ t.test('older parts of a log count, as far as they reach', async (t) => {
   const { runner } = fakeCluster([], ([name]) =>
     name === 'xz' ? { stdout: 'Jan 02 09:30:00 alpha ab\n' } : undefined,
   );
-  t.match(await readLog(runner, log, span, NOW), / a\n.* ab\n.* b\n$/);
+  part('pacemaker.log.7.gz', 'damaged', at(8, 10));
+  part('pacemaker.log.8.zst', 'no zstd here', at(8, 20));
+  const warnings: string[] = [];
+  t.match(await readLog(runner, log, span, NOW, (text) => warnings.push(text)), / a\n.* ab\n.* b\n$/);
+  t.match(warnings, [/log.7.gz": incorrect header/, /log.8.zst": zstd: command not found/]);
+  part('notes', Buffer.from([255, 254, 97, 0]), at(3));
+  t.same(contentIfUnstamped(join(directory, 'notes'), NOW), Buffer.from([255, 254, 97, 0]));
+  t.equal(contentIfUnstamped(log, NOW), undefined);
   t.same(partsOf(join(directory, 'nowhere/x.log'), span), []);
 });

@@ -120,7 +120,8 @@ t.test('secrets are hidden by default, everywhere', NEEDS_BZIP2, async (t) => {
     if (statSync(path).isFile()) t.notMatch(await readText(path), 's3cret', name);
   }
   t.match(await readText(join(root, 'host/pengine/pe-input-7.bz2')), 'name="passwd" value="******"');
-  t.match(readFileSync(join(root, 'host/ha-log.txt'), 'utf8'), 'passwd=****** changed');
+  for (const name of ['ha-log.txt', 'pacemaker.log'])
+    t.match(readFileSync(join(root, 'host', name), 'utf8'), 'passwd=****** changed');
 });
 
 t.test('without a rule, secrets stay unless -s is given', NEEDS_BZIP2, async (t) => {
