@@ -55,6 +55,8 @@ function interpret(args: Args<keyof typeof OPTIONS>): CommandLine {
     args.value('profile'),
     args.value('display'),
   ];
+  // An unset variable in a script must not select the live cluster.
+  if (cib?.trim() === '') throw new UsageError('Empty value not allowed for -c/--cib');
   if (display !== undefined && !DISPLAYS.includes(display as Display))
     throw new UsageError(`unknown output type: ${display}`);
   const wanted = args.values('opt');

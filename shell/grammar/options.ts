@@ -20,6 +20,7 @@ export interface OptionRow {
   readonly choices?: readonly string[];
   /** Values are whole numbers. */
   readonly number?: boolean;
+  readonly nonEmpty?: boolean;
   /** Taken from scripts that still give it. */
   readonly old?: boolean;
 }
@@ -105,7 +106,7 @@ function rowFor(table: OptionTable, flag: string): [string, OptionRow] | undefin
 function give(
   reader: Reader,
   name: string,
-  { value: title, choices, number, many }: OptionRow,
+  { value: title, choices, number, many, nonEmpty }: OptionRow,
   { flag, attached }: { readonly flag: string; readonly attached: string | undefined },
   values: Map<string, string[]>,
 ): void {
@@ -118,6 +119,7 @@ function give(
   if (attached === undefined && reader.done) reader.fail(`${flag} needs a value: ${title}`);
   const value = attached ?? reader.any(expectation);
   if (choices && !choices.includes(value)) reader.fail(`${flag} must be one of ${choices.join(', ')}`, reader.at - 1);
+  if (nonEmpty && value.trim() === '') reader.fail(`Empty value not allowed for ${flag}`, reader.at - 1);
   if (number && !/^\d+$/.test(value)) reader.fail(`${flag} must be a number`, reader.at - 1);
   values.set(name, many ? [...(values.get(name) ?? []), value] : [value]);
 }

@@ -68,6 +68,10 @@ t.test('the role builds a shadow CIB, and applies its difference', async (t) => 
   t.notMatch(cib(), 'rsc_ticket');
 });
 
+t.test('an empty shadow name does not select the live cluster', async (t) => {
+  for (const name of ['', ' ']) t.throws(() => parseCommandLine(['-c', name, 'configure', 'erase']), /Empty value/);
+});
+
 t.test('Puppet loads one statement at a time, and reads the result as XML', async (t) => {
   const { directory, replay, env } = cluster(t);
   const load = (name: string, statement: string): Call => {

@@ -32,6 +32,8 @@ export interface Login {
   /** Commands run as the user who logs in, not as root through sudo. */
   readonly withoutSudo?: boolean;
   readonly forwardsAgent?: boolean;
+  /** Requests to a host share one login. Not for an operation that reboots hosts. */
+  readonly sharesConnection?: boolean;
   /** For ssh. */
   readonly options?: readonly string[];
 }

@@ -1,3 +1,4 @@
+import { CibError } from '../../cib/result/error.js';
 import { HostError } from '../../daemon/host/processes/host-error.js';
 import type { Services } from '../../daemon/host/processes/services.js';
 import type { SetupContext } from './context.js';
@@ -42,6 +43,16 @@ export async function must(
   // A script's name follows its text.
   const program = argv[0] === 'sh' ? (argv[3] ?? 'sh') : argv[0];
   throw new HostError('EIO', host, `${program} failed: ${lines.at(-1)}`, lines.slice(-QUOTED_LINES, -1));
+}
+
+/** As `must`, for one of our tools, which runs in this process. */
+export async function mustRunTool(
+  { context }: Pick<Setup, 'context'>,
+  name: string,
+  args: readonly string[],
+): Promise<void> {
+  const { status, complaints } = await context.runTool(name, args);
+  if (status !== 0) throw new CibError('EIO', complaints.trim());
 }
 
 /** Whether a program is there. */

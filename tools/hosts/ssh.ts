@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process';
-import { chmodSync, existsSync, mkdirSync, readFileSync, statSync } from 'node:fs';
+import { accessSync, chmodSync, existsSync, constants as fileAccess, mkdirSync, readFileSync, statSync } from 'node:fs';
 import { constants } from 'node:os';
 import { dirname } from 'node:path';
 import { CibError, fromSystemError } from '../../cib/result/error.js';
@@ -61,6 +61,16 @@ function sudoerKeys(env: SshSettings['env']): string[] {
   return files.filter((file) => existsSync(file)).flatMap((file) => ['-o', `IdentityFile="${file}"`]);
 }
 
+/** The socket is in /run, where only root can create one. ssh removes it once the connection has been idle. */
+function sharingOptions(): string[] {
+  try {
+    accessSync('/run', fileAccess.W_OK);
+  } catch {
+    return [];
+  }
+  return ['-o', 'ControlMaster=auto', '-o', `ControlPath=/run/crm-ssh-${process.pid}-%C`, '-o', 'ControlPersist=5'];
+}
+
 /** Runs a shell's line on another host, as root or through sudo. */
 function remoteShell(
   settings: SshSettings,
@@ -72,6 +82,7 @@ function remoteShell(
     ...['-o', 'ServerAliveInterval=10', '-o', 'ServerAliveCountMax=3'],
     ...(settings.interactive ? [] : BATCH_MODE),
     ...(forwardsAgent ? ['-o', 'ForwardAgent=yes'] : []),
+    ...(settings.sharesConnection ? sharingOptions() : []),
     ...(settings.options ?? []),
   ];
   const sudo = ['sudo', '-n', '-H', ...(forwardsAgent ? ['--preserve-env=SSH_AUTH_SOCK'] : []), 'sh', '-c'];

@@ -13,12 +13,18 @@ const CLUSTERS = {
   value: 'DESC',
   summary: 'the sites: name=address, separated by commas or spaces',
 } as const;
-const NODE = { flags: ['-c', '--cluster-node'], value: 'HOST', summary: 'a node of the existing geo cluster, as [USER@]HOST' } as const;
+const NODE = {
+  flags: ['-c', '--cluster-node'],
+  value: 'HOST',
+  nonEmpty: true,
+  summary: 'a node of the existing geo cluster, as [USER@]HOST',
+} as const;
 
 const INIT = {
-  ...MANNER, dryRun: DRY_RUN,
+  ...MANNER,
+  dryRun: DRY_RUN,
   clusters: CLUSTERS,
-  arbitrator: { flags: ['-a', '--arbitrator'], value: 'IP', summary: 'address of the arbitrator' },
+  arbitrator: { flags: ['-a', '--arbitrator'], value: 'IP', nonEmpty: true, summary: 'address of the arbitrator' },
   tickets: { flags: ['-t', '--tickets'], value: 'LIST', summary: 'tickets to create, separated by commas or spaces' },
 } as const satisfies OptionTable;
 

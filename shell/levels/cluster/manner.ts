@@ -17,6 +17,7 @@ export interface Manner {
   readonly inLab?: boolean;
   readonly dryRun?: boolean;
   readonly noAgent?: boolean;
+  readonly sharesConnection?: boolean;
   /** The operation validates its options first, and then calls `requireConfirmation` itself. */
   readonly validatesFirst?: boolean;
 }
@@ -26,7 +27,7 @@ export interface Manner {
  * @throws CibError `ENOTSUP` if there are questions and nobody to answer them
  */
 export async function setupFor(session: Session, manner: Manner): Promise<Setup> {
-  const { quiet, inLab, dryRun = false } = manner;
+  const { quiet, inLab, dryRun = false, sharesConnection = false } = manner;
   const yes = manner.yes || dryRun;
   const requireConfirmation = (): void => {
     if (yes || session.canAsk || session.options.force) return;
@@ -44,7 +45,7 @@ export async function setupFor(session: Session, manner: Manner): Promise<Setup>
   }
   const preferences = await session.preferences();
   const interruption = new Interruption(withOwnInterruption);
-  const runner = interruption.guard(await session.runner());
+  const runner = interruption.guard(await session.runner({ sharesConnection }));
   const services = servicesBy(runner);
   const lockTimeoutSeconds = Number(preferences.get('core.lock_timeout'));
   if (!(lockTimeoutSeconds >= 0))

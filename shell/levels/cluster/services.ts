@@ -1,6 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import { parseLeniently } from '../../../daemon/corosync/document.js';
 import { QDEVICE, UNITS, type Unit, unitsToStart } from '../../../daemon/corosync/stack.js';
+import { isLab } from '../../../daemon/host/lab.js';
 import { isActive, isStopped } from '../../../daemon/host/processes/services.js';
 import { runOperation, type Step, waitUntil } from '../../../tools/hosts/driver.js';
 import { ifReachable, nodeError, onEach } from '../../../tools/hosts/fanout.js';
@@ -24,8 +25,18 @@ class NodeRun {
 
   static async of(session: Session, choice: NodeChoice): Promise<NodeRun> {
     const { dryRun } = choice;
-    const setup = await setupFor(session, { quiet: !dryRun && !session.canAsk, yes: true, inLab: true, dryRun });
-    return new NodeRun(setup, await chosenNodes(session, choice));
+    const setup = await setupFor(session, {
+      quiet: !dryRun && !session.canAsk,
+      yes: true,
+      inLab: true,
+      dryRun,
+      sharesConnection: true,
+    });
+    const nodes = await chosenNodes(session, choice);
+    const others = nodes.filter((node) => node !== session.host);
+    if (others.length > 0 && !isLab(session.env) && (await session.preferences()).isOn('core.no_ssh'))
+      throw new CibError('ENOTCONN', `Cannot reach ${others.join(', ')}: ssh is disabled by the option core.no_ssh`);
+    return new NodeRun(setup, nodes);
   }
 
   readonly fanout: Fanout = async (nodes, task) => {

@@ -41,6 +41,7 @@ const INIT = {
   nodes: {
     flags: ['-N', '--node'],
     value: 'NODE',
+    nonEmpty: true,
     many: true,
     summary: 'additional node to join, as [USER@]HOST',
   },
@@ -59,12 +60,18 @@ const INIT = {
   diskless: { flags: ['-S', '--enable-sbd'], summary: 'enable diskless SBD' },
   sbdDevices: {
     flags: ['-s', '--sbd-device'],
+    nonEmpty: true,
     value: 'DEV',
     many: true,
     summary: 'shared device for disk-based SBD; up to 3',
   },
   watchdog: { flags: ['-w', '--watchdog'], value: 'DEV', summary: 'watchdog device (/dev/watchdog)' },
-  qnetd: { flags: ['--qnetd-hostname'], value: 'HOST', summary: 'qnetd server for the quorum device (qdevice)' },
+  qnetd: {
+    flags: ['--qnetd-hostname'],
+    value: 'HOST',
+    nonEmpty: true,
+    summary: 'qnetd server for the quorum device (qdevice)',
+  },
   qdevicePort: {
     flags: ['--qdevice-port', '--qnetd-port'],
     value: 'PORT',
@@ -199,7 +206,7 @@ ${optionsHelp(INIT)}`,
   skill: 'administrator',
   async run({ options, stage }, session): Promise<CommandResult<never>> {
     const request = initOptions(options, stage);
-    const manner = { ...options, yes: options.yes || options.force, validatesFirst: true };
+    const manner = { ...options, yes: options.yes || options.force, validatesFirst: true, sharesConnection: true };
     await init(await setupFor(session, manner), request, stage);
     return done(session, options.dryRun);
   },
@@ -233,7 +240,7 @@ ${optionsHelp(JOIN)}`,
     const { seed, interfaces } = options;
     if (!seed?.trim()) throw invalid('No existing IP/hostname specified (use -c option)');
     if (parseAddress(seed).host === session.host) throw invalid('this node cannot join itself');
-    await join(await setupFor(session, options), { seed, interfaces }, stage);
+    await join(await setupFor(session, { ...options, sharesConnection: true }), { seed, interfaces }, stage);
     return done(session, options.dryRun);
   },
 });
@@ -262,7 +269,7 @@ ${optionsHelp(REMOVE)}`,
     const nodes = [...new Set([...words, ...(options.node === undefined ? [] : [options.node])])];
     if (options.qdevice && nodes.length > 0) throw invalid('Either remove node or qdevice');
     if (!options.qdevice && nodes.length === 0) throw invalid('No existing IP/hostname specified (use -c option)');
-    const setup = await setupFor(session, options);
+    const setup = await setupFor(session, { ...options, sharesConnection: true });
     if (options.qdevice) {
       await checkRunning(setup, undefined, true, "Cluster is not active - can't execute removing action");
       await dropDevice(setup);

@@ -1,3 +1,4 @@
+import { watchdogOption } from '../../../cib/options/self-fencing.js';
 import {
   fencingTimeoutFor,
   fencingWatchdogSeconds,
@@ -8,9 +9,13 @@ import {
 } from '../../../cib/options/watchdog.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { SbdChange } from '../../../tools/setup/sbd/change.js';
-import { watchdogOption } from '../../../cib/options/self-fencing.js';
-import { crashdumpSeconds, crashdumpSettings, nodesWithoutDumpFencing, nodesWithoutKdump } from '../../../tools/setup/sbd/crashdump.js';
-import { DEFAULTS, checkDevices, dump, type Timeouts, timeoutsIn } from '../../../tools/setup/sbd/disk.js';
+import {
+  crashdumpSeconds,
+  crashdumpSettings,
+  nodesWithoutDumpFencing,
+  nodesWithoutKdump,
+} from '../../../tools/setup/sbd/crashdump.js';
+import { checkDevices, DEFAULTS, dump, type Timeouts, timeoutsIn } from '../../../tools/setup/sbd/disk.js';
 import { effectiveLines, settingOf } from '../../../tools/setup/sbd/sysconfig.js';
 import { text } from '../../answer/shape.js';
 import type { Grammar } from '../../grammar/argument.js';
@@ -97,7 +102,10 @@ function timeoutsWanted(now: Timeouts, changes: ReadonlyMap<string, string>, dum
   const [watchdog, msgwait] = [given('watchdog'), given('msgwait')];
   const fitted = msgwait === undefined ? now.watchdog : Math.floor((msgwait - dumpSeconds) / 2);
   if (watchdog === undefined && fitted < 1)
-    throw new CibError('EINVAL', `Invalid msgwait-timeout ${msgwait}: expected at least ${msgwaitFor(1) + dumpSeconds}`);
+    throw new CibError(
+      'EINVAL',
+      `Invalid msgwait-timeout ${msgwait}: expected at least ${msgwaitFor(1) + dumpSeconds}`,
+    );
   return {
     watchdog: watchdog ?? fitted,
     msgwait: msgwait ?? (changesResetTime(changes) ? msgwaitFor(watchdog ?? fitted) + dumpSeconds : now.msgwait),

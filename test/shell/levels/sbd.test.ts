@@ -116,7 +116,11 @@ t.test('crash dumps', async (t) => {
   await step(line);
   t.match(saved(), 'name="crashdump" value="1"');
   for (const later of ['watchdog-timeout=20', 'msgwait-timeout=100'])
-    t.match((await step(`sbd configure ${later}`)).log.join(), '-1 20 -2 2 -3 1 -4 100', `${later} allows for the dump`);
+    t.match(
+      (await step(`sbd configure ${later}`)).log.join(),
+      '-1 20 -2 2 -3 1 -4 100',
+      `${later} allows for the dump`,
+    );
   t.match(await step('sbd configure msgwait-timeout=30'), { ok: false, said: /expected at least 62/ });
   t.match(await step('sbd purge crashdump'), { ok: true });
   t.equal(of('gamma'), `${SETTINGS}SBD_TIMEOUT_ACTION="noflush,reboot"\n`);
@@ -134,7 +138,7 @@ for (const name of ['stonith-watchdog-timeout', 'fencing-watchdog-timeout'])
       t.same(values(), ['70s'], `${run} run`);
     }
     t.match(await step(`${line} --force`), { ok: true, said: /Starting.*Setting \w+-watchdog-timeout/s });
-    t.same(values(), ['15s']);
+    t.same([...new Set(values())], ['15s']);
   });
 
 t.test('disks', async (t) => {

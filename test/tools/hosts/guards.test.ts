@@ -58,9 +58,14 @@ t.test('--dry-run changes nothing', async (t) => {
   for (const [line, members] of [
     ['cluster init -N beta --qnetd-hostname arbiter', []],
     ['cluster join -c beta', ['beta']],
-    ...['cluster remove gamma', 'cluster remove --qdevice', DEVICE, 'cluster restart --all', 'sbd purge --force'].map(
-      (each) => [each, NAMES] as const,
-    ),
+    ...[
+      'cluster remove gamma',
+      'cluster remove --qdevice',
+      DEVICE,
+      'cluster restart --all',
+      'sbd purge --force',
+      'cluster geo_init --clusters web=10.9.0.1',
+    ].map((each) => [each, NAMES] as const),
   ] as const) {
     const site = new Site(directory, { members, hasDevice: true, hasSbd: true });
     const cib = site.shell.saved();
@@ -88,6 +93,12 @@ t.test("the survivor's device vote counts, not that of the stopping node", async
   t.notMatch((await shell.step('cluster stop --dry-run beta')).said, 'without quorum');
 });
 
+t.test('without SSH, stop --all does not stop only this node', async (t) => {
+  const { shell } = new Site(directory, { members: NAMES }, { options: { settings: [['core.no_ssh', 'yes']] } });
+  t.match(await shell.step('cluster stop --all'), { ok: false, said: /Cannot reach beta, gamma/ });
+  t.ok(shell.node('host').services.get('pacemaker')?.active);
+});
+
 t.test('a stopped node can stop the others', async (t) => {
   const site = new Site(
     directory,
@@ -108,6 +119,16 @@ t.test('a single node that runs resources gets a device only in maintenance mode
   const { shell, losses } = new Site(directory, { members: ['host'] }, { cib });
   t.match(await shell.step(DEVICE), { ok: false, said: /set maintenance-mode first/ });
   t.same(losses, []);
+  const forced = new Site(directory, { members: ['host'] }, { cib, options: { force: true } });
+  const modes = new Set<boolean>();
+  forced.onChange = () => {
+    if (forced.withQuorum(false).length > 0) modes.add(forced.shell.saved().includes('maintenance-mode" value="true"'));
+  };
+  for (const line of [DEVICE, 'cluster remove -y --qdevice']) {
+    t.match(await forced.shell.step(line), { ok: true });
+    t.notMatch(forced.shell.saved(), 'maintenance-mode');
+  }
+  t.same([...modes], [true], 'with --force, maintenance mode covers the time without quorum');
   await shell.session.runTool('crm_attribute', ['--name=maintenance-mode', '--update=true']);
   t.match(await shell.step(DEVICE), { ok: true });
 });

@@ -2,6 +2,8 @@ import { randomBytes } from 'node:crypto';
 import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
 import { valuesAt } from '../../../daemon/corosync/document.js';
+import { HostError } from '../../../daemon/host/processes/host-error.js';
+import { isActive } from '../../../daemon/host/processes/services.js';
 import { group, pairsOf, primitive } from '../../configuration/make.js';
 import { configure } from '../../configuration/workspace/configure.js';
 import { readConfiguration } from '../../hosts/corosync/file.js';
@@ -10,8 +12,6 @@ import { everywhere } from '../../hosts/fanout.js';
 import { openFirewall } from '../../hosts/firewall.js';
 import { namesInConfiguration } from '../../hosts/members.js';
 import { has, must, type Setup } from '../../hosts/setup.js';
-import { HostError } from '../../../daemon/host/processes/host-error.js';
-import { isActive } from '../../../daemon/host/processes/services.js';
 import { localCib } from './cluster.js';
 import { arrangeLoginTo, useAddress } from './logins.js';
 
@@ -125,7 +125,9 @@ export async function initArbitrator(setup: Setup, address: string): Promise<voi
         await services.start(undefined, ARBITRATOR);
       },
       verify: async () =>
-        (await isActive(services, undefined, ARBITRATOR)) ? undefined : `booth exited: see 'journalctl -u ${ARBITRATOR}'`,
+        (await isActive(services, undefined, ARBITRATOR))
+          ? undefined
+          : `booth exited: see 'journalctl -u ${ARBITRATOR}'`,
     };
     return [filesStep(setup, [context.host], files), start];
   };

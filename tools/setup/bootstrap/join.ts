@@ -13,7 +13,7 @@ import { openFirewall } from '../../hosts/firewall.js';
 import { namesIn } from '../../hosts/members.js';
 import { viewOf } from '../../hosts/quorum.js';
 import { parseAddress } from '../../hosts/runner.js';
-import type { Setup } from '../../hosts/setup.js';
+import { mustRunTool, type Setup } from '../../hosts/setup.js';
 import { checkVotes, configurationStep } from '../../hosts/steps/configuration.js';
 import { missingDeviceVote } from '../../hosts/steps/device.js';
 import { firstStartSteps, forgetCib, SHARED_FILES } from './cluster.js';
@@ -190,10 +190,7 @@ function quorumPolicyStep({ context }: Setup): Step {
     isIrreversible: true,
     isDone: async () =>
       (await context.runTool('crm_attribute', [...property, '--query', '--quiet'])).output.trim() !== 'ignore',
-    async run() {
-      const { status, complaints } = await context.runTool('crm_attribute', [...property, '--delete']);
-      if (status !== 0) throw new CibError('EIO', complaints.trim());
-    },
+    run: () => mustRunTool({ context }, 'crm_attribute', [...property, '--delete']),
   };
 }
 

@@ -15,12 +15,13 @@ import { HostError } from '../../../daemon/host/processes/host-error.js';
 import { isActive } from '../../../daemon/host/processes/services.js';
 import { type Device, removeDevice, setDevice } from '../../hosts/corosync/device.js';
 import { configurationFile, readConfiguration } from '../../hosts/corosync/file.js';
-import { runOperation, type Step } from '../../hosts/driver.js';
+import { runOperation, type Step, waitUntil } from '../../hosts/driver.js';
 import { everywhere } from '../../hosts/fanout.js';
 import { namesIn, namesInConfiguration } from '../../hosts/members.js';
 import { parseAddress } from '../../hosts/runner.js';
-import { has, type Setup } from '../../hosts/setup.js';
-import { deviceSteps, hasDeviceAnywhere } from '../../hosts/steps/device.js';
+import { has, must, mustRunTool, type Setup } from '../../hosts/setup.js';
+import { SETUP_DIRECTORY } from '../../hosts/ssh-hosts.js';
+import { type DeviceChange, deviceSteps, hasDeviceAnywhere } from '../../hosts/steps/device.js';
 import { localCib } from './cluster.js';
 import { arrangeLoginTo, useAddress } from './logins.js';
 import { localAddresses } from './network.js';
@@ -71,6 +72,38 @@ async function isIdle(setup: Setup): Promise<boolean> {
   return options.maintenanceMode || nodes.every(({ running }) => running.length === 0);
 }
 
+/** Exists while maintenance mode is on only for a change of the device. */
+const MAINTENANCE_RECORD = `${SETUP_DIRECTORY}/qdevice-maintenance`;
+
+const ownsMaintenance = async ({ runner, isForced }: Setup): Promise<boolean> =>
+  isForced && (await runner.read(undefined, MAINTENANCE_RECORD)) !== undefined;
+
+/** With --force, a single node keeps its resources in maintenance mode while it has no quorum. */
+async function changeSteps(setup: Setup, change: Omit<DeviceChange, 'isIdle'>): Promise<Step[]> {
+  const isSafe = await isIdle(setup);
+  const needsMaintenance = (setup.isForced && change.nodes.length === 1 && !isSafe) || (await ownsMaintenance(setup));
+  const steps = await deviceSteps(setup, { ...change, isIdle: isSafe || needsMaintenance });
+  if (!needsMaintenance) return steps;
+  const setMode = (action: string): Promise<void> =>
+    mustRunTool(setup, 'crm_attribute', ['--type=crm_config', '--name=maintenance-mode', action]);
+  const enter = async (): Promise<void> => {
+    await setup.runner.write(undefined, MAINTENANCE_RECORD, '');
+    await setMode('--update=true');
+  };
+  const leave = async (): Promise<void> => {
+    await waitUntil(setup, async () =>
+      (await localCib(setup))?.get('have-quorum') === '0' ? 'No quorum, so maintenance-mode stays on' : undefined,
+    );
+    await setMode('--delete');
+    await must(setup, undefined, ['rm', '-f', MAINTENANCE_RECORD]);
+  };
+  return [
+    { name: 'maintenance', title: 'Turning maintenance mode on', run: enter, undo: leave },
+    ...steps,
+    { name: 'maintenance', title: 'Turning maintenance mode off', isIrreversible: true, run: leave },
+  ];
+}
+
 /** Apart from the SSH key for the server, planning changes nothing. @param before the text of corosync.conf */
 export async function addDeviceSteps(setup: Setup, request: DeviceRequest, before: string): Promise<Step[]> {
   const root = parseDocument(before);
@@ -85,15 +118,7 @@ export async function addDeviceSteps(setup: Setup, request: DeviceRequest, befor
   await everywhere(nodes, (node) => checkDeviceClient(setup, node, root));
   const certificates = request.tls === 'off' ? [] : [certificateStep(setup, host, cluster, nodes)];
   const preparation = [uniqueNameStep(setup, host, cluster), ...certificates];
-  return [
-    server,
-    ...(await deviceSteps(setup, {
-      nodes,
-      configuration: writeDocument(root),
-      isIdle: await isIdle(setup),
-      preparation,
-    })),
-  ];
+  return [server, ...(await changeSteps(setup, { nodes, configuration: writeDocument(root), preparation }))];
 }
 
 /** @throws CibError `ENXIO` if there is none */
@@ -102,11 +127,11 @@ export async function dropDevice(setup: Setup): Promise<void> {
   const nodes = namesInConfiguration(context);
   const plan = async (): Promise<Step[]> => {
     const root = readConfiguration(context.env);
-    if (!(await hasDeviceAnywhere(setup, nodes)))
+    if (!(await hasDeviceAnywhere(setup, nodes)) && !(await ownsMaintenance(setup)))
       throw new CibError('ENXIO', 'No QDevice configuration in this cluster');
     if (!(await setup.confirm('Removing QDevice service and configuration from cluster: Are you sure?'))) return [];
     removeDevice(root);
-    return deviceSteps(setup, { nodes, configuration: writeDocument(root), isIdle: await isIdle(setup) });
+    return changeSteps(setup, { nodes, configuration: writeDocument(root) });
   };
   await runOperation(setup, { name: 'qdevice', nodes, plan });
 }

@@ -1,6 +1,5 @@
 /** Changes SBD on a running cluster. sbd reads its settings only when the cluster starts. */
 
-import { CibError } from '../../../cib/result/error.js';
 import { parseLeniently } from '../../../daemon/corosync/document.js';
 import { hasDevice } from '../../../daemon/corosync/stack.js';
 import { nodeFile } from '../../../daemon/host/lab.js';
@@ -8,7 +7,7 @@ import { clusterOptions } from '../../configuration/make.js';
 import { configure } from '../../configuration/workspace/configure.js';
 import { runOperation, type Step } from '../../hosts/driver.js';
 import { everywhere } from '../../hosts/fanout.js';
-import { must, type Setup } from '../../hosts/setup.js';
+import { must, mustRunTool, type Setup } from '../../hosts/setup.js';
 import { SETUP_DIRECTORY } from '../../hosts/ssh-hosts.js';
 import { missingDeviceVote } from '../../hosts/steps/device.js';
 import { startStep, stopSteps } from '../../hosts/steps/stack.js';
@@ -70,7 +69,9 @@ export async function changeSbd(setup: Setup, operation: SbdOperation): Promise<
       ...changeSteps(setup, operation, change),
       { name: 'record', isIrreversible: true, run: () => save({ summary: change.summary, propertiesAfterRestart }) },
       ...(restarts ? await restartSteps(setup, nodes) : []),
-      ...(restarts && propertiesAfterRestart ? [electionStep(setup), propertiesStep(setup, propertiesAfterRestart)] : []),
+      ...(restarts && propertiesAfterRestart
+        ? [electionStep(setup), propertiesStep(setup, propertiesAfterRestart)]
+        : []),
       { name: 'record', run: clear },
     ];
   };
@@ -118,8 +119,7 @@ async function setDumpFencing({ context }: Setup, isOn: boolean): Promise<void> 
   const change = isOn ? ['--set-parameter=crashdump', '--parameter-value=1'] : ['--delete-parameter=crashdump'];
   for (const device of resources.filter((each) => each.name === 'primitive' && each.get('type') === 'fence_sbd')) {
     if (!isOn && ![...device.walk()].some((pair) => pair.get('name') === 'crashdump')) continue;
-    const { status, complaints } = await context.runTool('crm_resource', [`--resource=${device.id}`, ...change]);
-    if (status !== 0) throw new CibError('EIO', complaints.trim());
+    await mustRunTool({ context }, 'crm_resource', [`--resource=${device.id}`, ...change]);
   }
 }
 
