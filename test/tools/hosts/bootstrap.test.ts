@@ -86,3 +86,20 @@ t.test('a running patch keeps other operations out', async (t) => {
     t.match(await site.shell.step(line), { ok: false, said: /Another patch is running on gamma/ }, line);
   }
 });
+
+t.test('a cluster of the same name that connects to qnetd meanwhile is noticed', async (t) => {
+  for (const ids of [
+    [1, 2],
+    [1, 2, 7],
+  ]) {
+    const listings = ['', ids.map((id) => `    Node ID ${id}:\n`).join('')];
+    const program: Program = ([name]) =>
+      name === 'corosync-qnetd-tool'
+        ? { stdout: String(listings.length > 1 ? listings.shift() : listings[0]) }
+        : undefined;
+    const { shell, losses } = new Site(directory, { members: PAIR }, { program });
+    const done = await shell.step('cluster init qdevice -y --qnetd-hostname arbiter');
+    t.match(done, ids.length > PAIR.length ? { ok: false, said: /already exists.*rolled back/s } : { ok: true });
+    t.same(losses, []);
+  }
+});

@@ -79,10 +79,14 @@ const ownsMaintenance = async ({ runner, isForced }: Setup): Promise<boolean> =>
   isForced && (await runner.read(undefined, MAINTENANCE_RECORD)) !== undefined;
 
 /** With --force, a single node keeps its resources in maintenance mode while it has no quorum. */
-async function changeSteps(setup: Setup, change: Omit<DeviceChange, 'isIdle'>): Promise<Step[]> {
+async function changeSteps(
+  setup: Setup,
+  change: Omit<DeviceChange, 'isIdle'>,
+  checks: readonly Step[] = [],
+): Promise<Step[]> {
   const isSafe = await isIdle(setup);
   const needsMaintenance = (setup.isForced && change.nodes.length === 1 && !isSafe) || (await ownsMaintenance(setup));
-  const steps = await deviceSteps(setup, { ...change, isIdle: isSafe || needsMaintenance });
+  const steps = [...(await deviceSteps(setup, { ...change, isIdle: isSafe || needsMaintenance })), ...checks];
   if (!needsMaintenance) return steps;
   const setMode = (action: string): Promise<void> =>
     mustRunTool(setup, 'crm_attribute', ['--type=crm_config', '--name=maintenance-mode', action]);
@@ -117,8 +121,10 @@ export async function addDeviceSteps(setup: Setup, request: DeviceRequest, befor
   setDevice(root, { ...request, host, port });
   await everywhere(nodes, (node) => checkDeviceClient(setup, node, root));
   const certificates = request.tls === 'off' ? [] : [certificateStep(setup, host, cluster, nodes)];
-  const preparation = [uniqueNameStep(setup, host, cluster), ...certificates];
-  return [server, ...(await changeSteps(setup, { nodes, configuration: writeDocument(root), preparation }))];
+  const preparation = [uniqueNameStep(setup, host, cluster, 0), ...certificates];
+  // Another cluster of this name may connect at the same time.
+  const checks = [uniqueNameStep(setup, host, cluster, nodes.length)];
+  return [server, ...(await changeSteps(setup, { nodes, configuration: writeDocument(root), preparation }, checks))];
 }
 
 /** @throws CibError `ENXIO` if there is none */

@@ -71,13 +71,13 @@ export async function planServer(
   return { port, step: { name: 'qdevice', title: `Starting ${QNETD} on ${host}`, run } };
 }
 
-/** qnetd takes two clusters of one name for partitions of one cluster. Our own clients are stopped at this step. */
-export const uniqueNameStep = ({ runner }: Setup, host: string, cluster: string): Step => ({
+/** qnetd takes two clusters of one name for partitions of one cluster. @param ownClients how many of ours may be connected */
+export const uniqueNameStep = ({ runner }: Setup, host: string, cluster: string, ownClients: number): Step => ({
   name: 'qdevice',
   timeoutMs: DISCONNECT_TIMEOUT_MS,
   async verify() {
     const { stdout } = await runner.run(host, ['corosync-qnetd-tool', '-l', '-c', cluster]);
-    if (!stdout.includes('Node ID')) return undefined;
+    if ((stdout.match(/^\s*Node ID \d+:/gm) ?? []).length <= ownClients) return undefined;
     return `This cluster's name "${cluster}" already exists on qnetd server ${host}: choose another with 'init -n' or 'cluster rename'`;
   },
 });
