@@ -1,6 +1,7 @@
 /** The less common ways to build a cluster: by stages, with an SSH agent, through sudo, and across sites. */
 import t from 'tap';
 import { HostError } from '../../../daemon/host/processes/host-error.js';
+import { deleteNode } from '../../../tools/configuration/workspace/change.js';
 import { LOCK, type Program } from './fake.js';
 import { NAMES, Site } from './site.js';
 
@@ -102,4 +103,26 @@ t.test('a cluster of the same name that connects to qnetd meanwhile is noticed',
     t.match(done, ids.length > PAIR.length ? { ok: false, said: /already exists.*rolled back/s } : { ok: true });
     t.same(losses, []);
   }
+});
+
+t.test("a join as root replaces a member's outdated login for this node", async (t) => {
+  const program: Program = (argv) => (argv[2] === 'show' ? { stdout: 'bob@host, bob@other\n' } : undefined);
+  const { log } = await new Site(directory, { members: ['beta'] }, { program }).shell.step(JOIN);
+  t.match(log.join('\n'), /^beta: .*options set core.hosts bob@other,root@host$/m);
+});
+
+t.test('a node is deleted although its entry changes meanwhile', async (t) => {
+  const { session, saved } = new Site(directory, { members: NAMES }).shell;
+  const client = await session.cib();
+  const call = client.call.bind(client);
+  client.call = async (request) => {
+    if (request.operation !== 'query') {
+      client.call = call;
+      await session.runTool('crm_attribute', ['--node=gamma', '--name=site', '--update=b']);
+      t.match(saved(), 'name="site"');
+    }
+    return call(request);
+  };
+  await deleteNode(client, 'gamma');
+  t.notMatch(saved(), 'gamma');
 });

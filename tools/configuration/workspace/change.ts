@@ -1,6 +1,7 @@
 import { diff } from '../../../cib/patch/diff.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../../daemon/clients/cib/client.js';
+import { retrying } from '../../../daemon/clients/cib/retry.js';
 import { writeChange } from './commit.js';
 import { nodesOf } from './nodes.js';
 
@@ -23,11 +24,16 @@ export async function changeCib(client: CibClient, edit: (cib: Element) => void)
 
 /** Remove a node from the CIB, with its attributes, its state and its history. */
 export function deleteNode(client: CibClient, name: string): Promise<boolean> {
-  return changeCib(client, (cib) => {
+  const edit = (cib: Element): void => {
     const node = nodesOf(cib).find((each) => each.get('uname') === name);
     for (const state of [...(cib.child('status')?.elements('node_state') ?? [])]) {
       if (state.get('uname') === name || state.get('id') === node?.get('id')) state.remove();
     }
     node?.remove();
-  });
+  };
+  // The daemons may still be updating the node's state.
+  return retrying(
+    () => client.call({ operation: 'query' }),
+    async () => () => changeCib(client, edit),
+  );
 }

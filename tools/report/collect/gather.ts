@@ -141,6 +141,8 @@ async function logs(gathering: Gathering): Promise<void> {
     const text = isLog
       ? (whole ?? (await readLog(runner, file, request, context.now(), gathering.remark)))
       : readFileSync(file);
+    // Corosync creates its log file even with `to_logfile: no`.
+    if (text.length === 0 && membership.includes(file)) continue;
     put(gathering, gathering.files.has(name) ? file.slice(1) : name, text);
   }
 }

@@ -44,7 +44,7 @@ export async function arrangeLogins(setup: Setup, addresses: readonly string[], 
     const { host } = parseAddress(address);
     const user = ownUser(setup, await gainAccess(setup, address, key, via));
     const self = `${user}@${setup.context.host}`;
-    if (user !== 'root') await recordLoginOn(setup, host, self);
+    await recordLoginOn(setup, host, self);
     const known = await findKey(setup, host);
     // The peer may get in by a certificate or another key.
     if (known === undefined && (await setup.runner.run(host, sshCommand(self, ['true']))).status === 0) continue;
@@ -63,10 +63,12 @@ export async function loginsOn({ runner }: Setup, node: string): Promise<string[
   return stdout.match(/\w[^\s,"]*@[^\s,"]+/g) ?? [];
 }
 
+/** Root needs no entry, but must replace one that an earlier cluster left. */
 async function recordLoginOn(setup: Setup, node: string, address: string): Promise<void> {
-  const others = (await loginsOn(setup, node)).filter(
-    (entry) => parseAddress(entry).host !== parseAddress(address).host,
-  );
+  const { user, host } = parseAddress(address);
+  const logins = await loginsOn(setup, node);
+  const others = logins.filter((entry) => parseAddress(entry).host !== host);
+  if (user === 'root' && others.length === logins.length) return;
   await must(setup, node, [crmOnPeers(), 'options', 'set', 'core.hosts', [...others, address].join(',')]);
 }
 

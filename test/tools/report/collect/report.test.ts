@@ -67,6 +67,19 @@ async function site(directory: string, program?: Program, settings: readonly (re
   });
 }
 
+t.test("Corosync's log is left out while it is empty", async (t) => {
+  const directory = t.testdir();
+  const { step, conf } = await site(directory);
+  const log = join(directory, 'corosync.log');
+  writeFileSync(conf, `logging {\n logfile: ${log}\n}\n`);
+  for (const text of ['', `${stamp(NOON - HOUR)} host corosync[1]: started\n`]) {
+    writeFileSync(log, text);
+    utimesSync(log, NOON / 1000, NOON / 1000);
+    t.match(await step(`report -S -d -Z ${directory}/case`), { ok: true });
+    t.equal(existsSync(`${directory}/case/host/corosync.log`), text !== '');
+  }
+});
+
 t.test('a report is what history reads', NEEDS_BZIP2, async (t) => {
   const directory = t.testdir();
   const { step, run, output } = await site(directory);
