@@ -825,8 +825,8 @@ export const BREAKS: readonly Break[] = [
     },
   },
   {
-    ...{ name: 'a change is acknowledged when one node has it', story: 'cib', file: `${REPLICATION}/replication.js` },
-    ...{ from: 'sequences[this.disksNeeded - 1] ?? 0', to: 'sequences[0] ?? 0' },
+    ...{ name: 'a change is acknowledged when one node has it', story: 'cib', file: `${REPLICATION}/disks.js` },
+    ...{ from: 'sequences[this.count - 1] ?? 0', to: 'sequences[0] ?? 0' },
   },
   {
     ...{ name: 'a change is acknowledged before it is on disk', story: 'cib', file: 'daemon/cib/store/journal.js' },
@@ -836,8 +836,8 @@ export const BREAKS: readonly Break[] = [
     name: 'a change is sent again after a partition that only its node has seen',
     story: 'cib',
     file: `${REPLICATION}/replication.js`,
-    from: 'this.returned.splice(0)',
-    to: '[]',
+    from: 'this.reportUncertain(this.returned.splice(0))',
+    to: '',
   },
   {
     ...{ name: 'more changes win over later ones', story: 'cib', file: `${REPLICATION}/choose.js` },
@@ -849,11 +849,14 @@ export const BREAKS: readonly Break[] = [
       story: 'cib',
       file: `${REPLICATION}/replication.js`,
     },
-    ...{ from: 'quorate, established, isProvisional', to: 'quorate, established: true, isProvisional' },
+    ...{ from: '...this.term.conditions', to: '...this.term.conditions, established: true' },
   },
   {
     ...{ name: 'a node without quorum changes the configuration', story: 'cib', file: `${REPLICATION}/replication.js` },
-    ...{ from: 'term: this.term, ...this.presence', to: 'term: this.term, ...this.presence, quorate: true' },
+    ...{
+      from: 'term: this.term.number, ...this.presence',
+      to: 'term: this.term.number, ...this.presence, quorate: true',
+    },
   },
   {
     name: 'CIB: a reply waits for failed disks for ever',
@@ -867,15 +870,15 @@ export const BREAKS: readonly Break[] = [
     name: 'CIB: no change is made in a term that the disks do not store',
     story: 'cib',
     file: `${REPLICATION}/replication.js`,
-    from: 'this.isUnstored = true;',
+    from: "this.send(term.report('unstored'));",
     to: ';',
   },
   {
     name: 'CIB: a term that the disks do not store counts as established',
     story: 'replication',
-    file: `${REPLICATION}/replication.js`,
-    from: "message.kind === 'established'",
-    to: 'true',
+    file: `${REPLICATION}/term.js`,
+    from: '{ name: kind }',
+    to: "{ name: 'established' }",
   },
   {
     name: 'CIB: a peer that hangs is awaited for ever',
@@ -888,8 +891,8 @@ export const BREAKS: readonly Break[] = [
     name: "CIB: an excluded peer's messages count",
     story: 'replication',
     file: `${REPLICATION}/replication.js`,
-    from: 'else if (!this.silence.excludes(from))',
-    to: 'else',
+    from: 'this.members.silence.excludes(from)',
+    to: 'false',
   },
   {
     name: 'CIB: an excluded peer does not rejoin',

@@ -1,11 +1,9 @@
-/** Ticks, of a second each, that a node may be there without its daemon: as long as controllers wait for each other. */
+/** Seconds for which a member's missing CIB manager is awaited. Controllers wait as long for each other. */
 const ABSENCE_TIMEOUT_TICKS = 20;
 
 /**
- * Whose disks there are for a change: those of the nodes that are there. A node whose daemon has not
- * come yet, or has crashed, is waited for: it may hold a younger document than all others, and what is
- * on fewer disks is lost with them. Not one whose daemon has stopped in order, and knows no more than the
- * others do, nor one whose daemon does not come.
+ * Counts the nodes whose disks can store a change. A node whose CIB manager has not started yet, or has crashed,
+ * counts until a timeout, because it may hold the newest CIB. One whose CIB manager has stopped cleanly does not.
  */
 export class Attendance {
   private nodes: readonly number[] = [];

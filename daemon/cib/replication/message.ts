@@ -3,7 +3,7 @@ import type { MemberKey } from '../../clients/membership/membership.js';
 import type { PendingConfirmation } from '../pending-confirmation.js';
 import type { Lineage } from '../store/entry.js';
 
-/** What a member holds when a round of synchronisation begins. */
+/** A member's report in a round. */
 export interface ReplicaState {
   readonly version: Version;
   /** Of the whole document. */
@@ -21,7 +21,7 @@ export interface ReplicaState {
   readonly companions: number;
 }
 
-/** The document itself, on its way to who holds another. */
+/** The winning CIB, for the members that hold another. */
 export interface ReplicaDocument {
   readonly text: string;
   /** The term in which its configuration was last changed. */
@@ -30,30 +30,31 @@ export interface ReplicaDocument {
   readonly pending?: PendingConfirmation | undefined;
 }
 
-/** Who is there, as an engine knows it. */
+/** A partition, as the cluster layer reports it. */
 export interface Presence {
-  /** Whether those who are there may act for the cluster. */
   readonly quorate: boolean;
-  /** All of them, also nodes without a CIB daemon. */
+  /** Includes nodes without a CIB manager. */
   readonly nodes: readonly number[];
 }
+
+/** Whether the required disks have stored a term. `word` numbers the leader's announcement that the report follows. */
+export type TermReport =
+  | { readonly kind: 'established'; readonly term: number; readonly word: number }
+  | { readonly kind: 'unstored'; readonly term: number; readonly word: number };
 
 /** What the CIB daemons of a cluster tell each other, in one order for all. `Update` is opaque here. */
 export type ReplicaMessage<Update> =
   /** A change, to be performed by everybody. */
   | { readonly kind: 'update'; readonly update: Update }
-  /** What the sender holds, while that is being compared. */
+  /** The sender's report in a round. */
   | { readonly kind: 'state'; readonly state: ReplicaState }
   /** The cluster's document as of `sequence`, for those who hold another. */
   | { readonly kind: 'document'; readonly sequence: number; readonly document: ReplicaDocument }
   /** The sender holds the cluster's document as of `sequence` now. */
   | { readonly kind: 'installed'; readonly sequence: number }
-  /** Who is there in this term, for all at the same place in the order. */
+  /** The leader's announcement of the quorum. */
   | ({ readonly kind: 'presence'; readonly term: number } & Presence)
-  /** This term is on so many disks, of those who were there by the last word on it, that no later one can be taken for it. */
-  | { readonly kind: 'established'; readonly term: number; readonly word: number }
-  /** The disks have not stored this term in time. Until they do, changes of the configuration are provisional. */
-  | { readonly kind: 'unstored'; readonly term: number; readonly word: number }
+  | TermReport
   /** These members have timed out, and are excluded if the group still has exactly the members in `group`. */
   | { readonly kind: 'silent'; readonly members: readonly MemberKey[]; readonly group: string }
   /** The sender has read of its exclusion, and rejoins. */

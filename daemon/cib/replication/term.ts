@@ -1,0 +1,92 @@
+import { STORE_TIMEOUT_TICKS } from '../acknowledgements.js';
+import type { TermReport } from './message.js';
+
+/** Only messages change the name of the state, so it is the same on all members at each place in the message order. */
+export type TermState =
+  /** The leader has not announced yet whether the partition has quorum. */
+  | { readonly name: 'unannounced' }
+  | { readonly name: 'inquorate' }
+  /** The partition has quorum. It has waited `ticks` seconds for the required disks to store the term. */
+  | { readonly name: 'storing'; readonly ticks: number }
+  /** The disks have timed out, so changes of the configuration are provisional. */
+  | { readonly name: 'unstored' }
+  /** The required disks have stored the term, so changes of the configuration are final. */
+  | { readonly name: 'established' };
+
+/** What a change may do. The state of the term at the change's place in the message order decides that. */
+export interface Conditions {
+  readonly quorate: boolean;
+  readonly established: boolean;
+  readonly isProvisional: boolean;
+}
+
+const CONDITIONS: Readonly<Record<TermState['name'], Conditions>> = {
+  // A change of the configuration is postponed in this state, not refused.
+  unannounced: { quorate: true, established: false, isProvisional: false },
+  inquorate: { quorate: false, established: false, isProvisional: false },
+  storing: { quorate: true, established: false, isProvisional: false },
+  unstored: { quorate: true, established: false, isProvisional: true },
+  established: { quorate: true, established: true, isProvisional: false },
+};
+
+/** One term: the time between two changes of the members. */
+export class Term {
+  state: TermState = { name: 'unannounced' };
+  /** How often the leader has announced the quorum in this term. */
+  private announcements = 0;
+  /** The last announcement after which this replica has reported the term as established. */
+  private reported = 0;
+
+  /** @param firstSequence of the journal entry that begins the term */
+  constructor(
+    readonly number: number,
+    readonly firstSequence: number,
+  ) {}
+
+  get conditions(): Conditions {
+    return CONDITIONS[this.state.name];
+  }
+
+  /** What the leader has announced, if anything. */
+  get hasQuorum(): boolean | undefined {
+    return this.state.name === 'unannounced' ? undefined : this.conditions.quorate;
+  }
+
+  /** Whether the configuration can change, finally or provisionally. */
+  get allowsChanges(): boolean {
+    return this.state.name === 'established' || this.state.name === 'unstored';
+  }
+
+  get haveDisksTimedOut(): boolean {
+    return this.state.name === 'storing' && this.state.ticks >= STORE_TIMEOUT_TICKS;
+  }
+
+  /** A node that has arrived may know a later term, so the term must be established again after each announcement. */
+  announce(isQuorate: boolean): void {
+    this.announcements++;
+    this.state = isQuorate ? { name: 'storing', ticks: 0 } : { name: 'inquorate' };
+  }
+
+  /** @param awaitsDaemons that wait has its own timeout, and does not count against the disks */
+  tick(awaitsDaemons: boolean): void {
+    if (this.state.name !== 'storing') return;
+    this.state = { name: 'storing', ticks: awaitsDaemons ? 0 : this.state.ticks + 1 };
+  }
+
+  /** The required disks have the journal up to `sequence`. @returns the report to send, once per announcement */
+  stored(sequence: number): TermReport | undefined {
+    if (!this.hasQuorum || sequence < this.firstSequence || this.reported === this.announcements) return undefined;
+    this.reported = this.announcements;
+    return this.report('established');
+  }
+
+  report(kind: TermReport['kind']): TermReport {
+    return { kind, term: this.number, word: this.announcements };
+  }
+
+  /** The first report counts for all members. One about an earlier term or announcement is ignored. */
+  receive({ kind, term, word }: TermReport): void {
+    if (term !== this.number || word !== this.announcements) return;
+    if (this.state.name === 'storing' || this.state.name === 'unstored') this.state = { name: kind };
+  }
+}
