@@ -29,7 +29,7 @@ export async function commandCoverage() {
 
 const RUNS_COMMANDS = /^(?:docs|shell|tools|trials|web)\//;
 /** CI skips these too, so no command may depend on them. */
-const LACKS_FETCHED_DATA = /conformance data|scheduler-cases|beside the repository/;
+const LACKS_FETCHED_DATA = /scheduler-cases/;
 
 /**
  * Fails for a command that no test has run, unless a test that might have run it was skipped or failed.

@@ -44,7 +44,7 @@ t.test('in doubt the quick answer is no, and libxml2 decides', async (t) => {
 });
 
 const samples = conformanceCibs();
-t.test('CIBs of real clusters', { skip: samples.length === 0 && 'no conformance data' }, async (t) => {
+t.test('CIBs of real clusters', { skip: samples.length === 0 && 'needs `npm run scheduler-cases`' }, async (t) => {
   const slow: string[] = [];
   const libxml = new Map(
     await Promise.all(VERSIONS.map(async (version) => [version, await loadLibxml(version)] as const)),

@@ -98,7 +98,7 @@ t.test('text and unknown elements are seen', async (t) => {
 });
 
 const samples = conformanceCibs();
-t.test('CIBs of real clusters', { skip: samples.length === 0 && 'no conformance data' }, async (t) => {
+t.test('CIBs of real clusters', { skip: samples.length === 0 && 'needs `npm run scheduler-cases`' }, async (t) => {
   const invalid: string[] = [];
   for (const { name, text } of samples) {
     if ((await validateConfigured(parseXml(text))).length > 0) invalid.push(name);

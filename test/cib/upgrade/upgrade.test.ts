@@ -229,7 +229,7 @@ t.test('whatever the schema and its verdicts, the tree given is left alone', asy
 const samples = conformanceCibs().filter((_, i) => i % 20 === 0);
 t.test(
   'CIBs of real clusters reach the latest schema',
-  { skip: samples.length === 0 && 'no conformance data' },
+  { skip: samples.length === 0 && 'needs `npm run scheduler-cases`' },
   async (t) => {
     for (const { name, text } of samples) {
       const { root, from, to, failure } = await upgrade(parseXml(text));

@@ -25,7 +25,7 @@ function theirs(node: DomElement): Shape {
 }
 
 const samples = conformanceCibs();
-const skip = samples.length === 0 && 'no conformance data';
+const skip = samples.length === 0 && 'needs `npm run scheduler-cases`';
 
 t.test('real CIBs keep everything through parsing and printing', { skip }, async (t) => {
   const judge = new DOMParser();

@@ -114,7 +114,7 @@ t.test('never says anything else than the parser of all of XML', async (t) => {
 });
 
 const corpus = conformanceCibs();
-t.test('real CIBs', { skip: corpus.length === 0 && 'there are none' }, async (t) => {
+t.test('real CIBs', { skip: corpus.length === 0 && 'needs `npm run scheduler-cases`' }, async (t) => {
   let plain = 0;
   for (const { name, text } of corpus) {
     const tree = parsePlain(text, 256);

@@ -20,7 +20,7 @@ const hasComment = (element: ReturnType<typeof parseXml>): boolean =>
 
 t.test(
   'what show prints reads back as what was there',
-  { skip: samples.length === 0 && 'no conformance data' },
+  { skip: samples.length === 0 && 'needs `npm run scheduler-cases`' },
   async (t) => {
     for (const { name, text } of samples) {
       const cib = parseXml(text);
@@ -64,7 +64,7 @@ const MADE = new Set([
 
 t.test(
   'what show prints makes the same configuration of an empty one',
-  { skip: samples.length === 0 && 'no conformance data' },
+  { skip: samples.length === 0 && 'needs `npm run scheduler-cases`' },
   async (t) => {
     for (const { name, text } of samples) {
       const cib = parseXml(text);
@@ -96,7 +96,7 @@ t.test(
   },
 );
 
-t.test('show leaves the CIB alone', { skip: samples.length === 0 && 'no conformance data' }, async (t) => {
+t.test('show leaves the CIB alone', { skip: samples.length === 0 && 'needs `npm run scheduler-cases`' }, async (t) => {
   for (const { name, text } of samples.slice(0, 50)) {
     const cib = parseXml(text);
     const copy = cib.clone();

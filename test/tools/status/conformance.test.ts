@@ -22,7 +22,7 @@ function expectedStatus(folder: string, name: string): string {
 
 t.test(
   'the status of every scheduler case',
-  { skip: suite === undefined && 'they are not beside the repository' },
+  { skip: suite === undefined && 'needs `npm run scheduler-cases`' },
   async (t) => {
     if (!suite) return;
     const present = Date.now;

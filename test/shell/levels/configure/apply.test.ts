@@ -91,7 +91,7 @@ t.test('a plan fails if apply would refuse it', async (t) => {
 const samples = conformanceCibs();
 t.test(
   'what show prints changes nothing when it is applied',
-  { skip: samples.length === 0 && 'no conformance data' },
+  { skip: samples.length === 0 && 'needs `npm run scheduler-cases`' },
   async (t) => {
     for (const { name, text } of samples) {
       // Comments stand for themselves in crm syntax, before what they were in.
