@@ -1,6 +1,14 @@
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { text } from 'node:stream/consumers';
 import { InitProcess } from './init-process.js';
 import { bootSystemd, discardDisk, lastJournalLines } from './systemd.js';
+
+export interface Outcome {
+  readonly status: number;
+  readonly stdout: string;
+  readonly stderr: string;
+}
 
 /**
  * Hosts on one network, inside the namespace of the test. Each has processes, a name and files of its
@@ -13,27 +21,31 @@ export class Hosts {
    * @param addresses by name, with the length of the network's prefix
    * @param own the test's own on that network
    * @param init what starts on each: nothing but what the test starts itself, or systemd
+   * @param prefix for the names of interfaces, so that several networks without systemd can have the same host names
    */
   constructor(
     private readonly addresses: Readonly<Record<string, string>>,
     own?: string,
     private readonly init: 'nothing' | 'systemd' = 'nothing',
+    private readonly prefix = '',
   ) {
-    ip('link', 'add', 'switch', 'type', 'bridge');
-    ip('link', 'set', 'switch', 'up');
-    if (own !== undefined) ip('addr', 'add', own, 'dev', 'switch');
-    for (const [name, address] of Object.entries(addresses)) {
+    const bridge = `${prefix}switch`;
+    ip('link', 'add', bridge, 'type', 'bridge');
+    ip('link', 'set', bridge, 'up');
+    if (own !== undefined) ip('addr', 'add', own, 'dev', bridge);
+    for (const [host, address] of Object.entries(addresses)) {
+      const name = prefix + host;
       ip('netns', 'add', name);
       ip('link', 'add', name, 'type', 'veth', 'peer', 'name', 'eth0', 'netns', name);
-      ip('link', 'set', name, 'master', 'switch', 'up');
+      ip('link', 'set', name, 'master', bridge, 'up');
       ip('-n', name, 'addr', 'add', address, 'dev', 'eth0');
       for (const link of ['lo', 'eth0']) ip('-n', name, 'link', 'set', link, 'up');
-      this.boot(name);
+      this.boot(host);
     }
   }
 
   private boot(name: string): void {
-    const machine = new Machine(name, this.init === 'systemd');
+    const machine = new Machine(name, this.prefix + name, this.init === 'systemd');
     this.machines.set(name, machine);
     const known = Object.entries(this.addresses).map(([host, address]) => `${address.split('/')[0]} ${host}\n`);
     machine.run(['sh', '-c', 'cat > /etc/hosts'], process.env, `127.0.0.1 localhost\n${known.join('')}`);
@@ -56,6 +68,12 @@ export class Hosts {
     }
   }
 
+  /** Runs a command on a host without blocking the test. A failure is an outcome like any other. */
+  async attempt(host: string, command: readonly string[], env: NodeJS.ProcessEnv): Promise<Outcome> {
+    if (!this.isAlive(host)) return { status: 255, stdout: '', stderr: `${host} is powered off` };
+    return this.machine(host).attempt(command, env);
+  }
+
   /** Start a program on a host. */
   start(host: string, command: readonly string[], env: NodeJS.ProcessEnv = process.env): ChildProcess {
     return this.machine(host).start(command, env);
@@ -73,7 +91,7 @@ export class Hosts {
 
   /** Pull a host's cable, or plug it in again. */
   link(host: string, state: 'up' | 'down'): void {
-    ip('link', 'set', host, state);
+    ip('link', 'set', this.prefix + host, state);
   }
 
   /** Cut a host's power: its kernel does not forward or answer any more, either. */
@@ -93,11 +111,11 @@ export class Hosts {
   end(): void {
     for (const host of this.machines.keys()) this.kill(host);
     for (const host of Object.keys(this.addresses)) {
-      ip('link', 'del', host);
-      ip('netns', 'del', host);
+      ip('link', 'del', this.prefix + host);
+      ip('netns', 'del', this.prefix + host);
       if (this.init === 'systemd') discardDisk(host);
     }
-    ip('link', 'del', 'switch');
+    ip('link', 'del', `${this.prefix}switch`);
   }
 }
 
@@ -123,8 +141,8 @@ class Machine {
   readonly first: InitProcess;
   private readonly enter: readonly string[];
 
-  constructor(name: string, hasSystemd: boolean) {
-    this.first = new InitProcess(hasSystemd ? bootSystemd(name) : bootShell(name));
+  constructor(name: string, network: string, hasSystemd: boolean) {
+    this.first = new InitProcess(hasSystemd ? bootSystemd(name) : bootShell(network));
     this.enter = ['-t', String(this.first.pid), '-m', '-u', '-i', '-n', '-p'];
     if (!hasSystemd) this.run(['sh', '-c', SET_UP, name], process.env, '');
   }
@@ -133,15 +151,21 @@ class Machine {
     return execFileSync('nsenter', [...this.enter, ...command], { env, input, encoding: 'utf8' });
   }
 
+  async attempt(command: readonly string[], env: NodeJS.ProcessEnv): Promise<Outcome> {
+    const child = spawn('nsenter', [...this.enter, ...command], { env, stdio: ['ignore', 'pipe', 'pipe'] });
+    const [stdout, stderr, [status]] = await Promise.all([text(child.stdout), text(child.stderr), once(child, 'exit')]);
+    return { status: status ?? 128, stdout, stderr };
+  }
+
   start(command: readonly string[], env: NodeJS.ProcessEnv): ChildProcess {
     return spawn('nsenter', [...this.enter, ...command], { env, stdio: 'ignore' });
   }
 }
 
-function bootShell(name: string): number {
+function bootShell(network: string): number {
   // A shell, not cat itself, as somebody has to bury processes whose parents have ended
   const command = ['unshare', '-m', '-u', '-i', '-p', '-f', 'sh', '-c', 'cat; exit'];
-  const outer = spawn('ip', ['netns', 'exec', name, ...command], { stdio: ['pipe', 'ignore', 'ignore'] });
+  const outer = spawn('ip', ['netns', 'exec', network, ...command], { stdio: ['pipe', 'ignore', 'ignore'] });
   outer.unref();
   return Number(execFileSync('sh', ['-c', FIRST_CHILD, String(outer.pid)], { encoding: 'utf8' }));
 }
