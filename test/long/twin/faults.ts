@@ -1,18 +1,9 @@
 /** The steps that break a service, daemon or host, and those that repair it. */
+
+import { AGENT_FAULTS } from '../choices.js';
 import type { Cluster } from './cluster.js';
 import { REMOTE } from './configuration.js';
 import { type Day, type Draw, nodesRunning, type StepKinds } from './step.js';
-
-/** Promotions do not fail: without a migration-threshold, they would be retried for ever. */
-const AGENT_FAULTS: readonly (readonly [actions: string, status: number])[] = [
-  ['start', 1],
-  ['start', 5],
-  ['start', 6],
-  ['stop', 1],
-  ['demote', 1],
-  ['monitor start', 1],
-  ['monitor start stop', 1],
-];
 
 const DAEMONS = [
   'pacemaker-controld',

@@ -1,10 +1,9 @@
 /** The steps of an operator: edits and commands. */
 import type { Random } from '../../simulator/random.js';
+import { type Choices, CLONE_META, OPTIONS } from '../choices.js';
 import type { Cluster } from './cluster.js';
 import { type Service, SHAPES, type Values } from './configuration.js';
 import { type Day, type Draw, nodesRunning, type Step, type StepKinds } from './step.js';
-
-type Choices = Readonly<Record<string, readonly string[]>>;
 
 const META: Choices = {
   'target-role': ['Stopped', 'Started'],
@@ -18,25 +17,10 @@ const META: Choices = {
   critical: ['false'],
   requires: ['quorum', 'nothing'],
 };
-const CLONE_META: Choices = {
-  'clone-max': ['1', '2', '3'],
-  'globally-unique': ['true', 'false'],
-  notify: ['true'],
-  interleave: ['true'],
-  ordered: ['true'],
-};
 const PROMOTABLE_META: Choices = {
   ...CLONE_META,
   'promoted-max': ['1', '2'],
   'target-role': ['Unpromoted', 'Started'],
-};
-const OPTIONS: Choices = {
-  'maintenance-mode': ['true', 'false'],
-  'stonith-enabled': ['false', 'true'],
-  'stop-all-resources': ['true', 'false'],
-  'start-failure-is-fatal': ['false'],
-  'stop-orphan-resources': ['false'],
-  'shutdown-lock': ['true', 'false'],
 };
 const NODE_MODES: Choices = { standby: ['on', 'off'], maintenance: ['on', 'off'] };
 

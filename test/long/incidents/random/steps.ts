@@ -3,6 +3,7 @@ import { readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Random } from '../../../simulator/random.js';
+import { AGENT_FAULTS, type Choices, CLONE_META, OPTIONS } from '../../choices.js';
 import type { TrueCause } from './oracle.js';
 import { isCloned, NODES, type Relation, type Service, SHAPES, sectionsXml, TICKET, topOf } from './services.js';
 import type { Site } from './site.js';
@@ -24,9 +25,7 @@ export interface Day {
   number: number;
 }
 
-type Table = Readonly<Record<string, readonly string[]>>;
-
-const META: Table = {
+const META: Choices = {
   'target-role': ['Stopped', 'Started'],
   'is-managed': ['false', 'true'],
   maintenance: ['true', 'false'],
@@ -37,35 +36,11 @@ const META: Table = {
   critical: ['false'],
   requires: ['quorum', 'nothing'],
 };
-const CLONE_META: Table = {
-  'clone-max': ['1', '2', '3'],
-  'globally-unique': ['true', 'false'],
-  notify: ['true'],
-  interleave: ['true'],
-  ordered: ['true'],
+const PROMOTABLE_META: Choices = {
+  ...CLONE_META,
+  'promoted-max': ['2', '1'],
+  'target-role': ['Unpromoted', 'Started'],
 };
-const PROMOTABLE_META: Table = { ...CLONE_META, 'promoted-max': ['2', '1'], 'target-role': ['Unpromoted', 'Started'] };
-const OPTIONS: Table = {
-  'maintenance-mode': ['true', 'false'],
-  'stonith-enabled': ['false', 'true'],
-  'stop-all-resources': ['true', 'false'],
-  'start-failure-is-fatal': ['false'],
-  'stop-orphan-resources': ['false'],
-  'shutdown-lock': ['true', 'false'],
-};
-const FAULTS = [
-  ...[
-    ['start', 1],
-    ['start', 5],
-    ['start', 6],
-    ['stop', 1],
-    ['demote', 1],
-  ],
-  ...[
-    ['monitor start', 1],
-    ['monitor start stop', 1],
-  ],
-] as const;
 /** Until a monitor has run, or a lost node is noticed. */
 const DETECTION_MS = 2500;
 
@@ -86,7 +61,7 @@ function settingsOf({ settings }: Day, owner: string): Record<string, string> {
 }
 
 /** Half the time, this reverts an earlier choice. */
-function draw({ random }: Day, table: Table, current: Record<string, string>): [name: string, value: string] {
+function draw({ random }: Day, table: Choices, current: Record<string, string>): [name: string, value: string] {
   const names = Object.keys(table);
   const earlier = names.filter((name) => table[name]?.[1] && current[name] === table[name][0]);
   const name = random.pick(earlier.length > 0 && random.chance(0.6) ? earlier : names);
@@ -253,7 +228,7 @@ const COMMANDS: readonly Kind[] = [
       const table = day.random.chance(0.7) ? { standby: ['on', 'off'] } : { maintenance: ['on', 'off'] };
       return command(
         day,
-        `crm_attribute -N ${node} -n ${draw(day, table as Table, settingsOf(day, node)).join(' -v ')}`,
+        `crm_attribute -N ${node} -n ${draw(day, table as Choices, settingsOf(day, node)).join(' -v ')}`,
       );
     },
   ],
@@ -341,7 +316,7 @@ const SERVICE_FAULTS: readonly Kind[] = [
   [
     3,
     ({ site, random }, { id }) => {
-      const [node, [actions, status]] = [random.pick(NODES), random.pick(FAULTS)];
+      const [node, [actions, status]] = [random.pick(NODES), random.pick(AGENT_FAULTS)];
       const act = async (): Promise<void> => {
         for (const action of actions.split(' ')) {
           writeFileSync(join(site.records, 'faults', `${node}.${id}.${action}`), `${status}\n`);
