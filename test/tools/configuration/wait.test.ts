@@ -50,6 +50,7 @@ const busyFor = (limit: number) => (seconds: number) => (seconds < limit ? 'S_TR
 
 const CASES: readonly [string, World, end: RegExp, least: number, most: number][] = [
   ['nothing to do', { state: idle, hasWork: false }, /^idle$/, 0, 0],
+  ['the DC executes actions that the CIB does not show', { state: busyFor(5), hasWork: false }, /^idle$/, 5, 5.9],
   ['an idle DC gets time to react', { state: idle }, /^idle$/, 2, 3],
   ['and the transition delay', { state: idle, delay: '10s' }, /^idle$/, 12, 13],
   ['a busy DC', { state: busyFor(30) }, /^idle$/, 30, 33],
@@ -67,10 +68,6 @@ for (const isPacemaker of [false, true]) {
     }
   });
 }
-
-t.test("Pacemaker's DC may have work that our scheduler does not see", async (t) => {
-  t.equal(Math.floor((await wait({ state: busyFor(5), hasWork: false, isPacemaker: true })).seconds), 5);
-});
 
 t.test('progress names an action, and is erased', async (t) => {
   t.same((await wait({ state: busyFor(3) })).progress, ['Waiting (2 s): start a on n1 and 1 more', '']);

@@ -55,11 +55,15 @@ async function readScheduled(client: CibClient, now: number): Promise<Cluster> {
 const runsPacemaker = async (client: CibClient): Promise<boolean> =>
   client.backend === 'live' && (await client.installedScheduler?.()) !== undefined;
 
-/** @returns the cluster once the condition holds @throws WaitTimeout */
+/**
+ * @param condition returns `poll` if it can come to hold without a change of the CIB
+ * @returns the cluster once the condition holds
+ * @throws WaitTimeout
+ */
 export async function waitUntil(
   client: CibClient,
   waiter: Waiter,
-  condition: (read: Read) => Promise<boolean>,
+  condition: (read: Read) => Promise<boolean | 'poll'>,
 ): Promise<Cluster> {
   const { sleep = realSleep, progress } = waiter;
   const timeoutMs = waiter.timeoutMs || DEFAULT_TIMEOUT_MS;
@@ -70,14 +74,16 @@ export async function waitUntil(
     for (;;) {
       let cluster: Promise<Cluster> | undefined;
       const read: Read = () => (cluster ??= readScheduled(client, waiter.now().getTime()));
-      if (await condition(read)) return await read();
+      const result = await condition(read);
+      if (result === true) return await read();
       const elapsed = waiter.now().getTime() - start;
       if (elapsed >= timeoutMs) throw new WaitTimeout(timeoutMs, await read());
       if (progress && elapsed - shownAt >= PROGRESS_INTERVAL_MS) {
         shownAt = elapsed;
         progress(progressText(await read(), elapsed));
       }
-      await (changes?.next() ?? sleep(Math.min(POLL_MS.most, POLL_MS.least + elapsed / 10)));
+      const pollMs = Math.min(POLL_MS.most, POLL_MS.least + elapsed / 10);
+      await (changes?.next(result === 'poll' ? pollMs : undefined) ?? sleep(pollMs));
     }
   } finally {
     changes?.end();
@@ -104,14 +110,16 @@ export async function waitForIdle(client: CibClient, waiter: Waiter, options: Id
   return waitUntil(client, waiter, async (read) => {
     // Pacemaker's scheduler may plan actions that ours does not, and its DC is cheaper to ask than its CIB.
     if (isPacemaker && dc === undefined) dc = (await read()).dc?.name;
-    if (isPacemaker && (await dcActivity(waiter, dc)) === 'busy') {
+    if (isPacemaker && BUSY.includes(await dcActivity(waiter, dc))) {
       quiet.since(undefined);
       return options.orUntil?.(await read()) ?? false;
     }
     const cluster = await read();
-    if (isSettled(cluster) || options.orUntil?.(cluster)) return true;
-    if (client.backend !== 'live') return false;
+    if (options.orUntil?.(cluster)) return true;
+    if (client.backend !== 'live') return isSettled(cluster);
     dc = cluster.dc?.name;
+    // An action that has just begun is not in the CIB yet.
+    if (isSettled(cluster)) return isPacemaker || (await dcActivity(waiter, dc)) !== 'executing' || 'poll';
     const version = ['admin_epoch', 'epoch', 'num_updates'].map((name) => cluster.cib.get(name)).join('.');
     const delay = parseInterval(cluster.options.text.get('transition-delay') ?? '0');
     if (quiet.since(version) < REACTION_MS + delay) return false;
@@ -123,13 +131,22 @@ export async function waitForIdle(client: CibClient, waiter: Waiter, options: Id
   });
 }
 
-async function dcActivity(waiter: Waiter, dc: string | undefined): Promise<'idle' | 'busy' | 'absent' | 'unknown'> {
+type DcActivity = 'idle' | 'preparing' | 'executing' | 'absent' | 'unknown';
+
+const BUSY: readonly DcActivity[] = ['preparing', 'executing'];
+const ACTIVITY_BY_STATE: Readonly<Record<string, DcActivity>> = {
+  S_IDLE: 'idle',
+  S_TRANSITION_ENGINE: 'executing',
+  S_NOT_DC: 'absent',
+};
+
+async function dcActivity(waiter: Waiter, dc: string | undefined): Promise<DcActivity> {
   if (dc === undefined) return 'absent';
   let controller: ControllerClient | undefined;
   try {
     controller = await waiter.controller();
     const { state } = await controller.status(dc);
-    return state === 'S_IDLE' ? 'idle' : state === 'S_NOT_DC' ? 'absent' : 'busy';
+    return ACTIVITY_BY_STATE[state] ?? 'preparing';
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
     return error.code === 'EACCES' ? 'unknown' : 'absent';
