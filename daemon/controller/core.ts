@@ -18,7 +18,7 @@ import { FencingLedger } from './fencing/ledger.js';
 import { takeFencingResult, takeLocalResult } from './fencing/results.js';
 import { Departure } from './nodes/departure.js';
 import { Join } from './nodes/join.js';
-import { announcePresence, ClusterNodes, type NodeRecord } from './nodes/nodes.js';
+import { announcePresence, awaitRespawn, ClusterNodes, type NodeRecord } from './nodes/nodes.js';
 import { Notices } from './nodes/notices.js';
 import { Standing } from './nodes/standing.js';
 import { MigrationAnnouncements } from './operations/announcements.js';
@@ -282,7 +282,9 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
       this.log('notice', 'Pacemaker controller successfully started and accepting connections');
       this.enter('S_PENDING', 'I_PENDING');
     }
-    if (left.some(({ id }) => id === this.dcNode)) {
+    const lostDc = left.find(({ id }) => id === this.dcNode);
+    if (lostDc) {
+      if (this.office.isDcIdle) awaitRespawn(lostDc, this.now);
       this.log('notice', `Our peer on the DC (${this.dcName}) is dead`);
       this.office.endTerm('S_ELECTION', 'I_ELECTION');
     }

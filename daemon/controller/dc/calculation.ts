@@ -1,10 +1,7 @@
-import type { NodeRecord } from '../nodes/nodes.js';
 import type { DcHost } from './host.js';
 
 /** After quorum is gained, how long further nodes may take to join before they are fenced. */
 const ARRIVAL_TIMEOUT_MS = 5000;
-/** How long the launcher of an otherwise healthy node may take to respawn its controller. */
-const RESPAWN_TIMEOUT_MS = 5000;
 const SCHEDULER_TIMEOUT_MS = 120_000;
 const RETRY_INTERVAL_MS = 500;
 const MAX_SCHEDULER_FAILURES = 5;
@@ -20,7 +17,6 @@ export class Calculation {
   private failures = 0;
   private notBefore = 0;
   private arrivalEnds = 0;
-  private readonly respawnEnds = new Map<NodeRecord, number>();
 
   constructor(
     private readonly host: DcHost,
@@ -46,10 +42,6 @@ export class Calculation {
     this.arrivalEnds = at + ARRIVAL_TIMEOUT_MS;
   }
 
-  awaitRespawn(node: NodeRecord): void {
-    this.respawnEnds.set(node, this.host.now + RESPAWN_TIMEOUT_MS);
-  }
-
   /** No node is fenced, or left without resources, for being a little late. */
   private get heldUntil(): number {
     const { nodes, startedAt, options } = this.host;
@@ -61,7 +53,7 @@ export class Calculation {
       this.notBefore,
       hasUnseen ? startedAt + options.dcDeadtime : 0,
       hasUnseen || missing.length > 0 ? this.arrivalEnds : 0,
-      ...missing.map((node) => (node.member > 0 ? (this.respawnEnds.get(node) ?? 0) : 0)),
+      ...missing.map((node) => (node.member > 0 ? (node.respawnBy ?? 0) : 0)),
     );
   }
 

@@ -6,7 +6,7 @@ import { earliest } from '../../host/machine.js';
 import type { DcReply } from '../effects.js';
 import type { Candidate } from '../election/election.js';
 import { isRivalClaim } from '../election/term.js';
-import type { NodeRecord } from '../nodes/nodes.js';
+import { awaitRespawn, type NodeRecord } from '../nodes/nodes.js';
 import type { Answer } from '../operations/effects.js';
 import { recordLost } from '../operations/lost.js';
 import { type CompletionAction, TransitionExecution } from '../transition/execution.js';
@@ -15,6 +15,7 @@ import { readKey, writeKey } from '../transition/key.js';
 import { TransitionLog } from '../transition/log.js';
 import { observe } from '../transition/observation.js';
 import { describeLateness } from '../transition/result.js';
+import { Activity } from './activity.js';
 import { Calculation } from './calculation.js';
 import { Dispatcher } from './dispatch.js';
 import { FencingRequests } from './fencing.js';
@@ -37,6 +38,7 @@ export class Dc {
   readonly integration: Integration;
   readonly refusals: Refusals;
   readonly heartbeat: Heartbeat;
+  readonly activity: Activity;
   private readonly outbox: Outbox;
   private readonly calculation: Calculation;
   private readonly dispatcher: Dispatcher;
@@ -55,6 +57,7 @@ export class Dc {
     continuing: readonly number[],
   ) {
     this.outbox = new Outbox(host, term);
+    this.activity = new Activity(this.outbox);
     this.heartbeat = new Heartbeat(host, this.outbox, term);
     this.fencing = new FencingRequests(
       host,
@@ -131,7 +134,7 @@ export class Dc {
       this.abort('Node failure');
       // If the executor died too, an agent may still be running unobserved; only fencing is safe then.
       const mayReturn = node.controller === 'silent' || !this.mayBeBusy(node.name);
-      if (node.member > 0 && mayReturn) this.calculation.awaitRespawn(node);
+      if (mayReturn) awaitRespawn(node, this.host.now);
     }
     const lost = running?.loseNode({ id: String(node.id), name: node.name }) ?? [];
     for (const { id, key } of lost) log('notice', `Action ${id} (${key}) was pending on ${node.name} (offline)`);
@@ -260,7 +263,7 @@ export class Dc {
       host.enter('S_INTEGRATION', 'I_NODE_JOIN');
     }
     if (!isJoining && host.state === 'S_INTEGRATION') host.enter('S_FINALIZE_JOIN', 'I_INTEGRATED');
-    if (!isJoining) this.advance();
+    if (!isJoining && this.activity.isKnownBusy) this.advance();
     // The process group reports a lost node a moment after the cluster layer does.
     const isLosing = host.nodes.all().some(({ member, online }) => member === 0 && online > 0);
     const isRecorded = !this.isContested && !isLosing && integration.proceed();
@@ -275,6 +278,7 @@ export class Dc {
     } else if (isReady || host.state === 'S_IDLE')
       host.enter('S_POLICY_ENGINE', host.state === 'S_FINALIZE_JOIN' ? 'I_FINALIZED' : 'I_PE_CALC');
     invariant(host.state !== 'S_IDLE' || (calculation.isIdle && !this.running), 'an idle DC has nothing outstanding');
+    this.activity.announce(host.state === 'S_IDLE' && !this.mayBeBusy(host.self.name));
     calculation.proceed(isReady);
   }
 

@@ -20,6 +20,8 @@ export interface OfficeHost extends DcHost {
 export class Office {
   /** Id of the node that was elected last. */
   dcNode: number | undefined;
+  /** That node has announced that it has no action in flight. */
+  isDcIdle = false;
   /** The DC role, while this node has it. */
   dc: Dc | undefined;
 
@@ -70,6 +72,7 @@ export class Office {
     if (this.dc) host.emit({ kind: 'watch-status', isOn: false });
     this.dc = undefined;
     this.dcNode = undefined;
+    this.isDcIdle = false;
     host.join.abandon();
     host.resources.dropUnbegun();
     if (host.state !== 'S_STOPPING') host.enter(state, input);

@@ -23,12 +23,22 @@ export interface NodeRecord {
   boot?: string | undefined;
   /** It has rebooted without being fenced, so the CIB may still have the attributes of its last boot. */
   hasStaleAttributes?: boolean | undefined;
+  /** Until when, in monotonic milliseconds, it is not fenced for the absence of its controller. */
+  respawnBy?: number | undefined;
   /** It has been a member since this controller started. */
   wasSeen: boolean;
 }
 
 /** A member whose controller has left, or that was fenced: `node-pending-timeout` does not wait for it again. */
 export const NO_TIME = 1;
+
+/** How long the launcher of an otherwise healthy node may take to respawn its controller. */
+const RESPAWN_TIMEOUT_MS = 5000;
+
+/** For a node that has lost its controller while it had no action in flight. */
+export function awaitRespawn(node: NodeRecord, now: number): void {
+  if (node.member > 0) node.respawnBy = now + RESPAWN_TIMEOUT_MS;
+}
 
 /** The state of all cluster nodes. Every controller keeps it, so that any of them can become the DC. */
 export class ClusterNodes {
@@ -138,6 +148,7 @@ export class ClusterNodes {
       if (node.controller !== 'exiting') node.expected ??= 'member';
       node.controller = 'absent';
       node.online = 0;
+      node.respawnBy = undefined;
       if (node.member !== 0) node.member = NO_TIME;
     }
     return nodes;

@@ -110,6 +110,12 @@ export class Inbox {
     for (const node of nodes.all()) if (joined.includes(node.id)) ledger.admit(node, true);
   }
 
+  private noteActivity(isIdle: boolean, term: string): void {
+    const { office, dc } = this.host;
+    office.isDcIdle = isIdle;
+    if (dc?.term === term) dc.activity.delivered();
+  }
+
   private obey(order: DcOrder, term: string, from: number): void {
     const { host } = this;
     const { self, ledger, join, resources } = host;
@@ -123,7 +129,8 @@ export class Inbox {
         join.begin(term, order.round, order.awaitsInFlight === true);
         return;
       case 'welcome':
-        if (!host.dc) this.followDc(order.nodes, from);
+        if (order.isIdle !== undefined) this.noteActivity(order.isIdle, term);
+        else if (!host.dc) this.followDc(order.nodes, from);
         if (order.nodes.includes(self.id)) host.finishJoin();
         return;
       case 'ask':

@@ -19,8 +19,11 @@ export type DcOrder =
       /** The DC's scheduler waits for operations in flight, so a node need not. Absent from older builds. */
       readonly awaitsInFlight?: boolean | undefined;
     }
-  /** Join acknowledgement: the CIB lists these nodes as members. Without nodes it is the DC's heartbeat. */
-  | { readonly kind: 'welcome'; readonly nodes: readonly number[] }
+  /**
+   * Join acknowledgement: the CIB lists these nodes as members. Without nodes it is the DC's heartbeat, or with
+   * `isIdle` a change of its activity, which older builds take for a heartbeat.
+   */
+  | { readonly kind: 'welcome'; readonly nodes: readonly number[]; readonly isIdle?: boolean | undefined }
   /** Execute an action; the key pairs the result with it. */
   | { readonly kind: 'ask'; readonly to: number; readonly action: GraphAction; readonly key: string }
   /** A remote node enters or leaves maintenance mode. */

@@ -62,7 +62,7 @@ export const CONTROLLER_PROTOCOL: GroupProtocol<ControllerMessage> = {
         fencings: ['string'],
         awaitsInFlight: maybe('boolean'),
       },
-      welcome: { term: 'string', nodes: ['number'] },
+      welcome: { term: 'string', nodes: ['number'], isIdle: maybe('boolean') },
       ask: {
         term: 'string',
         to: 'number',

@@ -1,6 +1,9 @@
 import type { Membership } from '../../../daemon/clients/membership/membership.js';
 
-/** The fields that the messages of controllers and fencers have gained since protocol 1. */
+/**
+ * The fields that the messages of controllers and fencers have gained since protocol 1, except `isIdle`: a DC of this
+ * build waits to receive its own.
+ */
 const NEWER_FIELDS = new Set([
   'boot',
   'awaitsInFlight',

@@ -1,4 +1,5 @@
 /** Faults at moments that random seeds rarely hit. They run under the oracle, and throw if the cluster is wrong. */
+
 import assert from 'node:assert/strict';
 import { PLAIN } from './features.js';
 import { Run } from './run.js';
@@ -7,6 +8,7 @@ import { FENCER } from './scenarios/fencer.js';
 import { FENCING } from './scenarios/fencing.js';
 import { OPERATIONS } from './scenarios/operations.js';
 import { REMOTE_NODES } from './scenarios/remote-nodes.js';
+import { RESPAWN } from './scenarios/respawn.js';
 import type { Scenario } from './scenarios/steps.js';
 
 export const SCENARIOS: Readonly<Record<string, Scenario>> = {
@@ -15,6 +17,7 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
   ...FENCER,
   ...OPERATIONS,
   ...AVAILABILITY,
+  ...RESPAWN,
 };
 
 export function playScenario(name: string, seed: number): Promise<void> {
