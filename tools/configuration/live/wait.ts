@@ -1,4 +1,5 @@
 /** How every command waits for the cluster: with a deadline, and with progress. */
+
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { CibError } from '../../../cib/result/error.js';
 import { parseInterval } from '../../../cib/time/interval.js';
@@ -8,10 +9,12 @@ import { Changes, realSleep, type Sleep } from '../../../daemon/clients/cib/chan
 import type { CibClient } from '../../../daemon/clients/cib/client.js';
 import type { ControllerClient } from '../../../daemon/clients/controller/controller.js';
 import { schedule } from '../../../daemon/scheduler/schedule.js';
+import { askWithin } from '../../command/ask.js';
 import { isSettled, isUnderWay, pendingLines, progressText } from './pending.js';
 
 const DEFAULT_TIMEOUT_MS = 3_600_000;
 const PROGRESS_INTERVAL_MS = 1000;
+const DC_REPLY_TIMEOUT_MS = 10_000;
 const ELECTION_TIMEOUT_MS = 20_000;
 /** Time for an idle DC to notice a change. */
 const REACTION_MS = 2000;
@@ -142,16 +145,14 @@ const ACTIVITY_BY_STATE: Readonly<Record<string, DcActivity>> = {
 
 async function dcActivity(waiter: Waiter, dc: string | undefined): Promise<DcActivity> {
   if (dc === undefined) return 'absent';
-  let controller: ControllerClient | undefined;
   try {
-    controller = await waiter.controller();
-    const { state } = await controller.status(dc);
+    const { state } = await askWithin(DC_REPLY_TIMEOUT_MS, waiter.controller(), (client) => client.status(dc));
     return ACTIVITY_BY_STATE[state] ?? 'preparing';
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
+    // A DC that hangs may have begun anything.
+    if (error.code === 'ETIME') return 'executing';
     return error.code === 'EACCES' ? 'unknown' : 'absent';
-  } finally {
-    controller?.close();
   }
 }
 
