@@ -654,7 +654,7 @@ export const BREAKS: readonly Break[] = [
     story: 'stack',
     scenario: 'an instance on a remote node stops under its old name after the connection has moved',
     file: 'daemon/scheduler/graph/graph-xml.js',
-    from: 'histories?.has(numbered)',
+    from: 'histories?.has(id)',
     to: 'false',
   },
   {

@@ -6,6 +6,7 @@
  * - No entry outlives the state that it describes. The scheduler pairs the halves of a migration by node names, and
  *   a failure with its recovery by call ids, so a stale entry would be paired with a later operation.
  */
+import { instanceName } from '../../../cib/cluster/history/instance-name.js';
 import { Exit } from '../../../cib/cluster/history/operation.js';
 import { MIGRATION_SOURCE } from '../../../cib/cluster/history/order.js';
 import { int } from '../../../cib/number/int.js';
@@ -68,10 +69,11 @@ export class NodeHistory {
     return this.resources.get(resource);
   }
 
-  /** An instance that was started while its clone was unique keeps that name, which the agent knows it by. */
   nameOf({ id, longId = id }: GraphResource): string {
-    const [plain, numbered] = [this.resources.get(id), this.resources.get(longId)];
-    return numbered && (!plain || (isStopped(plain, id) && !isStopped(numbered, longId))) ? longId : id;
+    return instanceName(id, longId, (name) => {
+      const history = this.resources.get(name);
+      return history && (isStopped(history, name) ? 'stopped' : 'active');
+    });
   }
 
   /** The transition keys of all entries. */

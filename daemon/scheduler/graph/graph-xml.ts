@@ -1,3 +1,4 @@
+import { instanceName } from '../../../cib/cluster/history/instance-name.js';
 import { whereActive } from '../../../cib/cluster/kinds/status.js';
 import type { Action } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
@@ -102,16 +103,14 @@ function locksToNode({ resource, node, task }: Action): boolean {
   return node !== undefined && resource?.lockNode === node && (!node.shutdown || task === 'stop');
 }
 
-/**
- * An instance that was started while its clone was unique keeps its numbered name. A controller chooses that name from
- * its own history, but one that has taken over a remote connection has none.
- */
+/** A controller names an instance from its own history, but one that has taken over a remote connection has none. */
 function withRecordedName(xml: Element, action: Action, { safeguards, history }: Cluster): Element {
   const { node } = action;
   const numbered = xml.get('long-id');
   if (!safeguards || numbered === undefined || !node || !isRemote(node) || eventKind(action) !== 'rsc_op') return xml;
   const histories = history.get(node.name);
-  return histories?.has(numbered) && !histories.has(xml.id ?? '') ? xml.set('id', numbered) : xml;
+  const name = instanceName(xml.id ?? '', numbered, (id) => (histories?.has(id) ? 'active' : undefined));
+  return xml.set('id', name);
 }
 
 /** What the graph says of the resource of an action. */

@@ -2,6 +2,7 @@
  * A shutdown waits for the probes on its node, or the node would leave running what they find. A promotion waits for
  * the probes of all instances, or it could be the second. Pacemaker has neither ordering.
  */
+import { withoutInstance } from '../../../cib/cluster/find.js';
 import { type Action, OrderingFlag } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Graph } from '../../../cib/cluster/model/graph.js';
@@ -11,7 +12,7 @@ import { isRecurring } from '../orderings/remote.js';
 type Inputs = ReadonlyMap<Action, readonly Action[]>;
 
 const nodeScope = ({ node }: Action): string => `node ${node?.id}`;
-const resourceScope = ({ resource }: Action): string => `resource ${resource?.id.replace(/:\d+$/, '')}`;
+const resourceScope = ({ resource }: Action): string => `resource ${withoutInstance(resource?.id ?? '')}`;
 
 function guardedScope(action: Action): string | undefined {
   if (action.task === 'do_shutdown') return nodeScope(action);

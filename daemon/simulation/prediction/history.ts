@@ -1,6 +1,8 @@
 /** Keeps the resource history as a controller does, so that the next scheduler run reads what a real one would. */
+
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import { entryIds } from '../../../cib/cluster/history/entry.js';
+import { instanceName } from '../../../cib/cluster/history/instance-name.js';
 import { expectedExit, intervalOf } from '../../../cib/cluster/history/operation.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import type { Primitive, Resource } from '../../../cib/cluster/model/resource.js';
@@ -22,11 +24,13 @@ export interface Operation {
 const historyName = (resource: Resource): string => resourceXml(resource).id ?? resource.id;
 
 function historyOf(world: World, primitive: Primitive, node: Node): Element {
-  const [state, name] = [world.stateOf(node), historyName(primitive)];
-  // A history can name an instance of an anonymous clone with its number.
-  const [plain, numbered] = [name, primitive.historyId ?? primitive.id].map((id) => world.simulated.history(state, id));
-  const known = primitive.activeNodes.includes(node) ? (numbered ?? plain) : (plain ?? numbered);
-  return known ?? world.simulated.addHistory(state, name, {});
+  const state = world.stateOf(node);
+  const numbered = primitive.historyId ?? primitive.id;
+  const name = instanceName(historyName(primitive), numbered, (id) => {
+    const isActive = id === numbered && primitive.activeNodes.includes(node);
+    return world.simulated.history(state, id) && (isActive ? 'active' : 'stopped');
+  });
+  return world.simulated.history(state, name) ?? world.simulated.addHistory(state, name, {});
 }
 
 export function record(

@@ -1,4 +1,5 @@
 /** From evidence to interruptions and incidents. Scheduler inputs are read and replayed only as they are needed. */
+import { withoutInstance } from '../../../cib/cluster/find.js';
 import { Causes } from './causes/causes.js';
 import { causeKey, failureText } from './causes/trace.js';
 import { detectionMs } from './detection.js';
@@ -105,7 +106,7 @@ export class Analysis {
    */
   async last(resources: readonly string[], time: number): Promise<Interruption | undefined> {
     const candidates = this.outages.filter(({ resource, start }) => {
-      return start <= time && (resources.includes(resource) || resources.includes(resource.replace(/:\d+$/, '')));
+      return start <= time && (resources.includes(resource) || resources.includes(withoutInstance(resource)));
     });
     let latest: Finding | undefined;
     while (!latest && candidates.length > 0) latest = await this.examine(candidates.pop() as Outage);

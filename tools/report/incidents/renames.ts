@@ -1,4 +1,5 @@
 /** To the scheduler, a renamed resource is deleted and another one created. This tells the two cases apart. */
+import { withoutInstance } from '../../../cib/cluster/find.js';
 import { renamesBetween } from '../../configuration/changes.js';
 import { isOrdered, type Outage } from './outages.js';
 import type { Replays } from './replay/replays.js';
@@ -14,5 +15,5 @@ export async function newIdOf(
   const transition = transitions.of(onset);
   const verdict = transition && (await replays.explain({ ...onset, node }, transition));
   if (!verdict || 'gap' in verdict) return undefined;
-  return renamesBetween(verdict.before.cib, verdict.after.cib).get(resource.replace(/:\d+$/, ''));
+  return renamesBetween(verdict.before.cib, verdict.after.cib).get(withoutInstance(resource));
 }

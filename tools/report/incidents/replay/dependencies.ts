@@ -1,4 +1,5 @@
 /** How resources depend on each other in a scheduled cluster. */
+import { withoutInstance } from '../../../../cib/cluster/find.js';
 import { OrderingFlag } from '../../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../../cib/cluster/model/cluster.js';
 import type { Colocation } from '../../../../cib/cluster/model/constraint.js';
@@ -11,7 +12,7 @@ export interface Link {
 }
 
 /** The name in logs: instances of an anonymous clone share one. */
-export const loggedName = ({ id, unique }: Resource): string => (unique ? id : id.replace(/:\d+$/, ''));
+export const loggedName = ({ id, unique }: Resource): string => (unique ? id : withoutInstance(id));
 
 export const primitivesIn = (resource: Resource): Resource[] => [...within(resource)].filter(isPrimitive);
 
