@@ -36,12 +36,15 @@ export async function startLab(t: Test, nodes: number) {
       }
       child.on('error', reject).on('close', (status) => resolve({ status, output }));
     });
+  const up = await lab('up', String(nodes));
+  if (up.status !== 0) {
+    await lab('down');
+    throw new Error(`${up.output}The lab and its logs are kept in ${directory}`);
+  }
   t.teardown(async () => {
     await lab('down', '--delete');
     rmSync(directory, { recursive: true, force: true });
   });
-  const up = await lab('up', String(nodes));
-  if (up.status !== 0) throw new Error(up.output);
   const sh = (script: string, node = 'node1'): Promise<ShellRun> =>
     lab('sh', node, 'sh', '-ec', `exec 2>&1; ${script}`);
   return { directory, env, lab, sh };

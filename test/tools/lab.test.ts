@@ -1,10 +1,12 @@
 /** Real processes on this host: what only they can show. */
+
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { chownSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import t from 'tap';
+import { Lab } from '../../tools/lab/lab.js';
 import { LabLayout } from '../../tools/lab/layout.js';
 import { MAIN, runCrm } from '../harness/crm.js';
 
@@ -25,6 +27,12 @@ t.test("a stranger's lab is not started", { skip: process.getuid?.() !== 0 && 'n
   chownSync(`${folder}/lab`, 65534, 65534);
   t.throws(() => new LabLayout(`${folder}/lab`), { code: 'EACCES' });
   t.doesNotThrow(() => new LabLayout(`${folder}/none`));
+});
+
+t.test('the error of a lab that does not start quotes its logs', async (t) => {
+  const stuck = new Lab(t.testdir({ node1: { log: { 'output.log': 'bind: address in use\n' } } }), {});
+  stuck.layout.write({ nodes: ['node1'], port: 1, netns: false, engine: 'embedded' });
+  await t.rejects(stuck.settled(0), { message: /node1: down/, details: [/output\.log:$/, '  bind: address in use'] });
 });
 
 t.test('a cluster of real processes starts, loses its coordinator, and goes on', async (t) => {

@@ -16,6 +16,7 @@ import { readConfiguration } from '../hosts/corosync/file.js';
 import { nodeNamed } from '../hosts/corosync/nodes.js';
 import { untilDeparted } from './departure.js';
 import { CLIENT, type LabKind, LabLayout, ON_LOOPBACK } from './layout.js';
+import { logTail } from './log-tail.js';
 import { Machines } from './machines.js';
 import { closePage, hasPage, openPage } from './page.js';
 import { freePort, takenPorts } from './ports.js';
@@ -116,7 +117,7 @@ export class Lab {
     if (isOn && runsProgram(directory, LAUNCHER)) return;
     if (!isOn && this.runs(node)) this.kill(node);
     for (const part of ['run', 'log']) mkdirSync(join(directory, part), { recursive: true });
-    const output = openSync(join(directory, 'log', 'output.log'), 'a', 0o640);
+    const output = openSync(this.layout.outputFile(node), 'a', 0o640);
     if (isOn) this.launch(node, output);
     else if (this.hasMachines) this.machines.boot(node, output);
     else this.startDaemons(node, output);
@@ -281,6 +282,8 @@ export class Lab {
       'ETIME',
       `the lab did not become idle within ${timeoutMs / 1000} s (${states.join(', ')}): see the logs in ` +
         `${this.layout.directory}`,
+      {},
+      this.nodes.flatMap((node) => logTail(this.layout, node)),
     );
   }
 

@@ -147,6 +147,11 @@ export class LabLayout {
     return logFile({ METRONOME_DIR: this.nodeDirectory(node) });
   }
 
+  /** The standard output and error of a node's daemons. */
+  outputFile(node: string): string {
+    return join(this.nodeDirectory(node), 'log', 'output.log');
+  }
+
   /** Address of a node, or of the client. */
   addressOf(node: string): string {
     const { nodes, netns } = this.settings;
