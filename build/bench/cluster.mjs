@@ -3,10 +3,11 @@
  *
  *   failover [--nodes 3,5] [--runs 3]   labs on the embedded engine lose nodes in every way
  *   load [--resources 300]              three busy nodes on Corosync, beside the host's Pacemaker
- *   growth                              cost per operation at 300 and 3,000 resources, and on 16 nodes
+ *   growth [--sizes 3x300,16x1000]      cost per operation, by nodes x resources
  *   soak [--minutes 30]                 memory, descriptors, threads and files under constant change
  *   scrape                              crm_exporter with 1,000 resources
  *
+ * With --ref BIN_DIR,BIN_DIR, `growth` and `scrape` also measure those builds.
  * The default is `failover load`. All but `failover` need root, corosync and pacemaker.
  */
 import { spawnSync } from 'node:child_process';
@@ -14,7 +15,7 @@ import { parseArgs } from 'node:util';
 import { at } from '../bootstrap.mjs';
 
 const PARTS = ['failover', 'load', 'growth', 'soak', 'scrape'];
-const DEFAULTS = { nodes: '3,5', runs: '3', resources: '300', minutes: '30' };
+const DEFAULTS = { nodes: '3,5', runs: '3', resources: '300', minutes: '30', sizes: '3x300,3x3000,16x1000', ref: '' };
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,

@@ -1,13 +1,9 @@
 /** Probes and starts ever more resources, and fences a host outside the cluster every second meanwhile. */
 import { inNamespace } from '../../../dist/js/test/harness/namespace.js';
-import { printRow, until } from './common.mjs';
-import { NEEDED, OURS, withStack } from './stack.mjs';
+import { options, printRow, until } from './common.mjs';
+import { BUILDS, NEEDED, withStack } from './stack.mjs';
 
-const SIZES = [
-  [3, 300],
-  [3, 3000],
-  [16, 1000],
-];
+const SIZES = options.sizes.split(',').map((size) => size.split('x').map(Number));
 const DEVICE = `printf '#!/bin/sh\\necho "<resource-agent/>"\\n' > /usr/sbin/fence_null
 chmod +x /usr/sbin/fence_null
 stonith_admin --register null --agent fence_null --option pcmk_host_list=outsider`;
@@ -24,17 +20,17 @@ async function measure(stack, resources) {
   stack.idle();
   const operations = resources * (stack.nodes.length + 2);
   const cost = (1000 * (stack.total('cpu') - before)) / operations;
+  // The change of the configuration has reset this counter.
+  const writes = Number(/num_updates="(\d+)"/.exec(stack.run('cibadmin --query --xpath /cib --no-children'))[1]);
   const slowest = Math.max(...stack.run('cat /run/fencing-times').trim().split('\n').map(Number));
   const troubles = stack.nodes.flatMap((node) => stack.log(node).match(/.*(?:unresponsive|is now lost).*/g) ?? []);
   if (troubles.length > 0) throw new Error(troubles.join('\n'));
-  return [seconds, cost, slowest];
+  return [seconds, cost, writes / operations, slowest];
 }
 
 if (inNamespace(NEEDED)) {
-  printRow('probe and start all', ['s', 'CPU ms/op', 'fencing, s']);
-  for (const [nodes, resources] of SIZES)
-    printRow(
-      `${nodes} nodes, ${resources} resources`,
-      await withStack(OURS, nodes, (stack) => measure(stack, resources)),
-    );
+  for (const [nodes, resources] of SIZES) {
+    printRow(`${nodes} nodes start ${resources} resources`, ['s', 'CPU ms/op', 'writes/op', 'fencing, s']);
+    for (const bin of BUILDS) printRow(bin, await withStack(bin, nodes, (stack) => measure(stack, resources)));
+  }
 }

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { inNamespace } from '../../../dist/js/test/harness/namespace.js';
 import { median, printRow, until } from './common.mjs';
-import { NEEDED, OURS, withStack } from './stack.mjs';
+import { BUILDS, NEEDED, withStack } from './stack.mjs';
 
 const COUNT = 1000;
 const GOAL_MS = 100;
@@ -56,7 +56,10 @@ async function measure(stack) {
 }
 
 if (inNamespace([...NEEDED, 'curl'])) {
-  const figures = await withStack(OURS, 3, measure);
-  printRow(`${COUNT} resources, ms (goal: ${GOAL_MS})`, ['elapsed', 'exporter', 'CIB manager']);
-  for (const [name, cells] of Object.entries(figures)) printRow(name, cells);
+  for (const bin of BUILDS) {
+    const figures = await withStack(bin, 3, measure);
+    console.log(bin);
+    printRow(`${COUNT} resources, ms (goal: ${GOAL_MS})`, ['elapsed', 'exporter', 'CIB manager']);
+    for (const [name, cells] of Object.entries(figures)) printRow(name, cells);
+  }
 }

@@ -1,13 +1,15 @@
 /** A cluster of either stack on the host's Corosync, with agents that do nothing but leave a file. */
 import { execFileSync } from 'node:child_process';
 import { chmodSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { basename, join, resolve } from 'node:path';
 import { corosyncConf } from '../../../dist/js/test/companions/pacemaker.js';
 import { Machines } from '../../../dist/js/test/harness/machines.js';
 import { at } from '../../bootstrap.mjs';
-import { until } from './common.mjs';
+import { options, until } from './common.mjs';
 
 export const OURS = at('dist', 'bin');
+/** The bin directories of this build and of those that --ref names. */
+export const BUILDS = [OURS, ...options.ref.split(',').filter(Boolean)].map((bin) => resolve(bin));
 export const PACEMAKER = '/usr/sbin';
 export const NEEDED = ['corosync', 'pacemakerd', 'nsenter', 'setpriv'];
 const TICKS_PER_SECOND = 100;
