@@ -79,7 +79,14 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     this.view = { sequence: 0, members: [self], quorate: false };
     this.nodes.see(this.view);
     this.self = this.nodes.get(self.id) as NodeRecord;
-    this.resources = new HostedResources(self, this.options, this.emit, time, (answer) => this.answer(answer));
+    this.resources = new HostedResources(
+      self,
+      this.options,
+      this.emit,
+      time,
+      () => this.now,
+      (answer) => this.answer(answer),
+    );
     this.operations.history.hasUnknownPast = this.hasServed;
   }
 

@@ -49,7 +49,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'only the DC remembers a fencing result',
-    seed: 209,
+    scenario: 'a result that comes while the fencer of the DC is down is not lost',
     story: 'stack',
     isQuick: true,
     file: `${CONTROLLER}/fencing/results.js`,

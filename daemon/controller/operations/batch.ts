@@ -3,26 +3,38 @@ import type { Element } from '../../../cib/xml/element.js';
 
 /** An operation that ends within this time is recorded once, with its result. */
 const PENDING_DELAY_MS = 50;
-/** How long a result waits for those of other operations that have just begun. */
+/** The shortest time that a result waits for those of other operations that have just begun. */
 const RESULT_DELAY_MS = 10;
+/** No update waits longer. The pending entry of a probe or monitor may, since safety does not depend on it. */
+const MAX_DELAY_MS = 500;
 
 const PENDING = String(Execution.pending);
 
 const isPending = (resource: Element): boolean => resource.child('lrm_rsc_op')?.get('op-status') === PENDING;
+const isMonitor = (resource: Element): boolean => resource.child('lrm_rsc_op')?.get('operation') === 'monitor';
 const keyOf = (resource: Element): string | undefined => resource.child('lrm_rsc_op')?.get('transition-key');
 
 /**
  * Collects updates of this node's resource history for one CIB write: every node pays for each write. A batch holds
  * one update per resource, so the DC sees every result, and those of a resource in order.
+ *
+ * The slower the CIB, the longer a result waits for others. With a fixed delay, load would shrink the batches, and
+ * so add to the load.
  */
 export class HistoryBatch {
   /** When the batch is due, on the monotonic clock. */
   deadline: number | undefined;
   private readonly resources = new Map<string | undefined, Element>();
   private pending = 0;
+  /** When each unanswered write was sent, by its id. */
+  private readonly inFlight = new Map<number, number>();
+  private lastWriteMs = 0;
 
-  /** @param write takes `lrm_resource` elements */
-  constructor(private readonly write: (resources: readonly Element[]) => void) {}
+  constructor(
+    /** Takes `lrm_resource` elements, and returns the id of their write. */
+    private readonly write: (resources: readonly Element[]) => number,
+    private readonly monotonic: () => number,
+  ) {}
 
   /** @param resource an `lrm_resource` with the entries of one operation */
   add(resource: Element): void {
@@ -31,15 +43,32 @@ export class HistoryBatch {
     else if (earlier) this.flush();
     this.resources.set(resource.id, resource);
     if (isPending(resource)) this.pending++;
-    if (this.pending === 0) this.flush();
+    this.deadline = Math.min(this.deadline ?? Infinity, this.monotonic() + this.delayOf(resource));
+    this.flushIfComplete();
+  }
+
+  private delayOf(resource: Element): number {
+    if (isPending(resource)) return isMonitor(resource) ? MAX_DELAY_MS : PENDING_DELAY_MS;
+    return Math.min(Math.max(2 * this.lastWriteMs, RESULT_DELAY_MS), MAX_DELAY_MS);
+  }
+
+  /** A write has ended. @returns whether it was one of this batch's */
+  written(id: number): boolean {
+    const sentAt = this.inFlight.get(id);
+    if (sentAt === undefined) return false;
+    this.inFlight.delete(id);
+    this.lastWriteMs = this.monotonic() - sentAt;
+    this.flushIfComplete();
+    return true;
   }
 
   /** Called after every event. */
   proceed(now: number): void {
-    if (this.resources.size === 0) return;
-    const delay = this.pending < this.resources.size ? RESULT_DELAY_MS : PENDING_DELAY_MS;
-    this.deadline = Math.min(this.deadline ?? Infinity, now + delay);
-    if (now >= this.deadline) this.flush();
+    if (this.deadline !== undefined && now >= this.deadline) this.flush();
+  }
+
+  private flushIfComplete(): void {
+    if (this.pending === 0 && this.inFlight.size === 0) this.flush();
   }
 
   flush(): void {
@@ -48,7 +77,7 @@ export class HistoryBatch {
     this.resources.clear();
     this.pending = 0;
     this.deadline = undefined;
-    this.write(resources);
+    this.inFlight.set(this.write(resources), this.monotonic());
   }
 }
 

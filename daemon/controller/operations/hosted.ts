@@ -9,7 +9,7 @@ import { replaceHistory } from './cib-requests.js';
 import type { Answer, MigrationObsolete, OperationEvent } from './effects.js';
 import { NodeOperations } from './operations.js';
 import { isAboutConnection, RemoteNodes } from './remote.js';
-import { OperationSequencer } from './sequencer.js';
+import { OperationSequencer, type WriteContext } from './sequencer.js';
 
 /**
  * The resources that one controller manages: those of its node, and those of the remote nodes connected to it. This
@@ -25,17 +25,18 @@ export class HostedResources {
     private readonly options: ControllerOptions,
     emit: Emit,
     time: () => number,
+    monotonic: () => number,
     answer: (answer: Answer) => void,
   ) {
-    let writes = 0;
-    const nextWrite = () => ++writes;
+    let lastWrite = 0;
+    const writes: WriteContext = { nextId: () => ++lastWrite, monotonic };
     this.local = new OperationSequencer(
       new NodeOperations({ id: String(id), name }, 'cluster', time),
       emit,
       answer,
-      nextWrite,
+      writes,
     );
-    this.remotes = new RemoteNodes({ options, emit, local: this.local }, time, answer, nextWrite);
+    this.remotes = new RemoteNodes({ options, emit, local: this.local }, time, answer, writes);
   }
 
   private get nodes(): OperationSequencer[] {
@@ -49,6 +50,7 @@ export class HostedResources {
   }
 
   written(id: number, error: CibError | undefined): void {
+    if (this.nodes.some(({ batch }) => batch.written(id))) return;
     for (const node of this.nodes) node.written(id, error);
   }
 

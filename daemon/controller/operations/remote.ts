@@ -14,7 +14,7 @@ import { NO_TERM, readKey, writeKey } from '../transition/key.js';
 import { addHistory, remoteState, removeHistory, replaceHistory } from './cib-requests.js';
 import type { Answer, OperationEvent } from './effects.js';
 import { NodeOperations } from './operations.js';
-import { OperationSequencer } from './sequencer.js';
+import { OperationSequencer, type WriteContext } from './sequencer.js';
 
 interface RemoteHost {
   readonly options: ControllerOptions;
@@ -70,7 +70,7 @@ export class RemoteNodes {
     private readonly host: RemoteHost,
     private readonly time: () => number,
     private readonly answer: (answer: Answer) => void,
-    private readonly nextWrite: () => number,
+    private readonly writes: WriteContext,
   ) {}
 
   step(node: string, event: OperationEvent): void {
@@ -82,10 +82,7 @@ export class RemoteNodes {
     if (!effects) {
       const kind = this.connections.get(node)?.isInherited ? 'inherited' : 'remote';
       const operations = new NodeOperations({ id: node, name: node }, kind, this.time);
-      this.byName.set(
-        node,
-        (effects = new OperationSequencer(operations, this.host.emit, this.answer, this.nextWrite)),
-      );
+      this.byName.set(node, (effects = new OperationSequencer(operations, this.host.emit, this.answer, this.writes)));
     }
     return effects;
   }

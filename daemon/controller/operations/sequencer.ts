@@ -1,4 +1,5 @@
 import type { CibError } from '../../../cib/result/error.js';
+import type { Element } from '../../../cib/xml/element.js';
 import type { ControllerEffect, Emit } from '../effects.js';
 import { HistoryBatch } from './batch.js';
 import { addHistory } from './cib-requests.js';
@@ -6,13 +7,20 @@ import type { Answer, OperationEvent } from './effects.js';
 import type { NodeOperations } from './operations.js';
 import { activates, WriteAhead } from './write-ahead.js';
 
+/** Numbers and times the CIB writes of one controller. */
+export interface WriteContext {
+  nextId(): number;
+  monotonic(): number;
+}
+
 /** Turns the effects of a cluster or remote node's operations into CIB writes and executor requests, in a safe order. */
 export class OperationSequencer {
   /** Answers that wait for a CIB write, by its id. */
   private readonly answers = new Map<number, Answer>();
   private readonly writeAhead = new WriteAhead();
-  readonly batch = new HistoryBatch((resources) =>
-    this.emit({ kind: 'write', request: addHistory(this.operations.history.stateOf(resources)) }),
+  readonly batch = new HistoryBatch(
+    (resources) => this.write(resources),
+    () => this.writes.monotonic(),
   );
 
   constructor(
@@ -20,8 +28,7 @@ export class OperationSequencer {
     private readonly emit: Emit,
     /** Takes the results that leave no history entry. */
     private readonly answer: (answer: Answer) => void,
-    /** A write id that is unique in this controller. */
-    private readonly nextWrite: () => number,
+    private readonly writes: WriteContext,
   ) {}
 
   step(event: OperationEvent): void {
@@ -31,20 +38,24 @@ export class OperationSequencer {
       if (effect.kind === 'answer') this.answer(effect.answer);
       else if (effect.kind === 'execute' || effect.kind === 'cancel' || effect.kind === 'forget')
         this.perform(this.writeAhead.add(effect));
-      else if (effect.kind === 'record' && effect.isAwaited) {
-        const id = this.nextWrite();
-        this.writeAhead.awaitWrite(id);
-        this.emit({ kind: 'write', request: addHistory(this.operations.history.stateOf([effect.resource])), id });
-      } else if (effect.kind === 'record') {
+      else if (effect.kind === 'record' && effect.isAwaited) this.writeAhead.awaitWrite(this.write([effect.resource]));
+      else if (effect.kind === 'record') {
         this.batch.add(effect.resource);
         if (effect.isUrgent) this.batch.flush();
       } else if (effect.kind === 'migration-obsolete') this.emit({ kind: 'send', message: effect });
       else if (effect.kind === 'erase') {
-        const id = this.nextWrite();
+        const id = this.writes.nextId();
         if (effect.answer) this.answers.set(id, effect.answer);
         this.emit({ kind: 'write', request: { operation: 'delete', xpath: effect.xpath }, id });
       } else this.emit(effect satisfies ControllerEffect);
     }
+  }
+
+  /** @returns the id of the write */
+  private write(resources: readonly Element[]): number {
+    const id = this.writes.nextId();
+    this.emit({ kind: 'write', request: addHistory(this.operations.history.stateOf(resources)), id });
+    return id;
   }
 
   private perform(effects: readonly ControllerEffect[]): void {

@@ -30,6 +30,7 @@ function answersAtJoin(isConnectionLost: boolean, term: string): string[] {
     new ControllerOptions(),
     emit,
     () => 0,
+    () => 0,
     ({ key }) => answers.push(key),
   );
   const end = (request: Partial<ResourceAction>, exitStatus = 0) =>

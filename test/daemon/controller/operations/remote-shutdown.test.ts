@@ -19,7 +19,7 @@ t.test('an unmanaged remote node may shut down, whichever is learned first', asy
       host,
       () => 0,
       () => {},
-      () => 1,
+      { nextId: () => 1, monotonic: () => 0 },
     );
     remotes.stepConnection({ kind: 'asked', action: START, key: '' });
     if (isLeavingFirst) remotes.leave('far');
