@@ -10,7 +10,7 @@ const VERIFY_TIMEOUT_MS = 60_000;
 
 export interface Step {
   /** Names the step in errors. The steps of one stage of `init` or `join` share it. */
-  readonly name: string;
+  readonly name?: string;
   /** For progress and --dry-run. */
   readonly title?: string;
   /** Asks the hosts. A step without it must be safe to repeat. */
@@ -32,22 +32,29 @@ export interface HostOperation {
   readonly nodes: readonly string[];
   /** How long to wait for the lock; by default not at all. */
   readonly lockTimeoutSeconds?: number;
-  /** Runs the checks, under the lock, and changes nothing. */
-  plan(): Promise<readonly Step[]> | readonly Step[];
+  /** The name by which the nodes reach this host, if it is not the host name. */
+  readonly ownNode?: string | undefined;
+  /** Runs the checks, under the lock, and changes nothing. @param lock for steps that reboot a node, which clears it */
+  plan(lock: ClusterLock): Promise<readonly Step[]> | readonly Step[];
+  /** How to go on after a run that was not fully rolled back; by default, run the command again. */
+  advice?(): Promise<readonly string[]> | readonly string[];
 }
 
 /** @throws CibError with the failed step and the outcome of the rollback */
 export async function runOperation(engine: HostEngine, operation: HostOperation): Promise<void> {
-  if (engine.isDryRun) return showPlan(engine, await operation.plan());
-  const lock = new ClusterLock(engine, operation.name);
+  const lock = new ClusterLock(engine, operation.name, operation.ownNode);
+  if (engine.isDryRun) {
+    if (!operation.lockTimeoutSeconds) await lock.checkFree(operation.nodes);
+    return showPlan(engine, await operation.plan(lock));
+  }
   const begun: Step[] = [];
   await engine.interruption.during(async () => {
     try {
       await lock.waitFor(operation.nodes, operation.lockTimeoutSeconds ?? 0);
-      await takeSteps(engine, await operation.plan(), begun);
+      await takeSteps(engine, await operation.plan(lock), begun);
     } catch (error) {
       const wasInterrupted = engine.interruption.beginCleanup();
-      const outcome = await rollBack(engine, begun);
+      const outcome = await rollBack(engine, operation, begun);
       if (error instanceof CibError && !wasInterrupted)
         throw new CibError(error.code, error.message, error.place, [...error.details, ...outcome]);
       // After a signal, the process ends before an error could be printed.
@@ -82,7 +89,7 @@ export async function takeSteps(engine: HostEngine, steps: readonly Step[], begu
       }
       if (step.verify) await waitUntil(engine, step.verify, step.timeoutMs);
     } catch (error) {
-      if (!(error instanceof CibError)) throw error;
+      if (!(error instanceof CibError) || step.name === undefined) throw error;
       throw new CibError(error.code, `step '${step.name}': ${error.message}`, error.place, error.details);
     }
   }
@@ -93,12 +100,13 @@ export async function waitUntil(
   { context, interruption }: HostEngine,
   findProblem: () => Promise<string | undefined>,
   timeoutMs = VERIFY_TIMEOUT_MS,
+  intervalMs = POLL_INTERVAL_MS,
 ): Promise<void> {
   const deadline = context.now().getTime() + timeoutMs;
   for (let problem = await findProblem(); problem !== undefined; problem = await findProblem()) {
     if (context.now().getTime() >= deadline)
       throw new CibError('ETIME', `${problem} (waited ${timeoutMs / 1000} seconds)`);
-    await context.sleep(POLL_INTERVAL_MS);
+    await context.sleep(intervalMs);
     interruption.check();
   }
 }
@@ -106,11 +114,15 @@ export async function waitUntil(
 const RESUME = 'Run the command again to finish it';
 
 /** Skips a lost host, but stops at any other failure: an earlier step's undo relies on the later ones. */
-async function rollBack(engine: HostEngine, begun: readonly Step[]): Promise<string[]> {
+async function rollBack(
+  engine: HostEngine,
+  { advice = () => [RESUME] }: HostOperation,
+  begun: readonly Step[],
+): Promise<readonly string[]> {
   if (!begun.some(({ run }) => run)) return [];
   const barrier = begun.findLastIndex(({ isIrreversible }) => isIrreversible);
   const undos = begun.slice(barrier + 1).flatMap(({ undo }) => undo ?? []);
-  if (undos.length === 0) return [RESUME];
+  if (undos.length === 0) return advice();
   engine.note('Rolling back');
   const failures = new Set<string>();
   for (const undo of undos.toReversed()) {
@@ -121,5 +133,5 @@ async function rollBack(engine: HostEngine, begun: readonly Step[]): Promise<str
       if (!isUnreachable(error)) break;
     }
   }
-  return failures.size > 0 || barrier >= 0 ? [...failures, RESUME] : ['The changes were rolled back'];
+  return failures.size > 0 || barrier >= 0 ? [...failures, ...(await advice())] : ['The changes were rolled back'];
 }

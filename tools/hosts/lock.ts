@@ -64,6 +64,15 @@ export class ClusterLock {
     }
   }
 
+  /** For a dry run, which takes no lock. @throws CibError `EBUSY` */
+  async checkFree(nodes: readonly string[]): Promise<void> {
+    const { engine } = this;
+    const results = await onEach(nodes, async (node) =>
+      this.checkOwner(node, await engine.hosts.swapLock(node, '', '')),
+    );
+    for (const result of results) if (!result.ok && result.error.code === 'EBUSY') throw result.error;
+  }
+
   async release(): Promise<void> {
     await onEach([...this.held], (node) => this.engine.hosts.swapLock(node, this.self, ''));
     this.held.clear();
@@ -80,12 +89,17 @@ export class ClusterLock {
           {},
           ['A join by crmsh or an older release created it. If none is running, remove it with rmdir'],
         );
-      // An earlier command of this shell may have been unable to release it.
-      const isOurs = text.startsWith(`${this.host} ${process.pid} `);
-      const owner = isOurs ? undefined : await runningOwner(engine, node, text);
-      if (owner)
-        throw new CibError('EBUSY', `Another ${owner.operation} is running on ${owner.host} (process ${owner.pid})`);
+      await this.checkOwner(node, text);
     }
+  }
+
+  /** @param text of the node's lock @throws CibError `EBUSY` if it names another process that runs */
+  private async checkOwner(node: string, text: string): Promise<void> {
+    // An earlier command of this shell may have been unable to release it.
+    if (text.startsWith(`${this.host} ${process.pid} `)) return;
+    const owner = await runningOwner(this.engine, node, text);
+    if (owner)
+      throw new CibError('EBUSY', `Another ${owner.operation} is running on ${owner.host} (process ${owner.pid})`);
   }
 }
 

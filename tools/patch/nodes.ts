@@ -13,6 +13,9 @@ export const membersOf = ({ nodes }: Cluster): Node[] => nodes.filter(({ kind })
 export const isUp = ({ online, unclean, pending, remote }: Node): boolean =>
   online && !unclean && !pending && remote?.activeNodes.length !== 0;
 
+export const onlineMembers = (cluster: Cluster): string[] =>
+  membersOf(cluster).flatMap((node) => (isUp(node) ? node.name : []));
+
 /** The host to log in to. */
 export const addressOf = ({ name, remote }: Node): string =>
   (remote && parameters(remote, undefined).get('server')) || name;

@@ -5,23 +5,22 @@ import type { Node } from '../../cib/cluster/model/node.js';
 import { CibError } from '../../cib/result/error.js';
 import { isLab } from '../../daemon/host/lab.js';
 import { crmOnPeers } from '../../daemon/host/processes/subdaemon.js';
+import { runOperation, type Step } from '../hosts/driver.js';
 import { everywhere, onEach } from '../hosts/fanout.js';
-import { ClusterLock, lockOwner } from '../hosts/lock.js';
+import { type ClusterLock, lockOwner } from '../hosts/lock.js';
 import type { Setup } from '../hosts/setup.js';
-import { takeTurns, withResumeAdvice } from '../hosts/turns.js';
 import { ClusterAccess } from './cluster.js';
-import { driveTurn, type Run, takeLock } from './driver.js';
 import { checkHost, runsInLab } from './host.js';
 import { JOB_DIRECTORY } from './jobs.js';
-import { addressOf, exemption, isUp, membersOf, obstacle } from './nodes.js';
+import { addressOf, exemption, isUp, obstacle, onlineMembers } from './nodes.js';
 import { planOrder, planText } from './plan.js';
 import { digestOf, newRecord, type Patch, type PatchRecord, recordIn, resumed } from './record.js';
 import { checkReplicas } from './replicas/probe.js';
+import { type Run, turnStep } from './turn.js';
 
 export interface PatchRequest {
   /** Undefined to abort the unfinished run. */
   readonly patch: Patch | undefined;
-  readonly isDryRun: boolean;
   readonly timeoutSeconds: number;
 }
 
@@ -32,25 +31,31 @@ async function readCluster(access: ClusterAccess): Promise<Cluster> {
 }
 
 /** @throws CibError */
-export async function patchCluster(setup: Setup, request: PatchRequest): Promise<void> {
+export async function patchCluster(setup: Setup, { patch, timeoutSeconds }: PatchRequest): Promise<void> {
   const access = new ClusterAccess(setup);
   const cluster = await readCluster(access);
-  const ownNode = await checkHosts(setup, cluster, request.patch?.isReboot ?? false);
-  const lock = new ClusterLock(setup, 'patch', ownNode);
-  try {
-    await takeLock(lock, cluster);
+  const ownNode = await checkHosts(setup, cluster, patch?.isReboot ?? false);
+  let run: Run | undefined;
+  const plan = async (lock: ClusterLock): Promise<Step[]> => {
     // The previous owner of the lock may have changed the record.
     const current = await readCluster(access);
-    const { patch, timeoutSeconds } = request;
     const record = patch ? await prepare(setup, access, current, patch, ownNode) : recordIn(current.cib);
-    if (!record) return setup.note('No patch run is unfinished');
+    if (!record) {
+      setup.note('No patch run is unfinished');
+      return [];
+    }
     if (patch?.isReboot && ownNode && record.pending.includes(ownNode)) await checkSuccessors(setup, current, ownNode);
-    if (request.isDryRun || !(await setup.confirm(patch ? 'Patch the nodes?' : 'Abort the patch run?'))) return;
-    const run: Run = { setup, access, lock, patch, timeoutSeconds, ownNode, record };
-    await withResumeAdvice(execute(run, current), async () => advice(run.record));
-  } finally {
-    await lock.release();
-  }
+    if (!(await setup.confirm(patch ? 'Patch the nodes?' : 'Abort the patch run?'))) return [];
+    run = { setup, access, lock, patch, timeoutSeconds, ownNode, record };
+    return stepsOf(run, current);
+  };
+  await runOperation(setup, {
+    name: 'patch',
+    nodes: onlineMembers(cluster),
+    ownNode,
+    plan,
+    advice: () => (run && !run.isHandedOver ? advice(run.record) : []),
+  });
 }
 
 /** The nodes to patch. A remote node whose turn has begun is among them, although its connection is disabled. */
@@ -77,7 +82,7 @@ async function checkSuccessors(setup: Setup, cluster: Cluster, ownNode: string):
   const addresses = targetsOf(setup, cluster)
     .filter((node) => isUp(node) || node.name === ownNode)
     .map(addressOf);
-  const successors = membersOf(cluster).flatMap((node) => (isUp(node) && node.name !== ownNode ? node.name : []));
+  const successors = onlineMembers(cluster).filter((node) => node !== ownNode);
   await everywhere(successors, async (node) => {
     const { status, stderr } = await setup.runner.run(node, [
       'env',
@@ -133,27 +138,26 @@ function refuse(node: string, reason: string | undefined): void {
   if (reason) throw new CibError('EBUSY', `Cannot patch ${node}: ${reason}`);
 }
 
-async function execute(run: Run, cluster: Cluster): Promise<void> {
+/** No step has an undo: a half-patched node must not return to service unless the operator says so. */
+function stepsOf(run: Run, cluster: Cluster): Step[] {
   const { setup, access, patch } = run;
   const { done, pending, former } = run.record;
   const targets = targetsOf(setup, cluster);
   const due = patch ? pending : pending.slice(0, former ? 1 : 0);
   const nodes = due.flatMap((name) => targets.find((node) => node.name === name) ?? []);
-  if (patch) {
+  const begin = async (): Promise<void> => {
     setup.note('If interrupted, run the same command again on any node');
     await access.save(run.record);
-  }
-  await takeTurns(
-    setup,
-    nodes.map(({ name }) => [name]),
-    async ([name], progress) => {
-      await driveTurn(run, nodes.find((node) => node.name === name) as Node, progress);
-      progress(patch ? 'done' : 'back in service');
-    },
-    done.length,
-  );
-  await access.removeRecord();
-  setup.note(patch ? `Patched ${run.record.done.join(', ')}` : `Aborted; not completed on ${pending.join(', ')}`);
+  };
+  const end = async (): Promise<void> => {
+    await access.removeRecord();
+    setup.note(patch ? `Patched ${run.record.done.join(', ')}` : `Aborted; not completed on ${pending.join(', ')}`);
+  };
+  return [
+    ...(patch ? [{ run: begin }] : []),
+    ...nodes.map((node, index) => turnStep(run, node, `[${done.length + index + 1}/${done.length + nodes.length}]`)),
+    { run: end },
+  ];
 }
 
 const advice = ({ pending: [node], former }: PatchRecord): string[] => [
@@ -166,9 +170,7 @@ export async function patchStatus(setup: Setup): Promise<string[]> {
   const cluster = await readCluster(new ClusterAccess(setup));
   const record = recordIn(cluster.cib);
   if (!record) return ['No patch run is unfinished'];
-  const members = membersOf(cluster);
-  const online = members.flatMap((node) => (isUp(node) ? node.name : []));
-  const locks = await onEach(online, (node) => lockOwner(setup, node));
+  const locks = await onEach(onlineMembers(cluster), (node) => lockOwner(setup, node));
   const [first] = locks;
   if (first?.ok === false && !locks.some(({ ok }) => ok)) throw first.error;
   const owner = locks.map((lock) => (lock.ok ? lock.value : undefined)).find((each) => each?.operation === 'patch');

@@ -48,7 +48,7 @@ ${optionsHelp(OPTIONS)}`,
   misuse: 2,
   skill: 'expert',
   async run({ options, words }, session): Promise<CommandResult<never>> {
-    const { status, abort, dryRun, reboot } = options;
+    const { status, abort, reboot } = options;
     const [line = ''] = words;
     const { env } = session;
     const timeoutSeconds = Number(options.timeout ?? DEFAULT_TIMEOUT_SECONDS);
@@ -62,12 +62,12 @@ ${optionsHelp(OPTIONS)}`,
     if (isLab(env) && !env['METRONOME_LAB'])
       throw new CibError('ENOTSUP', 'METRONOME_DIR is set without METRONOME_LAB, so the nodes cannot be reached');
     const { patchCluster, patchStatus } = await import('../../../tools/patch/patch.js');
-    const setup = await setupFor(session, { ...options, yes: options.yes || status || dryRun, inLab: true });
+    const setup = await setupFor(session, { ...options, yes: options.yes || status, inLab: true });
     if (status) return remarks(...(await patchStatus(setup)));
     const patch = abort
       ? undefined
       : { command: line, isReboot: reboot, ready: new Map(options.ready.map(readyCommand)) };
-    await patchCluster(setup, { patch, isDryRun: dryRun, timeoutSeconds });
+    await patchCluster(setup, { patch, timeoutSeconds });
     await session.disconnect();
     return {};
   },

@@ -1,17 +1,17 @@
-/** Drives the state machine of a node's turn: observes the cluster and the node, and performs the effects. */
+/** A node's turn as a step: observes the cluster and the node, and performs the effects of the state machine. */
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Node } from '../../cib/cluster/model/node.js';
 import { CibError } from '../../cib/result/error.js';
 import { Element } from '../../cib/xml/element.js';
 import { crmOnPeers } from '../../daemon/host/processes/subdaemon.js';
+import { type Step, waitUntil } from '../hosts/driver.js';
 import type { ClusterLock } from '../hosts/lock.js';
 import type { Setup } from '../hosts/setup.js';
-import { type Progress, poll } from '../hosts/turns.js';
 import { attempt, type ClusterAccess } from './cluster.js';
 import { reboot, stackState, startStack, stopStack } from './host.js';
 import { JOB_DIRECTORY, Job } from './jobs.js';
 import { type Action, advance, type Effect, type Observation, type TurnState } from './machine.js';
-import { addressOf, attributePair, isUp, membersOf } from './nodes.js';
+import { addressOf, attributePair, onlineMembers } from './nodes.js';
 import type { FormerState, Patch, PatchRecord } from './record.js';
 import { bansOn, missingBans } from './replicas/bans.js';
 import { probeReplicas } from './replicas/probe.js';
@@ -28,7 +28,13 @@ export interface Run {
   readonly ownNode: string | undefined;
   /** As last saved. */
   record: PatchRecord;
+  /** Another node drives the run, so a signal to this process does not stop it. */
+  isHandedOver?: boolean;
 }
+
+type Progress = (text: string) => void;
+
+const OBSERVATION_INTERVAL_MS = 1000;
 
 const PROGRESS: Readonly<Record<Action, string>> = {
   drain: 'putting the node in standby',
@@ -43,12 +49,20 @@ const PROGRESS: Readonly<Record<Action, string>> = {
   unban: 'allowing promotion again',
 };
 
-export function takeLock(lock: ClusterLock, cluster: Cluster): Promise<void> {
-  return lock.take(membersOf(cluster).flatMap((node) => (isUp(node) ? node.name : [])));
+/** @param position such as `[1/3]` */
+export function turnStep(run: Run, node: Node, position: string): Step {
+  const progress: Progress = (text) => run.setup.note(`${position} ${node.name}: ${text}`);
+  return {
+    async run() {
+      // The state machine has a deadline for each action, and none for the command.
+      await waitUntil(run.setup, stepperOf(run, node, progress), Infinity, OBSERVATION_INTERVAL_MS);
+      progress(run.patch ? 'done' : 'back in service');
+    },
+  };
 }
 
-/** @throws CibError */
-export async function driveTurn(run: Run, node: Node, progress: Progress): Promise<void> {
+/** Each call of the result advances the state machine once, and returns undefined when the turn has ended. */
+function stepperOf(run: Run, node: Node, progress: Progress): () => Promise<string | undefined> {
   const { setup, patch, record } = run;
   const job = new Job(setup, addressOf(node), 'command', record.id);
   let state: TurnState = {
@@ -59,30 +73,30 @@ export async function driveTurn(run: Run, node: Node, progress: Progress): Promi
     isAborted: !patch,
   };
   let awaited = '';
-  await poll(setup, async () => {
+  return async () => {
     const seen = await observe(run, node, job, progress);
     const readiness = seen.cluster && (await probeReplicas(setup, seen.cluster, [node.name], readyCommands(run)));
+    // After Ctrl-C, every node looks unreachable.
+    setup.interruption.check();
     const { state: next, effect } = advance(state, { ...seen, readiness });
     if (next.failure && !state.failure) progress(`${next.failure}; returning the node to service`);
     state = next;
     if (effect.kind === 'wait') {
       if (effect.reason !== awaited) progress(`waiting for ${effect.reason}`);
       awaited = effect.reason;
-      return false;
+      return awaited;
     }
     if (effect.kind === 'fail') throw new CibError('EIO', `Cannot patch ${node.name}: ${effect.failure}`);
     const cluster = seen.cluster as Cluster;
-    // Ctrl-C at the shell's prompt takes effect in a sleep.
-    await setup.context.sleep(0);
-    await takeLock(run.lock, cluster);
+    await run.lock.take(onlineMembers(cluster));
     for (const { id } of effect.kind === 'end' ? bansOn(cluster, node.name) : [])
       progress(`a replica is not known to be ready, so ${id} stays; when it is, run 'crm configure delete ${id}'`);
     if (effect.kind === 'act') {
       progress(PROGRESS[effect.action]);
       await perform(run, effect.action, { cluster, node, job, former: state.former as FormerState });
     } else await recordProgress(run, node.name, effect);
-    return effect.kind === 'end';
-  });
+    return effect.kind === 'end' ? undefined : 'the next action';
+  };
 }
 
 /** The host comes first: the CIB is then at least as recent as the state of its services. */
@@ -168,7 +182,7 @@ async function perform(run: Run, action: Action, { cluster, node, job, former }:
 /** Lets another node resume the run and reboot this one, and shows its output until the reboot ends this process. */
 async function handOver(run: Run, cluster: Cluster, { command }: Patch): Promise<never> {
   const { setup, record } = run;
-  const online = membersOf(cluster).flatMap((node) => (isUp(node) ? node.name : []));
+  const online = onlineMembers(cluster);
   const successor = online.find((node) => record.done.includes(node)) ?? online[0];
   if (!successor) throw new CibError('EHOSTDOWN', 'No other node is online to reboot this one');
   setup.note(`${successor} continues the run, and logs to ${JOB_DIRECTORY}/driver.log`);
@@ -186,10 +200,13 @@ async function handOver(run: Run, cluster: Cluster, { command }: Patch): Promise
     '--',
     command,
   ]);
-  await poll(setup, async () => {
+  const follow = async (): Promise<string | undefined> => {
     const { state, output } = await job.inspect();
     for (const line of output) setup.note(`${successor}: | ${line}`);
-    return state !== 'running';
-  });
+    return state === 'running' ? state : undefined;
+  };
+  run.isHandedOver = true;
+  await waitUntil(setup, follow, Infinity, OBSERVATION_INTERVAL_MS);
+  run.isHandedOver = false;
   throw new CibError('EIO', `${successor} stopped before it had rebooted this node`);
 }
