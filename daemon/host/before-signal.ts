@@ -1,6 +1,16 @@
+import { readFileSync } from 'node:fs';
 import { writeAll } from './stdio.js';
 
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
+
+/** As under nohup. A listener would override that. SIGHUP is the lowest bit of the mask. */
+function ignoresHangup(): boolean {
+  try {
+    return /^SigIgn:.*[13579bdf]$/m.test(readFileSync('/proc/self/status', 'utf8'));
+  } catch {
+    return false;
+  }
+}
 
 /**
  * From now on, a signal that ends the process first waits for `cleanUp`. A second signal does not wait.
@@ -20,7 +30,7 @@ export function beforeSignal(cleanUp: () => Promise<unknown>): () => void {
       .catch((error: unknown) => writeAll(2, `${error instanceof Error ? error.message : error}\n`))
       .then(resume, resume);
   };
-  for (const signal of SIGNALS) process.on(signal, received);
+  for (const signal of SIGNALS) if (signal !== 'SIGHUP' || !ignoresHangup()) process.on(signal, received);
   return stopListening;
 }
 
