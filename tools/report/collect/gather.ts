@@ -17,7 +17,7 @@ import { devicesOf, readSettings } from '../../setup/sbd/sysconfig.js';
 import type { ReportContext } from '../context.js';
 import { transitionGraph } from '../history/drawing.js';
 import type { Files } from './files.js';
-import { contentIfUnstamped, MAIN_LOG, partsOf, readLog } from './logs.js';
+import { MAIN_LOG, partsOf, readExtraFile, readLog } from './logs.js';
 import type { GatherOptions } from './request.js';
 import { DEFAULT_TRACE_DIRECTORY, traceDirectoriesIn, tracesIn } from './traces.js';
 
@@ -137,10 +137,8 @@ async function logs(gathering: Gathering): Promise<void> {
     if (existsSync(file) ? !statSync(file).isFile() : !isLog || partsOf(file, request).length === 0) continue;
     taken.add(file);
     const name = file === main ? MAIN_LOG : basename(file);
-    const whole = extra.includes(file) ? contentIfUnstamped(file, context.now()) : undefined;
-    const text = isLog
-      ? (whole ?? (await readLog(runner, file, request, context.now(), gathering.remark)))
-      : readFileSync(file);
+    const read = extra.includes(file) ? readExtraFile : readLog;
+    const text = isLog ? await read(runner, file, request, context.now(), gathering.remark) : readFileSync(file);
     // Corosync creates its log file even with `to_logfile: no`.
     if (text.length === 0 && membership.includes(file)) continue;
     put(gathering, gathering.files.has(name) ? file.slice(1) : name, text);

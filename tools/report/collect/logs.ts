@@ -51,24 +51,34 @@ export function partsOf(log: string, { from }: Span): string[] {
     .map(({ path }) => path);
 }
 
-/** What a log says of a span, its older parts included. @param warn receives each part that cannot be read whole */
+interface Part {
+  readonly text: string;
+  readonly problem?: string;
+}
+
+/**
+ * What a log says of a span, its older parts included.
+ * @param warn receives each part that cannot be read whole
+ * @param newest the file `log` itself, if the caller has read it
+ */
 export async function readLog(
   runner: Runner,
   log: string,
   span: Span,
   now: Date,
   warn: (text: string) => void,
+  newest?: Part,
 ): Promise<string> {
   let result = '';
   for (const part of partsOf(log, span)) {
-    const { text, problem } = await readPart(runner, part);
+    const { text, problem } = newest && basename(part) === basename(log) ? newest : await readPart(runner, part);
     if (problem !== undefined) warn(`When reading file "${part}": ${problem}`);
     result += linesWithin(text, span, now);
   }
   return result;
 }
 
-async function readPart(runner: Runner, path: string): Promise<{ text: string; problem?: string }> {
+async function readPart(runner: Runner, path: string): Promise<Part> {
   const program = UNPACK[path.slice(path.lastIndexOf('.'))];
   if (program !== undefined) {
     const { status, stdout: text, stderr } = await runner.run(undefined, [program, '-dc', path]);
@@ -82,14 +92,26 @@ async function readPart(runner: Runner, path: string): Promise<{ text: string; p
   }
 }
 
-/** The whole file if it has no timestamps by which to select a span. An unreadable file is left to `readLog`. */
-export function contentIfUnstamped(path: string, now: Date): Buffer | undefined {
-  // Secrets in a compressed file could not be masked.
+/** As `readLog`, but returns the whole file if it has no timestamps by which to select a span. */
+export async function readExtraFile(
+  runner: Runner,
+  path: string,
+  span: Span,
+  now: Date,
+  warn: (text: string) => void,
+): Promise<string | Buffer> {
+  const content = plainContent(path);
+  if (!content?.length) return readLog(runner, path, span, now, warn);
+  const text = content.toString('utf8');
+  const isStamped = text.split('\n').some((line) => lineTime(line, now) !== undefined);
+  return isStamped ? readLog(runner, path, span, now, warn, { text }) : content;
+}
+
+/** Undefined for an unreadable file, which `readLog` reports, and a compressed one, whose secrets could not be masked. */
+function plainContent(path: string): Buffer | undefined {
   if (/\.(gz|bz2|xz|zst)$/.test(path)) return undefined;
   try {
-    const content = readFileSync(path);
-    const lines = content.toString('utf8').split('\n');
-    return content.length > 0 && lines.every((line) => lineTime(line, now) === undefined) ? content : undefined;
+    return readFileSync(path);
   } catch {
     return undefined;
   }

@@ -54,7 +54,10 @@ export async function collectReport(context: ReportContext, options: ReportOptio
   return { path, nodes: told, from: options.from, to: options.to };
 }
 
-/** Readers of crmsh's reports look for the main log under its own name. */
+/**
+ * Readers of crmsh's reports look for the main log under its own name. `MAIN_LOG` is needed too: without it, crmsh's
+ * history reads the less detailed `journal.log`.
+ */
 function addPacemakerLogs(files: Files, nodes: readonly string[]): void {
   for (const node of nodes) {
     const [log, path] = [files.get(`${node}/${MAIN_LOG}`), `${node}/pacemaker.log`];

@@ -2,7 +2,7 @@ import { utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import t from 'tap';
-import { contentIfUnstamped, linesWithin, lineTime, partsOf, readLog } from '../../../../tools/report/collect/logs.js';
+import { linesWithin, lineTime, partsOf, readExtraFile, readLog } from '../../../../tools/report/collect/logs.js';
 import { fakeCluster } from '../../hosts/fake.js';
 
 const NOW = new Date(2026, 0, 2, 12);
@@ -62,7 +62,7 @@ t.test('older parts of a log count, as far as they reach', async (t) => {
   t.match(await readLog(runner, log, span, NOW, (text) => warnings.push(text)), / a\n.* ab\n.* b\n$/);
   t.match(warnings, [/log.7.gz": incorrect header/, /log.8.zst": zstd: command not found/]);
   part('notes', Buffer.from([255, 254, 97, 0]), at(3));
-  t.same(contentIfUnstamped(join(directory, 'notes'), NOW), Buffer.from([255, 254, 97, 0]));
-  t.equal(contentIfUnstamped(log, NOW), undefined);
+  t.same(await readExtraFile(runner, join(directory, 'notes'), span, NOW, t.fail), Buffer.from([255, 254, 97, 0]));
+  t.match(await readExtraFile(runner, log, { from: at(10), to: at(12) }, NOW, t.fail), /^.* b\n.* c\n$/);
   t.same(partsOf(join(directory, 'nowhere/x.log'), span), []);
 });
