@@ -32,7 +32,16 @@ t.test('a release is refused for each inconsistency', async (t) => {
 
 t.test('the licences cover what ships, and no build tool', async (t) => {
   const names = [...thirdPartyLicences().matchAll(/^={79}\n(\S+)/gm)].map(([, name]) => name);
-  for (const name of [...Object.keys(manifest.dependencies), 'koffi', 'preact', 'xmlchars'])
+  for (const name of [...Object.keys(manifest.dependencies), 'bun', 'koffi', 'preact', 'xmlchars'])
     t.ok(names.includes(name), name);
   t.notOk(names.includes('typescript'));
+  const notices: string[] = thirdPartyLicences()
+    .split(/^={79}\n/m)
+    .slice(1);
+  t.same(
+    notices.filter((text) => !/warrant/i.test(text)),
+    [],
+    'each has the terms, not only their name',
+  );
+  t.match(notices[0], /^bun .*JavaScriptCore.*relink/s);
 });
