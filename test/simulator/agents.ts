@@ -25,6 +25,9 @@ export type Activity = 'started' | 'promoted';
 /** What runs on a remote node that hangs. */
 export const DEAF = 'deaf';
 
+/** The exit reason of an agent on a node that is fenced from the disk. */
+export const NO_DISK = 'no access to the shared disk';
+
 type EndWatcher = (node: string, action: ResourceAction, execution: Execution) => void;
 
 /** What really runs where, whatever the cluster thinks of it. */
@@ -43,6 +46,7 @@ export class Reality {
   onMigrated: ((source: string) => void) | undefined;
   /** Nodes without access to the shared disk: what runs there can do no harm. */
   readonly revoked = new Set<string>();
+  needsDisk = (_resource: string): boolean => true;
   /** The action that an agent is performing, by `NODE RESOURCE`. */
   readonly performing = new Map<string, string>();
   onBegin = (_node: string, _action: ResourceAction): void => {};
@@ -170,11 +174,19 @@ class SimulatedAgents implements Agents {
     return fault === 'is slow' ? timeout * this.random.between(0.7, 0.95) : this.random.between(5, 300);
   }
 
+  /** A stop works without the disk, and so does a probe that finds nothing. */
+  private lacksDisk(resource: string, action: string): boolean {
+    const { reality, node } = this;
+    const usesDisk = /^(?:start|promote|migrate_from|monitor)$/.test(action) && reality.of(node).has(resource);
+    return usesDisk && reality.revoked.has(node) && reality.needsDisk(resource);
+  }
+
   private perform({ resource, action, parameters }: ResourceAction, fault: ReturnType<Fault>): Execution {
     const done = (exit: number): Execution => ({ status: 'done', exit });
     const set = (activity: Activity | undefined) => this.reality.set(this.node, resource, activity);
     if (fault === true) return done(Exit.error);
     if (fault === 'lies') return done(Exit.ok);
+    if (this.lacksDisk(resource, action)) return { ...done(Exit.error), reason: NO_DISK };
     if (action === 'monitor') {
       const activity = this.reality.of(this.node).get(resource);
       return done(activity === 'promoted' ? Exit.runningPromoted : activity ? Exit.ok : Exit.notRunning);

@@ -48,6 +48,22 @@ export const BREAKS: readonly Break[] = [
     to: 'true',
   },
   {
+    name: 'an idle DC gets no time to respawn',
+    story: 'stack',
+    scenario: 'an idle DC is not fenced for a crash of its cib daemon',
+    file: `${CONTROLLER}/core.js`,
+    from: 'this.office.isDcIdle',
+    to: 'false',
+  },
+  {
+    name: 'a busy DC gets time to respawn',
+    story: 'stack',
+    scenario: 'a DC that loses its executor during an action gets no time to respawn',
+    file: `${CONTROLLER}/core.js`,
+    from: 'this.office.isDcIdle',
+    to: 'true',
+  },
+  {
     name: 'only the DC remembers a fencing result',
     scenario: 'a result that comes while the fencer of the DC is down is not lost',
     story: 'stack',
@@ -218,8 +234,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'a node joins while the DC has lost track of its fencing, whose result names no boot',
-    seed: 263,
-    needs: ({ fencing, nodes, options }) => fencing === 'power' && nodes > 2 && options['fencing-reaction'] !== 'panic',
+    scenario: "a rebooted node stays out while the DC's fencer restarts",
     story: 'stack',
     file: 'daemon/fencer/core.js',
     from: 'this.peers.haveSentHistory',
@@ -317,8 +332,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'a level succeeds with its first device',
-    seed: 6,
-    needs: ({ levels }) => levels.flat().includes('pdu1'),
+    scenario: 'a node with two power supplies loses both at once',
     story: 'stack',
     file: 'daemon/fencer/plan.js',
     from: 'return this.left.length > 0;',
@@ -326,8 +340,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'two outlets are rebooted one after the other',
-    seed: 35,
-    needs: ({ levels }) => levels.flat().includes('pdu1'),
+    scenario: 'a node with two power supplies loses both at once',
     story: 'stack',
     file: 'daemon/fencer/plan.js',
     from: 'this.levelDevices.length > 1',
@@ -343,8 +356,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'a change of a ticket starts no transition',
-    seed: 66,
-    needs: ({ lossPolicy }) => lossPolicy !== undefined,
+    scenario: 'a revoked ticket stops its resource',
     story: 'stack',
     file: `${CONTROLLER}/transition/observation.js`,
     from: "path.includes('/tickets') ||",
@@ -352,8 +364,7 @@ export const BREAKS: readonly Break[] = [
   },
   {
     name: 'a change of a node attribute starts no transition',
-    seed: 25,
-    needs: ({ promotionScores, agentSetsScores }) => promotionScores !== undefined && agentSetsScores,
+    scenario: 'a better promotion score moves the primary',
     story: 'stack',
     file: `${CONTROLLER}/transition/observation.js`,
     from: "path.includes('/transient_attributes[') ||",

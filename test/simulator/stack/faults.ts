@@ -76,15 +76,9 @@ export class Faults {
 
   /** The host runs on without its disk. */
   private revoke(name: string): void {
-    const { site } = this;
-    // A fenced DC that fences its peers erases all knowledge of its own fencing. As in Pacemaker, only a reset ends that.
-    const isUnaware = ({ id, name }: Member) =>
-      site.isInFencedBoot(name) && site.machines.get(id)?.controller?.controller.dc !== undefined;
-    const unaware = site.hosts.filter((node) => node.name !== name && isUnaware(node)).map((node) => node.name);
-    site.revoke(name);
+    this.site.revoke(name);
     if (this.resetsRevokedNodes === 'at once') this.reset(name);
-    else if (this.resetsRevokedNodes === 'soon' || unaware.length > 0)
-      for (const node of [name, ...unaware]) this.resetIfRevoked(node);
+    else if (this.resetsRevokedNodes === 'soon') this.resetIfRevoked(name);
   }
 
   private resetIfRevoked(name: string): void {
@@ -279,6 +273,7 @@ export class Faults {
 
   crash(name: string): void {
     this.rules.blame(name);
+    this.oracle.restarts.nodeLost(name);
     this.site.powerOff(name);
   }
 

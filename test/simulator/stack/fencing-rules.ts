@@ -19,6 +19,8 @@ export class FencingRules {
   private readonly repetitions = new Map<string, number>();
   /** A faulty boot has carried the remote node's connection. */
   private hasLostRemoteHost = false;
+  /** The boots on which that connection has been started, or between which it has migrated. */
+  private readonly carriers = new Set<string>();
   private hasLostQuorum = false;
   /** A node may have been unable to take over that connection, or it was between two nodes. */
   isTakeoverInDoubt = false;
@@ -38,6 +40,10 @@ export class FencingRules {
     this.faulty.add(this.bootOf(node));
     this.repetitions.delete(node);
     this.hasLostRemoteHost ||= this.site.remote.lastHost === node;
+  }
+
+  carryConnection(...nodes: (string | undefined)[]): void {
+    for (const node of nodes) if (node !== undefined) this.carriers.add(this.bootOf(node));
   }
 
   /** Start-up fencing may then apply to any node that is down. */
@@ -74,11 +80,13 @@ export class FencingRules {
   /** The remote node goes with the host of its connection, if no other node can take that over. */
   private isUnreachable(node: string): boolean {
     const isPinned = this.site.configuration.remote === 'pinned';
-    return node === REMOTE && (this.isTakeoverInDoubt ? this.faulty.size > 0 : isPinned && this.hasLostRemoteHost);
+    const hasLostCarrier = this.hasLostRemoteHost || [...this.carriers].some((boot) => this.faulty.has(boot));
+    return node === REMOTE && (this.isTakeoverInDoubt ? hasLostCarrier : isPinned && this.hasLostRemoteHost);
   }
 
   recovered(): void {
     this.faulty.clear();
+    this.carriers.clear();
     this.requests.clear();
     this.repetitions.clear();
     this.hasLostRemoteHost = false;

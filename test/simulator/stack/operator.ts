@@ -3,9 +3,7 @@ import type { Request } from '../../../cib/operations/request.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { attributesOver } from '../../../daemon/clients/attributes/live.js';
 import type { Member } from '../../../daemon/clients/membership/membership.js';
-import { blocksIn } from '../../../tools/status/blocks.js';
 import { meta, pairs } from '../../harness/cib.js';
-import { EPOCH_MS } from '../host.js';
 import { service, TICKET } from './configuration.js';
 import type { Features } from './features.js';
 import type { Settings } from './options.js';
@@ -56,13 +54,6 @@ export const replaceExtra = (features: Features, id: 'x' | 'y' | undefined): Req
     ...(id ? [merge('resources', `<resources>${service(features, id)}</resources>`)] : []),
   ],
 });
-
-/** Reboot the nodes for which `crm status` advises that. */
-export async function rebootAsAdvised(site: Site, reboot: (node: string) => void): Promise<void> {
-  const cib = await site.query(site.dc);
-  const { warnings = [] } = cib === undefined ? {} : blocksIn(parseXml(cib), EPOCH_MS);
-  for (const { name } of site.nodelist) if (warnings.some((text) => text.startsWith(`Reboot ${name},`))) reboot(name);
-}
 
 /** As `cibadmin --delete`; the node's controller has to write it again. */
 export const eraseHistory = ({ id }: Member): Request => ({

@@ -4,10 +4,12 @@ import type { ResourceAction } from '../../../daemon/clients/executor/executor.j
 import type { FencingAction } from '../../../daemon/clients/fencer/fencer.js';
 import type { Member } from '../../../daemon/clients/membership/membership.js';
 import { readKey } from '../../../daemon/controller/transition/key.js';
+import { NO_DISK } from '../agents.js';
 import { REMOTE } from './configuration.js';
 import { FencingRules } from './fencing-rules.js';
 import { overlookedWork } from './idle.js';
 import { InstanceRules } from './instances.js';
+import { RestartRules } from './restart-rules.js';
 import type { Site } from './site.js';
 import { TicketRules } from './ticket.js';
 
@@ -24,29 +26,23 @@ export class Oracle {
   allowsRefusals = false;
   readonly fencing: FencingRules;
   readonly instances: InstanceRules;
+  readonly restarts: RestartRules;
   readonly ticket: TicketRules;
   /** A DC has reached `fencing-max-attempts` since the cluster last recovered. */
   hasGivenUp = false;
-  /** By `NODE BOOT PEERS RESOURCE`, while restarts are forbidden. */
-  private readonly stopped = new Set<string>();
-  private isHealthy = (_node: string, _resource: string): boolean => false;
-  /** By resource, both ends of a migration that has begun and not ended. */
-  private readonly migrations = new Map<string, readonly string[]>();
   /** An action has failed under `on-fail=block` since the last cleanup. */
   mayBeBlocked = false;
-  private isConnectingInVain = false;
-  /** By node, the id of its fencing that was reported as failed, until another succeeds. */
-  private readonly failedFencing = new Map<string, string>();
   /** By `NODE RESOURCE`, when its last recurring monitor began. */
   private readonly monitoredAt = new Map<string, number>();
 
   constructor(private readonly site: Site) {
     this.fencing = new FencingRules(site);
     this.instances = new InstanceRules(site);
+    this.restarts = new RestartRules(site, this.instances);
     this.ticket = new TicketRules(site, this.fencing);
     site.onQuorumLost = (name) => this.quorumLost(name);
     site.onChange = (request) => this.operatorActs(request);
-    site.reality.onConnection = ({ action }) => this.connectionChanges(action);
+    site.reality.onConnection = (action) => this.connectionChanges(action);
     site.onFencingResult = (action) => this.checkFencingResult(action);
     site.reality.onEnd((node, action, execution) => this.actionEnded(node, action, execution));
     site.reality.onBegin = (node, action) => this.checkAction(node, action);
@@ -74,10 +70,11 @@ export class Oracle {
     if (restricts) this.fencing.isTakeoverInDoubt = true;
   }
 
-  private connectionChanges(action: string): void {
+  private connectionChanges({ resource, action, parameters }: ResourceAction): void {
+    if (resource === REMOTE && /^(?:start|migrate_to)$/.test(action))
+      this.fencing.carryConnection(parameters['CRM_meta_on_node'], parameters['CRM_meta_migrate_target']);
     if (action === 'migrate_to') this.fencing.isTakeoverInDoubt = true;
-    // Each attempt to connect to a remote node that is off plans a placement, and its failure another.
-    if (action === 'start' && !this.site.remote.isUp) this.isConnectingInVain = true;
+    if (action === 'start' && !this.site.remote.isUp) this.restarts.isConnectingInVain = true;
   }
 
   fail(what: string): void {
@@ -86,14 +83,13 @@ export class Oracle {
   }
 
   switchedOff(name: string): void {
+    this.restarts.nodeLost(name);
     const violation = this.fencing.check(name);
     if (violation) this.fail(violation);
   }
 
   /** Whatever the devices and levels, a success means that the boot it names can do no more harm. */
-  private checkFencingResult({ id, state, action, target, boot }: FencingAction): void {
-    if (action !== 'on' && state !== 'success') this.failedFencing.set(target, id);
-    else if (this.failedFencing.get(target) !== id) this.failedFencing.delete(target);
+  private checkFencingResult({ state, action, target, boot }: FencingAction): void {
     const isUp = boot !== undefined && this.site.machineOf(target)?.bootId === boot;
     if (state === 'success' && action !== 'on' && isUp && !this.site.reality.revoked.has(target))
       this.fail(`${target} counts as fenced, but runs`);
@@ -105,6 +101,7 @@ export class Oracle {
     const hasFailed = end.status !== 'cancelled' && end.exit !== readKey(userData)?.expected;
     // A demotion takes the `on-fail` of the promoted role's monitor.
     const onFail = configuration.operations[action === 'demote' ? 'monitor' : action]?.['on-fail'];
+    if (end.reason === NO_DISK) this.checksDependencies = false;
     if (!hasFailed || isProbe) return;
     if (onFail === 'fence') this.fencing.blame(node);
     if (onFail === 'standby') this.fencing.isTakeoverInDoubt = true;
@@ -114,38 +111,20 @@ export class Oracle {
   /** The cluster has recovered from all faults so far. */
   recovered(): void {
     this.fencing.recovered();
-    this.isConnectingInVain = false;
+    this.restarts.isConnectingInVain = false;
     this.ticket.recovered();
-    this.failedFencing.clear();
     this.hasGivenUp = false;
     this.checksDependencies = true;
   }
 
-  /** From now on, a healthy resource may move, but not stop and start again on its node. */
-  forbidRestarts(isHealthy: (node: string, resource: string) => boolean): void {
-    this.isHealthy = isHealthy;
-  }
-
   private checkAction(node: string, request: ResourceAction): void {
     const { reality, configuration } = this.site;
-    const { resource, action, parameters } = request;
-    // The loss of a further node can redirect a resource that has stopped for a move.
-    const key = `${node} ${this.site.bootOf(node)} ${this.site.peersOf(node)} ${resource}`;
-    const violation = this.ticket.checkAction(node, request);
+    const { resource, action } = request;
+    const violation = this.ticket.checkAction(node, request) ?? this.restarts.checkAction(node, request);
     if (violation) this.fail(violation);
     if (request.interval > 0) this.monitoredAt.set(`${node} ${resource}`, this.site.timeline.now);
     this.fencing.agentRuns(node);
-    const { migrations } = this;
-    // An interrupted migration to or from a remote node is stopped on both ends.
-    const isInterrupted = migrations.get(resource)?.some((end) => this.site.remotes.has(end));
-    const stopsHealthy = action === 'stop' && reality.of(node).has(resource) && this.isHealthy(node, resource);
-    if (stopsHealthy && !isInterrupted && !this.instances.mayRestart(resource)) this.stopped.add(key);
-    if (action === 'migrate_to') migrations.set(resource, [node, parameters['CRM_meta_migrate_target'] ?? '']);
-    if (action === 'migrate_from' || action === 'start') migrations.delete(resource);
-    if (action !== 'start') return;
-    const restarts = this.stopped.has(key) && !this.isConnectingInVain;
-    if (restarts && this.isHealthy(node, resource)) this.fail(`healthy ${resource} restarts on ${node}`);
-    if (!this.checksDependencies || configuration.fencing === 'none') return;
+    if (action !== 'start' || !this.checksDependencies || configuration.fencing === 'none') return;
     for (const [first, then] of configuration.dependencies) {
       const other = reality.performing.get(`${node} ${first}`);
       if (then === resource && (other === 'start' || other === 'stop'))
@@ -153,15 +132,10 @@ export class Oracle {
     }
   }
 
-  /** `requires=unfencing` is the default, and is never drawn. */
-  private needsDisk(resource: string): boolean {
-    return resource !== 'c' || this.site.configuration.clone?.['requires'] === undefined;
-  }
-
   /** Nodes where a resource runs, with access to the shared disk if it needs that. */
   private places(resource: string): string[] {
     const { reality } = this.site;
-    return reality.places(resource).filter((node) => !reality.revoked.has(node) || !this.needsDisk(resource));
+    return reality.places(resource).filter((node) => !reality.revoked.has(node) || !reality.needsDisk(resource));
   }
 
   private promoted(resource: string): string[] {
@@ -207,22 +181,12 @@ export class Oracle {
   get isAsConfigured(): boolean {
     const { reality, nodelist, isIdle } = this.site;
     // A node is unfenced only for an action that needs its disk.
-    const isDiskless = ({ name }: Member) =>
-      reality.revoked.has(name) && (reality.of(name).size > 0 || this.site.isInFencedBoot(name));
+    const isDiskless = ({ name }: Member) => {
+      const running = [...reality.of(name).keys()];
+      if (this.site.isInFencedBoot(name)) return running.some(reality.needsDisk);
+      return reality.revoked.has(name) && running.length > 0;
+    };
     return isIdle && !nodelist.some(isDiskless) && this.runsAsConfigured(nodelist);
-  }
-
-  /** The nodes that are still fenced from their disk and run nothing that needs it, while all services run. */
-  get idleFencedNodes(): Member[] {
-    const { site } = this;
-    if (!this.runsAsConfigured(site.nodelist)) return [];
-    const isIdle = (name: string) => ![...site.reality.of(name).keys()].some((resource) => this.needsDisk(resource));
-    return site.nodelist.filter(({ name }) => site.isInFencedBoot(name) && isIdle(name));
-  }
-
-  /** The nodes whose disk a device has taken in an operation that was reported as failed. */
-  get unknowinglyFencedNodes(): string[] {
-    return [...this.failedFencing.keys()].filter((name) => this.site.isInFencedBoot(name));
   }
 
   /** A monitor that only the CIB knows of would miss a failure. @param since when the cluster has been settled */

@@ -41,7 +41,7 @@ export class Outage {
   begin(): void {
     const { random, configuration, nodelist, qdevice } = this.site;
     this.faults.rebootsFencedNodes = false;
-    this.oracle.forbidRestarts((...names) => !names.some((name) => this.lost.has(name) || this.disturbed.has(name)));
+    this.oracle.restarts.forbid((...names) => !names.some((name) => this.lost.has(name) || this.disturbed.has(name)));
     const restartsFailed = (configuration.operations['monitor']?.['on-fail'] ?? 'restart') === 'restart';
     if (configuration.lossPolicy && random.chance(0.7)) this.revokeTicket();
     else if (configuration.fencing === 'power' && restartsFailed && random.chance(0.25))
@@ -89,6 +89,7 @@ export class Outage {
   private cut(node: Member): void {
     this.site.note(`*** ${node.name}: is cut off for good`);
     this.lost.add(node.name);
+    this.oracle.restarts.nodeLost(node.name);
     // Without quorum it may stop the remote node's resources before another node connects.
     if (this.site.remote.host === node.name) this.disturbed.add(REMOTE);
     if (this.site.qdevice) this.site.qdevice.reachesCutOff = false;
@@ -110,6 +111,7 @@ export class Outage {
     site.note(`*** ${victim.name}: ${daemons.join(', ')} hang for good`);
     this.deadline += SILENCE_MS + timeout;
     this.lost.add(victim.name);
+    this.oracle.restarts.nodeLost(victim.name);
     this.isHanging = true;
     faults.hang(victim, daemons);
     if (isDc && random.chance(0.5)) return;

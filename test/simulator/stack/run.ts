@@ -7,20 +7,12 @@ import { choresOf } from './chores.js';
 import { Faults } from './faults.js';
 import { drawFeatures, type Features } from './features.js';
 import type { Machine } from './machine.js';
-import {
-  cleanUp,
-  clearFailCounts,
-  clusterOption,
-  metaAttributes,
-  rebootAsAdvised,
-  refresh,
-  replaceExtra,
-  standby,
-  ticket,
-} from './operator.js';
+import { cleanUp, clearFailCounts, clusterOption, metaAttributes, replaceExtra, standby, ticket } from './operator.js';
 import { Oracle } from './oracle.js';
 import { Outage } from './outage.js';
+import { Remedies } from './remedies.js';
 import { Site } from './site.js';
+import { readStatus } from './status.js';
 
 const RECOVERY_TIMEOUT_MS = 400_000;
 /** Longer than any injected fault lasts by itself, and than a monitor interval. */
@@ -38,6 +30,7 @@ export class Run {
   readonly site: Site;
   readonly oracle: Oracle;
   readonly faults: Faults;
+  private readonly remedies: Remedies;
 
   /** @param features of the cluster; a seed draws them, with or without fencing */
   constructor(
@@ -48,6 +41,7 @@ export class Run {
     this.site = new Site(random, typeof features === 'boolean' ? drawFeatures(random, features) : features);
     this.oracle = new Oracle(this.site);
     this.faults = new Faults(this.site, this.oracle);
+    this.remedies = new Remedies(this.site, this.faults);
   }
 
   /**
@@ -190,12 +184,7 @@ export class Run {
       if (!isReleased || isFencing || !oracle.isAsConfigured) unsettledAt = site.timeline.now;
       if (site.timeline.now > cleanupAt && unsettledAt === site.timeline.now) {
         cleanupAt = site.timeline.now + CLEANUP_INTERVAL_MS;
-        if (site.configuration.needsCleanup || oracle.hasGivenUp) void cleanUp(site);
-        void rebootAsAdvised(site, (name) => this.faults.crash(name));
-        // Any transition makes a DC that has given up try again, and a probe has an idle node unfenced.
-        if (oracle.hasGivenUp || oracle.idleFencedNodes.length > 0) refresh(site, 'a');
-        // Real agents would fail there, which the simulated ones do not.
-        for (const name of oracle.unknowinglyFencedNodes) this.faults.crash(name);
+        void this.remedies.apply();
       }
       return site.timeline.now - unsettledAt > QUIET_PERIOD_MS;
     });
@@ -209,11 +198,10 @@ export class Run {
   /** `crm status` can advise the reboot of a node that no service needs now. @returns whether it did */
   private async rebootBlockedSpares(): Promise<boolean> {
     if (this.site.configuration.fencing !== 'disk') return false;
-    const advised: string[] = [];
-    void rebootAsAdvised(this.site, (name) => advised.push(name));
-    await this.pass(POLL_INTERVAL_MS);
-    for (const name of advised) this.faults.crash(name);
-    return advised.length > 0;
+    let status: string | undefined;
+    void readStatus(this.site).then((text) => (status = text));
+    await this.pass(STEP_TIMEOUT_MS, () => status !== undefined);
+    return this.remedies.rebootDisklessNodes(status ?? '');
   }
 
   /** Add a node, remove one, or remove one and add it again. */

@@ -6,10 +6,12 @@ import { Run } from './run.js';
 import { AVAILABILITY } from './scenarios/availability.js';
 import { FENCER } from './scenarios/fencer.js';
 import { FENCING } from './scenarios/fencing.js';
+import { LIMITS } from './scenarios/limits.js';
 import { OPERATIONS } from './scenarios/operations.js';
 import { REMOTE_NODES } from './scenarios/remote-nodes.js';
 import { RESPAWN } from './scenarios/respawn.js';
 import type { Scenario } from './scenarios/steps.js';
+import { TRIGGERS } from './scenarios/triggers.js';
 
 export const SCENARIOS: Readonly<Record<string, Scenario>> = {
   ...REMOTE_NODES,
@@ -18,10 +20,15 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
   ...OPERATIONS,
   ...AVAILABILITY,
   ...RESPAWN,
+  ...TRIGGERS,
+  ...LIMITS,
 };
 
-export function playScenario(name: string, seed: number): Promise<void> {
+export async function playScenario(name: string, seed: number): Promise<void> {
   const scenario = SCENARIOS[name];
   assert(scenario, `unknown scenario: ${name}`);
-  return new Run(seed, { ...PLAIN, ...scenario.features }).play(scenario.play);
+  const run = new Run(seed, { ...PLAIN, ...scenario.features });
+  if (!scenario.violation) return run.play(scenario.play);
+  await assert.rejects(run.play(scenario.play), `SEED=${seed} does not show the limit`);
+  assert.match(run.oracle.violation ?? '', scenario.violation);
 }

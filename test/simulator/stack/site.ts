@@ -99,6 +99,8 @@ export class Site {
     this.power = new PowerTwin(this.random, this.switchFaults, (name) => this.onFenced(name));
     this.power.switch = (device, action, target) => this.outlets.switch(device, action, target);
     this.reality.onChange(() => this.followContainer());
+    // `requires=unfencing` is the default of all but fence devices, and is never drawn.
+    this.reality.needsDisk = (id) => id !== 'fence' && (id !== 'c' || features.clone?.['requires'] === undefined);
     this.reality.reaches = (from, to) => this.isCutOff(from) === this.isCutOff(to) && !this.isBooting(to);
   }
 
@@ -121,12 +123,6 @@ export class Site {
     const winsTie = this.qdevice ? this.qdevice.votesFor(node) : this.nodelist.length === 2;
     const isLargeEnough = winsTie || side.length * 2 > this.nodelist.length;
     return isLargeEnough && this.machineOf(node)?.controller?.controller.isQuorate() === true;
-  }
-
-  /** How many controllers a node's own controller sees, or that of its connection's host. */
-  peersOf(node: string): number | undefined {
-    const controller = this.machineOf(this.remotes.get(node)?.host ?? node)?.controller?.controller;
-    return controller?.nodes.all().filter(({ online }) => online > 0).length;
   }
 
   /** Hosts boot at once here. A real one takes too long to accept a migration that was ordered before it went down. */

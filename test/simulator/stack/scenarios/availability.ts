@@ -240,6 +240,21 @@ export const AVAILABILITY: Readonly<Record<string, Scenario>> = {
       await run.until('the node is unfenced', () => !site.reality.revoked.has(victim.name), OUTAGE_DEADLINE_MS);
     },
   },
+  'a fenced boot that ran nothing is unfenced when it has to take over': {
+    features: { fencing: 'disk' },
+    async play(run) {
+      const { site, faults } = run;
+      const spare = site.nodelist.find(({ name }) => site.reality.of(name).size === 0) as Member;
+      faults.resetsRevokedNodes = 'never';
+      faults.cutOff([spare]);
+      await run.pass(15_000);
+      faults.repair();
+      await run.pass(15_000);
+      assert(site.isInFencedBoot(spare.name), 'the spare node is still fenced');
+      await place(run, 'a', spare);
+      assert.doesNotMatch(site.log.join('\n'), /error: Result of/);
+    },
+  },
   'a node joins again after a partition that only it has seen': {
     async play(run) {
       const { site, oracle } = run;

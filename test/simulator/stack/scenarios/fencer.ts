@@ -174,6 +174,15 @@ export const FENCER: Readonly<Record<string, Scenario>> = {
       assert.equal(site.power.switched.length, 1);
     },
   },
+  'a node with two power supplies loses both at once': {
+    features: { levels: [OUTLETS] },
+    async play(run) {
+      const [, , victim] = rolesOf(run.site);
+      await place(run, 'a', victim);
+      run.faults.cutOff([victim]);
+      await untilRecovered(run, victim);
+    },
+  },
   'a device query that is mapped to a reboot fences no node': {
     features: { device: { pcmk_status_action: 'reboot' } },
     async play(run) {

@@ -7,6 +7,8 @@ import type { Site } from '../site.js';
 
 export interface Scenario {
   readonly features?: Partial<Features>;
+  /** The scenario shows a known limit, and must end with this violation. */
+  readonly violation?: RegExp;
   play(run: Run): Promise<void>;
 }
 

@@ -1,0 +1,140 @@
+/** The limits that the cluster shares with Pacemaker; docs/limits.md lists them. */
+
+import assert from 'node:assert/strict';
+import type { Member } from '../../../../daemon/clients/membership/membership.js';
+import { REMOTE } from '../configuration.js';
+import type { Features } from '../features.js';
+import type { Machine } from '../machine.js';
+import { move, remove } from '../operator.js';
+import type { Run } from '../run.js';
+import { place, rolesOf, type Scenario } from './steps.js';
+
+const ORDER = /Requesting that (\w+) perform 'reboot'/;
+
+/** @returns the node that has just been ordered to run the fence device */
+async function untilOrdered(run: Run): Promise<Machine> {
+  const { site } = run;
+  const start = site.log.length;
+  const delegate = () => ORDER.exec(site.log.slice(start).join('\n'))?.[1];
+  await run.pass(20_000, () => delegate() !== undefined);
+  return site.machineOf(delegate() ?? '') as Machine;
+}
+
+function untilAgentRuns(run: Run): Promise<void> {
+  const { power } = run.site;
+  const runAgent = power.run.bind(power);
+  let hasBegun = false;
+  power.run = (...args) => {
+    hasBegun = true;
+    return runAgent(...args);
+  };
+  return run.pass(20_000, () => hasBegun);
+}
+
+const pauseDuringFencing = (device: Features['device'], untilPause: (run: Run) => Promise<void>): Scenario => ({
+  features: { device },
+  violation: /healthy node\d was fenced/,
+  async play(run) {
+    const { site, faults } = run;
+    const [, , victim] = rolesOf(site);
+    faults.crash(victim.name);
+    const paused = await untilOrdered(run);
+    await untilPause(run);
+    run.oracle.fencing.blame(paused.node.name);
+    for (const process of paused.all) process.freeze();
+    site.rewire();
+    // The others cannot switch the paused host off.
+    site.switchFaults.failing = 1;
+    site.boot(victim);
+    await run.until('the target has rejoined', () => site.isServing(victim.name));
+    site.switchFaults.failing = 0;
+    for (const process of paused.all) process.thaw();
+    await run.pass(5000);
+  },
+});
+
+/** The device takes the victim's disk, but reports a failure. */
+async function revokeUnreported(run: Run, victim: Member): Promise<void> {
+  const { site, faults } = run;
+  const runAgent = site.power.run.bind(site.power);
+  site.power.run = async (...args) => {
+    const result = await runAgent(...args);
+    site.switchFaults.failing = 1;
+    return { ...result, exitStatus: 1 };
+  };
+  faults.resetsRevokedNodes = 'never';
+  faults.fence(victim, 0, rolesOf(site)[0]);
+  await run.pass(20_000);
+  site.power.run = runAgent;
+  faults.repair();
+}
+
+export const LIMITS: Readonly<Record<string, Scenario>> = {
+  'a host that is paused during a fencing delay fences a target that has rejoined': pauseDuringFencing(
+    { pcmk_delay_base: '8s' },
+    (run) => run.pass(4000),
+  ),
+  'a host that is paused while its fence agent runs fences a target that has rejoined': pauseDuringFencing(
+    {},
+    untilAgentRuns,
+  ),
+  'a fence device without stickiness moves twice while a node is probed': {
+    features: { remote: 'movable', isGrouped: true, options: { 'batch-limit': 1 } },
+    violation: /healthy fence restarts on/,
+    async play(run) {
+      const { site, faults } = run;
+      const [, host, victim] = site.nodelist as [Member, Member, Member];
+      void site.change(site.dc, move(REMOTE, host));
+      await run.pass(10_000);
+      void site.change(site.dc, remove('rsc_location', `move-${REMOTE}`));
+      await run.pass(10_000);
+      run.oracle.restarts.forbid((_, resource) => resource === 'fence');
+      faults.rebootsFencedNodes = false;
+      faults.hang(victim, ['controller']);
+      faults.kill(host, 'controller', 0);
+      await run.pass(180_000);
+    },
+  },
+  'a ticket must be granted again after both nodes were fenced from the disk and rebooted': {
+    features: { nodes: 2, fencing: 'disk', lossPolicy: 'stop' },
+    async play(run) {
+      const { site, faults } = run;
+      faults.resetsRevokedNodes = 'never';
+      faults.cutOff(site.nodelist.slice(1));
+      await run.until('each node has fenced the other', () => site.reality.revoked.size === 2);
+      for (const { name } of site.nodelist) faults.crash(name);
+      faults.repair();
+      site.bootAll();
+      await run.until('a runs again', () => site.isIdle && site.reality.places('a').length === 1);
+      assert.deepEqual(site.reality.places('t'), []);
+      await run.recover();
+    },
+  },
+  'resources fail on a node that has lost its disk in a failed fencing, until the operator reboots it': {
+    features: { fencing: 'disk' },
+    async play(run) {
+      const { site } = run;
+      const [, , victim] = rolesOf(site);
+      await place(run, 'a', victim);
+      await revokeUnreported(run, victim);
+      await run.pass(10_000);
+      assert.match(site.log.join('\n'), new RegExp(`for a on ${victim.name}: .*no access to the shared disk`));
+      await run.recover();
+      assert.match(site.log.join('\n'), new RegExp(`the operator reboots ${victim.name}: reboot of .* failed`));
+    },
+  },
+  'a node of protocol 1 that restarts its daemons after its fencing from the disk gets the disk back': {
+    features: { fencing: 'disk', oldNodes: ['node1', 'node2', 'node3'] },
+    violation: /a runs on \w+ and \w+/,
+    async play(run) {
+      const { site, faults } = run;
+      const [dc, , victim] = rolesOf(site);
+      await place(run, 'a', victim);
+      faults.resetsRevokedNodes = 'never';
+      faults.fence(victim, 0, dc);
+      await run.until('a has moved', () => site.reality.places('a').length === 2 && !site.machines.has(victim.id));
+      site.restart(victim);
+      await run.pass(30_000);
+    },
+  },
+};
