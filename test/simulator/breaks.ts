@@ -1,5 +1,3 @@
-import type { Features } from './stack/features.js';
-
 /** A replacement in a compiled file. */
 export interface Edit {
   readonly file: string;
@@ -18,13 +16,10 @@ export interface Break extends Edit {
   readonly also?: readonly Edit[];
   /** Found within a few seeds, so that `npm test` tries it. */
   readonly isQuick?: boolean;
-  /**
-   * A random seed that has found it. The search starts there, whatever `FIRST_SEED`, so a stale one only costs time.
-   * With a scenario and no seed, random seeds are not tried.
-   */
+  /** The failure by which it counts as found: the oracle's message, or the assertion of its scenario. */
+  readonly violation: RegExp;
+  /** A seed that has found it. The search starts there, whatever `FIRST_SEED`, so a stale one only costs time. */
   readonly seed?: number;
-  /** Seeds that draw other clusters are skipped. */
-  readonly needs?: (features: Features) => boolean;
 }
 
 const CONTROLLER = 'daemon/controller';
@@ -34,11 +29,12 @@ const REPLICATION = 'daemon/cib/replication';
 export const BREAKS: readonly Break[] = [
   {
     name: "a former DC's writes reach the CIB",
-    seed: 19,
     story: 'stack',
     file: `${CONTROLLER}/election/term.js`,
     from: '[guard, ...requests]',
     to: 'requests',
+    violation: /healthy \w+ was fenced/,
+    seed: 42,
   },
   {
     name: 'replies and orders of a former term are accepted',
@@ -46,6 +42,7 @@ export const BREAKS: readonly Break[] = [
     file: `${CONTROLLER}/core.js`,
     from: '!isStale(event, this)',
     to: 'true',
+    violation: /a reply reaches only the term that asked for it/,
   },
   {
     name: 'an idle DC gets no time to respawn',
@@ -54,6 +51,7 @@ export const BREAKS: readonly Break[] = [
     file: `${CONTROLLER}/core.js`,
     from: 'this.office.isDcIdle',
     to: 'false',
+    violation: /no node is fenced/,
   },
   {
     name: 'a busy DC gets time to respawn',
@@ -62,6 +60,7 @@ export const BREAKS: readonly Break[] = [
     file: `${CONTROLLER}/core.js`,
     from: 'this.office.isDcIdle',
     to: 'true',
+    violation: /the former DC is fenced at once/,
   },
   {
     name: 'only the DC remembers a fencing result',
@@ -71,6 +70,7 @@ export const BREAKS: readonly Break[] = [
     file: `${CONTROLLER}/fencing/results.js`,
     from: 'ledger.markFenced(action.target, action.boot)',
     to: 'dc && ledger.markFenced(action.target, action.boot)',
+    violation: /the services are recovered/,
   },
   {
     name: 'a partition that only one side has seen is not replayed',
@@ -80,6 +80,7 @@ export const BREAKS: readonly Break[] = [
     file: 'daemon/clients/membership/absences.js',
     from: 'return isAcquainted',
     to: 'return false',
+    violation: /timed out waiting until all nodes have joined/,
   },
   {
     name: 'a node joins while it is being fenced',
@@ -88,6 +89,7 @@ export const BREAKS: readonly Break[] = [
     file: `${CONTROLLER}/dc/integration.js`,
     from: '!this.isBeingFenced(node)',
     to: 'true',
+    violation: /a runs on \w+ and/,
   },
   {
     name: 'the loss of a pending node starts no transition',
@@ -97,17 +99,18 @@ export const BREAKS: readonly Break[] = [
     file: `${CONTROLLER}/dc/dc.js`,
     from: "this.recalculate('Node state change');",
     to: '',
+    violation: /timed out waiting until a runs again/,
   },
   {
     name: 'an unknown name is taken for a remote node',
     scenario: 'fencing an unknown name records no remote node',
-    seed: 19,
     story: 'stack',
     isQuick: true,
     file: `${CONTROLLER}/fencing/ledger.js`,
     from: 'this.nodes.registry.resolve(name)',
     to: "this.nodes.registry.resolve(name) ?? { id: name, name, kind: 'remote' }",
     also: [{ file: `${CONTROLLER}/dc/records.js`, from: '...shadows,', to: '' }],
+    violation: /to not match .*stranger/,
   },
   {
     name: 'the scheduler is not asked again after it has died',
@@ -116,6 +119,7 @@ export const BREAKS: readonly Break[] = [
     file: `${CONTROLLER}/dc/calculation.js`,
     from: 'this.notBefore = this.host.now + RETRY_INTERVAL_MS * this.failures++;',
     to: 'this.notBefore = this.host.now + 900_000;',
+    violation: /timed out waiting until a has moved/,
   },
   {
     name: 'a node is unfenced before it has joined',
@@ -124,17 +128,17 @@ export const BREAKS: readonly Break[] = [
     file: 'daemon/scheduler/actions/unfence.js',
     from: ' && !node.pending',
     to: '',
+    violation: /a runs on \w+ and/,
   },
   {
     name: 'a member counts as self-fenced',
-    seed: 116,
-    needs: ({ fencing }) => fencing === 'watchdog',
     story: 'stack',
     scenario: 'watchdog fencing fails if its target has only lost its fencer',
     isQuick: true,
     file: 'daemon/fencer/operation.js',
     from: '!hasRebooted && this.host.isTargetPresent()',
     to: 'false',
+    violation: /a target that has not rebooted was absent for the whole wait/,
   },
   {
     name: 'a node whose fencer is down counts as absent',
@@ -143,6 +147,7 @@ export const BREAKS: readonly Break[] = [
     file: 'daemon/fencer/peers.js',
     from: 'includesName(this.launchers, node)',
     to: 'false',
+    violation: /counts as fenced, but runs/,
   },
   {
     name: 'the watchdog wait does not start again when its target leaves',
@@ -151,6 +156,7 @@ export const BREAKS: readonly Break[] = [
     file: 'daemon/fencer/operation.js',
     from: 'hasLeft && this.selfFencedAt !== undefined',
     to: 'false',
+    violation: /counts as fenced, but runs/,
   },
   {
     name: 'a node that sbd does not watch counts as self-fencing',
@@ -159,6 +165,7 @@ export const BREAKS: readonly Break[] = [
     file: 'daemon/fencer/configuration.js',
     from: '!unwatched.includes(name)',
     to: 'true',
+    violation: /counts as fenced, but runs/,
   },
   {
     name: 'a watchdog wait that has begun outlasts the withdrawal of its target',
@@ -167,6 +174,7 @@ export const BREAKS: readonly Break[] = [
     file: 'daemon/fencer/operation.js',
     from: '!hasRebooted && this.host.watchdog() === undefined',
     to: 'false',
+    violation: /counts as fenced, but runs/,
   },
   {
     name: 'a boot that is announced during the device query stays unseen',
@@ -175,6 +183,7 @@ export const BREAKS: readonly Break[] = [
     file: 'daemon/fencer/operation.js',
     from: "this.state === 'query' && this.boot === UNSEEN_BOOT",
     to: 'false',
+    violation: /the target is fenced once/,
   },
   {
     name: 'a hung fencer is awaited for ever',
@@ -183,6 +192,7 @@ export const BREAKS: readonly Break[] = [
     file: 'daemon/fencer/peers.js',
     from: '>= MAX_MISSED_HEARTBEATS',
     to: '< 0',
+    violation: /timed out waiting until a runs again/,
   },
   {
     name: 'a node is unfenced during its fencing',
@@ -191,6 +201,7 @@ export const BREAKS: readonly Break[] = [
     file: 'daemon/fencer/operation.js',
     from: "action === 'on' && this.host.isOpposed()",
     to: 'false',
+    violation: /counts as fenced, but runs/,
   },
   {
     name: 'a fencer goes on after the loss of quorum',
@@ -199,6 +210,7 @@ export const BREAKS: readonly Break[] = [
     file: 'daemon/fencer/operation.js',
     from: 'this.hasLostQuorum && ',
     to: 'false && ',
+    violation: /the new boot keeps running/,
   },
   {
     name: 'a request from before the loss of quorum is executed',
@@ -207,6 +219,7 @@ export const BREAKS: readonly Break[] = [
     file: 'daemon/fencer/core.js',
     from: '?.hadQuorum === true',
     to: ' === null',
+    violation: /healthy \w+ was fenced/,
   },
   {
     name: 'a query of a fence device may fence',
@@ -215,6 +228,7 @@ export const BREAKS: readonly Break[] = [
     file: 'daemon/fencer/local.js',
     from: 'VERIFYING_ACTIONS.has(action) &&',
     to: 'false &&',
+    violation: /healthy \w+ was fenced/,
   },
   {
     name: 'a new boot does not prove self-fencing',
@@ -223,6 +237,7 @@ export const BREAKS: readonly Break[] = [
     file: 'daemon/fencer/operation.js',
     from: '!mayBeSameBoot(this.boot, this.host.targetBoot())',
     to: 'false',
+    violation: /did not match .*was terminated/,
   },
   {
     name: 'a new fencer reports that nothing is pending',
@@ -231,6 +246,7 @@ export const BREAKS: readonly Break[] = [
     file: 'daemon/fencer/core.js',
     from: 'this.peers.haveSentHistory',
     to: 'true',
+    violation: /to not match .*operation for/,
   },
   {
     name: 'a node joins while the DC has lost track of its fencing, whose result names no boot',
@@ -240,6 +256,7 @@ export const BREAKS: readonly Break[] = [
     from: 'this.peers.haveSentHistory',
     to: 'true',
     also: [{ file: 'daemon/clients/fencer/fencer.js', from: 'a === b', to: 'true' }],
+    violation: /to not match .*operation for/,
   },
   {
     name: 'a late fencing result hits a later boot',
@@ -248,6 +265,7 @@ export const BREAKS: readonly Break[] = [
     file: 'daemon/clients/fencer/fencer.js',
     from: 'a === b',
     to: 'true',
+    violation: /a runs on \w+ and/,
   },
   {
     name: 'the fencing of an unseen node counts for any boot',
@@ -256,27 +274,26 @@ export const BREAKS: readonly Break[] = [
     file: 'daemon/fencer/core.js',
     from: '?? UNSEEN_BOOT',
     to: '',
+    violation: /a runs on \w+ and/,
   },
   {
     name: 'a DC that is being fenced stays in office',
-    seed: 25,
-    needs: ({ fencing }) => fencing === 'power',
     story: 'stack',
     scenario: 'a service is recovered while a requested reboot of the DC hangs',
     file: `${CONTROLLER}/dc/dc.js`,
     from: 'this.handOverIfFenced();',
     to: '',
+    violation: /timed out waiting until a runs again/,
   },
   {
     name: "a resource's priority defeats an abort",
-    seed: 67,
-    needs: ({ resourceDefaults }) => resourceDefaults['priority'] === 'INFINITY',
     story: 'stack',
     scenario: 'with priority=INFINITY, a probe that finds a primary prevents another promotion',
     isQuick: true,
     file: `${CONTROLLER}/transition/graph.js`,
     from: 'isHarmless &&',
     to: '',
+    violation: /Interlock refused the promote of db/,
   },
   {
     name: 'a promotion does not wait for probes',
@@ -285,6 +302,7 @@ export const BREAKS: readonly Break[] = [
     file: 'daemon/scheduler/graph/graph.js',
     from: 'addProbeGuards(cluster, graph);',
     to: '',
+    violation: /db is promoted on \w+ and/,
   },
   {
     name: 'on-fail=ignore applies to probes',
@@ -293,6 +311,7 @@ export const BREAKS: readonly Break[] = [
     file: `${CONTROLLER}/transition/result.js`,
     from: '!isProbe &&',
     to: '',
+    violation: /Interlock refused the promote of db/,
   },
   {
     name: 'record-pending=false applies to starts',
@@ -301,6 +320,7 @@ export const BREAKS: readonly Break[] = [
     file: `${CONTROLLER}/operations/operations.js`,
     from: 'changesState(request) || action.parameters',
     to: 'action.parameters',
+    violation: /r runs on \w+ and/,
   },
   {
     name: "a former DC's action does not make a node busy",
@@ -309,26 +329,26 @@ export const BREAKS: readonly Break[] = [
     file: `${CONTROLLER}/dc/dc.js`,
     from: 'execution.graph.busyNodes.includes(name)',
     to: 'false',
+    violation: /did not match .*\w+ is fenced/,
   },
   {
     name: 'a node does not list its operations in flight',
-    seed: 17,
     story: 'stack',
     scenario: 'after a DC change, dependants wait for a slow stop, and fencing does not',
     isQuick: true,
     file: `${CONTROLLER}/operations/hosted.js`,
     from: 'inFlight.length > 0',
     to: 'false',
+    violation: /b starts on \w+ during the stop of a/,
   },
   {
     name: 'results of two nodes are ordered by their clocks',
-    seed: 585,
-    needs: ({ hasVm, clockOffsets }) => hasVm && clockOffsets.length > 0,
     story: 'stack',
     scenario: "a redirected migration leaves one copy although the source's clock is behind",
     file: 'cib/cluster/history/order.js',
     from: '!cluster.safeguards ||',
     to: 'true ||',
+    violation: /Interlock refused the start of vm/,
   },
   {
     name: 'a level succeeds with its first device',
@@ -337,6 +357,7 @@ export const BREAKS: readonly Break[] = [
     file: 'daemon/fencer/plan.js',
     from: 'return this.left.length > 0;',
     to: 'return false;',
+    violation: /counts as fenced, but runs/,
   },
   {
     name: 'two outlets are rebooted one after the other',
@@ -345,6 +366,7 @@ export const BREAKS: readonly Break[] = [
     file: 'daemon/fencer/plan.js',
     from: 'this.levelDevices.length > 1',
     to: 'false',
+    violation: /counts as fenced, but runs/,
   },
   {
     name: 'a superseded fencing order is still executed',
@@ -353,6 +375,7 @@ export const BREAKS: readonly Break[] = [
     file: 'daemon/fencer/core.js',
     from: 'this.local.cancel(message.id);',
     to: '',
+    violation: /the target is fenced once/,
   },
   {
     name: 'a change of a ticket starts no transition',
@@ -361,6 +384,7 @@ export const BREAKS: readonly Break[] = [
     file: `${CONTROLLER}/transition/observation.js`,
     from: "path.includes('/tickets') ||",
     to: '',
+    violation: /timed out waiting until t has stopped/,
   },
   {
     name: 'a change of a node attribute starts no transition',
@@ -369,6 +393,7 @@ export const BREAKS: readonly Break[] = [
     file: `${CONTROLLER}/transition/observation.js`,
     from: "path.includes('/transient_attributes[') ||",
     to: '',
+    violation: /until the (?:cluster has started|primary has moved)/,
   },
   {
     name: 'a resource that was not probed on an unfenceable guest starts elsewhere',
@@ -378,6 +403,7 @@ export const BREAKS: readonly Break[] = [
     file: 'daemon/scheduler/actions/fence-order.js',
     from: '&& mayRunOnGuest(resource, target)',
     to: '&& false',
+    violation: /w runs on \w+ and/,
   },
   {
     name: 'a virtual machine without history is presumed stopped',
@@ -386,6 +412,7 @@ export const BREAKS: readonly Break[] = [
     file: 'daemon/scheduler/actions/fence-order.js',
     from: 'connection.cluster.safeguards',
     to: 'false',
+    violation: /a runs on \w+ and/,
   },
   {
     name: 'a stop waits for a connection that waits for it',
@@ -394,6 +421,7 @@ export const BREAKS: readonly Break[] = [
     file: 'daemon/scheduler/graph/loops.js',
     from: "task === 'start'",
     to: 'false',
+    violation: /to not match .*Terminated/,
   },
   {
     name: 'a probe cancels the clearing of a shutdown lock',
@@ -402,6 +430,7 @@ export const BREAKS: readonly Break[] = [
     file: 'daemon/scheduler/kinds/primitive/orderings.js',
     from: 'keepsLock ?',
     to: 'true ?',
+    violation: /the DC is idle, but the scheduler wants a_lrm_delete_0/,
   },
   {
     name: 'a resource that needs no unfencing keeps a boot fenced',
@@ -410,6 +439,7 @@ export const BREAKS: readonly Break[] = [
     file: 'cib/cluster/fenced-boot.js',
     from: " && requires === 'unfencing'",
     to: '',
+    violation: /to not match .*stop operation for c/,
   },
   {
     name: 'actions on a remote node go to a host that has handed its connection over',
@@ -418,6 +448,7 @@ export const BREAKS: readonly Break[] = [
     file: 'daemon/scheduler/kinds/primitive/actions.js',
     from: 'primitive.activeNodes.find((node) => node === migrationSource)',
     to: 'migrationSource',
+    violation: /to not match .*no connection to remote node/,
   },
   {
     name: 'a fenced boot is unfenced',
@@ -426,6 +457,7 @@ export const BREAKS: readonly Break[] = [
     file: 'cib/cluster/fenced-boot.js',
     from: '!isInFencedBoot(state)',
     to: 'true',
+    violation: /a runs on \w+ and/,
   },
   {
     name: 'a restart of all daemons forgets a fenced boot',
@@ -434,6 +466,7 @@ export const BREAKS: readonly Break[] = [
     file: 'daemon/cib/store/recovery.js',
     from: '...status.elements(FENCED_BOOT)',
     to: '...[]',
+    violation: /did not match .*stonith_admin --unfence \w+/,
   },
   {
     name: 'a node forgets its own fencing',
@@ -442,6 +475,7 @@ export const BREAKS: readonly Break[] = [
     file: `${CONTROLLER}/fencing/results.js`,
     from: 'markFenced(host, true);',
     to: '',
+    violation: /did not match .*stonith_admin --unfence \w+/,
   },
   {
     name: 'a node forgets its own unfencing',
@@ -450,6 +484,7 @@ export const BREAKS: readonly Break[] = [
     file: `${CONTROLLER}/fencing/results.js`,
     from: 'isOwn && host.isFenced',
     to: 'false',
+    violation: /the node stays unfenced/,
   },
   {
     name: 'startup fencing replaces a fenced boot',
@@ -458,6 +493,7 @@ export const BREAKS: readonly Break[] = [
     file: `${CONTROLLER}/dc/records.js`,
     from: ' && boot !== UNSEEN_BOOT',
     to: '',
+    violation: /a runs on \w+ and/,
   },
   {
     name: 'a fenced boot is not rechecked after its stops',
@@ -466,6 +502,7 @@ export const BREAKS: readonly Break[] = [
     file: 'daemon/scheduler/schedule.js',
     from: 'if (isReleasing)',
     to: 'if (false)',
+    violation: /timed out waiting until the node is unfenced/,
   },
   {
     name: 'a partition without quorum unfences',
@@ -474,6 +511,7 @@ export const BREAKS: readonly Break[] = [
     file: 'daemon/scheduler/actions/fence.js',
     from: 'cluster.quorate ||',
     to: 'true ||',
+    violation: /a runs on \w+ and/,
   },
   {
     name: 'a guest that migrates is not probed',
@@ -482,6 +520,7 @@ export const BREAKS: readonly Break[] = [
     file: 'daemon/scheduler/actions/probe.js',
     from: '&& !isConnected(node)',
     to: '',
+    violation: /w runs on \w+ and/,
   },
   {
     name: 'a monitor that a refresh has ended is recorded',
@@ -490,6 +529,7 @@ export const BREAKS: readonly Break[] = [
     file: `${CONTROLLER}/operations/operations.js`,
     from: '|| this.history.hasForgotten(request)',
     to: '',
+    violation: /b is not monitored on \w+/,
   },
   {
     name: 'a target that was cut off never hears of a migration',
@@ -498,6 +538,7 @@ export const BREAKS: readonly Break[] = [
     file: `${CONTROLLER}/core.js`,
     from: 'this.announcements.controllersArrived(joined);',
     to: '',
+    violation: /vm runs on \w+ and/,
   },
   {
     name: 'a merged request keeps its own boot',
@@ -506,6 +547,7 @@ export const BREAKS: readonly Break[] = [
     file: 'daemon/fencer/core.js',
     from: 'other ?? operation',
     to: 'operation',
+    violation: /counts as fenced, but runs/,
   },
   {
     name: 'a blocked instance of unknown role counts as unpromoted',
@@ -514,6 +556,7 @@ export const BREAKS: readonly Break[] = [
     file: 'cib/cluster/blocks.js',
     from: 'blocked && mayBePromoted',
     to: 'false',
+    violation: /db is promoted on \w+ and/,
   },
   {
     name: 'a failed instance is the expected one',
@@ -522,6 +565,7 @@ export const BREAKS: readonly Break[] = [
     file: 'daemon/scheduler/kinds/primitive/actions.js',
     from: 'mustStop && primitive.cluster.safeguards',
     to: 'false',
+    violation: /the resource runs once/,
   },
   {
     name: 'an unmanaged surplus primary is not counted',
@@ -530,6 +574,7 @@ export const BREAKS: readonly Break[] = [
     file: 'daemon/scheduler/kinds/clone/promote.js',
     from: '|| isUncountedPrimary(each)',
     to: '',
+    violation: /db is promoted on \w+ and/,
   },
   {
     name: 'a guest is never a lost source',
@@ -538,6 +583,7 @@ export const BREAKS: readonly Break[] = [
     file: 'cib/cluster/history/migration.js',
     from: '|| source.remoteReset',
     to: '',
+    violation: /vm runs on \w+ and/,
   },
   {
     name: 'fencing does not wait for an unfencing',
@@ -546,6 +592,7 @@ export const BREAKS: readonly Break[] = [
     file: 'daemon/fencer/operation.js',
     from: "this.isHeld = action !== 'on'",
     to: 'this.isHeld = false',
+    violation: /did not match .*Operation 'on'/,
   },
   {
     name: 'a remote node is connected while it is being fenced',
@@ -554,6 +601,7 @@ export const BREAKS: readonly Break[] = [
     file: `${CONTROLLER}/dc/dc.js`,
     from: 'this.fencing.keepsOut(action)',
     to: 'false',
+    violation: /to not match .*execution of start operation for far/,
   },
   {
     name: 'a failed migration expires before its recovery',
@@ -562,6 +610,7 @@ export const BREAKS: readonly Break[] = [
     file: 'cib/cluster/history/expiry.js',
     from: "|| task.startsWith('migrate_')",
     to: '',
+    violation: /timed out waiting until vm has moved/,
   },
   {
     name: 'a connection that a probe finds keeps its old history',
@@ -570,6 +619,7 @@ export const BREAKS: readonly Break[] = [
     file: `${CONTROLLER}/operations/remote.js`,
     from: 'this.arrive(node, true);',
     to: '',
+    violation: /timed out waiting until r runs again/,
   },
   {
     name: 'the results that a fencer has missed are lost',
@@ -578,6 +628,7 @@ export const BREAKS: readonly Break[] = [
     file: `${CONTROLLER}/fencing/results.js`,
     from: '&& !dc &&',
     to: '&& false &&',
+    violation: /the services are recovered/,
   },
   {
     name: 'an unreachable remote node is fenced again',
@@ -586,6 +637,7 @@ export const BREAKS: readonly Break[] = [
     file: 'daemon/scheduler/actions/fence.js',
     from: '!isStillFenced',
     to: 'true',
+    violation: /the remote node is fenced once/,
   },
   {
     name: 'only a monitor reports a lost connection',
@@ -594,6 +646,7 @@ export const BREAKS: readonly Break[] = [
     file: `${CONTROLLER}/operations/remote.js`,
     from: 'connection.lastOrder !== undefined',
     to: 'true',
+    violation: /did not match .*Lost connection/,
   },
   {
     name: 'a remote node is judged before its connection',
@@ -602,6 +655,7 @@ export const BREAKS: readonly Break[] = [
     file: 'cib/cluster/status.js',
     from: 'isRemote(a) - isRemote(b)',
     to: '0',
+    violation: /the DC is idle, but the scheduler wants r_monitor_10000/,
   },
   {
     name: 'a demotion ends the monitor for good',
@@ -610,6 +664,7 @@ export const BREAKS: readonly Break[] = [
     file: 'daemon/scheduler/actions/recurring.js',
     from: 'isRenewed ?',
     to: 'false ?',
+    violation: /did not match .*monitor operation for db/,
   },
   {
     name: 'recovery does not wait for fencing',
@@ -619,6 +674,7 @@ export const BREAKS: readonly Break[] = [
     from: "action.needs === 'fencing'",
     to: 'false',
     also: [{ file: 'daemon/scheduler/actions/fence-order.js', from: "requires === 'fencing' ||", to: '' }],
+    violation: /Interlock refused the start of a/,
   },
   {
     name: 'an election waits for ever',
@@ -627,6 +683,7 @@ export const BREAKS: readonly Break[] = [
     file: `${CONTROLLER}/election/candidacy.js`,
     from: "this.phase !== 'open'",
     to: 'true',
+    violation: /timed out waiting until the hung node is off/,
   },
   {
     name: 'a join waits for ever',
@@ -635,6 +692,7 @@ export const BREAKS: readonly Break[] = [
     file: `${CONTROLLER}/dc/integration.js`,
     from: 'this.host.options.integrationTimeout',
     to: '1e9',
+    violation: /timed out waiting until a has moved/,
   },
   {
     name: 'a silent DC stays in office',
@@ -643,6 +701,7 @@ export const BREAKS: readonly Break[] = [
     file: `${CONTROLLER}/election/candidacy.js`,
     from: 'DC_SILENCE_MS = 30_000',
     to: 'DC_SILENCE_MS = 1e9',
+    violation: /timed out waiting until a runs again/,
   },
   {
     name: 'a DC whose fencer hangs is elected again',
@@ -651,6 +710,7 @@ export const BREAKS: readonly Break[] = [
     file: `${CONTROLLER}/core.js`,
     from: 'this.dc?.heartbeat.isOverdue === true',
     to: 'false',
+    violation: /timed out waiting until a runs again/,
   },
   {
     name: 'an instance is addressed by its new name',
@@ -659,6 +719,7 @@ export const BREAKS: readonly Break[] = [
     file: `${CONTROLLER}/operations/operations.js`,
     from: 'this.history.nameOf(action.resource)',
     to: 'action.resource.id',
+    violation: /timed out waiting until \w+ is empty/,
   },
   {
     name: 'an instance on a remote node is addressed by its new name',
@@ -667,6 +728,7 @@ export const BREAKS: readonly Break[] = [
     file: 'daemon/scheduler/graph/graph-xml.js',
     from: 'histories?.has(id)',
     to: 'false',
+    violation: /all instances have stopped/,
   },
   {
     name: 'a connection that is lost in maintenance mode stays recorded as up',
@@ -675,6 +737,7 @@ export const BREAKS: readonly Break[] = [
     file: `${CONTROLLER}/operations/remote.js`,
     from: "connection?.state === 'up' &&",
     to: 'false &&',
+    violation: /healthy far was fenced/,
   },
   {
     name: 'the erasure of an outdated failure aborts the transition',
@@ -683,6 +746,7 @@ export const BREAKS: readonly Break[] = [
     file: `${CONTROLLER}/dc/observer.js`,
     from: 'failed && dc.execution',
     to: 'false && dc.execution',
+    violation: /to not match .*aborted/,
   },
   {
     name: 'a spare instance is placed before a blocked one',
@@ -691,6 +755,7 @@ export const BREAKS: readonly Break[] = [
     file: 'daemon/scheduler/assignment/instances.js',
     from: 'collective.cluster.safeguards',
     to: 'false',
+    violation: /to not match .*start operation for c/,
   },
   {
     name: 'a failure that expires unrecovered is forgotten',
@@ -699,6 +764,7 @@ export const BREAKS: readonly Break[] = [
     file: 'daemon/scheduler/actions/changes.js',
     from: 'cluster.safeguards &&',
     to: 'false &&',
+    violation: /timed out waiting until a runs again/,
   },
   {
     name: "a stopped container in maintenance mode does not imply its guest's stops",
@@ -707,6 +773,7 @@ export const BREAKS: readonly Break[] = [
     file: 'cib/cluster/fence.js',
     from: 'cluster.safeguards &&',
     to: 'false &&',
+    violation: /timed out waiting until w has left the guest/,
   },
   {
     name: 'a fail count without history expires unnoticed',
@@ -715,6 +782,7 @@ export const BREAKS: readonly Break[] = [
     file: 'cib/cluster/failcounts.js',
     from: '|| cluster.safeguards',
     to: '',
+    violation: /a returns to its node/,
   },
   {
     name: 'a failure without a fail count expires unnoticed',
@@ -723,6 +791,7 @@ export const BREAKS: readonly Break[] = [
     file: 'cib/cluster/history/expiry.js',
     from: '< expiry && cluster.safeguards',
     to: '< 0',
+    violation: /timed out waiting until b runs again/,
   },
   {
     name: "a lost connection's failure expires before its recovery",
@@ -731,6 +800,7 @@ export const BREAKS: readonly Break[] = [
     file: 'cib/cluster/history/expiry.js',
     from: 'resource.isRemoteConnection && intervalMs > 0',
     to: 'false',
+    violation: /to not match .*no connection to remote node/,
   },
   {
     name: 'a resource migrates to a guest that is not connected',
@@ -739,6 +809,7 @@ export const BREAKS: readonly Break[] = [
     file: 'daemon/scheduler/actions/migration.js',
     from: '!node.remote.cluster.safeguards',
     to: 'true',
+    violation: /to not match .*migrate_to operation for vm/,
   },
   {
     name: "what a blocked guest's fencing implies stays in the graph",
@@ -747,6 +818,7 @@ export const BREAKS: readonly Break[] = [
     file: 'daemon/scheduler/actions/fence-order.js',
     from: 'isGuest(target) && cluster.safeguards',
     to: 'false',
+    violation: /to not match .*Terminated/,
   },
   {
     name: 'a start on a remote node does not wait for its record',
@@ -755,6 +827,7 @@ export const BREAKS: readonly Break[] = [
     file: `${CONTROLLER}/operations/node-history.js`,
     from: "isRemote && status === 'pending'",
     to: 'false',
+    violation: /r has not started/,
   },
   {
     name: "dependants stop for a migration's stop on its source",
@@ -763,6 +836,7 @@ export const BREAKS: readonly Break[] = [
     file: 'daemon/scheduler/orderings/in-flight.js',
     from: '...needlessStops(resource, task),',
     to: '',
+    violation: /to not match .*execution of/,
   },
   {
     name: "a monitor's results are dated by whole seconds",
@@ -771,6 +845,7 @@ export const BREAKS: readonly Break[] = [
     file: `${CONTROLLER}/operations/resource-history.js`,
     from: 'timeOf(other) + 1',
     to: '0',
+    violation: /did not match .*monitor operation for far/,
   },
   {
     name: "a probe's parameters are not kept for the stop",
@@ -779,6 +854,7 @@ export const BREAKS: readonly Break[] = [
     file: `${CONTROLLER}/operations/resource-history.js`,
     from: "request.action === 'monitor' && isRunning",
     to: 'false',
+    violation: /healthy \w+ was fenced/,
   },
   {
     name: 'an outdated failure is kept',
@@ -787,6 +863,7 @@ export const BREAKS: readonly Break[] = [
     file: `${CONTROLLER}/operations/node-history.js`,
     from: 'outdatesFailure(request, history)',
     to: 'false',
+    violation: /the DC is idle, but the scheduler wants a_monitor_10000/,
   },
   {
     name: 'a controller that crashes during its shutdown counts as stopped',
@@ -795,6 +872,7 @@ export const BREAKS: readonly Break[] = [
     file: 'cib/cluster/node-state.js',
     from: 'node.shutdown && !isLost',
     to: 'node.shutdown',
+    violation: /a runs on \w+ and/,
   },
   {
     name: 'a lost node with a terminate attribute counts as fenced',
@@ -803,45 +881,84 @@ export const BREAKS: readonly Break[] = [
     file: 'cib/cluster/node-state.js',
     from: "join === 'down' && !isLost",
     to: "join === 'down'",
+    violation: /did not match .*\w+ is fenced/,
   },
   {
-    ...{ name: 'nothing is sent again', story: 'engine', file: `${TOTEM}/ordering.js` },
-    ...{ from: 'if (packet && packets.length < this.settings.maxMessages)', to: 'if (packet && packets.length < 0)' },
+    name: 'nothing is sent again',
+    story: 'engine',
+    file: `${TOTEM}/ordering.js`,
+    from: 'if (packet && packets.length < this.settings.maxMessages)',
+    to: 'if (packet && packets.length < 0)',
+    violation: /lost \d+ messages/,
   },
   {
-    ...{ name: 'packets are forgotten that others may lack', story: 'engine', file: `${TOTEM}/ordering.js` },
-    ...{ from: 'this.release(Math.min(this.lastAru, token.aru, this.delivered))', to: 'this.release(this.delivered)' },
+    name: 'packets are forgotten that others may lack',
+    story: 'engine',
+    file: `${TOTEM}/ordering.js`,
+    from: 'this.release(Math.min(this.lastAru, token.aru, this.delivered))',
+    to: 'this.release(this.delivered)',
+    violation: /lost \d+ messages/,
   },
   {
-    ...{ name: 'members of a new ring do not exchange old packets', story: 'engine', file: `${TOTEM}/recovery.js` },
-    ...{ from: 'new Map(old.between(low, high).map((packet) => [packet.seq, packet]))', to: 'new Map()' },
+    name: 'members of a new ring do not exchange old packets',
+    story: 'engine',
+    file: `${TOTEM}/recovery.js`,
+    from: 'new Map(old.between(low, high).map((packet) => [packet.seq, packet]))',
+    to: 'new Map()',
+    violation: /were told different things/,
   },
   {
-    ...{ name: 'packets of lost nodes are delivered behind a gap', story: 'engine', file: `${TOTEM}/ordering.js` },
-    ...{ from: 'if (packet && together.has(packet.from))', to: 'if (packet)' },
+    name: 'packets of lost nodes are delivered behind a gap',
+    story: 'engine',
+    file: `${TOTEM}/ordering.js`,
+    from: 'if (packet && together.has(packet.from))',
+    to: 'if (packet)',
+    // The parts of two messages are joined.
+    violation: /is not valid JSON/,
+    seed: 263,
   },
   {
-    ...{ name: 'the rest of a message goes to the next ring alone', story: 'engine', file: `${TOTEM}/ring.js` },
-    ...{ from: 'this.stream.restart();', to: '' },
+    name: 'the rest of a message goes to the next ring alone',
+    story: 'engine',
+    file: `${TOTEM}/ring.js`,
+    from: 'this.stream.restart();',
+    to: '',
+    violation: /got its own messages out of order/,
+    seed: 12,
   },
   {
-    ...{ name: 'who was apart counts as having come along', story: 'engine', file: 'daemon/membership/groups.js' },
-    ...{ from: 'const isKnown = (member) => together.has(member.node) &&', to: 'const isKnown = (member) =>' },
+    name: 'who was apart counts as having come along',
+    story: 'engine',
+    file: 'daemon/membership/groups.js',
+    from: 'const isKnown = (member) => together.has(member.node) &&',
+    to: 'const isKnown = (member) =>',
+    violation: /got a change of members that its joins and leaves do not explain/,
   },
   {
-    ...{ name: 'a vote is counted twice', story: 'engine', file: 'daemon/membership/quorum.js' },
-    ...{
-      from: 'voters.reduce((sum, { votes }) => sum + votes, 0)',
-      to: 'voters.reduce((sum, { votes }) => sum + votes, 1)',
-    },
+    name: 'a vote is counted twice',
+    story: 'engine',
+    file: 'daemon/membership/quorum.js',
+    from: 'voters.reduce((sum, { votes }) => sum + votes, 0)',
+    to: 'voters.reduce((sum, { votes }) => sum + votes, 1)',
+    violation: /have quorum at the same time/,
   },
   {
-    ...{ name: 'a change is acknowledged when one node has it', story: 'cib', file: `${REPLICATION}/disks.js` },
-    ...{ from: 'sequences[this.count - 1] ?? 0', to: 'sequences[0] ?? 0' },
+    name: 'a change is acknowledged when one node has it',
+    story: 'cib',
+    file: `${REPLICATION}/disks.js`,
+    from: 'sequences[this.count - 1] ?? 0',
+    to: 'sequences[0] ?? 0',
+    violation: /no acknowledged change is lost/,
+    seed: 31,
   },
   {
-    ...{ name: 'a change is acknowledged before it is on disk', story: 'cib', file: 'daemon/cib/store/journal.js' },
-    ...{ from: 'await this.file.sync();', to: '' },
+    name: 'a change is acknowledged before it is on disk',
+    story: 'cib',
+    file: 'daemon/cib/store/journal.js',
+    from: 'await this.file.sync();',
+    to: '',
+    violation: /no acknowledged change is lost/,
+    seed: 8,
   },
   {
     name: 'a change is sent again after a partition that only its node has seen',
@@ -849,33 +966,43 @@ export const BREAKS: readonly Break[] = [
     file: `${REPLICATION}/replication.js`,
     from: 'this.reportUncertain(this.returned.splice(0))',
     to: '',
+    violation: /no change is applied twice/,
+    seed: 14,
   },
   {
-    ...{ name: 'more changes win over later ones', story: 'cib', file: `${REPLICATION}/choose.js` },
-    ...{ from: 'a.configurationTerm - b.configurationTerm ||', to: '' },
+    name: 'more changes win over later ones',
+    story: 'cib',
+    file: `${REPLICATION}/choose.js`,
+    from: 'a.configurationTerm - b.configurationTerm ||',
+    to: '',
+    violation: /no acknowledged change is lost/,
+    seed: 35,
   },
   {
-    ...{
-      name: 'the configuration changes before the term is known',
-      story: 'cib',
-      file: `${REPLICATION}/replication.js`,
-    },
-    ...{ from: '...this.term.conditions', to: '...this.term.conditions, established: true' },
+    name: 'the configuration changes before the term is known',
+    story: 'cib',
+    file: `${REPLICATION}/replication.js`,
+    from: '...this.term.conditions',
+    to: '...this.term.conditions, established: true',
+    violation: /no acknowledged change is lost/,
+    seed: 41,
   },
   {
-    ...{ name: 'a node without quorum changes the configuration', story: 'cib', file: `${REPLICATION}/replication.js` },
-    ...{
-      from: 'term: this.term.number, ...this.presence',
-      to: 'term: this.term.number, ...this.presence, quorate: true',
-    },
+    name: 'a node without quorum changes the configuration',
+    story: 'cib',
+    file: `${REPLICATION}/replication.js`,
+    from: 'term: this.term.number, ...this.presence',
+    to: 'term: this.term.number, ...this.presence, quorate: true',
+    violation: /no acknowledged change is lost/,
   },
   {
     name: 'CIB: a reply waits for failed disks for ever',
-    seed: 34,
     story: 'cib',
     file: 'daemon/cib/acknowledgements.js',
     from: 'this.recent.length === STORE_TIMEOUT_TICKS &&',
     to: 'false &&',
+    violation: /every change is answered/,
+    seed: 40,
   },
   {
     name: 'CIB: no change is made in a term that the disks do not store',
@@ -883,6 +1010,8 @@ export const BREAKS: readonly Break[] = [
     file: `${REPLICATION}/replication.js`,
     from: "this.send(term.report('unstored'));",
     to: ';',
+    violation: /every change is answered/,
+    seed: 6,
   },
   {
     name: 'CIB: a term that the disks do not store counts as established',
@@ -890,6 +1019,7 @@ export const BREAKS: readonly Break[] = [
     file: `${REPLICATION}/term.js`,
     from: '{ name: kind }',
     to: "{ name: 'established' }",
+    violation: /acknowledged change \w+ is not lost/,
   },
   {
     name: 'CIB: a peer that hangs is awaited for ever',
@@ -897,6 +1027,7 @@ export const BREAKS: readonly Break[] = [
     file: `${REPLICATION}/replication.js`,
     from: 'this.exclude(message.members);',
     to: ';',
+    violation: /every change is answered/,
   },
   {
     name: "CIB: an excluded peer's messages count",
@@ -904,6 +1035,7 @@ export const BREAKS: readonly Break[] = [
     file: `${REPLICATION}/replication.js`,
     from: 'this.members.silence.excludes(from)',
     to: 'false',
+    violation: /no change is applied twice/,
   },
   {
     name: 'CIB: an excluded peer does not rejoin',
@@ -911,6 +1043,7 @@ export const BREAKS: readonly Break[] = [
     file: `${REPLICATION}/replication.js`,
     from: "this.send({ kind: 'responsive' });",
     to: '',
+    violation: /changes can be made again/,
   },
   {
     name: 'CIB: the daemon does not start on a hung disk',
@@ -918,5 +1051,7 @@ export const BREAKS: readonly Break[] = [
     file: 'daemon/host/fs/timeouts.js',
     from: 'this.overdue.add(ended);',
     to: 'return;',
+    violation: /all answer/,
+    seed: 26,
   },
 ];

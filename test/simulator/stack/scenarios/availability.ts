@@ -209,7 +209,7 @@ export const AVAILABILITY: Readonly<Record<string, Scenario>> = {
       await stopAllDaemons(run);
       for (const node of site.nodelist) site.restart(node);
       await run.pass(40_000);
-      assert.equal(await blocksOn(run, dc), '');
+      assert.equal(await blocksOn(run, dc), '', 'the node stays unfenced');
     },
   },
   'a fenced boot that has stopped its resources is unfenced': {

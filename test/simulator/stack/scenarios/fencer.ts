@@ -171,7 +171,7 @@ export const FENCER: Readonly<Record<string, Scenario>> = {
       await run.pass(1000);
       for (const fencer of others) fencer?.thaw();
       await untilRecovered(run, victim);
-      assert.equal(site.power.switched.length, 1);
+      assert.equal(site.power.switched.length, 1, 'the target is fenced once');
     },
   },
   'a node with two power supplies loses both at once': {

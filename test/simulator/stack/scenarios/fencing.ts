@@ -102,7 +102,7 @@ export const FENCING: Readonly<Record<string, Scenario>> = {
       // Too short for the DC to lose its office.
       faults.kill(dc, 'fencer', 3000);
       await run.pass(30_000);
-      assert(run.oracle.runsAsConfigured([dc, owner]));
+      assert(run.oracle.runsAsConfigured([dc, owner]), 'the services are recovered');
     },
   },
   'watchdog fencing fails if its target has only lost its fencer': {
@@ -236,7 +236,7 @@ export const FENCING: Readonly<Record<string, Scenario>> = {
         await run.pass(3000);
         site.membership.stray(owner.id);
         await run.pass(40_000);
-        assert.equal(site.power.switched.length, switched + 1);
+        assert.equal(site.power.switched.length, switched + 1, 'the target is fenced once');
       }
       site.remote.boot();
       void site.change(site.dc, targetRole(REMOTE, 'Started'));

@@ -33,7 +33,7 @@ export const OPERATIONS: Readonly<Record<string, Scenario>> = {
       assert.equal(site.reality.of(host.name).has('a'), false);
       refresh(site, 'a', host);
       await run.pass(50_000);
-      assert.deepEqual(site.reality.places('a'), [host.name]);
+      assert.deepEqual(site.reality.places('a'), [host.name], 'a returns to its node');
     },
   },
   'a shutdown lock that expires while its node joins is cleared': {
@@ -89,7 +89,7 @@ export const OPERATIONS: Readonly<Record<string, Scenario>> = {
       slowDown(site, 'vm', 'migrate_to');
       void site.change(site.dc, move('vm', target));
       // The DC has yet to notice the loss when it orders the migration.
-      after(site, /-> S_POLICY_ENGINE/, () => faults.cutOff([target]));
+      after(site, /-> S_TRANSITION_ENGINE/, () => faults.cutOff([target]));
       await run.pass(8000);
       faults.repair();
       void site.change(site.dc, move('vm', source));
@@ -137,7 +137,7 @@ export const OPERATIONS: Readonly<Record<string, Scenario>> = {
       const primitive = '<primitive id="unmonitored" class="ocf" provider="pacemaker" type="Dummy"/>';
       void site.change(site.dc, merge('resources', primitive));
       await run.pass(20_000);
-      assert.equal(site.reality.places('unmonitored').length, 1);
+      assert.equal(site.reality.places('unmonitored').length, 1, 'the resource runs once');
     },
   },
   'a monitor that keeps failing under on-fail=ignore is restarted once per failure-timeout': {

@@ -21,7 +21,7 @@ export const REMOTE_NODES: Readonly<Record<string, Scenario>> = {
       await run.pass(15_000);
       void site.change(site.dc, cloneMeta({ 'target-role': 'Stopped' }));
       await run.pass(15_000);
-      assert.deepEqual(instances(), []);
+      assert.deepEqual(instances(), [], 'all instances have stopped');
     },
   },
   'a remote node that reboots while its connection migrates is probed again': {
@@ -213,7 +213,7 @@ export const REMOTE_NODES: Readonly<Record<string, Scenario>> = {
       run.faults.rebootsFencedNodes = false;
       run.faults.crash(REMOTE);
       assert.match(await logOf(run, 90_000), /Result of start operation for far on \w+: Timed out/);
-      assert.equal(run.site.power.switched.length, 1);
+      assert.equal(run.site.power.switched.length, 1, 'the remote node is fenced once');
     },
   },
   'a remote node is not connected while its fencing is pending': {
@@ -280,7 +280,7 @@ export const REMOTE_NODES: Readonly<Record<string, Scenario>> = {
       };
       void site.change(site.dc, targetRole('r', 'Started'));
       assert.match(await logOf(run, 5000), /execution of start operation for r on far/);
-      assert.deepEqual(site.reality.places('r'), []);
+      assert.deepEqual(site.reality.places('r'), [], 'r has not started');
       site.onLogged = onLogged;
       cib?.thaw();
       await run.pass(5000);
