@@ -4,7 +4,8 @@ const FIRST_TRIM_MS = 3000;
 const CHECK_INTERVAL_MS = 10_000;
 /** A daemon that has used less CPU time than this in an interval is not held up by a collection. */
 const IDLE_CPU_MICROSECONDS = 200_000;
-const MIN_GROWTH_BYTES = 4 * 1024 * 1024;
+/** Of the resident size, most of which is the shared executable: about 5 % of a small daemon's own memory. */
+const MIN_GROWTH = 0.01;
 
 /** Return memory to the system after start-up, and whenever the daemon has grown and is idle again. */
 export function trimMemoryWhenIdle() {
@@ -14,7 +15,7 @@ export function trimMemoryWhenIdle() {
   const check = () => {
     const { user } = process.cpuUsage();
     const size = residentBytes();
-    if (user - lastCpu < IDLE_CPU_MICROSECONDS && size > smallest + MIN_GROWTH_BYTES) {
+    if (user - lastCpu < IDLE_CPU_MICROSECONDS && size > smallest * (1 + MIN_GROWTH)) {
       // Deprecated, but `Bun.gc` keeps decoded bytecode: 6 MB more per node in a bytecode build.
       Bun.shrink();
       smallest = size;

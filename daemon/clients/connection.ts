@@ -1,4 +1,5 @@
 import { CibError } from '../../cib/result/error.js';
+import { nextSerial } from '../host/serial.js';
 import { encodeData, encodeFrame, FRAME, FrameError, FrameReader } from '../ipc/frame.js';
 import { FrameGatherer } from '../ipc/gather.js';
 import { helloId } from '../ipc/handshake.js';
@@ -81,7 +82,8 @@ class StreamConnection implements Connection {
         reject(this.closed);
         return;
       }
-      const id = this.nextId++;
+      const id = this.nextId;
+      this.nextId = nextSerial(id);
       this.waiting.set(id, { done: (reply) => resolve(reply as Reply), failed: reject });
       this.stream.ref();
       this.output.add(encodeFrame(FRAME.request, id, JSON.stringify(body)));

@@ -111,6 +111,10 @@ interface Timer {
   readonly resource: Resource;
 }
 
+const isCurrent = (timer: Timer): boolean => timer === timer.resource.timer;
+/** So few obsolete timers are not worth a pass over the heap. */
+const SPARE_TIMERS = 16;
+
 const OCF = { success: 0, genericError: 1, notRunning: 7, promoted: 8 } as const;
 const CANCELLED: RunResult = { status: 'cancelled', exitStatus: 0, exitReason: '', output: '' };
 
@@ -143,11 +147,12 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
     for (const resource of this.affectedBy(event)) if (resource) this.proceed(resource, now);
     if (event.kind === 'ended') this.byRun.delete(event.run);
     for (let timer = this.timers.first; timer; timer = this.timers.first) {
-      const isCurrent = timer === timer.resource.timer;
-      if (isCurrent && timer.at > now) break;
+      if (isCurrent(timer) && timer.at > now) break;
       this.timers.removeFirst();
-      if (isCurrent) this.proceed(timer.resource, now);
+      if (isCurrent(timer)) this.proceed(timer.resource, now);
     }
+    // An obsolete timer would otherwise stay until it is due, which can take weeks.
+    if (this.timers.size > 2 * this.resources.size + SPARE_TIMERS) this.timers.retain(isCurrent);
     return this.effects;
   }
 

@@ -4,6 +4,7 @@ import type { Log } from '../host/logging/log.js';
 import { loadCredentials } from '../host/net/credentials.js';
 import type { SocketConnection } from '../host/net/socket-listener.js';
 import { listen } from '../host/net/sockets.js';
+import { nextSerial } from '../host/serial.js';
 import { type Clock, systemClock } from '../host/time/clock.js';
 import { identify } from '../ipc/identity.js';
 import type { DaemonName } from '../ipc/location.js';
@@ -88,7 +89,9 @@ export class RemoteService implements Service {
       connection.destroy();
       return;
     }
-    const channel = ++this.lastChannel;
+    let channel = nextSerial(this.lastChannel);
+    while (this.channels.has(channel)) channel = nextSerial(channel);
+    this.lastChannel = channel;
     this.channels.set(channel, { connection, host });
     host.send({ kind: 'open', channel, daemon });
     connection.onData((chunk) => host.sendData(channel, chunk));

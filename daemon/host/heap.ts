@@ -8,6 +8,15 @@ export class Heap<Item> {
     return this.items[0];
   }
 
+  get size(): number {
+    return this.items.length;
+  }
+
+  /** Remove the items that are not wanted. */
+  retain(isWanted: (item: Item) => boolean): void {
+    for (const item of this.items.splice(0)) if (isWanted(item)) this.push(item);
+  }
+
   push(item: Item): void {
     const { items, isBefore } = this;
     let at = items.length;

@@ -48,7 +48,7 @@ export function runMachine<Event, Effect>(
     if (deadline === undefined || stopped) return;
     const cancel = clock.after(deadline - clock.monotonic(), () => {
       armed = undefined;
-      // Timers of the system fire up to a millisecond early, and at the latest after 24 days.
+      // Timers of the system fire up to a millisecond early.
       if (clock.monotonic() < deadline) arm();
       else post({ kind: 'tick' });
     });

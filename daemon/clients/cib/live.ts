@@ -1,6 +1,7 @@
 import type { Request } from '../../../cib/operations/request.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
+import { nextSerial } from '../../host/serial.js';
 import { encodeFrame, FRAME, type FrameKind, FrameReader } from '../../ipc/frame.js';
 import { helloId } from '../../ipc/handshake.js';
 import { socketPaths } from '../../ipc/location.js';
@@ -133,7 +134,7 @@ class Connection implements LiveClient {
         return;
       }
       const id = this.nextId;
-      this.nextId = (this.nextId % 0xffff_ffff) + 1;
+      this.nextId = nextSerial(id);
       this.waiting.set(id, {
         chunks: [],
         done: (end, chunks) => resolve({ body: Buffer.from(end), chunks }),

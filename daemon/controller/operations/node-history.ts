@@ -46,8 +46,10 @@ export type NodeKind = 'cluster' | 'remote' | 'inherited';
 
 export class NodeHistory {
   private readonly resources = new Map<string, ResourceHistory>();
-  /** By entry id, the transition key of the recurring operation that `forget` has ended. */
+  /** By entry id, the transition key of the recurring operation that `forget` has ended, until its last result. */
   private readonly forgotten = new Map<string, string | undefined>();
+  /** Entries of recurring operations that will have no more results. */
+  private readonly cancelled = new WeakSet<Element>();
   /** Clone instances that this controller has seen promoted, or has promoted. A refresh does not change that. */
   private readonly promoted = new Set<string>();
   /** Resources may have been promoted here before this controller began to follow them. */
@@ -244,6 +246,15 @@ export class NodeHistory {
     return this.forgotten.get(`${resource}_${action}_${interval}`) === userData;
   }
 
+  /** A cancellation is the last result of a recurring operation. */
+  noteCancelled(request: ResourceAction): void {
+    const { resource, action, interval, userData } = request;
+    const id = `${resource}_${action}_${interval}`;
+    if (this.hasForgotten(request)) this.forgotten.delete(id);
+    const entry = this.resources.get(resource)?.entries.get(id);
+    if (entry && entry.get('transition-key') === userData) this.cancelled.add(entry);
+  }
+
   /** Forget a resource, also in the executor, so that it is probed again. */
   forget(resource: string, answer: Answer): void {
     const { id, name } = this.node;
@@ -252,7 +263,8 @@ export class NodeHistory {
     if (history?.entries.has(`${resource}_migrate_to_0`))
       this.emit({ kind: 'erase', xpath: migrationTargetsPath(id, resource) });
     for (const [entryId, entry] of history?.entries ?? [])
-      if (entry.get('interval') !== '0') this.forgotten.set(entryId, entry.get('transition-key'));
+      if (entry.get('interval') !== '0' && !entryId.endsWith('_last_failure_0') && !this.cancelled.has(entry))
+        this.forgotten.set(entryId, entry.get('transition-key'));
     this.resources.delete(resource);
     this.emit({ kind: 'forget', resource, node: this.kind === 'cluster' ? undefined : name });
     this.emit({ kind: 'erase', xpath: historyPath(name, resource), answer });

@@ -221,6 +221,7 @@ export class NodeOperations {
     this.effects.push(...logResult(result, this.node.name));
     const hasOutlivedJoin = this.listed.delete(userData);
     if (action === 'migrate_to' && (!isAwaited || hasOutlivedJoin)) this.history.endLateMigration(request, isAwaited);
+    if (result.status === 'cancelled') this.history.noteCancelled(request);
     if (result.status === 'cancelled' || this.history.hasForgotten(request)) {
       if (interval > 0) this.forgetOperation({ resource, action, interval, key: userData });
       if (interval === 0 || isAwaited)

@@ -1,4 +1,4 @@
-import { int32 } from '../../../cib/number/int.js';
+import { int } from '../../../cib/number/int.js';
 
 /** What pairs a result with the action that asked for it, on whatever node and in whatever transition. */
 export interface TransitionKey {
@@ -22,6 +22,6 @@ export const writeKey = ({ action, transition, expected, term }: TransitionKey):
 export function readKey(text: string): TransitionKey | undefined {
   const parts = /^(-?\d+):(-?\d+):(-?\d+):(\S{1,36})\s*$/.exec(text);
   if (!parts) return undefined;
-  const [action, transition, expected] = parts.slice(1, 4).map((part) => int32(part, -1)) as [number, number, number];
+  const [action, transition, expected] = parts.slice(1, 4).map((part) => int(part, -1)) as [number, number, number];
   return { action, transition, expected, term: parts[4] as string };
 }

@@ -1,4 +1,5 @@
 import { connect, type Socket } from 'node:net';
+import { nextSerial } from '../serial.js';
 import { type BusMessage, type BusValue, readMessage, writeMessage } from './message.js';
 
 /** An error that the other end answered with. */
@@ -80,7 +81,8 @@ class SocketBus implements Bus {
   }
 
   async call(object: BusObject, member: string, ...body: readonly string[]): Promise<readonly BusValue[]> {
-    const serial = ++this.serial;
+    const serial = nextSerial(this.serial);
+    this.serial = serial;
     const reply = await new Promise<BusMessage>((resolve) => {
       this.waiting.set(serial, resolve);
       const signature = body.length > 0 ? 's'.repeat(body.length) : undefined;

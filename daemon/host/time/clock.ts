@@ -18,7 +18,12 @@ export const systemClock: Clock = {
   now: Date.now,
   monotonic: () => performance.now(),
   after(delay, callback) {
-    const timer = setTimeout(callback, Math.min(Math.max(delay, 0), LONGEST_DELAY));
+    let timer: ReturnType<typeof setTimeout>;
+    const wait = (left: number): void => {
+      if (left > LONGEST_DELAY) timer = setTimeout(() => wait(left - LONGEST_DELAY), LONGEST_DELAY);
+      else timer = setTimeout(callback, Math.max(left, 0));
+    };
+    wait(delay);
     return () => clearTimeout(timer);
   },
 };

@@ -19,8 +19,8 @@ const DEPTH = 256;
 export class SchedulerService implements Service {
   /** The last input, and where it is saved. */
   private last: { readonly digest: string; readonly file: string | undefined } | undefined;
-  /** Each is logged once, not with every transition. */
-  private readonly deprecations = new Set<string>();
+  /** Those of the last input. Each is logged when it appears, not with every transition. */
+  private deprecations: ReadonlySet<string> = new Set();
 
   constructor(
     private readonly inputs: SavedInputs,
@@ -37,10 +37,12 @@ export class SchedulerService implements Service {
 
   /** Log what was decided, and save what it was decided on. */
   private async tell(cluster: Cluster, text: string, transition: number): Promise<string | undefined> {
+    const deprecations = new Set<string>();
     for (const { level, text: line, legacy, finding } of cluster.log) {
-      if (!this.deprecations.has(line)) this.log(level, line);
-      if (legacy || finding?.isDeprecation) this.deprecations.add(line);
+      if (!this.deprecations.has(line) && !deprecations.has(line)) this.log(level, line);
+      if (legacy || finding?.isDeprecation) deprecations.add(line);
     }
+    this.deprecations = deprecations;
     for (const line of changeLog(cluster.changes)) this.log('notice', `Actions: ${line}`);
     const has = (level: 'error' | 'warning'): boolean => cluster.findings.some((finding) => finding.level === level);
     const series: Series = has('error') ? 'pe-error' : has('warning') ? 'pe-warn' : 'pe-input';
