@@ -18,8 +18,8 @@ import { remarks } from '../../result.js';
 import type { Session } from '../../session.js';
 import { node } from '../arguments.js';
 import { level } from '../define.js';
-import { DIFF, PULL, PUSH } from './nodes.js';
-import { RELOAD, STATUS } from './status.js';
+import { DIFF, PULL, PUSH, RELOAD } from './nodes.js';
+import { STATUS } from './status.js';
 
 const PATH: Expectation = {
   title: '<path>',
@@ -33,7 +33,7 @@ const PATH: Expectation = {
 };
 
 /** Changes the local file, unless Corosync would reject the result. */
-export async function changeConfiguration(session: Session, change: (root: Section) => unknown): Promise<void> {
+async function changeConfiguration(session: Session, change: (root: Section) => unknown): Promise<void> {
   const root = readConfiguration(session.env);
   await change(root);
   await checkChange(session, await session.runner(), undefined, writeDocument(root));

@@ -1,6 +1,4 @@
-import { isIP, isIPv6, SocketAddress } from 'node:net';
 import { CibError } from '../../../cib/result/error.js';
-import { isLab } from '../../../daemon/host/lab.js';
 import { readConfiguration } from '../../../tools/hosts/corosync/file.js';
 import {
   type Addresses,
@@ -11,16 +9,15 @@ import {
   removeLink,
   updateLink,
 } from '../../../tools/hosts/corosync/links.js';
-import { onEach } from '../../../tools/hosts/fanout.js';
-import { localAddresses } from '../../../tools/setup/bootstrap/network.js';
+import { hasLink } from '../../../tools/hosts/steps/links.js';
 import { byName, number as integer, list, object, text } from '../../answer/shape.js';
 import { type Grammar, many, nothing, sequence, word } from '../../grammar/argument.js';
 import { free, fromWorld } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
 import { remarks } from '../../result.js';
-import type { Session } from '../../session.js';
 import { level } from '../define.js';
-import { changeConfiguration } from './corosync.js';
+import { changeLinks, checkAddresses, checkRedundant, isUnfinished } from './link-change.js';
+import { withDryRun } from './operation.js';
 
 const NUMBER = fromWorld('<linknumber>', ({ session }) => {
   try {
@@ -68,24 +65,6 @@ function pairOf(text: string, what: string, emptyToo: boolean): [string, string]
   return [name, value];
 }
 
-/** @throws CibError `EINVAL` if a node lacks its address, unless --force is given */
-async function checkAddresses(session: Session, addresses: Addresses): Promise<void> {
-  if (session.options.force || isLab(session.env)) return;
-  const runner = await session.runner();
-  for (const [node, given] of Object.entries(addresses).filter(([, address]) => isIP(address))) {
-    const wanted = new SocketAddress({ address: given, family: isIPv6(given) ? 'ipv6' : 'ipv4' }).address;
-    const [result] = await onEach([node], () => localAddresses({ runner }, isIPv6(given), node));
-    if (!result?.ok) session.say('warning', `Cannot check the address ${given}: ${result?.error.message}`);
-    else if (!result.value.some(({ address }) => address === wanted))
-      throw new CibError(
-        'EINVAL',
-        `${given} is not a configured interface address on ${node}: add it first, or use 'crm --force'`,
-      );
-  }
-}
-
-const told = (text: string) => remarks(text, 'Run `corosync push` to copy the configuration to the other nodes');
-
 const SHOW = command({
   name: 'show',
   summary: 'Show the links',
@@ -119,46 +98,57 @@ const ADD = command({
   name: 'add',
   summary: 'Add a link: an address for every node',
   examples: ['add alpha=10.1.0.1 beta=10.1.0.2', 'add alpha=10.1.0.1 beta=10.1.0.2 options knet_link_priority=2'],
-  grammar: given(false),
-  async run({ addresses, options }, session: Session) {
-    let added = 0;
-    await changeConfiguration(session, (root) => {
-      added = addLink(root, addresses, options);
-      return checkAddresses(session, addresses);
-    });
-    return told(`link ${added} added`);
-  },
+  grammar: withDryRun(given(false)),
+  run: ({ input: { addresses, options }, dryRun }, session) =>
+    changeLinks(session, { dryRun }, async (target) => {
+      const { root, setup } = target;
+      let link = linksOf(root).find(({ nodes }) =>
+        nodes.every(({ name, address }) => addresses[name] === address),
+      )?.number;
+      if (link !== undefined && (await isUnfinished(target, link))) updateLink(root, link, addresses, options);
+      else link = addLink(root, addresses, options);
+      await checkAddresses(setup, addresses);
+      return `link ${link} added`;
+    }),
 });
 
 const UPDATE = command({
   name: 'update',
   summary: 'Change addresses or options of a link',
-  help: 'An option without a value is reset to its default.',
+  help: 'An option without a value is reset to its default. A new address takes effect when the cluster restarts.',
   examples: ['update 1 alpha=10.1.0.9', 'update 0 options knet_link_priority='],
-  grammar: sequence({ which: number, change: given(true) }),
-  async run({ which, change: { addresses, options } }, session) {
+  grammar: withDryRun(sequence({ which: number, change: given(true) })),
+  async run({ input: { which, change }, dryRun }, session) {
+    const { addresses, options } = change;
     if (Object.keys(addresses).length + Object.keys(options).length === 0) return remarks('Nothing is updated.');
-    await changeConfiguration(session, (root) => {
-      updateLink(root, which, addresses, options);
-      return checkAddresses(session, addresses);
-    });
-    return told(`link ${which} updated`);
+    return changeLinks(
+      session,
+      { dryRun, needsRestart: Object.keys(addresses).length > 0 },
+      async ({ root, setup }) => {
+        updateLink(root, which, addresses, options);
+        await checkAddresses(setup, addresses);
+        return `link ${which} updated`;
+      },
+    );
   },
 });
 
 const REMOVE = command({
   name: 'remove',
   summary: 'Remove a link',
-  grammar: number,
-  async run(which, session) {
-    await changeConfiguration(session, (root) => removeLink(root, which));
-    return told(`link ${which} removed`);
-  },
+  help: 'Refused if it is the only connected link between two nodes.',
+  grammar: withDryRun(number),
+  run: ({ input: which, dryRun }, session) =>
+    changeLinks(session, { dryRun }, async (target) => {
+      if (hasLink(target.root, which) || !(await isUnfinished(target, which))) removeLink(target.root, which);
+      await checkRedundant(target, which);
+      return `link ${which} removed`;
+    }),
 });
 
 export const LINK = level({
   name: 'link',
   summary: 'Links between the nodes',
-  help: 'With the knet transport, Corosync can use several networks at once. Each is a link: an address for every node, and options.',
+  help: 'With the knet transport, Corosync can use several networks at once. Each is a link: an address for every node, and options. A change goes to all nodes, and Corosync reloads it. If a node is unreachable, only the local file changes.',
   entries: [SHOW, ADD, UPDATE, REMOVE],
 });

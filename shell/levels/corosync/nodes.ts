@@ -1,14 +1,17 @@
 import { CibError } from '../../../cib/result/error.js';
 import { parseDocument, writeDocument } from '../../../daemon/corosync/document.js';
 import { configurationFile, readConfiguration, writeConfiguration } from '../../../tools/hosts/corosync/file.js';
-import { rejectionOf } from '../../../tools/hosts/corosync/validate.js';
+import { runOperation, type Step } from '../../../tools/hosts/driver.js';
 import { otherNodes } from '../../../tools/hosts/members.js';
-import { many } from '../../grammar/argument.js';
+import { viewsOf } from '../../../tools/hosts/quorum.js';
+import { lossByLoading, reloadSteps } from '../../../tools/hosts/steps/configuration.js';
+import { many, nothing } from '../../grammar/argument.js';
 import { type CommandResult, command } from '../../level.js';
 import { remarks } from '../../result.js';
 import type { Session } from '../../session.js';
 import { node } from '../arguments.js';
 import { COMPARISON_OUTPUT, compare, compared, comparison, push } from '../cluster/files.js';
+import { checkLocalFile, engineFor, withDryRun, withThisHost } from './operation.js';
 
 /** corosync.conf of several nodes. */
 
@@ -17,13 +20,42 @@ export const PUSH = command({
   summary: 'Copy the configuration to other nodes',
   help: 'Defaults to all other nodes. A file that Corosync would not load is refused. Run `reload` afterwards to apply it.',
   examples: ['push', 'push beta gamma'],
-  grammar: many(node),
+  grammar: withDryRun(many(node)),
   skill: 'administrator',
-  async run(nodes, session) {
+  async run({ input, dryRun }, session) {
     const text = writeDocument(readConfiguration(session.env));
-    const rejection = await rejectionOf(session, await session.runner(), undefined, text);
-    if (rejection && !session.options.force) throw rejection;
-    return push(session, configurationFile(session.env), nodes.length > 0 ? nodes : await otherNodes(session));
+    const nodes = input.length > 0 ? input : await otherNodes(session);
+    const setup = await engineFor(session, dryRun);
+    let result: CommandResult<never> = {};
+    const run = async (): Promise<void> => {
+      result = await push(session, configurationFile(session.env), nodes);
+    };
+    const plan = async (): Promise<Step[]> => {
+      await checkLocalFile(setup);
+      const loss = lossByLoading(await viewsOf(setup, [session.host]), text);
+      if (loss !== undefined) setup.warn(loss);
+      return [{ name: 'push', title: `Copying corosync.conf to ${nodes.join(', ')}`, run }];
+    };
+    await runOperation(setup, { name: 'push', nodes: withThisHost(session, nodes), plan });
+    return result;
+  },
+});
+
+export const RELOAD = command({
+  name: 'reload',
+  summary: 'Reload the Corosync configuration',
+  help: 'Each node reloads its own file, so run `push` first. A reload that would cost quorum needs `crm --force`.',
+  grammar: withDryRun(nothing),
+  skill: 'administrator',
+  async run({ dryRun }, session) {
+    const setup = await engineFor(session, dryRun);
+    const plan = async (): Promise<Step[]> => {
+      await checkLocalFile(setup);
+      return reloadSteps(setup, session.host);
+    };
+    // Other operations lock all nodes, so this one's lock excludes them, and needs no SSH.
+    await runOperation(setup, { name: 'reload', nodes: withThisHost(session, []), plan });
+    return dryRun ? undefined : remarks('Corosync configuration reloaded on all nodes');
   },
 });
 

@@ -4,12 +4,10 @@ import { hasDevice } from '../../../daemon/corosync/stack.js';
 import { isActive, servicesBy } from '../../../daemon/host/processes/services.js';
 import { nodesOf } from '../../../tools/configuration/workspace/nodes.js';
 import { readConfiguration } from '../../../tools/hosts/corosync/file.js';
-import { reload } from '../../../tools/hosts/corosync/reload.js';
 import type { Host } from '../../../tools/hosts/runner.js';
 import { text } from '../../answer/shape.js';
-import { choice, nothing, optional } from '../../grammar/argument.js';
+import { choice, optional } from '../../grammar/argument.js';
 import { type CommandResult, command } from '../../level.js';
-import { remarks } from '../../result.js';
 import type { Session } from '../../session.js';
 import { wholeCib } from '../node/show.js';
 
@@ -79,16 +77,4 @@ export const STATUS = command({
     return { value: await answer(session, QUESTIONS[which](session)) };
   },
   output: text('Output of the Corosync tool'),
-});
-
-export const RELOAD = command({
-  name: 'reload',
-  summary: 'Reload the Corosync configuration',
-  help: 'Each node reloads its own file, so run `push` first.',
-  grammar: nothing,
-  skill: 'administrator',
-  async run(_, session) {
-    await reload(session, undefined);
-    return remarks('Corosync configuration reloaded on all nodes');
-  },
 });

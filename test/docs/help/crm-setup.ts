@@ -51,6 +51,10 @@ const unconfigured: Step = ({ node, conf }) => {
   for (const name of HOSTS.slice(1)) node(name).files.set(conf, Buffer.from(others));
 };
 
+const stopped: Step = ({ node }) => {
+  for (const name of HOSTS) install(node(name), 'corosync', 'pacemaker');
+};
+
 const sbdRuns: Step = ({ node }) => {
   for (const name of HOSTS) node(name).services.set('sbd', { active: true, enabled: true });
 };
@@ -110,7 +114,7 @@ export const SETUP: readonly (readonly [example: RegExp, ...steps: Step[]])[] = 
   [/^cluster remove --qdevice/, 'cluster init -y qdevice --qnetd-hostname arbiter'],
   [/^cluster (rename|geo_)/, 'cluster rename paris'],
   [/^cluster geo_.* -c /, onHosts('/etc/booth/authkey', 'key'), onHosts('/etc/booth/booth.conf', 'port=9929\n')],
-  [/^corosync (link|add-node)/, files({ 'corosync.conf': COROSYNC })],
+  [/^corosync (link|add-node)/, files({ 'corosync.conf': COROSYNC }), stopped],
   [/^corosync link update 1/, 'corosync link add alpha=10.1.0.1 beta=10.1.0.2'],
   [/^sbd /, sbdRuns, onHosts('/etc/sysconfig/sbd', 'SBD_DEVICE="/dev/disk/by-id/a;/dev/disk/by-id/b"\n')],
   [/^sbd purge crashdump/, onHosts('/etc/sysconfig/sbd', 'SBD_TIMEOUT_ACTION=flush,crashdump\n')],

@@ -15,7 +15,12 @@ function stateOf(site: Site): string {
   return JSON.stringify(site.all.map((node) => [votes.fileOf(node), votes.loaded.get(node), [...node.services]]));
 }
 
+const LINKS = 'LINK ID 0 udp\n\t\tnodeid:   2:\tdisconnected\nLINK ID 1 udp\n\t\tnodeid:   2:\tconnected\n';
+const MORE_VOTES: Layout = { members: NAMES, edit: ['expected_votes: 3', 'expected_votes: 7'] };
+const INVALID: Layout = { members: PAIR, edit: ['cluster_name: web', 'version: 3'] };
+
 const program: Program = (argv, _, input) => {
+  if (argv[0] === 'corosync-cfgtool') return { stdout: LINKS };
   if (argv[3] === '/bin/nope') return { status: 1 };
   return argv[3] === 'test-conf' && input.includes('version: 3')
     ? { status: 8, stderr: 'parse error in config' }
@@ -34,6 +39,11 @@ const REFUSALS: readonly (readonly [string, Layout, RegExp])[] = [
   [DEVICE, { members: PAIR }, /does not vote for host, beta.*were rolled back/s],
   ['corosync set totem.version 3', { members: PAIR }, /parse error in config/],
   ['corosync link add host=10.1.0.1 beta=10.7.0.2', { members: PAIR }, /10.7.0.2 is not a configured interface/],
+  ['corosync link remove 1', { members: PAIR, hasSecondLink: true }, /only connected link from host to node 2/],
+  ['corosync link update 0 options knet_link_priority=2', MORE_VOTES, /without quorum/],
+  ['corosync reload', MORE_VOTES, /differs between the nodes.*would leave host, beta, gamma without quorum/s],
+  ['corosync reload', INVALID, /parse error in config/],
+  ['corosync push', INVALID, /parse error in config/],
 ];
 
 t.test('a refused or failed command leaves the cluster as it was', async (t) => {
@@ -60,6 +70,9 @@ t.test('--dry-run changes nothing', async (t) => {
     ['cluster join -c beta', ['beta']],
     ...[
       'cluster remove gamma',
+      'corosync link update 0 options knet_link_priority=2',
+      'corosync push',
+      'corosync reload',
       'cluster remove --qdevice',
       DEVICE,
       'cluster restart --all',

@@ -10,8 +10,8 @@ const OTHERS = ['beta', 'gamma'];
 const DEVICE = 'cluster init qdevice -y --qnetd-hostname arbiter';
 const JOIN = 'cluster join -y -c beta';
 
-/** The command, the cluster before it, and then the running nodes with their votes. */
-type Case = readonly [line: string, before: Layout, running: readonly string[], expected: number];
+/** The command, the cluster before it, and then the running nodes with their votes and what they have loaded. */
+type Case = readonly [line: string, before: Layout, running: readonly string[], expected: number, loaded?: RegExp];
 
 const CASES: readonly Case[] = [
   ['cluster init -y', { members: [] }, ['host'], 1],
@@ -28,6 +28,11 @@ const CASES: readonly Case[] = [
   ['cluster remove -y --qdevice', { members: PAIR, hasDevice: true }, PAIR, 2],
   ['cluster remove -y --qdevice', { members: ['host'], hasDevice: true }, ['host'], 1],
   ['cluster rename db', { members: NAMES }, NAMES, 3],
+  ['corosync link add host=10.1.0.1 beta=10.1.0.2', { members: PAIR }, PAIR, 2, /^(?!.*ring2).*ring1/s],
+  ['corosync link update 0 options knet_link_priority=2', { members: NAMES }, NAMES, 3, /priority: 2/],
+  ['corosync link remove 1', { members: NAMES, hasSecondLink: true }, NAMES, 3, /^(?!.*ring1)/s],
+  ['corosync push', { members: NAMES, edit: ['web', 'db'] }, NAMES, 3],
+  ['corosync reload', { members: ['host'], edit: ['web', 'db'] }, ['host'], 1, /name: db/],
   ['cluster stop --all', { members: NAMES, hasDevice: true }, [], 0],
   ['cluster start --all', { members: NAMES, hasDevice: true, stopped: NAMES }, NAMES, 4],
   ['cluster restart --all', { members: NAMES, hasDevice: true }, NAMES, 4],
@@ -38,7 +43,8 @@ const CASES: readonly Case[] = [
 const FAULTS = ['Ctrl-C', 'death', 'peer loss'] as const;
 
 /** The answers to repeating a command that had made all its changes. */
-const FINISHED = /currently active|is not configured|not active|No QDevice configuration|Expected a different name/;
+const FINISHED =
+  /currently active|is not configured|not active|No QDevice configuration|Expected a different name|Duplicated ip|Link 1 does not/;
 
 /** @returns whether the command got as far as the fault */
 async function interrupt(site: Site, line: string, fault: (typeof FAULTS)[number], at: number): Promise<boolean> {
@@ -54,6 +60,8 @@ async function interrupt(site: Site, line: string, fault: (typeof FAULTS)[number
   await result.catch((error) => assert.match(String(error), /killed|Interrupted/));
   // Parallel requests of a dead command must end before the next command begins.
   await new Promise(setImmediate);
+  // As the prompt does after Ctrl-C.
+  site.shell.session.stack.splice(1);
   site.onChange = () => {};
   site.isDead = false;
   if (peer.down) site.boot(peer);
@@ -62,7 +70,7 @@ async function interrupt(site: Site, line: string, fault: (typeof FAULTS)[number
   return changes >= at;
 }
 
-function checkResult(site: Site, [line, , running, expected]: Case): void {
+function checkResult(site: Site, [line, , running, expected, loaded]: Case): void {
   const { votes, node } = site.shell;
   // Corosync cannot change the device of a single node without a gap. guards.test.ts shows that it must be idle.
   if (running.length !== 1 || !/--qnetd|--qdevice/.test(line)) assert.deepEqual(site.losses, []);
@@ -78,6 +86,7 @@ function checkResult(site: Site, [line, , running, expected]: Case): void {
     assert(member.services.get('pacemaker')?.enabled);
     assert.equal(member.services.get('corosync-qdevice')?.enabled, expected > running.length);
     assert.equal(member.services.get('sbd')?.active, line.startsWith('sbd configure'));
+    if (loaded) assert.match(votes.loaded.get(member) ?? '', loaded);
     if (line.includes('=40')) assert.match(String(member.files.get(SBD_FILE)), /=40/);
     if (line.includes('rename')) assert.match(String(votes.fileOf(member)), /cluster_name: db/);
   }
@@ -104,7 +113,8 @@ for (const each of CASES) {
           return;
         }
       }
-      t.ok(at > 5, `${fault} at ${at - 2} points`);
+      // A reload makes only three changes: the lock, the reload and the release.
+      t.ok(at > (line === 'corosync reload' ? 4 : 5), `${fault} at ${at - 2} points`);
     }
   });
 }

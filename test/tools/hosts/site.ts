@@ -1,5 +1,5 @@
 /** A cluster of fake nodes that counts every loss of quorum, and injects a fault at a given request. */
-import { mkdtempSync } from 'node:fs';
+import { mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Runner } from '../../../tools/hosts/runner.js';
 import type { BenchOptions } from '../../shell/harness.js';
@@ -14,14 +14,18 @@ export interface Layout {
   readonly members: readonly string[];
   readonly hasDevice?: boolean;
   readonly hasSbd?: boolean;
+  readonly hasSecondLink?: boolean;
+  /** An edit of the local corosync.conf that is neither copied nor loaded. */
+  readonly edit?: readonly [from: string, to: string];
   readonly stopped?: readonly string[];
   readonly down?: readonly string[];
 }
 
-function configuration({ members, hasDevice }: Layout): string {
+function configuration({ members, hasDevice, hasSecondLink }: Layout): string {
   const entries = members.map((name) => {
     const id = NAMES.indexOf(name) + 1;
-    return ` node {\n ring0_addr: 10.0.0.${id}\n name: ${name}\n nodeid: ${id}\n }\n`;
+    const second = hasSecondLink ? ` ring1_addr: 10.1.0.${id}\n` : '';
+    return ` node {\n ring0_addr: 10.0.0.${id}\n${second} name: ${name}\n nodeid: ${id}\n }\n`;
   });
   const device = ' device {\n model: net\n votes: 1\n net {\n host: arbiter\n algorithm: ffsplit\n }\n }\n';
   const votes = hasDevice ? device : ` two_node: ${Number(members.length === 2)}\n`;
@@ -64,6 +68,10 @@ export class Site {
       ])
         node(name).services.set(unit, { active: !stopped.includes(name), enabled: true });
       node(name).down = down.includes(name);
+    }
+    if (layout.edit) {
+      this.shell.votes.update();
+      writeFileSync(conf, text.replace(...layout.edit));
     }
     this.watch(runner);
   }

@@ -66,8 +66,12 @@ export class Votequorum {
     if (!this.loaded.has(node)) return undefined;
     if (name === 'corosync-quorumtool' && args.includes('-p')) return { stdout: this.status(node) };
     if (name === 'corosync-cmapctl') {
-      const names = entriesOf(this.text(node)).map((entry) => /name: (.*)/.exec(entry)?.[1]);
-      return { stdout: names.map((each, at) => `nodelist.node.${at}.name (str) = ${each}\n`).join('') };
+      const lines = entriesOf(this.text(node)).flatMap((entry, at) =>
+        [...entry.matchAll(/(name|ring\d_addr): (.*)/g)].map(
+          ([, key, value]) => `nodelist.node.${at}.${key} (str) = ${value}\n`,
+        ),
+      );
+      return { stdout: lines.join('') };
     }
     if (name !== 'corosync-cfgtool' || args[0] !== '-R') return undefined;
     for (const peer of this.peers(node)) this.loaded.set(peer, this.fileOf(peer) ?? this.text(peer));

@@ -1,7 +1,7 @@
-/** The step that gives all nodes one corosync.conf, and makes Corosync load it. */
+/** Steps that give all nodes one corosync.conf, and make Corosync load it. */
 
 import { CibError } from '../../../cib/result/error.js';
-import { parseLeniently } from '../../../daemon/corosync/document.js';
+import { parseLeniently, type Section } from '../../../daemon/corosync/document.js';
 import type { Step } from '../driver.js';
 import { everywhere, nodesWhere, onEach } from '../fanout.js';
 import type { HostEngine } from '../hosts.js';
@@ -26,6 +26,50 @@ async function reloadPartitions({ hosts }: HostEngine, views: ReadonlyMap<string
   }
 }
 
+export const NOT_RELOADED = 'Corosync is not running, therefore reload of the corosync configuration is not possible';
+
+/** @returns false if Corosync runs on none of the nodes */
+export async function reloadCluster(
+  engine: HostEngine,
+  nodes: readonly string[],
+  views: ReadonlyMap<string, QuorumView>,
+): Promise<boolean> {
+  await reloadPartitions(engine, views);
+  if (views.size > 0) return true;
+  // Corosync reports no votes while it is busy, or has no quorum provider.
+  const [running] = await nodesWhere(nodes, async (node) => (await engine.hosts.state(node, 'corosync')).running);
+  if (running !== undefined) await engine.hosts.reload(running);
+  return running !== undefined;
+}
+
+/** The distinct texts of corosync.conf on the nodes that answer. */
+async function filesOf({ hosts }: HostEngine, nodes: readonly string[]): Promise<string[]> {
+  const results = await onEach(nodes, hosts.readConfiguration);
+  return [...new Set(results.flatMap((result) => (result.ok ? (result.value ?? []) : [])))];
+}
+
+export const isInAnyFile = async (
+  engine: HostEngine,
+  nodes: readonly string[],
+  test: (root: Section) => boolean,
+): Promise<boolean> => (await filesOf(engine, nodes)).some((text) => test(parseLeniently(text)));
+
+/** For a reload of the files as they are. Each member loads its own, and the highest expected votes apply to all. */
+export async function checkReload(engine: HostEngine, views: ReadonlyMap<string, QuorumView>): Promise<void> {
+  const members = [...views].flatMap(([node, view]) =>
+    view.members.map(({ id, name }) => (id === view.self ? node : name)),
+  );
+  const files = await filesOf(engine, [...new Set(members)]);
+  if (files.length > 1) engine.warn('corosync.conf differs between the nodes, and each loads its own');
+  refuseLoss(engine, files.map((text) => lossByLoading(views, text)).find(Boolean));
+}
+
+/** Reloads the partition of one node. */
+export async function reloadSteps(engine: HostEngine, node: string): Promise<Step[]> {
+  await checkReload(engine, await viewsOf(engine, [node]));
+  return [{ name: 'reload', title: 'Reloading corosync.conf', run: () => engine.hosts.reload(node) }];
+}
+
 /** @param reloads false for a change that Corosync takes only when it starts */
 export function configurationStep(engine: HostEngine, nodes: readonly string[], text: string, reloads = true): Step {
   const { hosts } = engine;
@@ -45,11 +89,7 @@ export function configurationStep(engine: HostEngine, nodes: readonly string[], 
       const views = await viewsOf(engine, nodes);
       refuseLoss(engine, lossByLoading(views, text));
       progress = 'reloaded';
-      if (views.size > 0) return reloadPartitions(engine, views);
-      // Corosync reports no votes while it is busy, or has no quorum provider.
-      const [running] = await nodesWhere(nodes, async (node) => (await hosts.state(node, 'corosync')).running);
-      if (running !== undefined) await hosts.reload(running);
-      else engine.warn('Corosync is not running, therefore reload of the corosync configuration is not possible');
+      if (!(await reloadCluster(engine, nodes, views))) engine.warn(NOT_RELOADED);
     },
     async verify() {
       const root = parseLeniently(text);

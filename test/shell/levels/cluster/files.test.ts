@@ -63,7 +63,7 @@ t.test('corosync.conf of all nodes', async (t) => {
   node('gamma').files.set(conf, Buffer.from('totem {\n'));
   t.match(await step('corosync pull gamma'), { ok: false, said: /totem is not closed/ });
   t.equal(readFileSync(conf, 'utf8'), other, 'what cannot be read is not taken');
-  t.match(await step('corosync reload'), { ok: true, log: ['host: corosync-cfgtool -R'] });
+  t.match(await step('corosync reload'), { ok: true, log: [/test-conf/, 'host: corosync-cfgtool -R'] });
 });
 
 t.test('the state of corosync', async (t) => {

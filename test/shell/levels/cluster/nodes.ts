@@ -104,8 +104,9 @@ const ADDRESSES = `1: lo    inet 127.0.0.1/8 scope host lo\\       valid_lft for
 `;
 
 /** A host on which everything that is run goes well. */
-export const willing: Program = ([name, ...args], { files }) => {
-  if (name === 'ip') return { stdout: args.includes('route') ? 'default via 10.0.0.254 dev eth0\n' : ADDRESSES };
+export const willing: Program = ([name, ...args], { name: node, files }) => {
+  const addresses = node === 'beta' ? ADDRESSES.replace('10.1.0.1', '10.1.0.2') : ADDRESSES;
+  if (name === 'ip') return { stdout: args.includes('route') ? 'default via 10.0.0.254 dev eth0\n' : addresses };
   if (name === 'ssh-keygen' && args[0] !== '-y') files.set(`${args.at(-1)}.pub`, Buffer.from('ssh-ed25519 KEY host\n'));
   if (name === 'ping') return { status: 1 };
   // No firewall is installed.

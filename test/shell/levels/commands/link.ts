@@ -38,7 +38,8 @@ export const LINK_ROWS: LevelRows = {
     remove: [
       {
         run: ['corosync link add alpha=10.1.0.1 beta=10.1.0.2', 'corosync link remove 1'],
-        prints: 'INFO: link 1 removed\nINFO: Run `corosync push` to copy the configuration to the other nodes\n',
+        prints:
+          'WARNING: alpha: cannot be reached by ssh\nINFO: link 1 removed\nINFO: Run `corosync push` to copy the configuration to the other nodes\n',
       },
       {
         run: 'corosync link remove 0',

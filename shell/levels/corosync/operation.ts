@@ -1,0 +1,31 @@
+/** What the commands share that take corosync.conf to other nodes. */
+
+import { isLab } from '../../../daemon/host/lab.js';
+import { configurationText } from '../../../tools/hosts/corosync/file.js';
+import { rejectionOf } from '../../../tools/hosts/corosync/validate.js';
+import type { Setup } from '../../../tools/hosts/setup.js';
+import type { Grammar } from '../../grammar/argument.js';
+import type { Session } from '../../session.js';
+import { setupFor } from '../cluster/manner.js';
+
+/** Accepts --dry-run before or after the arguments. */
+export const withDryRun = <Input>(grammar: Grammar<Input>): Grammar<{ input: Input; dryRun: boolean }> => ({
+  usage: `[--dry-run] ${grammar.usage}`.trim(),
+  read(reader, session) {
+    const dryRun = (reader.keyword('--dry-run') ?? reader.takeLast(/--dry-run/)) !== undefined;
+    return { input: grammar.read(reader, session), dryRun };
+  },
+});
+
+export const engineFor = (session: Session, dryRun: boolean): Promise<Setup> =>
+  setupFor(session, { quiet: !dryRun, yes: true, inLab: true, dryRun, sharesConnection: true });
+
+/** Adds this host, which may have another name than its node. A lab's client has no files of its own. */
+export const withThisHost = ({ env, host }: Session, nodes: readonly string[]): readonly string[] =>
+  nodes.includes(host) || (isLab(env) && env['METRONOME_NODE'] === undefined) ? nodes : [host, ...nodes];
+
+/** @throws CibError `EINVAL` if Corosync rejects the local file, unless the operation is forced */
+export async function checkLocalFile({ context, runner, isForced }: Setup): Promise<void> {
+  const rejection = await rejectionOf(context, runner, undefined, configurationText(context.env));
+  if (rejection && !isForced) throw rejection;
+}
