@@ -12,7 +12,10 @@ import { nodesOf } from './nodes.js';
  * @throws CibError `old_data` if others changed the same places meanwhile
  */
 export async function changeCib(client: CibClient, edit: (cib: Element) => void): Promise<boolean> {
-  const before = (await client.call({ operation: 'query' })).output as Element;
+  return writeEdit(client, (await client.call({ operation: 'query' })).output as Element, edit);
+}
+
+async function writeEdit(client: CibClient, before: Element, edit: (cib: Element) => void): Promise<boolean> {
   const after = before.clone();
   edit(after);
   const difference = (to: Element) => diff(before, to, { ignoreVersion: true, exact: true });
@@ -34,6 +37,8 @@ export function deleteNode(client: CibClient, name: string): Promise<boolean> {
   // The daemons may still be updating the node's state.
   return retrying(
     () => client.call({ operation: 'query' }),
-    async () => () => changeCib(client, edit),
+    async ({ output }) =>
+      () =>
+        writeEdit(client, output as Element, edit),
   );
 }
