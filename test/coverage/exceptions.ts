@@ -20,7 +20,7 @@ export const EXCEPTIONS: readonly Exception[] = [
   { reason: HOSTS, test: 'companions/migration', commands: ['crm cluster migrate'] },
   { reason: HOSTS, test: 'system/upgrade', commands: ['crm cluster upgrade'] },
   { reason: HOSTS, test: 'system/director/site', commands: ['ipvsadm', 'ldirectord'] },
-  { reason: HOSTS, commands: ['pcs booth restart', 'pcs stonith sbd disable'] },
+  { reason: HOSTS, commands: ['pcs booth restart'] },
   {
     reason: `${HOSTS}; internal, for upstream's pcsd and web UI`,
     commands: [

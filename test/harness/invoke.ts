@@ -23,6 +23,7 @@ export interface World {
   /** Daemons that run; by default there are none. */
   readonly attributes?: Attributes;
   readonly fencer?: Fencer;
+  readonly askPcsd?: Context['askPcsd'];
   /** Connect to the daemons of the lab node that `env` names. */
   readonly isLive?: boolean;
 }
@@ -57,6 +58,7 @@ export async function inWorld(
     terminal: world.terminal ?? false,
     now: () => world.now ?? new Date(),
     stdin: async () => world.stdin ?? '',
+    askPcsd: world.askPcsd,
     write: out,
     warn: err,
     log: (level, source, text) => {

@@ -7,7 +7,16 @@ import { inNamespace } from '../harness/namespace.js';
 const PREPARE = `set -e
 mkdir -p /run/systemd/system /etc/corosync
 printf 'totem {\\n}\\n' > /etc/corosync/corosync.conf
-printf '#!/bin/sh\\necho "$*" >> /run/asked\\n' > /run/systemctl
+cat > /run/systemctl <<'END'
+#!/bin/sh
+echo "$*" >> /run/asked
+for unit; do :; done
+case $1 in
+  start) touch "/run/$unit";;
+  stop) rm "/run/$unit";;
+  show) [ -e "/run/$unit" ] && echo LoadState=loaded && echo ActiveState=active;;
+esac
+END
 chmod +x /run/systemctl`;
 
 if (inNamespace(['nsenter']))

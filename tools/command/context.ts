@@ -1,5 +1,6 @@
 import type { Sleep } from '../../daemon/clients/cib/changes.js';
 import type { CibClient } from '../../daemon/clients/cib/client.js';
+import type { ask } from '../../daemon/clients/pcsd/request.js';
 import type { Daemons } from './daemons.js';
 
 /** What a command may know of the world: handed in, so that commands run in-process under test. */
@@ -19,6 +20,8 @@ export interface Context extends Daemons {
   now(): Date;
   /** Let so many milliseconds pass; real ones, if this is absent. */
   sleep?: Sleep;
+  /** Sends a request to pcsd; over HTTPS, if this is absent. */
+  readonly askPcsd?: typeof ask | undefined;
   /** Replaces the line of progress; an empty text erases it. Absent unless standard error is a terminal. */
   readonly progress?: ((text: string) => void) | undefined;
   /** Command line of the program that runs this one, where that can be told. */

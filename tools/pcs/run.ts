@@ -97,7 +97,9 @@ async function perform(
   words: readonly string[],
   context: PcsContext,
 ): Promise<Answer | undefined> {
-  if (context.has('dry-run')) return (await import('./cli/dry-run.js')).dryRun(command, words, context);
+  // A command on hosts lists the option, and shows its own steps.
+  if (context.has('dry-run') && !command.options?.includes('dry-run'))
+    return (await import('./cli/dry-run.js')).dryRun(command, words, context);
   context.createMissingFile();
   return (await command.run(words, context)) ?? undefined;
 }
@@ -159,6 +161,8 @@ export function checkOptions({ options = [], formats = [], changed }: PcsCommand
         : { hint: `Syntax has changed from previous version. See 'man pcs' -> Changes in pcs-${changed}.` },
     );
   }
+  if (options.includes('dry-run') && given.has('dry-run') && given.has('corosync_conf'))
+    throw new CommandLineError("Cannot specify '--dry-run' when '--corosync_conf' is specified");
   const format = formatOf(given);
   const all: readonly OutputFormat[] = ['text', ...formats];
   if (all.includes(format)) return;

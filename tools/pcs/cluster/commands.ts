@@ -25,12 +25,12 @@ import { showConfiguration } from './show.js';
 import { uidgid } from './uidgid.js';
 import { generateUuid, updateConfiguration } from './update.js';
 
-const LINK_OPTIONS = ['corosync_conf', 'force', 'skip-offline', 'request-timeout'] as const;
+const LINK_OPTIONS = ['corosync_conf', 'force', 'skip-offline', 'request-timeout', 'dry-run'] as const;
 
 const removeLink: PcsCommand = {
   syntax: '<linknumber>...',
   help: 'Remove links; at least one must remain.',
-  options: ['corosync_conf', 'skip-offline', 'request-timeout'],
+  options: ['corosync_conf', 'skip-offline', 'request-timeout', 'dry-run'],
   run: removeLinks,
 };
 
@@ -63,7 +63,7 @@ export const CLUSTER: Noun = {
       help: 'Create a cluster. See corosync.conf(5) for the options; knet traffic is encrypted by default.',
       options: [
         ...(['force', 'no-cluster-uuid', 'wait', 'start', 'enable', 'no-keys-sync'] as const),
-        ...(['corosync_conf', 'overwrite'] as const),
+        ...(['corosync_conf', 'overwrite', 'dry-run'] as const),
       ],
       run: setup,
     },
@@ -80,7 +80,7 @@ export const CLUSTER: Noun = {
         update: {
           syntax: '[transport <options>] [compression <options>] [crypto <options>] [totem <options>]',
           help: 'Change options of Corosync; an empty value removes one.',
-          options: ['corosync_conf'],
+          options: ['corosync_conf', 'dry-run'],
           run: updateConfiguration,
         },
         uuid: {
@@ -88,7 +88,7 @@ export const CLUSTER: Noun = {
             generate: {
               syntax: '[--force]',
               help: 'Generate a cluster UUID.',
-              options: ['force', 'corosync_conf'],
+              options: ['force', 'corosync_conf', 'dry-run'],
               run: generateUuid,
             },
           },
@@ -129,7 +129,13 @@ export const CLUSTER: Noun = {
     node: NODE,
     link: LINK,
     reload: {
-      commands: { corosync: { help: 'Reload the Corosync configuration.', run: reloadCorosync } },
+      commands: {
+        corosync: {
+          help: 'Reload the Corosync configuration. A reload that would cost quorum needs --force.',
+          options: ['force', 'dry-run'],
+          run: reloadCorosync,
+        },
+      },
     },
     auth: {
       syntax: '[<host name> [addr=<address>[:<port>]]]... [-u <username>] [-p <password>]',
@@ -142,7 +148,7 @@ export const CLUSTER: Noun = {
         corosync: {
           syntax: '[<path>]',
           help: 'Distribute a new Corosync authkey to all nodes, read from a file or generated.',
-          options: ['force', 'request-timeout', 'skip-offline'],
+          options: ['force', 'request-timeout', 'skip-offline', 'dry-run'],
           run: changeKey,
         },
       },
@@ -167,13 +173,13 @@ export const CLUSTER: Noun = {
     rename: {
       syntax: '<new name>',
       help: 'Rename the cluster. It must be stopped.',
-      options: ['force', 'skip-offline'],
+      options: ['force', 'skip-offline', 'dry-run'],
       run: renameCluster,
     },
     start: {
       syntax: '[--all | <node>...] [--wait[=<n>]]',
       help: 'Start the cluster on this host, on others, or on all.',
-      options: ['wait', 'all', 'request-timeout', 'corosync_conf'],
+      options: ['wait', 'all', 'request-timeout', 'corosync_conf', 'dry-run'],
       run: start,
     },
     stop: {
@@ -181,19 +187,19 @@ export const CLUSTER: Noun = {
       help:
         'Stop the cluster on this host, on others, or on all. The remaining nodes must keep quorum, unless --force ' +
         'is given. It always waits until the services have stopped, so --wait has no effect.',
-      options: ['all', 'force', 'request-timeout', 'pacemaker', 'corosync', 'wait'],
+      options: ['all', 'force', 'request-timeout', 'pacemaker', 'corosync', 'wait', 'dry-run'],
       run: stop,
     },
     enable: {
       syntax: '[--all | <node>...]',
       help: 'Enable the cluster services at boot.',
-      options: ['all', 'request-timeout'],
+      options: ['all', 'request-timeout', 'dry-run'],
       run: enable('enable'),
     },
     disable: {
       syntax: '[--all | <node>...]',
       help: 'Disable the cluster services at boot.',
-      options: ['all', 'request-timeout'],
+      options: ['all', 'request-timeout', 'dry-run'],
       run: enable('disable'),
     },
     destroy: {
@@ -201,7 +207,7 @@ export const CLUSTER: Noun = {
       help:
         'Stop the cluster, disable its services and sbd, and permanently delete its configuration on this node, or on ' +
         'all nodes with --all. On a terminal, it needs --yes.',
-      options: ['all', 'force', 'request-timeout', 'yes'],
+      options: ['all', 'force', 'request-timeout', 'yes', 'dry-run'],
       run: destroy,
     },
     kill: {
@@ -231,7 +237,7 @@ export const CLUSTER: Noun = {
       commands: {
         corosync: {
           help: 'Copy the local corosync.conf to all nodes.',
-          options: ['request-timeout'],
+          options: ['request-timeout', 'dry-run'],
           run: sync,
         },
       },

@@ -1,13 +1,17 @@
 import { CibError } from '../../../cib/result/error.js';
 import { type Section, sectionsAt, setValue, valueIn } from '../../../daemon/corosync/document.js';
 import { addressKey, deleteLink, interfacesOf, setLinkOptions } from '../../hosts/corosync/edit.js';
+import { isLinkHalfApplied } from '../../hosts/steps/links.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
 import { byKeyword, pairs } from '../cli/words.js';
 import { prune, sorted } from '../corosync/edit.js';
 import { LINKS, linkOptions, membersOf, optionOf, transportOf } from '../corosync/facts.js';
+import { knownNodes as knownMembers } from '../corosync/save.js';
+import { pcsdEngine } from '../hosts/engine.js';
 import { listed, plural } from '../output/text.js';
 import { knownNodes } from '../resource/remote.js';
+import { runTool } from '../system/tool.js';
 import type { Options } from '../validation/checks.js';
 import { checkKnetLink, checkUdpLink, typeOf } from './check.js';
 import { broadcasting, written } from './new.js';
@@ -38,13 +42,28 @@ function setLink(root: Section, number: string, addresses: Options, options: Opt
   prune(root);
 }
 
+/** Whether the addition or removal of a link was interrupted. */
+async function isUnfinished(context: PcsContext, root: Section, link: string): Promise<boolean> {
+  const nodes = knownMembers(context, root);
+  if (nodes.length === 0) return false;
+  const { output } = await runTool(context, 'corosync-cmapctl', ['nodelist.']);
+  return isLinkHalfApplied(pcsdEngine(context), nodes, root, link, output);
+}
+
 /** `pcs cluster link add` */
 export async function addLink(words: readonly string[], context: PcsContext): Promise<void> {
   if (words.length === 0) throw new CommandLineError();
   const { addresses, options } = linkIn(words);
   const { reports } = context;
-  const others = await addressesInCib(context);
+  const others = new Set(await addressesInCib(context));
   await change(context, async (root) => {
+    const same = numbersOf(root).find((link) =>
+      membersOf(root).every(({ name = '', addresses: own }) => own.get(Number(link)) === addresses.get(name)),
+    );
+    if (same !== undefined && (await isUnfinished(context, root, same))) {
+      deleteLink(root, same);
+      for (const address of addresses.values()) others.delete(address);
+    }
     const existing = numbersOf(root);
     checkTransport(context, root, 'adding');
     if (existing.length >= LINKS) {
@@ -65,7 +84,7 @@ export async function addLink(words: readonly string[], context: PcsContext): Pr
     }
     reports.check();
     const free = Array.from({ length: LINKS }, (_, link) => String(link)).find((link) => !existing.includes(link));
-    setLink(root, given ?? (free as string), addresses, options);
+    setLink(root, given ?? same ?? (free as string), addresses, options);
     return undefined;
   });
 }
@@ -74,7 +93,7 @@ export async function addLink(words: readonly string[], context: PcsContext): Pr
 export async function removeLinks(numbers: readonly string[], context: PcsContext): Promise<void> {
   if (numbers.length === 0) throw new CommandLineError();
   const { reports } = context;
-  await change(context, (root) => {
+  await change(context, async (root) => {
     checkTransport(context, root, 'removing');
     reports.check();
     const existing = numbersOf(root);
@@ -88,6 +107,7 @@ export async function removeLinks(numbers: readonly string[], context: PcsContex
       );
     }
     const unknown = new Set(numbers.filter((number) => !existing.includes(number)));
+    for (const number of unknown) if (await isUnfinished(context, root, number)) unknown.delete(number);
     if (unknown.size > 0) {
       reports.error(
         `Cannot remove non-existent ${plural(unknown.size, 'link')} ${listed(unknown)}, existing links: ${listed(existing)}`,

@@ -1,14 +1,22 @@
 import { randomBytes } from 'node:crypto';
 import { readKnownHosts } from '../../../daemon/clients/pcsd/known-hosts-file.js';
 import { readWhole } from '../../../daemon/host/fs/read.js';
+import type { Step } from '../../hosts/driver.js';
+import { nodesWhere } from '../../hosts/fanout.js';
+import { lossByChange, refuseLoss, viewsOf } from '../../hosts/quorum.js';
+import { checkReload, NOT_RELOADED, reloadCluster } from '../../hosts/steps/configuration.js';
+import { startStep } from '../../hosts/steps/stack.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { readCorosync, reasonOf } from '../corosync/file.js';
-import { nodeNames, reload } from '../corosync/save.js';
-import { demand } from '../hosts/client.js';
-import { sendFiles } from '../hosts/files.js';
+import { nodeNames } from '../corosync/save.js';
+import { demand, onlineNodes } from '../hosts/client.js';
+import { changeHosts, type PcsdEngine } from '../hosts/engine.js';
+import { type SentFile, type SentFiles, sendFiles } from '../hosts/files.js';
+import { reporting, requestStep } from '../hosts/steps.js';
 import { listed, plural } from '../output/text.js';
 import { untilStarted } from './operate.js';
+import { recordedSetup, recordSetup } from './setup-record.js';
 
 /** Hosts are made into a cluster, through their pcsd. */
 
@@ -72,39 +80,67 @@ function checkVersions({ reports }: PcsContext, infos: readonly (readonly [strin
   }
 }
 
-/**
- * The configuration comes last: until all hosts have the keys, none of them is a node.
- * @param corosync text of corosync.conf
- */
-export async function setUpHosts(context: PcsContext, names: readonly string[], corosync: string): Promise<void> {
-  const { reports } = context;
-  await checkHosts(context, names);
-  const all = async (action: string, form: Readonly<Record<string, string>>, done?: string): Promise<void> => {
-    const answered = await demand(context, names, action, form);
-    if (done !== undefined) for (const name of answered.keys()) reports.info(`${name}: ${done}`);
-    reports.check();
-  };
-  reports.info(`Destroying cluster on hosts: ${listed(names)}...`);
-  await all('cluster_destroy', {}, 'Successfully destroyed cluster');
-  const known = Object.entries(readKnownHosts(context).known_hosts).filter(([name]) => names.includes(name));
-  const change = { known_hosts_add: Object.fromEntries(known), known_hosts_remove: {} };
-  await all('known_hosts_change', { data_json: JSON.stringify(change) });
-  const key = (type: string) => ({ type, data: randomBytes(KEY_BYTES).toString('base64'), rewrite_existing: true });
-  await sendFiles(context, names, {
-    'corosync authkey': key('corosync_authkey'),
-    'pacemaker authkey': key('pcmk_remote_authkey'),
+export const filesStep = (context: PcsContext, nodes: readonly string[], files: SentFiles): Step => ({
+  name: 'files',
+  title: `Sending ${listed(Object.keys(files))} to ${nodes.join(', ')}`,
+  run: () => sendFiles(context, nodes, files),
+});
+
+export const keyFile = (type: string, key: Buffer = randomBytes(KEY_BYTES)): SentFile => ({
+  type,
+  data: key.toString('base64'),
+  rewrite_existing: true,
+});
+
+/** @param wanted the text of corosync.conf */
+export async function setUpHosts(context: PcsContext, names: readonly string[], wanted: string): Promise<void> {
+  const nodes = await onlineNodes(context, names);
+  await changeHosts(context, 'setup', { nodes }, async (engine) => {
+    const recorded = engine.isForced ? undefined : recordedSetup(context, wanted);
+    const fresh = recorded === undefined ? nodes : await hostsLeftToSetUp(engine, nodes, recorded);
+    await checkHosts(context, fresh);
+    const heading = (verb: string): string => `${verb} cluster on hosts: ${listed(nodes)}...`;
+    const enable = requestStep(engine, nodes, 'cluster_enable', {
+      heading: heading('Enabling'),
+      success: 'Cluster enabled',
+    });
+    const start = startStep(engine, nodes, reporting(context, { heading: heading('Starting') }));
+    return [
+      ...(fresh.length > 0 ? installSteps(engine, nodes, fresh, recorded ?? wanted) : []),
+      { name: 'report', run: async () => context.reports.info('Cluster has been successfully set up.') },
+      ...(context.has('enable') ? [enable] : []),
+      ...(context.has('start') ? [start] : []),
+      { name: 'record', run: async () => recordSetup(context, undefined) },
+    ];
   });
-  const configuration = { type: 'corosync_conf', data: corosync, rewrite_existing: true };
-  await sendFiles(context, names, { 'corosync.conf': configuration });
-  reports.info('Cluster has been successfully set up.');
-  if (context.has('enable')) {
-    reports.info(`Enabling cluster on hosts: ${listed(names)}...`);
-    await all('cluster_enable', {}, 'Cluster enabled');
-  }
-  if (!context.has('start')) return;
-  reports.info(`Starting cluster on hosts: ${listed(names)}...`);
-  await all('cluster_start', {});
-  if (context.has('wait')) await untilStarted(context, names);
+  if (context.has('start')) await untilStarted(context, { nodes });
+}
+
+/** The hosts that lack an interrupted setup's file. They mean new keys for all, so then a running host counts, too. */
+async function hostsLeftToSetUp({ hosts }: PcsdEngine, nodes: readonly string[], text: string): Promise<string[]> {
+  const lacking = await nodesWhere(nodes, async (node) => (await hosts.readConfiguration(node)) !== text);
+  if (lacking.length === 0) return [];
+  return nodesWhere(nodes, async (node) => lacking.includes(node) || (await hosts.state(node, 'corosync')).running);
+}
+
+/** The configuration comes last: until all hosts have the keys, none of them is a node. Only `fresh` are wiped. */
+function installSteps(engine: PcsdEngine, nodes: readonly string[], fresh: readonly string[], text: string): Step[] {
+  const { pcs: context } = engine;
+  const known = Object.entries(readKnownHosts(context).known_hosts).filter(([name]) => nodes.includes(name));
+  const change = { known_hosts_add: Object.fromEntries(known), known_hosts_remove: {} };
+  return [
+    requestStep(engine, fresh, 'cluster_destroy', {
+      heading: `Destroying cluster on hosts: ${listed(fresh)}...`,
+      success: 'Successfully destroyed cluster',
+    }),
+    requestStep(engine, nodes, 'known_hosts_change', { form: () => ({ data_json: JSON.stringify(change) }) }),
+    filesStep(context, nodes, {
+      'corosync authkey': keyFile('corosync_authkey'),
+      'pacemaker authkey': keyFile('pcmk_remote_authkey'),
+    }),
+    { name: 'record', run: async () => recordSetup(context, text) },
+    filesStep(context, nodes, { 'corosync.conf': { type: 'corosync_conf', data: text, rewrite_existing: true } }),
+  ];
 }
 
 /** `pcs cluster authkey corosync`: a new key by which nodes know each other, random if none is given. */
@@ -119,15 +155,28 @@ export async function changeKey([path, ...others]: readonly string[], context: P
     );
   }
   reports.check();
-  const online = [...(await demand(context, names, 'check_auth')).keys()];
-  reports.check();
+  const online = await onlineNodes(context, names);
   if (online.length === 0)
     throw new Refused(
       'Unable to perform operation on any available node/host, therefore it is not possible to continue',
     );
-  const key = { type: 'corosync_authkey', data: data.toString('base64'), rewrite_existing: true };
-  await sendFiles(context, online, { 'corosync authkey': key });
-  await reload(context, online);
+  await changeHosts(context, 'authkey', { nodes: online }, async (engine) => {
+    const views = await viewsOf(engine, online);
+    await checkReload(engine, views);
+    // A skipped member keeps the old key, and drops out.
+    const loss = lossByChange(views, 'Changing the key', (tally) => ({
+      ...tally,
+      members: tally.members.filter(({ name }) => online.includes(name) || !names.includes(name)),
+    }));
+    refuseLoss(engine, loss);
+    // One step, so that Ctrl-C does not leave a key that is stored but not loaded.
+    const run = async (): Promise<void> => {
+      await sendFiles(context, online, { 'corosync authkey': keyFile('corosync_authkey', data) });
+      if (await reloadCluster(engine, online, await viewsOf(engine, online))) return;
+      for (const node of online) reports.warning(`${node}: ${NOT_RELOADED}`);
+    };
+    return [{ name: 'authkey', title: `Replacing and reloading the Corosync key on ${online.join(', ')}`, run }];
+  });
 }
 
 function readKey(path: string): Buffer {

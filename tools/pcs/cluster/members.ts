@@ -4,10 +4,12 @@ import { type Section, valueIn } from '../../../daemon/corosync/document.js';
 import { reasonOn } from '../../../daemon/host/processes/host-error.js';
 import { PATHS } from '../../../daemon/pcsd/host.js';
 import { deleteNodes, insertNode, nodeSections } from '../../hosts/corosync/edit.js';
+import type { Step } from '../../hosts/driver.js';
 import { ifReachable } from '../../hosts/fanout.js';
 import { lossByStopping } from '../../hosts/quorum.js';
-import { isHalfApplied } from '../../hosts/steps/configuration.js';
+import { checkVotes, configurationStep, isHalfApplied } from '../../hosts/steps/configuration.js';
 import { removalSteps } from '../../hosts/steps/removal.js';
+import { startStep } from '../../hosts/steps/stack.js';
 import { sendAllBooths } from '../booth/transfer.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
@@ -15,17 +17,18 @@ import { distinct } from '../cli/words.js';
 import { prune, settleTwoNode } from '../corosync/edit.js';
 import { deviceOf, membersOf, optionOf, transportOf } from '../corosync/facts.js';
 import { layout, readCorosync, textOf } from '../corosync/file.js';
-import { knownNodes, nodeNames, saveCorosync } from '../corosync/save.js';
+import { knownNodes, nodeNames, readyNodes } from '../corosync/save.js';
 import { askApi, demand } from '../hosts/client.js';
-import { changeHosts, pcsdEngine } from '../hosts/engine.js';
-import { type SentFiles, sendFiles } from '../hosts/files.js';
+import { changeHosts, type PcsdEngine, pcsdEngine } from '../hosts/engine.js';
+import type { SentFiles } from '../hosts/files.js';
+import { reporting, requestStep } from '../hosts/steps.js';
 import { listed } from '../output/text.js';
 import { setUpCertificates } from '../quorum/certificates.js';
-import { enableSbdOn, isSbdWord, planSbd } from '../stonith/sbd-new-node.js';
+import { isSbdWord, planSbd } from '../stonith/sbd-new-node.js';
 import { placeOf } from '../system/settings.js';
 import { runTool } from '../system/tool.js';
 import { checkNodes } from './check.js';
-import { checkHosts } from './live.js';
+import { checkHosts, filesStep, keyFile } from './live.js';
 import { nodesIn } from './new.js';
 import { untilStarted } from './operate.js';
 import { addressOf } from './remote-hosts.js';
@@ -55,7 +58,7 @@ export async function addNode(words: readonly string[], context: PcsContext): Pr
   if (existing) {
     const isSame = [...existing.addresses.values()].join() === node.addresses.join();
     if (isSame && (await ifReachable(isHalfApplied(pcsdEngine(context), knownNodes(context, root), textOf(context)))))
-      return finishAdding(context, root, name);
+      return admit(context, root, name, () => []);
     reports.error(`Node names ${listed([name])} are already used by existing nodes; please, use other names`);
   }
   const used = node.addresses.filter((address) =>
@@ -76,26 +79,54 @@ export async function addNode(words: readonly string[], context: PcsContext): Pr
   reports.check();
   await checkHosts(context, [name]);
   const sbdSettings = await planSbd(context, nodeNames(root), name, words.filter(isSbdWord));
-  await demand(context, [name], 'cluster_destroy');
-  if (sbdSettings !== undefined) await enableSbdOn(context, name, sbdSettings);
-  const change = { known_hosts_add: readKnownHosts(context).known_hosts, known_hosts_remove: {} };
-  await demand(context, [name], 'known_hosts_change', { data_json: JSON.stringify(change) });
-  await setUpCertificates(context, root, [name]);
-  await sendAllBooths(context, [name]);
-  const keys = ownKeys(context);
-  if (Object.keys(keys).length > 0) await sendFiles(context, [name], keys);
   insertNode(root, name, node.addresses);
   settleTwoNode(root);
-  await finishAdding(context, root, name);
+  await admit(context, root, name, (engine) => preparationSteps(engine, root, [name], sbdSettings));
 }
 
-async function finishAdding(context: PcsContext, root: Section, name: string): Promise<void> {
-  const { reports } = context;
-  await saveCorosync(context, root);
-  if (context.has('enable')) await demand(context, [name], 'cluster_enable');
-  if (context.has('start')) await demand(context, [name], 'cluster_start');
-  reports.check();
-  if (context.has('start') && context.has('wait')) await untilStarted(context, [name]);
+function preparationSteps(
+  engine: PcsdEngine,
+  root: Section,
+  nodes: readonly string[],
+  sbd: string | undefined,
+): Step[] {
+  const { pcs: context } = engine;
+  const change = { known_hosts_add: readKnownHosts(context).known_hosts, known_hosts_remove: {} };
+  const keys = ownKeys(context);
+  return [
+    requestStep(engine, nodes, 'cluster_destroy'),
+    ...(sbd === undefined
+      ? []
+      : [
+          requestStep(engine, nodes, 'set_sbd_config', { form: () => ({ config: sbd }) }),
+          requestStep(engine, nodes, 'sbd_enable'),
+        ]),
+    requestStep(engine, nodes, 'known_hosts_change', { form: () => ({ data_json: JSON.stringify(change) }) }),
+    { name: 'qdevice', run: () => setUpCertificates(context, root, nodes) },
+    { name: 'booth', run: () => sendAllBooths(context, nodes) },
+    ...(Object.keys(keys).length > 0 ? [filesStep(context, nodes, keys)] : []),
+  ];
+}
+
+/** @param root corosync.conf with the new node */
+async function admit(
+  context: PcsContext,
+  root: Section,
+  name: string,
+  prepare: (engine: PcsdEngine) => Step[],
+): Promise<void> {
+  const nodes = await readyNodes(context, root);
+  const text = layout(root);
+  await changeHosts(context, 'join', { nodes }, async (engine) => {
+    await checkVotes(engine, nodes, text);
+    return [
+      ...prepare(engine),
+      configurationStep(engine, nodes, text),
+      ...(context.has('enable') ? [requestStep(engine, [name], 'cluster_enable')] : []),
+      ...(context.has('start') ? [{ ...startStep(engine, [name], reporting(context)), isIrreversible: true }] : []),
+    ];
+  });
+  if (context.has('start')) await untilStarted(context, { nodes: [name] });
 }
 
 /** `pcs cluster node add-outside` */
@@ -122,10 +153,7 @@ function ownKeys({ env }: PcsContext): SentFiles {
     return Object.fromEntries(
       keys
         .filter(({ place }) => existsSync(place))
-        .map(({ title, type, place }) => [
-          title,
-          { type, data: readFileSync(place).toString('base64'), rewrite_existing: true },
-        ]),
+        .map(({ title, type, place }) => [title, keyFile(type, readFileSync(place))]),
     );
   } catch (error) {
     throw new Refused(`Unable to read the keys of the cluster: ${(error as Error).message}`);
@@ -164,7 +192,7 @@ export async function removeNodes(names: readonly string[], context: PcsContext)
   );
   prune(root);
   settleTwoNode(root);
-  await changeHosts(context, 'remove', all, async (engine) => {
+  await changeHosts(context, 'remove', { nodes: all }, async (engine) => {
     if (!engine.isForced && (await lossByStopping(engine, names)))
       throw new Refused('Stopping the node(s) will cause a loss of the quorum, use --force to override');
     const steps = await removalSteps(engine, {
@@ -178,7 +206,7 @@ export async function removeNodes(names: readonly string[], context: PcsContext)
       },
       forget: (node, via) => forget(context, node, names.includes(engine.context.host) ? via : undefined),
     });
-    reports.info(`Destroying cluster on hosts: ${listed(names)}...`);
+    if (!engine.isDryRun) reports.info(`Destroying cluster on hosts: ${listed(names)}...`);
     return steps;
   });
 }

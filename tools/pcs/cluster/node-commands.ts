@@ -22,7 +22,7 @@ const noGuest: PcsCommand = {
 const remove: PcsCommand = {
   syntax: '<node name>...',
   help: 'Remove nodes from the cluster and delete their cluster configuration.',
-  options: ['force', 'skip-offline', 'request-timeout'],
+  options: ['force', 'skip-offline', 'request-timeout', 'dry-run'],
   run: removeNodes,
 };
 
@@ -34,7 +34,16 @@ export const NODE: Noun = {
       help:
         'Add an authenticated host to the cluster, with an address for each link. If the cluster uses SBD, the ' +
         'host gets its settings, with this watchdog (default: /dev/watchdog) and these devices.',
-      options: ['wait', 'start', 'enable', 'force', 'skip-offline', 'no-watchdog-validation', 'request-timeout'],
+      options: [
+        'wait',
+        'start',
+        'enable',
+        'force',
+        'skip-offline',
+        'no-watchdog-validation',
+        'request-timeout',
+        'dry-run',
+      ],
       run: addNode,
     },
     'add-outside': {
@@ -55,7 +64,7 @@ export const NODE: Noun = {
     'rename-corosync': {
       syntax: '<old name> <new name>',
       help: 'Rename a node in Corosync. The cluster must be stopped.',
-      options: ['skip-offline'],
+      options: ['skip-offline', 'dry-run'],
       run: renameInCorosync,
     },
     'add-guest': {

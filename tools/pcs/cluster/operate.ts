@@ -1,22 +1,25 @@
 import { hostname, networkInterfaces } from 'node:os';
-import { problemOf, type Reply } from '../../../daemon/clients/pcsd/request.js';
-import { COMPONENTS } from '../../../daemon/corosync/stack.js';
+import type { Reply } from '../../../daemon/clients/pcsd/request.js';
+import { COMPONENTS, type Component } from '../../../daemon/corosync/stack.js';
 import { reasonOn } from '../../../daemon/host/processes/host-error.js';
 import { PATHS } from '../../../daemon/pcsd/host.js';
+import type { Step } from '../../hosts/driver.js';
 import { onEach } from '../../hosts/fanout.js';
-import { lossByStopping, viewOf } from '../../hosts/quorum.js';
+import { lossByStopping, viewOf, viewsOf } from '../../hosts/quorum.js';
+import { checkReload } from '../../hosts/steps/configuration.js';
+import { startStep, stopStep } from '../../hosts/steps/stack.js';
 import { killPrograms } from '../../lab/processes.js';
 import type { Answer } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { membersOf } from '../corosync/facts.js';
-import { pathOf, readCorosync, textOf } from '../corosync/file.js';
+import { hasConfiguration, pathOf, readCorosync, textOf } from '../corosync/file.js';
 import { nodeNames } from '../corosync/save.js';
 import { askHosts, demand } from '../hosts/client.js';
-import { type Ask, pcsdEngine } from '../hosts/engine.js';
-import { isKnown } from '../hosts/known.js';
+import { changeHosts, type PcsdEngine, pcsdEngine, type Targets } from '../hosts/engine.js';
+import { checkKnown, isKnown } from '../hosts/known.js';
 import { labOf } from '../hosts/lab.js';
-import { askThisHost } from '../hosts/local.js';
+import { reporting, requestStep } from '../hosts/steps.js';
 import { byCharacters, listed } from '../output/text.js';
 import { localRunner } from '../system/services.js';
 import { runTool } from '../system/tool.js';
@@ -24,62 +27,51 @@ import { secondsIn } from '../validation/values.js';
 
 /** `pcs cluster start`, `stop` and the like: on this host, on those that are named, or on all. */
 
-type Fields = Readonly<Record<string, string>>;
+/** Root needs no pcsd for this host. Where settings name another corosync.conf, this host's services are not meant. */
+const actsDirectly = (context: PcsContext): boolean =>
+  process.geteuid?.() === 0 && !labOf(context) && pathOf(context) === PATHS.corosync;
 
-/** Nodes that are meant, and how they are reached. */
-interface Targets {
-  readonly nodes: readonly string[];
-  readonly ask: Ask;
-}
-
-const askHere: Ask = async (context, [name = ''], action, form = {}) =>
-  new Map([[name, await askThisHost(context, action, form)]]);
-
-/** This host alone if none is named. For that root needs no pcsd, which may not run or know anybody yet. */
+/** This host alone if none is named. */
 function targetsIn(words: readonly string[], context: PcsContext): Targets {
   if (words.length > 0 && context.has('all')) throw new Refused('Cannot specify both --all and a list of nodes.');
-  if (context.has('all')) return { nodes: nodeNames(readCorosync(context)), ask: askHosts };
-  if (words.length > 0) return { nodes: words, ask: askHosts };
-  // Where settings name another corosync.conf, the services and files of this host are not what is meant.
-  const isHere = process.geteuid?.() === 0 && !labOf(context) && pathOf(context) === PATHS.corosync;
-  return isHere ? { nodes: [hostname()], ask: askHere } : { nodes: [ownName(context)], ask: askHosts };
+  if (context.has('all')) return { nodes: nodeNames(readCorosync(context)) };
+  if (words.length > 0) return { nodes: [...new Set(words)] };
+  return actsDirectly(context) ? { nodes: [hostname()], isDirect: true } : { nodes: [ownName(context)] };
 }
 
 /** The name by which pcsd of this host is known, which is that of its node. */
-function ownName(context: PcsContext): string {
+function findOwnName(context: PcsContext): string | undefined {
   const { METRONOME_NODE: node } = context.env;
-  if (node !== undefined) return node;
-  if (labOf(context)) throw new Refused('Running as a lab client, not on a node: specify nodes or --all');
+  if (node !== undefined || labOf(context)) return node;
   const members = membersOf(readCorosync(context));
   const own = new Set(Object.values(networkInterfaces()).flatMap((each) => (each ?? []).map(({ address }) => address)));
   const found =
     members.find(({ name }) => name === hostname() || name === hostname().split('.')[0]) ??
     members.find(({ addresses }) => [...addresses.values()].some((address) => own.has(address)));
-  if (found?.name === undefined) throw new Refused('This host is not a node of the locally configured cluster');
-  return found.name;
+  return found?.name;
 }
 
-/** Ask nodes for the same, and say what each answered. */
-async function tell(context: PcsContext, { nodes, ask }: Targets, action: string, form: Fields, problem: string) {
-  const failed: string[] = [];
-  for (const [name, reply] of await ask(context, nodes, action, form)) {
-    const text = problemOf(name, reply);
-    if (text !== undefined) failed.push(text);
-    else if (reply.kind === 'answered') context.reports.info(`${name}: ${reply.body.trim()}`);
-  }
-  if (failed.length > 0) throw new Refused([problem, ...failed].join('\n'));
+function ownName(context: PcsContext): string {
+  const name = findOwnName(context);
+  if (name !== undefined) return name;
+  if (labOf(context)) throw new Refused('Running as a lab client, not on a node: specify nodes or --all');
+  throw new Refused('This host is not a node of the locally configured cluster');
 }
 
 export async function start(words: readonly string[], context: PcsContext): Promise<void> {
-  const targets = targetsIn(words, context);
-  await tell(context, targets, 'cluster_start', {}, 'unable to start all nodes');
-  if (context.has('wait')) await untilStarted(context, targets.nodes, targets.ask);
+  const targets = { ...targetsIn(words, context), takesLock: false };
+  const fanout = reporting(context, { success: 'Starting Cluster...', failure: 'unable to start all nodes' });
+  await changeHosts(context, 'start', targets, (engine) => [startStep(engine, targets.nodes, fanout)]);
+  await untilStarted(context, targets);
 }
 
 /** Milliseconds between two questions whether nodes have started, and seconds until that is given up. */
 const [PAUSE, LONGEST] = [1000, 900];
 
-export async function untilStarted(context: PcsContext, nodes: readonly string[], ask: Ask = askHosts): Promise<void> {
+/** For --wait, after the lock is released. */
+export async function untilStarted(context: PcsContext, { nodes, isDirect }: Targets): Promise<void> {
+  if (!context.has('wait') || context.has('dry-run')) return;
+  const { request } = pcsdEngine(context, isDirect);
   const { reports, world } = context;
   const given = context.value('wait') ?? '';
   const seconds = given === '' ? LONGEST : secondsIn(given);
@@ -88,11 +80,11 @@ export async function untilStarted(context: PcsContext, nodes: readonly string[]
   const end = world.now().getTime() + seconds * 1000;
   let waiting = [...nodes];
   while (waiting.length > 0) {
-    for (const [name, reply] of await ask(context, waiting, 'pacemaker_node_status')) {
-      const status = reply.kind === 'answered' && reply.status === 200 ? JSON.parse(reply.body) : {};
+    for (const result of await onEach(waiting, (node) => request(node, 'pacemaker_node_status'))) {
+      const status = result.ok ? JSON.parse(result.value) : {};
       if (status.online !== true || status.pending !== false) continue;
-      waiting = waiting.filter((other) => other !== name);
-      reports.info(`${name}: Started`);
+      waiting = waiting.filter((other) => other !== result.node);
+      reports.info(`${result.node}: Started`);
     }
     if (waiting.length === 0) return;
     if (world.now().getTime() >= end) throw new Refused(`unable to verify all nodes have started: ${listed(waiting)}`);
@@ -100,33 +92,35 @@ export async function untilStarted(context: PcsContext, nodes: readonly string[]
   }
 }
 
-/** That quorum may be lost was thought of here: no host need refuse for it. */
-const FORCED = { force: '1' };
+function reportedStop(engine: PcsdEngine, nodes: readonly string[], component: Component): Step {
+  const wording = { success: `Stopping Cluster (${component})...`, failure: 'unable to stop all nodes' };
+  return stopStep(engine, nodes, component, reporting(engine.pcs, wording));
+}
 
-/** Pacemaker ends everywhere before Corosync does anywhere, so that there is quorum while resources stop. */
 export async function stop(words: readonly string[], context: PcsContext): Promise<void> {
-  const targets = targetsIn(words, context);
-  const { nodes, ask } = targets;
-  // The node may have another name than its host.
-  if (!context.has('force')) await checkQuorum(context, ask === askHere ? [ownName(context)] : nodes, ask);
+  const targets = { ...targetsIn(words, context), takesLock: false };
+  if (!context.has('force')) await checkQuorum(context, targets);
   const only = COMPONENTS.filter((name) => context.has(name));
-  for (const component of only.length > 0 ? only : COMPONENTS) {
-    await tell(context, targets, 'cluster_stop', { component, ...FORCED }, 'unable to stop all nodes');
-  }
+  await changeHosts(context, 'stop', targets, (engine) =>
+    (only.length > 0 ? only : COMPONENTS).map((component) => reportedStop(engine, targets.nodes, component)),
+  );
 }
 
 /** Nodes that go on need quorum. @throws Refused if they would lose it */
-async function checkQuorum(context: PcsContext, stopping: readonly string[], ask: Ask = askHosts): Promise<void> {
+async function checkQuorum(context: PcsContext, { nodes, isDirect }: Targets): Promise<void> {
+  // The node may have another name than its host.
+  const stopping = isDirect ? [ownName(context)] : nodes;
   const all = nodeNames(readCorosync(context));
   const unknown = stopping.filter((name) => !all.includes(name));
   if (unknown.length > 0) {
     throw new Refused(`nodes '${[...unknown].sort().join("', '")}' do not appear to exist in configuration`);
   }
   if (all.every((name) => stopping.includes(name))) return;
-  const engine = pcsdEngine(context, ask);
-  const results = await onEach(stopping, (node) => viewOf(engine, node));
+  if (!isDirect) checkKnown(context, nodes);
+  const engine = pcsdEngine(context, isDirect);
+  const results = await onEach(nodes, (node) => viewOf(engine, node));
   if (results.some((result) => result.ok && result.value?.isQuorate)) {
-    if ((await lossByStopping(engine, stopping)) === undefined) return;
+    if ((await lossByStopping(engine, nodes)) === undefined) return;
     throw new Refused('Stopping the node(s) will cause a loss of the quorum, use --force to override');
   }
   const problems = results.flatMap((result) => (result.ok ? [] : reasonOn(result.node, result.error)));
@@ -137,7 +131,11 @@ async function checkQuorum(context: PcsContext, stopping: readonly string[], ask
 }
 
 export const enable = (verb: 'enable' | 'disable') => async (words: readonly string[], context: PcsContext) => {
-  await tell(context, targetsIn(words, context), `cluster_${verb}`, {}, `unable to ${verb} all nodes`);
+  const targets = { ...targetsIn(words, context), takesLock: false };
+  const success = verb === 'enable' ? 'Cluster Enabled' : 'Cluster Disabled';
+  await changeHosts(context, verb, targets, (engine) => [
+    requestStep(engine, targets.nodes, `cluster_${verb}`, { success, failure: `unable to ${verb} all nodes` }),
+  ]);
 };
 
 /** `pcs cluster destroy`: a host that belongs to no cluster any more, or all of them with --all. */
@@ -150,9 +148,21 @@ export async function destroy(words: readonly string[], context: PcsContext): Pr
     );
   }
   const targets = targetsIn([], context);
-  // While there is quorum, resources stop in order.
-  await tell(context, targets, 'cluster_stop', { component: 'pacemaker', ...FORCED }, 'unable to stop all nodes');
-  await tell(context, targets, 'cluster_destroy', {}, 'unable to destroy cluster');
+  const { nodes } = targets;
+  // This node goes last, because a second run finds the others in its corosync.conf.
+  const own = context.has('all') ? findOwnName(context) : undefined;
+  const groups = [nodes.filter((node) => node !== own), nodes.filter((node) => node === own)];
+  const wording = { success: 'Successfully destroyed cluster', failure: 'unable to destroy cluster' };
+  await changeHosts(context, 'destroy', targets, async (engine) => {
+    const loss = context.has('all') ? undefined : await lossByStopping(engine, nodes);
+    if (loss !== undefined) engine.warn(loss);
+    return [
+      reportedStop(engine, nodes, 'pacemaker'),
+      ...groups
+        .filter(({ length }) => length > 0)
+        .map((group) => requestStep(engine, group, 'cluster_destroy', wording)),
+    ];
+  });
 }
 
 const DAEMONS = [
@@ -182,8 +192,15 @@ export async function showCorosync(words: readonly string[], context: PcsContext
 /** `pcs cluster sync`: all nodes get the configuration of this one. */
 export async function sync(words: readonly string[], context: PcsContext): Promise<void> {
   if (words.length > 0) throw new CommandLineError();
-  const targets = { nodes: nodeNames(readCorosync(context)), ask: askHosts };
-  await tell(context, targets, 'set_corosync_conf', { corosync_conf: textOf(context) }, 'unable to sync all nodes');
+  const nodes = nodeNames(readCorosync(context));
+  await changeHosts(context, 'sync', { nodes }, (engine) => [
+    requestStep(engine, nodes, 'set_corosync_conf', {
+      form: () => ({ corosync_conf: textOf(context) }),
+      success: 'Succeeded',
+      failure: 'unable to sync all nodes',
+    }),
+  ]);
+  if (context.has('dry-run')) return;
   context.reports.warning(
     "Corosync configuration has been synchronized, please reload corosync daemon using 'pcs cluster reload corosync' command.",
   );
@@ -230,7 +247,17 @@ export async function pcsdStatus(context: PcsContext): Promise<string[]> {
 /** `pcs cluster reload corosync`: Corosync reads its file again, on all nodes. */
 export async function reloadCorosync(words: readonly string[], context: PcsContext): Promise<void> {
   if (words.length > 0) throw new CommandLineError();
-  const { status, output, complaints } = await runTool(context, 'corosync-cfgtool', ['-R']);
-  if (status !== 0) throw new Refused(`Unable to reload corosync configuration: ${`${complaints}${output}`.trim()}`);
-  context.reports.info('Corosync reloaded');
+  const run = async (): Promise<void> => {
+    const { status, output, complaints } = await runTool(context, 'corosync-cfgtool', ['-R']);
+    if (status !== 0) throw new Refused(`Unable to reload corosync configuration: ${`${complaints}${output}`.trim()}`);
+    context.reports.info('Corosync reloaded');
+  };
+  // The reload itself needs no pcsd, so a caller without access to one goes unchecked.
+  const hasAccess =
+    actsDirectly(context) || (hasConfiguration(context) && isKnown(context, findOwnName(context) ?? ''));
+  const targets = hasAccess ? targetsIn([], context) : { nodes: [] };
+  await changeHosts(context, 'reload', targets, async (engine) => {
+    await checkReload(engine, await viewsOf(engine, targets.nodes));
+    return [{ name: 'reload', title: 'Reloading corosync.conf', run }];
+  });
 }

@@ -6,7 +6,7 @@ import { CommandLineError } from '../cli/errors.js';
 import { setOptions } from '../corosync/edit.js';
 import { memberSections, membersOf } from '../corosync/facts.js';
 import { readCorosync } from '../corosync/file.js';
-import { saveCorosync } from '../corosync/save.js';
+import { isAnyNodeBehind, saveCorosync } from '../corosync/save.js';
 import { checkClusterName } from './check.js';
 
 /** `pcs cluster rename` */
@@ -36,6 +36,9 @@ export async function renameInCorosync(words: readonly string[], context: PcsCon
   const { reports } = context;
   const root = readCorosync(context);
   const names = membersOf(root).map(({ name }) => name);
+  const hasOldName = (file: Section): boolean => membersOf(file).some(({ name }) => name === before);
+  if (names.includes(after) && !hasOldName(root) && (await isAnyNodeBehind(context, root, hasOldName)))
+    return saveCorosync(context, root, { stopped: true });
   if (!names.includes(before)) reports.error(`Node '${before}' was not found in corosync.conf, unable to rename`);
   if (names.includes(after)) reports.error(`Node '${after}' already exists in corosync.conf, unable to rename`);
   reports.check();

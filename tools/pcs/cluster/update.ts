@@ -8,7 +8,7 @@ import { prune, setOptions } from '../corosync/edit.js';
 import { cryptoOptions, optionOf, transportOf } from '../corosync/facts.js';
 import { editFile, readCorosync } from '../corosync/file.js';
 import { COMPRESSION, CRYPTO, checkGroup, KNET, TOTEM, UDP } from '../corosync/options.js';
-import { type ChangeNeeds, saveCorosync } from '../corosync/save.js';
+import { type ChangeNeeds, isAnyNodeBehind, saveCorosync } from '../corosync/save.js';
 import type { Reports } from '../output/reports.js';
 import type { Options } from '../validation/checks.js';
 
@@ -93,8 +93,11 @@ export async function updateConfiguration(words: readonly string[], context: Pcs
 /** `pcs cluster config uuid generate` */
 export async function generateUuid(words: readonly string[], context: PcsContext): Promise<void> {
   if (words.length > 0) throw new CommandLineError();
-  await change(context, (root) => {
-    if (optionOf(root, 'totem', 'cluster_uuid')) context.reports.objection('Cluster UUID has already been set');
+  const hasUuid = (root: Section): boolean => Boolean(optionOf(root, 'totem', 'cluster_uuid'));
+  await change(context, async (root) => {
+    if (hasUuid(root) && !context.has('force') && (await isAnyNodeBehind(context, root, (other) => !hasUuid(other))))
+      return undefined;
+    if (hasUuid(root)) context.reports.objection('Cluster UUID has already been set');
     context.reports.check();
     setUuid(root);
     return undefined;

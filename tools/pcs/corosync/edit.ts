@@ -8,9 +8,10 @@ import {
   valuesIn,
 } from '../../../daemon/corosync/document.js';
 import { deleteDevice, ensured, needsTwoNode, replaceDevice, setValues } from '../../hosts/corosync/edit.js';
+import { settleVotes } from '../../hosts/corosync/nodes.js';
 import { byCharacters } from '../output/text.js';
 import type { Options } from '../validation/checks.js';
-import { deviceModel } from './facts.js';
+import { deviceModel, optionOf } from './facts.js';
 
 /** pcs writes options in the order of their names. */
 export const sorted = (options: Options): [string, string][] => [...options].sort(([a], [b]) => byCharacters(a, b));
@@ -92,6 +93,8 @@ function settleDevice(root: Section): void {
 
 export function removeDevice(root: Section): void {
   deleteDevice(root);
+  // crm writes this total, which includes the device's votes.
+  if (optionOf(root, 'quorum', 'expected_votes') !== undefined) settleVotes(root);
   settleTwoNode(root);
   prune(root);
 }

@@ -1,11 +1,11 @@
 import type { Section } from '../../../daemon/corosync/document.js';
 import { writeDurably } from '../../../daemon/host/fs/write.js';
-import { checkVotes, configurationStep } from '../../hosts/steps/configuration.js';
+import { checkVotes, configurationStep, isInAnyFile } from '../../hosts/steps/configuration.js';
 import { deviceSteps } from '../../hosts/steps/device.js';
 import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';
 import { demand } from '../hosts/client.js';
-import { changeHosts } from '../hosts/engine.js';
+import { changeHosts, pcsdEngine } from '../hosts/engine.js';
 import { isKnown } from '../hosts/known.js';
 import { listed, plural } from '../output/text.js';
 import { membersOf } from './facts.js';
@@ -63,7 +63,7 @@ export async function readyNodes(context: PcsContext, root: Section, stopped = f
 async function update(context: PcsContext, root: Section, { stopped, device }: ChangeNeeds): Promise<void> {
   const nodes = await readyNodes(context, root, stopped);
   const configuration = layout(root);
-  await changeHosts(context, 'reconfiguration', nodes, async (engine) => {
+  await changeHosts(context, 'reconfiguration', { nodes }, async (engine) => {
     if (device) return deviceSteps(engine, { nodes, configuration, isIdle: true, keepsBootState: true });
     if (!stopped) await checkVotes(engine, nodes, configuration);
     return [configurationStep(engine, nodes, configuration, !stopped)];
@@ -76,27 +76,15 @@ export function isRunning(body: string): boolean {
   return node?.corosync === true;
 }
 
-/** One node is enough: Corosync tells the others. */
-export async function reload(context: PcsContext, names: readonly string[]): Promise<void> {
-  const { reports } = context;
-  for (const name of names) {
-    const [body] = (await demand(context, [name], 'reload_corosync_conf')).values();
-    const { code, message } = JSON.parse(body ?? '{}') as { code?: string; message?: string };
-    if (code === 'reloaded') {
-      reports.info(`${name}: Corosync configuration reloaded`);
-      return;
-    }
-    if (code === 'not_running') {
-      reports.warning(
-        `${name}: Corosync is not running, therefore reload of the corosync configuration is not possible`,
-      );
-    } else reports.error(`${name}: ${message ?? 'Unable to reload corosync configuration'}`);
-  }
-  reports.check();
-}
-
 /** The nodes that can be asked for the traces of an interrupted command. */
 export const knownNodes = (context: PcsContext, root: Section): string[] =>
   context.has('corosync_conf')
     ? []
     : membersOf(root).flatMap(({ name }) => (name && isKnown(context, name) ? name : []));
+
+/** Whether a node's file lacks a change that the local one has, as after an interrupted command. */
+export const isAnyNodeBehind = (
+  context: PcsContext,
+  root: Section,
+  isOld: (other: Section) => boolean,
+): Promise<boolean> => isInAnyFile(pcsdEngine(context), knownNodes(context, root), isOld);

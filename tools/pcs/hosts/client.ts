@@ -3,8 +3,8 @@ import { ask, type Form, problemOf, type Reply } from '../../../daemon/clients/p
 import type { LabLayout } from '../../lab/layout.js';
 import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';
-import { listed, plural } from '../output/text.js';
-import { askNode, checkNodes, labOf } from './lab.js';
+import { checkKnown } from './known.js';
+import { askNode, labOf } from './lab.js';
 
 /** Requests to pcsd on several hosts, with pcs's options and reports. */
 
@@ -34,21 +34,15 @@ export async function askHosts(
   defaultSeconds?: number,
 ): Promise<ReadonlyMap<string, Reply>> {
   const seconds = requestTimeoutOf(context, defaultSeconds);
+  checkKnown(context, names);
   const lab = labOf(context);
   if (lab) return askLab(context, lab, names, action, form, seconds);
   const { known_hosts: known } = readKnownHosts(context);
-  const unknown = names.filter((name) => !Object.hasOwn(known, name));
-  if (unknown.length > 0) {
-    const [host, is] = [plural(unknown, 'Host'), plural(unknown, 'is')];
-    throw new Refused(
-      `${host} ${listed(unknown)} ${is} not known to pcs, try to authenticate the ${host.toLowerCase()} using 'pcs host auth ${unknown.join(' ')}' command`,
-    );
-  }
   const replies = names.map(async (name) => {
     const { dest_list: destinations = [], token = '', fingerprints } = known[name] ?? {};
     let reply: Reply = { kind: 'unreachable', reason: 'no address is known' };
     for (const destination of destinations) {
-      reply = await ask(destination, action, form, { token, fingerprints, seconds });
+      reply = await (context.world.askPcsd ?? ask)(destination, action, form, { token, fingerprints, seconds });
       if (reply.kind === 'answered' || reply.kind === 'untrusted') break;
     }
     return [name, reply] as const;
@@ -65,7 +59,6 @@ async function askLab(
   form: Form,
   seconds: number,
 ): Promise<ReadonlyMap<string, Reply>> {
-  checkNodes(lab, names);
   const replies = names.map(async (name) => [name, await askNode(context, lab, name, action, form, seconds)] as const);
   return new Map(await Promise.all(replies));
 }
@@ -88,6 +81,13 @@ export async function demand(
     else context.reports.error(problem ?? '');
   }
   return done;
+}
+
+/** The nodes that answer. @throws Refused if one does not, unless --skip-offline is given */
+export async function onlineNodes(context: PcsContext, names: readonly string[]): Promise<string[]> {
+  const online = await demand(context, names, 'check_auth', { check_auth_only: '1' });
+  context.reports.check();
+  return [...online.keys()];
 }
 
 interface ApiAnswer {

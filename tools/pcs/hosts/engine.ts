@@ -7,56 +7,90 @@ import { problemOf, type Reply } from '../../../daemon/clients/pcsd/request.js';
 import { QDEVICE } from '../../../daemon/corosync/stack.js';
 import { HostError } from '../../../daemon/host/processes/host-error.js';
 import { type HostOperation, runOperation } from '../../hosts/driver.js';
-import { everywhere, ifReachable } from '../../hosts/fanout.js';
+import { everywhere, ifReachable, nodeError } from '../../hosts/fanout.js';
 import type { HostEngine, Hosts } from '../../hosts/hosts.js';
 import { Interruption } from '../../hosts/interruption.js';
 import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';
 import { askHosts } from './client.js';
 import { distribute } from './files.js';
-import { isKnown } from './known.js';
+import { checkKnown, isKnown } from './known.js';
+import { askThisHost } from './local.js';
 
-export type Ask = (
-  context: PcsContext,
-  names: readonly string[],
-  action: string,
-  form?: Readonly<Record<string, string>>,
-) => ReturnType<typeof askHosts>;
+export type Fields = Readonly<Record<string, string>>;
 
-type Fields = Readonly<Record<string, string>>;
+export interface PcsdEngine extends HostEngine {
+  readonly pcs: PcsContext;
+  /** @returns the body of the reply @throws HostError unless the request succeeded */
+  request(node: string, action: string, form?: Fields): Promise<string>;
+}
 
-export function pcsdEngine(context: PcsContext, ask: Ask = askHosts): HostEngine {
+export interface Targets {
+  readonly nodes: readonly string[];
+  /** The only node is this host, whose requests run in this process instead of its pcsd. */
+  readonly isDirect?: boolean;
+}
+
+type Send = (node: string, action: string, form?: Fields) => Promise<Reply>;
+
+export function pcsdEngine(context: PcsContext, isDirect = false): PcsdEngine {
+  const isDryRun = context.has('dry-run');
+  const send: Send = async (node, action, form = {}) => {
+    if (isDirect && node === hostname()) return askThisHost(context, action, form);
+    if (!isKnown(context, node)) return { kind: 'unreachable', reason: 'the host is not known to pcs' };
+    return (await askHosts(context, [node], action, form)).get(node) as Reply;
+  };
+  const request: PcsdEngine['request'] = async (node, action, form) => bodyOf(node, await send(node, action, form));
   return {
+    pcs: context,
+    request,
     context: { host: context.env['METRONOME_NODE'] ?? hostname(), now: () => context.world.now(), sleep },
-    hosts: pcsdHosts(context, ask),
+    hosts: pcsdHosts(context, send, request),
     interruption: new Interruption(),
-    isDryRun: false,
+    isDryRun,
     isForced: context.has('force'),
-    note: (text) => context.reports.debug(text),
+    note: (text) => (isDryRun ? context.world.write(`${text}\n`) : context.reports.debug(text)),
     warn: (text) => context.reports.warning(text),
   };
 }
 
-/** Runs an operation under the cluster lock. @throws Refused */
+/** Runs an operation, by default under the cluster lock. @throws Refused */
 export async function changeHosts(
   context: PcsContext,
   name: string,
-  nodes: readonly string[],
-  plan: (engine: HostEngine) => ReturnType<HostOperation['plan']>,
+  { nodes, isDirect, takesLock = true }: Targets & { readonly takesLock?: boolean },
+  plan: (engine: PcsdEngine) => ReturnType<HostOperation['plan']>,
 ): Promise<void> {
-  const engine = pcsdEngine(context);
+  if (!isDirect) checkKnown(context, nodes);
+  const engine = {
+    ...pcsdEngine(context, isDirect),
+    // With no lock to release, a signal need not wait for a slow request.
+    ...(!takesLock && { interruption: new Interruption((task) => task()) }),
+  };
   try {
-    await runOperation(engine, { name, nodes, plan: () => plan(engine) });
+    await runOperation(engine, { name, nodes: takesLock ? nodes : [], plan: () => plan(engine) });
   } catch (error) {
     throw error instanceof CibError ? new Refused([error.message, ...error.details].join('\n')) : error;
   }
 }
 
-/** @throws HostError unless the request succeeded */
+class RequestError extends HostError {
+  /** @param text as pcs prints it, which does not always begin with the node */
+  constructor(
+    node: string,
+    reply: Reply,
+    readonly text = problemOf(node, reply) ?? '',
+  ) {
+    super(reply.kind === 'answered' ? 'EIO' : 'ENOTCONN', node, text.replace(`${node}: `, ''));
+  }
+}
+
+export const errorText = ({ node, error }: { readonly node: string; readonly error: CibError }): string =>
+  error instanceof RequestError ? error.text : nodeError(node, error);
+
 function bodyOf(node: string, reply: Reply): string {
   if (reply.kind === 'answered' && reply.status === 200) return reply.body;
-  const reason = (problemOf(node, reply) ?? '').replace(`${node}: `, '');
-  throw new HostError(reply.kind === 'answered' ? 'EIO' : 'ENOTCONN', node, reason);
+  throw new RequestError(node, reply);
 }
 
 interface ReportedService {
@@ -65,16 +99,12 @@ interface ReportedService {
   readonly enabled: boolean;
 }
 
-function pcsdHosts(context: PcsContext, ask: Ask): Hosts {
+function pcsdHosts(context: PcsContext, send: Send, request: PcsdEngine['request']): Hosts {
   const { reports } = context;
-  const send = async (node: string, action: string, form?: Fields): Promise<Reply> =>
-    (await ask(context, [node], action, form)).get(node) as Reply;
-  const request = async (node: string, action: string, form?: Fields): Promise<string> =>
-    bodyOf(node, await send(node, action, form));
   /** Undefined if pcsd refuses the request, or does not know it. */
   const optional = async (node: string, action: string, form?: Fields): Promise<string | undefined> => {
     const reply = await send(node, action, form);
-    return reply.kind === 'answered' && [400, 404].includes(reply.status) ? undefined : bodyOf(node, reply);
+    return reply.kind === 'answered' && [400, 401, 403, 404].includes(reply.status) ? undefined : bodyOf(node, reply);
   };
   return {
     readConfiguration: (node) => optional(node, 'get_corosync_conf'),
@@ -112,9 +142,7 @@ function pcsdHosts(context: PcsContext, ask: Ask): Hosts {
     swapLock: async (node, from, to) =>
       JSON.parse((await optional(node, 'cluster_lock', { from, to })) ?? 'null') ?? to,
     async isRunning({ host, pid, startTime: start }) {
-      const body = isKnown(context, host)
-        ? await ifReachable(optional(host, 'cluster_lock', { pid, start }))
-        : undefined;
+      const body = await ifReachable(optional(host, 'cluster_lock', { pid, start }));
       return body === undefined ? undefined : body === 'true';
     },
   };

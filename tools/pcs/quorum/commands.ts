@@ -12,12 +12,12 @@ import { unblock } from './unblock.js';
 
 const remove: PcsCommand = {
   help: 'Remove the quorum device.',
-  options: ['corosync_conf', 'skip-offline', 'request-timeout'],
+  options: ['corosync_conf', 'skip-offline', 'request-timeout', 'dry-run'],
   run: removeDeviceCommand,
 };
 const removeHeuristics: PcsCommand = {
   help: 'Remove the heuristics of the quorum device.',
-  options: ['corosync_conf', 'skip-offline', 'request-timeout'],
+  options: ['corosync_conf', 'skip-offline', 'request-timeout', 'dry-run'],
   run: removeHeuristicsCommand,
 };
 
@@ -38,7 +38,7 @@ export const QUORUM: Noun = {
             'keep_active_partition_tie_breaker.\n' +
             'Generic options are timeout and sync_timeout (milliseconds). Heuristics are commands, ' +
             'exec_NAME="COMMAND", which succeed where a partition is healthy; mode is on, sync or off.',
-          options: ['corosync_conf', 'force', 'skip-offline', 'request-timeout'],
+          options: ['corosync_conf', 'force', 'skip-offline', 'request-timeout', 'dry-run'],
           run: addDeviceCommand,
         },
         heuristics: { commands: { delete: removeHeuristics, remove: removeHeuristics } },
@@ -52,7 +52,7 @@ export const QUORUM: Noun = {
         update: {
           syntax: '[<generic options>] [model <model options>] [heuristics <heuristics options>]',
           help: 'Change options of the quorum device; an empty value removes one. The model cannot be changed.',
-          options: ['corosync_conf', 'force', 'skip-offline', 'request-timeout'],
+          options: ['corosync_conf', 'force', 'skip-offline', 'request-timeout', 'dry-run'],
           run: updateDeviceCommand,
         },
       },
@@ -72,7 +72,7 @@ export const QUORUM: Noun = {
       syntax:
         '[auto_tie_breaker=[0|1]] [last_man_standing=[0|1]] [last_man_standing_window=[<ms>]] [wait_for_all=[0|1]]',
       help: 'Set quorum options; an empty value removes one. The cluster must be stopped.',
-      options: ['corosync_conf', 'force', 'skip-offline', 'request-timeout'],
+      options: ['corosync_conf', 'force', 'skip-offline', 'request-timeout', 'dry-run'],
       run: updateOptions,
     },
   },

@@ -10,8 +10,8 @@ import { deviceModel, deviceOf, membersOf } from '../corosync/facts.js';
 import { layout, readCorosync } from '../corosync/file.js';
 import { checkCharacters, checkGroup, checkText, DEVICE, deviceNet, HEURISTICS } from '../corosync/options.js';
 import { knownNodes, readyNodes, saveCorosync } from '../corosync/save.js';
-import { demand } from '../hosts/client.js';
 import { changeHosts, pcsdEngine } from '../hosts/engine.js';
+import { requestStep } from '../hosts/steps.js';
 import { emptyValue, wrongValue } from '../output/messages.js';
 import { runTool } from '../system/tool.js';
 import { setUpCertificates } from './certificates.js';
@@ -64,7 +64,7 @@ export async function addDeviceCommand(words: readonly string[], context: PcsCon
   if (context.has('corosync_conf')) return saveCorosync(context, root);
   const nodes = await readyNodes(context, root, stopped);
   const preparation = [{ name: 'qdevice', run: () => setUpCertificates(context, root, nodes) }];
-  await changeHosts(context, 'qdevice', nodes, (engine) =>
+  await changeHosts(context, 'qdevice', { nodes }, (engine) =>
     deviceSteps(engine, { nodes, configuration: layout(root), preparation, isIdle: true }),
   );
 }
@@ -101,15 +101,12 @@ export async function removeDeviceCommand(words: readonly string[], context: Pcs
   const model = isResumed ? 'net' : modelOf(root);
   removeDevice(root);
   if (context.has('corosync_conf')) return saveCorosync(context, root);
-  const names = await readyNodes(context, root);
-  await changeHosts(context, 'qdevice', names, (engine) =>
-    deviceSteps(engine, { nodes: names, configuration: layout(root), isIdle: true }),
-  );
-  if (model !== 'net') return;
-  context.reports.info('Removing qdevice certificates from nodes...');
-  const forgotten = await demand(context, names, 'qdevice_net_client_destroy');
-  for (const name of forgotten.keys()) context.reports.info(`${name}: Succeeded`);
-  context.reports.check();
+  const nodes = await readyNodes(context, root);
+  const wording = { heading: 'Removing qdevice certificates from nodes...', success: 'Succeeded' };
+  await changeHosts(context, 'qdevice', { nodes }, async (engine) => [
+    ...(await deviceSteps(engine, { nodes, configuration: layout(root), isIdle: true })),
+    ...(model === 'net' ? [requestStep(engine, nodes, 'qdevice_net_client_destroy', wording)] : []),
+  ]);
 }
 
 /** `pcs quorum device heuristics remove` */

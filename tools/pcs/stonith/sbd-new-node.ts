@@ -65,11 +65,3 @@ export async function planSbd(
     SBD_DEVICE: usesDisks ? devices.join(';') : undefined,
   });
 }
-
-/** @throws Refused */
-export async function enableSbdOn(context: PcsContext, name: string, config: string): Promise<void> {
-  await demand(context, [name], 'set_sbd_config', { config });
-  context.reports.check();
-  await demand(context, [name], 'sbd_enable');
-  context.reports.check();
-}
