@@ -14,6 +14,7 @@ const MONITORED: Grammar<Monitor> = {
 export const MONITOR = command({
   name: 'monitor',
   summary: 'Add a monitor operation to a resource',
+  help: 'The cluster checks the primitive at this interval, and recovers it if the check fails or times out.\n\nA monitor without a role does not check a promoted instance. Add one for Promoted, with a different interval.',
   examples: ['monitor vip 10s:20s', 'monitor drbd:Promoted 9s'],
   grammar: MONITORED,
   isStatement: true,
