@@ -6,24 +6,32 @@ import { promisify } from 'node:util';
 import { repository } from './repository.js';
 
 const HERE = dirname(fileURLToPath(import.meta.url));
-const BUILT = join(repository(HERE), 'dist', 'bin', 'crm');
+const BIN = join(repository(HERE), 'dist', 'bin');
 /** All commands as a script for this very Node: `MAIN crm status`. */
 export const MAIN = join(HERE, '..', '..', 'main.js');
 
-/** `crm` as it is started: what is built, or else what a build is made of. METRONOME_CRM names another one. */
-export const CRM: readonly [program: string, ...args: string[]] = process.env['METRONOME_CRM']
-  ? [process.env['METRONOME_CRM']]
-  : existsSync(BUILT)
-    ? [BUILT]
-    : [process.execPath, MAIN, 'crm'];
+type Command = readonly [program: string, ...args: string[]];
+
+/** A command of the build, or the script if there is no build. */
+export const built = (name: string): Command =>
+  existsSync(join(BIN, name)) ? [join(BIN, name)] : [process.execPath, MAIN, name];
+
+/** METRONOME_CRM names another one. */
+export const CRM: Command = process.env['METRONOME_CRM'] ? [process.env['METRONOME_CRM']] : built('crm');
 
 const run = promisify(execFile);
 /** They would lead to other clusters. */
 const FOREIGN = ['METRONOME_DIR', 'METRONOME_LAB', 'CIB_file', 'CIB_shadow'];
 
-/** Run the script's `crm` to its end. @throws with both outputs, if it fails */
-export function runCrm(settings: NodeJS.ProcessEnv, words: readonly string[]) {
+function runWith([program, ...args]: Command, settings: NodeJS.ProcessEnv, words: readonly string[]) {
   const env = { ...process.env };
   for (const name of FOREIGN) delete env[name];
-  return run(process.execPath, [MAIN, 'crm', ...words], { env: { ...env, ...settings } });
+  return run(program, [...args, ...words], { env: { ...env, ...settings } });
 }
+
+/** Run the script's `crm` to its end, which counts for the coverage of commands. @throws with both outputs, if it fails */
+export const runCrm = (settings: NodeJS.ProcessEnv, words: readonly string[]) =>
+  runWith([process.execPath, MAIN, 'crm'], settings, words);
+
+/** The same with the executable. It starts far sooner, and so do the daemons of its labs. */
+export const runBuiltCrm = (settings: NodeJS.ProcessEnv, words: readonly string[]) => runWith(CRM, settings, words);

@@ -3,16 +3,24 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import t from 'tap';
-import { MAIN, runCrm } from '../harness/crm.js';
+import { built, MAIN, runBuiltCrm } from '../harness/crm.js';
 
 const directory = mkdtempSync(join(tmpdir(), 'metronome-lab-pcs-'));
 
 /** What is printed on both outputs, also by what fails. */
 async function lab(...words: readonly string[]): Promise<string> {
-  const { stdout, stderr } = await runCrm({ METRONOME_LAB: directory }, ['lab', ...words]).catch(
+  const { stdout, stderr } = await runBuiltCrm({ METRONOME_LAB: directory }, ['lab', ...words]).catch(
     (error: { readonly stdout: string; readonly stderr: string }) => error,
   );
   return `${stdout}${stderr}`;
+}
+
+/** These run on Node.js, because the coverage of commands depends on them. */
+const RECORDED = /^host auth|^cluster (?:node remove|uidgid|rename)/;
+
+function runOn(node: string, program: string, line: string): Promise<string> {
+  const command = RECORDED.test(line) ? [process.execPath, MAIN, program] : built(program);
+  return lab('sh', node, ...command, ...line.split(' '));
 }
 
 t.before(() => lab('up', '3'));
@@ -42,14 +50,14 @@ const STORY: readonly (readonly [line: string, prints: RegExp])[] = [
 
 t.test('an operator at work', async (t) => {
   for (const [line, prints] of STORY) {
-    t.match(await lab('sh', 'node2', process.execPath, MAIN, 'pcs', ...line.split(' ')), prints, line);
+    t.match(await runOn('node2', 'pcs', line), prints, line);
   }
   t.match(await lab('status'), /node1: running.*node2: down\nnode3: running/s, 'one node alone was killed');
 });
 
 t.test('a node that was destroyed comes back with the lab', async (t) => {
   await lab('up');
-  const destroyed = await lab('sh', 'node1', process.execPath, MAIN, 'pcs', 'cluster', 'destroy', '--yes');
+  const destroyed = await runOn('node1', 'pcs', 'cluster destroy --yes');
   t.match(destroyed, /node1: Successfully destroyed cluster/);
   t.match(await lab('status'), /node1: down/);
   t.match(await lab('up'), /node1, node2, node3: online/);
@@ -75,7 +83,7 @@ t.test('what a node writes for itself is below its directory', async (t) => {
     'booth setup sites 10.0.0.1 10.0.0.2 arbitrators 10.0.0.3': 'etc/booth/booth.conf',
   };
   for (const [line, file] of Object.entries(files)) {
-    await lab('sh', 'node1', process.execPath, MAIN, 'pcs', ...line.split(' '));
+    await runOn('node1', 'pcs', line);
     t.ok(existsSync(join(directory, 'node1', file)), file);
   }
 });
@@ -93,6 +101,6 @@ const WITH_CRM: Readonly<Record<string, RegExp>> = {
 
 t.test('crm leaves the host alone, too', async (t) => {
   for (const [line, prints] of Object.entries(WITH_CRM)) {
-    t.match(await lab('sh', 'node1', process.execPath, MAIN, 'crm', ...line.split(' ')), prints, line);
+    t.match(await runOn('node1', 'crm', line), prints, line);
   }
 });

@@ -8,14 +8,16 @@ import { join } from 'node:path';
 import t from 'tap';
 import { Lab } from '../../tools/lab/lab.js';
 import { LabLayout } from '../../tools/lab/layout.js';
-import { MAIN, runCrm } from '../harness/crm.js';
+import { MAIN, runBuiltCrm, runCrm } from '../harness/crm.js';
 
 const directory = mkdtempSync(join(tmpdir(), 'metronome-lab-'));
 
 const crm = async (settings: Readonly<Record<string, string>>, ...words: readonly string[]): Promise<string> =>
-  (await runCrm(settings, words)).stdout;
+  (await runBuiltCrm(settings, words)).stdout;
 
 const lab = (...words: readonly string[]) => crm({ METRONOME_LAB: directory }, 'lab', ...words);
+/** On Node.js, for the commands that no other test runs there. */
+const recorded = (...words: readonly string[]) => runCrm({ METRONOME_LAB: directory }, ['lab', ...words]);
 
 t.teardown(async () => {
   await lab('down');
@@ -41,7 +43,7 @@ t.test('a cluster of real processes starts, loses its coordinator, and goes on',
   t.equal(status.match(/running/g)?.length, 3);
   t.equal(status.match(/S_IDLE/g)?.length, 1, 'one coordinates');
   const coordinator = /(node\d): running \(S_IDLE\)/.exec(status)?.[1] ?? '';
-  await lab('kill', coordinator);
+  await recorded('kill', coordinator);
   t.match(await lab('status'), `${coordinator}: down`);
   // Back at once, it would not have been missed.
   while (!(await lab('status')).includes('S_IDLE'));
@@ -60,7 +62,7 @@ t.test('a cluster of real processes starts, loses its coordinator, and goes on',
   const past = await lab('sh', 'node1', process.execPath, MAIN, 'crm', 'history', 'events');
   const turns = [`${coordinator} is elected DC`, `${coordinator} is lost`, 'is elected DC', 'services are starting'];
   t.match(past, new RegExp(turns.join('[^]*')), 'all nodes tell of it, in order');
-  await lab('stop', 'node1');
+  await recorded('stop', 'node1');
   t.match(await lab('status'), 'node1: down');
 });
 
@@ -70,7 +72,7 @@ t.test('a node that the network is cut from loses quorum, and finds the others a
   const until = async (node: string, wanted: string) => {
     while ((await quorum(node)) !== wanted);
   };
-  await lab('cut', 'node1', 'node3');
+  await recorded('cut', 'node1', 'node3');
   await until('node3', '0');
   t.equal(await quorum('node1'), '1', 'the others stay together');
   await lab('heal');

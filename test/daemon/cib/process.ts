@@ -1,9 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
-import { fileURLToPath } from 'node:url';
 import { openLive } from '../../../daemon/clients/cib/live.js';
-
-const MAIN = fileURLToPath(new URL('../../../main.js', import.meta.url));
+import { built } from '../../harness/crm.js';
 
 /** A daemon in a process of its own, with everything under one directory. */
 export class DaemonProcess {
@@ -20,7 +18,7 @@ export class DaemonProcess {
   /** Start it; settles when it serves clients. METRONOME_DAEMON names another executable to run. */
   static async start(directory: string, ...options: string[]): Promise<DaemonProcess> {
     const other = process.env['METRONOME_DAEMON'];
-    const [command, args] = other ? [other, ['pacemaker-based']] : [process.execPath, [MAIN, 'pacemaker-based']];
+    const [command, ...args] = other ? [other, 'pacemaker-based'] : built('pacemaker-based');
     const child = spawn(command, [...args, ...options], {
       env: { ...process.env, METRONOME_DIR: directory, PCMK_cib_socket: '' },
       stdio: ['ignore', 'ignore', 'pipe'],

@@ -6,7 +6,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import t from 'tap';
-import { runCrm } from '../../harness/crm.js';
+import { runBuiltCrm } from '../../harness/crm.js';
 import { repository } from '../../harness/repository.js';
 
 const GOLDEN = join(repository(import.meta.dirname), 'test', 'golden', 'agent-variables');
@@ -29,7 +29,7 @@ function describe(file: string): string {
 
 t.test('agents get the variables that Pacemaker gives them', async (t) => {
   const directory = mkdtempSync(join(tmpdir(), 'metronome-variables-'));
-  const lab = (...words: string[]) => runCrm({ METRONOME_LAB: join(directory, 'lab') }, ['lab', ...words]);
+  const lab = (...words: string[]) => runBuiltCrm({ METRONOME_LAB: join(directory, 'lab') }, ['lab', ...words]);
   t.teardown(async () => {
     await lab('down');
     rmSync(directory, { recursive: true, force: true });
