@@ -122,25 +122,37 @@ function lastChange(path) {
   return Math.max(stat.mtimeMs, ...readdirSync(path).map((name) => lastChange(join(path, name))));
 }
 
+function isDone(name) {
+  const marker = at('dist', name);
+  return existsSync(marker) && statSync(marker).mtimeMs >= Math.max(...SOURCES.map((source) => lastChange(at(source))));
+}
+
 /** Does what `build` does, unless it has been done since the sources were changed last. */
 export async function unlessDone(name, build) {
+  if (isDone(name)) return;
   const marker = at('dist', name);
-  const changed = Math.max(...SOURCES.map((source) => lastChange(at(source))));
-  if (existsSync(marker) && statSync(marker).mtimeMs >= changed) return;
   const begun = new Date();
   await build();
   writeFileSync(marker, '');
   utimesSync(marker, begun, begun);
 }
 
-/** Bytecode for Bun's JIT, as cross builds have it, instead of machine code. */
-const WANTS_BYTECODE = process.env.METRONOME_BYTECODE === '1';
-const [COMPILED, OTHER_KIND] = WANTS_BYTECODE ? ['.bytecode', '.compiled'] : ['.compiled', '.bytecode'];
+/** The markers of the two kinds of executable. Cross builds, too, have bytecode for Bun's JIT. */
+const MACHINE_CODE = '.compiled';
+const BYTECODE = '.bytecode';
+const DEFAULT_KIND = process.env.METRONOME_BYTECODE === '1' ? BYTECODE : MACHINE_CODE;
 
-export const buildExecutables = () => unlessDone(COMPILED, compileExecutables);
+function forgetExecutable() {
+  for (const marker of [MACHINE_CODE, BYTECODE]) rmSync(at('dist', marker), { force: true });
+}
 
-async function compileExecutables() {
-  rmSync(at('dist', OTHER_KIND), { force: true });
+export const buildExecutables = (kind = DEFAULT_KIND) => unlessDone(kind, () => compileExecutables(kind));
+
+/** Keeps machine code that is current, and otherwise builds bytecode. */
+export const buildExecutablesQuickly = () => buildExecutables(isDone(MACHINE_CODE) ? DEFAULT_KIND : BYTECODE);
+
+async function compileExecutables(kind) {
+  forgetExecutable();
   buildPage();
   rmSync(at('dist', 'agents'), { recursive: true, force: true });
   cpSync(at('agents'), at('dist', 'agents'), { recursive: true });
@@ -154,7 +166,7 @@ async function compileExecutables() {
   const bun = findBun();
   if (bun) {
     console.error('Compiling the executable …');
-    compileExecutable(bun, { outfile: at('dist', 'metronome'), identity, aot: !WANTS_BYTECODE });
+    compileExecutable(bun, { outfile: at('dist', 'metronome'), identity, aot: kind === MACHINE_CODE });
     placeNative();
     for (const name of names) symlinkSync('../metronome', at('dist', 'bin', name));
   } else {
@@ -165,7 +177,8 @@ async function compileExecutables() {
 
 /** Replaces the executable with scripts for Node, until the next build. */
 export function runCommandsOnNode(env) {
-  for (const name of [COMPILED, 'metronome']) rmSync(at('dist', name), { force: true });
+  forgetExecutable();
+  rmSync(at('dist', 'metronome'), { force: true });
   const names = readdirSync(at('dist', 'bin'));
   writeNodeScripts(names, env);
   process.on('exit', () => writeNodeScripts(names));
@@ -181,7 +194,7 @@ export async function generate() {
 export async function buildRelease() {
   const file = at('dist', 'build.json');
   const isCurrent = existsSync(file) && JSON.parse(readFileSync(file, 'utf8')).commit === identifyBuild().commit;
-  if (!isCurrent) rmSync(at('dist', COMPILED), { force: true });
+  if (!isCurrent) forgetExecutable();
   bootstrap();
   buildJs();
   await buildExecutables();

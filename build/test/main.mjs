@@ -1,7 +1,7 @@
 /** `main.mjs SUITE [--coverage] [NAME…]`: build, then run the suite's test files, or those whose path contains a NAME. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { at, bootstrap } from '../bootstrap.mjs';
-import { buildExecutables, generate } from '../compile.mjs';
+import { buildExecutables, buildExecutablesQuickly, generate, unlessDone } from '../compile.mjs';
 import { buildJs } from '../typescript.mjs';
 import { checkCommands, commandCoverage, recordCommands } from './commands.mjs';
 import { startsProcesses } from './imports.mjs';
@@ -36,8 +36,8 @@ if (files.length === 0) {
 }
 
 if (measuresCoverage || startsProcesses(files)) {
-  await buildExecutables();
-  await generate();
+  await (suite === SUITES.default ? buildExecutablesQuickly() : buildExecutables());
+  await unlessDone('.generated', generate);
 }
 
 // Imported late: it needs the dependencies that bootstrap() installs.

@@ -9,13 +9,16 @@ import { relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { t as all } from 'tap';
 import { at, root } from '../bootstrap.mjs';
-import { begin } from './file.mjs';
+import { begin, t as current } from './file.mjs';
 
 register('./hooks.mjs', import.meta.url);
+// Tap does not see these (untracked.mjs). A crash would skip the teardowns.
+process.on('uncaughtException', (error) => current.threw(error));
 // Each file has its time, all together have none.
 const timeout = Number(process.env['TAP_TIMEOUT'] ?? 30) * 1000;
 all.setTimeout(0);
-for (const file of process.argv.slice(2)) {
+// Removed from argv, which the product records in the journal as its command line.
+for (const file of process.argv.splice(2)) {
   const name = relative(root, file);
   await all.test(name, { timeout }, async (t) => {
     // Tap would name it after all files.

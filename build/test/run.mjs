@@ -1,5 +1,5 @@
 /**
- * Runs test files. The files of a directory share one process, except those that start processes themselves.
+ * Runs test files. The files of a directory share one process, and those that start processes themselves another.
  *
  * Tap's own runner starts a process per file, and loading the modules takes longer than most of our tests.
  */
@@ -14,36 +14,47 @@ import { Report } from './report.mjs';
 
 /** Time for tap to report its own timeout before the process is killed. */
 const KILL_GRACE_SECONDS = 30;
-/** Matches a file that starts processes, or does work before its tests begin. */
-const NEEDS_OWN_PROCESS = /from '(?:node:child_process|.*\/(?:namespace|process|pty)\.js)'|^const .* = await /m;
+/** Matches a file that runs itself again, waits on a terminal, or does work before its tests begin. */
+const NEEDS_OWN_PROCESS = /from '.*\/(?:namespace|pty)\.js'|^const .* = await /m;
+const STARTS_PROCESSES = /from '(?:node:child_process|.*\/process\.js)'/;
+/** These only compute, for a long time, and leave nothing to tear down after a crash. */
+const SIMULATIONS = /^(?:merge|simulator)\//;
+/** Roughly how many ordinary files take as long as one of them. */
+const FILES_PER_SIMULATION = 20;
+const UNTRACKED = `--import=${new URL('./untracked.mjs', import.meta.url)}`;
 /** Directories whose files run long enough that they are better run in parallel. */
 const SLOW_DIRECTORIES = new Set(['companions', 'long', 'simulator', 'system']);
 
 const nameOf = (file) => relative(at('dist', 'js', 'test'), file).replace(/\.test\.js$/, '');
+const isSimulation = ([file]) => SIMULATIONS.test(nameOf(file));
 
 export async function runTests(files, suite) {
   const env = { ...suite.env, ...process.env, TAP_TIMEOUT: String(suite.fileTimeoutSeconds) };
   if (env.FIRST_SEED) console.log(`To repeat this run, set FIRST_SEED=${env.FIRST_SEED}`);
   const report = new Report(files.length);
+  const launch = { env, nodeOptions: suite.nodeOptions };
   const batches = batchesOf(files);
   const work = async (_, job) => {
     // The batches that mostly wait come last. One job starts there, while the others keep the processors busy.
-    while (batches.length > 0) await runBatch(job === 0 ? batches.pop() : batches.shift(), env, report);
+    while (batches.length > 0) await runBatch(job === 0 ? batches.pop() : batches.shift(), launch, report);
   };
   await Promise.all(Array.from({ length: Number(env.JOBS) || suite.jobs }, work));
   return report;
 }
 
-/** The files of each process: shared processes first. */
+/** The files of each process: the longest first, so that none runs alone at the end. */
 function batchesOf(files) {
   const shared = new Map();
   const single = [];
   for (const file of files) {
     const [directory] = nameOf(file).split('/');
-    if (SLOW_DIRECTORIES.has(directory) || NEEDS_OWN_PROCESS.test(readFileSync(file, 'utf8'))) single.push([file]);
-    else shared.set(directory, [...(shared.get(directory) ?? []), file]);
+    const source = readFileSync(file, 'utf8');
+    const group = STARTS_PROCESSES.test(source) ? `${directory} with processes` : directory;
+    if (SLOW_DIRECTORIES.has(directory) || NEEDS_OWN_PROCESS.test(source)) single.push([file]);
+    else shared.set(group, [...(shared.get(group) ?? []), file]);
   }
-  return [...shared.values(), ...single];
+  const weight = (batch) => (isSimulation(batch) ? FILES_PER_SIMULATION : batch.length);
+  return [...shared.values(), ...single].sort((a, b) => weight(b) - weight(a));
 }
 
 class FileResult {
@@ -73,7 +84,13 @@ class FileResult {
   }
 }
 
-async function runBatch(files, env, report) {
+function argumentsFor(files) {
+  if (files.length > 1) return [UNTRACKED, at('build', 'test', 'process.mjs'), ...files];
+  return isSimulation(files) ? [UNTRACKED, ...files] : files;
+}
+
+async function runBatch(files, launch, report) {
+  const { env, nodeOptions } = launch;
   const waiting = [...files];
   let current = new FileResult(waiting.shift());
   let earlierFileFailed = false;
@@ -91,8 +108,7 @@ async function runBatch(files, env, report) {
     current = new FileResult(waiting.shift());
   });
 
-  const args = files.length === 1 ? files : [at('build', 'test', 'process.mjs'), ...files];
-  const child = spawn(process.execPath, ['--enable-source-maps', ...args], {
+  const child = spawn(process.execPath, ['--enable-source-maps', ...nodeOptions, ...argumentsFor(files)], {
     cwd: root,
     env,
     stdio: ['ignore', 'pipe', 'pipe'],
@@ -113,7 +129,7 @@ async function runBatch(files, env, report) {
   else if (!earlierFileFailed && (status !== 0 || !parser.ok)) problem = `exited with status ${status}`;
   report.add(current.finish(problem));
   // A crash leaves the remaining files to a new process.
-  if (waiting.length > 0) await runBatch(waiting, env, report);
+  if (waiting.length > 0) await runBatch(waiting, launch, report);
 }
 
 async function exitOf(child) {
