@@ -37,7 +37,7 @@ export interface HostOperation {
   /** Runs the checks, under the lock, and changes nothing. @param lock for steps that reboot a node, which clears it */
   plan(lock: ClusterLock): Promise<readonly Step[]> | readonly Step[];
   /** How to go on after a run that was not fully rolled back; by default, run the command again. */
-  advice?(): Promise<readonly string[]> | readonly string[];
+  advice?(): Promise<readonly string[]>;
 }
 
 /** @throws CibError with the failed step and the outcome of the rollback */
@@ -116,13 +116,15 @@ const RESUME = 'Run the command again to finish it';
 /** Skips a lost host, but stops at any other failure: an earlier step's undo relies on the later ones. */
 async function rollBack(
   engine: HostEngine,
-  { advice = () => [RESUME] }: HostOperation,
+  { advice = async () => [RESUME] }: HostOperation,
   begun: readonly Step[],
 ): Promise<readonly string[]> {
   if (!begun.some(({ run }) => run)) return [];
+  // Advice may need a host that no longer answers, which must not hide the failure.
+  const advise = (): Promise<readonly string[]> => advice().catch(() => [RESUME]);
   const barrier = begun.findLastIndex(({ isIrreversible }) => isIrreversible);
   const undos = begun.slice(barrier + 1).flatMap(({ undo }) => undo ?? []);
-  if (undos.length === 0) return advice();
+  if (undos.length === 0) return advise();
   engine.note('Rolling back');
   const failures = new Set<string>();
   for (const undo of undos.toReversed()) {
@@ -133,5 +135,5 @@ async function rollBack(
       if (!isUnreachable(error)) break;
     }
   }
-  return failures.size > 0 || barrier >= 0 ? [...failures, ...(await advice())] : ['The changes were rolled back'];
+  return failures.size > 0 || barrier >= 0 ? [...failures, ...(await advise())] : ['The changes were rolled back'];
 }

@@ -54,7 +54,7 @@ export async function patchCluster(setup: Setup, { patch, timeoutSeconds }: Patc
     nodes: onlineMembers(cluster),
     ownNode,
     plan,
-    advice: () => (run && !run.isHandedOver ? advice(run.record) : []),
+    advice: async () => (run && !run.isHandedOver ? advice(run.record) : []),
   });
 }
 

@@ -29,13 +29,13 @@ ${optionsHelp(OPTIONS)}`,
   misuse: 2,
   skill: 'administrator',
   async run({ options, words }, session): Promise<CommandResult<never>> {
-    const { status, dryRun, back } = options;
+    const { status, back } = options;
     const prefix = installPrefix();
     if (prefix === undefined)
       throw new CibError('EINVAL', 'This crm is not part of an installation; install a package and run its crm');
-    const setup = await setupFor(session, { ...options, yes: options.yes || status || dryRun });
+    const setup = await setupFor(session, { ...options, yes: options.yes || status });
     if (status) return remarks(...(await upgradeStatus(setup, prefix)));
-    await upgrade(setup, { prefix, nodes: words, isBack: back, isDryRun: dryRun });
+    await upgrade(setup, { prefix, nodes: words, isBack: back });
     await session.disconnect();
     return {};
   },

@@ -3,7 +3,8 @@ import { rangeText } from '../../../daemon/host/versions.js';
 import { nodeError, onEach } from '../../hosts/fanout.js';
 import type { Setup } from '../../hosts/setup.js';
 import { type NodeBuild, type NodeSurvey, surveyNode } from './builds.js';
-import { localTools, memberNodes, openRecord } from './upgrade.js';
+import { localTools } from './steps.js';
+import { memberNodes, openRecord } from './upgrade.js';
 
 const buildText = ({ id, protocol }: NodeBuild): string => `${id} (protocol ${rangeText(protocol)})`;
 

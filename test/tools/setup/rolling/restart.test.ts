@@ -1,12 +1,14 @@
 import t from 'tap';
 import { servicesBy } from '../../../../daemon/host/processes/services.js';
+import { Interruption } from '../../../../tools/hosts/interruption.js';
 import type { Setup } from '../../../../tools/hosts/setup.js';
 import { sshHosts } from '../../../../tools/hosts/ssh-hosts.js';
-import { restartNodes } from '../../../../tools/setup/upgrade/restart.js';
+import { StackTools } from '../../../../tools/setup/migration/stack.js';
+import { DaemonRestart } from '../../../../tools/setup/rolling/restart.js';
 import { fakeCluster } from '../../hosts/fake.js';
 
 const NODES = ['n1', 'n2', 'n3'];
-const TARGET = { id: 'new', protocol: { min: 1, max: 1 }, format: 2, commands: '/new' };
+const TARGET = { name: 'new', folder: '/new' };
 
 interface Conditions {
   readonly batch?: readonly string[];
@@ -44,8 +46,11 @@ async function restart({ batch = NODES, stopped = [], refusals = 0 }: Conditions
     now += milliseconds;
   };
   const context = { env: {}, now: () => new Date(now), sleep } as Setup['context'];
-  const setup = { runner, services, context, hosts: sshHosts(context, runner, services) } as Setup;
-  await restartNodes(setup, batch, { target: TARGET, previous: undefined }).catch(({ message }) => steps.push(message));
+  const hosts = sshHosts(context, runner, services);
+  const setup = { runner, services, context, hosts, interruption: new Interruption() } as Setup;
+  const daemons = new DaemonRestart(setup);
+  await daemons.stop(batch);
+  await daemons.start(new StackTools(setup, TARGET), async () => {}).catch(({ message }) => steps.push(message));
   return steps;
 }
 
@@ -72,7 +77,7 @@ t.test('a node that was down while others ran does not start first', async (t) =
 t.test('the others stay stopped if the first node does not serve the CIB', async (t) => {
   t.same(await restart({ stopped: NODES, refusals: Number.POSITIVE_INFINITY }), [
     'start n1',
-    'n1 did not rejoin the cluster; see its pacemaker.log',
+    'n1: did not rejoin the cluster; see its pacemaker.log (waited 300 seconds)',
   ]);
 });
 
