@@ -38,6 +38,8 @@ export interface HostOperation {
   plan(lock: ClusterLock): Promise<readonly Step[]> | readonly Step[];
   /** How to go on after a run that was not fully rolled back; by default, run the command again. */
   advice?(): Promise<readonly string[]>;
+  /** Runs last under the lock, also after a failure or Ctrl-C. */
+  cleanUp?(hasFailed: boolean): Promise<void>;
 }
 
 /** @throws CibError with the failed step and the outcome of the rollback */
@@ -48,11 +50,14 @@ export async function runOperation(engine: HostEngine, operation: HostOperation)
     return showPlan(engine, await operation.plan(lock));
   }
   const begun: Step[] = [];
+  let [isLocked, hasFailed] = [false, false];
   await engine.interruption.during(async () => {
     try {
       await lock.waitFor(operation.nodes, operation.lockTimeoutSeconds ?? 0);
+      isLocked = true;
       await takeSteps(engine, await operation.plan(lock), begun);
     } catch (error) {
+      hasFailed = true;
       const wasInterrupted = engine.interruption.beginCleanup();
       const outcome = await rollBack(engine, operation, begun);
       if (error instanceof CibError && !wasInterrupted)
@@ -62,7 +67,11 @@ export async function runOperation(engine: HostEngine, operation: HostOperation)
       throw wasInterrupted ? new CibError('ECANCELED', 'Interrupted') : error;
     } finally {
       engine.interruption.beginCleanup();
-      await lock.release();
+      try {
+        if (isLocked) await operation.cleanUp?.(hasFailed);
+      } finally {
+        await lock.release();
+      }
     }
   });
 }

@@ -103,22 +103,6 @@ export class ClusterLock {
   }
 }
 
-/** For an operation that keeps its progress in the CIB, and is resumed instead of rolled back. */
-export async function withLock(
-  engine: HostEngine,
-  operation: string,
-  nodes: readonly string[],
-  task: () => Promise<void>,
-): Promise<void> {
-  const lock = new ClusterLock(engine, operation);
-  try {
-    await lock.take(nodes);
-    await task();
-  } finally {
-    await lock.release();
-  }
-}
-
 /** The running process that holds the lock on a node. */
 export const lockOwner = async (engine: HostEngine, node: string): Promise<LockOwner | undefined> =>
   runningOwner(engine, node, await engine.hosts.swapLock(node, '', ''));

@@ -1,12 +1,10 @@
 import { CibError } from '../../../cib/result/error.js';
 import { commandFolder, installPrefix } from '../../../daemon/host/processes/subdaemon.js';
-import { withLock } from '../../../tools/hosts/lock.js';
-import { namesInConfiguration } from '../../../tools/hosts/members.js';
 import type { MigrationCheck } from '../../../tools/migration-check/check.js';
 import { FINDING_CODES } from '../../../tools/migration-check/findings.js';
 import { checkLines } from '../../../tools/migration-check/text.js';
+import { migrate } from '../../../tools/setup/migration/migrate.js';
 import { standing } from '../../../tools/setup/migration/status.js';
-import { switchStacks } from '../../../tools/setup/migration/switch.js';
 import { flag, list, maybe, number, object, oneOf, text } from '../../answer/shape.js';
 import { FILE } from '../../grammar/expectation.js';
 import { optionsHelp, withOptions } from '../../grammar/options.js';
@@ -66,7 +64,7 @@ export const MIGRATE = command({
 
 A check runs first. It replays saved scheduler inputs through both schedulers, lists their differences and what metronome does not support, and gives a verdict. --check stops there, and also takes a report. An unsupported cluster fails the command.
 
-metronome must be installed alongside Pacemaker on all nodes, and all nodes must be online. After an interruption, the cluster stays in maintenance mode: run the command again to resume, or use --back to revert. --status shows the progress.
+metronome must be installed alongside Pacemaker on all nodes, and all nodes must be online. Ctrl-C rolls back until the new daemons start. After any other interruption, the cluster stays in maintenance mode: run the command again to resume, or use --back to revert. --status shows the progress.
 
 Afterwards the \`pacemaker\` service starts the selected daemons, also at boot, and the commands in /usr/sbin connect to them.
 
@@ -99,9 +97,7 @@ ${optionsHelp(OPTIONS)}`,
     if (options.status) return remarks(...(await standing(setup, [metronome, pacemaker])));
     if (!options.back) await checkFirst(session, setup, checking);
     if (!(await setup.confirm('Replace the cluster daemons on all nodes? Resources keep running.'))) return {};
-    await withLock(setup, 'migration', namesInConfiguration(session), () =>
-      switchStacks(setup, pacemaker, metronome, options.back),
-    );
+    await migrate(setup, pacemaker, metronome, options.back);
     await session.disconnect();
     return {};
   },

@@ -3,7 +3,7 @@ import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { serialize } from '../../../cib/xml/serialize.js';
-import type { Ran } from '../../hosts/runner.js';
+import type { Host, Ran } from '../../hosts/runner.js';
 import { must, type Setup } from '../../hosts/setup.js';
 
 /** One of the cluster stacks that are installed on every node: Pacemaker, or this one. They have the same commands. */
@@ -78,6 +78,11 @@ export class StackTools {
   async runsOn(node: string): Promise<boolean> {
     const asked = this.command('crmadmin', '--pacemakerd', '--timeout=5s');
     return (await this.setup.runner.run(node, asked)).status === 0;
+  }
+
+  /** The `crm_feature_set` of the version that is installed on a node. */
+  async featureSet(node: Host): Promise<string> {
+    return parseXml(await must(this.setup, node, this.command('cibadmin', '--empty'))).get('crm_feature_set') ?? '';
   }
 
   async property(name: string): Promise<string | undefined> {

@@ -26,9 +26,9 @@ const golden = join(repository(dirname(fileURLToPath(import.meta.url))), 'test',
 
 t.test('what is said, and done on each node', async (t) => {
   const twin = new ClusterTwin(null);
-  await migrate(twin.setup, PACEMAKER, METRONOME);
+  await migrate(twin.setup, PACEMAKER, METRONOME, false);
   twin.refuse('beta');
-  const refused = await migrate(twin.setup, METRONOME, PACEMAKER).catch((error: CibError) => error);
+  const refused = await migrate(twin.setup, PACEMAKER, METRONOME, true).catch((error: CibError) => error);
   const told = refused ? [refused.message, ...refused.details] : [];
   const found = `${[...twin.said, ...told, '', ...twin.log.toSorted(byNode)].join('\n')}\n`;
   if (process.env['UPDATE_GOLDEN']) writeFileSync(golden, found);
@@ -41,7 +41,7 @@ const byNode = (a: string, b: string): number => (a.split(':')[0] ?? '').localeC
 t.test('whoever changes maintenance-mode by hand has ended the migration', async (t) => {
   const twin = new ClusterTwin(null);
   twin.changesLeft = 4;
-  await t.rejects(migrate(twin.setup, PACEMAKER, METRONOME));
+  await t.rejects(migrate(twin.setup, PACEMAKER, METRONOME, false));
   twin.changesLeft = Number.POSITIVE_INFINITY;
   t.match((await standing(twin.setup, BOTH)).at(-1), /Resume with/);
   for (const value of ['false', 'true']) {
@@ -56,17 +56,17 @@ t.test('the next stack judges the CIB with its own feature set, and its reason i
   t.teardown(() => twin.cib.remove());
   await twin.cib.run(cibadmin, ['--modify', '--xml-text', '<cib crm_feature_set="3.20.5"/>']);
   twin.simulate = (cib) => ({ status: 1, stdout: '', stderr: `got ${/crm_feature_set="[^"]*"/.exec(cib)}\n` });
-  const refusal = await migrate(twin.setup, PACEMAKER, METRONOME).catch((error: CibError) => error);
+  const refusal = await migrate(twin.setup, PACEMAKER, METRONOME, false).catch((error: CibError) => error);
   t.match(refusal, { message: /rejects this configuration/, details: ['got crm_feature_set="3.19.0"'] });
 });
 
 t.test('a migration overrides only the programs, and going back leaves no file', async (t) => {
   const twin = new ClusterTwin(null);
   t.teardown(() => twin.cib.remove());
-  await migrate(twin.setup, PACEMAKER, METRONOME);
+  await migrate(twin.setup, PACEMAKER, METRONOME, false);
   t.match(twin.files.join(), 'ExecStart=/opt/metronome/sbin/pacemakerd');
   t.notMatch(twin.files.join(), 'Environment');
-  await migrate(twin.setup, METRONOME, PACEMAKER);
+  await migrate(twin.setup, PACEMAKER, METRONOME, true);
   t.same(twin.files, []);
 });
 
@@ -75,22 +75,22 @@ t.test('going back is judged against what ran before the first attempt', async (
   t.teardown(() => twin.cib.remove());
   const lost = { message: /did not find .* database Started on beta/ };
   twin.blind = [METRONOME.folder];
-  await t.rejects(migrate(twin.setup, PACEMAKER, METRONOME), lost);
+  await t.rejects(migrate(twin.setup, PACEMAKER, METRONOME, false), lost);
   twin.blind = [METRONOME.folder, PACEMAKER.folder];
-  await t.rejects(migrate(twin.setup, METRONOME, PACEMAKER), lost);
+  await t.rejects(migrate(twin.setup, PACEMAKER, METRONOME, true), lost);
   t.equal(await twin.option('maintenance-mode'), 'yes');
   twin.blind = [];
-  await migrate(twin.setup, METRONOME, PACEMAKER);
+  await migrate(twin.setup, PACEMAKER, METRONOME, true);
   t.equal(twin.said.at(-1), 'Pacemaker runs the cluster; 2 resources kept running');
 });
 
 t.test('a node is lost with whoever drove the migration', async (t) => {
   const twin = new ClusterTwin(null);
   twin.changesLeft = 6;
-  await t.rejects(migrate(twin.setup, PACEMAKER, METRONOME));
+  await t.rejects(migrate(twin.setup, PACEMAKER, METRONOME, false));
   twin.changesLeft = Number.POSITIVE_INFINITY;
   twin.lose('beta');
-  await t.rejects(migrate(twin.setup, PACEMAKER, METRONOME), /without beta/);
+  await t.rejects(migrate(twin.setup, PACEMAKER, METRONOME, false), /without beta/);
   t.ok(twin.said.includes('Nodes lost during the restart: beta'));
   twin.cib.remove();
 });
@@ -106,7 +106,7 @@ for (const [maintenance, direction, restarts] of [
       const twin = new ClusterTwin(maintenance);
       const { scores } = twin;
       twin.changesLeft = changes;
-      isOver = await migrate(twin.setup, PACEMAKER, METRONOME).then(
+      isOver = await migrate(twin.setup, PACEMAKER, METRONOME, false).then(
         () => true,
         (error) => {
           if (error instanceof Interrupted) return false;
@@ -115,8 +115,8 @@ for (const [maintenance, direction, restarts] of [
       );
       twin.changesLeft = Number.POSITIVE_INFINITY;
       if (restarts) twin.restart('beta');
-      const [from, to] = direction === 'on' ? [PACEMAKER, METRONOME] : [METRONOME, PACEMAKER];
-      await done(migrate(twin.setup, from, to));
+      const to = direction === 'on' ? METRONOME : PACEMAKER;
+      await done(migrate(twin.setup, PACEMAKER, METRONOME, direction === 'back'));
       const after = {
         runs: [...new Set(twin.runs.values())],
         maintenance: (await twin.option('maintenance-mode')) ?? 'false',

@@ -1,4 +1,4 @@
-import { dirname } from 'node:path';
+import { dirname, join } from 'node:path';
 import { CibError } from '../../../../cib/result/error.js';
 import { servicesBy } from '../../../../daemon/host/processes/services.js';
 import { cibadmin } from '../../../../tools/cibadmin.js';
@@ -49,6 +49,10 @@ export class ClusterTwin {
       nodes: NODES.map((node, at) => `<node id="${at + 1}" uname="${node}"/>`).join(''),
     });
     this.cluster = fakeCluster(['beta'], ([program, option, path = ''], { files }) => {
+      if (program === 'corosync-quorumtool') {
+        const rows = NODES.flatMap((node, at) => (this.cluster.node(node).down ? [] : `${at + 1} 1 ${node}`));
+        return { stdout: ['Quorate: Yes', ...rows].join('\n') };
+      }
       if (program === 'rm') files.delete(path);
       return option === '-e' ? { status: files.has(path) ? 0 : 1 } : {};
     });
@@ -60,7 +64,7 @@ export class ClusterTwin {
 
   /** What was done, on which node. */
   get log(): readonly string[] {
-    return this.cluster.log;
+    return this.cluster.log.map((line) => line.replace(/sh -c .*(divert --\w+).*/s, '$1'));
   }
 
   async option(name: string): Promise<string | undefined> {
@@ -75,13 +79,15 @@ export class ClusterTwin {
     const { files } = this.cluster.node(node);
     for (const path of files.keys()) if (path.startsWith('/run/')) files.delete(path);
     this.scores.delete(node);
+    this.cluster.node(node).services.set('pacemaker', { active: true, enabled: true });
     this.starts(node);
   }
 
   get setup(): Setup {
     const { runner } = this;
     const context = {
-      env: {},
+      host: 'host',
+      env: { COROSYNC_MAIN_CONFIG_FILE: join(this.cib.directory, 'corosync.conf') } as Setup['context']['env'],
       now: () => new Date(this.milliseconds),
       sleep: async (milliseconds: number) => {
         this.milliseconds += milliseconds;
@@ -94,6 +100,7 @@ export class ClusterTwin {
       hosts: sshHosts(context, runner, servicesBy(runner)),
       interruption: new Interruption(),
       note: (text: string): void => void this.said.push(text),
+      warn: (text: string): void => void this.said.push(text),
     } as Setup;
   }
 
@@ -184,7 +191,7 @@ export class ClusterTwin {
     return `<status><nodes>${nodes.join('')}</nodes><resources>${databases.join('')}</resources></status>`;
   }
 
-  /** A node loses its power: it cannot be reached, and nobody has missed it yet. */
+  /** A node loses its power: it cannot be reached, and leaves Corosync. */
   lose(node: string): void {
     this.cluster.node(node).down = true;
   }

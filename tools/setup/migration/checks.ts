@@ -1,0 +1,39 @@
+/** What a migration checks before it changes anything. */
+import { CibError } from '../../../cib/result/error.js';
+import { parseXml } from '../../../cib/xml/parse.js';
+import { serializePretty } from '../../../cib/xml/serialize.js';
+import { everywhere } from '../../hosts/fanout.js';
+import type { Setup } from '../../hosts/setup.js';
+import type { ClusterState, StackTools } from './stack.js';
+
+/** @throws CibError unless the old stack runs on all nodes, and the next one can replace it */
+export async function checkStacks(setup: Setup, old: StackTools, next: StackTools): Promise<ClusterState> {
+  const state = await old.state();
+  if (!state) throw new CibError('ENOTCONN', `${old.stack.name} (${old.stack.folder}) is not running on this node`);
+  const far = state.nodes.filter(({ remote }) => remote).map(({ name }) => name);
+  if (far.length > 0) throw new CibError('ENOTSUP', `remote nodes cannot be migrated online: ${far.join(', ')}`);
+  const away = state.nodes.filter(({ online }) => !online).map(({ name }) => name);
+  if (away.length > 0)
+    throw new CibError('EHOSTDOWN', `all nodes must be online, and these are not: ${away.join(', ')}`);
+  const [launcher] = next.command('pacemakerd');
+  await everywhere(
+    state.nodes.map(({ name }) => name),
+    async (node) => {
+      if ((await setup.runner.run(node, ['test', '-x', launcher as string])).status !== 0)
+        throw new CibError('ENOENT', `${launcher} not found: install ${next.stack.name} on that node first`);
+    },
+  );
+  await checkConfiguration(setup, old, next);
+  return state;
+}
+
+/** @throws CibError if the next stack cannot schedule the CIB that it will be given, which has its own feature set */
+async function checkConfiguration(setup: Setup, old: StackTools, next: StackTools): Promise<void> {
+  const cib = parseXml(await old.must('cibadmin', '--query'));
+  cib.set('crm_feature_set', await next.featureSet(undefined));
+  const simulate = next.command('crm_simulate', '--xml-pipe', '--run');
+  const { status, stderr } = await setup.runner.run(undefined, simulate, serializePretty(cib));
+  if (status === 0) return;
+  const message = `${next.stack.name} rejects this configuration (schema ${cib.get('validate-with')})`;
+  throw new CibError('ENOTSUP', message, {}, stderr.split('\n').filter(Boolean));
+}
