@@ -9,6 +9,8 @@ import { type FakeNode, install, LOCK, type Program } from './fake.js';
 export const NAMES = ['host', 'beta', 'gamma'];
 export const SBD_FILE = '/etc/sysconfig/sbd';
 const DEAD_PID = '0';
+/** These requests change nothing, so the nodes are not compared around them. */
+const QUERY = /^(test|printenv|corosync-quorumtool|systemctl,show),|,--(query|version|wait|one-shot)|flock -n/;
 
 export interface Layout {
   readonly members: readonly string[];
@@ -114,7 +116,7 @@ export class Site {
       async (...args: Args): Promise<Value> => {
         if (this.isDead) throw new Error('killed');
         const [host = 'host', words] = args as unknown[];
-        if (/^(test|printenv|corosync-quorumtool|systemctl,show),/.test(String(words))) return request(...args);
+        if (QUERY.test(String(words))) return request(...args);
         const [quorate, state] = [this.withQuorum(), this.fingerprint()];
         // The fake acts at once, so parallel requests are judged one by one.
         const result = request(...args);
