@@ -77,6 +77,16 @@ const STAGES: Record<string, Stage> = {
     t.match(await votesOf(hosts), WITH_DEVICE);
   },
 
+  async 'patching waits for a scheduled reboot, and can be aborted after Ctrl-C'(t, hosts) {
+    const line = "crm cluster patch -y 'shutdown -r +600'";
+    const output = await hosts.run('node1', interrupting(line, 'grep -q "scheduled reboot" /run/output', 'INT'));
+    t.match(output, /node2 may be stopped.*--abort/s);
+    await hosts.run('node2', 'shutdown -c');
+    await hosts.run('node1', 'crm cluster patch -y --abort');
+    await hosts.until('node1', 'corosync-quorumtool -s', WITH_DEVICE);
+    t.match(await votesOf(hosts), WITH_DEVICE);
+  },
+
   async "sbd's restart includes the quorum device"(t, hosts) {
     for (const host of PAIR) {
       await hosts.write(host, '/etc/systemd/system/sbd.service', FAKE_SBD);
