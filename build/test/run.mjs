@@ -32,11 +32,10 @@ export async function runTests(files, suite) {
   const env = { ...suite.env, ...process.env, TAP_TIMEOUT: String(suite.fileTimeoutSeconds) };
   if (env.FIRST_SEED) console.log(`To repeat this run, set FIRST_SEED=${env.FIRST_SEED}`);
   const report = new Report(files.length);
-  const launch = { env, nodeOptions: suite.nodeOptions };
   const batches = batchesOf(files);
   const work = async (_, job) => {
     // The batches that mostly wait come last. One job starts there, while the others keep the processors busy.
-    while (batches.length > 0) await runBatch(job === 0 ? batches.pop() : batches.shift(), launch, report);
+    while (batches.length > 0) await runBatch(job === 0 ? batches.pop() : batches.shift(), env, report);
   };
   await Promise.all(Array.from({ length: Number(env.JOBS) || suite.jobs }, work));
   return report;
@@ -89,8 +88,7 @@ function argumentsFor(files) {
   return isSimulation(files) ? [UNTRACKED, ...files] : files;
 }
 
-async function runBatch(files, launch, report) {
-  const { env, nodeOptions } = launch;
+async function runBatch(files, env, report) {
   const waiting = [...files];
   let current = new FileResult(waiting.shift());
   let earlierFileFailed = false;
@@ -108,7 +106,7 @@ async function runBatch(files, launch, report) {
     current = new FileResult(waiting.shift());
   });
 
-  const child = spawn(process.execPath, ['--enable-source-maps', ...nodeOptions, ...argumentsFor(files)], {
+  const child = spawn(process.execPath, ['--enable-source-maps', ...argumentsFor(files)], {
     cwd: root,
     env,
     stdio: ['ignore', 'pipe', 'pipe'],
@@ -129,7 +127,7 @@ async function runBatch(files, launch, report) {
   else if (!earlierFileFailed && (status !== 0 || !parser.ok)) problem = `exited with status ${status}`;
   report.add(current.finish(problem));
   // A crash leaves the remaining files to a new process.
-  if (waiting.length > 0) await runBatch(waiting, launch, report);
+  if (waiting.length > 0) await runBatch(waiting, env, report);
 }
 
 async function exitOf(child) {

@@ -10,21 +10,12 @@ const MUTANTS = 'simulator/breaks.test.js';
 /** One more than there are processors: some tests wait more than they compute. */
 const JOBS = availableParallelism() + 1;
 
-/** All processors are busy and most code runs only briefly, so V8's work on other threads does not pay. */
-const LESS_BACKGROUND_WORK = [
-  '--min-semi-space-size=32',
-  '--max-semi-space-size=32',
-  '--single-threaded-gc',
-  '--no-turbo-inlining',
-];
-
 export const SUITES = {
   default: {
     command: 'npm test',
     includes: (path) => !isSystem(path) && !isLong(path),
     jobs: JOBS,
     fileTimeoutSeconds: 600,
-    nodeOptions: LESS_BACKGROUND_WORK,
     env: {},
   },
   system: {
@@ -32,7 +23,6 @@ export const SUITES = {
     includes: isSystem,
     jobs: JOBS,
     fileTimeoutSeconds: 900,
-    nodeOptions: [],
     env: {},
   },
   long: {
@@ -40,7 +30,6 @@ export const SUITES = {
     includes: (path, source) => isLong(path) || path === MUTANTS || (!isSystem(path) && isSeeded(source)),
     jobs: availableParallelism(),
     fileTimeoutSeconds: 4 * 3600,
-    nodeOptions: [],
     env: { METRONOME_LONG: '1', BREAKS: 'all', FIRST_SEED: String(randomInt(1, 1_000_000_000)) },
   },
 };
