@@ -101,6 +101,33 @@ const STAGES: Record<string, Stage> = {
     await hosts.run('node1', 'cd /etc; mkdir site; echo text > site/file; crm cluster copy site node2');
     t.equal(await hosts.run('node2', 'cat /etc/site/file'), 'text\n');
   },
+
+  async 'a link is added although the first attempt is killed, and removed'(t, hosts) {
+    const device = "$(ip -o -4 address show scope global | awk '{ print $2; exit }')";
+    for (const [at, host] of PAIR.entries()) await hosts.run(host, `ip address add 10.77.0.${at + 1}/24 dev ${device}`);
+    const line = 'crm corosync link add node1=10.77.0.1 node2=10.77.0.2';
+    await hosts.run('node1', interrupting(line, 'grep -q ring1 /etc/corosync/corosync.conf', 'KILL'));
+    // The first attempt may have reloaded before the signal arrived.
+    t.match((await hosts.attempt('node1', line)).output, /link 1 added|Duplicated/);
+    await hosts.until('node2', 'corosync-cfgtool -s', /LINK ID 1.*\sconnected/s);
+    await hosts.run('node2', `ip address delete 10.77.0.2/24 dev ${device}`);
+    await hosts.until('node1', 'corosync-cfgtool -s || true', /LINK ID 1.*disconnected/s);
+    t.match(await hosts.attempt('node1', 'crm corosync link remove 0'), { status: 1, output: /only connected link/ });
+    await hosts.run('node1', 'crm corosync link remove 1; crm corosync push; crm corosync reload');
+    t.match(await hosts.attempt('node1', 'crm corosync link remove 1'), { status: 1, output: /does not exist/ });
+    t.match(await votesOf(hosts), WITH_DEVICE);
+  },
+
+  async 'pcs finishes a killed setup, and replaces the key'(t, hosts) {
+    for (const host of PAIR) await hosts.run(host, 'echo hacluster:secret | chpasswd; systemctl start pcsd');
+    await hosts.until('node1', 'pcs host auth node1 node2 -u hacluster -p secret && echo ready', /^ready/m);
+    await hosts.run('node1', 'pcs cluster destroy --all');
+    const line = 'pcs cluster setup shop node1 node2 --enable --start --wait';
+    await hosts.run('node1', interrupting(line, 'test -e /etc/corosync/corosync.conf', 'KILL'));
+    await hosts.run('node1', `${line}; pcs cluster authkey corosync; pcs cluster sync; pcs cluster reload corosync`);
+    await hosts.until('node1', 'corosync-quorumtool -s', /Total votes: +2/);
+    t.match(await votesOf(hosts), TWO_NODES);
+  },
 };
 
 if (withDebianHosts(PACKAGES)) t.test('host operations', (t) => runStages(t, { count: 3, packages: PACKAGES }, STAGES));
