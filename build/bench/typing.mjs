@@ -1,14 +1,15 @@
 /**
  * The interactive shell on a CIB daemon with a large configuration: milliseconds from a key to its answer on an
- * 80x24 terminal. With --ref, also the CPU time of one-shot commands against another build's. Needs ocf:heartbeat:Dummy.
+ * 80x24 terminal. With --ref, also the shells of other builds, on the same daemon, and the CPU time of one-shot
+ * commands against theirs. --key measures only the keys whose title begins so. Needs ocf:heartbeat:Dummy.
  *
- *   node build/bench/typing.mjs [--resources N] [--runs N] [--ref BIN_DIR]
+ *   node build/bench/typing.mjs [--resources N] [--runs N] [--key TEXT] [--ref BIN_DIR,BIN_DIR]
  */
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { at } from '../bootstrap.mjs';
 
@@ -16,10 +17,12 @@ const { values } = parseArgs({
   options: {
     resources: { type: 'string', default: '1000' },
     runs: { type: 'string', default: '9' },
+    key: { type: 'string', default: '' },
     ref: { type: 'string' },
   },
 });
 const runs = Number(values.runs);
+const references = values.ref?.split(',').map((bin) => resolve(bin)) ?? [];
 const home = mkdtempSync(join(tmpdir(), 'bench-typing-'));
 const env = { PATH: `${at('dist', 'bin')}:${process.env.PATH}`, HOME: home, METRONOME_DIR: home, TERM: 'xterm' };
 const median = (list) => list.toSorted((a, b) => a - b)[list.length >> 1];
@@ -57,9 +60,10 @@ function shellCpu() {
   return Number(readFileSync(`/proc/${pid}/schedstat`, 'utf8').split(' ')[0]) / 1e6;
 }
 
-async function measureKeys() {
+async function measureKeys(bin) {
   const shell = spawn('script', ['-qec', 'stty cols 80 rows 24; echo $$ >pid; exec crm', '/dev/null'], {
-    env,
+    // A home of its own: each shell leaves its staged edits as a draft, which the next would offer to resume.
+    env: { ...env, PATH: `${bin}:${process.env.PATH}`, HOME: mkdtempSync(join(home, 'user-')) },
     cwd: home,
   });
   let seen = '';
@@ -71,6 +75,7 @@ async function measureKeys() {
   };
   const prompt = /\x1b\[\?2004h.*# /s;
   const measure = async ([title, before, key, answer]) => {
+    if (!title.startsWith(values.key)) return;
     const samples = [];
     for (let run = 0; run < runs; run++) {
       await type('\x15ls\r', prompt);
@@ -83,19 +88,19 @@ async function measureKeys() {
       await type('\x03', prompt);
     }
     const of = (name) => [samples[0][name], median(samples.map((sample) => sample[name]))];
-    const figures = [...of('wall'), ...of('cpu')].map((figure) => figure.toFixed(0).padStart(6));
+    const figures = [...of('wall'), ...of('cpu')].map((figure) => figure.toFixed(1).padStart(6));
     console.log(`${figures.join(' ')}  ${title}`);
   };
   try {
     await type('', prompt);
     console.log(
-      `   wall time      CPU time\n first median  first median  milliseconds with ${values.resources} resources (goal: 50)`,
+      `   wall time      CPU time  ${bin}\n first median  first median  milliseconds with ${values.resources} resources (goal: 50)`,
     );
     for (const each of TOP_LEVEL) await measure(each);
     await type('configure\r', /configure# /);
     for (const each of CONFIGURE) await measure(each);
   } finally {
-    shell.kill();
+    if (shell.kill()) await once(shell, 'close');
   }
 }
 
@@ -111,7 +116,7 @@ function cpuOf(directory, command) {
 }
 
 function measureStart(reference) {
-  console.log('  ours   ref  ratio  CPU milliseconds (goal: 1.00)');
+  console.log(`  ours   ref  ratio  CPU milliseconds against ${reference} (goal: 1.00)`);
   for (const command of ['--version', 'status', 'configure show', 'node show']) {
     const pairs = Array.from({ length: runs }, () => [cpuOf(at('dist', 'bin'), command), cpuOf(reference, command)]);
     const [ours, theirs] = [0, 1].map((side) =>
@@ -128,8 +133,8 @@ const { DaemonProcess } = await import(at('dist', 'js', 'test', 'daemon', 'cib',
 const daemon = await DaemonProcess.start(home);
 try {
   populate();
-  await measureKeys();
-  if (values.ref) measureStart(values.ref);
+  for (const bin of [at('dist', 'bin'), ...references]) await measureKeys(bin);
+  if (values.key === '') for (const bin of references) measureStart(bin);
 } finally {
   await daemon.kill('SIGTERM');
   rmSync(home, { recursive: true, force: true });

@@ -1,4 +1,7 @@
 /** Keeps three nodes busy, and compares the last third of the run with the second; the first is the warm-up. */
+import { execFileSync } from 'node:child_process';
+import { chmodSync, mkdtempSync, rmSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { inNamespace } from '../../../dist/js/test/harness/namespace.js';
 import { median, options, printRow, until } from './common.mjs';
@@ -96,4 +99,16 @@ async function soak(stack) {
   if (problems.length > 0) throw new Error(`soak failed: ${problems.join(', ')}`);
 }
 
-if (inNamespace(NEEDED)) await withStack(OURS, 3, soak);
+/** PSS divides a page among the processes that map it, so it would change with every other user of the executable. */
+async function withOwnExecutable(work) {
+  const copy = mkdtempSync('/var/tmp/metronome-soak-');
+  try {
+    chmodSync(copy, 0o755);
+    execFileSync('cp', ['-a', `${dirname(OURS)}/.`, copy]);
+    await work(join(copy, 'bin'));
+  } finally {
+    rmSync(copy, { recursive: true });
+  }
+}
+
+if (inNamespace(NEEDED)) await withOwnExecutable((bin) => withStack(bin, 3, soak));
