@@ -8,7 +8,7 @@ import { primitivesOf } from '../../cib/cluster/model/relations.js';
 import type { Primitive } from '../../cib/cluster/model/resource.js';
 import { roleName } from '../../cib/cluster/model/role.js';
 import { findConfig } from '../../cib/cluster/operations/config.js';
-import { operationMeta } from '../../cib/cluster/operations/meta.js';
+import { metaOf } from '../../cib/cluster/operations/shared-meta.js';
 import { failedRollbacksIn } from '../../cib/document/trial.js';
 import type { FencingAction } from '../../daemon/clients/fencer/fencer.js';
 import type { HealthFinding } from '../health/codes.js';
@@ -125,7 +125,7 @@ function addOperations(metrics: Metrics, primitive: Primitive, node: Node): void
     const [operation = '', ms] = [entry.get('operation'), Number(entry.get('exec-time'))];
     if (!(ms >= 0) || entry.get('op-status') === '-1' || entry.id?.endsWith('_last_failure_0')) continue;
     const intervalMs = Number(entry.get('interval')) || 0;
-    const meta = operationMeta(primitive, node, operation, intervalMs, findConfig(primitive, operation, intervalMs));
+    const meta = metaOf(primitive, node, operation, intervalMs, findConfig(primitive, operation, intervalMs));
     const labels = { resource, node: node.name, operation, interval: `${intervalMs / 1000}s` };
     metrics.add('operation_duration_seconds', labels, ms / 1000, Math.max);
     metrics.add('operation_timeout_seconds', labels, Number(meta.get('timeout')) / 1000, Math.max);

@@ -1,11 +1,11 @@
 /** Reads the cluster for the exporter. Requests share reads, so their number does not load the daemons. */
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import { ConfigurationCache } from '../../cib/cluster/model/configuration-cache.js';
 import { unpack } from '../../cib/cluster/unpack.js';
 import type { Trial } from '../../cib/document/trial.js';
 import { CibError } from '../../cib/result/error.js';
 import { upgradeConfigured } from '../../cib/upgrade/configured.js';
 import type { Element } from '../../cib/xml/element.js';
-import { parseXml } from '../../cib/xml/parse.js';
 import type { CibClient, ClientEnvironment, LiveClient } from '../../daemon/clients/cib/client.js';
 import { openCib } from '../../daemon/clients/cib/open.js';
 import { pendingTrial } from '../../daemon/clients/cib/trial.js';
@@ -14,6 +14,7 @@ import type { FencingAction } from '../../daemon/clients/fencer/fencer.js';
 import { connectFencer } from '../../daemon/clients/fencer/live.js';
 import type { Clock } from '../../daemon/host/time/clock.js';
 import { isInProgress } from '../setup/migration/record.js';
+import { CibMirror, type MirroredCib } from './mirror.js';
 
 const PROGRAM = 'crm_exporter';
 const READ_SPACING_MS = 100;
@@ -22,6 +23,7 @@ const ANSWER_TIMEOUT_MS = 2000;
 const UNPACK_LIFETIME_MS = 10_000;
 
 export interface Snapshot {
+  /** The next read may bring its `cib` up to date. */
   readonly cluster: Cluster;
   /** The name of this node in the cluster. */
   readonly node: string;
@@ -81,7 +83,8 @@ export class ClusterReader {
   private watched: CibClient | undefined;
   private cib: CibClient | undefined;
   private controller: ControllerClient | undefined;
-  private last: { readonly text: string; readonly cluster: Cluster; readonly at: number } | undefined;
+  private mirror: CibMirror | undefined;
+  private last: { readonly mirrored: MirroredCib; readonly cluster: Cluster; readonly at: number } | undefined;
 
   constructor(
     private readonly env: ClientEnvironment,
@@ -94,7 +97,8 @@ export class ClusterReader {
       this.cib ??= await openCib(this.env, PROGRAM);
       await this.watch(this.cib);
       const trial = await pendingTrial(this.cib);
-      const cluster = await this.unpacked(await this.cib.queryText({ operation: 'query' }));
+      this.mirror ??= await CibMirror.of(this.cib);
+      const cluster = await this.unpacked(await this.mirror.read());
       this.isRestartPlanned = isInProgress(cluster.cib);
       this.controller ??= await connectController(this.env, PROGRAM);
       const { self, isQuorate } = await this.controller.nodes();
@@ -103,7 +107,7 @@ export class ClusterReader {
       this.watcher?.disconnected();
       this.controller?.close();
       await this.cib?.close().catch(() => {});
-      this.cib = this.controller = undefined;
+      this.cib = this.mirror = this.controller = undefined;
       throw error;
     }
   }
@@ -130,12 +134,14 @@ export class ClusterReader {
     });
   }
 
-  private async unpacked(text: string): Promise<Cluster> {
-    const at = this.clock.monotonic();
-    if (this.last?.text !== text || at - this.last.at > UNPACK_LIFETIME_MS) {
-      const root = this.last?.text === text ? this.last.cluster.cib : (await upgradeConfigured(parseXml(text))).root;
-      this.last = { text, at, cluster: unpack(root, { now: this.clock.now() }) };
-    }
+  private async unpacked(mirrored: MirroredCib): Promise<Cluster> {
+    const { last, clock } = this;
+    const at = clock.monotonic();
+    if (last?.mirrored === mirrored && at - last.at <= UNPACK_LIFETIME_MS) return last.cluster;
+    const root = last?.mirrored === mirrored ? last.cluster.cib : (await upgradeConfigured(mirrored.root)).root;
+    const isSameConfiguration = last?.cluster.cib === root && last.mirrored.configuration === mirrored.configuration;
+    const configurationCache = isSameConfiguration ? last.cluster.configurationCache : new ConfigurationCache();
+    this.last = { mirrored, at, cluster: unpack(root, { now: clock.now(), configurationCache }) };
     return this.last.cluster;
   }
 }
