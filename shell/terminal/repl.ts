@@ -1,6 +1,6 @@
 import { CibError } from '../../cib/result/error.js';
 import { harmless, printable } from '../../daemon/host/logging/printable.js';
-import { changedObjects } from '../../tools/configuration/changes.js';
+import { countChangedObjects } from '../../tools/configuration/changes.js';
 import { RESOURCES } from '../../tools/configuration/elements.js';
 import type { Workspace } from '../../tools/configuration/workspace/workspace.js';
 import { Interrupted, interruptible, throwIfInterrupted } from '../interruption.js';
@@ -88,8 +88,8 @@ export async function converse(session: Session, { input, output }: Streams, his
 const stagedCounts = new WeakMap<object, number>();
 
 /** The objects that a commit would create, change or delete. A change of the schema alone counts as one. */
-function stagedObjects({ base, cib, revision }: Workspace): number {
-  const count = stagedCounts.get(revision) ?? Math.max(1, changedObjects(base, cib).length);
+function stagedObjects({ base, cib, revision, isUnedited }: Workspace): number {
+  const count = stagedCounts.get(revision) ?? Math.max(1, countChangedObjects(base, cib, isUnedited));
   stagedCounts.set(revision, count);
   return count;
 }

@@ -2,7 +2,7 @@ import { Alignment, isRenamed } from '../../cib/merge/alignment.js';
 import { differs } from '../../cib/merge/aspects.js';
 import { configurationOf } from '../../cib/merge/configuration.js';
 import type { Unit, Version } from '../../cib/merge/unit.js';
-import type { Element } from '../../cib/xml/element.js';
+import { Element, equal, type Node } from '../../cib/xml/element.js';
 import { kindOf } from './kinds.js';
 import { type ConfiguredObject, idOf } from './objects.js';
 
@@ -35,6 +35,52 @@ export function changedObjects(before: Element, after: Element): ObjectChange[] 
   });
   const rank = ({ change, kind }: ObjectChange): number => kind.rank + (change === 'delete' ? 1000 : 0);
   return changes.sort((a, b) => rank(a) - rank(b));
+}
+
+/** The sections that can have thousands of objects, in an order that has no meaning. */
+const LARGE_SECTIONS = new Set(['resources', 'constraints']);
+
+type IsEqual = (earlier: Element, later: Element) => boolean;
+
+/** The number of `changedObjects`. It aligns only the objects that differ, so it is quick enough for a prompt. */
+export function countChangedObjects(before: Element, after: Element, isEqual: IsEqual = equal): number {
+  const kept = new Map<Node | undefined, Element[]>();
+  for (const name of LARGE_SECTIONS) {
+    const [earlier, later] = [before, after].map((cib) => cib.child('configuration')?.child(name));
+    const [onlyEarlier, onlyLater] = withoutEqual(earlier?.elements() ?? [], later?.elements() ?? [], isEqual);
+    kept.set(earlier, onlyEarlier).set(later, onlyLater);
+  }
+  const reduced = (cib: Element): Element => {
+    const configuration = cib.child('configuration') ?? new Element('configuration');
+    const sections = configuration.elements().map((section) => {
+      const objects = kept.get(section);
+      return objects ? withChildren(section, objects) : section;
+    });
+    return withChildren(cib, [withChildren(configuration, sections)]);
+  };
+  return changedObjects(reduced(before), reduced(after)).length;
+}
+
+/** The children are shared, and keep their parent. */
+function withChildren(element: Element, children: readonly Element[]): Element {
+  const copy = element.cloneShallow();
+  copy.parent = element.parent;
+  for (const child of children) copy.children.push(child);
+  return copy;
+}
+
+/** Two lists without the elements that are in both. */
+function withoutEqual(left: readonly Element[], right: readonly Element[], isEqual: IsEqual): [Element[], Element[]] {
+  const isInPlace = left.map((element, at) => at < right.length && isEqual(element, right[at] as Element));
+  const rest = new Set(right.filter((_, at) => !isInPlace[at]));
+  const byId = new Map([...rest].map((element) => [element.id, element]));
+  const onlyLeft: Element[] = [];
+  for (const element of left.filter((_, at) => !isInPlace[at])) {
+    const other = byId.get(element.id);
+    if (other && isEqual(element, other)) rest.delete(other);
+    else onlyLeft.push(element);
+  }
+  return [onlyLeft, [...rest]];
 }
 
 /** The new id of each renamed object. */

@@ -99,13 +99,17 @@ export async function checkUnique(
 ): Promise<CheckFinding[]> {
   const users = new Map<string, { readonly name: string; readonly value: string; readonly ids: string[] }>();
   const uniqueBy = new Map<string, ReadonlySet<string>>();
-  const primitives = workspace.ofKind('primitive');
-  for (const { id, element } of primitives) {
-    const resource = changed.has(id) ? withTemplate(workspace, element) : undefined;
+  let setsUnique = false;
+  for (const { kind, element } of [...changed].flatMap((id) => workspace.named(id))) {
+    const resource = kind.name === 'primitive' ? withTemplate(workspace, element) : undefined;
     const agent = resource && agentText(agentOf(resource));
-    if (agent && !uniqueBy.has(agent)) uniqueBy.set(agent, await uniqueOf(resource, env));
+    if (!agent) continue;
+    const unique = uniqueBy.get(agent) ?? (await uniqueOf(resource, env));
+    uniqueBy.set(agent, unique);
+    setsUnique ||= parametersOf(resource).some((pair) => unique.has(pair.get('name') ?? ''));
   }
-  for (const { id, element } of primitives) {
+  if (!setsUnique) return [];
+  for (const { id, element } of workspace.ofKind('primitive')) {
     const resource = withTemplate(workspace, element);
     const agent = resource && agentText(agentOf(resource));
     const unique = agent && uniqueBy.get(agent);

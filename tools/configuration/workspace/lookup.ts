@@ -1,5 +1,5 @@
 import { targetsOf } from '../../../cib/references/targets.js';
-import { type Element, positionOf } from '../../../cib/xml/element.js';
+import { type Element, equal, positionOf } from '../../../cib/xml/element.js';
 import type { TakenIds } from '../identity.js';
 import { NODE } from '../kinds.js';
 import { type ConfiguredObject, objectAt, objectsOf } from '../objects.js';
@@ -11,6 +11,8 @@ export class Lookup {
   private idIndex: IdIndex | undefined;
   private referrerIndex: Buckets<Element> | undefined;
   private readonly pairIndexes = new Map<Element | null, Buckets<Element>>();
+  /** For elements that have not changed since they were compared, their equal in another tree. */
+  private readonly originals = new Map<Element, Element>();
   private everyNode: readonly string[] | undefined;
 
   constructor(readonly cib: Element) {}
@@ -55,6 +57,19 @@ export class Lookup {
     return inDocumentOrder(pairs.get(name))[0];
   }
 
+  /** Whether an element equals one of a tree that never changes. */
+  isCopyOf(original: Element, element: Element): boolean {
+    if (this.originals.get(element) === original) return true;
+    const isEqual = equal(original, element, true);
+    if (isEqual) this.originals.set(element, original);
+    return isEqual;
+  }
+
+  /** The attributes or children of an element are about to change. */
+  touch(element: Element): void {
+    for (let above: Element | null = element; above; above = above.parent) this.originals.delete(above);
+  }
+
   /** An element, without its children, has entered the configuration. */
   add(element: Element): void {
     this.everyNode = undefined;
@@ -67,6 +82,7 @@ export class Lookup {
   /** An element, without its children, is about to leave the configuration or to get other attributes. */
   delete(element: Element): void {
     this.everyNode = undefined;
+    this.originals.delete(element);
     this.objectIndex?.delete(element);
     this.idIndex?.count(element, -1);
     if (this.referrerIndex) for (const target of targetsOf(element)) this.referrerIndex.delete(target, element);

@@ -15,6 +15,7 @@ export function isIn(root: Element, element: Element): boolean {
 
 /** Perform a step, keeping the indexes current if it is inside their CIB. @returns the step that reverts it */
 export function perform(lookup: Lookup, step: Step): Step {
+  lookup.touch('element' in step ? step.element : step.parent);
   if ('element' in step) {
     const { element } = step;
     const index = isIn(lookup.cib, element) ? lookup : undefined;

@@ -107,6 +107,9 @@ export class Workspace extends Configuration {
     return this.touched;
   }
 
+  /** Whether an element of `cib` equals one of `base`. It is compared again only after an edit of it. */
+  readonly isUnedited = (read: Element, element: Element): boolean => this.lookup.isCopyOf(read, element);
+
   /** Ids of objects that were removed or renamed. */
   get removed(): string[] {
     return [...this.reported().removed].filter((id) => !this.find(id));
