@@ -36,6 +36,11 @@ export class Timeline {
     };
   }
 
+  /** Free the cancelled events, which otherwise stay until they are due. */
+  dropCancelled(): void {
+    this.heap.retain(({ action }) => action !== undefined);
+  }
+
   /** Let this many milliseconds pass. Only for what never waits for promises. */
   run(duration: number): void {
     const end = this.now + duration;

@@ -14,9 +14,15 @@ interface Answer {
 export function cibClient(driver: Driver, socket: Socket, id: number, program: string): LiveClient {
   const waiting = new Map<number, { reply(answer: Answer): void; fail(error: unknown): void }>();
   const listeners = new Set<(change: Notification) => void>();
+  let lastRequest = 0;
+  const take = (request: number) => {
+    const waiter = waiting.get(request);
+    waiting.delete(request);
+    return waiter;
+  };
   driver.attach(id, {
-    done: (request, version, output) => waiting.get(request)?.reply({ version, text: output?.join('') ?? '' }),
-    failed: (request, error) => waiting.get(request)?.fail(error),
+    done: (request, version, output) => take(request)?.reply({ version, text: output?.join('') ?? '' }),
+    failed: (request, error) => take(request)?.fail(error),
     event: (frame) =>
       socket.toClient.send(() => {
         const text = frame.subarray(HEADER_SIZE).toString();
@@ -29,8 +35,8 @@ export function cibClient(driver: Driver, socket: Socket, id: number, program: s
   const origin = { user: 'root', client: program };
   const ask = (request: Request) =>
     socket.call<Answer>((reply, fail) => {
-      waiting.set(waiting.size + 1, { reply, fail });
-      driver.submit(id, waiting.size, { ...request, origin });
+      waiting.set(++lastRequest, { reply, fail });
+      driver.submit(id, lastRequest, { ...request, origin });
     });
   return {
     backend: 'live',
