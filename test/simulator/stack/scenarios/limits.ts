@@ -5,7 +5,7 @@ import type { Member } from '../../../../daemon/clients/membership/membership.js
 import { REMOTE } from '../configuration.js';
 import type { Features } from '../features.js';
 import type { Machine } from '../machine.js';
-import { move, remove } from '../operator.js';
+import { move, remove, targetRole } from '../operator.js';
 import type { Run } from '../run.js';
 import { place, rolesOf, type Scenario } from './steps.js';
 
@@ -93,6 +93,19 @@ export const LIMITS: Readonly<Record<string, Scenario>> = {
       faults.hang(victim, ['controller']);
       faults.kill(host, 'controller', 0);
       await run.pass(180_000);
+    },
+  },
+  'a node is fenced when a resource whose stop has failed under on-fail=block is deleted': {
+    features: { hasExtra: true, operations: { stop: { 'on-fail': 'block' } } },
+    violation: /healthy node\d was fenced/,
+    async play(run) {
+      const { site } = run;
+      site.fault = (_, { resource, action }) => resource === 'x' && action === 'stop';
+      void site.change(site.dc, targetRole('x', 'Stopped'));
+      await run.pass(10_000);
+      assert.deepEqual(site.power.switched, []);
+      void site.change(site.dc, remove('primitive', 'x'));
+      await run.pass(10_000);
     },
   },
   'a ticket must be granted again after both nodes were fenced from the disk and rebooted': {
