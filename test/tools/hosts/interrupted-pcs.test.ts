@@ -17,6 +17,14 @@ type Case = readonly [line: string, before: Layout, running: readonly string[], 
 const CASES: readonly Case[] = [
   [SETUP, { members: [] }, PAIR, /cluster_name: db/, /pacemaker enabled/, /pacemaker.authkey=/, /corosync.authkey=/],
   ['cluster destroy --all', RUNNING, [], /^$/],
+  [
+    'cluster node add gamma addr=10.0.0.3 --enable --start',
+    { members: PAIR },
+    NAMES,
+    /expected_votes: 3/,
+    /pacemaker enabled/,
+  ],
+  ['cluster node remove gamma', RUNNING, PAIR, /expected_votes: 2/],
   ['cluster sync', { ...STOPPED, edit: ['web', 'db'] }, [], /cluster_name: db/],
   ['cluster reload corosync', RUNNING, NAMES],
   ['cluster authkey corosync', RUNNING, NAMES, /authkey=(?!key\n)/],
@@ -76,7 +84,7 @@ function describe({ files, services }: FakeNode): string {
 function checkResult(site: PcsdSite, [, before, running, ...state]: Case): void {
   const { votes, node } = site.shell;
   assert.deepEqual([site.losses, site.withQuorum(), site.withQuorum(false)], [[], running.toSorted(), []]);
-  const members = [...before.members, ...running].map(node);
+  const members = (running.length > 0 ? running : before.members).map(node);
   const files = members.map((each) => `${votes.fileOf(each)}${each.files.get(KEY)?.toString('hex')}`);
   assert.equal(new Set(files).size, 1, 'equal files');
   for (const member of members) for (const pattern of state) assert.match(describe(member), pattern);
@@ -128,7 +136,6 @@ async function changesNothing(t: Test, site: PcsdSite, line: string, expected: o
 
 const OTHERS: readonly Case[] = [
   ['cluster node add gamma addr=10.0.0.3 --start --wait', { members: PAIR }, []],
-  ['cluster node remove gamma', RUNNING, []],
   ['cluster rename db', STOPPED, []],
   ['quorum device add model net host=gamma algorithm=lms', { members: PAIR }, []],
 ];

@@ -33,10 +33,12 @@ export class PcsdSite extends Site {
       METRONOME_NODE: 'host',
       CIB_file: this.shell.session.env['CIB_file'],
       PCS_SETTINGS_corosync_conf_file: conf,
-      PCS_SETTINGS_corosync_authkey_file: '/nonexistent',
+      PCS_SETTINGS_corosync_authkey_file: file('authkey', 'key'),
       PCS_SETTINGS_pacemaker_authkey_file: '/nonexistent',
       PCS_SETTINGS_pcsd_known_hosts_location: file('known-hosts', KNOWN_HOSTS),
       'PCS_SETTINGS_corosync-cmapctl_exec': file('cmapctl', `#!/bin/sh\necho '${cmap}'\n`),
+      // The daemons know a node until the last step of its removal.
+      PCS_SETTINGS_crm_node_exec: file('crm_node', '#!/bin/sh\necho 3 gamma\n'),
       'PCS_SETTINGS_corosync-cfgtool_exec': '/bin/true',
     };
     return pcs(line, {

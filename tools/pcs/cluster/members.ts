@@ -14,13 +14,14 @@ import { sendAllBooths } from '../booth/transfer.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { distinct } from '../cli/words.js';
-import { prune, settleTwoNode } from '../corosync/edit.js';
+import { prune, settleVoters } from '../corosync/edit.js';
 import { deviceOf, membersOf, optionOf, transportOf } from '../corosync/facts.js';
 import { layout, readCorosync, textOf } from '../corosync/file.js';
 import { knownNodes, nodeNames, readyNodes } from '../corosync/save.js';
 import { askApi, demand } from '../hosts/client.js';
 import { changeHosts, type PcsdEngine, pcsdEngine } from '../hosts/engine.js';
 import type { SentFiles } from '../hosts/files.js';
+import { isKnown } from '../hosts/known.js';
 import { reporting, requestStep } from '../hosts/steps.js';
 import { listed } from '../output/text.js';
 import { setUpCertificates } from '../quorum/certificates.js';
@@ -57,8 +58,7 @@ export async function addNode(words: readonly string[], context: PcsContext): Pr
   const existing = members.find((member) => member.name === name);
   if (existing) {
     const isSame = [...existing.addresses.values()].join() === node.addresses.join();
-    if (isSame && (await ifReachable(isHalfApplied(pcsdEngine(context), knownNodes(context, root), textOf(context)))))
-      return admit(context, root, name, () => []);
+    if (isSame && (await ifReachable(isHalfAdded(context, root, name)))) return admit(context, root, name, () => []);
     reports.error(`Node names ${listed([name])} are already used by existing nodes; please, use other names`);
   }
   const used = node.addresses.filter((address) =>
@@ -77,11 +77,28 @@ export async function addNode(words: readonly string[], context: PcsContext): Pr
   const transport = new Map(version === undefined ? [] : [['ip_version', version]]);
   await checkNodes(context, { nodes: [node], type: transportOf(root), transport });
   reports.check();
-  await checkHosts(context, [name]);
-  const sbdSettings = await planSbd(context, nodeNames(root), name, words.filter(isSbdWord));
+  const formerNodes = nodeNames(root);
   insertNode(root, name, node.addresses);
-  settleTwoNode(root);
+  settleVoters(root);
+  if (!(await ifReachable(hasOnlyTheFile(context, root, name)))) await checkHosts(context, [name]);
+  const sbdSettings = await planSbd(context, formerNodes, name, words.filter(isSbdWord));
   await admit(context, root, name, (engine) => preparationSteps(engine, root, [name], sbdSettings));
+}
+
+/** Whether an interrupted run has changed the local file, but not done all the rest. */
+async function isHalfAdded(context: PcsContext, root: Section, name: string): Promise<boolean> {
+  const engine = pcsdEngine(context);
+  const nodes = knownNodes(context, root);
+  if (await isHalfApplied(engine, nodes, textOf(context))) return true;
+  if (!nodes.includes(name)) return false;
+  const { running, enabled } = await engine.hosts.state(name, 'pacemaker');
+  return (context.has('start') && !running) || (context.has('enable') && !enabled);
+}
+
+/** Whether an interrupted run has left this very file on the new host, which therefore is in no other cluster. */
+async function hasOnlyTheFile(context: PcsContext, root: Section, name: string): Promise<boolean> {
+  const { hosts } = pcsdEngine(context);
+  return (await hosts.readConfiguration(name)) === layout(root) && !(await hosts.state(name, 'corosync')).running;
 }
 
 function preparationSteps(
@@ -191,8 +208,9 @@ export async function removeNodes(names: readonly string[], context: PcsContext)
     nodeSections(root).filter((node) => names.includes(valueIn(node, 'name') ?? '')),
   );
   prune(root);
-  settleTwoNode(root);
-  await changeHosts(context, 'remove', { nodes: all }, async (engine) => {
+  settleVoters(root);
+  const nodes = [...all, ...unlisted.filter((name) => isKnown(context, name))];
+  await changeHosts(context, 'remove', { nodes }, async (engine) => {
     if (!engine.isForced && (await lossByStopping(engine, names)))
       throw new Refused('Stopping the node(s) will cause a loss of the quorum, use --force to override');
     const steps = await removalSteps(engine, {

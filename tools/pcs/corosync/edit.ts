@@ -37,6 +37,12 @@ export function settleTwoNode(root: Section): void {
   else for (const quorum of sectionsIn(root, 'quorum')) setValue(quorum, 'two_node', undefined);
 }
 
+/** After a change of the nodes or the quorum device. pcs writes no `expected_votes`, but crm does. */
+export function settleVoters(root: Section): void {
+  if (optionOf(root, 'quorum', 'expected_votes') !== undefined) settleVotes(root);
+  settleTwoNode(root);
+}
+
 export function setQuorumOptions(root: Section, options: Options): void {
   setOptions(ensured(root, 'quorum'), options);
   settleTwoNode(root);
@@ -93,9 +99,7 @@ function settleDevice(root: Section): void {
 
 export function removeDevice(root: Section): void {
   deleteDevice(root);
-  // crm writes this total, which includes the device's votes.
-  if (optionOf(root, 'quorum', 'expected_votes') !== undefined) settleVotes(root);
-  settleTwoNode(root);
+  settleVoters(root);
   prune(root);
 }
 
