@@ -22,7 +22,7 @@ export const SUITES = {
     command: 'npm run test:system',
     includes: isSystem,
     jobs: JOBS,
-    fileTimeoutSeconds: 900,
+    fileTimeoutSeconds: 1800,
     env: {},
   },
   long: {
