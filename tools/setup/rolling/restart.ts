@@ -20,6 +20,9 @@ export class DaemonRestart {
   /** The nodes that were asked to stop, in the order in which they start. */
   readonly stopped: string[] = [];
 
+  /** All nodes stop together and start together instead, so that each is without daemons as briefly as possible. */
+  isSimultaneous = false;
+
   constructor(private readonly setup: Setup) {}
 
   async stop(nodes: readonly string[], fanout: Fanout = everywhere): Promise<void> {
@@ -27,7 +30,7 @@ export class DaemonRestart {
     const active: string[] = [];
     await fanout(nodes, async (node) => (await isActive(services, node, SERVICE)) && active.push(node));
     // By name, so that a second run chooses the same node.
-    const last = (active.length > 0 ? active : nodes).toSorted().slice(0, 1);
+    const last = this.isSimultaneous ? [] : (active.length > 0 ? active : nodes).toSorted().slice(0, 1);
     for (const group of [nodes.filter((node) => !last.includes(node)), last]) {
       this.stopped.unshift(...group);
       await fanout(group, (node) => hosts.stop(node, SERVICE));
@@ -44,6 +47,7 @@ export class DaemonRestart {
     const prepared = new Set<string>();
     await fanout(this.stopped, (node) => prepare(node).then(() => prepared.add(node)));
     const nodes = this.stopped.filter((node) => prepared.has(node));
+    if (this.isSimultaneous) return fanout(nodes, (node) => setup.services.start(node, SERVICE));
     const [first, others] = [nodes.slice(0, 1), nodes.slice(1)];
     const start = async (node: string): Promise<void> => {
       if (!(await isActive(setup.services, node, SERVICE))) await setup.services.start(node, SERVICE);
