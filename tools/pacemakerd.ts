@@ -19,6 +19,9 @@ export const pacemakerd = command({
   options: {
     features: flag('Show the version and supported features', { short: 'F' }),
     shutdown: flag('Stop the cluster on this node, and wait until it has stopped', { short: 'S' }),
+    'dismiss-sbd': flag('For a migration: stop the pacemaker service, and report a clean stop to sbd', {
+      hidden: true,
+    }),
     standby: flag('Start this node in standby', { short: 's' }),
     foreground: flag('Run in the foreground (always the case)', { short: 'f' }),
     'pid-file': value('FILE', 'Not used', { short: 'p' }),
@@ -26,6 +29,7 @@ export const pacemakerd = command({
   async run(args, context): Promise<CommandResult<Value>> {
     if (args.has('features')) return { value: { features: FEATURES } };
     if (args.has('shutdown')) return shutDown(context);
+    if (args.has('dismiss-sbd')) return dismissSbd(context);
     if (args.has('standby')) process.env['PCMK_node_start_state'] = 'standby';
     const { runLauncher } = await import('../daemon/launcher/main.js');
     await runLauncher(PACEMAKER_VERSION);
@@ -56,4 +60,11 @@ async function shutDown({ env, program }: Context): Promise<CommandResult<Value>
       errors: [`Could not request shutdown of existing Pacemaker instance: ${error.message}`],
     };
   }
+}
+
+async function dismissSbd({ env }: Context): Promise<CommandResult<Value>> {
+  const { stopAndDismissSbd } = await import('../daemon/launcher/sbd/dismiss.js');
+  const { sshRunner } = await import('./hosts/ssh.js');
+  await stopAndDismissSbd(env, sshRunner({ self: [], env, users: [], disabled: true, interactive: false }));
+  return {};
 }

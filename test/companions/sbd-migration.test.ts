@@ -12,6 +12,9 @@ if (inNamespace([...PROGRAMS, 'pacemakerd', 'pcs']))
     site.must(t, 'node1', 'crm_resource --wait');
     const look = () => site.on('node3', 'cat /run/sbd.pid; stat --format "%i %z" /run/Dummy-web.state');
     const before = look();
+    // A start that takes longer than sbd's timeouts, as on a busy host.
+    const dropIn = '/run/systemd/system/pacemaker.service.d';
+    site.must(t, 'node1', `mkdir ${dropIn}; printf '[Service]\\nExecStartPre=sleep 15\\n' >${dropIn}/slow.conf`);
     for (const options of ['-y', '--back -y']) {
       site.must(t, 'node1', `${BIN}/crm cluster migrate ${options}`);
       t.same(await site.casualties(), []);

@@ -38,13 +38,16 @@ export function holdsWatchdog(pid: number): boolean {
   }
 }
 
-/** The process that feeds the watchdog of this node, if one does: none of its watchers, and no `sbd list`. */
-export function findSbd(env: Environment): number | undefined {
+/** One of the processes of the sbd daemon. The inquisitor feeds the watchdog. */
+export function findSbd(
+  env: Environment,
+  role: 'inquisitor' | 'watcher: Pacemaker' = 'inquisitor',
+): number | undefined {
   if (isLab(env)) return undefined;
   return readdirSync('/proc')
     .filter((name) => /^\d+$/.test(name))
     .map(Number)
-    .find((pid) => isSbd(pid) && aboutProcess(pid, 'cmdline').startsWith('sbd: inquisitor'));
+    .find((pid) => isSbd(pid) && aboutProcess(pid, 'cmdline').startsWith(`sbd: ${role}`));
 }
 
 /** The processes of the host itself, on any Linux (`PROC_PID_INIT_INO`). Among others the first one is a guest, too. */

@@ -29,11 +29,14 @@ export interface QbService {
 const SHARED_MEMORY = 1;
 
 /**
- * Serve clients of Pacemaker's libraries through the host's libqb, until this process ends.
+ * Serve clients of Pacemaker's libraries through the host's libqb. The sockets stay open until this process ends.
  * @param services by the names of their sockets, to which anybody can connect
  * @throws CibError `ELIBACC` if libqb is missing, or cannot listen
  */
-export async function serveLibqb(services: Readonly<Record<string, QbService>>, log: Log): Promise<void> {
+export async function serveLibqb(
+  services: Readonly<Record<string, QbService>>,
+  log: Log,
+): Promise<Pick<DescriptorWatch, 'stop'>> {
   const [qb, libc] = [await loadLibqb(), await loadLibc()];
   const watch = new DescriptorWatch(qb, () => log('crit', 'No longer serving libqb clients'));
   for (const [name, service] of Object.entries(services)) {
@@ -44,9 +47,12 @@ export async function serveLibqb(services: Readonly<Record<string, QbService>>, 
     const server = qb.create(name, 0, SHARED_MEMORY, serviceHandlers(qb, service, log));
     qb.setPollHandlers(server, polling);
     const status = qb.run(server);
-    if (status < 0)
+    if (status < 0) {
+      await watch.stop();
       throw new CibError('ELIBACC', `Could not start libqb IPC server ${name}: ${getSystemErrorName(status)}`);
+    }
   }
+  return watch;
 }
 
 /** libqb has its descriptors watched by its user, and closes one that is refused. */

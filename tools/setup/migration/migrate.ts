@@ -2,6 +2,7 @@
  * Another stack takes over a running cluster in maintenance mode, while the resources keep running. The record in the
  * CIB lets an interrupted migration resume on any node, in either direction.
  */
+
 import { CibError } from '../../../cib/result/error.js';
 import { runOperation, type Step } from '../../hosts/driver.js';
 import { nodeError, onEach } from '../../hosts/fanout.js';
@@ -16,6 +17,7 @@ import { restartPcsd, selectStack } from './service.js';
 import { memberNames, type Stack, StackTools } from './stack.js';
 import { standing } from './status.js';
 import { migrationSteps, restartStragglers } from './steps.js';
+import { stopDaemons } from './stop.js';
 import { onSurvivors } from './survivors.js';
 
 /**
@@ -26,7 +28,7 @@ export async function migrate(setup: Setup, pacemaker: Stack, metronome: Stack, 
   const { env } = setup.context;
   const [theirs, ours] = [new StackTools(setup, pacemaker), new StackTools(setup, metronome)];
   const [old, next] = isBack ? [ours, theirs] : [theirs, ours];
-  const restart = new DaemonRestart(setup);
+  const restart = new DaemonRestart(setup, (node) => stopDaemons(setup, node, ours));
   const known = await cibAtHand(setup, [ours, theirs]);
   // The nodes of a lab share the commands of their host
   const hosts = known && !(env['METRONOME_LAB'] && env['METRONOME_ENGINE']) ? memberNames(known) : [];

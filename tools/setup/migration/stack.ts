@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { withoutInstance } from '../../../cib/cluster/find.js';
 import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
@@ -120,7 +121,7 @@ export function readState(root: Element): ClusterState {
   const services = active.flatMap((resource) =>
     resource.elements('node').map((node) => {
       const role = resource.get('role') ?? '';
-      const id = resource.id?.replace(/:\d+$/, '') ?? '';
+      const id = withoutInstance(resource.id ?? '');
       const service = { node: node.get('name') ?? '', resource: id, role: OLD_ROLES[role] ?? role };
       return { ...service, text: serviceText(service) };
     }),

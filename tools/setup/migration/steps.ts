@@ -1,16 +1,14 @@
 /** The steps of a migration. They are rolled back until the first daemon of the next stack starts. */
-
 import { join } from 'node:path';
 import { isNewerFeatureSet } from '../../../cib/document/empty.js';
 import { CibError } from '../../../cib/result/error.js';
 import { CIB_DIRECTORY, CIB_FILE } from '../../../cib/store/disk.js';
-import { isActive } from '../../../daemon/host/processes/services.js';
 import { type Step, takeSteps, waitUntil } from '../../hosts/driver.js';
 import { everywhere, ifReachable, nodeError, nodesWhere, onEach } from '../../hosts/fanout.js';
 import { must, type Setup } from '../../hosts/setup.js';
 import type { Fanout } from '../../hosts/steps/stack.js';
 import { enterStep, finishNodes, leaveSteps, type Maintenance } from '../rolling/maintenance.js';
-import { type DaemonRestart, REJOIN_TIMEOUT_MS, SERVICE, stillJoining } from '../rolling/restart.js';
+import { type DaemonRestart, REJOIN_TIMEOUT_MS, stillJoining } from '../rolling/restart.js';
 import { cibOnDisk, isInProgress, MAINTENANCE } from './record.js';
 import { selectStack } from './service.js';
 import type { StackTools } from './stack.js';
@@ -66,7 +64,6 @@ function daemonSteps(migration: Migration): Step[] {
   const { setup, nodes, fanout, old, next, restart, isIntact } = migration;
   const name = 'daemons';
   let due: readonly string[] = [];
-  const adoptions = new Map<string, Adoption>();
   const select: Step = {
     name,
     // From here on, a node that reboots starts the stack that the others will have.
@@ -81,11 +78,7 @@ function daemonSteps(migration: Migration): Step[] {
       due = survivors(migration).filter((node) => !joined.some((each) => each.name === node));
       return due.length === 0;
     },
-    async run() {
-      // sbd may reset a node that has no daemons for some seconds, so nothing that can be done now is left for then.
-      restart.isSimultaneous = await isActive(setup.services, setup.context.host, 'sbd');
-      if (restart.isSimultaneous)
-        await fanout(due, async (node) => adoptions.set(node, await planAdoption(setup, node, next)));
+    run() {
       setup.note(`Stopping ${old.stack.name} on ${due.join(', ')}`);
       return restart.stop(due, fanout);
     },
@@ -95,7 +88,7 @@ function daemonSteps(migration: Migration): Step[] {
     title: `Starting ${next.stack.name}`,
     isIrreversible: true,
     isDone: async () => due.length === 0,
-    run: () => restart.start(next, (node) => adoptions.get(node)?.() ?? adoptFeatures(setup, node, next), fanout),
+    run: () => restart.start(next, (node) => adoptFeatures(setup, node, next), fanout),
   };
   return [select, stop, start];
 }
@@ -119,7 +112,7 @@ async function revert(migration: Migration): Promise<void> {
   // After Ctrl-C, a stop may still be in progress.
   await onEach(
     restart.stopped.filter((node) => remaining.includes(node)),
-    (node) => setup.hosts.stop(node, SERVICE),
+    restart.stopNode,
   );
   await restart.start(old, (node) => adoptFeatures(setup, node, old), whereItWorks);
 }
@@ -149,21 +142,11 @@ async function hasRecordOnDisk(setup: Setup, node: string): Promise<boolean> {
   return cib !== undefined && isInProgress(cib);
 }
 
-/** Changes the CIB on a node's disk, once its daemons have stopped. */
-type Adoption = () => Promise<void>;
-
 /** An older Pacemaker refuses each change of a CIB that says it was made by a newer one. */
-async function planAdoption(setup: Setup, node: string, tools: StackTools): Promise<Adoption> {
+async function adoptFeatures(setup: Setup, node: string, tools: StackTools): Promise<void> {
   const written = (await cibOnDisk(setup, node))?.get('crm_feature_set');
   const own = await tools.featureSet(node);
-  return async () => {
-    if (written === undefined || !isNewerFeatureSet(written, own)) return;
-    const change = tools.command('cibadmin', '--modify', '--xml-text', `<cib crm_feature_set="${own}"/>`);
-    await must(setup, node, ['env', `CIB_file=${join(CIB_DIRECTORY, CIB_FILE)}`, ...change]);
-  };
-}
-
-async function adoptFeatures(setup: Setup, node: string, tools: StackTools): Promise<void> {
-  const adopt = await planAdoption(setup, node, tools);
-  await adopt();
+  if (written === undefined || !isNewerFeatureSet(written, own)) return;
+  const change = tools.command('cibadmin', '--modify', '--xml-text', `<cib crm_feature_set="${own}"/>`);
+  await must(setup, node, ['env', `CIB_file=${join(CIB_DIRECTORY, CIB_FILE)}`, ...change]);
 }

@@ -20,20 +20,20 @@ export class DaemonRestart {
   /** The nodes that were asked to stop, in the order in which they start. */
   readonly stopped: string[] = [];
 
-  /** All nodes stop together and start together instead, so that each is without daemons as briefly as possible. */
-  isSimultaneous = false;
-
-  constructor(private readonly setup: Setup) {}
+  constructor(
+    private readonly setup: Setup,
+    readonly stopNode = (node: string): Promise<void> => setup.hosts.stop(node, SERVICE),
+  ) {}
 
   async stop(nodes: readonly string[], fanout: Fanout = everywhere): Promise<void> {
-    const { hosts, services } = this.setup;
+    const { services } = this.setup;
     const active: string[] = [];
     await fanout(nodes, async (node) => (await isActive(services, node, SERVICE)) && active.push(node));
     // By name, so that a second run chooses the same node.
-    const last = this.isSimultaneous ? [] : (active.length > 0 ? active : nodes).toSorted().slice(0, 1);
+    const last = (active.length > 0 ? active : nodes).toSorted().slice(0, 1);
     for (const group of [nodes.filter((node) => !last.includes(node)), last]) {
       this.stopped.unshift(...group);
-      await fanout(group, (node) => hosts.stop(node, SERVICE));
+      await fanout(group, this.stopNode);
     }
   }
 
@@ -47,7 +47,6 @@ export class DaemonRestart {
     const prepared = new Set<string>();
     await fanout(this.stopped, (node) => prepare(node).then(() => prepared.add(node)));
     const nodes = this.stopped.filter((node) => prepared.has(node));
-    if (this.isSimultaneous) return fanout(nodes, (node) => setup.services.start(node, SERVICE));
     const [first, others] = [nodes.slice(0, 1), nodes.slice(1)];
     const start = async (node: string): Promise<void> => {
       if (!(await isActive(setup.services, node, SERVICE))) await setup.services.start(node, SERVICE);

@@ -15,16 +15,10 @@ interface Conditions {
   readonly stopped?: readonly string[];
   /** The number of queries that fail before a CIB manager answers. */
   readonly refusals?: number;
-  readonly isSimultaneous?: boolean;
 }
 
 /** @returns the steps, and the message of a failure. A stop is listed when it begins and when it has ended. */
-async function restart({
-  batch = NODES,
-  stopped = [],
-  refusals = 0,
-  isSimultaneous = false,
-}: Conditions): Promise<string[]> {
+async function restart({ batch = NODES, stopped = [], refusals = 0 }: Conditions): Promise<string[]> {
   const steps: string[] = [];
   let queries = 0;
   const { runner, node } = fakeCluster(NODES, ([program], { name }) => {
@@ -55,7 +49,6 @@ async function restart({
   const hosts = sshHosts(context, runner, services);
   const setup = { runner, services, context, hosts, interruption: new Interruption() } as Setup;
   const daemons = new DaemonRestart(setup);
-  daemons.isSimultaneous = isSimultaneous;
   await daemons.stop(batch);
   await daemons.start(new StackTools(setup, TARGET), async () => {}).catch(({ message }) => steps.push(message));
   return steps;
@@ -65,13 +58,6 @@ t.test('one node stops after all others, and serves the CIB before any other sta
   t.same(await restart({ refusals: 3 }), [
     ...['stop n2', 'stop n3', 'n2 stopped', 'n3 stopped', 'stop n1', 'n1 stopped'],
     ...['start n1', 'n1 answers', 'start n2', 'start n3'],
-  ]);
-});
-
-t.test('in a simultaneous restart, no node waits for another to serve the CIB', async (t) => {
-  t.same(await restart({ isSimultaneous: true }), [
-    ...['stop n1', 'stop n2', 'stop n3', 'n1 stopped', 'n2 stopped', 'n3 stopped'],
-    ...['start n1', 'start n2', 'start n3'],
   ]);
 });
 

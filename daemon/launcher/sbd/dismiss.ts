@@ -1,0 +1,49 @@
+/**
+ * Unless SBD_SYNC_RESOURCE_STARTUP is set, Debian 12's sbd expects to be told of a clean stop, and its Pacemaker exits
+ * without telling it. Diskless sbd then resets the node. A migration therefore reports the stop in Pacemaker's place.
+ */
+import { setTimeout as sleep } from 'node:timers/promises';
+import { CibError } from '../../../cib/result/error.js';
+import { pingReply } from '../../clients/sbd/messages.js';
+import { findSbd } from '../../host/processes/panic.js';
+import { startOf } from '../../host/processes/process.js';
+import { isActive, type ProgramRunner, servicesBy } from '../../host/processes/services.js';
+import { systemClock as clock } from '../../host/time/clock.js';
+import { type QbService, serveLibqb } from '../../ipc/libqb/server.js';
+
+const SERVICE = 'pacemaker';
+/** By default, the watcher pings every second. */
+const TIMEOUT_MS = 30_000;
+const POLL_INTERVAL_MS = 100;
+
+/** The caller must exit afterwards, to free the socket of `pacemakerd`. @throws CibError */
+export async function stopAndDismissSbd(env: NodeJS.ProcessEnv, runner: ProgramRunner): Promise<void> {
+  const services = servicesBy(runner);
+  // After a crash, the other nodes rely on the reset.
+  const watcher = (await isActive(services, undefined, SERVICE)) ? findSbd(env, 'watcher: Pacemaker') : undefined;
+  await services.stop(undefined, SERVICE);
+  if (watcher !== undefined && isRunning(watcher) && (await hasExitedCleanly(runner))) await dismiss(watcher);
+}
+
+const isRunning = (pid: number): boolean => startOf(pid) !== undefined;
+
+async function hasExitedCleanly(runner: ProgramRunner): Promise<boolean> {
+  const query = ['systemctl', 'show', '--property=Result,ExecMainStatus', `${SERVICE}.service`];
+  const lines = (await runner.run(undefined, query)).stdout.split('\n');
+  return lines.includes('Result=success') && lines.includes('ExecMainStatus=0');
+}
+
+async function dismiss(watcher: number): Promise<void> {
+  const pacemakerd: QbService = {
+    // The first ping of its successor must reach the next launcher, which waits for it.
+    admits: ({ pid }) => pid === watcher,
+    received: (client, request) => client.reply(request, pingReply(request.message, 'shutdown_complete', clock.now())),
+    closed() {},
+  };
+  const server = await serveLibqb({ pacemakerd }, () => {});
+  const deadline = clock.monotonic() + TIMEOUT_MS;
+  while (isRunning(watcher) && clock.monotonic() < deadline) await sleep(POLL_INTERVAL_MS);
+  await server.stop();
+  if (isRunning(watcher))
+    throw new CibError('ETIME', `sbd's Pacemaker watcher (PID ${watcher}) did not acknowledge the stop`);
+}
