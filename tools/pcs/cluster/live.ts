@@ -13,7 +13,7 @@ import { nodeNames } from '../corosync/save.js';
 import { demand, onlineNodes } from '../hosts/client.js';
 import { changeHosts, type PcsdEngine } from '../hosts/engine.js';
 import { type SentFile, type SentFiles, sendFiles } from '../hosts/files.js';
-import { reporting, requestStep } from '../hosts/steps.js';
+import { knownHostsStep, reporting, requestStep } from '../hosts/steps.js';
 import { listed, plural } from '../output/text.js';
 import { untilStarted } from './operate.js';
 import { recordedSetup, recordSetup } from './setup-record.js';
@@ -127,13 +127,12 @@ async function hostsLeftToSetUp({ hosts }: PcsdEngine, nodes: readonly string[],
 function installSteps(engine: PcsdEngine, nodes: readonly string[], fresh: readonly string[], text: string): Step[] {
   const { pcs: context } = engine;
   const known = Object.entries(readKnownHosts(context).known_hosts).filter(([name]) => nodes.includes(name));
-  const change = { known_hosts_add: Object.fromEntries(known), known_hosts_remove: {} };
   return [
     requestStep(engine, fresh, 'cluster_destroy', {
       heading: `Destroying cluster on hosts: ${listed(fresh)}...`,
       success: 'Successfully destroyed cluster',
     }),
-    requestStep(engine, nodes, 'known_hosts_change', { form: () => ({ data_json: JSON.stringify(change) }) }),
+    knownHostsStep(engine, nodes, Object.fromEntries(known)),
     filesStep(context, nodes, {
       'corosync authkey': keyFile('corosync_authkey'),
       'pacemaker authkey': keyFile('pcmk_remote_authkey'),

@@ -22,7 +22,7 @@ import { askApi, demand } from '../hosts/client.js';
 import { changeHosts, type PcsdEngine, pcsdEngine } from '../hosts/engine.js';
 import type { SentFiles } from '../hosts/files.js';
 import { isKnown } from '../hosts/known.js';
-import { reporting, requestStep } from '../hosts/steps.js';
+import { knownHostsStep, reporting, requestStep } from '../hosts/steps.js';
 import { listed } from '../output/text.js';
 import { setUpCertificates } from '../quorum/certificates.js';
 import { isSbdWord, planSbd } from '../stonith/sbd-new-node.js';
@@ -108,7 +108,6 @@ function preparationSteps(
   sbd: string | undefined,
 ): Step[] {
   const { pcs: context } = engine;
-  const change = { known_hosts_add: readKnownHosts(context).known_hosts, known_hosts_remove: {} };
   const keys = ownKeys(context);
   return [
     requestStep(engine, nodes, 'cluster_destroy'),
@@ -118,7 +117,7 @@ function preparationSteps(
           requestStep(engine, nodes, 'set_sbd_config', { form: () => ({ config: sbd }) }),
           requestStep(engine, nodes, 'sbd_enable'),
         ]),
-    requestStep(engine, nodes, 'known_hosts_change', { form: () => ({ data_json: JSON.stringify(change) }) }),
+    knownHostsStep(engine, nodes, readKnownHosts(context).known_hosts),
     { name: 'qdevice', run: () => setUpCertificates(context, root, nodes) },
     { name: 'booth', run: () => sendAllBooths(context, nodes) },
     ...(Object.keys(keys).length > 0 ? [filesStep(context, nodes, keys)] : []),

@@ -76,7 +76,7 @@ export function nodesIn(words: readonly string[]): NewNode[] {
 }
 
 /** The configuration of a new cluster, whose options were checked. */
-export function newConfiguration(cluster: NewCluster, uuid: boolean): Section {
+export function newConfiguration(cluster: NewCluster, uuid: boolean, logDirectory: string): Section {
   const root = parseDocument('totem {\n}\nnodelist {\n}\nquorum {\n}\nlogging {\n}\n');
   const part = (name: string): Section => ensured(root, name)[0];
   const set = (section: Section, values: Readonly<Record<string, string>>): void => {
@@ -84,7 +84,7 @@ export function newConfiguration(cluster: NewCluster, uuid: boolean): Section {
   };
   set(part('totem'), { version: '2', cluster_name: cluster.name, transport: cluster.type });
   set(part('quorum'), { provider: 'corosync_votequorum' });
-  const logfile = '/var/log/cluster/corosync.log';
+  const logfile = `${logDirectory}/corosync.log`;
   set(part('logging'), { to_logfile: 'yes', logfile, to_syslog: 'yes', timestamp: 'on' });
   for (const { name, addresses } of cluster.nodes) insertNode(root, name, addresses);
   settleTwoNode(root);

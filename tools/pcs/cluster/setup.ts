@@ -29,7 +29,9 @@ export async function setup(words: readonly string[], context: PcsContext): Prom
   const cluster = withAddresses(context, newClusterIn(words));
   await checkNewCluster(context, cluster);
   context.reports.check();
-  const text = layout(newConfiguration(cluster, !context.has('no-cluster-uuid')));
+  // Debian's pcsd does not create the log directory, and Corosync does not start without it.
+  const logDirectory = !isFile && existsSync(DEBIAN_LOGS) ? DEBIAN_LOGS : LOGS;
+  const text = layout(newConfiguration(cluster, !context.has('no-cluster-uuid'), logDirectory));
   if (isFile) return writeNew(context, text);
   const names = cluster.nodes.map(({ name }) => name);
   await setUpHosts(context, names, text);

@@ -1,5 +1,6 @@
 /** Steps of the host engine that report each node's result in the words of pcs. */
 
+import type { KnownHost } from '../../../daemon/clients/pcsd/known-hosts.js';
 import type { Step } from '../../hosts/driver.js';
 import { isUnreachable, onEach } from '../../hosts/fanout.js';
 import type { Fanout } from '../../hosts/steps/stack.js';
@@ -58,3 +59,12 @@ export const requestStep = (
   isIrreversible: true,
   run: () => reporting(pcs, wording)(nodes, (node) => request(node, action, form?.(node))),
 });
+
+export function knownHostsStep(
+  engine: PcsdEngine,
+  nodes: readonly string[],
+  added: Readonly<Record<string, KnownHost>>,
+): Step {
+  const change = { known_hosts_add: added, known_hosts_remove: {} };
+  return requestStep(engine, nodes, 'known_hosts_change', { form: () => ({ data_json: JSON.stringify(change) }) });
+}
