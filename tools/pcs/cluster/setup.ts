@@ -12,6 +12,8 @@ import { setUpHosts } from './live.js';
 import { type NewCluster, newClusterIn, newConfiguration } from './new.js';
 
 const LIVE: readonly OptionName[] = ['wait', 'start', 'enable', 'no-keys-sync'];
+const LOGS = '/var/log/cluster';
+const DEBIAN_LOGS = '/var/log/corosync';
 
 /** `pcs cluster setup` */
 export async function setup(words: readonly string[], context: PcsContext): Promise<void> {
