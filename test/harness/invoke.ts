@@ -24,6 +24,7 @@ export interface World {
   readonly attributes?: Attributes;
   readonly fencer?: Fencer;
   readonly askPcsd?: Context['askPcsd'];
+  readonly pcsdHost?: Context['pcsdHost'];
   /** Connect to the daemons of the lab node that `env` names. */
   readonly isLive?: boolean;
 }
@@ -59,6 +60,7 @@ export async function inWorld(
     now: () => world.now ?? new Date(),
     stdin: async () => world.stdin ?? '',
     askPcsd: world.askPcsd,
+    pcsdHost: world.pcsdHost,
     write: out,
     warn: err,
     log: (level, source, text) => {

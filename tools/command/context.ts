@@ -1,6 +1,7 @@
 import type { Sleep } from '../../daemon/clients/cib/changes.js';
 import type { CibClient } from '../../daemon/clients/cib/client.js';
 import type { ask } from '../../daemon/clients/pcsd/request.js';
+import type { PcsdHost } from '../../daemon/pcsd/host.js';
 import type { Daemons } from './daemons.js';
 
 /** What a command may know of the world: handed in, so that commands run in-process under test. */
@@ -22,6 +23,8 @@ export interface Context extends Daemons {
   sleep?: Sleep;
   /** Sends a request to pcsd; over HTTPS, if this is absent. */
   readonly askPcsd?: typeof ask | undefined;
+  /** This host as pcsd's handlers see it; the real one, if this is absent. */
+  readonly pcsdHost?: PcsdHost | undefined;
   /** Replaces the line of progress; an empty text erases it. Absent unless standard error is a terminal. */
   readonly progress?: ((text: string) => void) | undefined;
   /** Command line of the program that runs this one, where that can be told. */

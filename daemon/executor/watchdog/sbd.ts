@@ -31,7 +31,7 @@ export class SbdService {
       received: (client, request) => client.reply(request, pingReply(request.message, 'running', clock.now())),
       closed: () => {},
     };
-    return serveLibqb({ cib_ro: this.cib, pacemakerd: launcher }, log);
+    await serveLibqb({ cib_ro: this.cib, pacemakerd: launcher }, log);
   }
 
   private readonly cib: QbService = {

@@ -36,6 +36,13 @@ const CASES: readonly Case[] = [
   ['cluster start --all', { ...RUNNING, hasDevice: true, stopped: NAMES }, NAMES, /qdevice active/],
   ['cluster stop --all', { ...RUNNING, hasDevice: true }, [], /^(?!.*active)/s],
   ['quorum update wait_for_all=1', STOPPED, [], /wait_for_all: 1/],
+  [
+    'quorum device add model net host=gamma algorithm=ffsplit',
+    { members: PAIR },
+    PAIR,
+    /^(?!.*two_node: 1).*qdevice active/s,
+    /nssdb.imported=/,
+  ],
   ['quorum device remove', { members: PAIR, hasDevice: true }, PAIR, /^(?!.*device).*two_node: 1/s],
   ['stonith sbd enable --no-watchdog-validation', STOPPED, [], /auto_tie_breaker: 1/, /sbd enabled/, /SBD_OPTS/],
   ['stonith sbd disable', { ...RUNNING, hasSbd: true }, NAMES, /^(?!.*sbd enabled)/s],
@@ -45,7 +52,7 @@ const FAULTS = ['Ctrl-C', 'death', 'peer loss'] as const;
 
 /** The answers to repeating a command that had made all its changes. */
 const FINISHED =
-  /in a cluster already|Unable to read Corosync|already used|non-existent|already been set|no quorum device/;
+  /in a cluster already|Unable to read Corosync|already used|non-existent|already been set|already defined|no quorum device/;
 
 /** @returns whether the command got as far as the fault */
 async function interrupt(site: PcsdSite, line: string, fault: (typeof FAULTS)[number], at: number): Promise<boolean> {
@@ -137,7 +144,6 @@ async function changesNothing(t: Test, site: PcsdSite, line: string, expected: o
 const OTHERS: readonly Case[] = [
   ['cluster node add gamma addr=10.0.0.3 --start --wait', { members: PAIR }, []],
   ['cluster rename db', STOPPED, []],
-  ['quorum device add model net host=gamma algorithm=lms', { members: PAIR }, []],
 ];
 
 t.test('--dry-run, and the lock of another operation', async (t) => {

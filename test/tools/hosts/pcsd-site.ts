@@ -16,6 +16,17 @@ const KNOWN_HOSTS = JSON.stringify({
   known_hosts: Object.fromEntries(NAMES.map((addr) => [addr, { dest_list: [{ addr, port: 2224 }], token: 'token' }])),
 });
 
+const AUTHORITY = `${PATHS.qnetd}/qnetd-cacert.crt`;
+
+/** The certificate tools of qnetd and qdevice. `-m` imports the cluster's certificate, and `-i` empties the database. */
+function certutil({ files }: FakeNode, [option]: readonly string[]) {
+  const imported = `${PATHS.qdevice}/imported`;
+  const path = option === '-m' ? imported : '/tmp/certificate';
+  if (option === '-i') files.delete(imported);
+  files.set(path, Buffer.from('certificate'));
+  return { status: 0, output: `Certificate stored in ${path}\n`, answer: '' };
+}
+
 export class PcsdSite extends Site {
   /** Called after each request that changed a node. pcsd completes a request even if its caller dies. */
   afterRequest: () => void = () => {};
@@ -43,6 +54,7 @@ export class PcsdSite extends Site {
     };
     return pcs(line, {
       env,
+      pcsdHost: this.hostOf(node('host')),
       askPcsd: ({ addr }, action, form) => {
         const reply = this.queue.then(() => this.answer(node(addr), action, form));
         this.queue = reply.catch(() => {});
@@ -66,13 +78,17 @@ export class PcsdSite extends Site {
     const { conf, runner } = this.shell;
     const at = (path: string): string => (path === PATHS.corosync ? conf : path);
     const run: PcsdHost['run'] = async (program, args) => {
+      if (program.endsWith('-certutil')) return certutil(node, args);
       const { status, stdout, stderr } = await runner.run(node.name, [program, ...args]);
       return { status, output: stdout + stderr, answer: stdout };
     };
     return {
       run,
-      read: (path) => contentOf(node, at(path), dirname(conf)),
-      write: (path, content, mode) => void runner.write(node.name, at(path), content, mode),
+      read: (path) => (path === AUTHORITY ? Buffer.from('authority') : contentOf(node, at(path), dirname(conf))),
+      write: (path, content, mode) => {
+        if (this.isDead) throw new Error('killed');
+        void runner.write(node.name, at(path), content, mode);
+      },
       remove(path) {
         node.files.delete(at(path));
         if (node.name === 'host' && at(path) === conf) rmSync(conf, { force: true });

@@ -1,3 +1,4 @@
+import type { PcsdHost } from '../../../daemon/pcsd/host.js';
 import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';
 
@@ -14,17 +15,11 @@ export async function onThisHost(context: PcsContext, name: string, form: Readon
 
 /** The same, with the reply that pcsd would give. */
 export async function askThisHost(context: PcsContext, name: string, form: Readonly<Record<string, string>>) {
-  const [{ carryOut }, { ROUTES }, { systemHost }] = await Promise.all([
+  const [{ carryOut }, { ROUTES }, host] = await Promise.all([
     import('../../../daemon/pcsd/routes/route.js'),
     import('../../../daemon/pcsd/routes/table.js'),
-    import('../../../daemon/pcsd/system.js'),
+    localHost(context),
   ]);
-  const { env, now } = context.world;
-  const host = systemHost(
-    env,
-    () => now().getTime(),
-    () => {},
-  );
   const route = ROUTES[name];
   if (!route) throw new Error(`unknown route ${name}`);
   const { status, body } = await carryOut(route, new Map(Object.entries(form)), host, {
@@ -32,4 +27,14 @@ export async function askThisHost(context: PcsContext, name: string, form: Reado
     groups: [],
   });
   return { kind: 'answered', status, body: String(body) } as const;
+}
+
+export async function localHost({ world }: PcsContext): Promise<PcsdHost> {
+  if (world.pcsdHost) return world.pcsdHost;
+  const { systemHost } = await import('../../../daemon/pcsd/system.js');
+  return systemHost(
+    world.env,
+    () => world.now().getTime(),
+    () => {},
+  );
 }

@@ -1,13 +1,12 @@
 import { X509Certificate } from 'node:crypto';
 import type { Form } from '../../../daemon/clients/pcsd/request.js';
 import type { Section } from '../../../daemon/corosync/document.js';
-import { systemHost } from '../../../daemon/pcsd/system.js';
 import type { Answer, PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { deviceModel, deviceOf, optionOf } from '../corosync/facts.js';
 import { demand } from '../hosts/client.js';
-import { onThisHost } from '../hosts/local.js';
+import { localHost, onThisHost } from '../hosts/local.js';
 
 /** A cluster and its quorum device know each other by certificates, which the device signs. */
 
@@ -27,20 +26,13 @@ async function exchange(context: PcsContext, device: string, cluster: string, on
   const { certificateRequest, withKey } = await import('../../../daemon/pcsd/routes/qdevice.js');
   const authority = await askDevice(context, device, 'qdevice_net_get_ca_certificate');
   await onNodes('qdevice_net_client_init_certificate_storage', { ca_certificate: authority });
-  const host = localHost(context);
+  const host = await localHost(context);
   const request = (await certificateRequest(host, cluster)).toString('base64');
   const form = { certificate_request: request, cluster_name: cluster };
   const signed = await askDevice(context, device, 'qdevice_net_sign_node_certificate', form);
   const certificate = (await withKey(host, Buffer.from(signed, 'base64'))).toString('base64');
   await onNodes('qdevice_net_client_import_certificate', { certificate });
 }
-
-const localHost = ({ world }: PcsContext) =>
-  systemHost(
-    world.env,
-    () => world.now().getTime(),
-    () => {},
-  );
 
 /**
  * Give nodes certificates, if the cluster has a device that takes any. This host has to be among them, or have its own.
@@ -95,7 +87,7 @@ export const checkHere: PcsCommand = {
 /** @param authority the device's own certificate */
 async function hasCertificate(context: PcsContext, authority: Buffer, cluster: string): Promise<boolean> {
   const { PATHS } = await import('../../../daemon/pcsd/host.js');
-  const host = localHost(context);
+  const host = await localHost(context);
   if (!host.read(`${PATHS.qdevice}/qnetd-cacert.crt`)?.equals(authority)) return false;
   const { status, output } = await host.run('certutil', ['-d', PATHS.qdevice, '-L', '-n', 'Cluster Cert', '-a']);
   return status === 0 && new X509Certificate(output).subject.split('\n').includes(`CN=${cluster}`);
