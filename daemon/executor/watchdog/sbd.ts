@@ -25,7 +25,7 @@ export class SbdService {
   }
 
   /** @throws CibError as `serveLibqb` */
-  serve(clock: Clock, log: Log): Promise<void> {
+  async serve(clock: Clock, log: Log): Promise<void> {
     const launcher: QbService = {
       admits: isSbdWatcher,
       received: (client, request) => client.reply(request, pingReply(request.message, 'running', clock.now())),
