@@ -42,7 +42,7 @@ async function upgrade(t: Test, hosts: DebianHosts, words: string, old: readonly
   t.same(await traces(), before, 'no resource was restarted and no node fenced');
   t.notMatch(await hosts.run('node1', 'cibadmin -Q -o crm_config'), /maintenance-mode|migration/);
   const status = await crm(hosts, 'cluster upgrade --status');
-  const running = [...status.matchAll(new RegExp(`(node\\d): runs \\S*${PREVIOUS_COMMIT}`, 'g'))];
+  const running = [...status.matchAll(new RegExp(`(node\\d): runs \\S*${PREVIOUS_COMMIT.slice(0, 7)}`, 'g'))];
   t.same(
     running.map(([, node]) => node),
     old,
