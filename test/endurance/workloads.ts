@@ -228,7 +228,8 @@ export const WORKLOADS: Readonly<Record<string, Workload>> = {
   attributes: { start: attributes, warmUp: 1, quick: 3, year: DAYS },
   clients: { start: clients, warmUp: 30, quick: 300, year: MINUTES },
   unfencing: { start: unfencing, warmUp: 3, quick: 9, year: DAYS },
-  fencing: { start: fencing, warmUp: 520, quick: 0, year: DAYS },
+  // The history drops 250 of its 500 entries when it is full. Both runs begin with none, and end 20 entries after a drop.
+  fencing: { start: fencing, warmUp: 520, quick: 0, year: 770 },
   // Last of those on the cluster: the simulated cluster layer keeps all messages until a membership change.
   partitions: { start: partitions, warmUp: 3, quick: 3, year: DAYS },
   monitors: { start: monitors, warmUp: 10, quick: 200, year: MINUTES },
