@@ -3,6 +3,7 @@ import { calculateDigests } from '../../../cib/cluster/operations/digest.js';
 import { unpack } from '../../../cib/cluster/unpack.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { UNFENCING_TASK } from '../../../daemon/scheduler/actions/fence.js';
+import { Interruption } from '../../hosts/interruption.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { byKeyword } from '../cli/words.js';
@@ -13,6 +14,7 @@ import { findElement, searchProblem } from '../editing/elements.js';
 import { valueIn } from '../editing/nvset.js';
 import { askApi, demand } from '../hosts/client.js';
 import { listed, plural } from '../output/text.js';
+import { type NodeAttribute, withAttributes } from './transient-attributes.js';
 
 /**
  * Disks of fence_scsi and fence_mpath change while the cluster runs. A change of parameters would have the device
@@ -91,25 +93,13 @@ export async function updateDisks([id, ...words]: readonly string[], context: Pc
   rewriteHistory(after, cluster, id);
   const attributes = rewriteUnfencing(after, cluster, id);
   await letIn(context, device, current, wanted);
-  await patchCib(context, before, after);
-  await updateAttributeManager(context, attributes);
-}
-
-/**
- * It would restore the old values when it next writes them. It writes an attribute for all nodes at once, so they
- * must change in one request. Pacemaker's commands cannot make such a request.
- */
-async function updateAttributeManager(context: PcsContext, attributes: readonly NodeAttribute[]): Promise<void> {
-  const client = await context.cib();
-  if (attributes.length === 0 || client.backend !== 'live' || (await client.installedScheduler?.())) return;
-  const manager = await context.world.attributes();
-  await manager.update(attributes, 'cluster').finally(() => manager.close());
-}
-
-interface NodeAttribute {
-  readonly node: string;
-  readonly name: string;
-  readonly value: string;
+  const change = {
+    apply: () => patchCib(context, before, after),
+    isInEffect: async () =>
+      valueIn(deviceIn(await queryCib(context), id), 'instance_attributes', 'devices') === wanted.join(','),
+  };
+  // Ctrl-C must not leave attributes that differ from the configuration.
+  await new Interruption().during(() => withAttributes(context, attributes, change));
 }
 
 /**
@@ -137,7 +127,7 @@ function rewriteUnfencing(cib: Element, cluster: Cluster, id: string): NodeAttri
         .map((entry) => (entry.startsWith(`${id}:`) ? entry.replace(/[^:]*$/, digest) : entry))
         .join(',');
       pair.set('value', value);
-      rewritten.push({ node: node.name, name, value });
+      rewritten.push({ node: node.name, name, before: entries.join(','), after: value });
     }
   }
   return rewritten;
