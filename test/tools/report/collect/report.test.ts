@@ -67,7 +67,7 @@ async function site(directory: string, program?: Program, settings: readonly (re
   });
 }
 
-t.test("Corosync's log is left out while it is empty", async (t) => {
+t.test("Corosync's log is left out while it is empty", NEEDS_BZIP2, async (t) => {
   const directory = t.testdir();
   const { step, conf } = await site(directory);
   const log = join(directory, 'corosync.log');
