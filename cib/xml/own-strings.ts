@@ -20,19 +20,29 @@ export function ownName(name: string): string {
  * Copy the strings of a parsed tree. They are slices of the parsed text, so a single value that is kept would keep all
  * of that text in memory: a whole CIB for each replacement that changed one attribute.
  */
-export function ownStrings(element: Element): Element {
+export function ownStrings(root: Element): Element {
+  copyStrings(root, new Map());
+  return root;
+}
+
+/** @param previous by name, the attributes of the last element, with which the next one shares most values */
+function copyStrings(element: Element, previous: Map<string, readonly string[]>): void {
   const { flat, children } = element;
   element.name = ownName(element.name);
-  const values: string[] = [];
-  for (let i = 1; i < flat.length; i += 2) values.push(flat[i] as string);
-  const copy: string[] = values.length > 0 ? JSON.parse(JSON.stringify(values)) : values;
-  for (let i = 0; i < flat.length; i += 2) {
-    flat[i] = ownName(flat[i] as string);
-    flat[i + 1] = copy[i >> 1] as string;
+  const model = previous.get(element.name) ?? [];
+  const places: number[] = [];
+  for (let i = 0; i < flat.length; i++) {
+    if (flat[i] === model[i]) flat[i] = model[i] as string;
+    else if (i % 2 === 0) flat[i] = ownName(flat[i] as string);
+    else places.push(i);
   }
+  if (places.length > 0) {
+    const copies: string[] = JSON.parse(JSON.stringify(places.map((place) => flat[place])));
+    for (let i = 0; i < places.length; i++) flat[places[i] as number] = copies[i] as string;
+  }
+  previous.set(element.name, flat);
   for (const child of children) {
-    if (child.kind === 'element') ownStrings(child);
+    if (child.kind === 'element') copyStrings(child, previous);
     else child.text = JSON.parse(JSON.stringify(child.text));
   }
-  return element;
 }

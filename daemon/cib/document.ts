@@ -54,6 +54,8 @@ const CLUSTER: Origin = { user: 'root', client: 'cluster', command: 'sync the CI
 /** Characters of a document beyond which users who are not privileged cannot change it. */
 const LARGEST = 64 * 1024 * 1024;
 
+const LAST_WRITTEN = / cib-last-written="[^"]*"/;
+
 const NO_QUORUM =
   'This partition has no quorum: change the configuration in the partition that has quorum, or use --force';
 
@@ -147,18 +149,22 @@ export class LiveDocument {
   state(sequence: number, pending: PendingConfirmation | undefined): DocumentState {
     const { version } = this.cib;
     const { configurationTerm, lineage } = this.rank;
-    // Each node writes that time in its own time zone.
-    const hash = md5().update(
-      this.serialized
-        .document()
-        .join('')
-        .replace(/ cib-last-written="[^"]*"/, ''),
-    );
+    const hash = this.hashText();
     // Replicas that differ in these would treat the same request differently.
     if (pending) hash.update(`pending ${pending.deadline}`);
     if (lineage.quorateEpoch !== undefined) hash.update(`provisional ${lineage.quorateEpoch}`);
     const { quorateEpoch = version.epoch } = lineage;
     return { version, digest: hash.digest('hex'), sequence, configurationTerm, quorateEpoch };
+  }
+
+  /** Piece by piece, so that a large CIB is not copied. Each node writes `cib-last-written` in its own time zone. */
+  private hashText(): ReturnType<typeof md5> {
+    const pieces = this.serialized.document();
+    const dated = pieces.findIndex((piece) => LAST_WRITTEN.test(piece));
+    const hash = md5();
+    for (const [index, piece] of pieces.entries())
+      hash.update(index === dated ? piece.replace(LAST_WRITTEN, '') : piece);
+    return hash;
   }
 
   capture(): ReplicaDocument {
