@@ -138,7 +138,16 @@ export class NodeHistory {
     // A result may have been lost with the former host, and its pending entry would count as the newest for ever.
     if (this.kind === 'inherited' && (action === 'start' || action === 'stop') && status !== 'pending')
       this.emit({ kind: 'erase', xpath: pendingMigrationsPath(this.node.name, resource) });
-    if (action === 'stop' && status === 'done' && result.exitStatus === Exit.ok) this.endMigrations(resource, history);
+    if (action !== 'stop' || status === 'pending') return;
+    if (status === 'done' && result.exitStatus === Exit.ok) this.endMigrations(resource, history);
+    else this.eraseFormerRole(resource, history);
+  }
+
+  /** A failed stop replaces the entry of the demotion, so the instance would count as promoted again. */
+  private eraseFormerRole(resource: string, { endedPromotedMonitors }: ResourceHistory): void {
+    if (this.promoted.has(resource)) return;
+    for (const id of endedPromotedMonitors ?? []) this.erase(resource, id);
+    endedPromotedMonitors?.clear();
   }
 
   /** The `node_state` that holds these `lrm_resource` elements. */

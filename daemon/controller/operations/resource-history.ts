@@ -15,6 +15,8 @@ export interface ResourceHistory {
   lastCall: number;
   /** Every later stop then repeats that the migration is over: its source may have been away the first time. */
   wasMigrationTarget?: boolean;
+  /** Ids of ended monitors of the promoted role. As in Pacemaker, the CIB keeps their entries. */
+  endedPromotedMonitors?: Set<string>;
   /** An entry to drop at the next successful stop. */
   obsoleteMigration?: Element;
   /** Id of the node that is migrating the resource here; empty once an operation here has followed. */
@@ -50,8 +52,12 @@ export function settle(history: ResourceHistory, action: string, parameters: Rea
   if (/^(?:start|migrate_from|reload|reload-agent|monitor)$/.test(action)) history.parameters = parameters;
   if (action === 'monitor') return;
   // Recurring operations end with the state in which they ran.
-  for (const [id, entry] of history.entries)
-    if (entry.get('interval') !== '0' && !id.endsWith('_last_failure_0')) history.entries.delete(id);
+  for (const [id, entry] of history.entries) {
+    if (entry.get('interval') === '0' || id.endsWith('_last_failure_0')) continue;
+    history.entries.delete(id);
+    if (effectiveExit(int(entry.get('rc-code'), Exit.ok)) === Exit.runningPromoted)
+      history.endedPromotedMonitors = new Set(history.endedPromotedMonitors).add(id);
+  }
 }
 
 /**

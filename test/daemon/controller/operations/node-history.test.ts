@@ -4,6 +4,7 @@ import type { ResourceAction } from '../../../../daemon/clients/executor/executo
 import type { OperationResult } from '../../../../daemon/controller/operations/entry.js';
 import { NodeHistory, type NodeKind } from '../../../../daemon/controller/operations/node-history.js';
 import type { GraphAction } from '../../../../daemon/controller/transition/graph.js';
+import { NO_TERM } from '../../../../daemon/controller/transition/key.js';
 
 /** @returns the migration source that the pending entry of an action writes; undefined leaves the CIB's value */
 function sourceWritten(kind: NodeKind, action: string): string | undefined {
@@ -101,4 +102,29 @@ t.test('a resource that a probe finds running is stopped with the parameters of 
   t.same(rememberedAfter(8), parameters, 'promoted');
   t.same([190, 191].map(rememberedAfter), [parameters, parameters], 'degraded');
   t.equal(rememberedAfter(6), undefined, 'invalid parameters would make the stop fail too');
+});
+
+t.test('a failed stop erases the monitor of the promoted role only if the instance has left that role', async (t) => {
+  /** @param steps ACTION=EXIT_STATUS, after a promotion and its monitor */
+  const erasedAfter = (...steps: readonly string[]) => {
+    const erased: string[] = [];
+    const history = new NodeHistory({ id: '1', name: 'n1' }, 'cluster', (effect) => {
+      if (effect.kind === 'erase') erased.push(effect.xpath.split("'").at(-2) ?? '');
+    });
+    for (const step of ['promote=0', 'monitor=8', ...steps]) {
+      const [action, exit] = step.split('=');
+      const [interval, userData] = action === 'monitor' ? [1000, `1:1:8:${NO_TERM}`] : [0, ''];
+      const agent = { standard: 'lsb', type: 'db' };
+      const request = { resource: 'db', agent, action, interval, parameters: { CRM_meta_clone_max: '3' }, userData };
+      const result = { request, call: 1, status: 'done', exitStatus: Number(exit), exitReason: '' };
+      history.record(result as unknown as OperationResult, undefined);
+    }
+    return erased;
+  };
+  t.same(erasedAfter('demote=0', 'stop=1'), ['db_monitor_1000']);
+  t.same(erasedAfter('demote=1', 'stop=0', 'start=0', 'stop=1'), ['db_monitor_1000']);
+  t.same(erasedAfter('demote=0', 'stop=0'), [], 'that would abort the transition');
+  t.same(erasedAfter('demote=1', 'stop=1'), []);
+  t.same(erasedAfter('reload-agent=0', 'demote=1', 'stop=1'), []);
+  t.same(erasedAfter('demote=0', 'promote=1', 'demote=1', 'stop=1'), []);
 });

@@ -359,6 +359,16 @@ export const AVAILABILITY: Readonly<Record<string, Scenario>> = {
       await run.until('node2 is promoted', () => site.reality.of('node2').get('db') === 'promoted', 20_000);
     },
   },
+  'a primary that is demoted and then fails to stop prevents no promotion': {
+    features: { promotionScores: [30, 20, 10], operations: { stop: { 'on-fail': 'block' } } },
+    async play(run) {
+      const { site } = run;
+      site.fault = (node, { resource, action }) => node === 'node1' && resource === 'db' && action === 'stop';
+      void site.change(site.dc, standby(nodeOf(site, 'node1'), true));
+      assert.match(await logOf(run, 10_000), /Result of stop operation for db on node1: Error/);
+      await run.until('node2 is promoted', () => site.reality.of('node2').get('db') === 'promoted', 20_000);
+    },
+  },
   'a demotion does not abort its own switchover': {
     features: { promotionScores: [30, 20, 10] },
     async play(run) {
