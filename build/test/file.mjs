@@ -14,6 +14,7 @@ export const t = new Proxy(all, {
     const value = current[name];
     return typeof value === 'function' ? value.bind(current) : value;
   },
+  set: (_, name, value) => Reflect.set(current, name, value),
 });
 
 // biome-ignore lint/style/noDefaultExport: tap has it

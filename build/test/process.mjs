@@ -4,14 +4,12 @@
  * To load tap and what is tested takes longer than most tests do. So that files know nothing of each
  * other, `t` is to each of them a test of its own, and not tap's single one.
  */
-import { register } from 'node:module';
 import { relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { t as all } from 'tap';
 import { at, root } from '../bootstrap.mjs';
 import { begin, t as current } from './file.mjs';
 
-register('./hooks.mjs', import.meta.url);
 // Tap does not see these (untracked.mjs). A crash would skip the teardowns.
 process.on('uncaughtException', (error) => current.threw(error));
 // Each file has its time, all together have none.

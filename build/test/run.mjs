@@ -11,6 +11,7 @@ import { setTimeout } from 'node:timers/promises';
 import { Parser } from 'tap-parser';
 import { at, root } from '../bootstrap.mjs';
 import { Report } from './report.mjs';
+import { aliasTap } from './tap-alias.mjs';
 
 /** Time for tap to report its own timeout before the process is killed. */
 const KILL_GRACE_SECONDS = 30;
@@ -31,6 +32,7 @@ const isSimulation = ([file]) => SIMULATIONS.test(nameOf(file));
 export async function runTests(files, suite) {
   const env = { ...suite.env, ...process.env, TAP_TIMEOUT: String(suite.fileTimeoutSeconds) };
   if (env.FIRST_SEED) console.log(`To repeat this run, set FIRST_SEED=${env.FIRST_SEED}`);
+  aliasTap();
   const report = new Report(files.length);
   const batches = batchesOf(files);
   const work = async (_, job) => {
