@@ -7,21 +7,21 @@ import { at } from '../bootstrap.mjs';
 const BUNDLED_DEV_PACKAGES = ['@dagrejs/dagre', '@dagrejs/graphlib', 'koffi', 'preact'];
 const LICENCE_FILE = /^(?:licen[cs]e|copying|notice|copyrightnotice)/i;
 
-/** The copyright holders of packages that name a standard licence, but do not include its text. */
-const HOLDERS = new Map([
-  ['bun', 'Oven and the Bun contributors'],
-  ['saxes', 'Louis-Dominique Dubeau, Isaac Z. Schlueter and Contributors'],
-  ['strict-event-emitter-types', 'Brian Terlson'],
+/** For packages that name a standard licence but do not include its text: the credit that their projects state. */
+const CREDITS = new Map([
+  ['bun', 'Source: https://github.com/oven-sh/bun'],
+  ['saxes', 'Copyright (c) Contributors\nCopyright (c) Isaac Z. Schlueter and Contributors'],
+  ['strict-event-emitter-types', 'Author: Brian Terlson'],
 ]);
 /** Bun's statement of the libraries that it links, and of how to relink those under the LGPL. */
 const BUN_NOTICE = at('node_modules', 'bun-types', 'docs', 'project', 'license.mdx');
 
 /** @param {string} name @param {string} licence an SPDX identifier */
 function standardText(name, licence) {
-  if (!HOLDERS.has(name))
-    throw new Error(`${name} has no licence text: add it to HOLDERS in build/package/licences.mjs`);
+  if (!CREDITS.has(name))
+    throw new Error(`${name} has no licence text: add it to CREDITS in build/package/licences.mjs`);
   const terms = readFileSync(at('build', 'package', 'files', `licence-${licence}`), 'utf8').trim();
-  return `The package has no licence file. These are the standard terms of its licence.\n\nCopyright (c) ${HOLDERS.get(name)}\n\n${terms}`;
+  return `The package has no licence file. These are the standard terms of its licence.\n\n${CREDITS.get(name)}\n\n${terms}`;
 }
 
 /** @param {string} directory */
