@@ -5,9 +5,9 @@ import type { Member } from '../../../../daemon/clients/membership/membership.js
 import { REMOTE } from '../configuration.js';
 import type { Features } from '../features.js';
 import type { Machine } from '../machine.js';
-import { move, remove, targetRole } from '../operator.js';
+import { move, remove, standby, targetRole } from '../operator.js';
 import type { Run } from '../run.js';
-import { place, rolesOf, type Scenario } from './steps.js';
+import { after, place, rolesOf, type Scenario } from './steps.js';
 
 const ORDER = /Requesting that (\w+) perform 'reboot'/;
 
@@ -78,6 +78,48 @@ export const LIMITS: Readonly<Record<string, Scenario>> = {
     {},
     untilAgentRuns,
   ),
+  'a fence agent that outlives the node that ordered it fences a target that has rejoined': {
+    features: { nodes: 5 },
+    violation: /healthy node\d was fenced/,
+    async play(run) {
+      const { site, faults } = run;
+      const [dc, , victim] = rolesOf(site);
+      const runAgent = site.power.run.bind(site.power);
+      let switchOff: (() => void) | undefined;
+      site.power.run = (agent, host) => {
+        if (agent.parameters['nodename'] !== victim.name || switchOff) return runAgent(agent, host);
+        const delegate = ORDER.exec(site.log.findLast((line) => ORDER.test(line)) ?? '')?.[1];
+        if (delegate === dc.name) return Promise.resolve({ status: 'done', exitStatus: 1, reason: '', output: '' });
+        return new Promise((resolve) => {
+          switchOff = () => resolve(runAgent(agent, host));
+        });
+      };
+      faults.crash(victim.name);
+      await run.until('the agent runs', () => switchOff !== undefined);
+      site.boot(victim);
+      await run.pass(5000);
+      assert(!site.isServing(victim.name), 'the target waits while its fencing is pending');
+      faults.crash(dc.name);
+      await run.pass(15_000);
+      switchOff?.();
+      await run.pass(5000);
+    },
+  },
+  'a resource restarts when its destination fails before it has moved': {
+    violation: /healthy a restarts on node\d/,
+    async play(run) {
+      const { site, faults } = run;
+      const [dc, other, victim] = rolesOf(site);
+      await place(run, 'a', dc);
+      void site.change(site.dc, standby(other, true));
+      await run.pass(10_000);
+      run.oracle.restarts.forbid((_, resource) => resource === 'a');
+      faults.rebootsFencedNodes = false;
+      after(site, /execution of stop operation for a /, () => faults.crash(victim.name));
+      void site.change(site.dc, move('a', victim));
+      await run.pass(60_000);
+    },
+  },
   'a fence device without stickiness moves twice while a node is probed': {
     features: { remote: 'movable', isGrouped: true, options: { 'batch-limit': 1 } },
     violation: /healthy fence restarts on/,
