@@ -6,6 +6,7 @@ import type { ClusterEvent } from '../host/logging/events.js';
 import type { LogLevel } from '../host/logging/log.js';
 import { earliest, type Machine, type Tick } from '../host/machine.js';
 import type { Configuration } from './configuration.js';
+import { Delivery } from './delivery.js';
 import { type CapableDevice, includesName } from './device.js';
 import type { FencerEffect, FencerEvent, FencerSettings } from './events.js';
 import { type Entry, FencingHistory, pendingAction } from './history.js';
@@ -28,6 +29,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
   /** From the CIB: which nodes self-fence, and their permanent attributes. */
   configuration: Pick<Configuration, 'watchdog' | 'hasAttribute'> = { watchdog: undefined, hasAttribute: () => false };
   private readonly peers: Peers;
+  private readonly delivery = new Delivery();
   private readonly owned = new Map<string, OwnedOperation>();
   private readonly clients = new Map<string, { readonly ticket: number; readonly hadQuorum?: boolean | undefined }>();
   /** Clients that wait for the list of pending actions. */
@@ -47,7 +49,13 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
   }
 
   get deadline(): number | undefined {
-    return earliest(...[this.local, this.peers, ...this.owned.values()].map(({ deadline }) => deadline));
+    return earliest(this.local.deadline, this.heartbeatDeadline);
+  }
+
+  /** A heartbeat also precedes each timeout of an operation, which expires only when that heartbeat is back. */
+  private get heartbeatDeadline(): number | undefined {
+    if (this.delivery.isInDoubt) return undefined;
+    return earliest(...[this.peers, ...this.owned.values()].map(({ deadline }) => deadline));
   }
 
   step(event: FencerEvent | Tick, now: number): readonly FencerEffect[] {
@@ -68,9 +76,8 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
   private take(event: FencerEvent | Tick, now: number): void {
     switch (event.kind) {
       case 'tick':
-        if (now >= (this.peers.deadline ?? Infinity)) this.heartbeat();
+        if (now >= (this.heartbeatDeadline ?? Infinity)) this.heartbeat(now);
         this.local.dispatch(now);
-        for (const operation of [...this.owned.values()]) operation.tick(now);
         break;
       case 'fence':
         this.ask(event);
@@ -220,12 +227,23 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     this.send({ kind: 'history', entries, boot: this.settings.boot, sendsHeartbeats: true });
   }
 
-  private heartbeat(): void {
+  private heartbeat(now: number): void {
     const { pending } = this.history;
-    if (pending.length > 0) this.sendHistory(pending);
+    this.sendHistory(pending);
+    this.delivery.sent(now);
+    if (now < (this.peers.deadline ?? Infinity)) return;
     const silent = this.peers.countInterval(pending.length > 0);
     for (const peer of silent) this.log('warning', `The fencer of ${peer} does not respond; continuing without it`);
     this.lose(silent);
+  }
+
+  private heartbeatReturned(now: number): void {
+    const stall = this.delivery.returned(now);
+    if (stall > 0) this.peers.deadline = undefined;
+    for (const operation of [...this.owned.values()]) {
+      operation.postpone(stall);
+      operation.tick(now);
+    }
   }
 
   private lose(fencers: readonly string[]): void {
@@ -285,6 +303,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
       case 'history':
         this.peers.historyReceived(from, message.boot, message.sendsHeartbeats === true);
         this.learn(message.entries, now);
+        if (from === this.settings.node && this.delivery.isInDoubt) this.heartbeatReturned(now);
         break;
       case 'forget-history':
         this.history.forget(message.target);

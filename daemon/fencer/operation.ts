@@ -379,6 +379,13 @@ export class OwnedOperation {
     return earliest(this.queryEnds, this.totalEnds, this.peerEnds, this.selfFencedAt);
   }
 
+  /** No reply could arrive for so many milliseconds. A watchdog runs regardless. */
+  postpone(stall: number): void {
+    if (this.queryEnds !== undefined) this.queryEnds += stall;
+    if (this.totalEnds !== undefined) this.totalEnds += stall;
+    if (this.peerEnds !== undefined) this.peerEnds += stall;
+  }
+
   tick(now: number): void {
     const isDue = (time: number | undefined) => this.state !== 'over' && time !== undefined && time <= now;
     const { target, client } = this.operation;

@@ -1,7 +1,6 @@
+import { HEARTBEAT_INTERVAL_MS } from './delivery.js';
 import { includesName } from './device.js';
 
-/** While fencing is pending, every fencer repeats its pending operations at this interval. */
-const HEARTBEAT_INTERVAL_MS = 4000;
 /** Intervals are counted instead of time, so that a fencer that was itself stalled does not blame its peers. */
 const MAX_MISSED_HEARTBEATS = 5;
 

@@ -69,6 +69,8 @@ export class Fencers {
   describe = async (_agent: string): Promise<AgentTraits | undefined> => TRAITS;
   private readonly listeners = new Map<number, GroupListener>();
   private operations = 0;
+  /** Deliveries that wait for the end of a stall. */
+  private stalled: (() => void)[] | undefined;
 
   async start(id: number): Promise<void> {
     const driver = await FencerDriver.start({
@@ -99,6 +101,18 @@ export class Fencers {
     this.drivers.delete(id);
     this.listeners.delete(id);
     this.regroup([], [id]);
+  }
+
+  /** The node dies. Nothing is delivered until the others have noticed that. */
+  crash(id: number, stallSeconds: number): void {
+    const stalled: (() => void)[] = [];
+    this.hang(id);
+    this.stalled = stalled;
+    this.at(stallSeconds, () => {
+      this.stalled = undefined;
+      this.lose(id);
+      for (const deliver of stalled) deliver();
+    });
   }
 
   /** The fencer stays in the group, but takes no further step. */
@@ -138,7 +152,8 @@ export class Fencers {
   }
 
   private broadcast(deliver: (listener: GroupListener) => void): void {
-    for (const listener of this.listeners.values()) this.host.after(1, () => deliver(listener));
+    if (this.stalled) this.stalled.push(() => this.broadcast(deliver));
+    else for (const listener of this.listeners.values()) this.host.after(1, () => deliver(listener));
   }
 
   private regroup(joined: number[], left: number[]): void {

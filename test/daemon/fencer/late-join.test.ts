@@ -55,7 +55,11 @@ t.test('a new fencer lists the pending actions only once it has the histories of
   t.ok(isAnsweredAfter([history('n1', 'one'), history('n3', 'three')]));
   t.ok(isAnsweredAfter([history('n1', 'one'), { kind: 'group', nodes: ['n1', 'n2'], joined: [], left: ['n3'] }]));
   t.notOk(isAnsweredAfter([history('n1')]), 'an older build may have just booted, and know nothing');
-  const intervals = (count: number): Tick[] => Array(count).fill({ kind: 'tick' });
+  const intervals = (count: number) =>
+    Array(count)
+      .fill([{ kind: 'tick' }, history('n2', 'own')])
+      .flat();
+  t.notOk(isAnsweredAfter(Array(20).fill({ kind: 'tick' })), 'delivery is stalled');
   t.notOk(isAnsweredAfter(intervals(4)));
   t.ok(isAnsweredAfter(intervals(5)), 'a peer may hang, or be an older build with nothing to send');
 });
