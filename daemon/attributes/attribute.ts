@@ -75,7 +75,7 @@ export function applyUpdate(table: AttributeTable, update: SentUpdate): Attribut
   if (changes === 'dampening') return changed;
   for (const node of update.node === undefined ? [...attribute.values.keys()] : [keyOf(attribute, update.node)]) {
     const before = attribute.values.get(node);
-    const after = countOn(update.value, before?.value);
+    const after = countOn(update, before?.value);
     attribute.values.set(node, { value: after, remote: update.remote ?? before?.remote ?? false });
     if (after !== before?.value) changed.push({ kind: 'value', attribute, node, before: before?.value, after });
   }
@@ -95,15 +95,18 @@ function create(table: AttributeTable, update: SentUpdate): Attribute {
   return attribute;
 }
 
-/** `value++` and `value+=N` count on; five characters stand before the plus, whatever they are. */
-const COUNTING = /^.{5}\+(?:\+|=(.*))/s;
+/**
+ * `value++` and `value+=N` increment. Pacemaker accepts any five characters for `value`. Of those, only the attribute's
+ * own name does so here: `count++` is meant that way, and `clang++` is not.
+ */
+const COUNTING = /^(.{5})\+(?:\+|=(.*))/s;
 
-function countOn(value: string | undefined, before: string | undefined): string | undefined {
+function countOn({ name, value }: SentUpdate, before: string | undefined): string | undefined {
   const counting = value === undefined ? undefined : COUNTING.exec(value);
-  if (!counting) return value;
+  if (!counting || (counting[1] !== 'value' && counting[1] !== name)) return value;
   const sum = before === undefined ? 0 : parseScore(before);
   if (sum === undefined) return '0';
-  const step = counting[1] === undefined ? 1 : (parseScore(counting[1]) ?? 0);
+  const step = counting[2] === undefined ? 1 : (parseScore(counting[2]) ?? 0);
   return String(Math.max(-INFINITY_SCORE, Math.min(INFINITY_SCORE, sum + step)));
 }
 

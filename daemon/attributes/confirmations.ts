@@ -2,7 +2,7 @@ import type { SyncPoint } from '../clients/attributes/attributes.js';
 import type { MemberKey } from '../clients/membership/membership.js';
 import { invariant } from '../host/invariant.js';
 
-/** How long a client that waits for the whole cluster waits for its peers. */
+/** How long a client that waits for the whole cluster waits for its peers. It cannot expire during a stall. */
 const CONFIRMATION_TIMEOUT_MS = 15_000;
 
 export interface WaitingClient {
@@ -11,7 +11,8 @@ export interface WaitingClient {
   readonly until: SyncPoint;
   /** The members that have not confirmed yet. */
   missing: Set<MemberKey>;
-  deadline?: number;
+  deadline?: number | undefined;
+  isOverdue?: boolean;
 }
 
 /** Clients that wait for their update to be applied. The methods return those whose wait has ended. */
@@ -19,8 +20,8 @@ export class Confirmations {
   private readonly waiting = new Map<number, WaitingClient>();
 
   get deadline(): number | undefined {
-    const [oldest] = this.waiting.values();
-    return oldest?.deadline;
+    for (const { deadline } of this.waiting.values()) if (deadline !== undefined) return deadline;
+    return undefined;
   }
 
   add(ticket: number, client: string, until: SyncPoint): void {
@@ -46,8 +47,23 @@ export class Confirmations {
     return [...this.waiting.keys()].flatMap((ticket) => this.confirmed(ticket, peer));
   }
 
-  expire(now: number): WaitingClient[] {
-    return this.remove([...this.waiting.values()].filter(({ deadline }) => deadline !== undefined && deadline <= now));
+  /** The members have changed, so delivery may have been stalled until now. */
+  restart(now: number): void {
+    for (const waiting of this.waiting.values())
+      if (waiting.missing.size > 0)
+        Object.assign(waiting, { deadline: now + CONFIRMATION_TIMEOUT_MS, isOverdue: false });
+  }
+
+  /** @returns the tickets to `expire` as soon as a message has shown that delivery works */
+  overdue(now: number): number[] {
+    const late = [...this.waiting.values()].filter(({ deadline }) => deadline !== undefined && deadline <= now);
+    for (const waiting of late) Object.assign(waiting, { deadline: undefined, isOverdue: true });
+    return late.map(({ ticket }) => ticket);
+  }
+
+  expire(ticket: number): WaitingClient[] {
+    const waiting = this.waiting.get(ticket);
+    return this.remove(waiting?.isOverdue ? [waiting] : []);
   }
 
   private remove(ended: WaitingClient[]): WaitingClient[] {

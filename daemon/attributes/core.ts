@@ -1,6 +1,7 @@
 import type { AttributeValue } from '../clients/attributes/attributes.js';
 import type { AttributesRequest } from '../clients/attributes/live.js';
 import { type GroupMember, type Member, type MemberKey, memberKey } from '../clients/membership/membership.js';
+import { isSameName } from '../clients/membership/registry.js';
 import { invariant } from '../host/invariant.js';
 import type { ClusterEvent } from '../host/logging/events.js';
 import type { LogEffect, LogLevel } from '../host/logging/log.js';
@@ -15,6 +16,7 @@ import {
   unsetNames,
 } from './attribute.js';
 import { Confirmations, type WaitingClient } from './confirmations.js';
+import { type Delay, Delays } from './delays.js';
 import { Gathering } from './gathering.js';
 import { merge } from './merge.js';
 import type { ChangeMessage, Contribution, Message } from './messages.js';
@@ -92,6 +94,7 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
   private readonly self: MemberKey;
   private readonly gathering: Gathering;
   private readonly writes: Writes;
+  private readonly delays = new Delays();
   private readonly watch = new WriterWatch();
   /** Members whose probe waits for the write under way. */
   private readonly probers = new Set<MemberKey>();
@@ -107,11 +110,12 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
     this.nodes.update('nodelist', nodes);
     this.nodes.update('membership', [self]);
     this.gathering = new Gathering(this.self);
-    this.writes = new Writes(this.log, (name) => this.idOf(name), standAlone);
+    this.writes = new Writes(this.log, (name) => this.idOf(name), standAlone, this.delays);
   }
 
   step(event: AttributesEvent | Tick, now: number): readonly AttributesEffect[] {
     this.effects = [];
+    this.endDelays(({ until }) => until <= now, now);
     this.take(event, now);
     invariant(
       this.gathering.isUnderWay || this.held.length === 0,
@@ -124,7 +128,7 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
 
   get deadline(): number | undefined {
     const { deadline } = this.writer === this.self ? this.writes : this.watch;
-    return earliest(this.gathering.deadline, deadline, this.confirmations.deadline);
+    return earliest(this.gathering.deadline, deadline, this.delays.deadline, this.confirmations.deadline);
   }
 
   /** Values of an attribute, by node; of all nodes if none is named. Undefined if there is no such attribute. */
@@ -185,7 +189,12 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
       this.send({ kind: 'go-on', members: this.gathering.key });
     }
     if (this.writer !== this.self) this.watchWriter(now);
-    for (const { ticket, missing } of this.confirmations.expire(now)) {
+    for (const ticket of this.confirmations.overdue(now)) this.send({ kind: 'confirmed', to: this.self, ticket });
+  }
+
+  /** This member's message to itself has arrived, so delivery works and the missing members are at fault. */
+  private timeOut(ticket: number): void {
+    for (const { missing } of this.confirmations.expire(ticket)) {
       const error = `Timed out waiting for confirmation from ${[...missing].map((key) => this.nameOf(key)).join(', ')}`;
       this.log('warning', error);
       this.effects.push({ kind: 'reply', ticket, error, isTimeout: true });
@@ -199,7 +208,7 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
     if (due === 'probe') this.send({ kind: 'update', updates: [], ticket: PROBE_TICKET, confirm: true });
     if (due !== 'replace') return;
     this.log('warning', `Attribute writer ${this.nameOf(this.writer)} does not respond; taking over`);
-    this.send({ kind: 'refresh', replaces: this.writer });
+    this.send({ kind: 'refresh', replaces: this.writer, keepsDelays: true });
   }
 
   private confirmProbes(): void {
@@ -255,16 +264,17 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
       if (isGone && alike.some((member) => member.node === node)) this.departed.add(node);
     }
     for (const member of left) this.answer(this.confirmations.left(memberKey(member)));
+    this.confirmations.restart(now);
     if (left.some((member) => memberKey(member) === this.writer)) {
       this.log('notice', `Lost attribute writer ${this.nameOf(this.writer)}`);
       this.appoint(this.gathering.alike[0], now);
     }
-    if (speaks) this.contribute();
+    if (speaks) this.contribute(now);
     this.watch.restart(now);
     this.declareLost();
   }
 
-  private contribute(): void {
+  private contribute(now: number): void {
     const { self, isRespawned } = this.settings;
     const { key, alike } = this.gathering;
     const isFirst = !this.hasTakenPart;
@@ -282,6 +292,7 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
       departed: [...this.departed],
       stale: [...this.stale],
       attributes: [...this.table.values()].map(toSent),
+      ...(this.delays.deadline !== undefined && { delays: this.delays.toSent(this.table, now) }),
     });
   }
 
@@ -291,10 +302,11 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
         this.hear(message, from, now);
         break;
       case 'go-on':
-        if (this.gathering.goOn(message.members, now)) this.contribute();
+        if (this.gathering.goOn(message.members, now)) this.contribute(now);
         break;
       case 'confirmed':
         if (message.to !== this.self) return;
+        if (memberKey(from) === this.self) this.timeOut(message.ticket);
         if (message.ticket === PROBE_TICKET && memberKey(from) === this.writer) this.watch.confirmed();
         this.answer(this.confirmations.confirmed(message.ticket, memberKey(from)));
         return;
@@ -318,6 +330,7 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
   /** Members have come together: their common state is this node's, too. */
   private adopt(told: readonly Contribution[], now: number): void {
     const { table, changes, writer, departed } = merge(told);
+    this.delays.merge(told, this.table, table, now);
     this.table = table;
     this.quota.reset();
     // A merge counts as a change: the CIB may be another one now.
@@ -353,9 +366,10 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
     this.confirmProbes();
     if (erased.length > 0) this.send({ kind: 'erased', nodes: erased });
     // Another member has become the writer meanwhile, or is about to: this write may have undone one of its own.
-    if (this.writer !== this.self || this.gathering.isUnderWay) this.send({ kind: 'refresh' });
+    if (this.writer !== this.self || this.gathering.isUnderWay) this.send({ kind: 'refresh', keepsDelays: true });
     else if (
       this.writes.deadline === undefined &&
+      !this.delays.hasDeletion(this.table) &&
       this.table.size > MAX_UNSET &&
       unsetNames(this.table).length > MAX_UNSET
     )
@@ -373,7 +387,15 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
 
   private writeAll(now: number): void {
     for (const node of this.stale) this.writes.erase(node);
-    for (const attribute of this.table.values()) this.writes.add(attribute, now, 0);
+    for (const attribute of this.table.values()) this.writes.add(attribute, now);
+  }
+
+  private endDelays(isOver: (delay: Delay) => boolean, now: number): void {
+    for (const { name, node } of this.delays.end(isOver)) {
+      const attribute = this.table.get(name);
+      if (attribute && this.writer === this.self) this.writes.change(attribute, node, now);
+      this.watch.expectWrite(now);
+    }
   }
 
   /** What has been held back while members gathered is done now. */
@@ -385,6 +407,7 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
     this.changes++;
     if (message.kind === 'update' && message.ticket === PROBE_TICKET) {
       if (this.writer === this.self) this.probers.add(memberKey(from));
+      else if (memberKey(from) === this.self) this.watch.probeDelivered(now);
       this.confirmProbes();
       return;
     }
@@ -414,6 +437,7 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
           this.declareLost();
         }
         this.log('info', 'Updating all attributes');
+        if (!message.keepsDelays) this.endDelays(() => true, now);
         this.writeAll(now);
         break;
       case 'erased':
@@ -429,11 +453,15 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
     for (const change of changes) {
       const event = isOwn ? changeEvent(change) : undefined;
       this.log(change.kind === 'value' ? 'notice' : 'info', changeText(change, source, this.idOf), event);
+      const { attribute } = change;
       // A new writer starts by writing everything.
-      if (this.writer !== this.self) continue;
-      if (change.kind === 'value') this.writes.change(change.attribute, change.node, now);
-      // A change of the delay writes at once: repeated, it would otherwise put writing off for ever.
-      else this.writes.add(change.attribute, now, 0);
+      const isWriter = this.writer === this.self;
+      if (change.kind === 'dampening') {
+        // As in Pacemaker, a change of the delay writes at once.
+        this.endDelays(({ name }) => name === attribute.name, now);
+        if (isWriter) this.writes.add(attribute, now);
+      } else if (attribute.dampening > 0) this.delays.change(change, now);
+      else if (isWriter) this.writes.change(attribute, change.node, now);
     }
   }
 
@@ -445,6 +473,7 @@ export class AttributeManager implements Machine<AttributesEvent, AttributesEffe
       const known = attribute.values.get(key);
       if (known) attribute.values.set(key, { ...known, value: undefined });
     }
+    this.delays.end((delay) => isSameName(delay.node, node));
     this.stale.add(node);
     if (this.writer === this.self) this.writes.erase(node);
   }

@@ -1,7 +1,10 @@
 import { type GroupMember, type MemberKey, memberKey } from '../clients/membership/membership.js';
 import type { Contribution } from './messages.js';
 
-/** How long members may take to send their attributes. */
+/**
+ * How long members may take to send their attributes. The timeout takes effect through a group message, which a stall
+ * delays too, and which is void if the members have changed by then.
+ */
 const SYNC_TIMEOUT_MS = 5000;
 
 /**

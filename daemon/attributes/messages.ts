@@ -22,7 +22,12 @@ export type ChangeMessage =
     } & Awaited)
   | { readonly kind: 'lost'; readonly node: number }
   /** The writer writes everything again. The sender becomes the writer if that is still the one that it `replaces`. */
-  | { readonly kind: 'refresh'; readonly replaces?: MemberKey | undefined }
+  | {
+      readonly kind: 'refresh';
+      readonly replaces?: MemberKey | undefined;
+      /** No client has asked for it, so it does not override dampening. */
+      readonly keepsDelays?: boolean | undefined;
+    }
   /** The writer has taken all transient attributes of these nodes out of the CIB. */
   | {
       readonly kind: 'erased';
@@ -59,6 +64,18 @@ export interface Contribution {
   /** Nodes whose attributes are to be erased in the CIB. */
   readonly stale: readonly string[];
   readonly attributes: readonly SentAttribute[];
+  readonly delays?: readonly SentDelay[] | undefined;
+}
+
+/** A dampened change from `previous` to `value` that has not been written yet. */
+export interface SentDelay {
+  readonly name: string;
+  readonly node: string;
+  readonly previous?: string | undefined;
+  readonly value?: string | undefined;
+  readonly leftMs: number;
+  /** However often the attribute changes again. */
+  readonly maxLeftMs: number;
 }
 
 export type Message =

@@ -25,6 +25,15 @@ const ATTRIBUTE = {
   values: [{ $tuple: ['string', { value: maybe('string'), remote: 'boolean' }] }],
 } as const;
 
+const DELAY = {
+  name: 'string',
+  node: 'string',
+  previous: maybe('string'),
+  value: maybe('string'),
+  leftMs: 'number',
+  maxLeftMs: 'number',
+} as const;
+
 export const ATTRIBUTES_PROTOCOL: GroupProtocol<Message> = {
   group: 'metronome-attributes',
   schema: {
@@ -41,7 +50,7 @@ export const ATTRIBUTES_PROTOCOL: GroupProtocol<Message> = {
       },
       'forget-node': { ...AWAITED, node: 'string', source: 'string', purge: maybe('boolean') },
       lost: { node: 'number' },
-      refresh: { replaces: maybe('string') },
+      refresh: { replaces: maybe('string'), keepsDelays: maybe('boolean') },
       erased: { nodes: ['string'], writtenUpTo: maybe('number') },
       contribution: {
         members: 'string',
@@ -56,6 +65,7 @@ export const ATTRIBUTES_PROTOCOL: GroupProtocol<Message> = {
         departed: ['number'],
         stale: ['string'],
         attributes: [ATTRIBUTE],
+        delays: maybe([DELAY]),
       },
       'go-on': { members: 'string' },
       confirmed: { to: 'string', ticket: 'number' },

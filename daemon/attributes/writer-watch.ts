@@ -1,5 +1,9 @@
 /** After a change, so that one probe covers many. */
 const PROBE_DELAY_MS = 5000;
+/**
+ * It counts from the delivery of the probe. A stall that begins just then causes a needless change of writer, which
+ * loses nothing.
+ */
 const ANSWER_TIMEOUT_MS = 10_000;
 
 /** Marks an empty update as a probe. Managers of every release confirm it as they would a client's. */
@@ -22,6 +26,10 @@ export class WriterWatch {
     this.probeAt ??= now + PROBE_DELAY_MS;
   }
 
+  probeDelivered(now: number): void {
+    this.answerBy ??= now + ANSWER_TIMEOUT_MS;
+  }
+
   confirmed(): void {
     this.answerBy = undefined;
   }
@@ -37,7 +45,7 @@ export class WriterWatch {
     if (now < (this.deadline ?? Number.POSITIVE_INFINITY)) return undefined;
     const isUnanswered = this.answerBy !== undefined;
     this.probeAt = undefined;
-    this.answerBy = isUnanswered ? undefined : now + ANSWER_TIMEOUT_MS;
+    this.answerBy = undefined;
     return isUnanswered ? 'replace' : 'probe';
   }
 }

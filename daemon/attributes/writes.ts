@@ -2,6 +2,7 @@ import type { AttributeSetType } from '../clients/attributes/attributes.js';
 import { invariant } from '../host/invariant.js';
 import type { LogLevel } from '../host/logging/log.js';
 import type { Attribute, AttributeTable } from './attribute.js';
+import type { Delays } from './delays.js';
 
 /** A value as it goes into the CIB; undefined: it comes out. */
 export interface WrittenValue {
@@ -31,8 +32,8 @@ export interface Write {
   readonly news: readonly AttributeNews[];
 }
 
-/** Milliseconds until what could not be written is tried again, unless the attribute waits longer anyway. */
-const RETRY = 2000;
+/** A failed write is retried without limit, so a stall of the cluster layer only delays it. */
+const RETRY_INTERVAL_MS = 2000;
 
 /**
  * What of the attributes is still to be written, and when. One change is under way at a time; what
@@ -52,11 +53,11 @@ export class Writes {
     private readonly nodeId: (name: string) => string | undefined,
     /** Without a cluster there is nowhere to write to. */
     private readonly standAlone: boolean,
+    private readonly delays: Delays,
   ) {}
 
-  /** An attribute has changed: each change begins its waiting anew. */
-  add(attribute: Attribute, now: number, delay = attribute.dampening): void {
-    this.due.set(attribute.name, now + delay);
+  add(attribute: Attribute, now: number): void {
+    this.due.set(attribute.name, now);
   }
 
   /** As `add`, for a change that is news. */
@@ -119,13 +120,14 @@ export class Writes {
     return { erased, values, news };
   }
 
-  private newsOf({ name, isPrivate, values }: Attribute): AttributeNews[] {
+  private newsOf(attribute: Attribute): AttributeNews[] {
+    const { name, isPrivate } = attribute;
     const nodes = [...(this.changed.get(name) ?? [])];
     this.changed.delete(name);
     if (isPrivate || this.standAlone) return [];
     return nodes.map((node) => {
       const nodeId = Number(this.nodeId(node) ?? 0);
-      return { node, nodeId, name, value: values.get(node)?.value ?? '' };
+      return { node, nodeId, name, value: this.delays.valueToWrite(attribute, node) ?? '' };
     });
   }
 
@@ -138,7 +140,8 @@ export class Writes {
       return [];
     }
     const written: WrittenValue[] = [];
-    for (const [node, { value, remote }] of values) {
+    for (const [node, { remote }] of values) {
+      const value = this.delays.valueToWrite(attribute, node);
       const nodeId = remote ? node : this.nodeId(node);
       if (nodeId !== undefined) written.push({ nodeId, setType, setId, name, value });
       else {
@@ -157,7 +160,7 @@ export class Writes {
     invariant(underWay, 'a result belongs to the write under way');
     if (error === undefined) return underWay.erased;
     this.log('warning', `Could not write ${underWay.names.join(', ') || 'to the CIB'}: ${error}`);
-    this.retryAt = now + RETRY;
+    this.retryAt = now + RETRY_INTERVAL_MS;
     for (const node of underWay.erased) this.erased.add(node);
     // Their alerts are sent after the write that succeeds.
     for (const { name, node } of underWay.news) this.markChanged(name, node);

@@ -4,6 +4,7 @@ import { perform } from '../../../cib/operations/perform.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { serialize } from '../../../cib/xml/serialize.js';
 import { type AttributeTable, applyUpdate } from '../../../daemon/attributes/attribute.js';
+import { Delays } from '../../../daemon/attributes/delays.js';
 import { AttributesDriver } from '../../../daemon/attributes/driver.js';
 import { KnownNodes } from '../../../daemon/attributes/nodes.js';
 import { writeRequest } from '../../../daemon/attributes/status.js';
@@ -79,6 +80,7 @@ t.test('counting, and forgetting failures', async (t) => {
     ['value++', '2'],
     ['value+=5', '7'],
     ['value+=INFINITY', '1000000'],
+    ['clang++', 'clang++'],
     ['text', 'text'],
     ['value++', '0'],
   ];
@@ -162,6 +164,7 @@ t.test('a failed write is retried with its alerts', async (t) => {
     () => {},
     () => '7',
     false,
+    new Delays(),
   );
   for (const { attribute } of applyUpdate(table, { name: 'k', value: '1', node: 'node7' }))
     writes.change(attribute, 'node7', 0);
