@@ -26,6 +26,7 @@ export interface Operation {
   readonly timeoutMs: number;
   /** If it takes too long, kill the agent itself, but not what it has started. */
   readonly spareGroup?: boolean | undefined;
+  readonly onSpawn?: ((pid: number) => void) | undefined;
 }
 
 /** An operation that is under way. */
@@ -71,7 +72,7 @@ export function startOperation(agent: AgentReference, operation: Operation, env:
   const known = agentFile({ standard: kind, type: agent.type, provider: agent.provider ?? '' }, env);
   const file = known ?? (kind === 'lsb' ? join('/etc/init.d', agent.type) : agent.type);
   if (known === undefined) {
-    const problem = kind === 'ocf' ? 'ENOENT' : problemOf(file);
+    const problem = kind === 'ocf' ? ocfProblemOf(agent, env) : problemOf(file);
     if (problem !== undefined) return alreadyEnded(refused(file, problem));
   }
   const program = startProgram(file, [action], {
@@ -79,6 +80,7 @@ export function startOperation(agent: AgentReference, operation: Operation, env:
     timeout: operation.timeoutMs,
     limits: agentLimits(env),
     alone: operation.spareGroup,
+    onSpawn: operation.onSpawn,
   });
   const ended = program.ended.then((end) => {
     const execution = executionOf(file, end);
@@ -106,6 +108,12 @@ function problemOf(file: string): string | undefined {
   } catch (error) {
     return fromSystemError(error).code;
   }
+}
+
+/** An agent that cannot be looked up, as on a failing disk, is not known to be missing. */
+function ocfProblemOf({ provider = '', type }: AgentReference, env: Environment): string {
+  const problem = problemOf(join(ocfDirectory(env), provider, type));
+  return problem === undefined || MISSING.has(problem) ? 'ENOENT' : problem;
 }
 
 /** Only these mean that the agent is missing, which bans the resource from the node and passes a probe as stopped. */

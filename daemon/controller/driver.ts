@@ -144,6 +144,7 @@ export class ControllerDriver implements Service {
         machine.post({ kind: 'operation', event: { kind: 'ended', result }, node: result.request.node });
       driver.alerts.operationEnded(result);
     });
+    driver.listUnreported();
     executor.onRemoteEvent((node, event) =>
       machine.post({ kind: event === 'leaving' ? 'remote-leaves' : 'remote-lost', node }),
     );
@@ -353,10 +354,24 @@ export class ControllerDriver implements Service {
     }
   }
 
-  private askExecutor(effect: Extract<ControllerEffect, { kind: 'execute' | 'cancel' | 'forget' | 'describe' }>): void {
+  private listUnreported(node?: string): void {
+    this.world.executor.unreported(node).then(
+      (actions) =>
+        actions.length > 0 && this.machine.post({ kind: 'operation', event: { kind: 'unreported', actions }, node }),
+      // The executor is of an earlier release, or its loss is reported separately.
+      () => {},
+    );
+  }
+
+  private askExecutor(
+    effect: Extract<ControllerEffect, { kind: 'list-unreported' | 'execute' | 'cancel' | 'forget' | 'describe' }>,
+  ): void {
     const { machine } = this;
     const { executor } = this.world;
     switch (effect.kind) {
+      case 'list-unreported':
+        this.listUnreported(effect.node);
+        return;
       case 'execute':
         executor.execute(effect.action).catch((error) => {
           const event = { kind: 'refused', action: effect.action, reason: toError(error).message } as const;

@@ -78,6 +78,8 @@ export type AttributeEffect =
   | { readonly kind: 'forget-attributes'; readonly node: string };
 
 export type ControllerEffect =
+  /** Ask a remote node's executor for the actions whose results were lost. */
+  | { readonly kind: 'list-unreported'; readonly node: string }
   | { readonly kind: 'send'; readonly message: ControllerMessage }
   /** Change this node's part of the status section. */
   | { readonly kind: 'write'; readonly request: Request; readonly id?: number | undefined }

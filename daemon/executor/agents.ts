@@ -1,5 +1,7 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { Exit } from '../../cib/cluster/history/operation.js';
+import { isProbe } from '../../cib/cluster/operations/key.js';
 import { isTrue } from '../../cib/options/boolean.js';
 import { formatInterval } from '../../cib/time/interval.js';
 import { agentLimits, daemonEnvironment } from '../agents/environment.js';
@@ -15,6 +17,7 @@ import { commandFolder } from '../host/processes/subdaemon.js';
 import { logFacility } from '../host/settings.js';
 import type { Agents } from './driver.js';
 import type { FenceDevices } from './fencing.js';
+import type { ActionJournal } from './journal.js';
 import type { RemoteNodes } from './remote-nodes.js';
 import type { SystemdUnits } from './systemd.js';
 
@@ -26,7 +29,7 @@ export interface OtherAgents {
 }
 
 /** The agents of this host. */
-export function hostAgents(env: Environment, { devices, units, nodes }: OtherAgents): Agents {
+export function hostAgents(env: Environment, { devices, units, nodes }: OtherAgents, journal: ActionJournal): Agents {
   return {
     start(action) {
       const { type } = action.agent;
@@ -34,8 +37,16 @@ export function hostAgents(env: Environment, { devices, units, nodes }: OtherAge
       const kind = standard === 'service' ? serviceClass(type, env) : standard;
       if (isRemoteNode(action.agent)) return nodes.start(action);
       if (kind === 'stonith') return devices.start(action);
-      if (kind === 'systemd') return nodes.watchContainer(action, units.start(action));
-      if (kind === 'ocf' || kind === 'lsb') return nodes.watchContainer(action, startProgramAgent(action, env));
+      if (kind === 'systemd')
+        return nodes.watchContainer(
+          action,
+          journal.track(action, () => units.start(action)),
+        );
+      if (kind === 'ocf' || kind === 'lsb')
+        return nodes.watchContainer(
+          action,
+          journal.track(action, (onSpawn) => startProgramAgent(action, env, onSpawn)),
+        );
       // Any other failure of the probe would be followed by a failed stop, and so by fencing.
       return alreadyEnded({ status: 'notInstalled', exit: 5, reason: `Unsupported resource standard '${standard}'` });
     },
@@ -45,16 +56,24 @@ export function hostAgents(env: Environment, { devices, units, nodes }: OtherAge
   };
 }
 
-function startProgramAgent(action: ResourceAction, env: Environment): RunningOperation {
+function startProgramAgent(
+  action: ResourceAction,
+  env: Environment,
+  onSpawn?: (pid: number) => void,
+): RunningOperation {
   const { agent, resource, timeout } = action;
   const parameters = new Map(Object.entries(action.parameters));
   const unreadable = revealSecrets(parameters, resource, action.action, env);
+  // The scheduler takes "invalid parameter" from a probe for "stopped", but the agent has not looked.
+  if (unreadable && isProbe(action.action, action.interval))
+    return alreadyEnded({ ...unreadable, status: 'noSecrets', exit: Exit.error });
   if (unreadable) return alreadyEnded(unreadable);
   const operation = {
     action: action.action,
     parameters,
     instance: resource,
     timeoutMs: timeout,
+    onSpawn,
     spareGroup: parameters.get('CRM_meta_on_fail') === 'block',
   };
   const running = startOperation(agent, operation, env);

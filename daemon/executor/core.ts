@@ -9,7 +9,8 @@ import {
 } from '../clients/executor/executor.js';
 import { Heap } from '../host/heap.js';
 import { invariant } from '../host/invariant.js';
-import type { Machine, Tick } from '../host/machine.js';
+import { earliest, type Machine, type Tick } from '../host/machine.js';
+import { hasLastingEffect, type Survivor, Survivors } from './survivors.js';
 
 /** How one run of an agent ended. */
 export interface RunResult {
@@ -21,6 +22,7 @@ export interface RunResult {
 }
 
 export type CoreEvent =
+  | { readonly kind: 'survivor-found' | 'survivor-exited'; readonly survivor: Survivor }
   | { readonly kind: 'register'; readonly resource: string; readonly agent: AgentReference }
   | {
       readonly kind: 'execute';
@@ -57,6 +59,7 @@ export type CoreEffect =
   | { readonly kind: 'run'; readonly run: number; readonly call: number; readonly action: ResourceAction }
   /** End a run early; it still posts `ended`. */
   | { readonly kind: 'kill'; readonly run: number }
+  | { readonly kind: 'kill-survivor'; readonly survivor: Survivor }
   | { readonly kind: 'answer'; readonly request: number; readonly found: boolean }
   /** A failure within `max-fail-ignore`, the `count`-th in a row. */
   | {
@@ -129,6 +132,9 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
   private readonly resources = new Map<string, Resource>();
   private readonly byRun = new Map<number, Resource>();
   private readonly timers = new Heap<Timer>((a, b) => a.at < b.at);
+  private readonly survivors = new Survivors();
+  /** By resource, the last action, if it has lost its executor or its client. */
+  private readonly interrupted = new Map<string, ResourceAction>();
   private lastRun = 0;
   private effects: CoreEffect[] = [];
 
@@ -137,14 +143,29 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
     return known?.forgotten ? undefined : known?.agent;
   }
 
+  /** The actions whose results a client that listens from now on will never get. */
+  get unreported(): ResourceAction[] {
+    return [...this.interrupted.values()].filter(
+      (action) => !unfinished(this.resources.get(action.resource)).some((call) => call.action === action),
+    );
+  }
+
+  get awaitsSurvivors(): boolean {
+    return this.survivors.deadline !== undefined;
+  }
+
   get deadline(): number | undefined {
-    return this.timers.first?.at;
+    return earliest(this.timers.first?.at, this.survivors.deadline);
   }
 
   step(event: CoreEvent | Tick, now: number): readonly CoreEffect[] {
     this.effects = [];
     this.take(event, now);
     for (const resource of this.affectedBy(event)) if (resource) this.proceed(resource, now);
+    if ((this.survivors.deadline ?? Infinity) <= now) {
+      for (const survivor of this.survivors.expire(now)) this.effects.push({ kind: 'kill-survivor', survivor });
+      for (const resource of this.resources.values()) this.proceed(resource, now);
+    }
     if (event.kind === 'ended') this.byRun.delete(event.run);
     for (let timer = this.timers.first; timer; timer = this.timers.first) {
       if (isCurrent(timer) && timer.at > now) break;
@@ -160,6 +181,8 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
     switch (event.kind) {
       case 'tick':
         return [];
+      case 'survivor-found':
+      case 'survivor-exited':
       case 'gone':
       case 'doubt':
         return this.resources.values();
@@ -175,6 +198,13 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
   private take(event: CoreEvent | Tick, now: number): void {
     switch (event.kind) {
       case 'tick':
+        return;
+      case 'survivor-found':
+        this.survivors.add(event.survivor, now);
+        this.noteInterrupted(event.survivor.action);
+        return;
+      case 'survivor-exited':
+        this.survivors.remove(event.survivor);
         return;
       case 'register':
         this.register(event.resource, event.agent, now);
@@ -208,6 +238,8 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
               if (call.client === event.client) call.client = event.heir;
             continue;
           }
+          for (const { client, action } of unfinished(resource))
+            if (client === event.client) this.noteInterrupted(action);
           this.cancelWhere(
             resource,
             now,
@@ -223,6 +255,10 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
           if (event.standards.includes(agent.standard) && (event.type ?? agent.type) === agent.type)
             for (const call of resting) call.notBefore = now;
     }
+  }
+
+  private noteInterrupted(action: ResourceAction): void {
+    if (action.resource && hasLastingEffect(action)) this.interrupted.set(action.resource, action);
   }
 
   private register(id: string, agent: AgentReference, now: number): Resource {
@@ -283,8 +319,10 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
       this.tell(call, { ...CANCELLED, exitStatus: call.exitStatus }, now);
       return;
     }
+    if (this.interrupted.get(resource.id) !== call.action && resource.queue.length === 0)
+      this.interrupted.delete(resource.id);
     const { startedAt, endedAt } = event;
-    const outcome = this.resultToReport(call, event.outcome, now);
+    const outcome = this.resultToReport(call, this.survivors.judge(call.action, event.outcome), now);
     if (outcome) {
       if (call.ranAt === 0) call.changedAt = startedAt;
       else if (outcome.exitStatus !== call.exitStatus) call.changedAt = endedAt;
@@ -334,11 +372,16 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
     this.beginDue(resource, now);
     const { running, resting, queue } = resource;
     let at = Infinity;
-    for (const { notBefore } of running ? resting : resting.concat(foremost(queue))) if (notBefore < at) at = notBefore;
+    for (const { notBefore } of running ? resting : resting.concat(this.unblocked(queue)))
+      if (notBefore < at) at = notBefore;
     invariant(at > now, 'no call that could begin is left waiting');
     if (at === resource.timer?.at) return;
     resource.timer = at === Infinity ? undefined : { at, resource };
     if (resource.timer) this.timers.push(resource.timer);
+  }
+
+  private unblocked(queue: readonly Call[]): readonly Call[] {
+    return foremost(queue).filter(({ action }) => !this.survivors.blocks(action));
   }
 
   /** Put what is due in the queue, and begin the next if nothing runs. */
@@ -351,7 +394,7 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
     }
     if (resource.running) return;
     if (resource.queue.length === 0 && resource.forgotten) this.resources.delete(resource.id);
-    const next = foremost(resource.queue).find(({ notBefore }) => notBefore <= now);
+    const next = this.unblocked(resource.queue).find(({ notBefore }) => notBefore <= now);
     if (!next) return;
     resource.queue.splice(resource.queue.indexOf(next), 1);
     invariant(!next.cancelled && !resource.forgotten, 'a cancelled action never runs');
@@ -383,6 +426,9 @@ function foremost(queue: readonly Call[]): readonly Call[] {
   const once = queue.findIndex(({ action }) => action.interval === 0);
   return once < 0 ? queue : queue.slice(0, once + 1);
 }
+
+const unfinished = (resource: Resource | undefined): readonly Call[] =>
+  resource?.running ? [resource.running.call, ...resource.queue] : (resource?.queue ?? []);
 
 const matches = (action: ResourceAction, wanted: { readonly action: string; readonly interval: number }): boolean =>
   action.action === wanted.action && action.interval === wanted.interval;

@@ -10,6 +10,14 @@ import { endText, type ProgramEnd } from '../host/processes/program.js';
 import type { Clock } from '../host/time/clock.js';
 import type { Caller, Service } from '../ipc/service.js';
 import { type CoreEffect, type CoreEvent, ExecutorCore } from './core.js';
+import type { Survivor } from './survivors.js';
+
+export interface SurvivingAgent extends Survivor {
+  isRunning(): boolean;
+  kill(): void;
+  /** Removes its record, after its exit. */
+  release(): void;
+}
 
 /** What runs agents, and reads what they say of themselves. */
 export interface Agents {
@@ -34,6 +42,9 @@ const OUTPUT_LIMIT = 16 * 1024;
 /** An exit reason is stored in the CIB, which takes no control characters. */
 const MAX_REASON_LENGTH = 1024;
 
+/** A survivor is not a child of this process, so no signal reports its exit. */
+const SURVIVOR_POLL_INTERVAL_MS = 100;
+
 const seconds = (milliseconds: number) => Math.floor(milliseconds / 1000);
 
 /** Carries out what the core decides, and serves clients. */
@@ -46,11 +57,43 @@ export class ExecutorDriver implements Service {
   private readonly listeners = new Map<Caller, number>();
   private readonly runs = new Map<number, RunningOperation>();
   private readonly requests = new Map<number, (found: boolean) => void>();
+  private readonly survivors = new Set<SurvivingAgent>();
   private lastNumber = 0;
   private lastAlert = 0;
 
   constructor(private readonly options: DriverOptions) {
     this.machine = runMachine(this.core, options.clock, (effect) => this.perform(effect));
+  }
+
+  /** Takes over the agents of a previous executor. Must precede the first request. */
+  adopt(survivors: readonly SurvivingAgent[]): void {
+    const { clock, log } = this.options;
+    for (const survivor of survivors) {
+      if (survivor.isRunning()) log('warning', `Waiting for ${describeSurvivor(survivor)}`);
+      this.survivors.add(survivor);
+      this.machine.post({ kind: 'survivor-found', survivor });
+    }
+    const poll = (): void => {
+      this.checkSurvivors();
+      if (this.core.awaitsSurvivors) clock.after(SURVIVOR_POLL_INTERVAL_MS, poll);
+    };
+    poll();
+  }
+
+  private checkSurvivors(): void {
+    for (const survivor of this.survivors) {
+      if (survivor.isRunning()) continue;
+      this.survivors.delete(survivor);
+      survivor.release();
+      this.machine.post({ kind: 'survivor-exited', survivor });
+    }
+  }
+
+  private killSurvivor(survivor: Survivor): void {
+    const agent = [...this.survivors].find((known) => known === survivor);
+    if (!agent?.isRunning()) return;
+    this.options.log('warning', `Killing ${describeSurvivor(agent)}: timed out`);
+    agent.kill();
   }
 
   request(body: unknown, caller: Caller): unknown {
@@ -80,6 +123,8 @@ export class ExecutorDriver implements Service {
         this.machine.post(request);
         this.tell({ kind: 'registered', resource: request.resource });
         return undefined;
+      case 'unreported':
+        return this.core.unreported;
       case 'agent':
         return this.core.agentOf(request.resource);
       case 'forget':
@@ -116,6 +161,8 @@ export class ExecutorDriver implements Service {
         return executor.forget(request.resource);
       case 'metadata':
         return executor.metadata(request.agent);
+      case 'unreported':
+        return executor.unreported();
       default:
         return undefined;
     }
@@ -171,6 +218,9 @@ export class ExecutorDriver implements Service {
       case 'kill':
         this.runs.get(effect.run)?.kill();
         return;
+      case 'kill-survivor':
+        this.killSurvivor(effect.survivor);
+        return;
       case 'ignored':
         this.logIgnored(effect);
         return;
@@ -222,10 +272,14 @@ export class ExecutorDriver implements Service {
           log('info', `${resource}_${name}_${interval}${pid.replace(', PID ', '[')}] error output [ ${line} ]`);
       const output = (stderr ?? stdout ?? '').slice(-OUTPUT_LIMIT);
       const outcome = { status, exitStatus: exit, exitReason: printable(reason, MAX_REASON_LENGTH), output };
+      this.checkSurvivors();
       this.machine.post({ kind: 'ended', run, outcome, startedAt, endedAt: seconds(clock.now()) });
     });
   }
 }
+
+const describeSurvivor = ({ action: { action, resource, agent } }: Survivor): string =>
+  `the ${action} of ${resource || agent.type} that the previous executor began`;
 
 const KINDS: ReadonlySet<string> = new Set<ExecutorRequest['kind']>([
   'listen',
@@ -233,6 +287,7 @@ const KINDS: ReadonlySet<string> = new Set<ExecutorRequest['kind']>([
   'cancel',
   'register',
   'agent',
+  'unreported',
   'forget',
   'alert',
   'metadata',

@@ -13,6 +13,7 @@ import { serve } from '../ipc/service.js';
 import { agentEnvironment, hostAgents } from './agents.js';
 import { ExecutorDriver } from './driver.js';
 import { FenceDevices } from './fencing.js';
+import { ActionJournal } from './journal.js';
 import { RemoteService, serveRemote } from './remote.js';
 import { RemoteNodes } from './remote-nodes.js';
 import { SystemdUnits } from './systemd.js';
@@ -111,13 +112,18 @@ const run = (name: string, args: readonly string[], open: Serve): Promise<number
       ended: (result) => driver.tell({ kind: 'result', result }),
       leaving: (node) => driver.tell({ kind: 'leaving', node }),
     });
-    const agents = hostAgents(agentEnvironment(process.env, logFile, name), { devices, units, nodes });
+    const directory = runDirectories(process.env)[0] as string;
+    const env = agentEnvironment(process.env, logFile, name);
+    const journal = new ActionJournal(`${directory}/actions`, env, log);
+    const agents = hostAgents(env, { devices, units, nodes }, journal);
     const driver: ExecutorDriver = new ExecutorDriver({ agents, clock: systemClock, log });
-    const close = await open(settings, driver, runDirectories(process.env)[0] as string);
+    driver.adopt(journal.open());
+    const close = await open(settings, driver, directory);
     return async () => {
       log('notice', 'stopping');
       await close();
       driver.stop();
+      journal.close();
       devices.close();
       units.close();
       nodes.close();

@@ -97,7 +97,7 @@ export class SystemdUnits {
           );
         case 'monitor':
         case 'status': {
-          const state = await this.settledState(session, agent.type);
+          const state = await this.settledState(session, agent.type, request.interval === 0);
           return ACTIVE.has(state) ? OK : { status: 'done', exit: 7, reason: state };
         }
         default:
@@ -208,13 +208,18 @@ export class SystemdUnits {
     }
   }
 
-  /** A unit that is being started or stopped is not judged before it has settled. */
-  private async settledState(session: SystemdSession, type: string): Promise<string> {
+  /**
+   * A unit that is being started or stopped is not judged before it has settled.
+   * @param awaitsJob also wait while it is inactive with a queued job, such as a start that waits for a dependency
+   */
+  private async settledState(session: SystemdSession, type: string, awaitsJob = false): Promise<string> {
     const path = await this.load(session, type);
     for (;;) {
       const change = session.change(path);
+      // The property is a job's id, or 0, and its path. It is read first, so that no job can finish unnoticed.
+      const hasJob = awaitsJob && Number.parseInt(await session.property(path, 'Unit', 'Job'), 10) > 0;
       const state = await session.property(path, 'Unit', 'ActiveState');
-      if (state !== 'activating' && state !== 'deactivating') return state;
+      if (ACTIVE.has(state) || (!hasJob && state !== 'activating' && state !== 'deactivating')) return state;
       await change;
     }
   }

@@ -9,11 +9,11 @@ import {
   type ResourceAction,
 } from '../../daemon/clients/executor/executor.js';
 import { executorOver } from '../../daemon/clients/executor/live.js';
-import { type Agents, ExecutorDriver } from '../../daemon/executor/driver.js';
+import { type Agents, ExecutorDriver, type SurvivingAgent } from '../../daemon/executor/driver.js';
 import { RemoteNodes, type RemoteNodesOptions } from '../../daemon/executor/remote-nodes.js';
 import type { ProgramEnd } from '../../daemon/host/processes/program.js';
 import type { Caller, Service } from '../../daemon/ipc/service.js';
-import type { Host } from './host.js';
+import { Host } from './host.js';
 import type { Random } from './random.js';
 
 const METADATA = `<resource-agent name="Simulated"><version>1.1</version><parameters>
@@ -28,7 +28,17 @@ export const DEAF = 'deaf';
 /** The exit reason of an agent on a node that is fenced from the disk. */
 export const NO_DISK = 'no access to the shared disk';
 
+const TIMED_OUT: Execution = { status: 'timeout', exit: Exit.error, reason: 'it hangs' };
+
 type EndWatcher = (node: string, action: ResourceAction, execution: Execution) => void;
+
+/** An agent that runs on if its executor dies. */
+interface AgentProcess {
+  readonly node: string;
+  readonly action: ResourceAction;
+  readonly process: Host;
+  readonly timeoutAt: number;
+}
 
 /** What really runs where, whatever the cluster thinks of it. */
 export class Reality {
@@ -53,6 +63,12 @@ export class Reality {
   /** An action on a remote connection begins. */
   onConnection = (_action: ResourceAction): void => {};
   private readonly endWatchers: EndWatcher[] = [];
+  /** Agents other than monitors outlive their executor. */
+  agentsSurvive = false;
+  /** A monitor finds a resource only once its start has ended. */
+  hidesStarts = false;
+  /** Those whose exit no executor has seen. */
+  readonly agents = new Set<AgentProcess>();
   private readonly off = new Set<string>();
 
   of(node: string): Map<string, Activity> {
@@ -79,7 +95,14 @@ export class Reality {
   /** The power is off. */
   clear(node: string): void {
     this.of(node).clear();
+    for (const agent of this.agents) if (agent.node === node && this.agents.delete(agent)) agent.process.crash();
     for (const key of this.performing.keys()) if (key.startsWith(`${node} `)) this.performing.delete(key);
+  }
+
+  /** The action of an agent in `agents` that is still running. */
+  runningAgent(node: string, resource: string): string | undefined {
+    const running = [...this.agents].filter((agent) => agent.node === node && agent.process.isRunning);
+    return running.find(({ action }) => action.resource === resource)?.action.action;
   }
 
   powerOff(node: string): void {
@@ -159,14 +182,56 @@ class SimulatedAgents implements Agents {
     const ended = new Promise<Execution>((resolve) => {
       kill = () => resolve({ status: 'cancelled', exit: Exit.ok });
       const lasts = this.durationOf(action, fault);
-      if (lasts < action.timeout) this.host.after(lasts, () => resolve(this.perform(action, fault)));
-      else this.host.after(action.timeout, () => resolve({ status: 'timeout', exit: Exit.error, reason: 'it hangs' }));
+      if (this.reality.agentsSurvive && action.action !== 'monitor' && action.agent.standard === 'ocf')
+        this.spawn(action, fault, lasts, resolve);
+      else if (lasts < action.timeout) this.host.after(lasts, () => resolve(this.perform(action, fault)));
+      else this.host.after(action.timeout, () => resolve(TIMED_OUT));
     });
     void ended.then((execution) => {
       this.reality.performing.delete(key);
       this.reality.ended(this.node, action, execution);
     });
     return { ended, kill };
+  }
+
+  /** Only an executor enforces the timeout and sees the result. */
+  private spawn(
+    action: ResourceAction,
+    fault: ReturnType<Fault>,
+    lasts: number,
+    end: (execution: Execution) => void,
+  ): void {
+    const { node, host, reality } = this;
+    const agent = { node, action, process: new Host(host.timeline), timeoutAt: host.timeline.now + action.timeout };
+    const exit = (execution: Execution): void => {
+      this.terminate(agent);
+      host.after(0, () => {
+        reality.agents.delete(agent);
+        end(execution);
+      });
+    };
+    reality.agents.add(agent);
+    if (lasts < action.timeout) agent.process.after(lasts, () => exit(this.perform(action, fault)));
+    else host.after(action.timeout, () => exit(TIMED_OUT));
+  }
+
+  private terminate({ process, action }: AgentProcess): void {
+    process.crash();
+    this.reality.performing.delete(`${this.node} ${action.resource}`);
+  }
+
+  survivors(): SurvivingAgent[] {
+    const { node, host, reality } = this;
+    return [...reality.agents]
+      .filter((agent) => agent.node === node)
+      .map((agent) => ({
+        action: agent.action,
+        timeLeftMs: agent.timeoutAt - host.timeline.now,
+        isIdentified: true,
+        isRunning: () => agent.process.isRunning,
+        kill: () => this.terminate(agent),
+        release: () => void reality.agents.delete(agent),
+      }));
   }
 
   private durationOf({ timeout }: ResourceAction, fault: ReturnType<Fault>): number {
@@ -188,6 +253,8 @@ class SimulatedAgents implements Agents {
     if (fault === 'lies') return done(Exit.ok);
     if (this.lacksDisk(resource, action)) return { ...done(Exit.error), reason: NO_DISK };
     if (action === 'monitor') {
+      if (this.reality.hidesStarts && this.reality.runningAgent(this.node, resource) === 'start')
+        return done(Exit.notRunning);
       const activity = this.reality.of(this.node).get(resource);
       return done(activity === 'promoted' ? Exit.runningPromoted : activity ? Exit.ok : Exit.notRunning);
     }
@@ -228,6 +295,7 @@ export function executorDriver(
     });
   const agents = new SimulatedAgents(node, host, world.random, world.reality, (...run) => world.fault(...run), nodes);
   const driver: ExecutorDriver = new ExecutorDriver({ agents, clock: host.clock, log: () => {} });
+  driver.adopt(agents.survivors());
   return driver;
 }
 

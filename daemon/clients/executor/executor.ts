@@ -98,6 +98,11 @@ export interface Executor {
   cancel(resource: string, action: string, interval: number, node?: string): Promise<boolean>;
   /** Forget a resource: all its actions are cancelled, but for one that runs once and has begun. */
   forget(resource: string, node?: string): Promise<void>;
+  /**
+   * The actions whose results were lost with a previous executor or client.
+   * @throws CibError `EINVAL` from an executor of an earlier release
+   */
+  unreported(node?: string): Promise<readonly ResourceAction[]>;
   /** The agent's own description, XML. @throws CibError */
   metadata(agent: AgentReference, node?: string): Promise<string>;
   /** Run an alert agent; nobody waits for it. */

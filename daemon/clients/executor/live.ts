@@ -26,6 +26,7 @@ export type ExecutorRequest =
   /** Answered with the agent, or null if the resource is not known. */
   | { readonly kind: 'agent'; readonly resource: string }
   | ({ readonly kind: 'forget'; readonly resource: string } & OnNode)
+  | ({ readonly kind: 'unreported' } & OnNode)
   | { readonly kind: 'alert'; readonly alert: AlertRun }
   | ({ readonly kind: 'metadata'; readonly agent: AgentReference } & OnNode);
 
@@ -68,6 +69,7 @@ export function executorOver(connection: Connection): Executor {
     async forget(resource, node) {
       await ask({ kind: 'forget', resource, node });
     },
+    unreported: (node) => ask({ kind: 'unreported', node }),
     metadata: (agent, node) => ask({ kind: 'metadata', agent, node }),
     async alert(alert) {
       await ask({ kind: 'alert', alert });

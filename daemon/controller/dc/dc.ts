@@ -132,7 +132,8 @@ export class Dc {
     else if (!this.fencing.targets(node.name)) {
       log('warning', `Fencing/shutdown of node ${node.name} was not expected`);
       this.abort('Node failure');
-      // If the executor died too, an agent may still be running unobserved; only fencing is safe then.
+      // The result of a running action may be lost, so recovery does not wait. If the node still rejoins first, its
+      // executor holds the probes until that action has ended.
       const mayReturn = node.controller === 'silent' || !this.mayBeBusy(node.name);
       if (mayReturn) awaitRespawn(node, this.host.now);
     }

@@ -5,6 +5,8 @@ import type { GraphAction } from '../transition/graph.js';
 
 /** What happens to a node's resources. */
 export type OperationEvent =
+  /** The results of these actions were lost with a previous executor or controller. */
+  | { readonly kind: 'unreported'; readonly actions: readonly ResourceAction[] }
   /** The DC asks for an action; the key pairs its result with it. */
   | { readonly kind: 'asked'; readonly action: GraphAction; readonly key: string }
   /** An agent's metadata; undefined if it has none. */

@@ -9,7 +9,7 @@ import {
 import { invariant } from '../../host/invariant.js';
 import type { LogLevel } from '../../host/logging/log.js';
 import type { GraphAction, GraphNode } from '../transition/graph.js';
-import { readKey } from '../transition/key.js';
+import { NO_TERM, readKey, writeKey } from '../transition/key.js';
 import type { Cancellation, OperationEffect, OperationEvent } from './effects.js';
 import type { OperationResult } from './entry.js';
 import { AgentMetadata, agentName, type Ordered } from './metadata.js';
@@ -41,6 +41,8 @@ export class NodeOperations {
   private listed = new Set<string>();
   /** The DC's cancellations, by operation key. */
   private readonly cancelling = new Map<string, Cancellation>();
+  /** By the transition key of its probe, each action whose result was lost. */
+  private readonly unreported = new Map<string, ResourceAction>();
   /** The remote node, as the executor's requests name it. */
   private readonly place: string | undefined;
   private effects: OperationEffect[] = [];
@@ -66,13 +68,17 @@ export class NodeOperations {
         for (const ordered of metadata.received(event.agent, event.metadata)) this.begin(ordered);
         break;
       case 'refused':
-        this.end(this.synthesize(event.action, 'notConnected', event.reason));
+        if (!this.unreported.delete(event.action.userData))
+          this.end(this.synthesize(event.action, 'notConnected', event.reason));
         break;
       case 'withdrawn':
         this.withdraw(event.action, event.reason);
         break;
       case 'ended':
-        this.end(event.result);
+        if (this.isWorthRecording(event.result)) this.end(event.result);
+        break;
+      case 'unreported':
+        this.probeAfter(event.actions);
         break;
       case 'term-ended':
         metadata.dropWaiting();
@@ -125,6 +131,29 @@ export class NodeOperations {
     for (const request of [...this.pending.values(), ...unbegun])
       this.end(this.synthesize(request, 'notConnected', REMOTE_CONNECTION_LOST));
     for (const request of this.cancelling.values()) this.forgetOperation(request);
+  }
+
+  /** The DC does not probe a resource that has been deleted, so it would never learn that one has started. */
+  private probeAfter(actions: readonly ResourceAction[]): void {
+    for (const [index, action] of actions.entries()) {
+      const userData = writeKey({ action: index, transition: -1, expected: Exit.notRunning, term: NO_TERM });
+      const probe = { ...action, node: this.place, action: 'monitor', startDelay: 0, userData };
+      this.log(
+        'notice',
+        `Probing ${action.resource} on ${this.node.name}: the result of its ${action.action} was lost`,
+      );
+      this.unreported.set(userData, action);
+      this.effects.push({ kind: 'execute', action: probe });
+    }
+  }
+
+  /** A probe of `probeAfter` matters only if it finds a resource of which the history has no result. */
+  private isWorthRecording({ request, status, exitStatus }: ActionResult): boolean {
+    const lost = this.unreported.get(request.userData);
+    if (lost?.resource !== request.resource) return true;
+    this.unreported.delete(request.userData);
+    if (lost.action === 'migrate_to') this.history.endLateMigration(lost, false);
+    return status !== 'cancelled' && exitStatus !== Exit.notRunning && !this.history.of(lost.resource)?.lastCall;
   }
 
   private log(level: LogLevel, text: string): void {

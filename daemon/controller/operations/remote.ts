@@ -182,6 +182,7 @@ export class RemoteNodes {
   private arrive(node: string, isResumed: boolean): void {
     for (const request of removeHistory(node, this.host.options.keepsLocks)) this.host.emit({ kind: 'write', request });
     if (!isResumed) this.host.emit({ kind: 'forget-attributes', node });
+    this.host.emit({ kind: 'list-unreported', node });
     this.announcePresence(node, true, !isResumed);
   }
 

@@ -32,6 +32,7 @@ export interface ProgramOptions {
   readonly alone?: boolean | undefined;
   /** Instead of this process's umask and soft limit of open files. */
   readonly limits?: { readonly umask: number; readonly openFiles: number } | undefined;
+  readonly onSpawn?: ((pid: number) => void) | undefined;
   /** Whom it runs as. */
   readonly user?: { readonly uid: number; readonly gid: number } | undefined;
 }
@@ -144,7 +145,9 @@ class RunningProgram implements Program {
     } finally {
       for (const { childEnd } of this.pipes) closeSync(childEnd);
     }
-    if (this.pid !== undefined) this.poll(POLL_MS.first);
+    if (this.pid === undefined) return;
+    this.options.onSpawn?.(this.pid);
+    this.poll(POLL_MS.first);
   }
 
   private transfer(): boolean {

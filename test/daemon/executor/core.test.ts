@@ -37,7 +37,7 @@ class Story {
     else if (effect.kind === 'tell') this.tell(effect.result);
     else if (effect.kind === 'kill') this.end(effect.run, 1);
     else if (effect.kind === 'ignored') this.diary.push(`${this.timeline.now} ignored ${effect.count}`);
-    else {
+    else if (effect.kind === 'run') {
       this.diary.push(`${this.timeline.now} ${effect.action.action}`);
       this.began.push({ call: effect.call, at: this.timeline.now });
       this.running.set(effect.run, effect.action);

@@ -1,4 +1,4 @@
-import { chmodSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import t from 'tap';
@@ -9,6 +9,7 @@ import { connectExecutor } from '../../../daemon/clients/executor/live.js';
 import { agentEnvironment, hostAgents } from '../../../daemon/executor/agents.js';
 import { ExecutorDriver } from '../../../daemon/executor/driver.js';
 import { FenceDevices } from '../../../daemon/executor/fencing.js';
+import { ActionJournal } from '../../../daemon/executor/journal.js';
 import { RemoteNodes } from '../../../daemon/executor/remote-nodes.js';
 import { SystemdUnits } from '../../../daemon/executor/systemd.js';
 import { systemAccounts } from '../../../daemon/host/accounts.js';
@@ -67,7 +68,8 @@ t.test('an agent is started, monitored and stopped through the socket', async (t
     ended: () => {},
     leaving: () => {},
   });
-  const agents = hostAgents(agentEnvironment(env, join(directory, 'log')), { devices, units, nodes });
+  const journal = new ActionJournal(join(directory, 'actions'), env, () => {});
+  const agents = hostAgents(agentEnvironment(env, join(directory, 'log')), { devices, units, nodes }, journal);
   let alerted = () => {};
   const log = (_: string, text: string) => {
     if (text === 'Alert mail completed') alerted();
@@ -108,6 +110,7 @@ t.test('an agent is started, monitored and stopped through the socket', async (t
 
   const secret = { color: 'lrm://' };
   t.match(await perform('start', { parameters: secret }), { exitStatus: 2, exitReason: 'Unable to load CIB secrets' });
+  t.match(await perform('monitor', { parameters: secret }), { status: 'noSecrets', exitStatus: 1 }, 'state unknown');
   new SecretStore(env.PCMK_secrets_dir).set('thing', 'color', 'blue');
   t.match(await perform('start', { parameters: secret }), { exitStatus: 0 });
   t.equal(readFileSync(join(directory, 'run', 'resource-agents', 'thing'), 'utf8'), 'blue  \n');
@@ -116,6 +119,13 @@ t.test('an agent is started, monitored and stopped through the socket', async (t
     status: 'notInstalled',
     exitStatus: 5,
   });
+
+  symlinkSync('Loop', join(provider, 'Loop'));
+  t.match(
+    await perform('monitor', { agent: { standard: 'ocf', provider: 'test', type: 'Loop' } }),
+    { status: 'error', exitStatus: 1 },
+    'an agent that cannot be looked up is not known to be missing',
+  );
 
   for (const standard of ['service', 'lsb', 'systemd', 'upstart']) {
     const agent = { standard, type: 'not-on-this-node' };

@@ -21,6 +21,8 @@ class FakeSystemd {
   type = 'notify';
   /** The answers to the next queries of the state. */
   states: string[] = [];
+  /** For how many more queries a start job stays queued. */
+  queuedFor = 0;
   private socket: Socket | undefined;
   private serial = 0;
 
@@ -62,7 +64,11 @@ class FakeSystemd {
     else if (error)
       this.send({ kind: 'error', replyTo: serial, errorName: `org.freedesktop.DBus.Error.${error}`, body: [] });
     else if (member === 'LoadUnit') reply('o', '/unit/web');
-    else if (member === 'Get') reply('v', ['s', body[1] === 'Type' ? this.type : (this.states.shift() ?? this.state)]);
+    else if (member === 'Get' && body[1] === 'Job') {
+      reply('v', ['(uo)', this.queuedFor > 0 ? [8, '/job/8'] : [0, '/']]);
+      if (this.queuedFor-- === 1) this.state = 'active';
+    } else if (member === 'Get')
+      reply('v', ['s', body[1] === 'Type' ? this.type : (this.states.shift() ?? this.state)]);
     else if (member === 'StartUnit' || member === 'StopUnit') {
       if (body[0] !== 'web.service') {
         const errorName = `${SYSTEMD}.NoSuchUnit`;
@@ -105,6 +111,8 @@ t.test('units are started, watched and stopped by the system bus', async (t) => 
   };
 
   t.match(await perform('monitor'), { status: 'done', exit: 7, reason: 'inactive' });
+  systemd.queuedFor = 2;
+  t.same(await perform('monitor'), { status: 'done', exit: 0 }, 'a probe waits for a queued start job');
   t.same(await perform('start'), { status: 'done', exit: 0 });
   const dropIn = join(directory, 'web.service.d', '50-pacemaker.conf');
   t.match(readFileSync(dropIn, 'utf8'), /Before=pacemaker.service[\s\S]*Restart=no/);

@@ -154,6 +154,8 @@ export class Faults {
     const isAgain = site.random.chance(0.2) && site.nodelist.find((node) => node === this.lastVictim);
     const node = isAgain || (site.random.chance(0.35) && site.dc?.node) || site.random.pick(site.nodelist);
     this.lastVictim = node;
+    if (site.configuration.dampeningMs > 0 && site.random.chance(0.3))
+      site.dampened.change(site.random.pick(site.nodelist));
     const special = Object.entries(
       site.random.chance(0.5) ? races(site, this, node) : featureFaults(site, this.oracle, this, node),
     );
@@ -336,6 +338,14 @@ export class Faults {
       if (VITAL.includes(daemon)) this.rules.blame(name);
       process?.crash();
     });
+  }
+
+  /** Of a cluster node or a remote node. */
+  killExecutor(name: string): void {
+    const node = this.site.hosts.find((host) => host.name === name);
+    this.rules.blame(name);
+    if (node) this.kill(node, 'executor', 0);
+    else this.site.remotes.get(name)?.respawn();
   }
 
   /** These daemons and the launcher stop responding for good, as on a hung disk. Corosync keeps running. */

@@ -47,6 +47,12 @@ export interface Features {
   readonly guest: Settings | undefined;
   /** There is a ticket with this loss policy. With `demote` the promotion of `db` needs it, otherwise `t`. */
   readonly lossPolicy: 'stop' | 'fence' | 'freeze' | 'demote' | undefined;
+  /** Agents outlive their executor. */
+  readonly agentsSurvive: boolean;
+  /** A probe finds a resource only once its start has ended. */
+  readonly hidesStarts: boolean;
+  /** Of the attribute `pingd`; 0 if there is none. */
+  readonly dampeningMs: number;
   readonly options: Settings;
   readonly resourceDefaults: Settings;
   readonly operationDefaults: Settings;
@@ -74,6 +80,9 @@ export const PLAIN: Features = {
   remote: undefined,
   guest: undefined,
   lossPolicy: undefined,
+  agentsSurvive: false,
+  hidesStarts: false,
+  dampeningMs: 0,
   options: { 'dc-deadtime': '15s' },
   resourceDefaults: { 'failure-timeout': '45s' },
   operationDefaults: {},
@@ -141,6 +150,9 @@ export function drawFeatures(random: Random, hasFencing: boolean): Features {
     remote: hasRemote ? random.pick(['movable', 'movable', 'pinned'] as const) : undefined,
     guest: hasGuest ? { ...draw(GUEST_CHOICES), 'allow-migrate': String(random.chance(0.3)) } : undefined,
     lossPolicy: hasFencing && random.chance(0.15) ? random.pick(policies) : undefined,
+    agentsSurvive: random.chance(0.8),
+    hidesStarts: random.chance(0.7),
+    dampeningMs: random.pick([0, 5000, 30_000, 120_000]),
     options: draw(CLUSTER_CHOICES),
     resourceDefaults: { ...draw(RESOURCE_CHOICES), 'failure-timeout': random.pick(['45s', '0']) },
     operationDefaults: { 'record-pending': String(random.chance(0.7)) },

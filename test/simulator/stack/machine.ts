@@ -186,7 +186,10 @@ export class Machine {
           isRespawned,
           standAlone: false,
           findRemote: async (name) => (site.remotes.has(name) ? name : undefined),
-          write: async (write) => void (await cib.call(writeRequest(write))),
+          write: async (write) => {
+            site.dampened.check(write);
+            await cib.call(writeRequest(write));
+          },
         });
       }
       case 'scheduler':

@@ -47,6 +47,7 @@ export class Oracle {
     site.reality.onEnd((node, action, execution) => this.actionEnded(node, action, execution));
     site.reality.onBegin = (node, action) => this.checkAction(node, action);
     if (site.configuration.fencing !== 'none') site.reality.onChange(() => this.checkResources());
+    site.dampened.onViolation = (text) => this.fail(text);
     site.onLogged = (line) => this.read(line);
   }
 
@@ -122,6 +123,8 @@ export class Oracle {
     const { resource, action } = request;
     const violation = this.ticket.checkAction(node, request) ?? this.restarts.checkAction(node, request);
     if (violation) this.fail(violation);
+    const earlier = action !== 'monitor' && reality.runningAgent(node, resource);
+    if (earlier) this.fail(`the ${action} of ${resource} on ${node} overlaps its ${earlier}`);
     if (request.interval > 0) this.monitoredAt.set(`${node} ${resource}`, this.site.timeline.now);
     this.fencing.agentRuns(node);
     if (action !== 'start' || !this.checksDependencies || configuration.fencing === 'none') return;

@@ -61,6 +61,7 @@ export function races(site: Site, faults: Faults, node: Member): Record<string, 
       });
       return site.change(site.dc, parameter(any, random.below(100)));
     },
+    'executors die during a slow operation': () => loseExecutors(site, faults, resource, node),
     'a daemon dies during its delayed reboot': () => {
       faults.fence(node, 10_000);
       soon(() => faults.kill(node, random.pick(['fencer', random.pick(DAEMONS)]), 0), 10_000);
@@ -77,6 +78,19 @@ export function races(site: Site, faults: Faults, node: Member): Record<string, 
       });
     },
   };
+}
+
+/** While the DC waits for an idle node to respawn its daemons, the busy one can rejoin unfenced. */
+function loseExecutors(site: Site, faults: Faults, resource: string, other: Member): void {
+  const { random, timeline } = site;
+  const action = resource === 'vm' ? 'migrate_to' : random.pick(['start', 'start', 'stop']);
+  faults.slowDown(resource, action, (place) => {
+    void site.change(site.dc, move(resource, random.pick(site.nodelist)));
+    timeline.after(random.between(0, 2000), () => {
+      for (const name of new Set([other.name, place])) faults.killExecutor(name);
+    });
+  });
+  void site.change(site.dc, resource === 'vm' ? move(resource, other) : parameter(resource, random.below(100)));
 }
 
 function loseFencerOfDc({ dc, machines, timeline, random }: Site, faults: Faults): void {

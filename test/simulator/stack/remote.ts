@@ -47,9 +47,20 @@ export class RemoteHost {
 
   boot(): void {
     if (this.running || !this.hasPower()) return;
-    const process = new Process(this.site.timeline);
     this.site.powerOn(this.name);
     this.lastHost = undefined;
+    this.startDaemon();
+  }
+
+  /** Its daemon crashes, and systemd starts it again. */
+  respawn(): void {
+    if (!this.running) return;
+    this.running.process.crash();
+    this.startDaemon();
+  }
+
+  private startDaemon(): void {
+    const process = new Process(this.site.timeline);
     this.open = [];
     this.running = { process, service: new RemoteService(executorDriver(this.name, process, this.site), () => {}) };
   }

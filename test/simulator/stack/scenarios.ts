@@ -11,6 +11,7 @@ import { OPERATIONS } from './scenarios/operations.js';
 import { REMOTE_NODES } from './scenarios/remote-nodes.js';
 import { RESPAWN } from './scenarios/respawn.js';
 import type { Scenario } from './scenarios/steps.js';
+import { SURVIVORS } from './scenarios/survivors.js';
 import { TRIGGERS } from './scenarios/triggers.js';
 
 export const SCENARIOS: Readonly<Record<string, Scenario>> = {
@@ -20,6 +21,7 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
   ...OPERATIONS,
   ...AVAILABILITY,
   ...RESPAWN,
+  ...SURVIVORS,
   ...TRIGGERS,
   ...LIMITS,
 };

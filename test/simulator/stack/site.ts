@@ -8,6 +8,7 @@ import { MembershipTwin } from '../membership.js';
 import type { Random } from '../random.js';
 import { Timeline } from '../timeline.js';
 import { CONTAINER, type Configuration, configure, GUEST, REMOTE } from './configuration.js';
+import { DampenedAttribute } from './dampening.js';
 import { DiskFaults } from './disk-faults.js';
 import type { Features } from './features.js';
 import { Machine } from './machine.js';
@@ -41,6 +42,7 @@ export class Site {
     [this.remote, this.guest].map((host) => [host.name, host]),
   );
   readonly qdevice: Qdevice | undefined;
+  readonly dampened = new DampenedAttribute(this);
   readonly scores: AgentScores;
   /** The nodes that speak only protocol 1 from their next boot on. */
   readonly oldNodes: Set<string>;
@@ -101,6 +103,8 @@ export class Site {
     this.reality.onChange(() => this.followContainer());
     // `requires=unfencing` is the default of all but fence devices, and is never drawn.
     this.reality.needsDisk = (id) => id !== 'fence' && (id !== 'c' || features.clone?.['requires'] === undefined);
+    this.reality.agentsSurvive = features.agentsSurvive;
+    this.reality.hidesStarts = features.hidesStarts;
     this.reality.reaches = (from, to) => this.isCutOff(from) === this.isCutOff(to) && !this.isBooting(to);
   }
 

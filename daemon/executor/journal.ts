@@ -1,0 +1,125 @@
+import { appendFileSync, mkdirSync, readdirSync, readFileSync, rmdirSync, unlinkSync } from 'node:fs';
+import { uptime } from 'node:os';
+import { join } from 'node:path';
+import type { RunningOperation } from '../agents/execute.js';
+import type { Environment } from '../agents/name.js';
+import type { ResourceAction } from '../clients/executor/executor.js';
+import type { Log } from '../host/logging/log.js';
+import { nodeBootId, startOf } from '../host/processes/process.js';
+import { type AgentProcess, findAgentProcesses } from './agent-processes.js';
+import type { SurvivingAgent } from './driver.js';
+import { hasLastingEffect } from './survivors.js';
+
+/** USER_HZ is 100 on every supported architecture. */
+const MS_PER_TICK = 10;
+
+/** A file has two lines of JSON: the action, written before its agent is spawned, and then the process. */
+interface Entry extends Partial<AgentProcess> {
+  readonly boot: string;
+  readonly action: ResourceAction;
+}
+
+/**
+ * Keeps a file for each running action, by which the next executor finds the agents that have outlived this one.
+ * Monitors get none, and nothing is synced: a reboot ends all agents.
+ */
+export class ActionJournal {
+  private readonly boot: string;
+  private readonly prefix = `${process.pid}-${startOf(process.pid)}`;
+  private lastEntry = 0;
+  private hasWarned = false;
+
+  /** @param env of the agents */
+  constructor(
+    private readonly directory: string,
+    private readonly env: Environment,
+    private readonly log: Log,
+  ) {
+    this.boot = nodeBootId(env);
+  }
+
+  /** @returns the actions that previous executors did not see end */
+  open(): SurvivingAgent[] {
+    const names = attempt(() => readdirSync(this.directory));
+    const recorded: SurvivingAgent[] = [];
+    const pids = new Set<number | undefined>();
+    for (const name of names ?? []) {
+      const file = join(this.directory, name);
+      const entry = readEntry(file);
+      pids.add(entry?.boot === this.boot ? entry.pid : undefined);
+      if (entry?.boot === this.boot) recorded.push(survivorOf(entry, file));
+      else attempt(() => unlinkSync(file));
+    }
+    // The previous executor kept no journal, or could not complete an entry.
+    const unrecorded = !names || pids.has(undefined) ? findAgentProcesses(this.env) : [];
+    attempt(() => mkdirSync(this.directory, { recursive: true, mode: 0o755 }));
+    const found = unrecorded.filter(({ pid }) => !pids.has(pid));
+    // An empty entry makes the next executor search, too.
+    if (found.length > 0) this.append(this.nextFile(), {});
+    return [...recorded, ...found.map((agent) => survivorOf(agent))];
+  }
+
+  /** Runs an action, with an entry for as long as it lasts. */
+  track(action: ResourceAction, start: (onSpawn?: (pid: number) => void) => RunningOperation): RunningOperation {
+    if (!hasLastingEffect(action)) return start();
+    const file = this.nextFile();
+    this.append(file, { boot: this.boot, action });
+    const running = start((pid) => this.append(file, { pid, start: startOf(pid) }));
+    const remove = (): void => attempt(() => unlinkSync(file));
+    running.ended.then(remove, remove);
+    return running;
+  }
+
+  /** Removes an empty journal, since the next executor may be of a release that keeps none. */
+  close(): void {
+    attempt(() => rmdirSync(this.directory));
+  }
+
+  private nextFile(): string {
+    return join(this.directory, `${this.prefix}-${++this.lastEntry}`);
+  }
+
+  private append(file: string, part: Partial<Entry>): void {
+    try {
+      appendFileSync(file, `${JSON.stringify(part)}\n`, { mode: 0o600 });
+    } catch (error) {
+      // A full /run must not fail a stop.
+      if (!this.hasWarned) this.log('warning', `Could not record a running action: ${(error as Error).message}`);
+      this.hasWarned = true;
+      this.close();
+    }
+  }
+}
+
+function attempt<Result>(operation: () => Result): Result | undefined {
+  try {
+    return operation();
+  } catch {
+    return undefined;
+  }
+}
+
+function readEntry(file: string): Entry | undefined {
+  const lines = attempt(() => readFileSync(file, 'utf8').split('\n')) ?? [];
+  const entry: Partial<Entry> = Object.assign({}, ...lines.map((line) => attempt(() => JSON.parse(line))));
+  return entry.action && (entry as Entry);
+}
+
+/** @param file of its entry, if it has one */
+function survivorOf({ action, pid, start }: Omit<Entry, 'boot'>, file?: string): SurvivingAgent {
+  const isRunning = (): boolean => pid !== undefined && start !== undefined && startOf(pid) === start;
+  return {
+    action,
+    timeLeftMs: Number(start ?? 0) * MS_PER_TICK + action.timeout - 1000 * uptime(),
+    isIdentified: file !== undefined,
+    isRunning,
+    kill() {
+      // Once the agent has exited, the rest of its process group is the service.
+      if (pid === undefined || !isRunning()) return;
+      attempt(() => process.kill(action.parameters['CRM_meta_on_fail'] === 'block' ? pid : -pid, 'SIGKILL'));
+    },
+    release() {
+      if (file !== undefined) attempt(() => unlinkSync(file));
+    },
+  };
+}

@@ -1,0 +1,75 @@
+import { Exit } from '../../cib/cluster/history/operation.js';
+import { isProbe } from '../../cib/cluster/operations/key.js';
+import { isRemoteNode, type ResourceAction } from '../clients/executor/executor.js';
+import { earliest } from '../host/machine.js';
+import type { RunResult } from './core.js';
+
+/** An action that a previous executor began and did not see end. Its agent may still be running. */
+export interface Survivor {
+  readonly action: ResourceAction;
+  /** Until its timeout; negative if that has passed. */
+  readonly timeLeftMs: number;
+  /** Its process is known to be the agent. Otherwise it only looks like one, and may be a service. */
+  readonly isIdentified: boolean;
+}
+
+/** How long a killed agent may take to exit. That depends on the local kernel only. */
+const EXIT_TIMEOUT_MS = 5000;
+const STOPPED: readonly number[] = [Exit.notRunning, Exit.notInstalled, Exit.invalidParameter];
+
+/** Whether an action can change a service even after the executor has exited. */
+export const hasLastingEffect = ({ action, interval, agent }: ResourceAction): boolean =>
+  interval === 0 && action !== 'monitor' && agent.standard !== 'stonith' && !isRemoteNode(agent);
+
+/** Decides what waits for the agents of a previous executor, and which results are not trusted while they run. */
+export class Survivors {
+  private readonly awaited = new Map<Survivor, { readonly until: number; readonly mayKill: boolean }>();
+  /** They have outlasted their timeout, and cannot or must not be killed. */
+  private readonly overdue = new Set<Survivor>();
+
+  get deadline(): number | undefined {
+    return this.awaited.size === 0 ? undefined : earliest(...[...this.awaited.values()].map(({ until }) => until));
+  }
+
+  add(survivor: Survivor, now: number): void {
+    this.awaited.set(survivor, { until: now + survivor.timeLeftMs, mayKill: survivor.isIdentified });
+  }
+
+  remove(survivor: Survivor): void {
+    this.awaited.delete(survivor);
+    this.overdue.delete(survivor);
+  }
+
+  /** Applies their timeouts. @returns those to kill */
+  expire(now: number): Survivor[] {
+    const expired = [...this.awaited].filter(([, { until }]) => until <= now);
+    for (const [survivor, { mayKill }] of expired) {
+      this.awaited.delete(survivor);
+      if (mayKill) this.awaited.set(survivor, { until: now + EXIT_TIMEOUT_MS, mayKill: false });
+      else this.overdue.add(survivor);
+    }
+    return expired.filter(([, { mayKill }]) => mayKill).map(([survivor]) => survivor);
+  }
+
+  /** Every probe waits, because the resource may have been renamed and other resources may be ordered after it. */
+  blocks(request: ResourceAction): boolean {
+    if (this.awaited.size === 0) return false;
+    return isProbe(request.action, request.interval) || concerns(this.awaited.keys(), request);
+  }
+
+  /** A resource does not count as stopped while an overdue agent may yet start it. */
+  judge(request: ResourceAction, outcome: RunResult): RunResult {
+    if (this.overdue.size === 0 || !concerns(this.overdue, request)) return outcome;
+    const isStopped = isProbe(request.action, request.interval)
+      ? STOPPED.includes(outcome.exitStatus)
+      : request.action === 'stop' && outcome.exitStatus === Exit.ok;
+    const exitReason = 'An agent of the previous executor is still running';
+    return isStopped ? { ...outcome, status: 'error', exitStatus: Exit.error, exitReason } : outcome;
+  }
+}
+
+/** The process of an init script does not name its resource. */
+const concerns = (survivors: Iterable<Survivor>, { resource, agent }: ResourceAction): boolean =>
+  [...survivors].some(({ action }) =>
+    action.resource ? action.resource === resource : action.agent.type === agent.type,
+  );
