@@ -76,9 +76,11 @@ class Writer {
   write(type: string, value: BusValue): void {
     this.align(alignmentOf(type));
     switch (type[0]) {
-      case 'y':
-        this.buffer[this.reserve(1)] = value as number;
+      case 'y': {
+        const at = this.reserve(1);
+        this.buffer[at] = value as number;
         return;
+      }
       case 'b':
       case 'u': {
         const at = this.reserve(4);
@@ -123,7 +125,7 @@ class Writer {
     return this.buffer.subarray(0, this.size);
   }
 
-  /** @returns where the new bytes, all zero, begin */
+  /** May replace `buffer`, so call it before reading that. @returns where the new bytes, all zero, begin */
   private reserve(bytes: number): number {
     const at = this.size;
     this.size += bytes;
