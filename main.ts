@@ -67,6 +67,7 @@ async function main(): Promise<number> {
   }
   const daemon = DAEMONS.get(name);
   if (daemon) {
+    (await import('./daemon/host/processes/process.js')).ignoreDebugSignals();
     const { switchToDaemonUser } = await import('./daemon/launcher/unprivileged.js');
     await switchToDaemonUser(name, process.env);
     // What a daemon has left open must not keep it when it has been told to stop.

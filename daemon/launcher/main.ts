@@ -7,7 +7,7 @@ import { systemAccounts } from '../host/accounts.js';
 import type { Log } from '../host/logging/log.js';
 import { type Running, runMachine } from '../host/machine.js';
 import { FATAL, panic } from '../host/processes/panic.js';
-import { onStopSignal } from '../host/processes/process.js';
+import { ignoreDebugSignals, onStopSignal } from '../host/processes/process.js';
 import { prepareReset } from '../host/processes/reset.js';
 import { readDaemonSettings, rotateLogs } from '../host/settings.js';
 import { systemClock as clock } from '../host/time/clock.js';
@@ -27,6 +27,7 @@ export async function runLauncher(version: string): Promise<number> {
   const settings = readDaemonSettings('pacemakerd', [], env, clock.now);
   if ('text' in settings) return settings.status;
   const { log } = settings;
+  ignoreDebugSignals();
   await prepareReset();
   rotateLogs(settings, clock);
   log('notice', `Starting Pacemaker ${version}`, { kind: 'started' });

@@ -49,3 +49,8 @@ export function onStopSignal(): Promise<unknown> {
   process.on('SIGTERM', () => {});
   return onSignals(['SIGTERM', 'SIGINT']);
 }
+
+/** Pacemaker's daemons control their blackbox with these signals. Unlike `SIG_IGN`, a handler is not inherited by agents. */
+export function ignoreDebugSignals(): void {
+  for (const signal of ['SIGUSR1', 'SIGUSR2', 'SIGTRAP'] as const) process.on(signal, () => {});
+}
