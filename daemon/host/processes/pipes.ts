@@ -3,10 +3,19 @@ import type { Libc } from '../ffi/libc.js';
 
 const O_CLOEXEC = 0x80000;
 const F_SETFL = 4;
+const F_SETPIPE_SZ = 1031;
 /** Only the end of longer output is kept. */
 const MAX_OUTPUT_BYTES = 1024 * 1024;
 /** Reads in one go, so that a program that floods its output does not starve the event loop. */
 const MAX_READS = 17;
+
+/** Beyond this many, the oldest is closed: each costs a descriptor. */
+const MAX_DRAINED_PIPES = 256;
+const DRAIN_INTERVAL_MS = 250;
+
+/** Output pipes that a program's children still hold after its exit. */
+const drained = new Set<Pipe>();
+let drainTimer: NodeJS.Timeout | undefined;
 
 // Shared, because the first native call with a typed array costs more than the system call.
 const scratch = Buffer.allocUnsafeSlow(64 * 1024);
@@ -21,6 +30,7 @@ export class Pipe {
   private ownEnd: number | undefined;
   private readonly chunks: Buffer[] = [];
   private size = 0;
+  private isEnlarged = false;
 
   /** @param input what the child is to read; if absent, the child writes @throws system errors */
   constructor(
@@ -53,7 +63,24 @@ export class Pipe {
     return this.input ? this.write(this.ownEnd, this.input) : this.read(this.ownEnd);
   }
 
+  /** Discards further output until the last writer has gone. A closed pipe would kill that writer with SIGPIPE. */
+  release(): void {
+    if (this.input) this.close();
+    if (!this.isOpen) return;
+    this.chunks.length = 0;
+    drained.add(this);
+    const [oldest] = drained;
+    if (drained.size > MAX_DRAINED_PIPES) oldest?.close();
+    drainTimer ??= setInterval(() => {
+      for (const pipe of drained) pipe.transfer();
+    }, DRAIN_INTERVAL_MS).unref();
+  }
+
   close(): void {
+    if (drained.delete(this) && drained.size === 0) {
+      clearInterval(drainTimer);
+      drainTimer = undefined;
+    }
     if (this.ownEnd !== undefined) closeSync(this.ownEnd);
     this.ownEnd = undefined;
   }
@@ -63,6 +90,12 @@ export class Pipe {
       const count = this.libc.read(fd, scratch, scratch.length);
       if (count === 0) this.close();
       if (count <= 0) return reads > 0;
+      if (count > scratch.length / 2 && !this.isEnlarged) {
+        // The program may write one pipeful for each poll.
+        this.libc.fcntl(fd, F_SETPIPE_SZ, MAX_OUTPUT_BYTES);
+        this.isEnlarged = true;
+      }
+      if (drained.has(this)) continue;
       this.chunks.push(Buffer.from(scratch.subarray(0, count)));
       this.size += count;
       while (this.size > MAX_OUTPUT_BYTES + scratch.length) this.size -= (this.chunks.shift() as Buffer).length;

@@ -45,6 +45,8 @@ export interface Program {
   kill(): void;
 }
 
+// These times concern local processes only, so they need not follow the cluster's timing.
+
 /** Milliseconds between asking a program to end, so that it can put back what it holds, and killing it. */
 const GRACE = 1000;
 /** Milliseconds until a program that cannot be killed, as it waits for a dead disk, is given up. */
@@ -195,9 +197,9 @@ class RunningProgram implements Program {
     this.state = 'ended';
     for (const timer of this.timers) clearTimeout(timer);
     this.transfer();
-    for (const pipe of this.pipes) pipe.close();
     const [stdout, stderr] = this.pipes;
     this.resolve({ ...outcome, stdout: stdout?.text ?? '', stderr: stderr?.text ?? '' });
+    for (const pipe of this.pipes) pipe.release();
   }
 
   private later(delay: number, callback: () => void): void {

@@ -1,8 +1,9 @@
 import { execFileSync } from 'node:child_process';
-import { closeSync, openSync, readdirSync, writeSync } from 'node:fs';
+import { closeSync, existsSync, openSync, readdirSync, writeFileSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
 import { type ProgramOptions, startProgram } from '../../../daemon/host/processes/program.js';
+import { eventually } from '../../harness/eventually.js';
 
 const OPTIONS = { env: process.env, timeout: 60_000 };
 const sh = (line: string, more: Partial<ProgramOptions> = {}) =>
@@ -59,9 +60,20 @@ t.test('no end leaks a descriptor', async (t) => {
   t.match(await startProgram('/no/such/program', [], { ...OPTIONS, input: 'x' }).ended, { code: 'ENOENT' });
   t.match(await sh('x'.repeat(3_000_000)), { code: 'E2BIG' });
   t.match(await sh('exec tail -f /dev/null', { timeout: 1 }), { kind: 'timeout' });
-  t.match(await sh('yes &'), { kind: 'exited' }, 'a child that keeps the pipe is not waited for');
+  const parent = await sh('yes >&2 & echo $!');
+  t.match(parent, { kind: 'exited' }, 'a child that keeps the pipe is not waited for');
+  process.kill(Number.parseInt(parent.stdout, 10));
   const cancelled = startProgram('true', [], OPTIONS);
   cancelled.kill();
   t.match(await cancelled.ended, { code: 'ECANCELED' });
-  t.equal(readdirSync('/proc/self/fd').length, before);
+  await eventually('all pipes are closed', () => readdirSync('/proc/self/fd').length === before);
+});
+
+t.test('a background child may print after the program has exited', async (t) => {
+  const directory = t.testdir();
+  await sh(
+    `cd ${directory}; (until [ -e go ]; do sleep 0.05; done; head -c 200000 /dev/zero && echo >&2 && touch done) &`,
+  );
+  writeFileSync(join(directory, 'go'), '');
+  await t.resolves(eventually('the child has finished', () => existsSync(join(directory, 'done'))));
 });
