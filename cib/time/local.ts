@@ -24,3 +24,9 @@ export function localFromEpoch(seconds: number): DateTime {
   found ??= find() ?? runtimeZone;
   return fromEpoch(seconds, found(seconds));
 }
+
+/** The local zone's abbreviation for an offset; undefined if it has none. */
+export function localAbbreviation(offset: number): string | undefined {
+  found ??= find() ?? runtimeZone;
+  return found.abbreviations?.get(offset);
+}

@@ -1,6 +1,7 @@
 import { secondsSinceYearOne } from './arithmetic.js';
 import { DAYS, MONTHS } from './ctime.js';
 import { calendarDate, type DateTime, hoursMinutesSeconds, weekDate } from './date.js';
+import { localAbbreviation } from './local.js';
 
 const DAY_NAMES = ['Sunday', 'Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday'];
 const MONTH_NAMES = [
@@ -21,6 +22,7 @@ const COMPOSED: Readonly<Record<string, string>> = {
 };
 
 const EPOCH_SECONDS = 62_135_596_800n;
+const MAX_WIDTH = 128;
 const two = (value: number): string => String(value).padStart(2, '0');
 
 /**
@@ -28,15 +30,37 @@ const two = (value: number): string => String(value).padStart(2, '0');
  * fraction of the second, at most six; without a number it is nothing.
  */
 export function strftime(format: string, date: DateTime, microseconds = 0): string {
-  return format.replace(/%(\d*)([a-zA-Z%])/g, (whole, width: string, letter: string) => {
+  return format.replace(/%([-_0^#]*)(\d*)[EO]?([a-zA-Z%])/g, (whole, flags: string, width: string, letter: string) => {
     if (letter === 'N')
       return String(microseconds)
         .padStart(6, '0')
         .slice(0, Math.min(Number(width), 6));
-    if (width !== '') return whole;
     const composed = COMPOSED[letter];
-    return composed === undefined ? (convert(letter, date) ?? whole) : strftime(composed, date, microseconds);
+    const text =
+      composed === undefined ? (convert(letter, date) ?? convertWeekOrZone(letter, date)) : strftime(composed, date);
+    return text === undefined ? whole : pad(changeCase(text, flags, letter), flags, Number(width));
   });
+}
+
+function changeCase(text: string, flags: string, letter: string): string {
+  if (letter === 'P' || (flags.includes('#') && 'pZ'.includes(letter))) return text.toLowerCase();
+  return flags.includes('^') || (flags.includes('#') && 'aAbBh'.includes(letter)) ? text.toUpperCase() : text;
+}
+
+/** The flags of glibc: `-` removes a number's padding, `_` pads with spaces and `0` with zeros. */
+function pad(text: string, flags: string, width: number): string {
+  const flag = flags.replace(/[#^]/g, '').at(-1);
+  const length = Math.min(width, MAX_WIDTH);
+  if (!/^ ?\d+$/.test(text)) return text.padStart(length, flag === '0' ? '0' : ' ');
+  const hasZeros = flag === undefined ? !text.startsWith(' ') : flag === '0';
+  return String(Number(text)).padStart(flag === '-' ? length : Math.max(length, text.length), hasZeros ? '0' : ' ');
+}
+
+function convertWeekOrZone(letter: string, date: DateTime): string | undefined {
+  if (letter === 'Z') return localAbbreviation(date.offset) ?? (date.offset === 0 ? 'UTC' : zone(date.offset));
+  if (letter !== 'U' && letter !== 'W') return undefined;
+  const { day } = weekDate(date);
+  return two(Math.floor((date.day + 6 - (letter === 'U' ? day % 7 : day - 1)) / 7));
 }
 
 function convert(letter: string, date: DateTime): string | undefined {

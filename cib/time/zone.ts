@@ -6,7 +6,11 @@
 import { daysBeforeYear, daysInMonth, isLeapYear, ordinalDay } from './calendar.js';
 
 /** Seconds east of UTC that clocks show at a time, given in seconds since 1970. */
-export type Zone = (time: number) => number;
+export interface Zone {
+  (time: number): number;
+  /** Such as `CEST`, by offset, under the zone's current rules. */
+  readonly abbreviations?: ReadonlyMap<number, string> | undefined;
+}
 
 const DAY = 86_400;
 const EPOCH_DAYS = 719_162;
@@ -16,28 +20,34 @@ type Switch = (year: number) => number;
 
 const NAME = '(?:[A-Za-z]{3,}|<[A-Za-z0-9+-]+>)';
 const TIME = String.raw`([+-]?\d{1,3}(?::\d{1,2}){0,2})`;
-const POSIX = new RegExp(`^${NAME}${TIME}(?:(${NAME})${TIME}?(?:,([^,]+),([^,]+))?)?$`);
+const POSIX = new RegExp(`^(${NAME})${TIME}(?:(${NAME})${TIME}?(?:,([^,]+),([^,]+))?)?$`);
 const SWITCH = new RegExp(String.raw`^(?:M(\d{1,2})\.(\d)\.(\d)|(J?)(\d{1,3}))(?:/${TIME})?$`);
 /** What holds where only the names of two offsets are given. */
 const USUAL_SWITCHES = ['M3.2.0', 'M11.1.0'] as const;
 
 /** A zone as TZ may describe it: `JST-9`, `CET-1CEST,M3.5.0,M10.5.0/3`; undefined if it is none. */
 export function parsePosixZone(text: string): Zone | undefined {
-  const [, west, summerName, summerWest, from = USUAL_SWITCHES[0], to = USUAL_SWITCHES[1]] = POSIX.exec(text) ?? [];
+  const [, name = '', west, summerName, summerWest, from = USUAL_SWITCHES[0], to = USUAL_SWITCHES[1]] =
+    POSIX.exec(text) ?? [];
   if (west === undefined) return undefined;
   const standard = -seconds(west);
-  if (summerName === undefined) return () => standard;
+  const abbreviations = new Map([[standard, unquoted(name)]]);
+  if (summerName === undefined) return Object.assign(() => standard, { abbreviations });
   const summer = summerWest === undefined ? standard + 3600 : -seconds(summerWest);
   const [begins, ends] = [parseSwitch(from), parseSwitch(to)];
   if (!begins || !ends) return undefined;
-  return (time) => {
+  abbreviations.set(summer, unquoted(summerName));
+  const offsetAt: Zone = (time) => {
     const year = yearOf(time + standard);
     const inYear = time - (daysBeforeYear(year) - EPOCH_DAYS) * DAY;
     const [start, end] = [begins(year) - standard, ends(year) - summer];
     const isSummer = start < end ? inYear >= start && inYear < end : inYear >= start || inYear < end;
     return isSummer ? summer : standard;
   };
+  return Object.assign(offsetAt, { abbreviations });
 }
+
+const unquoted = (name: string): string => name.replace(/[<>]/g, '');
 
 /** `h`, `h:mm` or `h:mm:ss`, with or without a sign. */
 function seconds(text: string): number {
@@ -94,11 +104,12 @@ export function parseZoneFile(bytes: Uint8Array): Zone | undefined {
   const rule = isWide ? new TextDecoder().decode(bytes.subarray(end)).split('\n')[1] : undefined;
   const later = parsePosixZone(rule ?? '');
   const { length } = changes.times;
-  return (time) => {
+  const offsetAt: Zone = (time) => {
     if (later && (length === 0 || time >= (changes.times[length - 1] as number))) return later(time);
     const next = changes.times.findIndex((change) => change > time);
     return (next < 0 ? changes.offsets[length - 1] : changes.offsets[next - 1]) ?? changes.first;
   };
+  return Object.assign(offsetAt, { abbreviations: later?.abbreviations });
 }
 
 /** Numbers of a header: indicators of two kinds, leap seconds, changes, offsets, letters of names. */

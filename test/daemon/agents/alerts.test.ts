@@ -1,7 +1,8 @@
 import t from 'tap';
 import { fromEpoch } from '../../../cib/time/arithmetic.js';
-import { setLocalZone } from '../../../cib/time/local.js';
+import { localFromEpoch, setLocalZone } from '../../../cib/time/local.js';
 import { strftime } from '../../../cib/time/strftime.js';
+import { parsePosixZone } from '../../../cib/time/zone.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { type AlertEvent, alertsFor } from '../../../daemon/agents/alerts/alert.js';
 import { readRecipients } from '../../../daemon/agents/alerts/recipients.js';
@@ -107,10 +108,23 @@ t.test('times by a format', async (t) => {
   for (const [format, text] of [
     ['%F %T %z', '2026-01-04 11:35:06 -0130'],
     ['%a %A %b %B %e', 'Sun Sunday Jan January  4'],
-    ['%j %U? %G-W%V-%u %y', '004 %U? 2026-W01-7 26'],
+    ['%j %U %W %Q %G-W%V-%u %y', '004 01 00 %Q 2026-W01-7 26'],
     ['%I:%M %p, %s', '11:35 AM, 1767531906'],
     ['%c%%', 'Sun Jan  4 11:35:06 2026%'],
+    ['%-d %_m %0e %^a %#p %5d %5b %Ey %Od %06N', '4  1 04 SUN am 00004   Jan 26 04 012345'],
     ['%N|%2N|%9N', '|01|012345'],
   ] as const)
     t.equal(strftime(format, date, 12_345), text, format);
+});
+
+t.test('%Z is the abbreviation of the local zone', async (t) => {
+  t.teardown(() => setLocalZone(() => undefined));
+  for (const [zone, month, name] of [
+    ['CET-1CEST,M3.5.0,M10.5.0/3', 0, 'CET'],
+    ['CET-1CEST,M3.5.0,M10.5.0/3', 6, 'CEST'],
+    ['<-03>3', 0, '-03'],
+  ] as const) {
+    setLocalZone(() => parsePosixZone(zone));
+    t.equal(strftime('%Z', localFromEpoch(Date.UTC(2026, month) / 1000)), name);
+  }
 });
