@@ -5,6 +5,7 @@ import { NODE_MARK } from '../../daemon/host/lab.js';
 import { startOf } from '../../daemon/host/processes/process.js';
 
 const KILL_TIMEOUT_MS = 30_000;
+const EXEC_TIMEOUT_MS = 1000;
 const ALL = /^\d+$/;
 
 /** Of which processes it can know: a machine of its own has a number for itself. */
@@ -17,9 +18,22 @@ function horizonOf(pid: number | 'self'): string | undefined {
   }
 }
 
+const sleepOneMs = (): unknown => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1);
+
+/** Whether an environment has read as empty only because of execve(2), as in a daemon that is being respawned. */
+function wasInExec(pid: number): boolean {
+  const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
+  const { 20: size, 23: codeStart, 47: start, 48: end } = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
+  return size !== '0' && (codeStart === '0' || start !== end);
+}
+
 function environmentOf(pid: number): readonly string[] {
   try {
-    return readFileSync(`/proc/${pid}/environ`, 'utf8').split('\0');
+    for (let waitedMs = 0; ; waitedMs++) {
+      const text = readFileSync(`/proc/${pid}/environ`, 'utf8');
+      if (text !== '' || waitedMs === EXEC_TIMEOUT_MS || !wasInExec(pid)) return text.split('\0');
+      sleepOneMs();
+    }
   } catch {
     // It has ended, or is another user's.
     return [];
@@ -128,7 +142,7 @@ function killAll(find: () => readonly number[]): void {
     for (let waitedMs = 0; found.some(startOf); waitedMs++) {
       if (waitedMs === KILL_TIMEOUT_MS)
         throw new CibError('ETIME', `Timed out killing processes ${found.filter(startOf).join(', ')}`);
-      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1);
+      sleepOneMs();
     }
   }
 }
