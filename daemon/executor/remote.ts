@@ -15,7 +15,10 @@ import type { ExecutorDriver } from './driver.js';
 /** Daemons that agents and administrators talk to: on a remote node those of the cluster node answer. */
 const PROXIED: readonly DaemonName[] = ['attributes', 'cib', 'controller', 'fencer'];
 
-/** A shutdown request is repeated at this interval; a cluster node that has not acknowledged the last one is dropped. */
+/**
+ * A shutdown request is repeated at this interval; a cluster node that has not acknowledged the last one is dropped.
+ * Its executor acknowledges without Corosync, so a stall does not count.
+ */
 const SHUTDOWN_RETRY_INTERVAL_MS = 20_000;
 
 /** The executor of a remote node, to the cluster node that is connected: it also passes on what clients here say. */

@@ -9,7 +9,7 @@ import type { Clock } from '../host/time/clock.js';
 import { isUnreachable, MANAGER, PROPERTIES, SERVICE, SystemdSession, subscribe } from './systemd-bus.js';
 
 const ACTIVE: ReadonlySet<string> = new Set(['active', 'reloading', 'refreshing']);
-/** How long a stop waits for its turn in the shutdown of the host, at most. */
+/** How long a stop waits for its turn in the shutdown of the host, at most. Only the local systemd is involved. */
 const SHUTDOWN_ORDER_TIMEOUT_MS = 15_000;
 /** systemd reports services of these types as started as soon as their process exists. */
 const UNCONFIRMED_TYPES: ReadonlySet<string> = new Set(['simple', 'exec', 'idle']);

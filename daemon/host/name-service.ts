@@ -3,6 +3,7 @@ import { spawnSync } from 'node:child_process';
 /** Looks a key up through NSS. @returns the line that getent(1) prints; empty if there is no such entry */
 export type NameService = (database: 'passwd' | 'group' | 'initgroups', key: string) => string;
 
+/** Lookups do not pass through Corosync, so this need not follow the cluster's timing. */
 const LOOKUP_TIMEOUT_MS = 2000;
 /** How long a result counts: a change in a directory service takes effect after this. */
 const CACHE_LIFETIME_MS = 5000;

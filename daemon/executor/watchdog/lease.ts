@@ -2,7 +2,10 @@ import { Exit } from '../../../cib/cluster/history/operation.js';
 import type { Execution } from '../../agents/execute.js';
 import type { ResourceAction } from '../../clients/executor/executor.js';
 
-/** With a tick and sbd's own 4 s, this fits into the margin of `selfFencingTime`. */
+/**
+ * With a tick and sbd's own 4 s, this fits into the margin of `selfFencingTime`. A cluster node answers a renewal from
+ * its local state, so renewals go on while Corosync is stalled.
+ */
 export const LEASE_MS = 4000;
 
 const STARTING_ACTIONS: readonly string[] = ['start', 'promote', 'migrate_from'];

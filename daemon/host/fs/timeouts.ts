@@ -1,6 +1,7 @@
 import type { Clock } from '../time/clock.js';
 import type { AppendFile, Files } from './files.js';
 
+/** It covers one system call on a local disk, and no cluster message. */
 const DISK_TIMEOUT_MS = 10_000;
 
 /**
