@@ -196,3 +196,37 @@ t.test('a client that waits for the whole cluster is told which node does not co
   await story.timeline.play(16_000);
   t.match(await answer, { code: 'ETIME', message: 'Timed out waiting for confirmation from node3' });
 });
+
+const DAMPENING_MS = 120_000;
+
+t.test('dampening outlasts the restart of any manager, and the reboot of any other node', async (t) => {
+  for (const { id } of NODES) {
+    const story = new Story(id);
+    await story.settle();
+    const set = (value: string) => story.managers.get(2)?.twin.set('slow', value, undefined, DAMPENING_MS);
+    set('1000');
+    await story.timeline.play(DAMPENING_MS + 20_000);
+    set('0');
+    await story.timeline.play(1000);
+    story.endManager(id);
+    await story.settle();
+    if (id !== 2) story.crash(id);
+    await story.settle();
+    t.same(story.status.lines, ['slow[node2]=1000'], `node${id}`);
+    await story.timeline.play(DAMPENING_MS - 30_000);
+    t.same(story.status.lines, ['slow[node2]=0']);
+  }
+});
+
+t.test('a value that keeps changing is written, but short outliers never are', async (t) => {
+  const story = new Story(1);
+  await story.settle();
+  const seen = new Set<string>();
+  for (let step = 0; step < 20; step++) {
+    story.managers.get(1)?.twin.set('slow', String(step), undefined, DAMPENING_MS);
+    story.managers.get(2)?.twin.set('slow', step % 4 === 3 ? undefined : 'outlier', undefined, DAMPENING_MS);
+    await story.timeline.play(25_000);
+    for (const line of story.status.lines) seen.add(line);
+  }
+  t.same([...seen], ['slow[node1]=14']);
+});

@@ -214,3 +214,39 @@ t.test('whatever is asked, each call ends once, one at a time and in order', asy
   }
   t.pass(`${seeds.length} seeds`);
 });
+
+t.test('a surviving agent holds all probes, and after its timeout nothing counts as stopped', async (t) => {
+  for (const isIdentified of [true, false]) {
+    const core = new ExecutorCore();
+    const survivor = { action: action('start'), timeLeftMs: 1000, isIdentified };
+    const execute = (call: number, request: ResourceAction, now: number) =>
+      core.step({ kind: 'execute', call, client: CLIENT, action: request, options: {} }, now);
+    const end = (run: number, exitStatus: number) => {
+      const outcome = { status: 'done', exitStatus, exitReason: '', output: '' } as const;
+      return core.step({ kind: 'ended', run, outcome, startedAt: 1, endedAt: 1 }, 9000);
+    };
+    core.step({ kind: 'survivor-found', survivor }, 0);
+    t.same([...execute(1, action('monitor'), 0), ...execute(2, action('monitor', { resource: 'other' }), 0)], []);
+    const effects = [1000, 9000].flatMap((now) => core.step({ kind: 'tick' }, now)).map(({ kind }) => kind);
+    t.same(effects, [...(isIdentified ? ['kill-survivor'] : []), 'run', 'run']);
+    t.match([...end(1, 7), ...end(2, 7)], [{ result: { exitStatus: 1 } }, { result: { exitStatus: 7 } }]);
+    execute(3, action('stop'), 9000);
+    t.match(end(3, 0), [{ result: { status: 'error' } }]);
+    core.step({ kind: 'survivor-exited', survivor }, 9000);
+    execute(4, action('stop'), 9000);
+    t.match(end(4, 0), [{ result: { status: 'done', exitStatus: 0 } }]);
+  }
+});
+
+t.test('an action that ends after its client has gone is listed as unreported', async (t) => {
+  const core = new ExecutorCore();
+  const outcome = { status: 'done', exitStatus: 0, exitReason: '', output: '' } as const;
+  core.step({ kind: 'execute', call: 1, client: CLIENT, action: action('start'), options: {} }, 0);
+  core.step({ kind: 'gone', client: CLIENT }, 0);
+  t.same(core.unreported, [], 'a new client would still get its result');
+  core.step({ kind: 'ended', run: 1, outcome, startedAt: 1, endedAt: 1 }, 0);
+  t.same(core.unreported, [action('start')]);
+  core.step({ kind: 'execute', call: 2, client: 2, action: action('monitor'), options: {} }, 0);
+  core.step({ kind: 'ended', run: 2, outcome, startedAt: 1, endedAt: 1 }, 0);
+  t.same(core.unreported, []);
+});
