@@ -5,7 +5,7 @@ import { CibError } from '../../../cib/result/error.js';
 import { startOf } from '../processes/process.js';
 
 const RETRY_MS = 10;
-/** The lock covers an edit of a local file, which waits for no cluster message. */
+/** Only commands take this lock. One that gives up, as behind a stalled commit, has changed nothing. */
 const LOCK_TIMEOUT_MS = 30_000;
 
 /**
