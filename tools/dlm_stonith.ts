@@ -3,7 +3,8 @@ import { type CommandResult, command } from './command/command.js';
 import { nameOfNodeId } from './fencing/node-id.js';
 
 /** Milliseconds that all devices together may take. */
-const TIMEOUT = 300_000;
+/** Enforced by the fencer, which does not count a stall of the cluster layer. */
+const FENCING_TIMEOUT_MS = 300_000;
 
 /**
  * How dlm_controld has a lost node fenced before others get its locks. The program of this name that comes
@@ -32,7 +33,7 @@ export const dlmStonith = command({
     const isDown = past.some(
       ({ state, action, completedAt = 0 }) => state === 'success' && action !== 'on' && completedAt >= failedAt,
     );
-    const done = isDown ? undefined : await fencer.fence({ target, action: 'reboot', timeout: TIMEOUT });
+    const done = isDown ? undefined : await fencer.fence({ target, action: 'reboot', timeout: FENCING_TIMEOUT_MS });
     fencer.close();
     if (done?.state === 'failed')
       return { exit: 'ERROR', errors: [`dlm_stonith: ${target} was not fenced: ${done.reason ?? 'see the log'}`] };

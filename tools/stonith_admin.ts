@@ -18,6 +18,7 @@ type Value =
   | FencerReport;
 type Options = Args<keyof typeof OPTIONS>;
 
+/** Enforced by the fencer, which does not count a stall of the cluster layer. */
 const DEFAULT_TIMEOUT_S = 120;
 /** Seconds whose milliseconds still fit into what fencers count with. */
 const LONGEST_S = 4294967;

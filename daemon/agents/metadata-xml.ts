@@ -1,40 +1,43 @@
-import { DOMParser, type Element as DomElement, ParseError } from '@xmldom/xmldom';
 import { CibError } from '../../cib/result/error.js';
-import { Element, Text } from '../../cib/xml/element.js';
+import type { Element } from '../../cib/xml/element.js';
+import { parseXml } from '../../cib/xml/parse.js';
 
-const MAX_DEPTH = 256;
+const DECLARATION = /^\s*<\?xml\s[^>]*>/;
+const DOCTYPE = /<!DOCTYPE[^>[]*(?:\[[^\]]*\][^>]*)?>/;
+const VERBATIM = /(<!\[CDATA\[.*?\]\]>|<!--.*?-->)/s;
+const CONTROL_CHARACTER = /[^\P{Cc}\t\r\n]/gu;
+const BARE_AMPERSAND = /&(?!(?:amp|lt|gt|quot|apos|#\d+|#x[\da-fA-F]+);)/g;
+const START_TAG = /(<[\w:-]+\s)((?:"[^"]*"|'[^']*'|[^<>"'])*?)(\/?>)/g;
+const ATTRIBUTE = /([\w:.-]+)(?:\s*=\s*(?:("[^"]*"|'[^']*')|([^\s"']+)))?/g;
 
 /**
- * Parse what an agent prints. Unlike a CIB it has a document type, which is ignored: nothing is fetched or expanded.
+ * Parse an agent's metadata. All commands and daemons use this reader, so they accept the same agents. The document
+ * type is ignored: nothing is fetched or expanded.
  * @throws CibError `bad_xml`
  */
 export function parseAgentXml(text: string): Element {
-  let problem: string | undefined;
-  const onError = (level: string, message: string): void => {
-    if (level === 'warning') return;
-    problem ??= message;
-    throw new Error(message);
-  };
+  const body = text.replace(DECLARATION, lineBreaksOf).replace(DOCTYPE, lineBreaksOf);
   try {
-    const { documentElement } = new DOMParser({ onError }).parseFromString(text.trimStart(), 'text/xml');
-    return convert(documentElement as DomElement, 0);
+    return parseXml(body);
   } catch (error) {
-    if (!(error instanceof ParseError)) throw error;
-    const { lineNumber: line, columnNumber: column } = error.locator ?? {};
-    throw new CibError('bad_xml', problem ?? error.message, { line, column });
+    if (!(error instanceof CibError)) throw error;
+    const parts = body.replace(CONTROL_CHARACTER, '').split(VERBATIM);
+    return parseXml(parts.map((part, at) => (at % 2 === 0 ? repair(part) : part)).join(''));
   }
 }
 
-function convert(source: DomElement, depth: number): Element {
-  if (depth > MAX_DEPTH) throw new CibError('bad_xml', `elements are nested deeper than ${MAX_DEPTH}`);
-  const element = new Element(
-    source.tagName,
-    [...source.attributes].flatMap(({ name, value }) => [name, value]),
-  );
-  for (const child of source.childNodes) {
-    const isText = child.nodeType === child.TEXT_NODE || child.nodeType === child.CDATA_SECTION_NODE;
-    if (child.nodeType === child.ELEMENT_NODE) element.append(convert(child as DomElement, depth + 1));
-    else if (isText && child.nodeValue?.trim()) element.append(new Text(child.nodeValue));
-  }
-  return element;
+/** Keeps the line numbers in errors right. */
+const lineBreaksOf = (text: string): string => text.replace(/[^\n]/g, '');
+
+/** Shell scripts print their metadata unescaped, and Pacemaker 2 recovers from that. Broken nesting stays an error. */
+function repair(markup: string): string {
+  const quote = (_: string, name: string, quoted?: string, bare = name) =>
+    `${name}=${quoted?.replaceAll('<', '&lt;') ?? `"${bare}"`} `;
+  return markup
+    .replace(BARE_AMPERSAND, '&amp;')
+    .replaceAll(']]>', ']]&gt;')
+    .replace(
+      START_TAG,
+      (_, open: string, inside: string, close: string) => open + inside.replace(ATTRIBUTE, quote) + close,
+    );
 }

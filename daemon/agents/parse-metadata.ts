@@ -1,4 +1,3 @@
-/** Import this only when it is needed: its XML library adds milliseconds to the start of a command. */
 import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { Action, AgentMetadata, Parameter } from './metadata.js';

@@ -5,6 +5,7 @@ import { keep, recall } from './cache.js';
 import { agentFile, ocfDirectory } from './list.js';
 import type { AgentMetadata } from './metadata.js';
 import { type AgentName, agentText, type Environment } from './name.js';
+import { parseMetadata } from './parse-metadata.js';
 import { pluginMetadata } from './plugins.js';
 import { scriptMetadata, unitMetadata } from './service-metadata.js';
 import { snapshotAgents } from './snapshot.js';
@@ -26,7 +27,7 @@ export async function readAgent(agent: AgentName, env: Environment): Promise<Age
   const key = `${snapshotAgents(env) ? env['CIB_file'] : ocfDirectory(env)} ${agentText(agent)}`;
   let known = parsed.get(key);
   if (!known) {
-    known = readMetadata(agent, env).then(async (text) => (await import('./parse-metadata.js')).parseMetadata(text));
+    known = readMetadata(agent, env).then(parseMetadata);
     parsed.set(key, known);
   }
   return known;

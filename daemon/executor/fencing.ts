@@ -3,16 +3,18 @@ import { formatInterval } from '../../cib/time/interval.js';
 import { alreadyEnded, type Execution, failureOf, type RunningOperation } from '../agents/execute.js';
 import type { ResourceAction } from '../clients/executor/executor.js';
 import type { DeviceResult, Fencer, FencingDevice } from '../clients/fencer/fencer.js';
-import type { Clock } from '../host/time/clock.js';
+import type { Cancel, Clock } from '../host/time/clock.js';
 
 const OK: Execution = { status: 'done', exit: 0 };
 const NOT_RUNNING: Execution = { status: 'done', exit: 7 };
 const KILLED: Execution = { status: 'cancelled', exit: 0 };
 const NO_FENCER: Execution = { status: 'error', exit: 1, reason: 'No connection to fencer' };
 
-/** Milliseconds between two tries to reach a fencer that is just starting, and until it is given up. */
-const RETRY = 200;
+const RETRY_INTERVAL_MS = 200;
+/** Only a start needs to wait longer: without a fencer, no device is registered. */
 const CONNECT_TIMEOUT_MS = 5000;
+/** How long a one-time action may wait for its turn. The DC gives up after `cluster-delay`, by default 60 s. */
+const MAX_QUEUE_TIME_MS = 50_000;
 
 /**
  * Fence devices as resources. To start one is to make it known to the fencer and to see that it
@@ -37,21 +39,39 @@ export class FenceDevices {
     if (action.action === 'monitor' && interval === 0 && known !== 'doubtful')
       return alreadyEnded(known ? OK : NOT_RUNNING);
     let kill = () => {};
+    let cancel = () => {};
     const ended = new Promise<Execution>((resolve) => {
-      const late = this.clock.after(timeout, () =>
-        resolve({
-          status: 'timeout',
-          exit: 1,
-          reason: `Fence agent did not complete within ${formatInterval(timeout)}`,
-        }),
-      );
+      const reason = `Fence agent did not complete within ${formatInterval(timeout)}`;
+      cancel = this.watch(action, () => resolve({ status: 'timeout', exit: 1, reason }));
       kill = () => resolve(KILLED);
-      void this.perform(action)
-        .catch(failureOf)
-        .then(resolve)
-        .finally(() => late());
+      void this.perform(action).catch(failureOf).then(resolve);
     });
-    return { ended, kill: () => kill() };
+    void ended.then(cancel);
+    return { ended, kill };
+  }
+
+  /**
+   * The fencer enforces the timeout from when the agent runs, which may be after a long fencing by the same device.
+   * So a recurring monitor times out here only if the fencer stops responding.
+   */
+  private watch({ action, interval, timeout }: ResourceAction, timedOut: () => void): Cancel {
+    if (interval === 0) return this.clock.after(timeout + (action === 'stop' ? 0 : MAX_QUEUE_TIME_MS), timedOut);
+    let hasResponded = true;
+    const ping = (): void => {
+      hasResponded = false;
+      // A lost connection ends the monitor itself.
+      void this.fencer
+        ?.then((fencer) => fencer?.devices())
+        .then(
+          () => {
+            hasResponded = true;
+          },
+          () => {},
+        );
+      cancel = this.clock.after(timeout, () => (hasResponded ? ping() : timedOut()));
+    };
+    let cancel = this.clock.after(timeout, ping);
+    return () => cancel();
   }
 
   close(): void {
@@ -60,7 +80,10 @@ export class FenceDevices {
 
   private async perform({ resource: id, agent, action, parameters, timeout }: ResourceAction): Promise<Execution> {
     if (action === 'stop') return this.stop(id);
-    const fencer = await this.reach();
+    const lastAttemptAt = this.clock.monotonic() + timeout + MAX_QUEUE_TIME_MS - 2 * CONNECT_TIMEOUT_MS;
+    let fencer = await this.reach();
+    // A respawned fencer listens only once it has joined its peers, which a stall of the cluster layer delays.
+    while (!fencer && action === 'start' && this.clock.monotonic() < lastAttemptAt) fencer = await this.reach();
     if (!fencer) return NO_FENCER;
     try {
       switch (action) {
@@ -111,7 +134,7 @@ export class FenceDevices {
         if (!(error instanceof CibError)) throw error;
       }
       if (this.clock.monotonic() >= end) break;
-      await new Promise<void>((resolve) => this.clock.after(RETRY, resolve));
+      await new Promise<void>((resolve) => this.clock.after(RETRY_INTERVAL_MS, resolve));
     }
     this.fencer = undefined;
     return undefined;

@@ -1,10 +1,9 @@
 import { existsSync } from 'node:fs';
 import { WATCHDOG_AGENT } from '../../cib/options/watchdog.js';
-import { parseXml } from '../../cib/xml/parse.js';
-import { withoutDoctype } from '../agents/doctype.js';
 import { agentLimits, daemonEnvironment } from '../agents/environment.js';
 import { fenceInput } from '../agents/fence.js';
 import { agentFile } from '../agents/list.js';
+import { parseAgentXml } from '../agents/metadata-xml.js';
 import type { Environment } from '../agents/name.js';
 import { readMetadata } from '../agents/read.js';
 import { revealSecrets } from '../agents/secrets.js';
@@ -58,7 +57,7 @@ export function hostFenceAgents(env: Environment, log: Log) {
       if (!agent.startsWith('fence_')) return LEGACY_TRAITS;
       try {
         const metadata = await readMetadata({ standard: 'stonith', type: agent }, agentEnvironment);
-        return traitsOf(parseXml(withoutDoctype(metadata)));
+        return traitsOf(parseAgentXml(metadata));
       } catch (error) {
         log('error', `Could not retrieve metadata for fencing agent ${agent}: ${(error as Error).message}`);
         return undefined;

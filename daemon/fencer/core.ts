@@ -1,20 +1,21 @@
 import { toSeconds } from '../../cib/cluster/interval.js';
-import { type DeviceResult, type FencingAction, type FencingEvent, UNSEEN_BOOT } from '../clients/fencer/fencer.js';
+import { type FencingAction, type FencingEvent, UNSEEN_BOOT } from '../clients/fencer/fencer.js';
 import { isSameName } from '../clients/membership/registry.js';
 import { invariant } from '../host/invariant.js';
 import type { ClusterEvent } from '../host/logging/events.js';
 import type { LogLevel } from '../host/logging/log.js';
 import { earliest, type Machine, type Tick } from '../host/machine.js';
 import type { Configuration } from './configuration.js';
-import { Delivery } from './delivery.js';
-import { type CapableDevice, includesName } from './device.js';
+import { Delegate } from './delegate.js';
+import { Delivery, HEARTBEAT_INTERVAL_MS } from './delivery.js';
+import { includesName } from './device.js';
 import type { FencerEffect, FencerEvent, FencerSettings } from './events.js';
 import { type Entry, FencingHistory, pendingAction } from './history.js';
 import { LocalDevices } from './local.js';
 import type { Message, Operation, Order } from './messages.js';
 import { type Outcome, OwnedOperation } from './operation.js';
 import { Peers } from './peers.js';
-import { findDevices } from './search.js';
+import { Readiness } from './readiness.js';
 import { endEvent, endText, HUMAN } from './texts.js';
 import { Topology, targetText } from './topology.js';
 
@@ -29,6 +30,8 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
   /** From the CIB: which nodes self-fence, and their permanent attributes. */
   configuration: Pick<Configuration, 'watchdog' | 'hasAttribute'> = { watchdog: undefined, hasAttribute: () => false };
   private readonly peers: Peers;
+  private readonly readiness: Readiness;
+  private readonly delegate: Delegate;
   private readonly delivery = new Delivery();
   private readonly owned = new Map<string, OwnedOperation>();
   private readonly clients = new Map<string, { readonly ticket: number; readonly hadQuorum?: boolean | undefined }>();
@@ -37,6 +40,8 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
   /** The time of the current step, for searches that began in an earlier one. */
   private now = 0;
   private isQuorate = false;
+  /** While there is no quorum: the operations that were pending when it was lost. */
+  private interrupted: readonly string[] = [];
   private effects: FencerEffect[] = [];
 
   constructor(private readonly settings: FencerSettings) {
@@ -45,6 +50,13 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
       effect: (effect) => this.effects.push(effect),
       log: this.log,
       random: settings.random,
+    });
+    this.readiness = new Readiness(!settings.followsCib);
+    this.delegate = new Delegate(this.local, this.readiness, {
+      node: settings.node,
+      log: this.log,
+      now: () => this.now,
+      send: (message) => this.send(message),
     });
   }
 
@@ -62,6 +74,8 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     this.effects = [];
     this.now = now;
     this.take(event, now);
+    this.readiness.release();
+    this.announceSwitching(now);
     for (const operation of [...this.owned.values()]) operation.review(now);
     const pending = this.history.pending.map(({ action }) => action);
     this.peers.schedule(pending.length > 0, now);
@@ -77,7 +91,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     switch (event.kind) {
       case 'tick':
         if (now >= (this.heartbeatDeadline ?? Infinity)) this.heartbeat(now);
-        this.local.dispatch(now);
+        this.local.tick(now);
         break;
       case 'fence':
         this.ask(event);
@@ -87,7 +101,9 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
         break;
       case 'find': {
         const { ticket, target, timeout } = event;
-        this.find(target, 'off', toSeconds(timeout), now, (devices) => this.reply(ticket, devices));
+        this.delegate.find({ target, action: 'off', timeout: toSeconds(timeout) }, (devices) =>
+          this.reply(ticket, devices),
+        );
         break;
       }
       case 'use':
@@ -100,8 +116,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
         this.send({ kind: 'forget-history', target: event.target });
         break;
       case 'register':
-        this.local.register(event.device, event.traits, event.from);
-        if (event.from === 'client') this.notify({ kind: 'device', change: 'added', id: event.device.id });
+        this.register(event);
         break;
       case 'deregister':
         this.local.deregister(event.device, 'client', now);
@@ -110,15 +125,20 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
       case 'level':
         this.changeLevel(event);
         break;
-      case 'learnt':
-        this.local.learn(event.agent, event.traits);
+      case 'described':
+        this.local.described(event.agent, event.traits, now);
+        break;
+      case 'reading-began':
+        this.readiness.readingBegan();
+        break;
+      case 'reading-ended':
+        this.readiness.readingEnded();
         break;
       case 'configured':
         this.configure(event.configuration);
         break;
       case 'quorum':
-        for (const operation of this.owned.values()) operation.hasLostQuorum ||= this.isQuorate && !event.quorate;
-        this.isQuorate = event.quorate;
+        this.changeQuorum(event.quorate);
         break;
       case 'launchers':
         this.peers.launchers = event.nodes;
@@ -134,6 +154,37 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     }
   }
 
+  private changeQuorum(isQuorate: boolean): void {
+    if (isQuorate) this.interrupted = [];
+    else if (this.isQuorate) {
+      this.interrupted = this.history.pending.map(({ operation }) => operation.id);
+      for (const operation of this.owned.values()) operation.hasLostQuorum = true;
+    }
+    this.isQuorate = isQuorate;
+  }
+
+  /**
+   * An agent switches a node off only once the peers have been notified, so that they keep its operation pending. The
+   * round trip also shows a host that was paused what has happened meanwhile.
+   */
+  private announceSwitching(now: number): void {
+    const { local, delivery, peers } = this;
+    if (!local.owesAnnouncement && !delivery.isInDoubt && peers.areInSync) local.runAnnounced(this.refusalOf, now);
+    if (local.owesAnnouncement) this.sendHistory(this.history.pending);
+  }
+
+  private refusalOf = (operation: string): string | undefined => {
+    const owner = this.history.get(operation)?.owner;
+    if (owner !== undefined && !this.peers.fencers.includes(owner)) return `Fencer of ${owner} was lost`;
+    return this.interrupted.includes(operation) ? 'Quorum was lost' : undefined;
+  };
+
+  private register({ ticket, device }: FencerEvent & { kind: 'register' }): void {
+    this.local.register(device, 'client');
+    this.notify({ kind: 'device', change: 'added', id: device.id });
+    this.local.agents.read(device.agent, () => this.reply(ticket, undefined));
+  }
+
   private changeLevel({ change, level }: FencerEvent & { kind: 'level' }): void {
     const id = targetText(level.target);
     if (change === 'added') {
@@ -145,6 +196,8 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
 
   private configure(configuration: Configuration): void {
     this.configuration = configuration;
+    this.readiness.isConfigured = true;
+    for (const device of configuration.devices) this.local.register(device, 'cib');
     const known = new Set(configuration.devices.map(({ id }) => id));
     for (const { id, inCib } of this.local.devices.values())
       if (inCib && !known.has(id)) this.local.deregister(id, 'cib', this.now);
@@ -209,10 +262,6 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     this.local.start(request, [device], (result) => this.reply(ticket, result), now);
   }
 
-  private find(target: string, action: string, timeout: number, now: number, found: (ids: readonly string[]) => void) {
-    findDevices(this.local, this.settings.node, { target, action, timeout }, this.log, now, found);
-  }
-
   private regroup({ nodes, joined, left }: FencerEvent & { kind: 'group' }): void {
     const { node } = this.settings;
     this.peers.regroup(nodes, joined);
@@ -220,17 +269,21 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     const reporter = nodes.find((peer) => !joined.includes(peer)) ?? nodes[0];
     if (joined.length > 0)
       this.sendHistory(reporter === node || joined.includes(node) ? this.history.export() : this.history.pending);
+    // A heartbeat from before this change does not show its consequences, such as the loss of quorum.
+    else if (this.delivery.isInDoubt) this.sendHistory(this.history.pending);
     this.lose(left);
   }
 
   private sendHistory(entries: readonly Entry[]): void {
-    this.send({ kind: 'history', entries, boot: this.settings.boot, sendsHeartbeats: true });
+    const serial = this.delivery.sent(this.now);
+    const switching = this.local.switching(this.now);
+    this.local.owesAnnouncement = false;
+    this.send({ kind: 'history', entries, boot: this.settings.boot, sendsHeartbeats: true, serial, switching });
   }
 
   private heartbeat(now: number): void {
     const { pending } = this.history;
     this.sendHistory(pending);
-    this.delivery.sent(now);
     if (now < (this.peers.deadline ?? Infinity)) return;
     const silent = this.peers.countInterval(pending.length > 0);
     for (const peer of silent) this.log('warning', `The fencer of ${peer} does not respond; continuing without it`);
@@ -240,8 +293,12 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
   private heartbeatReturned(now: number): void {
     const stall = this.delivery.returned(now);
     if (stall > 0) this.peers.deadline = undefined;
-    for (const operation of [...this.owned.values()]) {
+    if (this.delivery.hasJustResumed) this.sendHistory(this.history.pending);
+    for (const [id, operation] of [...this.owned]) {
       operation.postpone(stall);
+      // An agent that had to queue for its device still has its own timeout.
+      const overdue = now - (operation.deadline ?? Infinity);
+      if (overdue >= 0 && this.peers.isSwitching(id)) operation.postpone(overdue + HEARTBEAT_INTERVAL_MS);
       operation.tick(now);
     }
   }
@@ -259,7 +316,11 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     const { node } = this.settings;
     for (const entry of this.history.pending) {
       const { operation, owner, mergedInto } = entry;
-      const fail = (reason: string) => this.conclude(operation, { isSuccess: false, status: 'invalid', reason });
+      const fail = (reason: string) => {
+        // The target cannot join while the operation is pending.
+        const mayStillSwitch = !this.peers.areInSync || this.peers.isSwitching(operation.id);
+        if (!mayStillSwitch) this.conclude(operation, { isSuccess: false, status: 'invalid', reason });
+      };
       if (!this.peers.fencers.includes(owner)) fail(`Fencer of ${owner} was lost`);
       else if (owner !== node) continue;
       else if (mergedInto !== undefined) this.concludeMerged(entry, this.history.get(mergedInto)?.action);
@@ -291,8 +352,8 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
         break;
       case 'perform':
         // An order supersedes the earlier ones: the owner may have lost sight of the peer that still delays one.
-        this.local.cancel(message.id);
-        if (message.to === this.settings.node) this.perform(message, now);
+        this.delegate.cancel(message.id);
+        if (message.to === this.settings.node) this.perform(message);
         break;
       case 'performed':
         this.owned.get(message.id)?.performed(from, message.device, message.result, now);
@@ -301,9 +362,9 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
         this.finished(message.action);
         break;
       case 'history':
-        this.peers.historyReceived(from, message.boot, message.sendsHeartbeats === true);
-        this.learn(message.entries, now);
-        if (from === this.settings.node && this.delivery.isInDoubt) this.heartbeatReturned(now);
+        this.peers.historyReceived(from, message);
+        this.learn(message.entries);
+        if (from === this.settings.node && this.delivery.isLatest(message.serial)) this.heartbeatReturned(now);
         break;
       case 'forget-history':
         this.history.forget(message.target);
@@ -313,7 +374,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
 
   private record(operation: Operation, owner: string, now: number): void {
     const { id, target, action, client } = operation;
-    const equal = this.history.findEqual(operation)?.operation;
+    const equal = this.history.findEqual(operation, this.peers.fencers)?.operation;
     this.history.add({ operation, owner, mergedInto: equal?.id, action: pendingAction(operation) });
     this.notify({ kind: 'history' });
     if (equal) {
@@ -322,7 +383,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
       this.log('notice', `${text} with identical request from ${other} | original=${id} duplicate=${equal.id}`);
     } else if (owner === this.settings.node) this.launch(operation, now);
     // Also if it is merged here: its owner may not know the other operation yet.
-    this.answerQuery(operation, now);
+    this.delegate.answerQuery(operation);
   }
 
   private launch(operation: Operation, now: number): void {
@@ -339,23 +400,13 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
       peers: () => this.peers.fencers,
       isTargetPresent: () => this.peers.isPresent(target),
       levels: () => this.topology.levelsOf(target, this.configuration.hasAttribute),
-      device: (device) => this.local.devices.get(device),
+      device: (device) => this.local.describe(device, action, target),
       watchdog: () => this.watchdogOf(target),
     });
     own.hasLostQuorum = this.clients.get(id)?.hadQuorum === true && !this.isQuorate;
     this.owned.set(id, own);
     own.begin(now);
-  }
-
-  private answerQuery({ id, target, action, timeout }: Operation, now: number): void {
-    this.find(target, action, timeout, now, (ids) => {
-      const devices = ids.map((device) => this.local.describe(device, action, target));
-      this.send({
-        kind: 'capable',
-        id,
-        devices: devices.filter((device): device is CapableDevice => device !== undefined),
-      });
-    });
+    this.readiness.whenCurrent(() => this.owned.has(id) && own.makePlan(this.now));
   }
 
   private watchdogOf(target: string): number | undefined {
@@ -364,26 +415,9 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     return isMeant ? watchdog.timeout : undefined;
   }
 
-  private perform({ id, target, action, device, timeout, delay }: Order, now: number): void {
-    const done = (result: DeviceResult, used: string | undefined) =>
-      this.send({ kind: 'performed', id, result, ...((device ?? used) !== undefined && { device: device ?? used }) });
-    const missing = (reason: string) => done({ status: 'noFenceDevice', exitStatus: 1, reason, output: '' }, undefined);
-    const client = this.history.get(id)?.operation.client ?? 'unknown';
-    const begin = (ids: readonly string[]) => {
-      const isFinished = (this.history.get(id)?.action.state ?? 'pending') !== 'pending';
-      if (!isFinished || action === 'on')
-        this.local.start({ target, action, timeout, delay, client, operation: id }, ids, done, this.now);
-    };
-    if (device !== undefined) {
-      if (this.local.devices.has(device)) begin([device]);
-      else missing(`Requested device '${device}' not found`);
-      return;
-    }
-    this.find(target, action, timeout, now, (ids) => {
-      this.log('info', `Found ${ids.length} matching device${ids.length === 1 ? '' : 's'} for target '${target}'`);
-      if (ids.length > 0) begin(ids);
-      else missing(`No device configured for target '${target}'`);
-    });
+  private perform(order: Order): void {
+    const { state = 'pending', client = 'unknown' } = this.history.get(order.id)?.action ?? {};
+    if (state === 'pending' || order.action === 'on') this.delegate.perform(order, client);
   }
 
   private conclude(operation: Operation, outcome: Outcome): void {
@@ -426,16 +460,16 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     const ticket = this.clients.get(action.id)?.ticket;
     this.clients.delete(action.id);
     this.owned.delete(action.id);
-    this.local.cancel(action.id);
+    this.delegate.cancel(action.id);
     if (ticket !== undefined) this.reply(ticket, action);
   }
 
-  private learn(entries: readonly Entry[], now: number): void {
+  private learn(entries: readonly Entry[]): void {
     const learnt = this.history.learn(entries);
     if (learnt.length > 0) this.notify({ kind: 'history' });
     for (const { operation, action } of learnt) {
       // Its owner may have queried this node while the fencer restarted.
-      if (action.state === 'pending') this.answerQuery(operation, now);
+      if (action.state === 'pending') this.delegate.answerQuery(operation);
       else this.close(action);
     }
     this.concludeUndriven();

@@ -9,24 +9,37 @@ const MAX_ROUND_TRIP_MS = 500;
  */
 export class Delivery {
   private sentAt: number | undefined;
-  private wasStalled = false;
+  private serial = 0;
+  /** Consecutive round trips that were slow. */
+  private stalls = 0;
 
   /** A heartbeat has not come back yet, so a peer's silence means nothing. */
   get isInDoubt(): boolean {
     return this.sentAt !== undefined;
   }
 
-  sent(now: number): void {
-    this.sentAt ??= now;
+  /** The last heartbeat may have waited in the queue of a paused host, so it says little about the present. */
+  get hasJustResumed(): boolean {
+    return this.stalls === 1;
   }
 
-  /** The heartbeat has come back. @returns for how many milliseconds delivery may have been stalled */
+  /** @returns the heartbeat's serial number */
+  sent(now: number): number {
+    this.sentAt ??= now;
+    return ++this.serial;
+  }
+
+  isLatest(serial: number | undefined): boolean {
+    return this.isInDoubt && serial === this.serial;
+  }
+
+  /** The latest heartbeat has come back. @returns for how many milliseconds delivery may have been stalled */
   returned(now: number): number {
     const roundTrip = now - (this.sentAt ?? now);
-    // A stall may begin a whole interval before a heartbeat. That counts once, so that time passes on a slow network.
-    const unnoticed = this.wasStalled ? 0 : HEARTBEAT_INTERVAL_MS;
     this.sentAt = undefined;
-    this.wasStalled = roundTrip > MAX_ROUND_TRIP_MS;
-    return this.wasStalled ? roundTrip + unnoticed : 0;
+    this.stalls = roundTrip > MAX_ROUND_TRIP_MS ? this.stalls + 1 : 0;
+    if (this.stalls === 0) return 0;
+    // A stall may begin a whole interval before a heartbeat. That counts once, so that time passes on a slow network.
+    return roundTrip + (this.hasJustResumed ? HEARTBEAT_INTERVAL_MS : 0);
   }
 }

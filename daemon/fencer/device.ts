@@ -83,6 +83,17 @@ export const includesName = (names: readonly string[], name: string): boolean =>
 
 export const supports = ({ traits }: Device, action: string): boolean => traits.actions.includes(action);
 
+/** Only metadata can show that an agent has no `reboot`; without any, the action is run as requested. */
+export const lacksReboot = (device: Device): boolean => device.traits !== UNKNOWN_AGENT && !supports(device, 'reboot');
+
+/** Whether `pcmk_host_map` has a port for the target, but the parameter that takes it is unknown. */
+export const lacksHostArgument = ({ traits, aliases, parameters }: Device, target: string): boolean =>
+  traits === UNKNOWN_AGENT && aliases.has(target.toLowerCase()) && parameters['pcmk_host_argument'] === undefined;
+
+/** The agent's name for an action. `action=off` is the deprecated form of `pcmk_reboot_action=off`. */
+export const agentAction = ({ parameters }: Device, action: string): string =>
+  parameters[`pcmk_${action}_action`] ?? (action === 'reboot' && parameters['action'] === 'off' ? 'off' : action);
+
 /** Whether this device must unfence every node that joins. */
 export const unfences = ({ traits, parameters }: Device): boolean =>
   traits.unfences || parameters['provides']?.toLowerCase() === 'unfencing';
@@ -116,12 +127,12 @@ function seconds(text: string | undefined): number | undefined {
 
 /** Seconds that an action may take if the device has its own idea of it. */
 export function ownTimeout(device: Device, action: string): number | undefined {
-  const meant = action === 'reboot' && !supports(device, 'reboot') ? 'off' : action;
+  const meant = action === 'reboot' && lacksReboot(device) ? 'off' : action;
   const own = seconds(device.parameters[`pcmk_${meant}_timeout`]);
   return toSeconds(own ?? 0) || undefined;
 }
 
-const isFencing = (action: string): boolean => action === 'off' || action === 'reboot';
+export const isFencing = (action: string): boolean => action === 'off' || action === 'reboot';
 
 /** Seconds to wait before a target is fenced: at least, and at most. */
 export interface Delays {
@@ -162,13 +173,13 @@ const OWN_PARAMETERS: ReadonlySet<string> = new Set(['action', 'provides', 'ston
 /** The agent's arguments, in order. */
 export function agentParameters(device: Device, action: string, target?: string): Record<string, string> {
   const { agent, parameters, traits, aliases } = device;
-  const values: Record<string, string> = { action: parameters[`pcmk_${action}_action`] ?? action };
+  const values: Record<string, string> = { action: agentAction(device, action) };
   if (target !== undefined) {
-    values['nodename'] = target;
+    const isUnset = (name: string) => /^(?:dynamic)?$/i.test(parameters[name] ?? '');
+    if (isUnset('nodename')) values['nodename'] = target;
     const name = parameters['pcmk_host_argument'] ?? traits.targetParameter;
     const isNamed = name !== undefined && name.toLowerCase() !== 'none' && agent !== 'fence_legacy';
-    if (isNamed && /^(?:dynamic)?$/i.test(parameters[name] ?? ''))
-      values[name] = aliases.get(target.toLowerCase()) ?? target;
+    if (isNamed && isUnset(name)) values[name] = aliases.get(target.toLowerCase()) ?? target;
   }
   for (const [name, value] of Object.entries(parameters)) {
     if (/^(?:pcmk_|CRM_meta_)/.test(name) || OWN_PARAMETERS.has(name) || /^dynamic$/i.test(value)) continue;
@@ -182,6 +193,8 @@ export interface CapableDevice {
   readonly id: string;
   readonly isVerified: boolean;
   readonly supportsOn: boolean;
+  /** It is configured to leave its target off after a reboot. Absent from an older build. */
+  readonly staysOff?: boolean | undefined;
   /** Has to be used when the target is unfenced. */
   readonly unfences: boolean;
   /** By action; a reboot may become an off and an on. */

@@ -10,6 +10,7 @@ import type { Configuration } from './configuration.js';
 import type { AgentTraits } from './device.js';
 import type { AgentRun, Panic } from './local.js';
 import type { Message } from './messages.js';
+import type { Describe } from './metadata.js';
 
 /** The inputs of the fencer's state machine. */
 export type FencerEvent =
@@ -42,19 +43,14 @@ export type FencerEvent =
     }
   | { readonly kind: 'list-pending'; readonly ticket: number }
   | { readonly kind: 'forget-history'; readonly target?: string | undefined }
-  | {
-      readonly kind: 'register';
-      readonly device: FencingDevice;
-      readonly traits: AgentTraits;
-      /** The source of the registration. */
-      readonly from: 'client' | 'cib';
-    }
+  | { readonly kind: 'register'; readonly ticket: number; readonly device: FencingDevice }
   | { readonly kind: 'deregister'; readonly device: string }
   /** Index 0 removes all levels of a target. */
   | { readonly kind: 'level'; readonly change: 'added' | 'removed'; readonly level: FencingLevel }
-  /** An agent's metadata has been read. */
-  | { readonly kind: 'learnt'; readonly agent: string; readonly traits: AgentTraits }
-  /** The CIB has changed; its devices are registered already. */
+  /** An agent's metadata; undefined if it could not be read. */
+  | { readonly kind: 'described'; readonly agent: string; readonly traits: AgentTraits | undefined }
+  /** The CIB has changed, and is being read. If that succeeds, `configured` comes between the two. */
+  | { readonly kind: 'reading-began' | 'reading-ended' }
   | { readonly kind: 'configured'; readonly configuration: Configuration }
   /** The process group has changed. */
   | {
@@ -72,6 +68,7 @@ export type FencerEvent =
 
 export type FencerEffect =
   | AgentRun
+  | Describe
   | Panic
   | { readonly kind: 'send'; readonly message: Message }
   | { readonly kind: 'reply'; readonly ticket: number; readonly value: unknown }
@@ -82,6 +79,8 @@ export interface FencerSettings {
   readonly node: string;
   /** Identifies this boot of the node. */
   readonly boot?: string | undefined;
+  /** It fences only once it has read the CIB. A stand-alone fencer has none. */
+  readonly followsCib?: boolean | undefined;
   /** Milliseconds since 1970. */
   now(): number;
   /** From 0 to below 1. */

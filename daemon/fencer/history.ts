@@ -53,9 +53,15 @@ export class FencingHistory {
     return target === undefined ? all : all.filter((action) => isSameName(action.target, target));
   }
 
-  /** A pending operation to merge with. The device of one for an earlier boot may have switched before this boot began. */
-  findEqual(wanted: Operation): Entry | undefined {
-    return this.pending.find(({ operation, mergedInto }) => mergedInto === undefined && isEqual(operation, wanted));
+  /**
+   * A pending operation to merge with. The device of one for an earlier boot may have switched before this boot began,
+   * and one whose owner is not among `fencers` is bound to fail.
+   */
+  findEqual(wanted: Operation, fencers: readonly string[]): Entry | undefined {
+    return this.pending.find(
+      ({ operation, owner, mergedInto }) =>
+        mergedInto === undefined && fencers.includes(owner) && isEqual(operation, wanted),
+    );
   }
 
   /** A recent success of the same action. @param since milliseconds since 1970 */

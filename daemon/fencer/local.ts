@@ -8,17 +8,22 @@ import {
   type ActionTerms,
   type AgentTraits,
   actionLimit,
+  agentAction,
   agentParameters,
   attempts,
   type CapableDevice,
   type Device,
   delaysOf,
+  isFencing,
+  lacksHostArgument,
+  lacksReboot,
   makeDevice,
   ownTimeout,
   supports,
   UNKNOWN_AGENT,
   unfences,
 } from './device.js';
+import { AgentCatalog, type Describe } from './metadata.js';
 import { resultText } from './texts.js';
 
 /** Run a fence agent. Its result arrives as a `ran` event with the same `run`. */
@@ -72,15 +77,19 @@ interface Command extends DeviceRequest {
   run: number | undefined;
   /** Its operation has finished or was ordered elsewhere: it is not retried. */
   isObsolete?: boolean;
+  /** It has its turn on the device, and runs when the peers know of it. */
+  isAnnounced?: boolean;
 }
 
 export interface LocalOutput {
-  effect(effect: AgentRun | Panic): void;
+  effect(effect: AgentRun | Describe | Panic): void;
   log(level: LogLevel, text: string): void;
   /** From 0 to below 1. */
   random(): number;
 }
 
+/** An agent that has not exited so long after its timeout cannot be killed, and no longer holds up its operation. */
+const KILL_GRACE_MS = 10_000;
 const RETRY_DELAY_MS = 1000;
 /** A failed action is retried only if this share of its timeout is left. */
 const MIN_TIME_LEFT_FOR_RETRY = 0.3;
@@ -91,6 +100,9 @@ export class LocalDevices {
   readonly devices = new Map<string, Device>();
   /** By target: the last operation for which a local device fenced it, and the milliseconds that took with its delays. */
   readonly lastFencing = new Map<string, { readonly operation: string; readonly took: number }>();
+  readonly agents = new AgentCatalog((effect) => this.output.effect(effect));
+  /** The peers have yet to be notified of a change of `switching`. */
+  owesAnnouncement = false;
   private commands: Command[] = [];
   private nextRun = 1;
 
@@ -100,34 +112,52 @@ export class LocalDevices {
   ) {}
 
   /** @param from the source of the registration */
-  register(given: FencingDevice, described: AgentTraits, from: 'client' | 'cib'): void {
+  register(given: FencingDevice, from: 'client' | 'cib'): void {
     const old = this.devices.get(given.id);
-    const traits = described === UNKNOWN_AGENT && old?.agent === given.agent ? old.traits : described;
+    const traits = this.agents.traitsOf(given.agent);
+    this.agents.read(given.agent);
     // It is a meta-attribute, which the executor does not get when it starts the device.
     const provides = from === 'client' && old?.inCib ? old.parameters['provides'] : undefined;
     const registered = provides === undefined ? given : { ...given, parameters: { ...given.parameters, provides } };
     const key = from === 'cib' ? 'inCib' : 'byClient';
     if (old?.agent === registered.agent && isSame(old.parameters, registered.parameters)) {
-      Object.assign(old, { traits, [key]: true });
+      old[key] = true;
       return;
     }
     const { inCib = false, byClient = false } = old ?? {};
     const device = { ...makeDevice(registered, traits), inCib, byClient, [key]: true };
     this.devices.set(device.id, device);
+    if (traits !== UNKNOWN_AGENT) this.logRequirements(device);
+    this.output.log('notice', `Added '${device.id}' to device list (${this.count()})`);
+  }
+
+  private logRequirements(device: Device): void {
     if (unfences(device)) this.output.log('info', `Fencing device '${device.id}' requires unfencing`);
-    const onTarget = traits.onTarget.join(' ');
+    const onTarget = device.traits.onTarget.join(' ');
     if (onTarget !== '')
       this.output.log('info', `Fencing device '${device.id}' requires actions (${onTarget}) to be executed on target`);
-    this.output.log('notice', `Added '${device.id}' to device list (${this.count()})`);
   }
 
   private count(): string {
     return `${this.devices.size} active device${this.devices.size === 1 ? '' : 's'}`;
   }
 
-  /** An agent's metadata has been read after its devices were registered. */
-  learn(agent: string, traits: AgentTraits): void {
-    for (const device of this.devices.values()) if (device.agent === agent) device.traits = traits;
+  /** @param traits undefined if the agent's metadata could not be read */
+  described(agent: string, traits: AgentTraits | undefined, now: number): void {
+    const waiters = this.agents.described(agent, traits, now);
+    for (const device of this.devices.values()) {
+      if (device.agent !== agent || !traits) continue;
+      const isFirst = device.traits === UNKNOWN_AGENT;
+      device.traits = traits;
+      if (isFirst) this.logRequirements(device);
+    }
+    for (const proceed of waiters) proceed(now);
+    this.dispatch(now);
+  }
+
+  tick(now: number): void {
+    this.agents.tick(now, (agent) => [...this.devices.values()].some((device) => device.agent === agent));
+    this.dispatch(now);
   }
 
   deregister(id: string, from: 'client' | 'cib', now: number): void {
@@ -144,11 +174,12 @@ export class LocalDevices {
       this.proceed(command, device, { status: 'noFenceDevice', exitStatus: 1, reason, output: '' }, now);
   }
 
-  /** Drop an operation's fencing that has not begun: it would hit a node that may be back by then. */
-  cancel(operation: string): void {
+  /** Drop an operation's `off` and `reboot`, unless the agent has begun. */
+  cancel(operation: string, now: number): void {
     const isObsolete = (command: Command) => command.operation === operation && command.action !== 'on';
     for (const command of this.commands) if (isObsolete(command)) command.isObsolete = true;
     this.commands = this.commands.filter((command) => !command.isObsolete || command.run !== undefined);
+    this.dispatch(now);
   }
 
   /** Use the first device. The others are fallbacks, except those with automatic unfencing, which all run `on`. */
@@ -197,8 +228,36 @@ export class LocalDevices {
       if (command.run !== undefined || command.readyAt > now || !this.commands.includes(command)) continue;
       command.isReady = true;
       const device = this.devices.get(command.device);
-      const busy = this.commands.filter((one) => one.device === command.device && one.run !== undefined).length;
-      if (device && busy < actionLimit(device)) this.run(command, device, now);
+      if (!device || command.isAnnounced || this.agents.isAwaited(device.agent)) continue;
+      const busy = this.commands.filter(
+        (one) => one.device === device.id && (one.run !== undefined || one.isAnnounced),
+      );
+      if (busy.length >= actionLimit(device)) continue;
+      if (switchesOff(command) && device.agent !== WATCHDOG_AGENT) {
+        command.isAnnounced = true;
+        this.owesAnnouncement = true;
+      } else this.run(command, device, now);
+    }
+  }
+
+  /** Ids of the operations whose target a local agent is switching off, or is about to. */
+  switching(now: number): string[] {
+    const isActive = ({ isAnnounced, run, startedAt, deviceTimeout }: Command) =>
+      isAnnounced || (run !== undefined && now < startedAt + deviceTimeout * 1000 + KILL_GRACE_MS);
+    return this.commands.filter((one) => switchesOff(one) && isActive(one)).flatMap(({ operation }) => operation ?? []);
+  }
+
+  /** The announcement has been delivered. @param refusal why an operation may no longer fence, if so */
+  runAnnounced(refusal: (operation: string) => string | undefined, now: number): void {
+    for (const command of this.commands.filter(({ isAnnounced }) => isAnnounced)) {
+      const device = this.devices.get(command.device);
+      invariant(device && command.operation !== undefined, 'an announced command has a device and an operation');
+      const reason = refusal(command.operation);
+      command.isAnnounced = false;
+      // The wait for the announcement does not count against the timeout of a retry.
+      command.startedAt += now - command.readyAt;
+      if (reason === undefined) this.run(command, device, now);
+      else this.proceed(command, device, { status: 'error', exitStatus: 1, reason, output: '' }, now);
     }
   }
 
@@ -213,7 +272,7 @@ export class LocalDevices {
       else this.ended(run, { status: 'done', exitStatus: fences ? 1 : 0, reason, output: '' }, now);
       return;
     }
-    const remapped = action === 'reboot' && !supports(device, 'reboot');
+    const remapped = action === 'reboot' && lacksReboot(device);
     if (command.tries++ === 0) command.startedAt = now;
     else {
       const left = Math.ceil(command.deviceTimeout - (now - command.startedAt) / 1000);
@@ -227,6 +286,11 @@ export class LocalDevices {
     const parameters = agentParameters(device, remapped ? 'off' : action, target);
     if (VERIFYING_ACTIONS.has(action) && /^\s*(off|reboot)\s*$/i.test(parameters['action'] ?? '')) {
       const reason = `Refusing to run '${action}' as '${parameters['action']}': a query must not fence a node`;
+      this.ended(run, { status: 'error', exitStatus: 1, reason, output: '' }, now);
+      return;
+    }
+    if (target !== undefined && lacksHostArgument(device, target)) {
+      const reason = `Cannot apply pcmk_host_map without the metadata of ${device.agent}; set pcmk_host_argument`;
       this.ended(run, { status: 'error', exitStatus: 1, reason, output: '' }, now);
       return;
     }
@@ -257,6 +321,8 @@ export class LocalDevices {
   /** Go on to the next device, or report the result. */
   private proceed(command: Command, device: Device | undefined, result: DeviceResult, now: number): void {
     const isSuccess = succeeded(result);
+    command.isAnnounced = false;
+    this.owesAnnouncement ||= switchesOff(command);
     const next = command.isObsolete ? undefined : this.nextDevice(command, device, isSuccess);
     this.output.log(levelOf(command, isSuccess), resultText(command, result, next));
     if (next !== undefined) {
@@ -299,7 +365,7 @@ export class LocalDevices {
   /** When the next delay ends. */
   get deadline(): number | undefined {
     const times = this.commands.filter((one) => one.run === undefined && !one.isReady).map(({ readyAt }) => readyAt);
-    return earliest(...times);
+    return earliest(this.agents.deadline, ...times);
   }
 
   /** A local device's entry in the reply to a query. */
@@ -316,10 +382,13 @@ export class LocalDevices {
     const actions = action === 'reboot' ? (['reboot', 'off', 'on'] as const) : [action];
     return {
       ...{ id, isVerified: device.isVerified, supportsOn: supports(device, 'on'), unfences: unfences(device) },
+      staysOff: agentAction(device, 'reboot') === 'off',
       actions: Object.fromEntries(actions.map((name) => [name, terms(name)])),
     };
   }
 }
+
+const switchesOff = ({ operation, action }: DeviceRequest): boolean => operation !== undefined && isFencing(action);
 
 export const succeeded = ({ status, exitStatus }: DeviceResult): boolean => status === 'done' && exitStatus === 0;
 

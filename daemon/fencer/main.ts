@@ -33,6 +33,7 @@ export const runFencer = (args: readonly string[]): Promise<number> =>
     const { run, describe } = hostFenceAgents(env, log);
     const driver = await FencerDriver.start({
       ...{ membership, clock, log, run, describe, random: Math.random, uuid: () => crypto.randomUUID() },
+      followsCib: !standAlone,
       boot: nodeBootId(env),
       panic: () => panic(log),
     });
@@ -55,6 +56,7 @@ export const runFencer = (args: readonly string[]): Promise<number> =>
 
 /** Configuration changes within this time are read together. */
 const CONFIGURATION_DEBOUNCE_MS = 50;
+/** Retries have no limit, so they outlast any stall of the cluster layer. */
 const RETRY_INTERVAL_MS = 2000;
 
 const pause = (milliseconds: number) => new Promise<void>((resolve) => clock.after(milliseconds, resolve));
@@ -83,7 +85,7 @@ async function followCib(driver: FencerDriver, node: string, log: Log): Promise<
           `fencing-watchdog-timeout should be at least ${selfFencingTime(sbd)}s with SBD_WATCHDOG_TIMEOUT=${sbd}`,
         );
       lastTimeout = timeout;
-      await driver.configure(configuration);
+      driver.configure(configuration);
     } catch (error) {
       if (error instanceof InvariantViolation) throw error;
       log('warning', `Could not read the fencing configuration (will retry): ${(error as Error).message}`);
@@ -112,7 +114,7 @@ async function queryWithoutStatus(client: LiveClient): Promise<Element | undefin
   return root;
 }
 
-/** Retries without limit, because fencing works without the CIB. */
+/** Retries without limit, because manual confirmation and the history work without the CIB. */
 async function connectToCib(): Promise<LiveClient> {
   for (;;) {
     try {

@@ -51,5 +51,9 @@ export type Message =
       readonly entries: readonly Entry[];
       readonly boot?: string | undefined;
       readonly sendsHeartbeats?: boolean | undefined;
+      /** Only its sender reads it. */
+      readonly serial?: number | undefined;
+      /** Ids of the operations for which the sender runs an `off` or `reboot`, or will once this is delivered. */
+      readonly switching?: readonly string[] | undefined;
     }
   | { readonly kind: 'forget-history'; readonly target?: string | undefined };

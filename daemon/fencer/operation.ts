@@ -16,7 +16,7 @@ import {
   usable,
   use,
 } from './answers.js';
-import type { CapableDevice, Device } from './device.js';
+import type { CapableDevice } from './device.js';
 import { succeeded } from './local.js';
 import type { Operation, Order } from './messages.js';
 import { Plan } from './plan.js';
@@ -46,7 +46,8 @@ export interface OperationHost {
   /** Whether an operation in the other direction is pending: unfencing for fencing, and the reverse. */
   isOpposed(): boolean;
   levels(): Levels | undefined;
-  device(id: string): Device | undefined;
+  /** The owner's own registration of a device. */
+  device(id: string): CapableDevice | undefined;
   /** Milliseconds within which the target self-fences; undefined if it has no watchdog. */
   watchdog(): number | undefined;
 }
@@ -63,7 +64,7 @@ export class OwnedOperation {
   boot: string | undefined;
   /** The owner has lost quorum since the request. The others may have repeated it, and admitted the target again. */
   hasLostQuorum = false;
-  private state: 'query' | 'executing' | 'over' = 'query';
+  private state: 'unplanned' | 'query' | 'executing' | 'over' = 'unplanned';
   private readonly plan: Plan;
   private delay: number;
   private answers: Answer[] = [];
@@ -95,17 +96,24 @@ export class OwnedOperation {
   }
 
   begin(now: number): void {
-    const { target, action, timeout } = this.operation;
+    const { action, timeout } = this.operation;
     if (action === 'on' && this.host.isOpposed()) this.fail('error', 'Target is being fenced');
-    else if (this.host.levels() && !this.nextLevel()) {
+    this.queryEnds = now + withMargin(timeout) * 1000;
+    this.queried = this.host.peers();
+  }
+
+  /** The owner's configuration is current. Until now, the operation has only collected answers. */
+  makePlan(now: number): void {
+    const { target, timeout } = this.operation;
+    this.state = 'query';
+    if (this.host.levels() && !this.nextLevel()) {
       this.log('warning', `Could not request peer fencing (${this.plan.action}) targeting ${target}`);
       this.fail('error', 'All topology levels failed');
-    } else {
-      const what = `Requesting peer fencing (${this.plan.action}) targeting ${target}`;
-      this.log('notice', `${what} state=querying base_timeout=${timeout}s`);
-      this.queryEnds = now + withMargin(timeout) * 1000;
-      this.queried = this.host.peers();
+      return;
     }
+    const what = `Requesting peer fencing (${this.plan.action}) targeting ${target}`;
+    this.log('notice', `${what} state=querying base_timeout=${timeout}s`);
+    if (this.answers.some((answer) => this.isPromising(answer))) this.request(now);
   }
 
   private nextLevel(): boolean {
@@ -142,12 +150,14 @@ export class OwnedOperation {
       for (const device of devices) if (device.unfences && device.actions.on) this.plan.require(device.id);
     }
     if (!this.needsPeer) return;
-    const { need } = this;
-    const isPromising = this.plan.hasLevels
-      ? this.hasAllDevices()
-      : !isTarget(answer, need) && countUsable(answer, need, true) > 0;
-    if (isPromising) this.request(now, answer);
+    if (this.isPromising(answer)) this.request(now, answer);
     else if (!this.isWaiting()) this.request(now);
+  }
+
+  /** Whether this answer makes it needless to wait for the others. */
+  private isPromising(answer: Answer): boolean {
+    const { need } = this;
+    return this.plan.hasLevels ? this.hasAllDevices() : !isTarget(answer, need) && countUsable(answer, need, true) > 0;
   }
 
   /** Whether a queried peer has yet to reply. */
@@ -155,9 +165,9 @@ export class OwnedOperation {
     return this.host.peers().some((peer) => this.queried.includes(peer) && !this.replied.has(peer));
   }
 
-  /** Whether neither a peer's result nor the watchdog is awaited. */
+  /** Whether neither the configuration, a peer's result nor the watchdog is awaited. */
   private get needsPeer(): boolean {
-    return this.asked === undefined && this.selfFencedAt === undefined;
+    return this.state !== 'unplanned' && this.asked === undefined && this.selfFencedAt === undefined;
   }
 
   /** Fencers have left the group or stopped responding: another peer takes over their orders. */
@@ -214,9 +224,10 @@ export class OwnedOperation {
 
   /** Whether a device skips the `on` of a remapped reboot. */
   private staysOff(id: string): boolean {
-    const device = this.host.device(id);
-    const isMeant = device?.parameters['pcmk_reboot_action'] === 'off';
-    if (!isMeant && device?.traits.actions.includes('on')) return false;
+    const reports = [this.host.device(id), ...this.answers.map(({ devices }) => devices.get(id))];
+    const isMeant = reports.some((device) => device?.staysOff);
+    // An older build does not report whether the target is to stay off.
+    if (!isMeant && reports.some((device) => device?.supportsOn && device.staysOff === false)) return false;
     const why = isMeant
       ? "the device is configured to stay off (pcmk_reboot_action='off')"
       : "the agent doesn't support 'on'";
@@ -279,6 +290,7 @@ export class OwnedOperation {
     const using = device === undefined ? '' : ` using ${device}`;
     const text = `Requesting that ${answer.node} perform '${action}' action targeting ${target}${using}`;
     this.log('notice', `${text} | for client ${client} (${one}s)`);
+    invariant(this.state !== 'unplanned', 'nothing is ordered before the levels are known');
     invariant(this.state !== 'over', 'nothing is ordered for an operation that is over');
     this.state = 'executing';
     // The requested delay is for the first attempt only.
@@ -290,6 +302,8 @@ export class OwnedOperation {
     this.isSelfFencing = usesWatchdog && isTarget(answer, need);
     if (usesWatchdog && !this.host.isTargetPresent()) this.awaitSelfFencing(watchdog, now);
     else this.peerEnds = now + one * 1000;
+    // The total timeout covers only `off`, and slow devices must not leave the target off.
+    if (this.plan.phase === 'on') this.totalEnds = (this.totalEnds ?? now) + one * 1000;
     const timeout = device === undefined ? base : deviceTimeout(answer, device, need, false);
     this.host.order({ ...{ id, to: answer.node, target, action, timeout, delay }, ...(device && { device }) });
   }
@@ -401,6 +415,8 @@ export class OwnedOperation {
       this.log('notice', text);
       this.request(now);
     }
+    if (isDue(this.queryEnds) && this.state === 'unplanned')
+      this.fail('timeout', 'The fencer could not read its configuration from the CIB');
     if (isDue(this.queryEnds)) {
       this.queryEnds = undefined;
       if (this.needsPeer) this.request(now);

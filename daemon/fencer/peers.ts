@@ -1,5 +1,6 @@
 import { HEARTBEAT_INTERVAL_MS } from './delivery.js';
 import { includesName } from './device.js';
+import type { Message } from './messages.js';
 
 /** Intervals are counted instead of time, so that a fencer that was itself stalled does not blame its peers. */
 const MAX_MISSED_HEARTBEATS = 5;
@@ -23,6 +24,10 @@ export class Peers {
   private readonly sendsHeartbeats = new Map<string, boolean>();
   /** Fencers whose history has not arrived since this one started; undefined before it is in the group. */
   private awaited: readonly string[] | undefined;
+  /** Fencers that have joined during a pending operation, and whose history has not arrived. */
+  private readonly newcomers = new Set<string>();
+  /** By fencer, the operations for which it runs an agent. */
+  private readonly switching = new Map<string, readonly string[]>();
 
   constructor(private readonly node: string) {}
 
@@ -37,7 +42,11 @@ export class Peers {
 
   regroup(nodes: readonly string[], joined: readonly string[]): void {
     this.group = nodes;
-    for (const peer of joined) this.missed.delete(peer);
+    for (const peer of joined) {
+      this.missed.delete(peer);
+      this.switching.delete(peer);
+      this.newcomers.add(peer);
+    }
     this.awaited = (this.awaited ?? nodes).filter((peer) => peer !== this.node && nodes.includes(peer));
   }
 
@@ -46,8 +55,12 @@ export class Peers {
     if (!this.sendsHeartbeats.has(peer)) this.sendsHeartbeats.set(peer, false);
   }
 
-  /** @param boot undefined from a build that sends none */
-  historyReceived(from: string, boot: string | undefined, sendsHeartbeats: boolean): void {
+  historyReceived(
+    from: string,
+    { boot, sendsHeartbeats = false, switching = [] }: Message & { kind: 'history' },
+  ): void {
+    this.newcomers.delete(from);
+    this.switching.set(from, switching);
     this.boots.set(from.toLowerCase(), boot);
     this.sendsHeartbeats.set(from, sendsHeartbeats);
     this.awaited = this.awaited?.filter((peer) => peer !== from);
@@ -55,6 +68,7 @@ export class Peers {
 
   /** @param isFencingPending heartbeats are exchanged only then, and while histories are awaited */
   schedule(isFencingPending: boolean, now: number): void {
+    if (!isFencingPending) this.newcomers.clear();
     if (isFencingPending || this.awaited?.length) this.deadline ??= now + HEARTBEAT_INTERVAL_MS;
     else this.deadline = undefined;
   }
@@ -72,6 +86,16 @@ export class Peers {
   /** Until then, an empty list of pending actions means "not known yet". */
   get haveSentHistory(): boolean {
     return this.awaited?.length === 0;
+  }
+
+  /** Until then, a peer may know that a pending operation has ended, or may be running an agent for it. */
+  get areInSync(): boolean {
+    return this.haveSentHistory && !this.group.some((peer) => this.newcomers.has(peer) && !this.isSilent(peer));
+  }
+
+  /** Whether a responsive fencer runs an agent that may still switch the operation's target off. */
+  isSwitching(operation: string): boolean {
+    return this.fencers.some((peer) => this.switching.get(peer)?.includes(operation));
   }
 
   bootOf(node: string): string | undefined {

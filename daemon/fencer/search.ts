@@ -1,5 +1,13 @@
 import { WATCHDOG_AGENT } from '../../cib/options/watchdog.js';
-import { type Device, hostCheck, includesName, listsStatically, readTargets, supports } from './device.js';
+import {
+  type Device,
+  hostCheck,
+  includesName,
+  lacksHostArgument,
+  listsStatically,
+  readTargets,
+  supports,
+} from './device.js';
 import { isEligible, type LocalDevices, type LocalOutput } from './local.js';
 
 /** How long the output of a device's `list` is cached. */
@@ -41,11 +49,11 @@ export function findDevices(
     if (--missing === 0) found([...local.devices.keys()].filter((one) => able.has(one)));
   };
   if (devices.length === 0) found([]);
-  for (const device of devices) {
+  const check = (device: Device, now: number): void => {
     const eligibility = checkEligibility(device, node, query, now);
     if (eligibility.kind === 'known') {
       record(device.id, eligibility.can, eligibility.why);
-      continue;
+      return;
     }
     const question = {
       action: eligibility.action,
@@ -66,6 +74,18 @@ export function findDevices(
       ({ status, exitStatus, output }) => answered(status === 'done' ? exitStatus : -1, output),
       now,
     );
+  };
+  for (const device of devices) {
+    const { id, agent } = device;
+    const isExcluded = hostCheck(device) === 'static-list' && !listsStatically(device, target);
+    const checkAgain = (later: number) => {
+      const current = local.devices.get(id);
+      if (current) check(current, later);
+      else record(id, false, 'Device was removed');
+    };
+    if (!isExcluded && (local.agents.isAwaited(agent) || lacksHostArgument(device, target)))
+      local.agents.read(agent, checkAgain);
+    else check(device, now);
   }
 }
 

@@ -10,6 +10,7 @@ const DEVICE = {
   id: 'string',
   isVerified: 'boolean',
   supportsOn: 'boolean',
+  staysOff: maybe('boolean'),
   unfences: 'boolean',
   actions: { on: TERMS, off: TERMS, reboot: TERMS },
 } as const;
@@ -30,6 +31,8 @@ export const FENCER_PROTOCOL: GroupProtocol<Message> = {
       history: {
         entries: [{ operation: OPERATION, owner: 'string', mergedInto: maybe('string'), action: FENCING_ACTION }],
         boot: maybe('string'),
+        serial: maybe('number'),
+        switching: maybe(['string']),
         sendsHeartbeats: maybe('boolean'),
       },
       'forget-history': { target: maybe('string') },

@@ -119,7 +119,7 @@ export class Cluster {
       write: async (write) => void (await status.call(writeRequest(write))),
     });
     const fencer = await FencerTwin.start(host, membership.connect(id, 3), random, this.power);
-    await fencer.configure([{ id: 'power', agent: 'fence_power', parameters: { pcmk_host_check: 'none' } }], []);
+    fencer.configure([{ id: 'power', agent: 'fence_power', parameters: { pcmk_host_check: 'none' } }], []);
     const executor = executorDriver(name, host, { random, reality, fault: () => false });
     const scheduler = new SchedulerService(new SavedInputs('/nonexistent'), log);
     const fencerClient = fencerOver(connectTo(fencer.driver, host));

@@ -48,7 +48,7 @@ class Story {
       { target: { kind: 'name', name: target } as const, index: 1, devices: ['left', 'right'] },
       { target: { kind: 'name', name: target } as const, index: 2, devices: ['other'] },
     ]);
-    await twin.configure(DEVICES, levels);
+    twin.configure(DEVICES, levels);
     twin.client('watcher').onEvent((event) => {
       if (event.kind === 'fenced') this.check(event.action);
     });

@@ -34,6 +34,7 @@ export class PowerTwin {
   readonly switched: { readonly target: string; readonly action: string; readonly at: number }[] = [];
   /** Milliseconds between switching and answering, where a scenario sets them. */
   answerDelay: number | undefined;
+  maxSwitchingMs = 2000;
   onSwitchedOn = (_target: string): void => {};
   /** @returns whether the target loses power */
   switch = (_device: string, action: string, _target: string): boolean => action !== 'on';
@@ -64,7 +65,7 @@ export class PowerTwin {
         });
       return answer(1, timeout, 'timeout');
     }
-    const delay = random.between(10, 2000);
+    const delay = random.between(10, this.maxSwitchingMs);
     if (random.chance(failing)) return answer(1, delay);
     // The node is off before the device says so.
     host.after(delay, () => {
@@ -105,9 +106,9 @@ export class FencerTwin {
     devices: readonly FencingDevice[],
     levels: readonly FencingLevel[],
     watchdog?: Configuration['watchdog'],
-  ): Promise<void> {
+  ): void {
     const configuration: Configuration = { devices, levels, watchdog, hasAttribute: () => false };
-    return this.driver.configure(configuration);
+    this.driver.configure(configuration);
   }
 
   /** As the controller and tools see it. */

@@ -3,6 +3,7 @@ import type { Fencer, FencingAction, FencingRequest } from '../../clients/fencer
 import type { Log } from '../../host/logging/log.js';
 import type { Clock } from '../../host/time/clock.js';
 
+/** Reconnection has no limit, and a request has no timeout here, so both outlast a stall of the cluster layer. */
 const RECONNECT_INTERVAL_MS = 1000;
 
 interface LinkHost {

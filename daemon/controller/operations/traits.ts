@@ -1,7 +1,7 @@
 import { isTrue } from '../../../cib/options/boolean.js';
 import { CibError } from '../../../cib/result/error.js';
-import { parseXml } from '../../../cib/xml/parse.js';
-import { withoutDoctype } from '../../agents/doctype.js';
+import type { Element } from '../../../cib/xml/element.js';
+import { parseAgentXml } from '../../agents/metadata-xml.js';
 
 /** What the history of a resource needs to know of its agent. */
 export interface AgentTraits {
@@ -20,9 +20,9 @@ const USUAL_SECRETS = new Set(['password', 'passwd', 'user']);
 
 /** Read them from an agent's metadata; what cannot be read has none. */
 export function readTraits(metadata: string): AgentTraits {
-  let root: ReturnType<typeof parseXml>;
+  let root: Element;
   try {
-    root = parseXml(withoutDoctype(metadata));
+    root = parseAgentXml(metadata);
   } catch (error) {
     if (error instanceof CibError) return NO_TRAITS;
     throw error;

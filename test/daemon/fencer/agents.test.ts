@@ -21,6 +21,11 @@ t.test('metadata is requested on standard input, or else by option', async (t) =
   for (const agent of [byInput, byOption]) t.match(await agents.describe(agent), { actions: ['reboot'] });
 });
 
+t.test('a blank line may precede the metadata', async (t) => {
+  const agent = install('fence_blank', `echo; echo '<?xml version="1.0"?>'; ${METADATA}`);
+  t.match(await agents.describe(agent), { actions: ['reboot'] });
+});
+
 t.test('an empty answer is not cached', async (t) => {
   const agent = install('fence_mute', `[ ! -e $0.well ] || ${METADATA}`);
   t.equal(await agents.describe(agent), undefined);

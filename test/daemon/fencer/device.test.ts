@@ -35,9 +35,19 @@ t.test('what an agent is told', async (t) => {
   const rows: [parameters: Record<string, string>, told: Record<string, string>][] = [
     [
       { ip: '::1', pcmk_host_list: 'n1', action: 'off' },
-      { action: 'reboot', nodename: 'n1', port: 'n1', ip: '::1' },
+      { action: 'off', nodename: 'n1', port: 'n1', ip: '::1' },
     ],
     [{ pcmk_host_map: 'n1:7' }, { action: 'reboot', nodename: 'n1', port: '7' }],
+    [{ action: 'status' }, { action: 'reboot', nodename: 'n1', port: 'n1' }],
+    [
+      { action: 'off', pcmk_reboot_action: 'cycle' },
+      { action: 'cycle', nodename: 'n1', port: 'n1' },
+    ],
+    [{ nodename: 'private' }, { action: 'reboot', nodename: 'private', port: 'n1' }],
+    [
+      { pcmk_host_argument: 'nodename', pcmk_host_map: 'n1:7' },
+      { action: 'reboot', nodename: '7' },
+    ],
     [{ port: 'fixed' }, { action: 'reboot', nodename: 'n1', port: 'fixed' }],
     [
       { pcmk_host_argument: 'id', id: 'dynamic' },

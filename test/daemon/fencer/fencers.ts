@@ -76,6 +76,7 @@ export class Fencers {
     const driver = await FencerDriver.start({
       membership: this.membershipOf(id),
       clock: this.host.clock,
+      followsCib: true,
       log: () => {},
       random: () => 0.999,
       uuid: () => `operation${++this.operations}`,
@@ -91,7 +92,7 @@ export class Fencers {
 
   configure(setup: Setup): void {
     for (const [id, driver] of this.drivers)
-      void driver.configure(
+      driver.configure(
         readConfiguration(parseXml(cibOf(setup)), { node: `n${id}`, now: Date.UTC(2026, 0), watchdogSeconds: 5 }),
       );
   }

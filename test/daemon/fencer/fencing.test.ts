@@ -116,7 +116,7 @@ for (const { name, devices, levels = [], request = {}, runs, ends } of CASES) {
 }
 
 t.test(
-  'unfencing waits for a changed configuration, but not for ever, and is by all devices that provide it',
+  'unfencing waits for a changed configuration, however slow, and is by all devices that provide it',
   async (t) => {
     const { clock, timeline } = new Host(new Timeline());
     const ran: string[] = [];
@@ -139,8 +139,8 @@ t.test(
     const started = ['a', 'b'].map((id) => ({ id, agent: 'fence_x', parameters: { pcmk_host_list: 'me' } }));
     const devices = started.map((one) => ({ ...one, parameters: { ...one.parameters, provides: 'unfencing' } }));
     const configure = () => driver.configure({ devices, levels: [], watchdog: undefined, hasAttribute: () => false });
-    t.same(await unfenceDuring(new Promise<void>((read) => clock.after(500, read)).then(configure)), ['a', 'b']);
+    t.same(await unfenceDuring(new Promise<void>((read) => clock.after(4000, read)).then(configure)), ['a', 'b']);
     for (const device of started) await driver.ask({ kind: 'register', device }, 'test');
-    t.same(await unfenceDuring(new Promise(() => {})), ['a', 'b']);
+    t.same(await unfenceDuring(Promise.resolve()), ['a', 'b'], 'a failed reading keeps the old devices');
   },
 );

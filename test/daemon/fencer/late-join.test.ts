@@ -39,8 +39,8 @@ t.test('a merged operation is answered, because its owner may not have merged it
 });
 
 t.test('a new fencer lists the pending actions only once it has the histories of its peers', async (t) => {
-  const history = (from: string, boot?: string): FencerEvent => {
-    return { kind: 'message', from, message: { kind: 'history', entries: [], boot } };
+  const history = (from: string, boot?: string, serial?: number): FencerEvent => {
+    return { kind: 'message', from, message: { kind: 'history', entries: [], boot, serial } };
   };
   const isAnsweredAfter = (events: readonly (FencerEvent | Tick)[]): boolean => {
     const core = new FencerCore({ node: 'n2', boot: 'own', now: () => 0, random: () => 0 });
@@ -56,9 +56,7 @@ t.test('a new fencer lists the pending actions only once it has the histories of
   t.ok(isAnsweredAfter([history('n1', 'one'), { kind: 'group', nodes: ['n1', 'n2'], joined: [], left: ['n3'] }]));
   t.notOk(isAnsweredAfter([history('n1')]), 'an older build may have just booted, and know nothing');
   const intervals = (count: number) =>
-    Array(count)
-      .fill([{ kind: 'tick' }, history('n2', 'own')])
-      .flat();
+    Array.from({ length: count }, (_, at) => [history('n2', 'own', at + 1), { kind: 'tick' } as const]).flat();
   t.notOk(isAnsweredAfter(Array(20).fill({ kind: 'tick' })), 'delivery is stalled');
   t.notOk(isAnsweredAfter(intervals(4)));
   t.ok(isAnsweredAfter(intervals(5)), 'a peer may hang, or be an older build with nothing to send');

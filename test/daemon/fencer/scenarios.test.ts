@@ -20,6 +20,8 @@ const noteHistory = (fencers: Fencers, node: number, target?: string) =>
     `history [${(fencers.ask({ kind: 'history', target }, node) as FencingAction[]).map(({ state }) => state)}]`,
   );
 const DYNAMIC = { pcmk_host_check: 'dynamic-list', lists: 'n3' };
+const bothSupplies = (at: number, node = 'n1'): string =>
+  `${['a off', 'b off', 'a on', 'b on'].map((run) => `${at} ${node} ${run} n3`).join(', ')}, ${at} success`;
 const AT_ONCE = '0 n1 a reboot n3, 0 success';
 
 const SCENARIOS: Readonly<Record<string, Scenario>> = {
@@ -175,7 +177,64 @@ const SCENARIOS: Readonly<Record<string, Scenario>> = {
         new Promise((resolve) => fencers.at(agent === 'fence_b' ? 9 : 0, () => resolve(TRAITS)));
       fencers.configure({ devices: { a: {}, b: {} }, levels: ['a,b'] });
     },
-    events: '0 failed',
+    events: bothSupplies(9),
+  },
+  'a new fencer orders nothing before it has the levels': {
+    up: [2],
+    devices: { a: {}, b: {} },
+    levels: ['a,b'],
+    act(fencers) {
+      void fencers.start(1);
+      fencers.at(9, () => fencers.configure({ devices: { a: {}, b: {} }, levels: ['a,b'] }));
+    },
+    events: bothSupplies(9, 'n2'),
+  },
+  'and fails if it never gets them': {
+    up: [2],
+    devices: { a: {} },
+    act: (fencers) => fencers.start(1),
+    events: '24 failed',
+  },
+  'an edit waits for no metadata': {
+    devices: { a: { pcmk_host_map: 'n3:1' } },
+    act(fencers) {
+      fencers.describe = () => new Promise(() => {});
+      fencers.configure({ devices: { a: { pcmk_host_map: 'n3:2' }, other: { pcmk_host_list: 'n2' } } });
+    },
+    events: '0 n1 a reboot 2, 0 success',
+  },
+  'without metadata a host map is not ignored, and a reboot stays a reboot': {
+    act(fencers) {
+      fencers.describe = async () => undefined;
+      fencers.configure({
+        devices: { a: { pcmk_host_map: 'n3:1' }, b: { pcmk_host_map: 'n3:2', pcmk_host_argument: 'plug' } },
+      });
+    },
+    events: '1 n1 b reboot 2, 1 success',
+  },
+  'devices that are banned from the owner turn the target on again': {
+    up: [1, 2],
+    devices: { a: {}, b: {} },
+    levels: ['a,b'],
+    constraints: ban('a', 'n1') + ban('b', 'n1'),
+    events: bothSupplies(0, 'n2'),
+  },
+  'unless they are configured to stay off': {
+    up: [1, 2],
+    devices: { a: { action: 'off' }, b: { pcmk_reboot_action: 'off' } },
+    levels: ['a,b'],
+    constraints: ban('a', 'n1') + ban('b', 'n1'),
+    events: '0 n2 a off n3, 0 n2 b off n3, 0 success',
+  },
+  'slow devices all turn the target on again': {
+    devices: { a: { takes_off: '18', takes_on: '18' }, b: { takes_off: '18' } },
+    levels: ['a,b'],
+    events: '0 n1 a off n3, 18 n1 b off n3, 36 n1 a on n3, 54 n1 b on n3, 54 success',
+  },
+  'an operation does not time out while its agent runs': {
+    devices: { a: { takes_reboot: '18' } },
+    act: (fencers) => fencers.fence({ target: 'x' }),
+    events: '0 n1 a reboot x, 18 n1 a reboot n3, 18 success, 36 success',
   },
   'requests of two nodes are merged, though their clients have one name': {
     up: [1, 2],

@@ -21,6 +21,8 @@ export interface Features {
   readonly levels: readonly (readonly string[])[];
   /** Parameters of the device `fence`. */
   readonly device: Settings;
+  /** The longest that a fence agent takes to print its metadata, and to switch. */
+  readonly fenceAgentMs: { readonly metadata: number; readonly switching: number };
   readonly hasQdevice: boolean;
   /** The nodes that speak only protocol 1 at first. */
   readonly oldNodes: readonly string[];
@@ -66,6 +68,7 @@ export const PLAIN: Features = {
   fencing: 'power',
   levels: [],
   device: {},
+  fenceAgentMs: { metadata: 0, switching: 2000 },
   hasQdevice: false,
   oldNodes: [],
   clockOffsets: [],
@@ -90,7 +93,7 @@ export const PLAIN: Features = {
 };
 
 const TOPOLOGIES: Readonly<Record<Features['fencing'], readonly Features['levels'][]>> = {
-  power: [[], [], [], [], [], [OUTLETS], [['fence'], OUTLETS], [OUTLETS, ['fence']]],
+  power: [[], [], [], [], [OUTLETS], [OUTLETS], [['fence'], OUTLETS], [OUTLETS, ['fence']]],
   watchdog: [[], [], [['fence'], ['watchdog']]],
   disk: [[]],
   none: [[]],
@@ -139,6 +142,7 @@ export function drawFeatures(random: Random, hasFencing: boolean): Features {
   const policies = ['stop', 'fence', 'freeze', isPromotable ? 'demote' : 'stop'] as const;
   return {
     ...hardware,
+    fenceAgentMs: { metadata: random.pick([0, 5000, 15_000]), switching: random.pick([2000, 2000, 8000]) },
     isGrouped: random.chance(0.5),
     clone: random.chance(0.2) ? draw({ ...CLONE_CHOICES, ...SHARED_CLONE_CHOICES }) : undefined,
     instances: hasFencing && random.chance(0.15) ? drawInstances(random) : undefined,

@@ -208,12 +208,18 @@ export class Machine {
 
   private async runFencer(process: Process, pid: number): Promise<Service> {
     const { site, node } = this;
-    const { fencing, cib } = site.configuration;
+    const { fencing, cib, fenceAgentMs } = site.configuration;
+    const traits = fencing === 'disk' ? { ...TRAITS, unfences: true, onTarget: ['on'] } : TRAITS;
     await this.requireCib(process, 'pacemaker-fenced');
     const membership = this.membership(process, pid);
     const fencer = await FencerTwin.start(process, membership, site.random, site.power, {
-      describe: async () => (fencing === 'disk' ? { ...TRAITS, unfences: true, onTarget: ['on'] } : TRAITS),
+      async describe() {
+        if (fenceAgentMs.metadata > 0)
+          await new Promise<void>((done) => process.after(site.random.between(0, fenceAgentMs.metadata), done));
+        return traits;
+      },
       boot: this.isOld ? undefined : this.bootId,
+      followsCib: true,
       panic: () => this.panic(),
       log(level, text) {
         if (level !== 'info' && !process.hasCrashed) site.note(`${node.name} fencer ${level}: ${text}`);
@@ -223,7 +229,9 @@ export class Machine {
     // Operators change nothing that concerns the fencer, so it reads the initial CIB.
     const nodes = site.hosts.map(({ id, name }) => `<node id="${id}" uname="${name}"/>`);
     const reader = { node: node.name, now: process.clock.now(), watchdogSeconds: this.watchdogSeconds };
-    await fencer.driver.configure(readConfiguration(parseXml(cib.replace('<nodes>', `$&${nodes.join('')}`)), reader));
+    const configuration = readConfiguration(parseXml(cib.replace('<nodes>', `$&${nodes.join('')}`)), reader);
+    // It accepts requests before it has read the CIB.
+    process.after(site.random.between(0, fenceAgentMs.metadata / 3), () => fencer.driver.configure(configuration));
     return fencer.driver;
   }
 

@@ -13,6 +13,8 @@ const NEWER_FIELDS = new Set([
   'isConfirmation',
   'hasRestarted',
   'sendsHeartbeats',
+  'switching',
+  'staysOff',
 ]);
 const EXTENDED_GROUPS = /controller|fencer/;
 

@@ -6,6 +6,7 @@ import { Run } from './run.js';
 import { AVAILABILITY } from './scenarios/availability.js';
 import { FENCER } from './scenarios/fencer.js';
 import { FENCING } from './scenarios/fencing.js';
+import { LATE_FENCING } from './scenarios/late-fencing.js';
 import { LIMITS } from './scenarios/limits.js';
 import { OPERATIONS } from './scenarios/operations.js';
 import { REMOTE_NODES } from './scenarios/remote-nodes.js';
@@ -18,6 +19,7 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
   ...REMOTE_NODES,
   ...FENCING,
   ...FENCER,
+  ...LATE_FENCING,
   ...OPERATIONS,
   ...AVAILABILITY,
   ...RESPAWN,

@@ -99,6 +99,7 @@ export class Site {
       isQuorate: (members) => this.isQuorate(members),
     });
     this.power = new PowerTwin(this.random, this.switchFaults, (name) => this.onFenced(name));
+    this.power.maxSwitchingMs = features.fenceAgentMs.switching;
     this.power.switch = (device, action, target) => this.outlets.switch(device, action, target);
     this.reality.onChange(() => this.followContainer());
     // `requires=unfencing` is the default of all but fence devices, and is never drawn.

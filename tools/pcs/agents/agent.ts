@@ -2,6 +2,7 @@ import { FENCING_PARAMETERS } from '../../../cib/options/fencing.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { AgentMetadata, Parameter } from '../../../daemon/agents/metadata.js';
 import { type AgentName, agentText } from '../../../daemon/agents/name.js';
+import { parseMetadata } from '../../../daemon/agents/parse-metadata.js';
 import type { PcsContext } from '../cli/context.js';
 import { runTool } from '../system/tool.js';
 
@@ -48,8 +49,7 @@ export async function readAgent(context: PcsContext, name: AgentName): Promise<A
   if (status !== 0) return invalid(complaints.trim());
   let metadata: AgentMetadata;
   try {
-    const { parseMetadata } = await import('../../../daemon/agents/parse-metadata.js');
-    metadata = parseMetadata(output.trim());
+    metadata = parseMetadata(output);
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
     return invalid(error.message);

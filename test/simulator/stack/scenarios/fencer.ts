@@ -28,7 +28,7 @@ function reportUnwatched({ site }: Run, victim: Member): void {
   const cib = site.configuration.cib.replace('<nodes>', `$&${nodes.join('')}`);
   for (const { node, fencer, system } of site.machines.values()) {
     const reader = { node: node.name, now: system.clock.now(), watchdogSeconds: SBD_WATCHDOG_TIMEOUT_MS / 1000 };
-    void fencer?.configure(readConfiguration(parseXml(cib), reader));
+    fencer?.configure(readConfiguration(parseXml(cib), reader));
   }
 }
 

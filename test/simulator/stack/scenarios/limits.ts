@@ -3,55 +3,9 @@
 import assert from 'node:assert/strict';
 import type { Member } from '../../../../daemon/clients/membership/membership.js';
 import { REMOTE } from '../configuration.js';
-import type { Features } from '../features.js';
-import type { Machine } from '../machine.js';
 import { move, remove, standby, targetRole } from '../operator.js';
 import type { Run } from '../run.js';
 import { after, place, rolesOf, type Scenario } from './steps.js';
-
-const ORDER = /Requesting that (\w+) perform 'reboot'/;
-
-/** @returns the node that has just been ordered to run the fence device */
-async function untilOrdered(run: Run): Promise<Machine> {
-  const { site } = run;
-  const start = site.log.length;
-  const delegate = () => ORDER.exec(site.log.slice(start).join('\n'))?.[1];
-  await run.pass(20_000, () => delegate() !== undefined);
-  return site.machineOf(delegate() ?? '') as Machine;
-}
-
-function untilAgentRuns(run: Run): Promise<void> {
-  const { power } = run.site;
-  const runAgent = power.run.bind(power);
-  let hasBegun = false;
-  power.run = (...args) => {
-    hasBegun = true;
-    return runAgent(...args);
-  };
-  return run.pass(20_000, () => hasBegun);
-}
-
-const pauseDuringFencing = (device: Features['device'], untilPause: (run: Run) => Promise<void>): Scenario => ({
-  features: { device },
-  violation: /healthy node\d was fenced/,
-  async play(run) {
-    const { site, faults } = run;
-    const [, , victim] = rolesOf(site);
-    faults.crash(victim.name);
-    const paused = await untilOrdered(run);
-    await untilPause(run);
-    run.oracle.fencing.blame(paused.node.name);
-    for (const process of paused.all) process.freeze();
-    site.rewire();
-    // The others cannot switch the paused host off.
-    site.switchFaults.failing = 1;
-    site.boot(victim);
-    await run.until('the target has rejoined', () => site.isServing(victim.name));
-    site.switchFaults.failing = 0;
-    for (const process of paused.all) process.thaw();
-    await run.pass(5000);
-  },
-});
 
 /** The device takes the victim's disk, but reports a failure. */
 async function revokeUnreported(run: Run, victim: Member): Promise<void> {
@@ -70,41 +24,6 @@ async function revokeUnreported(run: Run, victim: Member): Promise<void> {
 }
 
 export const LIMITS: Readonly<Record<string, Scenario>> = {
-  'a host that is paused during a fencing delay fences a target that has rejoined': pauseDuringFencing(
-    { pcmk_delay_base: '8s' },
-    (run) => run.pass(4000),
-  ),
-  'a host that is paused while its fence agent runs fences a target that has rejoined': pauseDuringFencing(
-    {},
-    untilAgentRuns,
-  ),
-  'a fence agent that outlives the node that ordered it fences a target that has rejoined': {
-    features: { nodes: 5 },
-    violation: /healthy node\d was fenced/,
-    async play(run) {
-      const { site, faults } = run;
-      const [dc, , victim] = rolesOf(site);
-      const runAgent = site.power.run.bind(site.power);
-      let switchOff: (() => void) | undefined;
-      site.power.run = (agent, host) => {
-        if (agent.parameters['nodename'] !== victim.name || switchOff) return runAgent(agent, host);
-        const delegate = ORDER.exec(site.log.findLast((line) => ORDER.test(line)) ?? '')?.[1];
-        if (delegate === dc.name) return Promise.resolve({ status: 'done', exitStatus: 1, reason: '', output: '' });
-        return new Promise((resolve) => {
-          switchOff = () => resolve(runAgent(agent, host));
-        });
-      };
-      faults.crash(victim.name);
-      await run.until('the agent runs', () => switchOff !== undefined);
-      site.boot(victim);
-      await run.pass(5000);
-      assert(!site.isServing(victim.name), 'the target waits while its fencing is pending');
-      faults.crash(dc.name);
-      await run.pass(15_000);
-      switchOff?.();
-      await run.pass(5000);
-    },
-  },
   'a resource restarts when its destination fails before it has moved': {
     violation: /healthy a restarts on node\d/,
     async play(run) {

@@ -1,0 +1,70 @@
+import type { DeviceResult } from '../clients/fencer/fencer.js';
+import type { LocalDevices, LocalOutput } from './local.js';
+import type { Message, Operation, Order } from './messages.js';
+import type { Readiness } from './readiness.js';
+import { type DeviceQuery, findDevices } from './search.js';
+
+export interface DelegateHost extends Pick<LocalOutput, 'log'> {
+  readonly node: string;
+  /** The time of the current step, for work that began in an earlier one. */
+  now(): number;
+  send(message: Message): void;
+}
+
+/** A fencer's part in any owner's operations: it answers device queries and performs orders. */
+export class Delegate {
+  /** Orders that wait for the configuration or a device search. */
+  private readonly waiting = new Set<Order>();
+
+  constructor(
+    private readonly local: LocalDevices,
+    private readonly readiness: Readiness,
+    private readonly host: DelegateHost,
+  ) {}
+
+  find(query: DeviceQuery, found: (ids: readonly string[]) => void): void {
+    const { node, log, now } = this.host;
+    this.readiness.whenCurrent(() => findDevices(this.local, node, query, log, now(), found));
+  }
+
+  answerQuery(operation: Operation): void {
+    const { id, target, action } = operation;
+    this.find(operation, (ids) => {
+      const devices = ids.flatMap((device) => this.local.describe(device, action, target) ?? []);
+      this.host.send({ kind: 'capable', id, devices });
+    });
+  }
+
+  perform(order: Order, client: string): void {
+    const { device, target } = order;
+    this.waiting.add(order);
+    if (device !== undefined) {
+      this.readiness.whenCurrent(() => this.begin(order, client, this.local.devices.has(device) ? [device] : []));
+      return;
+    }
+    this.find(order, (ids) => {
+      this.host.log('info', `Found ${ids.length} matching device${ids.length === 1 ? '' : 's'} for target '${target}'`);
+      this.begin(order, client, ids);
+    });
+  }
+
+  private begin(order: Order, client: string, ids: readonly string[]): void {
+    if (!this.waiting.delete(order)) return;
+    const { id, target, action, device, timeout, delay } = order;
+    const done = (result: DeviceResult, used?: string) =>
+      this.host.send({ kind: 'performed', id, result, device: device ?? used });
+    if (ids.length > 0) {
+      this.local.start({ target, action, timeout, delay, client, operation: id }, ids, done, this.host.now());
+      return;
+    }
+    const reason =
+      device === undefined ? `No device configured for target '${target}'` : `Requested device '${device}' not found`;
+    done({ status: 'noFenceDevice', exitStatus: 1, reason, output: '' });
+  }
+
+  /** Drop an operation's fencing that has not begun: it would hit a node that may be back by then. */
+  cancel(operation: string): void {
+    for (const order of this.waiting) if (order.id === operation && order.action !== 'on') this.waiting.delete(order);
+    this.local.cancel(operation, this.host.now());
+  }
+}

@@ -1,0 +1,61 @@
+import { earliest } from '../host/machine.js';
+import { type AgentTraits, UNKNOWN_AGENT } from './device.js';
+
+/** The first and the longest wait before unreadable metadata is read again. Agents are local, so stalls do not matter. */
+const RETRY_DELAY_MS = 10_000;
+const MAX_RETRY_DELAY_MS = 160_000;
+
+/** Read an agent's metadata. The result arrives as a `described` event. */
+export interface Describe {
+  readonly kind: 'describe';
+  readonly agent: string;
+}
+
+type Waiter = (now: number) => void;
+
+/** The metadata of the fence agents in use. A slow agent delays only its own devices, and only the first time. */
+export class AgentCatalog {
+  private readonly traits = new Map<string, AgentTraits>();
+  private readonly readings = new Map<string, Waiter[]>();
+  private readonly retries = new Map<string, { readonly delay: number; at: number | undefined }>();
+
+  constructor(private readonly emit: (effect: Describe) => void) {}
+
+  traitsOf(agent: string): AgentTraits {
+    return this.traits.get(agent) ?? UNKNOWN_AGENT;
+  }
+
+  /** Whether the first attempt to read it is still running. */
+  isAwaited(agent: string): boolean {
+    return !this.traits.has(agent);
+  }
+
+  /** Earlier metadata stays in use meanwhile. */
+  read(agent: string, ...waiters: Waiter[]): void {
+    if (!this.readings.has(agent)) this.emit({ kind: 'describe', agent });
+    this.readings.set(agent, [...(this.readings.get(agent) ?? []), ...waiters]);
+  }
+
+  /** @param traits undefined after a failure @returns the callbacks that waited for this agent */
+  described(agent: string, traits: AgentTraits | undefined, now: number): readonly Waiter[] {
+    const waiters = this.readings.get(agent) ?? [];
+    const delay = Math.min(2 * (this.retries.get(agent)?.delay ?? RETRY_DELAY_MS / 2), MAX_RETRY_DELAY_MS);
+    this.readings.delete(agent);
+    this.traits.set(agent, traits ?? this.traitsOf(agent));
+    if (traits) this.retries.delete(agent);
+    else this.retries.set(agent, { delay, at: now + delay });
+    return waiters;
+  }
+
+  get deadline(): number | undefined {
+    return earliest(...[...this.retries.values()].map(({ at }) => at));
+  }
+
+  tick(now: number, isInUse: (agent: string) => boolean): void {
+    for (const [agent, retry] of this.retries) {
+      if (retry.at === undefined || retry.at > now) continue;
+      retry.at = undefined;
+      if (isInUse(agent)) this.read(agent);
+    }
+  }
+}
