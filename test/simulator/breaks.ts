@@ -60,7 +60,7 @@ export const BREAKS: readonly Break[] = [
     from: "this.machine.post({ kind: 'survivor-found', survivor });",
     to: '',
     violation: /runs on \w+ and/,
-    seed: 1001,
+    seed: 23,
   },
   {
     name: 'a lost result is not followed by a probe',

@@ -81,13 +81,14 @@ export function races(site: Site, faults: Faults, node: Member): Record<string, 
 }
 
 /** While the DC waits for an idle node to respawn its daemons, the busy one can rejoin unfenced. */
-function loseExecutors(site: Site, faults: Faults, resource: string, other: Member): void {
+export function loseExecutors(site: Site, faults: Faults, resource: string, other: Member): void {
   const { random, timeline } = site;
   const action = resource === 'vm' ? 'migrate_to' : random.pick(['start', 'start', 'stop']);
   faults.slowDown(resource, action, (place) => {
-    void site.change(site.dc, move(resource, random.pick(site.nodelist)));
+    void site.change(site.dc, move(resource, random.pick(site.nodelist.filter(({ name }) => name !== place))));
     timeline.after(random.between(0, 2000), () => {
-      for (const name of new Set([other.name, place])) faults.killExecutor(name);
+      const idle = random.shuffle(site.nodelist).find((node) => node.name !== place && node !== site.dc?.node);
+      for (const name of new Set([idle?.name ?? place, place])) faults.killExecutor(name);
     });
   });
   void site.change(site.dc, resource === 'vm' ? move(resource, other) : parameter(resource, random.below(100)));

@@ -10,6 +10,7 @@ import type { Machine } from './machine.js';
 import { cleanUp, clearFailCounts, clusterOption, metaAttributes, replaceExtra, standby, ticket } from './operator.js';
 import { Oracle } from './oracle.js';
 import { Outage } from './outage.js';
+import { loseExecutors } from './races.js';
 import { Remedies } from './remedies.js';
 import { Site } from './site.js';
 import { readStatus } from './status.js';
@@ -96,6 +97,7 @@ export class Run {
     for (let burst = 0; burst < 2; burst++) {
       if (site.nodelist.length > 2 && !site.qdevice && random.chance(0.15)) await this.changeNodelist();
       if (choresOf(this).length > 0 && random.chance(0.3)) await this.doChore(random.pick(choresOf(this)));
+      if (site.configuration.agentsSurvive && random.chance(0.15)) await this.loseExecutors();
       // Without a pause, each fault follows some step of the reaction to the last one.
       const pause = random.pick([0, 0, 0, 1000, 5000, 25_000]);
       for (let count = 1 + random.below(7); count > 0; count--) {
@@ -110,6 +112,14 @@ export class Run {
       await this.recover();
     }
     await this.sufferOutage();
+  }
+
+  /** Amid other faults, the busy node is nearly always fenced before it can rejoin. */
+  private async loseExecutors(): Promise<void> {
+    const { site } = this;
+    site.note('*** executors die during a slow operation');
+    loseExecutors(site, this.faults, site.random.pick(site.configuration.exclusive), site.random.pick(site.nodelist));
+    await this.pass(QUIET_PERIOD_MS);
   }
 
   async doChore(chore: (run: Run) => Promise<void>): Promise<void> {
