@@ -15,6 +15,11 @@ export interface Survivor {
 
 /** How long a killed agent may take to exit. That depends on the local kernel only. */
 const EXIT_TIMEOUT_MS = 5000;
+/**
+ * How long the probes of other resources wait. It is well within the default `cluster-delay`: a probe that the DC gives
+ * up on would restart a healthy resource on another node.
+ */
+const PROBE_HOLD_MS = 30_000;
 const STOPPED: readonly number[] = [Exit.notRunning, Exit.notInstalled, Exit.invalidParameter];
 
 /** Whether an action can change a service even after the executor has exited. */
@@ -26,12 +31,16 @@ export class Survivors {
   private readonly awaited = new Map<Survivor, { readonly until: number; readonly mayKill: boolean }>();
   /** They have outlasted their timeout, and cannot or must not be killed. */
   private readonly overdue = new Set<Survivor>();
+  private holdsProbesUntil: number | undefined;
 
   get deadline(): number | undefined {
-    return this.awaited.size === 0 ? undefined : earliest(...[...this.awaited.values()].map(({ until }) => until));
+    return this.awaited.size === 0
+      ? undefined
+      : earliest(this.holdsProbesUntil, ...[...this.awaited.values()].map(({ until }) => until));
   }
 
   add(survivor: Survivor, now: number): void {
+    this.holdsProbesUntil = now + PROBE_HOLD_MS;
     this.awaited.set(survivor, { until: now + survivor.timeLeftMs, mayKill: survivor.isIdentified });
   }
 
@@ -42,6 +51,7 @@ export class Survivors {
 
   /** Applies their timeouts. @returns those to kill */
   expire(now: number): Survivor[] {
+    if ((this.holdsProbesUntil ?? 0) <= now) this.holdsProbesUntil = undefined;
     const expired = [...this.awaited].filter(([, { until }]) => until <= now);
     for (const [survivor, { mayKill }] of expired) {
       this.awaited.delete(survivor);
@@ -51,10 +61,11 @@ export class Survivors {
     return expired.filter(([, { mayKill }]) => mayKill).map(([survivor]) => survivor);
   }
 
-  /** Every probe waits, because the resource may have been renamed and other resources may be ordered after it. */
+  /** At first every probe waits, because the resource may have been renamed. */
   blocks(request: ResourceAction): boolean {
     if (this.awaited.size === 0) return false;
-    return isProbe(request.action, request.interval) || concerns(this.awaited.keys(), request);
+    const isHeldProbe = this.holdsProbesUntil !== undefined && isProbe(request.action, request.interval);
+    return isHeldProbe || concerns(this.awaited.keys(), request);
   }
 
   /** A resource does not count as stopped while an overdue agent may yet start it. */

@@ -133,7 +133,7 @@ export class Dc {
       log('warning', `Fencing/shutdown of node ${node.name} was not expected`);
       this.abort('Node failure');
       // The result of a running action may be lost, so recovery does not wait. If the node still rejoins first, its
-      // executor holds the probes until that action has ended.
+      // executor holds the probe until that action has ended.
       const mayReturn = node.controller === 'silent' || !this.mayBeBusy(node.name);
       if (mayReturn) awaitRespawn(node, this.host.now);
     }

@@ -250,3 +250,13 @@ t.test('an action that ends after its client has gone is listed as unreported', 
   core.step({ kind: 'ended', run: 2, outcome, startedAt: 1, endedAt: 1 }, 0);
   t.same(core.unreported, []);
 });
+
+t.test('a surviving start of minutes delays only its own probe for that long', async (t) => {
+  const core = new ExecutorCore();
+  const survivor = { action: action('start'), timeLeftMs: 600_000, isIdentified: true };
+  core.step({ kind: 'survivor-found', survivor }, 0);
+  for (const [call, resource] of ['r', 'other'].entries())
+    core.step({ kind: 'execute', call, client: CLIENT, action: action('monitor', { resource }), options: {} }, 0);
+  t.match(core.step({ kind: 'tick' }, 30_000), [{ action: { resource: 'other' } }]);
+  t.match(core.step({ kind: 'survivor-exited', survivor }, 300_000), [{ action: { resource: 'r' } }]);
+});
