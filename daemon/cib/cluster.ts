@@ -1,6 +1,7 @@
 import { CibError } from '../../cib/result/error.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import { RequestReader, writeRequest } from '../clients/cib/protocol.js';
+import { DeliveryClock } from '../clients/membership/delivery-clock.js';
 import type { GroupMember, MemberKey, Membership, MembershipView } from '../clients/membership/membership.js';
 import { type Agreement, MessageGroup } from '../clients/membership/messages.js';
 import type { Log } from '../host/logging/log.js';
@@ -13,6 +14,7 @@ import {
   type Ordered,
   type Ordering,
   type Peers,
+  TICK_MS,
 } from './ordering.js';
 import type { ReplicationEffect, ReplicationEvent } from './replication/events.js';
 import type { Presence, ReplicaDocument } from './replication/message.js';
@@ -45,6 +47,8 @@ class ClusterOrdering implements Ordering {
   private readonly own = new Map<number, Job>();
   private lastNumber = 0;
   private isCountDue = false;
+  private ticks = 0;
+  private readonly delivery = new DeliveryClock();
   private readonly group = new MessageGroup(CIB_PROTOCOL);
 
   constructor(
@@ -79,6 +83,10 @@ class ClusterOrdering implements Ordering {
     return this.replication.refusesChanges;
   }
 
+  get isStalled(): boolean {
+    return this.delivery.isStalled;
+  }
+
   get peers(): Peers | undefined {
     const { membership, replication } = this;
     if (!replication.isSynchronised) return undefined;
@@ -94,7 +102,9 @@ class ClusterOrdering implements Ordering {
 
   tick(): void {
     if (this.isCountDue) void this.countNodes();
-    this.step({ kind: 'tick' });
+    this.delivery.advance(++this.ticks * TICK_MS);
+    if (this.delivery.needsEcho(this.replication.isWaiting)) this.group.echo();
+    if (!this.isStalled) this.step({ kind: 'tick' });
   }
 
   leave(): void {
@@ -134,6 +144,7 @@ class ClusterOrdering implements Ordering {
       changed: (members, joined) => void joining.then(() => this.step({ kind: 'changed', members, joined })),
       received: (message, from) => void joining.then(() => this.step({ kind: 'received', message, from })),
       agreed: this.agreed,
+      echoed: () => this.delivery.echoed(),
     });
     Promise.all([announcing, joining]).catch((error: Error) => {
       this.log('error', `Could not join the CIB process group: ${error.message}`);

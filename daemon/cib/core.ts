@@ -135,7 +135,7 @@ export class Core {
         this.forget(event.client);
         break;
       case 'tick':
-        this.tick(event.now, event.leads, effects);
+        this.tick(event, effects);
     }
     this.proceed(effects);
     return effects;
@@ -435,11 +435,11 @@ export class Core {
     effects.push({ kind: 'stored', sequence: Math.max(this.saving, this.durable) });
   }
 
-  private tick(now: number, leads: boolean, effects: Effect[]): void {
+  private tick({ now, leads, isStalled }: Extract<Event, { kind: 'tick' }>, effects: Effect[]): void {
     if (this.broken && !this.failing)
       effects.push({ kind: 'probe', after: this.settings.replicated ? this.appended : this.durable });
     this.resumeJournal(effects);
-    if (this.settings.replicated) effects.push(...this.acknowledgements.tick(this.appended));
+    if (this.settings.replicated && !isStalled) effects.push(...this.acknowledgements.tick(this.appended));
     // While a request is being performed, the document may hold edits that validation will refuse.
     const canRevert = !this.performing && (!this.broken || this.settings.replicated);
     if (canRevert && this.pending && this.isOverdue(leads ? now : now - LEADER_TIMEOUT_MS) && !this.reverting) {

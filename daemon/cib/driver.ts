@@ -146,12 +146,12 @@ export class Driver {
   private doPeriodicWork(): void {
     this.writer.flush();
     this.ordering.tick();
-    const { leads, peers, refusesChanges } = this.ordering;
+    const { leads, peers, refusesChanges, isStalled = false } = this.ordering;
     for (const job of this.postponed.splice(0)) {
       if (refusesChanges) this.client(job.client)?.failed(job.id, new CibError('EROFS', TOO_FEW_DISKS));
       else this.ordering.submit(job);
     }
-    this.step({ kind: 'tick', now: this.world.now(), leads });
+    this.step({ kind: 'tick', now: this.world.now(), leads, isStalled });
     this.announce(this.dropped);
     this.announce(this.failedRollbacks);
     for (const request of peers ? storageNotices(this.document.element, peers, leads, this.core.storageFailure) : [])

@@ -50,7 +50,7 @@ export type Event =
   | { readonly kind: 'subscribe'; readonly client: number }
   | { readonly kind: 'gone'; readonly client: number }
   /** Time passes. `leads`: this node acts where one must act for all. */
-  | { readonly kind: 'tick'; readonly now: number; readonly leads: boolean };
+  | { readonly kind: 'tick'; readonly now: number; readonly leads: boolean; readonly isStalled?: boolean };
 
 export type Effect =
   /** One after the other; a request and an installation end with a `performed`. */

@@ -17,13 +17,12 @@ import { NewerFormat } from '../host/versions.js';
 import { clusterOrdering } from './cluster.js';
 import { Driver } from './driver.js';
 import { enforcingAgreements, standDown } from './exclusion.js';
+import { TICK_MS } from './ordering.js';
 import { serve } from './server.js';
 import { LIMITS, NAME, readOptions } from './settings.js';
 
 /** Owner of the CIB directory when root runs the daemon, so that Pacemaker can take it over. */
 const FILE_OWNER = 'hacluster';
-
-const TICK_MS = 1000;
 
 /** Whether `pacemakerd` has started this daemon, and not somebody who tries it out. */
 const isLaunched = (env: NodeJS.ProcessEnv): boolean => env['METRONOME_RUN'] !== undefined;

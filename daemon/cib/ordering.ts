@@ -2,6 +2,8 @@ import type { Request, Version } from '../../cib/operations/request.js';
 import { PROTOCOL_VERSIONS } from '../host/versions.js';
 import type { ReplicaDocument } from './replication/message.js';
 
+export const TICK_MS = 1000;
+
 /** A request on its way to being performed. */
 export interface Job {
   /** Client that waits for the reply, on this node; `NOBODY` here if the change comes from another. */
@@ -101,6 +103,8 @@ export interface Ordering {
   readonly protocol: number;
   /** A change of the configuration that is too early would be so for as long as some disk has failed. */
   readonly refusesChanges?: boolean;
+  /** The cluster layer delivers nothing, so no peer or disk can be blamed for a delay. */
+  readonly isStalled?: boolean;
   /** Absent for a daemon that is alone, or not synchronised. */
   readonly peers?: Peers | undefined;
 }

@@ -1,6 +1,7 @@
 import type { PeerWait } from '../../cib/document/blocks.js';
 import { FEATURE_SET } from '../../cib/document/empty.js';
 import type { FencingAction } from '../clients/fencer/fencer.js';
+import { DeliveryClock } from '../clients/membership/delivery-clock.js';
 import type { GroupMember, MembershipView } from '../clients/membership/membership.js';
 import { InvariantViolation, invariant } from '../host/invariant.js';
 import type { Log } from '../host/logging/log.js';
@@ -37,6 +38,7 @@ import type { GraphAction } from './transition/graph.js';
  */
 export class Controller implements Machine<ControllerEvent, ControllerEffect>, DcHost, Authority {
   state: ControllerState = 'S_STARTING';
+  /** The time of all timeouts. It stops while the cluster layer delivers nothing. */
   now = 0;
   startedAt = Number.POSITIVE_INFINITY;
   /** This node may be running resources, or has executed an action for a quorate partition. */
@@ -60,6 +62,8 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
   readonly requests = new ClientRequests(this);
   readonly announcements = new MigrationAnnouncements(this);
   private effects: ControllerEffect[] = [];
+  private readonly delivery = new DeliveryClock();
+  private monotonic = 0;
   private view: MembershipView;
   private readonly inbox: Inbox;
   private readonly departure = new Departure(this);
@@ -84,7 +88,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
       this.options,
       this.emit,
       time,
-      () => this.now,
+      () => this.monotonic,
       (answer) => this.answer(answer),
     );
     this.operations.history.hasUnknownPast = this.hasServed;
@@ -115,14 +119,14 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
   }
 
   get deadline(): number | undefined {
-    return earliest(
+    const timeout = earliest(
       this.departure.deadline,
       this.join.deadline,
       this.dc?.deadline,
       this.candidacy.deadline,
       this.notices.deadline,
-      this.resources.local.batch.deadline,
     );
+    return earliest(this.delivery.wakeUpFor(timeout), this.resources.local.batch.deadline);
   }
 
   isQuorate(): boolean {
@@ -148,7 +152,9 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
   }
 
   step(event: ControllerEvent | Tick, now: number): readonly ControllerEffect[] {
-    this.now = now;
+    this.monotonic = now;
+    this.delivery.advance(now);
+    this.now = this.delivery.now;
     this.startedAt = Math.min(this.startedAt, now);
     this.effects = [];
     try {
@@ -164,8 +170,15 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     this.departure.proceed();
     this.notices.proceed(this.wait, this.dc?.refusals.notices ?? []);
     this.resources.local.batch.proceed(now);
+    if (this.delivery.needsEcho(this.isWaitingForPeers)) this.emit({ kind: 'echo' });
     this.check();
     return this.effects;
+  }
+
+  /** A settled controller sends no echoes: a stall can only make it call an election, or the DC calculate again. */
+  private get isWaitingForPeers(): boolean {
+    const isSettled = this.state === 'S_IDLE' || this.state === 'S_NOT_DC';
+    return !isSettled || this.departure.isLeaving || this.candidacy.awaited.length > 0;
   }
 
   private get wait(): PeerWait | undefined {
@@ -199,6 +212,9 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
         return;
       case 'message':
         this.inbox.receive(event.message, event.from);
+        return;
+      case 'echoed':
+        this.delivery.echoed();
         return;
       case 'nodes':
         if (this.nodes.configure(event.nodes)) this.dc?.nodesChanged(this.nodes.all());

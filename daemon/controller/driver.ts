@@ -163,6 +163,7 @@ export class ControllerDriver implements Service {
         machine.post({ kind: 'group', members, left });
       },
       received: (message, { node: from }) => machine.post({ kind: 'message', from, message }),
+      echoed: () => machine.post({ kind: 'echoed' }),
       skips: (body) => isAskForOther(body, membership.self.id),
     });
     driver.watchLoad();
@@ -305,6 +306,9 @@ export class ControllerDriver implements Service {
         return;
       case 'send':
         this.group.send(effect.message);
+        return;
+      case 'echo':
+        this.group.echo();
         return;
       case 'reply':
         this.clients.get(effect.id)?.(effect.outcome);

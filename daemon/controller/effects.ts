@@ -40,6 +40,7 @@ export type ControllerEvent =
   | { readonly kind: 'view'; readonly view: MembershipView }
   | { readonly kind: 'group'; readonly members: readonly GroupMember[]; readonly left: readonly GroupMember[] }
   | { readonly kind: 'message'; readonly from: number; readonly message: ControllerMessage }
+  | { readonly kind: 'echoed' }
   | { readonly kind: 'nodes'; readonly nodes: ConfiguredNodes }
   | { readonly kind: 'legacy-agents'; readonly areConfigured: boolean }
   /** Cluster options, after each change of the configuration. */
@@ -81,6 +82,8 @@ export type ControllerEffect =
   /** Ask a remote node's executor for the actions whose results were lost. */
   | { readonly kind: 'list-unreported'; readonly node: string }
   | { readonly kind: 'send'; readonly message: ControllerMessage }
+  /** Test whether the cluster layer delivers messages. */
+  | { readonly kind: 'echo' }
   /** Change this node's part of the status section. */
   | { readonly kind: 'write'; readonly request: Request; readonly id?: number | undefined }
   | { readonly kind: 'flush'; readonly id: number }

@@ -77,6 +77,17 @@ export class Replication<Update> {
     return this.term.haveDisksTimedOut && !this.members.areAllCapable;
   }
 
+  /** A timeout for a peer, or for the disks, may be running. */
+  get isWaiting(): boolean {
+    return (
+      !this.isSynchronised ||
+      this.answered < this.sequence ||
+      this.term.state.name === 'storing' ||
+      this.members.all.length < this.disks.attendance.size ||
+      this.awaitedMembers().length > 0
+    );
+  }
+
   private get isExcluded(): boolean {
     return this.members.silence.excludes(this.self);
   }

@@ -26,6 +26,8 @@ export interface MessageListener<Message> extends Pick<GroupListener, 'changed'>
   skips?(body: Buffer): boolean;
   /** The versions of all current members are known. Members that do not speak the agreed one have to leave. */
   agreed?(agreement: Agreement): void;
+  /** An `echo` of this member has been delivered. */
+  echoed?(): void;
 }
 
 /** What a header without a message can say. */
@@ -120,6 +122,11 @@ export class MessageGroup<Message> {
     this.transmit(this.protocol.encode?.(message) ?? Buffer.from(JSON.stringify(message)));
   }
 
+  /** Tests whether the cluster layer delivers. The message is a split without members, which every release ignores. */
+  echo(): void {
+    this.transmit(Buffer.alloc(0), { split: { seenBy: this.node, returned: {} } });
+  }
+
   /** Bytes that wait to be sent. */
   get backlog(): number {
     return this.group?.backlog ?? 0;
@@ -187,7 +194,9 @@ export class MessageGroup<Message> {
   private takeNotice({ returned = {}, split }: Notice, from: GroupMember, listener: MessageListener<Message>): void {
     const self = this.members.find(({ node }) => node === this.node);
     if (!self) return;
-    if (split) {
+    if (split && Object.keys(split.returned).length === 0) {
+      if (from.node === this.node) listener.echoed?.();
+    } else if (split) {
       const others = this.absences.replay(split, this.members, self);
       if (others.length > 0) listener.changed(this.members, others, others);
     } else if (this.absences.greeted(from, returned?.[memberKey(self)])) {
