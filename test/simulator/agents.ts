@@ -56,6 +56,8 @@ export class Reality {
   onMigrated: ((source: string) => void) | undefined;
   /** Nodes without access to the shared disk: what runs there can do no harm. */
   readonly revoked = new Set<string>();
+  /** Milliseconds that an action takes, if it is slow by nature. */
+  durationOf = (_node: string, _action: ResourceAction): number | undefined => undefined;
   needsDisk = (_resource: string): boolean => true;
   /** The action that an agent is performing, by `NODE RESOURCE`. */
   readonly performing = new Map<string, string>();
@@ -181,7 +183,7 @@ class SimulatedAgents implements Agents {
     let kill = () => {};
     const ended = new Promise<Execution>((resolve) => {
       kill = () => resolve({ status: 'cancelled', exit: Exit.ok });
-      const lasts = this.durationOf(action, fault);
+      const lasts = (!fault && this.reality.durationOf(this.node, action)) || this.durationOf(action, fault);
       if (this.reality.agentsSurvive && action.action !== 'monitor' && action.agent.standard === 'ocf')
         this.spawn(action, fault, lasts, resolve);
       else if (lasts < action.timeout) this.host.after(lasts, () => resolve(this.perform(action, fault)));

@@ -65,6 +65,8 @@ class Node {
   /** Sent, without a place in the order yet. */
   outbox: Entry[] = [];
   isSending = false;
+  /** It has announced its stop, so no peer waits for it. */
+  hasLeft = false;
   /** How much of the order has reached this node. */
   reached = 0;
 
@@ -136,6 +138,8 @@ class Node {
 export interface TwinOptions {
   /** Milliseconds until a change of who reaches whom leads to a new configuration. */
   readonly detection?: number;
+  /** Milliseconds for which nothing is delivered after a node is lost, unless it returns sooner. */
+  readonly stall?: number;
   /**
    * Behave as Corosync does: a booting node works alone until the merge, and each process learns of a new view, and
    * then of its groups, up to so many milliseconds late.
@@ -160,6 +164,9 @@ export class MembershipTwin {
   private sequence = 0;
   private changes = 0;
   private readonly detection: number;
+  private readonly stall: number;
+  /** By `NODE PEER`, since when a node has missed a member of its configuration. */
+  private missedSince = new Map<string, number>();
   private readonly latency: number;
   private readonly lag: (() => number) | undefined;
   private readonly isQuorate: (members: readonly Member[]) => boolean;
@@ -168,10 +175,11 @@ export class MembershipTwin {
     private readonly timeline: Timeline,
     private readonly random: Random,
     private readonly nodes: readonly Member[],
-    { detection = 500, latency = 2, synchronisation, isQuorate }: TwinOptions = {},
+    { detection = 500, stall = 0, latency = 2, synchronisation, isQuorate }: TwinOptions = {},
   ) {
     this.sides = [new Set(nodes.map(({ id }) => id))];
     this.detection = detection;
+    this.stall = stall;
     this.latency = latency;
     this.lag = synchronisation === undefined ? undefined : () => random.next() ** 2 * synchronisation;
     this.isQuorate = isQuorate ?? (({ length }) => length > nodes.length / 2);
@@ -189,9 +197,10 @@ export class MembershipTwin {
   }
 
   /** The engine of a node ends, or its whole machine. */
-  stop(id: number): void {
+  stop(id: number, isOrderly = false): void {
     const node = this.running.get(id);
     if (!node) return;
+    node.hasLeft = isOrderly;
     this.running.delete(id);
     for (const { host, ends } of node.clients) for (const listener of ends) host.after(0, listener);
     this.rearrange();
@@ -313,10 +322,31 @@ export class MembershipTwin {
       for (const { configuration } of nodes)
         if (!this.lag || [...configuration.nodes].some((node) => !nodes.includes(node))) configuration.isOver = true;
     const change = ++this.changes;
-    this.timeline.after(this.detection * this.random.between(0.8, 1.2), () => {
+    this.timeline.after(Math.max(this.detection * this.random.between(0.8, 1.2), this.remainingStall()), () => {
       // Otherwise something has changed again: that has to be found out first.
-      if (change === this.changes) for (const nodes of this.changed()) this.install(nodes);
+      if (change !== this.changes) return;
+      this.missedSince.clear();
+      for (const nodes of this.changed()) this.install(nodes);
     });
+  }
+
+  /** Each further loss starts the timeouts again. A node that has rebooted answers in the place of its former boot. */
+  private remainingStall(): number {
+    const { now } = this.timeline;
+    const missed = this.changed().flatMap((side) =>
+      side.flatMap(({ self, configuration }) =>
+        [...configuration.nodes]
+          .filter((peer) => !peer.hasLeft && !side.some((node) => node.self === peer.self))
+          .map((peer) => `${self.id} ${peer.self.id}`),
+      ),
+    );
+    this.missedSince = new Map(missed.map((key) => [key, this.missedSince.get(key) ?? now]));
+    return Math.max(...this.missedSince.values()) + this.stall - now;
+  }
+
+  /** Whether some node receives nothing, because it waits for a new configuration. */
+  get isStalled(): boolean {
+    return [...this.running.values()].some(({ configuration }) => configuration.isOver);
   }
 
   /** Nodes that reach each other and are not in a configuration of exactly these. */

@@ -1,6 +1,7 @@
 import { cibWith, meta, pairs, primitive } from '../../harness/cib.js';
 import type { Features } from './features.js';
 import type { Settings } from './options.js';
+import { SLOW_RESOURCE } from './timings.js';
 
 export const REMOTE = 'far';
 export const GUEST = 'guest';
@@ -34,8 +35,11 @@ function operation(id: string, name: string, seconds: number, attributes: Settin
 const monitor = (id: string, seconds: number, attributes?: Settings): string =>
   operation(id, 'monitor', seconds, { timeout: '20s', ...attributes });
 
-export function service({ operations, instances }: Features, id: string, inside = ''): string {
+export function service({ operations, instances, timings }: Features, id: string, inside = ''): string {
   const { monitor: recurring, promote, ...once } = operations;
+  if (id === SLOW_RESOURCE && timings.slowOperation)
+    for (const name of ['start', 'stop'])
+      once[name] = { ...once[name], timeout: `${timings.slowOperation + OPERATION_TIMEOUT_MS}ms` };
   const promoted = [
     monitor(id, 9, { ...recurring, ...promote, role: 'Promoted' }),
     operation(id, 'promote', 0, promote),

@@ -2,6 +2,7 @@ import type { ResourceAction } from '../../../daemon/clients/executor/executor.j
 import { fencerOver } from '../../../daemon/clients/fencer/live.js';
 import type { Member } from '../../../daemon/clients/membership/membership.js';
 import type { Fault } from '../agents.js';
+import { GUEST } from './configuration.js';
 import { featureFaults } from './feature-faults.js';
 import type { FencingRules } from './fencing-rules.js';
 import { DAEMONS, type Daemon } from './machine.js';
@@ -18,6 +19,7 @@ import {
 import type { Oracle } from './oracle.js';
 import { races } from './races.js';
 import type { Site } from './site.js';
+import { LAB_TIMINGS, stallOf } from './timings.js';
 
 /** The loss of these takes the controller with it, for which a node may be fenced. */
 const VITAL: readonly Daemon[] = ['cib', 'executor', 'controller'];
@@ -105,7 +107,13 @@ export class Faults {
   bootSoon(name: string): void {
     const { site } = this;
     const node = site.hosts.find((host) => host.name === name);
-    site.timeline.after(site.random.between(100, 2500), () => {
+    const longest = name === GUEST ? LAB_TIMINGS.boot : site.configuration.timings.boot;
+    const boot = site.bootOf(name);
+    const isSlow = longest > LAB_TIMINGS.boot;
+    if (isSlow) site.booting.add(name);
+    site.timeline.after(site.random.between(100, longest), () => {
+      site.booting.delete(name);
+      if (isSlow && site.bootOf(name) !== boot) return;
       if (node) site.boot(node);
       else site.remotes.get(name)?.boot();
       this.awaitedBoots.get(name)?.();
@@ -303,7 +311,7 @@ export class Faults {
     this.blameSplit(name);
     for (const process of machine?.all ?? []) process.freeze();
     site.rewire();
-    site.timeline.after(site.random.between(100, 12_000), () => {
+    site.timeline.after(this.outageOf(12_000), () => {
       for (const process of machine?.all ?? []) process.thaw();
       site.rewire();
     });
@@ -315,7 +323,14 @@ export class Faults {
     const side = [...new Set([node, ...(nodelist.length > 3 && random.chance(0.5) ? [random.pick(nodelist)] : [])])];
     if (site.qdevice) site.qdevice.reachesCutOff = random.chance(0.5);
     this.cutOff(side);
-    if (random.chance(0.5)) site.timeline.after(random.between(100, 8000), () => this.heal());
+    if (random.chance(0.5)) site.timeline.after(this.outageOf(8000), () => this.heal());
+  }
+
+  /** How long a node is unreachable: in half of the cases long enough for its peers to give it up. */
+  private outageOf(longest: number): number {
+    const { random, configuration } = this.site;
+    const stall = stallOf(configuration.timings);
+    return random.between(100, longest) + (stall > 0 && random.chance(0.5) ? stall : 0);
   }
 
   cutOff(side: readonly Member[]): void {

@@ -11,9 +11,11 @@ import {
   SHARED_CLONE_CHOICES,
 } from './options.js';
 import { OUTLETS } from './outlets.js';
+import { drawTimings, LAB_TIMINGS, type Timings } from './timings.js';
 
 /** All that varies between simulated clusters. */
 export interface Features {
+  readonly timings: Timings;
   readonly nodes: number;
   /** `disk` revokes a node's access to shared storage, and needs unfencing; `watchdog` is diskless SBD. */
   readonly fencing: 'power' | 'disk' | 'watchdog' | 'none';
@@ -64,6 +66,7 @@ export interface Features {
 
 /** The base of scripted scenarios. */
 export const PLAIN: Features = {
+  timings: LAB_TIMINGS,
   nodes: 3,
   fencing: 'power',
   levels: [],
@@ -143,6 +146,7 @@ export function drawFeatures(random: Random, hasFencing: boolean): Features {
   return {
     ...hardware,
     fenceAgentMs: { metadata: random.pick([0, 5000, 15_000]), switching: random.pick([2000, 2000, 8000]) },
+    timings: drawTimings(random),
     isGrouped: random.chance(0.5),
     clone: random.chance(0.2) ? draw({ ...CLONE_CHOICES, ...SHARED_CLONE_CHOICES }) : undefined,
     instances: hasFencing && random.chance(0.15) ? drawInstances(random) : undefined,

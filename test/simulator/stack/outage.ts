@@ -6,6 +6,7 @@ import { DAEMONS } from './machine.js';
 import { ticket } from './operator.js';
 import type { Oracle } from './oracle.js';
 import type { Site } from './site.js';
+import { recoveryDelayOf } from './timings.js';
 
 /** Detection, an election, a delayed or watchdog fencing, a monitor interval and the recovery itself. */
 export const OUTAGE_DEADLINE_MS = 60_000;
@@ -15,8 +16,7 @@ const SILENCE_MS = 40_000;
 
 /** A fault that nobody repairs. The nodes that are left have quorum and can fence, so they must restore all services. */
 export class Outage {
-  /** By when the services must be restored. */
-  deadline = OUTAGE_DEADLINE_MS;
+  private allowance = OUTAGE_DEADLINE_MS;
   private readonly lost = new Set<string>();
   /** Nodes and resources whose restart is in order. */
   private readonly disturbed = new Set<string>();
@@ -28,6 +28,11 @@ export class Outage {
     private readonly oracle: Oracle,
     private readonly faults: Faults,
   ) {}
+
+  /** Milliseconds within which the services must be restored. */
+  get deadline(): number {
+    return this.allowance + Math.max(1, this.lost.size) * recoveryDelayOf(this.site.configuration.timings);
+  }
 
   private get survivors(): Member[] {
     return this.site.nodelist.filter(({ name }) => !this.lost.has(name));
@@ -109,7 +114,7 @@ export class Outage {
       ? timeoutOf('election-timeout', 120)
       : timeoutOf('join-integration-timeout', 180);
     site.note(`*** ${victim.name}: ${daemons.join(', ')} hang for good`);
-    this.deadline += SILENCE_MS + timeout;
+    this.allowance += SILENCE_MS + timeout;
     this.lost.add(victim.name);
     this.oracle.restarts.nodeLost(victim.name);
     this.isHanging = true;
@@ -129,7 +134,7 @@ export class Outage {
     machine
       ?.connect(machine.system, 'fencer', 'stonith_admin')
       .then((connection) =>
-        fencerOver(connection).fence({ target: name, action: 'reboot', timeout: 2 * OUTAGE_DEADLINE_MS }),
+        fencerOver(connection).fence({ target: name, action: 'reboot', timeout: 2 * this.deadline }),
       );
     this.disturbed.add('a').add('b');
     this.oracle.checksDependencies = false;

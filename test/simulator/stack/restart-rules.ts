@@ -1,6 +1,7 @@
 import type { ResourceAction } from '../../../daemon/clients/executor/executor.js';
 import type { InstanceRules } from './instances.js';
 import type { Site } from './site.js';
+import { stallOf } from './timings.js';
 
 /** For how long after the loss of a node a stop may still belong to a plan that counts on it. */
 const DETECTION_MS = 8000;
@@ -30,7 +31,9 @@ export class RestartRules {
 
   /** The loss of a second node can redirect a resource that has stopped for a move. */
   nodeLost(name: string): void {
-    if (this.lost.size > 0 && !this.lost.has(name)) this.redirectsUntil = this.site.timeline.now + DETECTION_MS;
+    const { timeline, configuration } = this.site;
+    if (this.lost.size > 0 && !this.lost.has(name))
+      this.redirectsUntil = timeline.now + stallOf(configuration.timings) + DETECTION_MS;
     this.lost.add(name);
   }
 

@@ -14,8 +14,11 @@ import { loseExecutors } from './races.js';
 import { Remedies } from './remedies.js';
 import { Site } from './site.js';
 import { readStatus } from './status.js';
+import { recoveryDelayOf, stallOf } from './timings.js';
 
 const RECOVERY_TIMEOUT_MS = 400_000;
+/** A burst of faults can need this many recoveries in a row, each with a boot. */
+const MAX_RECOVERIES = 4;
 /** Longer than any injected fault lasts by itself, and than a monitor interval. */
 const QUIET_PERIOD_MS = 15_000;
 const CLEANUP_INTERVAL_MS = 45_000;
@@ -66,7 +69,12 @@ export class Run {
     if (this.oracle.violation) throw new Error(this.oracle.violation);
   }
 
-  async until(what: string, holds: () => boolean, timeout = RECOVERY_TIMEOUT_MS): Promise<void> {
+  private get recoveryTimeout(): number {
+    const { timings } = this.site.configuration;
+    return RECOVERY_TIMEOUT_MS + MAX_RECOVERIES * (recoveryDelayOf(timings) + timings.boot);
+  }
+
+  async until(what: string, holds: () => boolean, timeout = this.recoveryTimeout): Promise<void> {
     const { timeline } = this.site;
     for (const end = timeline.now + timeout; !holds(); await this.pass(POLL_INTERVAL_MS))
       if (timeline.now > end) this.oracle.fail(`timed out waiting until ${what}`);
@@ -102,11 +110,13 @@ export class Run {
       const pause = random.pick([0, 0, 0, 1000, 5000, 25_000]);
       for (let count = 1 + random.below(7); count > 0; count--) {
         faults.inject();
+        if (random.chance(0.5)) await this.passStall();
         if (pause === 0) await this.passSteps(1 + random.below(random.pick([4, 12, 40])));
         else await this.pass(random.between(0, pause));
         if (pause > 5000) await oracle.checkIdle();
       }
       await this.pass(random.between(0, QUIET_PERIOD_MS));
+      if (random.chance(0.7)) await this.passStall();
       await oracle.checkIdle();
       faults.repair();
       await this.recover();
@@ -135,6 +145,7 @@ export class Run {
     site.diskFaults.maybeDamageForGood();
     await this.clearFailures();
     outage.begin();
+    if (site.random.chance(0.7)) await this.passStall();
     await this.passSteps(1 + site.random.below(12));
     if (site.random.chance(0.5)) outage.worsen();
     const goal = 'the remaining nodes run all resources';
@@ -156,6 +167,12 @@ export class Run {
       // The restart of a guest node after its cleanup can itself leave a failure.
     } while (site.log.slice(read).some((line) => line.includes('error: Result of')));
     oracle.mayBeBlocked = false;
+  }
+
+  /** Otherwise most faults would be repaired before a long token has expired. */
+  private async passStall(): Promise<void> {
+    const { membership, configuration } = this.site;
+    if (membership.isStalled) await this.pass(stallOf(configuration.timings), () => !membership.isStalled);
   }
 
   private async passSteps(count: number): Promise<void> {
@@ -191,7 +208,8 @@ export class Run {
         void site.change(site.dc, { operation: 'transaction', requests }).then((isMade) => (isReleased ||= isMade));
       const ledger = site.dc?.controller?.controller.ledger;
       const isFencing = site.nodelist.some(({ name }) => ledger?.pendingFor(name).length);
-      if (!isReleased || isFencing || !oracle.isAsConfigured) unsettledAt = site.timeline.now;
+      if (!isReleased || isFencing || site.membership.isStalled || !oracle.isAsConfigured)
+        unsettledAt = site.timeline.now;
       if (site.timeline.now > cleanupAt && unsettledAt === site.timeline.now) {
         cleanupAt = site.timeline.now + CLEANUP_INTERVAL_MS;
         void this.remedies.apply();
@@ -259,7 +277,7 @@ export class Run {
       const { id } = random.pick(site.nodelist);
       site.cutOff = [id];
       site.rewire();
-      await this.pass(random.between(0, 10_000));
+      await this.pass(random.between(0, 10_000) + stallOf(site.configuration.timings));
       const input = new Element('cib', { admin_epoch: String(round) });
       if (random.chance(0.5))
         void site.change(site.machines.get(id), { operation: 'modify', input, options: { withoutQuorum: true } });

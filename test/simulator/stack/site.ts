@@ -1,4 +1,5 @@
 import type { Request } from '../../../cib/operations/request.js';
+import type { ResourceAction } from '../../../daemon/clients/executor/executor.js';
 import type { FencingAction } from '../../../daemon/clients/fencer/fencer.js';
 import type { Member } from '../../../daemon/clients/membership/membership.js';
 import { Disk } from '../../daemon/cib/disk.js';
@@ -17,6 +18,7 @@ import { Qdevice } from './qdevice.js';
 import { RemoteHost } from './remote.js';
 import { watchBySbd } from './sbd.js';
 import { AgentScores } from './scores.js';
+import { SLOW_RESOURCE, stallOf } from './timings.js';
 
 const GUEST_BOOT_MS = 3000;
 /** Not the pid of a daemon. */
@@ -50,6 +52,8 @@ export class Site {
   readonly unwatched = new Set<string>();
   /** The boots, as `NODE BOOT`, whose run directory says that they were fenced. */
   readonly fencedMarks = new Set<string>();
+  /** The hosts that have power, but have not finished a slow boot. */
+  readonly booting = new Set<string>();
   readonly switchFaults = { failing: 0, late: 0, slow: 0, hanging: 0 };
   readonly power: PowerTwin;
   readonly log: string[] = [];
@@ -95,6 +99,7 @@ export class Site {
     this.oldNodes = new Set(features.oldNodes);
     this.membership = new MembershipTwin(this.timeline, this.random, this.nodelist, {
       detection: this.random.pick([500, 1500, 3500]),
+      stall: stallOf(features.timings),
       synchronisation: this.random.pick([5, 100, 1500]),
       isQuorate: (members) => this.isQuorate(members),
     });
@@ -106,7 +111,16 @@ export class Site {
     this.reality.needsDisk = (id) => id !== 'fence' && (id !== 'c' || features.clone?.['requires'] === undefined);
     this.reality.agentsSurvive = features.agentsSurvive;
     this.reality.hidesStarts = features.hidesStarts;
+    this.reality.durationOf = (node, action) => this.durationOf(node, action);
     this.reality.reaches = (from, to) => this.isCutOff(from) === this.isCutOff(to) && !this.isBooting(to);
+  }
+
+  private durationOf(node: string, { resource, action }: ResourceAction): number | undefined {
+    const { slowOperation } = this.configuration.timings;
+    const hasWork = action === 'start' || (action === 'stop' && this.reality.of(node).has(resource));
+    return slowOperation && resource === SLOW_RESOURCE && hasWork
+      ? slowOperation * this.random.between(0.3, 1)
+      : undefined;
   }
 
   /** The guest node runs as long as its virtual machine. */
@@ -246,8 +260,8 @@ export class Site {
   /** An operator switches on whatever is off. */
   bootAll(): void {
     for (const { name } of [...this.nodelist, this.remote]) this.outlets.restore(name);
-    for (const node of this.nodelist) this.boot(node);
-    this.remote.boot();
+    for (const node of this.nodelist) if (!this.booting.has(node.name)) this.boot(node);
+    if (!this.booting.has(REMOTE)) this.remote.boot();
   }
 
   powerOff(name: string): void {
@@ -263,16 +277,16 @@ export class Site {
     // Corosync leaves in order: it first delivers what the daemons have sent.
     machine.system.after(this.random.between(100, 1500), () => {
       if (!this.membership.isDrained(machine.node.id)) return this.stopCluster(machine);
-      this.halt(machine);
+      this.halt(machine, true);
     });
   }
 
-  private halt({ node: { id, name }, all }: Machine): void {
+  private halt({ node: { id, name }, all }: Machine, isOrderly = false): void {
     this.note(`${name} is down`);
     for (const process of all) process.crash();
     this.machines.delete(id);
     this.hasMetPeer.delete(id);
-    this.membership.stop(id);
+    this.membership.stop(id, isOrderly);
     this.recountSoon();
     const disk = this.disks.get(id) as Disk;
     this.disks.set(
