@@ -7,6 +7,7 @@ import { cachedDirectory } from '../harness/debian/cache.js';
 import { inNamespace } from '../harness/namespace.js';
 import { FIRST_SEED, seedsOr } from '../simulator/seeds.js';
 import { playDay } from './twin/day.js';
+import { PROFILES } from './twin/profile.js';
 
 const DAYS_AT_ONCE = Number(process.env['TWIN_JOBS'] ?? 2);
 const LOGS = resolve(process.env['TWIN_LOGS'] ?? join(BIN, '..', 'twin'));
@@ -22,18 +23,21 @@ if (inNamespace(['corosync', 'pacemakerd', 'pgrep', 'apt-get'], debianRemoted)) 
   const pacemaker = { tools: '/usr/sbin', remoted: debianRemoted() };
   const metronome = { tools: BIN, remoted: join(BIN, 'pacemaker-remoted') };
   const seeds = Array.from({ length: seedsOr(4) }, (_, index) => FIRST_SEED + index);
-  const totals = { agrees: 0, differs: 0, worse: 0, broken: 0 };
+  const totals = { agrees: 0, documented: 0, differs: 0, worse: 0, broken: 0 };
   const work = async () => {
     for (let seed = seeds.shift(); seed !== undefined; seed = seeds.shift()) {
       const logs = join(LOGS, `seed-${seed}`);
-      const { verdict, text } = await playDay(seed, pacemaker, metronome, logs);
+      const name = process.env['TWIN_PROFILE'] ?? (seed % 2 === 0 ? 'production' : 'lab');
+      const profile = PROFILES[name];
+      if (!profile) throw new Error(`invalid TWIN_PROFILE '${name}': expected lab or production`);
+      const { verdict, text } = await playDay(seed, profile, pacemaker, metronome, logs);
       totals[verdict]++;
-      const summary = `SEED=${seed} ${verdict}: ${text.replaceAll('\n', '; ')}; see ${logs}`;
-      if (verdict === 'differs') t.pass('the rest of the day', { skip: summary });
+      const summary = `SEED=${seed} TWIN_PROFILE=${name} ${verdict}: ${text.replaceAll('\n', '; ')}; see ${logs}`;
+      if (verdict === 'documented') t.pass('the rest of the day', { skip: summary });
       else t.equal(verdict, 'agrees', summary);
     }
   };
   await Promise.all(Array.from({ length: DAYS_AT_ONCE }, work));
   t.comment(JSON.stringify(totals));
-  t.ok(totals.agrees + totals.differs > 0, 'days were compared');
+  t.ok(totals.agrees + totals.documented > 0, 'days were compared');
 }

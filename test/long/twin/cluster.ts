@@ -7,12 +7,15 @@ import { corosyncConf } from '../../companions/pacemaker.js';
 import { Hosts } from '../../harness/hosts.js';
 import { addressOf, type Configuration, REMOTE } from './configuration.js';
 import type { Observation } from './oracle.js';
+import { stallSeconds } from './profile.js';
 import { Records } from './records.js';
-import { bootScript, endDaemon, FENCE_AGENT, START_COROSYNC, serviceAgent, startInBackground } from './scripts.js';
+import { bootScript, endDaemon, fenceAgent, START_COROSYNC, serviceAgent, startInBackground } from './scripts.js';
 
 const QUIET_MS = 4000;
 const SETTLE_TIMEOUT_MS = 60_000;
 const COMMAND_TIMEOUT_SECONDS = 45;
+/** A transition runs at most so many slow actions in a row. */
+const MAX_ACTIONS_IN_A_ROW = 16;
 const EXIT_TIMEOUT = 124;
 const DISK_MB = 32;
 
@@ -35,6 +38,10 @@ let networks = 0;
 
 export class Cluster {
   readonly records: Records;
+  /** The step has started nodes while too few for quorum were up. */
+  regainsQuorum = false;
+  /** Until then, Corosync may not have noticed the last change of a host. */
+  private noticedAt = 0;
   private readonly hosts: Hosts;
   private readonly fenceDevice: NodeJS.Timeout;
   private readonly states = new Map<string, 'up' | 'stopped' | 'cut off' | 'off'>();
@@ -50,16 +57,16 @@ export class Cluster {
     private readonly stack: Stack,
     private readonly configuration: Configuration,
   ) {
-    const { nodes, voters } = configuration;
+    const { nodes, voters, profile } = configuration;
     for (const name of ['ocf/twin', 'requests']) fs.mkdirSync(this.path(name), { recursive: true });
     this.records = new Records(directory);
     const conf = corosyncConf(Object.fromEntries(voters.map((node) => [node, addressOf(node)])))
-      .replace('token: 1000', 'token: 3000')
+      .replace('token: 1000', `token: ${1000 * profile.tokenSeconds}`)
       .replace('corosync_votequorum', `$&\n  two_node: ${Number(voters.length === 2)}`);
     fs.writeFileSync(this.path('corosync.conf'), `${conf}\n`);
     fs.writeFileSync(this.path('authkey'), 'the key that the hosts of this test share');
-    fs.writeFileSync(this.path('ocf/twin/Service'), serviceAgent(stack.tools), { mode: 0o755 });
-    fs.writeFileSync(this.path('fence_twin'), FENCE_AGENT, { mode: 0o755 });
+    fs.writeFileSync(this.path('ocf/twin/Service'), serviceAgent(stack.tools, profile), { mode: 0o755 });
+    fs.writeFileSync(this.path('fence_twin'), fenceAgent(profile), { mode: 0o755 });
     for (const node of nodes) this.createDisk(node);
     const addresses = Object.fromEntries(nodes.map((node) => [node, `${addressOf(node)}/24`]));
     this.hosts = new Hosts(addresses, undefined, 'nothing', `t${networks++}-`);
@@ -89,6 +96,19 @@ export class Cluster {
     }
   }
 
+  private get slowSeconds(): number {
+    return MAX_ACTIONS_IN_A_ROW * this.configuration.profile.agentSeconds;
+  }
+
+  private awaitMembership(seconds: number): void {
+    this.noticedAt = performance.now() + 1000 * seconds;
+  }
+
+  private lose(node: string, state: 'cut off' | 'off'): void {
+    if (node !== REMOTE && this.stateOf(node) === 'up') this.awaitMembership(stallSeconds(this.configuration.profile));
+    this.states.set(node, state);
+  }
+
   stateOf(node: string) {
     return this.states.get(node) ?? 'off';
   }
@@ -106,7 +126,7 @@ export class Cluster {
       PCMK_logfacility: 'none',
       PCMK_logfile: '/var/log/pacemaker/pacemaker.log',
     };
-    const command = ['timeout', String(COMMAND_TIMEOUT_SECONDS), 'sh', '-ec', script];
+    const command = ['timeout', String(COMMAND_TIMEOUT_SECONDS + this.slowSeconds), 'sh', '-ec', script];
     const { status, stdout, stderr } = await this.hosts.attempt(node, command, env);
     if (status === 0) return stdout;
     throw new CommandError(
@@ -130,7 +150,8 @@ export class Cluster {
 
   /** Reconnects, boots or starts each node that is not up. */
   async startAll(): Promise<void> {
-    const { nodes } = this.configuration;
+    const { nodes, voters, profile } = this.configuration;
+    this.regainsQuorum = this.members.length < voters.length - 1;
     const starting = nodes.filter((node) => ['off', 'stopped'].includes(this.stateOf(node)));
     for (const node of nodes) {
       if (!this.hosts.isAlive(node)) this.hosts.powerOn(node);
@@ -140,6 +161,7 @@ export class Cluster {
     }
     for (const node of starting) if (node !== REMOTE) await this.shUnlessFenced(START_COROSYNC, node);
     for (const node of starting) await this.shUnlessFenced(startInBackground(this.launcherOf(node)), node);
+    this.awaitMembership(profile.tokenSeconds);
   }
 
   /** A clean shutdown of the daemons, then of Corosync. One that does not end counts as not settling. */
@@ -163,13 +185,13 @@ export class Cluster {
 
   powerOff(node: string): void {
     this.hosts.kill(node);
-    this.states.set(node, 'off');
+    this.lose(node, 'off');
     this.records.clear(node);
   }
 
   cut(node: string): void {
     this.hosts.link(node, 'down');
-    this.states.set(node, 'cut off');
+    this.lose(node, 'cut off');
   }
 
   fillDisk(node: string): void {
@@ -210,13 +232,14 @@ export class Cluster {
   /** Waits until the DC is idle, and no agent or fence device has acted for a while. */
   async waitForIdle(minSeconds = 0): Promise<void> {
     const progress = () => this.records.actions().length + this.fenced.length;
-    const earliest = performance.now() + minSeconds * 1000;
+    const began = performance.now();
+    const earliest = () => Math.max(began + minSeconds * 1000, this.noticedAt);
     let [seen, quietAt] = [-1, 0];
     this.isSettled = false;
-    while (!this.isSettled && performance.now() < earliest + SETTLE_TIMEOUT_MS) {
+    while (!this.isSettled && performance.now() < earliest() + SETTLE_TIMEOUT_MS + 1000 * this.slowSeconds) {
       await pause(500);
       if (seen !== progress()) [seen, quietAt] = [progress(), performance.now() + QUIET_MS];
-      if (performance.now() < Math.max(earliest, quietAt)) continue;
+      if (performance.now() < Math.max(earliest(), quietAt)) continue;
       this.isSettled = (await this.isIdle()) && seen === progress();
       quietAt = performance.now() + QUIET_MS / 2;
     }
@@ -226,6 +249,8 @@ export class Cluster {
   async perform(act: (cluster: Cluster) => unknown): Promise<void> {
     this.fenced = [];
     this.fencedAlive = [];
+    this.error = undefined;
+    this.regainsQuorum = false;
     this.earlierActions = this.records.actions().length;
     try {
       await act(this);
@@ -240,6 +265,7 @@ export class Cluster {
     const interrupted = records
       .actions()
       .slice(this.earlierActions)
+      .filter((line) => !fenced.some((node) => line.endsWith(` ${node}`)))
       .flatMap((line) => /^(?:stop|demote) (\S+)/.exec(line)?.[1] ?? []);
     const isSettled = this.isSettled && !this.isShutdownStuck;
     return { error, fenced, fencedAlive, interrupted, isSettled, running: records.running() };

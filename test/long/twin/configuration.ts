@@ -1,6 +1,7 @@
 /** The configuration that a day edits, and its XML. */
 import type { Random } from '../../simulator/random.js';
 import type { Limits } from './oracle.js';
+import type { Profile } from './profile.js';
 
 export const REMOTE = 'far';
 export const addressOf = (node: string): string => `192.0.2.${node === REMOTE ? 9 : node.at(-1)}`;
@@ -124,7 +125,10 @@ export class Configuration {
   readonly relations: Relation[] = [];
   private created = 0;
 
-  constructor(private readonly random: Random) {
+  constructor(
+    private readonly random: Random,
+    readonly profile: Profile,
+  ) {
     this.voters = ['node1', 'node2', 'node3'].slice(0, random.pick([2, 3, 3]));
     this.nodes = random.chance(0.4) ? [...this.voters, REMOTE] : this.voters;
     for (const shape of ['primitive', 'member', 'member'] as const) this.add(shape);
@@ -149,11 +153,16 @@ export class Configuration {
 
   resources(): string {
     const members = this.services.filter(({ shape }) => shape === 'member');
-    const targets = pairs('instance_attributes', 'power', { pcmk_host_list: this.nodes.join(' ') });
+    const device = (id: string) =>
+      element(
+        'primitive',
+        { id, class: 'stonith', type: 'fence_twin' },
+        pairs('instance_attributes', id, { pcmk_host_list: this.nodes.join(' '), supply: id }),
+      );
     return element(
       'resources',
       {},
-      element('primitive', { id: 'power', class: 'stonith', type: 'fence_twin' }, targets),
+      ...this.profile.devices.map(device),
       ...this.services.filter((service) => !members.includes(service)).map((service) => service.xml()),
       members.length > 0 ? element('group', { id: 'group' }, ...members.map((service) => service.xml())) : '',
       this.nodes.includes(REMOTE) ? CONNECTION : '',
@@ -176,10 +185,18 @@ export class Configuration {
   }
 
   emptyCib(): string {
-    const options = { 'dc-deadtime': '10s', 'stonith-enabled': 'true', 'load-threshold': '0%' };
+    const { devices, tokenSeconds } = this.profile;
+    const level = (target: string) =>
+      element('fencing-level', { id: `level-${target}`, target, index: 1, devices: devices.join(',') });
+    const topology = devices.length > 1 ? element('fencing-topology', {}, ...this.nodes.map(level)) : '';
+    const options = {
+      'dc-deadtime': `${Math.max(10, 2 * tokenSeconds)}s`,
+      'stonith-enabled': 'true',
+      'load-threshold': '0%',
+    };
     return `<cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0"><configuration>
       <crm_config>${pairs('cluster_property_set', 'cluster', options)}</crm_config>
       <nodes>${this.voters.map((uname, index) => element('node', { id: index + 1, uname })).join('')}</nodes>
-      <resources/><constraints/></configuration><status/></cib>`;
+      <resources/><constraints/>${topology}</configuration><status/></cib>`;
   }
 }

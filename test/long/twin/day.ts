@@ -4,9 +4,11 @@ import { join } from 'node:path';
 import { Random } from '../../simulator/random.js';
 import { Cluster, type Stack } from './cluster.js';
 import { Configuration } from './configuration.js';
+import { documentationOf } from './documented.js';
 import { bringBack, crashDaemon, FAULTS } from './faults.js';
 import { OPERATIONS } from './operations.js';
 import { compare, type Difference } from './oracle.js';
+import type { Profile } from './profile.js';
 import type { Day, Draw, Step } from './step.js';
 
 const STEPS = Number(process.env['STEPS'] ?? 17);
@@ -19,7 +21,7 @@ const WEIGHTED = Object.values({ ...OPERATIONS, ...FAULTS }).flatMap(([weight, d
 
 export interface Result {
   /** `broken`: the clusters could not be compared. */
-  readonly verdict: Difference['verdict'] | 'agrees' | 'broken';
+  readonly verdict: Difference['verdict'] | 'agrees' | 'documented' | 'broken';
   readonly text: string;
 }
 
@@ -59,18 +61,36 @@ async function playSteps(day: Day, ours: Cluster, log: string[]): Promise<Result
     const runsAll = ({ records }: Cluster) => configuration.services.every(({ name }) => name in records.running());
     if (number === 0 && found?.verdict !== 'worse' && ![reference, ours].every(runsAll))
       return { verdict: 'broken', text: `the services did not start: ${found?.text ?? 'on either cluster'}` };
-    if (found) return { verdict: found.verdict, text: `step ${number} (${text}): ${found.text}` };
+    if (!found) continue;
+    const quote = documentationOf({
+      difference: found,
+      step: text,
+      theirs: reference.observe(),
+      ours: ours.observe(),
+      hasFullDisk: day.fullDisk !== undefined,
+      regainsQuorum: reference.regainsQuorum,
+    });
+    const summary = `step ${number} (${text}): ${found.text}`;
+    return quote
+      ? { verdict: 'documented', text: `${summary}: "${quote}"` }
+      : { verdict: found.verdict, text: summary };
   }
   return { verdict: 'agrees', text: `${STEPS} steps` };
 }
 
 /** @param logs receives the list of steps, and both clusters' files unless they agree */
-export async function playDay(seed: number, pacemaker: Stack, metronome: Stack, logs: string): Promise<Result> {
+export async function playDay(
+  seed: number,
+  profile: Profile,
+  pacemaker: Stack,
+  metronome: Stack,
+  logs: string,
+): Promise<Result> {
   // Not TMPDIR, which may be below a directory of which each host has its own copy.
   const directory = mkdtempSync('/tmp/twin-');
   chmodSync(directory, 0o755);
   const random = new Random(seed);
-  const configuration = new Configuration(random);
+  const configuration = new Configuration(random, profile);
   const reference = new Cluster(join(directory, 'pacemaker'), pacemaker, configuration);
   const ours = new Cluster(join(directory, 'metronome'), metronome, configuration);
   const day: Day = { random, configuration, reference, options: {}, nodeAttributes: {}, nextCrash: seed };

@@ -50,6 +50,14 @@ const powerOff: Draw = (day) => {
   return node ? { text: `${node} loses power`, act: (cluster) => cluster.powerOff(node), minSeconds: 12 } : undefined;
 };
 
+const fence: Draw = (day) => {
+  const node = victim(day);
+  const origin = day.reference.members.find((member) => member !== node);
+  if (!node || day.options['stonith-enabled'] === 'false') return undefined;
+  const text = `stonith_admin ${day.random.pick(['--fence', '--reboot'])} ${node}`;
+  return { text, act: (cluster) => cluster.sh(text, origin), minSeconds: 12 };
+};
+
 const cut: Draw = (day) => {
   const node = victim(day);
   if (!node || day.configuration.voters.length < 3 || day.options['stonith-enabled'] === 'false') return undefined;
@@ -117,6 +125,7 @@ export const FAULTS: StepKinds = {
   breakAgent: [4, breakAgent],
   repairAgents: [3, repairAgents],
   powerOff: [3, powerOff],
+  fence: [2, fence],
   cut: [1, cut],
   shutDown: [3, shutDown],
   bringBack: [12, bringBack],

@@ -1,11 +1,12 @@
 /** The shell scripts of a twin's hosts. Each host has the cluster's directory as /run/twin. */
+import type { Profile } from './profile.js';
 
 /**
  * A service is identified by its parameter `service`, so that it keeps running when its resource is renamed.
  * Pacemaker sometimes stops a deleted resource without parameters; the id then gives the name.
  * @param tools the directory of `crm_attribute`
  */
-export const serviceAgent = (tools: string): string => `#!/bin/sh
+export const serviceAgent = (tools: string, { agentSeconds }: Profile): string => `#!/bin/sh
 if [ "$1" = meta-data ]; then
   echo '<resource-agent name="Service"><version>1.1</version><parameters>
     <parameter name="service"><content type="string"/></parameter>
@@ -26,6 +27,7 @@ score() {
   [ -z "$OCF_RESKEY_CRM_meta_promoted_max" ] || '${tools}/crm_attribute' --promotion -N $node "$@" > /dev/null 2>&1
   true
 }
+case $1.$role in start.stopped | stop.started | stop.promoted | promote.started | demote.promoted) sleep ${agentSeconds} ;; esac
 case $1 in
   start | migrate_from) [ $role != stopped ] || { echo started $mine > $state; log start; }; score -v 10 ;;
   stop) [ $role = stopped ] || { rm $state; log stop; }; score -D ;;
@@ -39,19 +41,24 @@ case $1 in
 esac
 `;
 
-/** The test removes a request once it has cut the node's power. */
-export const FENCE_AGENT = `#!/bin/sh
+/** A host goes down only when all its supplies are off together. The test then cuts its power, and removes the request. */
+export const fenceAgent = ({ devices, deviceSeconds }: Profile): string => `#!/bin/sh
 while IFS== read -r key value; do
-  case $key in action) action=$value ;; nodename | port) node=$value ;; esac
+  case $key in action) action=$value ;; nodename | port) node=$value ;; supply) supply=$value ;; esac
 done
+cd /run/twin
+[ $action = monitor ] || sleep ${deviceSeconds}
 case $action in
-  metadata) echo '<resource-agent name="fence_twin">
-    <parameters><parameter name="port"><content type="string"/></parameter></parameters>
-    <actions><action name="reboot"/><action name="off"/><action name="monitor"/></actions></resource-agent>' ;;
+  metadata) echo '<resource-agent name="fence_twin"><parameters>
+    <parameter name="port"><content type="string"/></parameter>
+    <parameter name="supply"><content type="string"/></parameter></parameters><actions>
+    <action name="reboot"/><action name="off"/><action name="on"/><action name="monitor"/></actions></resource-agent>' ;;
   off | reboot)
-    : > /run/twin/requests/$node
-    while [ -e /run/twin/requests/$node ]; do sleep 0.1; done ;;
+    mkdir -p off/$node/$supply
+    [ $(ls off/$node | wc -l) != ${devices.length} ] || : > requests/$node
+    while [ -e requests/$node ]; do sleep 0.1; done ;;
 esac
+case $action in on | reboot) rm -rf off/$node/$supply ;; esac
 `;
 
 /** Mounts what survives a loss of power, and keeps the daemons from changing the kernel's settings. */
@@ -60,6 +67,7 @@ mkdir -p /run/twin /etc/pacemaker /var/log/corosync
 mount --rbind '${directory}' /run/twin
 cd /run/twin
 mkdir -p state/${node}
+rm -rf off/${node}
 cat /proc/sys/kernel/random/uuid > /run/boot_id
 mount --bind -o ro /proc/sys /proc/sys
 mount --bind /run/boot_id /proc/sys/kernel/random/boot_id
