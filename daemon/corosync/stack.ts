@@ -33,3 +33,6 @@ export async function unitsToStop(isUp: (unit: Unit) => Promise<boolean>, only?:
     if (component === (only ?? component) && !units.has(controlledBy) && (await isUp(unit))) units.add(controlledBy);
   return [...units];
 }
+
+/** `TimeoutStopSec` of pacemaker.service: a node stops only after its resources, which can take many minutes. */
+export const STOP_TIMEOUT_SECONDS = 1800;

@@ -2,6 +2,7 @@ import { chownSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, st
 import { dirname } from 'node:path';
 import { PACEMAKER_VERSION } from '../../cib/document/product.js';
 import { CibError, fromFileError } from '../../cib/result/error.js';
+import { STOP_TIMEOUT_SECONDS } from '../corosync/stack.js';
 import { systemAccounts } from '../host/accounts.js';
 import { writeDurably } from '../host/fs/write.js';
 import { isLab, nodeFile, withheld } from '../host/lab.js';
@@ -11,7 +12,7 @@ import { type Services, servicesBy } from '../host/processes/services.js';
 import { ON_BEHALF, type PcsdHost, type RunOptions, type ServiceName } from './host.js';
 
 /** Milliseconds that a program may take; a cluster may need long to stop. */
-const COMMAND_TIMEOUT_MS = 600_000;
+const COMMAND_TIMEOUT_MS = 1000 * STOP_TIMEOUT_SECONDS;
 /** The pcsd whose interface this is. Hosts of one cluster have to say the same: older ones need PCSD_VERSION. */
 const VERSION = '0.12.3';
 

@@ -1,6 +1,7 @@
 /** Runs an operation on hosts: the lock, progress, --dry-run, deadlines and rollback. See docs/design/hosts.md. */
 
 import { CibError } from '../../cib/result/error.js';
+import { longestStallMs } from './corosync/timing.js';
 import { isUnreachable } from './fanout.js';
 import type { HostEngine } from './hosts.js';
 import { ClusterLock } from './lock.js';
@@ -104,17 +105,21 @@ export async function takeSteps(engine: HostEngine, steps: readonly Step[], begu
   }
 }
 
-/** @param findProblem returns undefined when the wait is over @throws CibError `ETIME` with the last problem */
+/**
+ * @param findProblem returns undefined when the wait is over
+ * @param timeoutMs is extended by the time for which a membership change can stall the cluster
+ * @throws CibError `ETIME` with the last problem
+ */
 export async function waitUntil(
   { context, interruption }: HostEngine,
   findProblem: () => Promise<string | undefined>,
   timeoutMs = VERIFY_TIMEOUT_MS,
   intervalMs = POLL_INTERVAL_MS,
 ): Promise<void> {
-  const deadline = context.now().getTime() + timeoutMs;
+  const seconds = Math.ceil((timeoutMs + longestStallMs(context.env)) / 1000);
+  const deadline = context.now().getTime() + 1000 * seconds;
   for (let problem = await findProblem(); problem !== undefined; problem = await findProblem()) {
-    if (context.now().getTime() >= deadline)
-      throw new CibError('ETIME', `${problem} (waited ${timeoutMs / 1000} seconds)`);
+    if (context.now().getTime() >= deadline) throw new CibError('ETIME', `${problem} (waited ${seconds} seconds)`);
     await context.sleep(intervalMs);
     interruption.check();
   }

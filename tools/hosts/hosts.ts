@@ -31,7 +31,7 @@ export interface Hosts {
 }
 
 export interface HostEngine {
-  readonly context: Pick<SetupContext, 'host' | 'now' | 'sleep'>;
+  readonly context: Pick<SetupContext, 'env' | 'host' | 'now' | 'sleep'>;
   readonly hosts: Hosts;
   readonly interruption: Interruption;
   readonly isDryRun: boolean;

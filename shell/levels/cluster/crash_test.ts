@@ -1,6 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import { isLab } from '../../../daemon/host/lab.js';
 import { isActive, servicesBy } from '../../../daemon/host/processes/services.js';
+import { longestStallMs } from '../../../tools/hosts/corosync/timing.js';
 import { clusterNodes } from '../../../tools/hosts/members.js';
 import { made } from '../../grammar/argument.js';
 import { type GivenOptions, type OptionTable, optionsHelp, withOptions } from '../../grammar/options.js';
@@ -89,7 +90,7 @@ async function killed(session: Session, name: string, options: Options): Promise
 
 /** Wait until a process is there again. @throws CibError `ETIME` */
 async function returned(session: Session, name: string, before: string): Promise<string> {
-  const end = session.now().getTime() + FENCING_TIMEOUT_MS;
+  const end = session.now().getTime() + longestStallMs(session.env) + FENCING_TIMEOUT_MS;
   for (;;) {
     const now = await processOf(session, name);
     if (now !== undefined && now !== before) return now;
@@ -122,8 +123,9 @@ async function split(session: Session, options: Options): Promise<CommandResult<
       const { status, stderr } = await runner.run(undefined, ['iptables', '-w', '-I', ...rule]);
       if (status !== 0) throw new CibError('EIO', `iptables failed: ${stderr.trim()}`);
     }
-    session.say('info', `Isolated from ${others.join(', ')} for ${FENCING_TIMEOUT_MS / 1000} seconds`);
-    await session.sleep(FENCING_TIMEOUT_MS);
+    const seconds = Math.ceil((longestStallMs(session.env) + FENCING_TIMEOUT_MS) / 1000);
+    session.say('info', `Isolated from ${others.join(', ')} for ${seconds} seconds`);
+    await session.sleep(1000 * seconds);
   } finally {
     for (const rule of rules) await runner.run(undefined, ['iptables', '-w', '-D', ...rule]);
   }

@@ -9,7 +9,7 @@ export const GLOBAL_OPTIONS: Readonly<Record<string, string>> = {
   '--force': 'Override errors that can be forced',
   '--dry-run': 'Show the changes and their impact without applying them',
   '--output-format=FORMAT': 'text, json, or cmd (pcs commands that recreate the configuration)',
-  '--request-timeout=N': 'Timeout in seconds for requests to other hosts (60)',
+  '--request-timeout=N': 'Timeout in seconds for requests to other hosts (60 or more)',
   '--debug': 'Show the commands run and the requests sent',
   '--version [--full]': 'Show the version',
   '-h, --help': 'Show help; after a command, the help of that command',

@@ -1,5 +1,6 @@
 import { readKnownHosts } from '../../../daemon/clients/pcsd/known-hosts-file.js';
 import { ask, type Form, problemOf, type Reply } from '../../../daemon/clients/pcsd/request.js';
+import { longestStallMs } from '../../hosts/corosync/timing.js';
 import type { LabLayout } from '../../lab/layout.js';
 import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';
@@ -8,12 +9,12 @@ import { askNode, labOf } from './lab.js';
 
 /** Requests to pcsd on several hosts, with pcs's options and reports. */
 
-/** Seconds that a host may take to answer, if --request-timeout says nothing else. */
+/** The default of --request-timeout. A request may also have to wait for a membership change. */
 const REQUEST_TIMEOUT_SECONDS = 60;
 /** @throws Refused if --request-timeout is no number */
 export function requestTimeoutOf(context: PcsContext, seconds = REQUEST_TIMEOUT_SECONDS): number {
   const given = context.value('request-timeout');
-  if (given === undefined) return seconds;
+  if (given === undefined) return seconds + Math.ceil(longestStallMs(context.env) / 1000);
   if (!/^[1-9]\d*$/.test(given)) {
     throw new Refused(`'${given}' is not a valid --request-timeout value, use a positive integer`);
   }

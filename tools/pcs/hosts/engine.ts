@@ -4,7 +4,7 @@ import { hostname } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { CibError } from '../../../cib/result/error.js';
 import { problemOf, type Reply } from '../../../daemon/clients/pcsd/request.js';
-import { QDEVICE } from '../../../daemon/corosync/stack.js';
+import { QDEVICE, STOP_TIMEOUT_SECONDS } from '../../../daemon/corosync/stack.js';
 import { HostError } from '../../../daemon/host/processes/host-error.js';
 import { type HostOperation, runOperation } from '../../hosts/driver.js';
 import { everywhere, ifReachable, nodeError } from '../../hosts/fanout.js';
@@ -31,6 +31,8 @@ export interface Targets {
   readonly isDirect?: boolean;
 }
 
+const STOPS_RESOURCES: ReadonlySet<string> = new Set(['cluster_stop', 'cluster_destroy']);
+
 type Send = (node: string, action: string, form?: Fields) => Promise<Reply>;
 
 export function pcsdEngine(context: PcsContext, isDirect = false): PcsdEngine {
@@ -38,13 +40,19 @@ export function pcsdEngine(context: PcsContext, isDirect = false): PcsdEngine {
   const send: Send = async (node, action, form = {}) => {
     if (isDirect && node === hostname()) return askThisHost(context, action, form);
     if (!isKnown(context, node)) return { kind: 'unreachable', reason: 'the host is not known to pcs' };
-    return (await askHosts(context, [node], action, form)).get(node) as Reply;
+    const seconds = STOPS_RESOURCES.has(action) ? STOP_TIMEOUT_SECONDS : undefined;
+    return (await askHosts(context, [node], action, form, seconds)).get(node) as Reply;
   };
   const request: PcsdEngine['request'] = async (node, action, form) => bodyOf(node, await send(node, action, form));
   return {
     pcs: context,
     request,
-    context: { host: context.env['METRONOME_NODE'] ?? hostname(), now: () => context.world.now(), sleep },
+    context: {
+      env: context.env,
+      host: context.env['METRONOME_NODE'] ?? hostname(),
+      now: () => context.world.now(),
+      sleep,
+    },
     hosts: pcsdHosts(context, send, request),
     interruption: new Interruption(),
     isDryRun,

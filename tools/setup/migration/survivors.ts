@@ -7,7 +7,7 @@ import { viewOf } from '../../hosts/quorum.js';
 import type { Setup } from '../../hosts/setup.js';
 import type { Fanout } from '../../hosts/steps/stack.js';
 
-/** Until Corosync should have missed a node. */
+/** In addition to the time that Corosync needs to detect the loss of a node. */
 const MEMBERSHIP_TIMEOUT_MS = 20_000;
 
 /** @returns a fanout that skips the nodes that neither answer nor are Corosync members, and the list that it adds them to */

@@ -5,9 +5,9 @@ import type { Cluster } from '../../../../cib/cluster/model/cluster.js';
 import { isGuest } from '../../../../cib/cluster/model/relations.js';
 import { unpack } from '../../../../cib/cluster/unpack.js';
 import { CibError } from '../../../../cib/result/error.js';
-import { parseDocument as parseCorosync, sectionsAt, valuesAt } from '../../../../daemon/corosync/document.js';
-import { totemSettings } from '../../../../daemon/membership/totem/settings.js';
+import { parseDocument as parseCorosync } from '../../../../daemon/corosync/document.js';
 import type { Input } from '../../../../daemon/simulation/causes/difference.js';
+import { detectionMs } from '../../../hosts/corosync/timing.js';
 import { lineTime } from '../../collect/logs.js';
 import { clockErrors } from '../../history/clocks.js';
 import type { Log, Report } from '../../history/report.js';
@@ -64,7 +64,7 @@ export async function readEvidence(report: Report): Promise<Reading> {
     inputs,
     nodesWithoutLog,
     unobservedNodes,
-    detectionMs: detectionMs(report),
+    detectionMs: detectionIn(report),
     hosts,
     present,
     forgotten: await forgottenIn({ facts, inputs, present }),
@@ -158,21 +158,11 @@ function currentCibFile(report: Report): string | undefined {
   return files.find((file) => file !== undefined && existsSync(file));
 }
 
-/** Corosync declares the token lost, then waits for consensus. The embedded engine takes no longer. */
-function detectionMs(report: Report): number | undefined {
+function detectionIn(report: Report): number | undefined {
   const file = firstFile(report, 'corosync.conf');
   if (file === undefined) return undefined;
   try {
-    const document = parseCorosync(readFileSync(file, 'utf8'), file);
-    const [token, consensus, tokenCoefficient] = ['token', 'consensus', 'token_coefficient'].map((name) =>
-      Number(valuesAt(document, `totem.${name}`).at(-1)),
-    );
-    const settings = totemSettings(sectionsAt(document, ['nodelist', 'node']).length, {
-      ...(token ? { token } : {}),
-      ...(consensus ? { consensus } : {}),
-      ...(tokenCoefficient !== undefined && tokenCoefficient >= 0 ? { tokenCoefficient } : {}),
-    });
-    return settings.token + settings.consensus;
+    return detectionMs(parseCorosync(readFileSync(file, 'utf8'), file));
   } catch (error) {
     if (error instanceof CibError) return undefined;
     throw error;
