@@ -216,6 +216,9 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
       case 'echoed':
         this.delivery.echoed();
         return;
+      case 'token':
+        this.options.token = event.milliseconds;
+        return;
       case 'nodes':
         if (this.nodes.configure(event.nodes)) this.dc?.nodesChanged(this.nodes.all());
         return;

@@ -290,6 +290,9 @@ export class ControllerDriver implements Service {
     const { membership, cib } = this.world;
     return this.attempt('read the configured nodes', async () => {
       this.machine.post({ kind: 'nodes', nodes: await readConfiguredNodes(membership, cib) });
+      // It depends on the number of nodes.
+      const token = await membership.value('runtime.config.totem.token');
+      this.machine.post({ kind: 'token', milliseconds: Number(token ?? 0) });
     });
   }
 

@@ -41,6 +41,7 @@ export type ControllerEvent =
   | { readonly kind: 'group'; readonly members: readonly GroupMember[]; readonly left: readonly GroupMember[] }
   | { readonly kind: 'message'; readonly from: number; readonly message: ControllerMessage }
   | { readonly kind: 'echoed' }
+  | { readonly kind: 'token'; readonly milliseconds: number }
   | { readonly kind: 'nodes'; readonly nodes: ConfiguredNodes }
   | { readonly kind: 'legacy-agents'; readonly areConfigured: boolean }
   /** Cluster options, after each change of the configuration. */

@@ -60,6 +60,8 @@ type Name = (typeof CONTROLLER_OPTIONS)[number];
 export class ControllerOptions {
   /** A configured agent needs words instead of timestamps in `node_state`. */
   hasLegacyAgents = false;
+  /** Corosync's token timeout in milliseconds; 0 if it is unknown. */
+  token = 0;
   private values: ReadonlyMap<string, string> = new Map();
 
   constructor(private readonly loads = new NodeLoads()) {}

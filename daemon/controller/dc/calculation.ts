@@ -1,6 +1,6 @@
 import type { DcHost } from './host.js';
 
-/** After quorum is gained, how long further nodes may take to join before they are fenced. */
+/** After quorum is gained, further nodes may take at least this long to join before they are fenced. */
 const ARRIVAL_TIMEOUT_MS = 5000;
 const SCHEDULER_TIMEOUT_MS = 120_000;
 const RETRY_INTERVAL_MS = 500;
@@ -39,7 +39,8 @@ export class Calculation {
   }
 
   quorumGained(at: number): void {
-    this.arrivalEnds = at + ARRIVAL_TIMEOUT_MS;
+    // By default, knet takes up to half a token timeout to find that a link is up again.
+    this.arrivalEnds = at + Math.max(ARRIVAL_TIMEOUT_MS, this.host.options.token / 2);
   }
 
   /** No node is fenced, or left without resources, for being a little late. */

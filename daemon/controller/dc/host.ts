@@ -18,7 +18,7 @@ export interface DcHost {
   readonly state: ControllerState;
   /** Cluster options that the DC maintains, such as `dc-version`. */
   readonly about: Readonly<Record<string, string>>;
-  /** Monotonic milliseconds: of the current event, and of the controller's start. */
+  /** Milliseconds on the `DeliveryClock`: of the current event, and of the controller's start. */
   readonly now: number;
   readonly startedAt: number;
   /** Seconds since 1970-01-01 UTC. */

@@ -1,8 +1,21 @@
-/** Changes that an operator makes on a settled cluster, and waits for. None of them justifies any fencing. */
+/** Changes that an operator makes on a settled cluster, and waits for. None of them justifies further fencing. */
+
 import type { Request } from '../../../cib/operations/request.js';
+import { fencerOver } from '../../../daemon/clients/fencer/live.js';
+import type { Member } from '../../../daemon/clients/membership/membership.js';
 import { meta } from '../../harness/cib.js';
 import { CONNECTION, REMOTE } from './configuration.js';
-import { clusterOption, merge, refresh, remove, replaceExtra, standby, targetRole } from './operator.js';
+import type { Machine } from './machine.js';
+import {
+  clusterOption,
+  merge,
+  metaAttributes,
+  refresh,
+  remove,
+  replaceExtra,
+  standby,
+  targetRole,
+} from './operator.js';
 import type { Run } from './run.js';
 
 const SETTLING_MS = 5000;
@@ -83,11 +96,45 @@ export async function rebootRemoteInMaintenance(run: Run): Promise<void> {
   await apply(run, clusterOption('maintenance-mode', false));
 }
 
+const twoNodes = ({ site }: Run): [Machine, Member] => {
+  const [origin, victim] = site.random.shuffle([...site.machines.values()]) as [Machine, Machine];
+  return [origin, victim.node];
+};
+
+/** The target's own loss stalls the cluster layer, and must not make its fencing fail or run again. */
+export async function fenceRunningNode(run: Run): Promise<void> {
+  const { oracle } = run;
+  const [origin, { name }] = twoNodes(run);
+  let result: string | undefined;
+  oracle.fencing.requested(name);
+  void origin
+    .connect(origin.system, 'fencer', 'stonith_admin')
+    .then((connection) => fencerOver(connection).fence({ target: name, action: 'off', timeout: 120_000 }))
+    .then(({ state }) => (result = state));
+  await run.until('the fencing has ended', () => result !== undefined);
+  if (result !== 'success') oracle.fail(`the fencing of ${name} by a working device has failed`);
+  oracle.fencing.requestSucceeded(name);
+}
+
+/** The nodes that are left have quorum and working disks, so the change must be acknowledged. */
+export async function commitDuringLoss(run: Run): Promise<void> {
+  const { site, oracle, faults } = run;
+  const [origin, { name }] = twoNodes(run);
+  let isMade: boolean | undefined;
+  void site.change(origin, metaAttributes('b', { note: site.random.below(1e6) })).then((result) => (isMade = result));
+  await run.pass(site.random.between(0, 10));
+  faults.crash(name);
+  await run.until('the commit has ended', () => isMade !== undefined);
+  if (!isMade) oracle.fail(`a commit has failed because ${name} was lost`);
+}
+
 /** Those that the cluster's features allow. */
 export function choresOf({ site }: Run): ((run: Run) => Promise<void>)[] {
-  const { instances, hasExtra, remote, options } = site.configuration;
+  const { instances, hasExtra, remote, options, fencing, oldNodes } = site.configuration;
   const hasOnePerNode = instances?.['globally-unique'] === 'true' && instances['clone-node-max'] === 1;
   return [
+    ...(site.nodelist.length > 2 ? [commitDuringLoss] : []),
+    ...(fencing === 'power' && oldNodes.length === 0 ? [fenceRunningNode] : []),
     ...(hasOnePerNode ? [makeAnonymous] : []),
     ...(hasExtra ? [moveByHand, renameResource] : []),
     ...(remote ? [rebootRemoteInMaintenance] : []),

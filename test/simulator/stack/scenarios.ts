@@ -11,6 +11,7 @@ import { LIMITS } from './scenarios/limits.js';
 import { OPERATIONS } from './scenarios/operations.js';
 import { REMOTE_NODES } from './scenarios/remote-nodes.js';
 import { RESPAWN } from './scenarios/respawn.js';
+import { STALLS } from './scenarios/stalls.js';
 import type { Scenario } from './scenarios/steps.js';
 import { SURVIVORS } from './scenarios/survivors.js';
 import { TRIGGERS } from './scenarios/triggers.js';
@@ -25,6 +26,7 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
   ...RESPAWN,
   ...SURVIVORS,
   ...TRIGGERS,
+  ...STALLS,
   ...LIMITS,
 };
 
