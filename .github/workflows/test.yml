@@ -14,7 +14,7 @@ permissions:
 jobs:
   default:
     runs-on: ubuntu-24.04
-    timeout-minutes: 30
+    timeout-minutes: 45
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
@@ -23,6 +23,7 @@ jobs:
           cache: npm
       - run: npm run scheduler-cases
       - run: npm test
+      - run: npm run test:integration
 
   longer:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'

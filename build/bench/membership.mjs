@@ -12,7 +12,7 @@ import { at } from '../bootstrap.mjs';
 
 const { inNamespace } = await import('../../dist/js/test/harness/namespace.js');
 const { CorosyncNodes } = await import('../../dist/js/test/harness/corosync-nodes.js');
-const { Processes } = await import('../../dist/js/test/daemon/membership/processes.js');
+const { Processes } = await import('../../dist/js/test/integration/daemon/membership/processes.js');
 
 const RUNS = Number(process.env.RUNS ?? 7);
 const NODES = [1, 2, 3];

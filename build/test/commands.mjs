@@ -1,5 +1,5 @@
 // @ts-check
-/** Records which commands succeed during a test run. test/coverage/ compares them with the command tables. */
+/** Records which commands succeed during a test run. test/integration/coverage/ compares them with the command tables. */
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { at } from '../bootstrap.mjs';
@@ -7,7 +7,7 @@ import { at } from '../bootstrap.mjs';
 const LOG = at('dist', `successes-${process.pid}.jsonl`);
 
 /** @param {string} name */
-const moduleUrl = (name) => pathToFileURL(at('dist', 'js', 'test', 'coverage', `${name}.js`)).href;
+const moduleUrl = (name) => pathToFileURL(at('dist', 'js', 'test', 'integration', 'coverage', `${name}.js`)).href;
 
 /** Preloads the recorder into the Node.js processes that are started from now on. */
 export function recordCommands() {
@@ -27,7 +27,7 @@ export async function commandCoverage() {
   return assess([...lines].map((line) => JSON.parse(line)));
 }
 
-const RUNS_COMMANDS = /^(?:docs|shell|tools|trials|web)\//;
+const RUNS_COMMANDS = /^(?:integration\/)?(?:docs|shell|tools|trials|web)\//;
 /** CI skips these too, so no command may depend on them. */
 const LACKS_FETCHED_DATA = /scheduler-cases/;
 

@@ -1,4 +1,4 @@
-/** `main.mjs SUITE [--coverage] [NAME…]`: build, then run the suite's test files, or those whose path contains a NAME. */
+/** `main.mjs SUITE [NAME…]`: build, then run the suite's test files, or those whose path contains a NAME. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { at, bootstrap } from '../bootstrap.mjs';
 import { buildExecutables, buildExecutablesQuickly, generate, unlessDone } from '../compile.mjs';
@@ -8,11 +8,10 @@ import { startsProcesses } from './imports.mjs';
 import { lineCoverage, recordLines } from './lines.mjs';
 import { SUITES } from './suites.mjs';
 
-const [suiteName = 'default', ...words] = process.argv.slice(2);
+const [suiteName = 'default', ...names] = process.argv.slice(2);
 const suite = SUITES[suiteName];
-const measuresCoverage = words.includes('--coverage');
-const names = words.filter((word) => word !== '--coverage');
-const runsChecks = suite === SUITES.default && names.length === 0 && !measuresCoverage;
+const measuresCoverage = suite === SUITES.coverage;
+const checksCommands = suite === SUITES.integration && names.length === 0;
 const compiled = (path) => at('dist', 'js', 'test', path);
 
 function filesOf({ includes }) {
@@ -24,7 +23,7 @@ function filesOf({ includes }) {
 }
 
 bootstrap();
-if (runsChecks) await import('../check.mjs');
+if (suite === SUITES.default && names.length === 0) await import('../check.mjs');
 buildJs();
 
 const files = filesOf(suite);
@@ -36,16 +35,16 @@ if (files.length === 0) {
 }
 
 if (measuresCoverage || startsProcesses(files)) {
-  await (suite === SUITES.default ? buildExecutablesQuickly() : buildExecutables());
+  await (suite.needsMachineCode ? buildExecutables() : buildExecutablesQuickly());
   await unlessDone('.generated', generate);
 }
 
 // Imported late: it needs the dependencies that bootstrap() installs.
 const { runTests } = await import('./run.mjs');
-if (suite === SUITES.default) recordCommands();
+if (checksCommands || measuresCoverage) recordCommands();
 if (measuresCoverage) recordLines();
 const report = await runTests(files, suite);
-if (runsChecks) report.addCheck(await checkCommands(report.results));
+if (checksCommands) report.addCheck(await checkCommands(report.results));
 const passed = report.finish();
 if (measuresCoverage) {
   const { neverRun, summary } = await commandCoverage();

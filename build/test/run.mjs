@@ -1,12 +1,12 @@
 /**
- * Runs test files. The files of a directory share one process, and those that start processes themselves another.
+ * Runs test files. Unit tests share one process for each top-level directory, and integration tests for each directory.
  *
  * Tap's own runner starts a process per file, and loading the modules takes longer than most of our tests.
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
-import { relative } from 'node:path';
+import { dirname, relative } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { Parser } from 'tap-parser';
 import { at, root } from '../bootstrap.mjs';
@@ -17,14 +17,20 @@ import { aliasTap } from './tap-alias.mjs';
 const KILL_GRACE_SECONDS = 30;
 /** Matches a file that runs itself again, waits on a terminal, or does work before its tests begin. */
 const NEEDS_OWN_PROCESS = /from '.*\/(?:namespace|pty)\.js'|^const .* = await /m;
-const STARTS_PROCESSES = /from '(?:node:child_process|.*\/process\.js)'/;
 /** These only compute, for a long time, and leave nothing to tear down after a crash. */
-const SIMULATIONS = /^(?:merge|simulator)\//;
+const SIMULATIONS = /^(?:integration\/)?(?:merge|simulator)\//;
 /** Roughly how many ordinary files take as long as one of them. */
 const FILES_PER_SIMULATION = 20;
 const UNTRACKED = `--import=${new URL('./untracked.mjs', import.meta.url)}`;
 /** Directories whose files run long enough that they are better run in parallel. */
-const SLOW_DIRECTORIES = new Set(['companions', 'long', 'simulator', 'system']);
+const SLOW_DIRECTORIES = new Set([
+  'companions',
+  'integration/docs',
+  'integration/simulator',
+  'long',
+  'simulator',
+  'system',
+]);
 
 const nameOf = (file) => relative(at('dist', 'js', 'test'), file).replace(/\.test\.js$/, '');
 const isSimulation = ([file]) => SIMULATIONS.test(nameOf(file));
@@ -50,8 +56,8 @@ function batchesOf(files) {
   for (const file of files) {
     const [directory] = nameOf(file).split('/');
     const source = readFileSync(file, 'utf8');
-    const group = STARTS_PROCESSES.test(source) ? `${directory} with processes` : directory;
-    if (SLOW_DIRECTORIES.has(directory) || NEEDS_OWN_PROCESS.test(source)) single.push([file]);
+    const group = directory === 'integration' ? dirname(nameOf(file)) : directory;
+    if (SLOW_DIRECTORIES.has(group) || NEEDS_OWN_PROCESS.test(source)) single.push([file]);
     else shared.set(group, [...(shared.get(group) ?? []), file]);
   }
   const weight = (batch) => (isSimulation(batch) ? FILES_PER_SIMULATION : batch.length);

@@ -1,11 +1,12 @@
-/** The three test suites: which files each one runs, and how. Paths are relative to test/. */
+/** The test suites: which files each one runs, and how. Paths are relative to test/. */
 import { randomInt } from 'node:crypto';
 import { availableParallelism } from 'node:os';
 
-const isSystem = (path) => /^(?:system|companions)\//.test(path);
-const isLong = (path) => path.startsWith('long/');
+const isIn = (path, ...folders) => folders.some((folder) => path.startsWith(`${folder}/`));
+const isSystem = (path) => isIn(path, 'system', 'companions');
+const isLong = (path) => isIn(path, 'long');
 const isSeeded = (source) => /from '[^']*\/(?:property|seeds)\.js'/.test(source);
-const MUTANTS = 'simulator/breaks.test.js';
+const MUTANTS = 'integration/simulator/breaks.test.js';
 
 /** One more than there are processors: some tests wait more than they compute. */
 const JOBS = availableParallelism() + 1;
@@ -13,14 +14,23 @@ const JOBS = availableParallelism() + 1;
 export const SUITES = {
   default: {
     command: 'npm test',
-    includes: (path) => !isSystem(path) && !isLong(path),
+    includes: (path) => !isSystem(path) && !isLong(path) && !isIn(path, 'integration'),
     jobs: JOBS,
     fileTimeoutSeconds: 600,
+    env: { METRONOME_QUICK: '1' },
+  },
+  integration: {
+    command: 'npm run test:integration',
+    // The simulations run with all their seeds, and the front ends' unit tests count for the check of commands.
+    includes: (path) => isIn(path, 'integration', 'simulator', 'shell', 'tools'),
+    jobs: JOBS,
+    fileTimeoutSeconds: 900,
     env: {},
   },
   system: {
     command: 'npm run test:system',
     includes: isSystem,
+    needsMachineCode: true,
     jobs: JOBS,
     fileTimeoutSeconds: 1800,
     env: {},
@@ -28,8 +38,16 @@ export const SUITES = {
   long: {
     command: 'npm run test:long',
     includes: (path, source) => isLong(path) || path === MUTANTS || (!isSystem(path) && isSeeded(source)),
+    needsMachineCode: true,
     jobs: availableParallelism(),
     fileTimeoutSeconds: 4 * 3600,
     env: { METRONOME_LONG: '1', BREAKS: 'all', FIRST_SEED: String(randomInt(1, 1_000_000_000)) },
+  },
+  coverage: {
+    command: 'npm run coverage',
+    includes: (path) => !isSystem(path) && !isLong(path),
+    jobs: JOBS,
+    fileTimeoutSeconds: 900,
+    env: {},
   },
 };

@@ -1,4 +1,4 @@
-/** The cases of test/tools/contract/, with our crm and pcs on the distribution's Pacemaker. */
+/** The cases of test/integration/tools/contract/, with our crm and pcs on the distribution's Pacemaker. */
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -7,8 +7,8 @@ import t from 'tap';
 import { corosyncConf, HOSTS, PacemakerSite } from '../companions/pacemaker.js';
 import { BIN } from '../companions/site.js';
 import { inNamespace } from '../harness/namespace.js';
-import { CASES } from '../tools/contract/cases.js';
-import { runCases } from '../tools/contract/stage.js';
+import { CASES } from '../integration/tools/contract/cases.js';
+import { runCases } from '../integration/tools/contract/stage.js';
 
 const OCF_ROOT = '/usr/lib/ocf';
 

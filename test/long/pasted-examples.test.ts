@@ -1,7 +1,7 @@
 /** The tutorials work when they are pasted: each page runs as one script, and only its own commands wait. */
 import t from 'tap';
-import { mask, shellCommands, startTutorialLab, TUTORIALS } from '../docs/tutorials.js';
 import { outputPattern } from '../harness/examples.js';
+import { mask, shellCommands, startTutorialLab, TUTORIALS } from '../integration/docs/tutorials.js';
 
 const SEPARATOR = 'end of example';
 

@@ -4,12 +4,12 @@ import { AttributesTwin, StatusTwin } from './attributes.js';
 import { Host } from './host.js';
 import { MembershipTwin } from './membership.js';
 import { Random } from './random.js';
-import { FIRST_SEED, seedsOr } from './seeds.js';
+import { FIRST_SEED, simulationSeeds } from './seeds.js';
 import { Timeline } from './timeline.js';
 
 const NODES = [1, 2, 3, 4].map((id) => ({ id, name: `node${id}` }));
 const NAMES = ['score', 'state', 'count', 'slow'];
-const SEEDS = seedsOr(150);
+const SEEDS = simulationSeeds(150);
 const FAULTS = 25;
 /** The write of a former writer lands during a merge, after the new writer's. */
 const LATE_WRITE_SEED = 463_827_690;

@@ -14,7 +14,7 @@ export interface Break extends Edit {
   readonly scenario?: string;
   /** Further edits, where a fix has several parts. */
   readonly also?: readonly Edit[];
-  /** Found within a few seeds, so that `npm test` tries it. */
+  /** Found within a few seeds, so that the integration suite tries it. */
   readonly isQuick?: boolean;
   /** The failure by which it counts as found: the oracle's message, or the assertion of its scenario. */
   readonly violation: RegExp;

@@ -4,12 +4,12 @@ import { FencerTwin, PowerTwin } from './fencer.js';
 import { Host } from './host.js';
 import { MembershipTwin } from './membership.js';
 import { Random } from './random.js';
-import { FIRST_SEED, seedsOr } from './seeds.js';
+import { FIRST_SEED, simulationSeeds } from './seeds.js';
 import { Timeline } from './timeline.js';
 
 const NODES = [1, 2, 3, 4].map((id) => ({ id, name: `node${id}` }));
 const NAMES = NODES.map(({ name }) => name);
-const SEEDS = seedsOr(40);
+const SEEDS = simulationSeeds(40);
 const EVENTS = 25;
 const DEVICES = ['left', 'right', 'other'].map((id) => ({
   ...{ id, agent: 'fence_simulated' },

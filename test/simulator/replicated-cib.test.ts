@@ -1,8 +1,8 @@
 import t from 'tap';
 import { CibStory } from './cib-story.js';
-import { FIRST_SEED as FIRST, seedsOr } from './seeds.js';
+import { FIRST_SEED as FIRST, simulationSeeds } from './seeds.js';
 
-const SEEDS = seedsOr(60);
+const SEEDS = simulationSeeds(60);
 const MINUTES = Number(process.env['MINUTES'] ?? 0.3);
 
 t.test('the CIBs of a cluster agree, and hold what was acknowledged', async (t) => {

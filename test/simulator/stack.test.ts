@@ -1,10 +1,18 @@
 import t from 'tap';
-import { FIRST_SEED, seedsOr } from './seeds.js';
+import { FIRST_SEED, simulationSeeds } from './seeds.js';
 import { Run } from './stack/run.js';
 
 const SUITES = [
-  { name: 'the cluster is safe under random faults, and recovers from them', seeds: seedsOr(15), hasFencing: true },
-  { name: 'without fencing, partitions converge after a merge', seeds: Math.ceil(seedsOr(15) / 10), hasFencing: false },
+  {
+    name: 'the cluster is safe under random faults, and recovers from them',
+    seeds: simulationSeeds(15),
+    hasFencing: true,
+  },
+  {
+    name: 'without fencing, partitions converge after a merge',
+    seeds: Math.ceil(simulationSeeds(15) / 10),
+    hasFencing: false,
+  },
 ];
 
 for (const { name, seeds, hasFencing } of SUITES)

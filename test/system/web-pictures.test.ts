@@ -3,8 +3,8 @@ import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { chromium, type Locator, type Page } from 'playwright-core';
 import t, { type Test } from 'tap';
-import { runUntil } from '../docs/polling.js';
 import { startLab } from '../harness/lab-shell.js';
+import { runUntil } from '../integration/docs/polling.js';
 
 const CHROMIUM = ['/usr/bin/chromium', '/usr/bin/chromium-browser', '/usr/bin/google-chrome'].find(existsSync);
 const TIMEOUT_MS = 120_000;

@@ -1,0 +1,45 @@
+/** If this fails, see "Versions" in ARCHITECTURE.md. */
+import { readFileSync } from 'node:fs';
+import t from 'tap';
+import { ATTRIBUTES_REQUESTS } from '../../../daemon/attributes/request.js';
+import { FENCER_REQUESTS } from '../../../daemon/fencer/request.js';
+import { PROTOCOL_VERSIONS } from '../../../daemon/host/versions.js';
+import { checkRequest } from '../../../daemon/ipc/shape.js';
+import { GroupBus } from '../../daemon/clients/membership/bus.js';
+import { currentSchemas, PROTOCOLS, type Recording, recordingFile, replay } from './recording.js';
+
+const read = (version: number): Recording => JSON.parse(readFileSync(recordingFile(version), 'utf8'));
+
+t.test('the schemas are those that were recorded', async (t) => {
+  t.same(currentSchemas(), read(PROTOCOL_VERSIONS.max).schemas, 'after a change, run `npm run record-protocol`');
+});
+
+for (let version = PROTOCOL_VERSIONS.min; version <= PROTOCOL_VERSIONS.max; version++) {
+  const { messages, requests, results } = read(version);
+  const textsOn = (name: string) => messages.filter(({ channel }) => channel === name).map(({ text }) => text);
+
+  for (const protocol of PROTOCOLS)
+    t.test(`version ${version}: messages of ${protocol.group}`, async (t) => {
+      const bus = new GroupBus(protocol);
+      const { received, logged } = await bus.join(1, PROTOCOL_VERSIONS);
+      const texts = textsOn(protocol.group);
+      t.ok(texts.length > 0);
+      for (const text of texts) bus.deliver(1, text);
+      t.same(logged, []);
+      t.equal(received.splice(0).length, texts.length);
+      for (const text of texts) {
+        const [header, body = ''] = text.split('\n');
+        const message = JSON.parse(body);
+        const mistyped = Object.keys(message).map((field) => JSON.stringify({ ...message, [field]: [true] }));
+        for (const damaged of [body.slice(0, -1), body.slice(1), ...mistyped])
+          bus.deliver(1, `${header}\n${damaged}\n`);
+      }
+      t.same(received, [], 'damaged copies are dropped');
+    });
+
+  t.test(`version ${version}: requests of clients`, async (t) => {
+    for (const text of textsOn('pacemaker-attrd')) t.ok(checkRequest(JSON.parse(text), ATTRIBUTES_REQUESTS));
+    for (const text of textsOn('pacemaker-fenced')) t.ok(checkRequest(JSON.parse(text), FENCER_REQUESTS));
+    t.same(await replay(requests), results, 'CIB requests have the same effect');
+  });
+}

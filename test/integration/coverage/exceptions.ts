@@ -1,0 +1,38 @@
+/** The commands that the integration suite cannot run. */
+export interface Exception {
+  readonly reason: string;
+  /** The test that runs them without being recorded, as the runner names it. */
+  readonly test?: string;
+  readonly commands: readonly string[];
+}
+
+const HOSTS = 'acts on hosts';
+const ENDLESS = 'runs until it is interrupted';
+
+export const EXCEPTIONS: readonly Exception[] = [
+  {
+    reason: 'needs a watchdog device, and succeeds by resetting the host',
+    commands: ['pcs stonith sbd watchdog test'],
+  },
+  { reason: ENDLESS, test: 'integration/shell/terminal/person/terminals', commands: ['crm watch'] },
+  { reason: ENDLESS, test: 'long/pacemaker-shell', commands: ['crm web'] },
+  { reason: ENDLESS, test: 'companions/exporter', commands: ['crm_exporter'] },
+  { reason: HOSTS, test: 'companions/migration', commands: ['crm cluster migrate'] },
+  { reason: HOSTS, test: 'system/upgrade', commands: ['crm cluster upgrade'] },
+  { reason: HOSTS, test: 'system/director/site', commands: ['ipvsadm', 'ldirectord'] },
+  { reason: HOSTS, commands: ['pcs booth restart'] },
+  {
+    reason: `${HOSTS}; internal, for upstream's pcsd and web UI`,
+    commands: [
+      'pcs cluster node add-outside',
+      'pcs cluster remove_nodes_from_cib',
+      'pcs qdevice net-client destroy',
+      'pcs qdevice net-client import-certificate',
+      'pcs qdevice net-client setup',
+      'pcs qdevice sign-net-cert-request',
+      'pcs quorum device check_local_qnetd_certs',
+      'pcs quorum device setup_local_qnetd_certs',
+      'pcs stonith sbd local_config_in_json',
+    ],
+  },
+];

@@ -1,0 +1,68 @@
+import { spawn } from 'node:child_process';
+import { chmodSync, chownSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { createServer } from 'node:net';
+import t from 'tap';
+import { openLive } from '../../../../daemon/clients/cib/live.js';
+import { systemAccounts } from '../../../../daemon/host/accounts.js';
+import { encodeFrame, FRAME } from '../../../../daemon/ipc/frame.js';
+import { DaemonProcess } from '../../../daemon/cib/process.js';
+
+/** Uid of nobody in particular, who is in a group only if started in it. */
+const NOBODY = 65534;
+
+/** What the daemon first says to a process of another user, which claims to be root. */
+function firstAnswer(socket: string, gid: number): Promise<string> {
+  const hello = encodeFrame(FRAME.hello, 0, JSON.stringify({ protocol: 1, program: 'x', user: 'root' }));
+  const code = `const s = require('net').connect(process.argv[1]);
+    s.on('data', (d) => { process.stdout.write(d.subarray(9)); s.destroy(); }).on('error', () => {});
+    s.write(Buffer.from(process.argv[2], 'base64'));`;
+  const child = spawn(process.execPath, ['-e', code, socket, hello.toString('base64')], {
+    uid: NOBODY,
+    gid,
+    cwd: '/',
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
+  return new Promise((resolve, reject) => {
+    let text = '';
+    child.stdout.on('data', (chunk) => {
+      text += chunk;
+    });
+    child.once('error', reject);
+    child.once('close', () => resolve(text));
+  });
+}
+
+t.test('other users are who the kernel says', { skip: process.getuid?.() !== 0 && 'needs root' }, async (t) => {
+  // Others must get to the socket, whose path must be short: the folders of tests will not do.
+  const directory = mkdtempSync('/tmp/metronome-users-');
+  chmodSync(directory, 0o755);
+  const daemon = await DaemonProcess.start(directory);
+  t.teardown(async () => {
+    await daemon.kill('SIGTERM');
+    rmSync(directory, { recursive: true });
+  });
+  t.match(await firstAnswer(daemon.socket, 65534), /EACCES.*haclient/, 'a stranger');
+  const clients = systemAccounts().groupByName('haclient');
+  if (clients) {
+    const { user } = JSON.parse(await firstAnswer(daemon.socket, clients.gid)) as { user: string };
+    t.not(user, 'root', 'a member of the group is itself, whatever it claims');
+  }
+});
+
+t.test("nothing is said to a stranger's daemon", { skip: process.getuid?.() !== 0 && 'needs root' }, async (t) => {
+  const directory = mkdtempSync('/tmp/metronome-stranger-');
+  mkdirSync(`${directory}/run`);
+  let heard = 0;
+  const server = createServer(() => heard++);
+  await new Promise<void>((resolve) => server.listen(`${directory}/run/cib`, resolve));
+  t.teardown(() => {
+    server.close();
+    rmSync(directory, { recursive: true });
+  });
+  chownSync(`${directory}/run/cib`, NOBODY, NOBODY);
+  await t.rejects(openLive({ METRONOME_DIR: directory }, 'test'), { code: 'EACCES' });
+  t.equal(heard, 0);
+  chownSync(`${directory}/run/cib`, 0, 0);
+  chownSync(`${directory}/run`, NOBODY, NOBODY);
+  await t.rejects(openLive({ METRONOME_DIR: directory }, 'test'), { code: 'EACCES' }, 'nor where it could put one');
+});

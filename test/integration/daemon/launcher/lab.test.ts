@@ -1,0 +1,67 @@
+/** Real daemons that lose their launcher, or their engine. */
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import t from 'tap';
+import { ping } from '../../../../daemon/clients/ping.js';
+import { SUBDAEMONS } from '../../../../daemon/launcher/core.js';
+import { killPrograms, processesOf, runsProgram } from '../../../../tools/lab/processes.js';
+import { runCrm } from '../../../harness/crm.js';
+
+const directory = mkdtempSync(join(tmpdir(), 'metronome-launcher-'));
+const node = join(directory, 'node1');
+
+const lab = async (line: string, env = {}): Promise<string> =>
+  (await runCrm({ ...env, METRONOME_LAB: directory }, ['lab', ...line.split(' ')])).stdout;
+
+t.before(() => lab('up 1', { PCMK_node_start_state: 'standby' }));
+t.teardown(async () => {
+  await lab('down');
+  rmSync(directory, { recursive: true, force: true });
+});
+
+t.test('the node has joined in the state that was asked for', async (t) => {
+  t.match(await lab('sh node1 crm_mon -1'), 'Node node1: standby');
+});
+
+t.test('every daemon answers a ping, and finds nothing wrong with it', async (t) => {
+  await Promise.all(SUBDAEMONS.map(({ socket }) => ping(socket, { METRONOME_DIR: node })));
+  t.notMatch(readFileSync(join(node, 'log', 'pacemaker.log'), 'utf8'), /unexpected message|internal error/);
+});
+
+t.test('the next launcher takes the daemons over, and stops them', async (t) => {
+  killPrograms(node, ['pacemakerd']);
+  const daemons = processesOf(node);
+  await lab('start node1');
+  while (!(await lab('sh node1 crmadmin --pacemakerd').catch(() => '')).includes('running'));
+  t.equal(processesOf(node).filter((pid) => !daemons.includes(pid)).length, 1, 'it alone is new');
+  await lab('sh node1 pacemakerd --shutdown');
+  t.same(
+    SUBDAEMONS.filter(({ name }) => runsProgram(node, name)),
+    [],
+  );
+});
+
+t.test('a node of which some daemons are left comes back with the lab', async (t) => {
+  await lab('up');
+  killPrograms(node, ['corosync', 'pacemakerd']);
+  t.ok(runsProgram(node, 'pacemaker-execd'));
+  await lab('up');
+  t.match(await lab('status'), 'node1: running (S_IDLE)');
+});
+
+t.test('a node that the watchdog device leaves out needs no SBD', async (t) => {
+  await lab('sh node1 crm -F configure primitive watchdog stonith:fence_watchdog params pcmk_host_list=other');
+  await lab('sh node1 crm_attribute -n stonith-watchdog-timeout -v 30');
+  await lab('sh node1 crm -w node online node1');
+  t.match(await lab('sh node1 crm_mon -1'), /watchdog.*Started node1/);
+});
+
+t.test('Corosync cannot be shut down under a running node, but stops after a fatal exit', async (t) => {
+  await lab('sh node1 corosync-cfgtool -H').catch(() => {});
+  t.match(await lab('status'), 'node1: running');
+  // Fatal on a node without SBD
+  await lab('sh node1 crm_resource -r watchdog -p pcmk_host_list -v NODE1').catch(() => {});
+  while (runsProgram(node, 'pacemakerd') || runsProgram(node, 'corosync')) await lab('status').catch(() => {});
+  t.match(readFileSync(join(node, 'log', 'pacemaker.log'), 'utf8'), /staying down.*Asking Corosync to shut down/s);
+});

@@ -1,0 +1,150 @@
+/** Requests to pcsd over TLS, on a host that is made up: who may do what, and that nothing else changes it. */
+import { X509Certificate } from 'node:crypto';
+import { on, once } from 'node:events';
+import { request } from 'node:https';
+import { type AddressInfo, connect } from 'node:net';
+import t from 'tap';
+import { type Attempts, failed, waitOf } from '../../../../daemon/pcsd/attempts.js';
+import { selfSigned } from '../../../../daemon/pcsd/certificate.js';
+import { PATHS, type PcsdHost } from '../../../../daemon/pcsd/host.js';
+import { ROUTES } from '../../../../daemon/pcsd/routes/table.js';
+import { MAX_CONNECTIONS_PER_ADDRESS, servePcsd } from '../../../../daemon/pcsd/server.js';
+import { FakeHost, NOW } from '../../../harness/pcsd-host.js';
+
+const TOKENS = JSON.stringify([
+  { token: 'super', username: 'hacluster', creation_date: '' },
+  { token: 'nobody', username: 'nobody', creation_date: '' },
+]);
+const made = await selfSigned('node1', NOW);
+
+let host: FakeHost;
+/** Each test has a host of its own. */
+const current = new Proxy({} as PcsdHost, { get: (_, name) => Reflect.get(host, name) });
+const server = servePcsd(current, async (user, password) => user === 'hacluster' && password === 'right', made);
+
+t.before(async () => {
+  server.listen(0, '127.0.0.1');
+  await once(server, 'listening');
+});
+t.beforeEach(() => {
+  host = new FakeHost();
+  host.files.set(PATHS.tokens, TOKENS);
+});
+t.teardown(() => {
+  server.closeAllConnections();
+  server.close();
+});
+
+async function ask(path: string, form: Readonly<Record<string, string>> = {}, cookie = ''): Promise<[number, string]> {
+  const { port } = server.address() as AddressInfo;
+  const sent = request({
+    ...{ host: '127.0.0.1', port, path: `/remote/${path}`, method: 'POST', rejectUnauthorized: false, agent: false },
+    headers: { cookie },
+  });
+  sent.end(new URLSearchParams(form).toString());
+  const [response] = await once(sent, 'response');
+  let body = '';
+  for await (const chunk of response) body += chunk;
+  return [response.statusCode, body];
+}
+
+t.test('a certificate names the host and is signed by itself', async (t) => {
+  const certificate = new X509Certificate(made.certificate);
+  t.equal(certificate.subjectAltName, 'DNS:node1');
+  t.equal(certificate.subject, 'CN=node1');
+  t.ok(certificate.verify(certificate.publicKey));
+  t.ok(Date.parse(certificate.validTo) > NOW);
+});
+
+t.test('a password gets a token, which others do not', async (t) => {
+  t.same(await ask('auth', { username: 'hacluster', password: 'wrong' }), [200, '']);
+  t.equal(host.files.get(PATHS.tokens), TOKENS);
+});
+
+t.test('who guesses passwords waits longer and longer, others do not', async (t) => {
+  let attempts: Attempts = new Map();
+  const wait = (address: string, now: number) => waitOf(attempts, address, now);
+  for (let count = 0; count < 5; count++) attempts = failed(attempts, '2001:db8::1', NOW);
+  t.equal(wait('2001:db8::1', NOW), 0, 'people mistype');
+  attempts = failed(attempts, '2001:db8::2', NOW);
+  attempts = failed(attempts, '2001:db8::3', NOW);
+  t.equal(wait('2001:db8:0:0:1::', NOW), 2, 'a network is one source');
+  t.equal(wait('2001:db8:0:1::', NOW), 0);
+  t.equal(wait('2001:db8::1', NOW + 2000), 0);
+  for (let count = 0; count < 20; count++) attempts = failed(attempts, '2001:db8::1', NOW);
+  t.equal(wait('2001:db8::1', NOW), 300);
+  attempts = failed(attempts, '::ffff:192.0.2.1', NOW + 600_000);
+  t.same([...attempts.keys()], ['192.0.2.1'], 'what is long past is forgotten');
+});
+
+t.test('who may not do it changes nothing and learns nothing', async (t) => {
+  host.files.set(PATHS.corosync, 'totem {\n}\n');
+  const before = JSON.stringify([...host.files]);
+  const forms = [
+    {},
+    { data_json: '{}' },
+    { data_json: '{"a":{"type":"corosync_conf","data":"x"}}', corosync_conf: 'x' },
+  ];
+  for (const name of [...Object.keys(ROUTES), 'nonsense', 'constructor']) {
+    for (const form of forms) {
+      t.equal((await ask(name, form))[0], 401, name);
+      t.equal((await ask(name, form, 'token=guessed'))[0], 401, name);
+      const [status] = await ask(name, form, 'token=nobody');
+      t.ok(status === 403 || status === 404, name);
+      // A host asks for somebody who may not do it himself.
+      t.match(String((await ask(name, form, 'token=super; CIB_user=x; CIB_user_groups=eA=='))[0]), /403|404/, name);
+    }
+  }
+  t.equal(JSON.stringify([...host.files]), before);
+});
+
+t.test('files go to their places only, and all of a request or none', async (t) => {
+  const put = (files: unknown) => ask('put_file', { data_json: JSON.stringify(files) }, 'token=super');
+  const conf = { type: 'corosync_conf', data: 'totem {\n}\n' };
+  t.equal((await put({ a: conf, b: { type: 'booth_config', name: '../passwd', data: 'x' } }))[0], 400);
+  t.notOk(host.files.has(PATHS.corosync));
+  t.same(await put({ a: conf }), [200, '{"files":{"a":{"code":"written","message":""}}}']);
+  t.match((await put({ a: { ...conf, data: 'quorum {\n}\n' } }))[1], /conflict/);
+  t.equal(host.files.get(PATHS.corosync), conf.data);
+});
+
+t.test('files are stored first, and taken up when all hosts have them', async (t) => {
+  const [before, after] = ['totem {\n}\n', 'quorum {\n}\n'];
+  host.files.set(PATHS.corosync, before);
+  const form = { data_json: JSON.stringify({ a: { type: 'corosync_conf', data: after, rewrite_existing: true } }) };
+  const files = () => [...host.files].filter(([path]) => path.startsWith('/etc'));
+  t.match(await ask('stage_files', form, 'token=super'), [200, /"written"/]);
+  t.equal(host.files.get(PATHS.corosync), before);
+  t.match(await ask('discard_files', form, 'token=super'), [200, /"deleted"/]);
+  t.same(files(), [[PATHS.corosync, before]]);
+  t.match(await ask('take_files', form, 'token=super'), [200, /"not_found"/], 'nothing is stored any more');
+  t.same(files(), [[PATHS.corosync, before]]);
+  await ask('stage_files', form, 'token=super');
+  t.match(await ask('take_files', form, 'token=super'), [200, /"rewritten"/]);
+  t.same(files(), [[PATHS.corosync, after]]);
+});
+
+t.test('a cluster is started, stopped and destroyed', async (t) => {
+  t.equal((await ask('cluster_start', {}, 'token=super'))[0], 400, 'there is none');
+  host.files.set(PATHS.corosync, 'totem {\n}\n');
+  t.equal((await ask('cluster_start', {}, 'token=super'))[0], 200);
+  t.same([...host.running], ['corosync', 'pacemaker']);
+  await ask('cluster_stop', { component: 'pacemaker' }, 'token=super');
+  t.same([...host.running], ['corosync']);
+  t.equal((await ask('cluster_destroy', {}, 'token=super'))[0], 200);
+  t.same([[...host.running], [...host.files.keys()]], [[], [PATHS.tokens]]);
+});
+
+t.test('one address cannot use up the connections', async (t) => {
+  const { port } = server.address() as AddressInfo;
+  const clients = Array.from({ length: MAX_CONNECTIONS_PER_ADDRESS + 5 }, () =>
+    connect({ host: '127.0.0.1', port, localAddress: '127.0.0.9' }).on('error', () => {}),
+  );
+  t.teardown(() => {
+    for (const client of clients) client.destroy();
+  });
+  const kept: boolean[] = [];
+  for await (const [socket] of on(server, 'connection')) if (kept.push(!socket.destroyed) === clients.length) break;
+  t.equal(kept.filter(Boolean).length, MAX_CONNECTIONS_PER_ADDRESS);
+  t.equal((await ask('check_auth', {}, 'token=super'))[0], 200, 'others are served');
+});

@@ -1,0 +1,131 @@
+/** The examples of the README and the manual run in a lab. Those that need real hosts are only parsed. */
+import { symlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import t, { type Test } from 'tap';
+import { CRM } from '../../harness/crm.js';
+import {
+  CHECKOUT,
+  type Example,
+  examplesOf,
+  outputPattern,
+  PROMOTE_ON_NODE1,
+  readPage,
+  stable,
+} from '../../harness/examples.js';
+import { type ShellRun, startLab } from '../../harness/lab-shell.js';
+import { haveTerminals, NO_TERMINALS, Terminal } from '../../harness/pty.js';
+import { bench } from '../../shell/harness.js';
+import { checkUsage, hasCommandTable } from './command-tables.js';
+import { runUntil } from './polling.js';
+
+const PAGES = [
+  'README.md',
+  'docs/agents.md',
+  'docs/concepts.md',
+  'docs/differences.md',
+  'docs/durability.md',
+  'docs/failover-tests.md',
+  'docs/fencing-and-quorum.md',
+  'docs/first-cluster.md',
+  'docs/health.md',
+  'docs/labs.md',
+  'docs/node.md',
+  'docs/operations.md',
+  'docs/patching.md',
+  'docs/remote-nodes.md',
+  'docs/scripting.md',
+  'docs/secrets.md',
+  'docs/shell.md',
+  'docs/troubleshooting.md',
+];
+/** It comes from the distribution, so it has no command table here. */
+const DISTRIBUTED_AGENT = /^fence_ipmilan /;
+/** These change nothing, so they can be repeated until a failover has finished. */
+const QUERY = /^status$|^history why |--dry-run$/;
+/** An incident's times and durations differ from run to run, and so does the new node. */
+const withoutTimes = (text: string): string =>
+  stable(text).replace(/(?:\d{4}-\d\d-\d\d )?\d\d:\d\d:\d\d|\d+\.\ds|(?<= to node)\d/g, '#');
+
+const { directory, env, lab, sh } = await startLab(t, 3);
+symlinkSync(join(CHECKOUT, 'build'), join(directory, 'build'));
+/** The README kills node1. */
+const run = (script: string): Promise<ShellRun> => sh(script, 'node3');
+
+const runUntilMatch = (script: string, pattern: RegExp, mask = stable): Promise<ShellRun> =>
+  runUntil(
+    () => run(script),
+    (output) => pattern.test(mask(output)),
+  );
+
+/** An example as a line for a POSIX shell. */
+const lineOf = ({ prompt, command }: Example): string =>
+  prompt.startsWith('crm') ? `crm ${/\)(\w+)#/.exec(prompt)?.[1]?.concat(' ') ?? ''}${command}` : command;
+
+async function follow(t: Test, examples: readonly Example[]): Promise<void> {
+  t.ok(examples.length > 0, 'the page has examples');
+  for (const example of examples) {
+    const line = lineOf(example);
+    const mask = example.command.startsWith('history why ') ? withoutTimes : stable;
+    const pattern = outputPattern(example, mask);
+    let result: ShellRun;
+    if (line.startsWith('crm lab ')) result = await lab(...line.split(' ').slice(2));
+    else if (QUERY.test(example.command)) result = await runUntilMatch(line, pattern, mask);
+    else result = await run(line);
+    t.match(mask(result.output), pattern, line);
+    t.equal(result.status !== 0, /ERROR|"errors"/.test(example.output), 'exit status');
+    if (line.startsWith('crm lab kill'))
+      t.match((await runUntilMatch("stonith_admin --history '*'", /successful/)).output, /successful/);
+  }
+}
+
+t.test('docs/labs.md', async (t) => {
+  const onLoopback = examplesOf('docs/labs.md').filter(({ prompt }) => prompt === '$');
+  await follow(t, onLoopback);
+  t.match((await runUntilMatch('crm status', /website.*Started/)).output, /website.*Started/);
+  t.match(await run('crm_resource --wait'), { status: 0 });
+});
+
+t.test('docs/failover-tests.md', (t) => follow(t, examplesOf('docs/failover-tests.md')));
+
+t.test('docs/scripting.md', (t) => follow(t, examplesOf('docs/scripting.md')));
+
+t.test('docs/shell.md', async (t) => {
+  const commands = examplesOf('docs/shell.md').map(({ command }) => command);
+  // The other examples show what only a terminal does, which `test/shell/terminal/person/` checks.
+  const script = commands.slice(commands.indexOf('configure'), commands.indexOf('commit') + 1);
+  t.match(await run(`crm -w <<'END'\n${script.join('\n')}\nEND`), { status: 0, output: /Start +queue on node2/ });
+  t.match(await run('crm -w resource stop queue; crm configure delete queue; crm_resource --wait'), { status: 0 });
+});
+
+t.test('listings are tables on a terminal', { skip: !haveTerminals() && NO_TERMINALS }, async (t) => {
+  for (const [command, table] of [
+    ['lab status', /^NODE +STATE +CONTROLLER +DC\nnode1 +running +S_\w+ +node\d$/m],
+    ['schema node', /^COMMAND +RESULT\nnode \w+/m],
+    ['lab sh node1 crm configure blame website', /^PART +REVISION .*\nprimitive website .* crm configure load/m],
+  ] as const) {
+    const terminal = new Terminal([...CRM, ...command.split(' ')], { env, cwd: directory, columns: 200 });
+    await terminal.ended;
+    t.match(terminal.everything, table, command);
+    await terminal.close();
+  }
+});
+
+t.test('README.md', async (t) => {
+  await run(PROMOTE_ON_NODE1);
+  t.equal((await run('crm_resource --locate --quiet --resource website')).output, 'node1\n');
+  await follow(t, examplesOf('README.md'));
+});
+
+t.test('commands for real hosts, and those in the text, match the command tables', async (t) => {
+  const { session } = bench(t.testdir());
+  for (const page of PAGES) {
+    const shown = examplesOf(page).filter(({ prompt, command }) => prompt !== '$' && !DISTRIBUTED_AGENT.test(command));
+    const mentioned = [...readPage(page).matchAll(/`([^`\n]+)`|^ +fix: (.*)/gm)]
+      .map(([, inline, fix]) => (inline ?? fix ?? '').replace(/[[\]…]/g, ''))
+      .filter(hasCommandTable);
+    for (const line of new Set([...shown.map(lineOf), ...mentioned]))
+      await t.resolves(checkUsage(line, session), `${page}: ${line}`);
+  }
+  for (const line of ['crm node nosuch', 'crm lab up --nosuch', 'pcs quorum nosuch', 'crm_mon --nosuch'])
+    await t.rejects(checkUsage(line, session), line);
+});

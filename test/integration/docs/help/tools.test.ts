@@ -1,0 +1,66 @@
+/** Runs the examples in the help of the tools. Those of one tool run in order, on one CIB file. */
+import t from 'tap';
+import { parseArgs } from '../../../../daemon/host/options/parse.js';
+import { crmReport, reportWords } from '../../../../shell/crm_report.js';
+import { splitWords } from '../../../../shell/grammar/words.js';
+import { allOptions } from '../../../../tools/command/help.js';
+import { shellLine } from '../../../../tools/hosts/runner.js';
+import { TOOLS } from '../../../../tools/registry.js';
+import { NEEDS_BZIP2 } from '../../../harness/bzip2.js';
+import { runCommandLine } from '../../../harness/command-line.js';
+import { CIB, installAgents, openSite, put } from './site.js';
+
+/** These run until they are stopped, or need the daemons, so they are only parsed. */
+const NOT_SIMULATED = /^crm_mon .*--(interval|daemonize)|^cibsecret /;
+/** As with diff(1), a difference is exit status 1. */
+const FINDS_DIFFERENCE = /^crm_(diff (?!.*--patch)|shadow --diff)/;
+
+const SETUP: readonly (readonly [example: RegExp, ...lines: string[]])[] = [
+  [/<resources\/>/, 'cibadmin --replace --scope constraints --xml-text <constraints/>'],
+  [/pacemaker\.xml/, 'cibadmin --query > pacemaker.xml'],
+  [/--user tony/, 'pcs acl role create all read xpath /cib', 'pcs acl user create tony all', 'pcs acl enable'],
+  [/^crm_shadow --create-empty/, 'crm_shadow --delete test --force'],
+  [/^crm_shadow --diff/, 'crm_shadow --reset test --force', 'crm_attribute --name batch-limit --update 9'],
+];
+
+const argumentsOf = (line: string): string[] =>
+  splitWords(line)
+    .slice(1)
+    .map(({ text }) => text);
+const start = process.cwd();
+
+const tools = await Promise.all(Object.values(TOOLS).map((load) => load()));
+for (const tool of tools) {
+  if (!tool.examples) continue;
+  t.test(tool.name, async (t) => {
+    const HOME = t.testdir();
+    process.chdir(HOME);
+    t.teardown(() => process.chdir(start));
+    const changed = CIB.replace('60s', '90s').replace(' epoch="1"', ' epoch="2"');
+    put(HOME, { 'cib.xml': CIB, 'file.xml': CIB, 'cib-old.xml': CIB, 'cib-new.xml': changed });
+    const base = { ...installAgents(HOME), HOME, CIB_file: 'cib.xml', CIB_shadow_dir: HOME, METRONOME_DIR: HOME };
+    for (const { command } of tool.examples ?? []) {
+      if (NOT_SIMULATED.test(command)) {
+        t.doesNotThrow(() => parseArgs(allOptions(tool), argumentsOf(command)), `only parsed: ${command}`);
+        continue;
+      }
+      const env = { ...base, ...(command === 'crm_shadow --diff' && { CIB_shadow: 'test' }) };
+      const [, ...setup] = SETUP.find(([pattern]) => pattern.test(command)) ?? [];
+      for (const line of [...setup, command]) {
+        const { code, stderr } = await runCommandLine(line.replace(/ \| less.*/, '').replace('/tmp/', ''), { env });
+        t.equal(code, FINDS_DIFFERENCE.test(line) ? 1 : 0, line, { stderr });
+      }
+    }
+  });
+}
+
+t.test('crm_report', NEEDS_BZIP2, async (t) => {
+  const directory = t.testdir();
+  process.chdir(directory);
+  t.teardown(() => process.chdir(start));
+  const { run, output } = openSite(directory, {});
+  for (const { command } of crmReport.examples ?? []) {
+    const words = reportWords(parseArgs(crmReport.options, argumentsOf(command)), false);
+    t.ok(await run(`report ${shellLine(words)}`), command, { output: output() });
+  }
+});

@@ -1,0 +1,52 @@
+/** The pages whose examples build on each other, and the lab that they run in. */
+import { chmodSync, cpSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Test } from 'tap';
+import { CHECKOUT, type Example, examplesOf, PROMOTE_ON_NODE1 } from '../../harness/examples.js';
+import { startLab } from '../../harness/lab-shell.js';
+
+export const TUTORIALS = [
+  'docs/concepts.md',
+  'docs/configuration.md',
+  'docs/crm-and-pcs.md',
+  'docs/operations.md',
+  'docs/remote-nodes.md',
+  'docs/secrets.md',
+  'docs/tools.md',
+];
+
+/** Masks what an incident and an alert show differently in each run. Other node names are part of the lesson. */
+export const mask = (text: string): string =>
+  text
+    .replace(/^ERROR: lab: .*\n/m, '')
+    .replace(/^resource node\d:/gm, 'resource NODE:')
+    .replace(/\d\d:\d\d:\d\d/g, 'TIME');
+
+/** The commands of a page for a POSIX shell. Lines that it types in one crm shell are joined. */
+export function shellCommands(page: string): Example[] {
+  const examples = examplesOf(page);
+  const commands: Example[] = [];
+  let session: Example[] = [];
+  for (const [at, example] of examples.entries()) {
+    if (example.prompt === '$') commands.push(example);
+    if (!example.prompt.startsWith('crm')) continue;
+    session.push(example);
+    if (examples[at + 1]?.prompt.startsWith('crm')) continue;
+    const lines = session.map(({ command }) => command).join('\n');
+    const output = session.map(({ output }) => output).join('');
+    commands.push({ prompt: '$', command: `crm <<'END'\n${lines}\nEND`, output });
+    session = [];
+  }
+  return commands;
+}
+
+/** A new lab with the configuration of `npm start`. */
+export async function startTutorialLab(t: Test) {
+  const { directory, env, lab, sh } = await startLab(t, 3);
+  // Under root, the alert agent runs as hacluster, which may have no access to the checkout
+  cpSync(join(CHECKOUT, 'build', 'examples'), join(directory, 'build', 'examples'), { recursive: true });
+  chmodSync(directory, 0o755);
+  t.match(await sh('crm -w configure load update build/examples/lab.crm'), { status: 0 });
+  t.match(await sh(PROMOTE_ON_NODE1), { status: 0 });
+  return { directory, env, lab, sh };
+}

@@ -1,0 +1,49 @@
+/** The real CIB daemon in this process, on a disk in memory and a clock that the test sets. */
+import { mkdirSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { Driver } from '../../../../daemon/cib/driver.js';
+import { loadMerge } from '../../../../daemon/cib/rollback.js';
+import { serve } from '../../../../daemon/cib/server.js';
+import { LIMITS } from '../../../../daemon/cib/settings.js';
+import { socketPaths } from '../../../../daemon/ipc/location.js';
+import { Disk } from '../../../daemon/cib/disk.js';
+
+export const START_MS = 1_700_000_000_000;
+
+const SETTINGS = { checkpointBytes: 1e9, checkpointDelay: 1e9, historyBytes: 1e9 };
+
+export interface Daemon {
+  /** Let time pass, and the daemon act on it. */
+  advance(milliseconds: number): void;
+  stop(): Promise<void>;
+}
+
+/** @param directory what clients have in `METRONOME_DIR` @param stored the files of the CIB directory, by name */
+export async function startDaemon(
+  directory: string,
+  stored: Readonly<Record<string, string | Buffer>>,
+): Promise<Daemon> {
+  // Loading it at the deadline would take real time.
+  await loadMerge();
+  let now = START_MS;
+  const disk = new Disk();
+  for (const [name, content] of Object.entries(stored)) disk.put(`/cib/${name}`, content);
+  const [log, pause] = [() => {}, async () => {}];
+  const files = disk.files({ turn: pause, failure: () => undefined });
+  const host = { files, directory: '/cib', boot: 'boot', settings: SETTINGS, log, now: () => now, pause };
+  const driver = await Driver.start(host);
+  const path = socketPaths('cib', { METRONOME_DIR: directory })[0] as string;
+  mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
+  const serving = await serve({ driver, limits: LIMITS, path, node: 'n1', log });
+  return {
+    advance(milliseconds) {
+      now += milliseconds;
+      driver.tick();
+    },
+    async stop() {
+      serving.close();
+      await driver.stop();
+      serving.drop();
+    },
+  };
+}

@@ -1,0 +1,47 @@
+import { join } from 'node:path';
+import t from 'tap';
+import { METRONOME_VERSION } from '../../cib/document/product.js';
+import { CHECKOUT, readPage } from '../harness/examples.js';
+
+const { releaseProblems } = await import(join(CHECKOUT, 'build/release/checks.mjs'));
+const { thirdPartyLicences } = await import(join(CHECKOUT, 'build/package/licences.mjs'));
+const manifest = JSON.parse(readPage('package.json'));
+
+const log = (first: string, notes = '- A fix.') =>
+  `# Changelog\n\n## ${first}\n\n${notes}\n\n## 0.9.0 (abc)\n\n- Older.\n`;
+const READY = { version: '0.10.0', copies: {}, changelog: log('0.10.0'), isClean: true, isTaggedElsewhere: false };
+
+t.test('a release is refused for each inconsistency', async (t) => {
+  for (const [change, expected] of [
+    [{}, /^$/],
+    [{ version: '0.10.0-dev', changelog: log('Unreleased') }, /^$/],
+    [
+      { version: manifest.version, copies: { product: METRONOME_VERSION }, changelog: readPage('CHANGELOG.md') },
+      /^$|lists no change$/,
+    ],
+    [{ version: '1.0', changelog: log('1.0') }, /invalid version/],
+    [{ copies: { lock: '0.9.0' } }, /^lock: the version is 0.9.0/],
+    [{ changelog: log('Unreleased') }, /expected '0.10.0'/],
+    [{ changelog: log('0.10.0', '### Fixed') }, /lists no change/],
+    [{ version: '0.9.0-dev', changelog: log('Unreleased') }, /0.9.0 is already released/],
+    [{ isClean: false }, /uncommitted/],
+    [{ isTaggedElsewhere: true }, /another commit/],
+  ] as const)
+    t.match(releaseProblems({ ...READY, ...change }).join('\n'), expected);
+});
+
+t.test('the licences cover what ships, and no build tool', async (t) => {
+  const names = [...thirdPartyLicences().matchAll(/^={79}\n(\S+)/gm)].map(([, name]) => name);
+  for (const name of [...Object.keys(manifest.dependencies), 'bun', 'koffi', 'preact', 'xmlchars'])
+    t.ok(names.includes(name), name);
+  t.notOk(names.includes('typescript'));
+  const notices: string[] = thirdPartyLicences()
+    .split(/^={79}\n/m)
+    .slice(1);
+  t.same(
+    notices.filter((text) => !/warrant/i.test(text)),
+    [],
+    'each has the terms, not only their name',
+  );
+  t.match(notices[0], /^bun .*JavaScriptCore.*relink/s);
+});

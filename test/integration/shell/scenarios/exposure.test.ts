@@ -1,0 +1,49 @@
+/** `impact` simulates only the resources that are tied to a change. Its warnings must be those of two whole audits. */
+import t from 'tap';
+import type { Element } from '../../../../cib/xml/element.js';
+import { parseXml } from '../../../../cib/xml/parse.js';
+import { schedule } from '../../../../daemon/scheduler/schedule.js';
+import { audit } from '../../../../daemon/simulation/audit.js';
+import { addedExposures } from '../../../../tools/prediction/exposure.js';
+import { baselineOf } from '../../../daemon/simulation/baseline.js';
+import { drawLayout } from '../../../long/prediction/layouts.js';
+import { clusterOf } from '../../../shell/scenarios/cluster.js';
+import { Random } from '../../../simulator/random.js';
+import { FIRST_SEED, seedsOr } from '../../../simulator/seeds.js';
+
+const outagesOf = (cib: Element): string[] =>
+  [...audit(baselineOf(cib), { nodes: true, resources: false })].flatMap(({ failure, down, unpromoted }) =>
+    [...down, ...unpromoted].map((service) => `${failure.node} ${service}`),
+  );
+
+for (let seed = FIRST_SEED; seed < FIRST_SEED + seedsOr(3); seed++) {
+  t.test(`SEED=${seed}`, async (t) => {
+    const statements = drawLayout(new Random(seed)).statements.join('\n').replace('=utilization', '=default');
+    const wanted = parseXml((await clusterOf(t.testdir(), statements, { nodes: 0 })).saved());
+    const constraintsOf = (cib: Element) => cib.child('configuration')?.child('constraints');
+    for (const constraint of constraintsOf(wanted)?.elements() ?? []) {
+      const without = wanted.clone();
+      constraintsOf(without)?.child(constraint.name, constraint.id)?.remove();
+      const { cib: base, run } = baselineOf(without);
+      const changed = base.clone();
+      constraintsOf(changed)?.append(constraint.clone());
+      const change = {
+        base,
+        before: () => schedule(base, { now: run.now }),
+        after: schedule(changed, { now: run.now }),
+      };
+      const warned = addedExposures(change, undefined).flatMap(({ node, resources }) =>
+        resources.flatMap((id) => (id === 'g' ? ['g1', 'g2'] : id)).map((service) => `${node} ${service}`),
+      );
+      const old = outagesOf(base);
+      t.same(
+        warned.sort(),
+        outagesOf(changed)
+          .filter((each) => !old.includes(each))
+          .sort(),
+        `adding ${constraint.id}`,
+        { statements },
+      );
+    }
+  });
+}

@@ -1,0 +1,54 @@
+/** Archives: of what this host knows, and of what makes it a node. */
+import { spawnSync } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { hostname } from 'node:os';
+import { join } from 'node:path';
+import t from 'tap';
+import { CibFile } from '../../../harness/cib-file.js';
+import { pcs } from '../../../harness/pcs.js';
+
+const skip = spawnSync('bzip2', ['--version']).error ? 'bzip2 is not installed' : false;
+
+t.test('pcs cluster report', { skip }, async (t) => {
+  const cib = new CibFile({ nodes: `<node id="1" uname="${hostname()}"/>` });
+  t.teardown(() => cib.remove());
+  const world = { env: { ...process.env, CIB_file: cib.path, PCS_SETTINGS_cib_dir: cib.directory } };
+  const name = join(cib.directory, 'case');
+  writeFileSync(`${name}.tar.bz2`, 'old');
+  t.match(await pcs(`cluster report ${name}`, world), { code: 1, stderr: /already exists, use --overwrite/ });
+  t.match(await pcs(`cluster report ${name} --from 1H --to 2H --overwrite`, world), { code: 1 });
+  t.equal(readFileSync(`${name}.tar.bz2`, 'utf8'), 'old');
+  const { code, stderr } = await pcs(`cluster report ${name} --from 1M --overwrite`, world);
+  t.equal(code, 0, stderr);
+  const { stdout } = spawnSync('tar', ['-tjf', `${name}.tar.bz2`], { encoding: 'utf8' });
+  t.match(stdout, `case/${hostname()}/cib.xml`);
+});
+
+t.test('pcs config backup', { skip }, async (t) => {
+  const directory = t.testdir({ 'cib.xml': '<cib/>', 'uidgid.d': { a: 'uidgid {}' }, 'old.tar.bz2': 'old' });
+  const at = (name: string): string => join(directory, name);
+  const env = {
+    ...process.env,
+    PCS_SETTINGS_cib_dir: directory,
+    PCS_SETTINGS_corosync_conf_file: at('corosync.conf'),
+    PCS_SETTINGS_corosync_uidgid_dir: at('uidgid.d'),
+    PCS_SETTINGS_corosync_authkey_file: at('none'),
+    PCS_SETTINGS_pacemaker_authkey_file: at('none'),
+    PCS_SETTINGS_pcsd_settings_conf_location: at('none'),
+  };
+  t.match(await pcs(`config backup ${at('new')}`, { env }), {
+    code: 1,
+    stderr: /unable to create tarball: No such file/,
+  });
+  writeFileSync(at('corosync.conf'), 'totem {}');
+  t.match(await pcs(`config backup ${at('old')}`, { env }), { code: 1, stderr: /already exists, use --force/ });
+  t.match(await pcs(`config backup ${at('new')}`, { env }), { code: 0, stderr: '' });
+  const { stdout } = spawnSync('tar', ['-tjf', at('new.tar.bz2')], { encoding: 'utf8' });
+  t.equal(stdout, 'version.txt\ncib.xml\ncorosync.conf\nuidgid.d/\nuidgid.d/a\n');
+});
+
+t.test('pcs cluster config calls a node without a name by its address', async (t) => {
+  const directory = t.testdir({ conf: 'totem {\ncluster_name: c\n}\nnodelist {\nnode {\nring0_addr: one\n}\n}\n' });
+  const { stdout } = await pcs(`cluster config --corosync_conf ${directory}/conf`);
+  t.match(stdout, /Nodes:\n {2}one:\n {4}Link 0 address: one\n$/);
+});

@@ -1,0 +1,207 @@
+/** Changes as the page asks for them: what would come of them, and that only what was agreed to is done. */
+import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import t from 'tap';
+import { parseXml } from '../../../cib/xml/parse.js';
+import type { LiveClient } from '../../../daemon/clients/cib/client.js';
+import { openCib } from '../../../daemon/clients/cib/open.js';
+import { carryOut, plan } from '../../../web/change/plan.js';
+import { Previews } from '../../../web/change/previews.js';
+import { type ChangeRequest, isChangeRequest } from '../../../web/change/request.js';
+import { DaemonProcess } from '../../daemon/cib/process.js';
+import { cibWith, meta, pairs, primitive } from '../../harness/cib.js';
+
+const NOW = Date.UTC(2026, 0, 1);
+const planner = { previews: new Previews(), now: () => NOW };
+const state = (id: number) =>
+  `<node_state id="${id}" uname="n${id}" in_ccm="true" crmd="online" join="member" expected="member"/>`;
+const CIB = cibWith({
+  crm_config: pairs('cluster_property_set', 'options', { 'stonith-enabled': 'true' }),
+  nodes: '<node id="1" uname="n1"/><node id="2" uname="n2"/>',
+  resources: `<primitive id="power" class="stonith" type="fence_lab"/>
+    <group id="g">${meta('g', { 'target-role': 'Stopped' })}${primitive('a')}${primitive('b')}</group>`,
+  status: state(1) + state(2),
+}).replace('<cib ', '<cib have-quorum="1" dc-uuid="1" ');
+
+/** A file in the place of a cluster. */
+async function cluster(t: Tap): Promise<LiveClient> {
+  const file = `${t.testdir({ 'cib.xml': CIB })}/cib.xml`;
+  return (await openCib({ CIB_file: file }, 'test')) as LiveClient;
+}
+type Tap = Pick<typeof t, 'testdir' | 'teardown'>;
+
+/** Install `ocf:test:NAME`, which leaves `NAME.ran` if it is run for more than its metadata. @returns OCF_ROOT */
+function useAgent(t: Tap, name: string, parameters = ''): string {
+  const script = `#!/bin/sh
+    [ "$1" = meta-data ] || exec touch "$0.ran"
+    echo '<resource-agent name="${name}"><version>1.1</version><parameters>${parameters}</parameters>
+      <actions><action name="validate-all" timeout="20s"/></actions></resource-agent>'`;
+  const folder = mkdtempSync(join(tmpdir(), 'metronome-agents-'));
+  mkdirSync(`${folder}/resource.d/test`, { recursive: true });
+  writeFileSync(`${folder}/resource.d/test/${name}`, script, { mode: 0o755 });
+  const { env } = process;
+  process.env = { ...env, OCF_ROOT: folder, XDG_CACHE_HOME: folder };
+  t.teardown(() => {
+    process.env = env;
+    rmSync(folder, { recursive: true });
+  });
+  return folder;
+}
+
+const commands = (...lines: readonly string[]): ChangeRequest => ({ kind: 'commands', lines });
+
+/** A command, and what it would do, or why it cannot. */
+const CASES: readonly (readonly [line: string, effects: readonly string[], problem?: RegExp])[] = [
+  ['resource enable g', ['Start a', 'Start b']],
+  ["resource meta g priority='5'", []],
+  ['resource disable nosuch', [], /nosuch/],
+  ['resource nonsense', [], /./],
+  ["resource disable 'g", [], /quotation/],
+  ['cluster destroy', [], /not available in the web UI/],
+  ['cluster cib-push /etc/passwd', [], /not available in the web UI/],
+  ['resource cleanup', [], /not available in the web UI/],
+  ['resource disable g -f /etc/passwd', [], /not available in the web UI/],
+  ['resource disable g --wait', [], /not available in the web UI/],
+  ['resource update a x=1 --agent-validation', [], /not available in the web UI/],
+];
+
+for (const [line, effects, problem] of CASES) {
+  t.test(`pcs ${line}`, async (t) => {
+    const client = await cluster(t);
+    const before = await client.queryText({ operation: 'query' });
+    const made = await plan(client, commands(line), planner);
+    t.same(made.commands, [`pcs ${line}`]);
+    if (problem) t.match(made.problem, problem);
+    else t.equal(made.problem, undefined);
+    t.same(
+      made.effects.map(({ what, subject }) => `${what} ${subject}`),
+      effects,
+    );
+    t.equal(await client.queryText({ operation: 'query' }), before, 'nothing is changed');
+  });
+}
+
+t.test('only what was agreed to is done', async (t) => {
+  const client = await cluster(t);
+  const configuration = () => client.queryText({ operation: 'query' });
+  const request = commands('resource enable g', 'property set no-quorum-policy=freeze');
+  const { digest } = await plan(client, request, planner);
+  const other = await carryOut(client, request, { digest: 'another' }, planner);
+  t.equal(other.plan?.digest, digest, 'the plan is shown again');
+  t.match(await configuration(), 'Stopped');
+  t.match(await carryOut(client, request, { digest }, planner), { revision: /^\d+\.\d+\.0$/ });
+  t.notMatch(await configuration(), 'Stopped');
+  t.match(await configuration(), 'freeze');
+});
+
+/** Commit commands as another user of the page would. */
+async function apply(client: LiveClient, request: ChangeRequest, force = false): Promise<void> {
+  const { digest, problem } = await plan(client, request, planner);
+  if (problem !== undefined || (await carryOut(client, request, { digest, force }, planner)).plan)
+    throw new Error(problem);
+}
+
+const ADDRESS = (id: string): string => `resource create ${id} ocf:test:Address ip=10.0.0.1 --force`;
+
+/** What the verification objects to, and the commands that lead to it. */
+const OBJECTIONS: readonly (readonly [error: RegExp, ...lines: string[]])[] = [
+  [/cycle/, 'resource enable g', 'constraint order power then g', 'constraint order g then power'],
+  [/unique/, ADDRESS('one'), ADDRESS('two')],
+  [/Missing/, 'resource create lost ocf:test:Missing --force'],
+  [/no fencing resources/, 'stonith delete power --force'],
+];
+
+t.test('the errors of the verification are shown, and stop a change unless it is forced', async (t) => {
+  useAgent(t, 'Address', '<parameter name="ip" unique="1"><content type="string"/></parameter>');
+  for (const [error, ...lines] of OBJECTIONS) {
+    const client = await cluster(t);
+    const before = await client.queryText({ operation: 'query' });
+    const { errors, needsForce, digest } = await plan(client, commands(...lines), planner);
+    t.match(errors?.join('\n'), error);
+    t.ok(needsForce, `${error}`);
+    await t.rejects(carryOut(client, commands(...lines), { digest }, planner), /Verification failed/);
+    t.equal(await client.queryText({ operation: 'query' }), before);
+    await apply(client, commands(...lines), true);
+    t.not(await client.queryText({ operation: 'query' }), before);
+  }
+});
+
+t.test('the previewed edits are merged with later changes', async (t) => {
+  const client = await cluster(t);
+  const later = async (mine: string, theirs: string) => {
+    const { digest } = await plan(client, commands(mine), planner);
+    await apply(client, commands(theirs));
+    return (await carryOut(client, commands(mine), { digest }, planner)).plan;
+  };
+  t.equal(await later('resource meta g priority=1', 'resource meta g resource-stickiness=2'), undefined);
+  t.match(await client.queryText({ operation: 'query' }), /resource-stickiness.*priority/s);
+  await t.rejects(later('resource meta g priority=2', 'resource meta g priority=3'), /conflict/);
+  await t.rejects(later('resource delete b', 'constraint location b prefers n1'), /conflict/);
+  await apply(client, commands('resource enable g'));
+  const again = await later('constraint order power then g', 'constraint order g then power');
+  t.match(again?.errors?.join('\n'), /cycle/, 'what only the merge has is shown before it is written');
+});
+
+t.test('an undo is verified like any other change', async (t) => {
+  const directory = mkdtempSync(join(tmpdir(), 'metronome-undo-'));
+  t.teardown(() => rmSync(directory, { recursive: true, force: true }));
+  const daemon = await DaemonProcess.start(directory);
+  t.teardown(() => daemon.kill('SIGTERM'));
+  const client = await daemon.connect();
+  t.teardown(() => client.close());
+  const create = async (xml: string, confirmWithin?: number): Promise<ChangeRequest> => {
+    const { version } = await client.call({
+      operation: 'create',
+      section: 'resources',
+      input: parseXml(xml),
+      confirmWithin,
+    });
+    return { kind: 'undo', revision: Object.values(version).join('.') };
+  };
+  const device = await create('<primitive id="power" class="stonith" type="fence_lab"/>');
+  const resource = await create(primitive('a'), 600_000);
+  t.match(await plan(client, device, planner), { needsForce: true, errors: [/no fencing resources/] });
+  t.match(await plan(client, resource, planner), { warnings: [/overlaps the unconfirmed commit .* in primitive a/] });
+  await apply(client, resource);
+  t.notMatch(await client.queryText({ operation: 'query' }), 'id="a"');
+});
+
+t.test('fencing a node is foreseen with what moves away', async (t) => {
+  const made = await plan(await cluster(t), { kind: 'operation', name: 'fence', subject: 'n2' }, planner);
+  t.same(made.commands, ['pcs stonith fence n2']);
+  t.match(made.effects, [{ what: /Fence/, subject: 'n2' }]);
+});
+
+t.test('who sees no nodes cannot fence them either', async (t) => {
+  const cib = cibWith({
+    crm_config: pairs('cluster_property_set', 'options', { 'enable-acl': 'true' }),
+    nodes: '<node id="1" uname="n1"/>',
+    acls: `<acl_role id="r"><acl_permission id="all" kind="read" xpath="/cib"/>
+      <acl_permission id="none" kind="deny" xpath="//node"/></acl_role><acl_target id="ann"><role id="r"/></acl_target>`,
+  });
+  const client = await openCib({ CIB_file: `${t.testdir({ cib })}/cib`, CIB_user: 'ann' }, 'test');
+  const made = await plan(client as LiveClient, { kind: 'operation', name: 'fence', subject: 'n1' }, planner);
+  t.match(made.problem, /Permission denied/);
+});
+
+t.test('no agent is run with parameters that somebody has only typed', async (t) => {
+  const folder = useAgent(t, 'Spy');
+  const client = await cluster(t);
+  t.equal((await plan(client, commands('resource create s ocf:test:Spy'), planner)).problem, undefined);
+  t.notOk(existsSync(`${folder}/resource.d/test/Spy.ran`));
+});
+
+t.test('what is no change is none', async (t) => {
+  const nonsense = [
+    undefined,
+    {},
+    { kind: 'commands' },
+    { kind: 'commands', lines: [] },
+    { kind: 'commands', lines: [['a']] },
+    { kind: 'undo', revision: '1; rm' },
+    { kind: 'operation', name: 'constructor', subject: 'a' },
+    { kind: 'operation', name: 'fence', subject: '--help' },
+  ];
+  for (const each of nonsense) t.notOk(isChangeRequest(each), JSON.stringify(each));
+});

@@ -1,0 +1,87 @@
+/** What pcs-web-ui asks pcsd for, in the forms that it takes. */
+import t from 'tap';
+import { unpack } from '../../../cib/cluster/unpack.js';
+import { parseXml } from '../../../cib/xml/parse.js';
+import type { LiveClient } from '../../../daemon/clients/cib/client.js';
+import type { Answer, Exchange } from '../../../daemon/pcsd/exchange.js';
+import { type Door, pcsWebUi } from '../../../web/pcs-web-ui/areas.js';
+import { clusterStatus } from '../../../web/pcs-web-ui/status.js';
+import { cibWith, meta, pairs, primitive } from '../../harness/cib.js';
+
+const NOW = Date.UTC(2026, 0, 1);
+const CIB = cibWith({
+  crm_config: pairs('cluster_property_set', 'options', { 'cluster-name': 'paris' }),
+  nodes: '<node id="1" uname="n1"/><node id="2" uname="n2"/>',
+  resources: `<group id="g">${primitive('a', pairs('instance_attributes', 'a-i', { state: '/x' }))}${primitive('b')}</group>
+    <clone id="c">${meta('c', { promotable: 'true' })}${primitive('d')}</clone>`,
+  constraints: `<rsc_location id="l1" rsc="g" node="n1" score="100"/>
+    <rsc_location id="l2" rsc="g"><rule id="r" score="5"><expression id="e" attribute="x" operation="defined"/></rule></rsc_location>
+    <rsc_order id="o"><resource_set id="s"><resource_ref id="a"/><resource_ref id="d"/></resource_set></rsc_order>`,
+  status: '<node_state id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member"/>',
+});
+
+t.test('the status of a cluster', async (t) => {
+  t.match(clusterStatus(unpack(parseXml(CIB), { now: NOW }), 'alice'), {
+    cluster_name: 'paris',
+    username: 'alice',
+    status: 'error',
+    node_list: [
+      { name: 'n1', status: 'online' },
+      { name: 'n2', status: 'offline' },
+    ],
+    resource_list: [
+      {
+        id: 'g',
+        class_type: 'group',
+        status: 'blocked',
+        members: [
+          {
+            id: 'a',
+            agentname: 'ocf:pacemaker:Dummy',
+            parent_id: 'g',
+            instance_attr: [{ name: 'state', value: '/x' }],
+          },
+          { id: 'b', crm_status: [{ id: 'b', role: 'Stopped', node: null }] },
+        ],
+      },
+      { id: 'c', class_type: 'clone', promotable: true, member: { id: 'd', class_type: 'primitive' } },
+    ],
+    groups: ['g'],
+    constraints: {
+      rsc_location: [
+        { id: 'l1', rsc: 'g', node: 'n1', score: '100' },
+        { id: 'r', rsc: 'g', score: '5', rule_string: 'defined x' },
+      ],
+      rsc_order: [{ id: 'o', sets: [{ id: 's', resources: ['a', 'd'] }] }],
+    },
+  });
+});
+
+t.test('it is told to who has logged in', async (t) => {
+  const door: Door = {
+    userOf: ({ request }) => (request.headers.cookie === 'good' ? { name: 'alice', groups: [] } : undefined),
+    logIn: async (form) => (form.get('password') === 'right' ? { cookie: 'good' } : { status: 403, body: '' }),
+    logOut: () => 'none',
+    cib: async () => ({ call: async () => ({ output: parseXml(CIB) }), async close() {} }) as unknown as LiveClient,
+    now: () => NOW,
+  };
+  const areas = pcsWebUi(door, t.testdir({ 'index.html': '<p>pcs</p>', 'main.js': 'run()' }));
+  const ask = async (area: string, path: string, headers: object, body?: string): Promise<Answer> => {
+    const request = { method: body === undefined ? 'GET' : 'POST', headers };
+    return (await areas[area]?.({ request, path, body: async () => body } as unknown as Exchange)) as Answer;
+  };
+  const ajax = { 'x-requested-with': 'XMLHttpRequest' };
+  t.match(await ask('ui', 'login', ajax, 'username=alice&password=right'), { headers: { 'Set-Cookie': 'good' } });
+  t.equal((await ask('ui', 'login', ajax, 'username=alice&password=wrong')).status, 401);
+  const list = await ask('imported-cluster-list', '', { ...ajax, cookie: 'good' });
+  t.same(JSON.parse(String(list.body)), { cluster_list: [{ name: 'paris' }] });
+  t.equal((await ask('managec', 'paris/cluster_status', { ...ajax, cookie: 'good' })).status, 200);
+  t.equal((await ask('managec', 'paris/cluster_status', { cookie: 'good' })).status, 401, 'a form of another site');
+  t.equal((await ask('managec', 'paris/cluster_status', ajax)).status, 401);
+  const other = await ask('managec', 'paris/api/v1/nonsense', { ...ajax, cookie: 'good' }, '{}');
+  t.match(JSON.parse(String(other.body)), { status: 'unknown_cmd', data: null });
+  t.match(String((await ask('ui', 'main.js', {})).body), 'run');
+  for (const path of ['', 'paris/nodes', '../index.html', '../../../../etc/passwd']) {
+    t.match(String((await ask('ui', path, {})).body), 'pcs', path);
+  }
+});

@@ -1,0 +1,269 @@
+/** Requests of browsers to the page of a cluster that is made up: who gets in, what is shown, what other sites can't do. */
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import t from 'tap';
+import type { Request } from '../../../cib/operations/request.js';
+import { CibError } from '../../../cib/result/error.js';
+import { parseXml } from '../../../cib/xml/parse.js';
+import type { LiveClient } from '../../../daemon/clients/cib/client.js';
+import { type Clock, systemClock } from '../../../daemon/host/time/clock.js';
+import { selfSigned } from '../../../daemon/pcsd/certificate.js';
+import type { Exchange } from '../../../daemon/pcsd/exchange.js';
+import { PATHS } from '../../../daemon/pcsd/host.js';
+import { answering, servePcsd } from '../../../daemon/pcsd/server.js';
+import type { ClusterAccess } from '../../../web/access.js';
+import { type SiteOptions, siteOf } from '../../../web/site.js';
+import type { Update } from '../../../web/view/update.js';
+import { cibWith, meta, pairs, primitive, type Sections } from '../../harness/cib.js';
+import { FakeHost, NOW } from '../../harness/pcsd-host.js';
+
+/** What the cluster is, and who hears of changes. */
+let resources = primitive('web');
+let sections: Sections = {};
+let trial: string | undefined;
+let changed = (): void => {};
+let groups: readonly string[] = [];
+const asked: (string | undefined)[] = [];
+
+const access: ClusterAccess = {
+  async cib(user) {
+    asked.push(user);
+    return {
+      backend: 'live',
+      async call({ operation }: Request) {
+        if (operation === 'confirm') trial = undefined;
+        if (operation === 'trial') return { output: trial && parseXml(trial) };
+        return { output: parseXml(cibWith({ ...sections, resources })) };
+      },
+      subscribe: async (listener: () => void) => {
+        if (user === 'restricted') throw new CibError('EACCES');
+        changed = listener;
+      },
+      onClosed() {},
+      async close() {},
+    } as unknown as LiveClient;
+  },
+  async fencer() {
+    throw new CibError('ENOTCONN');
+  },
+};
+
+/** What is to happen later must not keep the test. */
+const clock: Clock = {
+  ...systemClock,
+  after(delay, callback) {
+    const timer = setTimeout(callback, delay).unref();
+    return () => clearTimeout(timer);
+  },
+};
+
+const options: SiteOptions = {
+  access,
+  clock,
+  assets: new Map([['main.js', 'run()']]),
+  secure: false,
+  identify: async ({ user, password }) =>
+    password === 'right' ? { kind: 'accepted', user: { name: String(user), groups } } : { kind: 'refused' },
+  actsAs: ({ name }) => name,
+  may: ({ name }, need) => name !== 'outsider' && (name !== 'reader' || need === 'read'),
+  start: async (node) => ({ status: node === 'node2' ? 0 : 1, output: 'not known here' }),
+};
+const host = new FakeHost();
+const server = createServer(answering(host, async () => ({ kind: 'refused' }), siteOf(options)));
+let origin = '';
+
+t.before(async () => {
+  server.listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  origin = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+});
+t.teardown(() => {
+  server.closeAllConnections();
+  server.close();
+});
+
+const post = (path: string, body: unknown, headers: Record<string, string> = {}): Promise<Response> =>
+  fetch(`${origin}/page/${path}`, {
+    method: 'POST',
+    headers: { Origin: origin, 'Content-Type': 'application/json', ...headers },
+    body: JSON.stringify(body),
+  });
+
+async function logIn(user = 'hacluster'): Promise<{ cookie: string; body: { user: string; update: Update } }> {
+  const response = await post('login', { user, password: 'right' });
+  const cookie = response.headers.get('set-cookie') ?? '';
+  t.match(cookie, /^session=[\w-]{43}; Path=\/; HttpOnly; SameSite=Strict$/);
+  return { cookie: cookie.split(';')[0] as string, body: (await response.json()) as { user: string; update: Update } };
+}
+
+/** What is in the document for the page's script. */
+async function stateIn(cookie = ''): Promise<{ user?: string }> {
+  const text = await (await fetch(origin, { headers: { cookie } })).text();
+  return JSON.parse(/id="state">(.*)<\/script>/.exec(text)?.[1] ?? '');
+}
+
+t.test('who has not logged in sees nothing', async (t) => {
+  t.same(await stateIn(), {});
+  t.same(await stateIn('session=guessed'), {});
+  for (const path of ['events', 'logout', 'nonsense', 'constructor']) {
+    t.equal((await fetch(`${origin}/page/${path}`)).status, 401, path);
+    t.equal((await post(path, {})).status, 401, path);
+  }
+  t.equal((await post('login', { user: 'hacluster', password: 'wrong' })).status, 403);
+});
+
+t.test('a log-in brings the first picture, and the cookie brings it with the document', async (t) => {
+  const { cookie, body } = await logIn();
+  t.match(body, {
+    user: 'hacluster',
+    update: { kind: 'view', view: { resources: [{ id: 'web', state: 'stopped' }] } },
+  });
+  t.match(await stateIn(cookie), { user: 'hacluster', update: { kind: 'view' } });
+  t.ok(asked.includes('hacluster'), 'the CIB is asked as the user');
+  await post('logout', {}, { cookie });
+  t.same(await stateIn(cookie), {});
+});
+
+t.test('a writer confirms the commit that the page shows, and no other', async (t) => {
+  const [{ cookie }, reader] = [await logIn(), await logIn('reader')];
+  const trials = async () => {
+    const state = await (await fetch(`${origin}/page/state`, { headers: { cookie } })).json();
+    return (state as { view: { trials: unknown } }).view.trials;
+  };
+  trial = '<trial revision="0.5.0" user="ann" deadline="7"/>';
+  changed();
+  t.same(await trials(), [{ id: '0.5.0', user: 'ann', deadline: 7 }]);
+  t.equal((await post('confirm', { revision: '0.5.0' }, { cookie: reader.cookie })).status, 403);
+  t.equal((await post('confirm', { revision: '0.4.0' }, { cookie })).status, 400);
+  t.equal((await post('dismiss', { revision: 'all' }, { cookie })).status, 400);
+  t.equal((await post('confirm', { revision: '0.5.0' }, { cookie })).status, 200);
+  t.same(await trials(), []);
+});
+
+t.test('changes are told as they happen', async (t) => {
+  const { cookie, body } = await logIn();
+  const { version } = body.update as { version: string };
+  const response = await fetch(`${origin}/page/events?since=${version}`, { headers: { cookie } });
+  t.equal(response.headers.get('content-type'), 'text/event-stream');
+  const reader = (response.body as ReadableStream<Uint8Array>).getReader();
+  resources = primitive('web') + primitive('db');
+  changed();
+  let told = '';
+  while (!/^data: .*\n\n/m.test(told)) told += Buffer.from((await reader.read()).value as Uint8Array).toString();
+  const update = JSON.parse(/^data: (.*)$/m.exec(told)?.[1] ?? '');
+  t.match(update, { kind: 'change', change: { resources: { order: ['web', 'db'], entries: [{ id: 'db' }] } } });
+  t.equal(update.change.nodes, undefined);
+  await reader.cancel();
+});
+
+t.test('other sites can do nothing, and nothing of others runs here', async (t) => {
+  const { cookie } = await logIn();
+  t.equal((await post('logout', {}, { cookie, Origin: 'http://evil.example' })).status, 403);
+  t.equal((await post('logout', {}, { cookie, 'Content-Type': 'text/plain' })).status, 403);
+  t.match(await stateIn(cookie), { user: 'hacluster' }, 'still logged in');
+  const { headers } = await fetch(origin);
+  t.match(headers.get('content-security-policy'), /default-src 'none'; script-src 'self'; style-src 'self'/);
+  t.equal(headers.get('x-frame-options'), 'DENY');
+});
+
+t.test('the cluster is started on a node', async (t) => {
+  const { cookie } = await logIn();
+  t.equal((await post('start', { node: 'node2' }, { cookie })).status, 200);
+  const refused = await post('start', { node: 'node3' }, { cookie });
+  t.same([refused.status, await refused.json()], [400, { message: 'not known here' }]);
+});
+
+t.test('a build without the page says so', async (t) => {
+  const areas = siteOf({ ...options, assets: new Map() });
+  const answer = await areas['']?.({ request: { headers: {} } } as unknown as Exchange);
+  t.match(answer, { status: 503, body: /npm run build/ });
+});
+
+t.test('no text of the cluster ends the element that it is in', async (t) => {
+  resources = primitive('web', '', 'description="&lt;/script&gt;&lt;b&gt;"');
+  changed();
+  const { cookie } = await logIn();
+  t.match(await stateIn(cookie), { update: { view: { resources: [{ description: '</script><b>' }] } } });
+});
+
+t.test('another cluster is seen through one of its hosts, as the same user', async (t) => {
+  const other = new FakeHost();
+  other.files.set(PATHS.tokens, JSON.stringify([{ token: 'secret', username: 'hacluster', creation_date: '' }]));
+  const areas = siteOf({ ...options, secure: true, may: ({ groups }) => groups.includes('haclient') });
+  const remote = servePcsd(other, async () => false, await selfSigned('other', NOW), areas);
+  t.teardown(() => {
+    remote.closeAllConnections();
+    remote.close();
+  });
+  remote.listen(0, '127.0.0.1');
+  await once(remote, 'listening');
+  const { port } = remote.address() as AddressInfo;
+  const known = (token: string) => ({ dest_list: [{ addr: '127.0.0.1', port }], token });
+  host.files.set(PATHS.knownHosts, JSON.stringify({ known_hosts: { other: known('secret'), stale: known('old') } }));
+  const { cookie } = await logIn('alice');
+  const see = (path: string, headers = { cookie }) => fetch(`${origin}/via/${path}`, { headers });
+  t.same(await (await fetch(`${origin}/page/hosts`, { headers: { cookie } })).json(), ['other', 'stale']);
+  asked.length = 0;
+  t.equal((await see('other/page/state')).status, 403, 'alice is in no group that may');
+  t.equal((await see('stale/page/state')).status, 401);
+  t.equal((await see('nosuch/page/state')).status, 404);
+  t.equal((await see('other/remote/check_host')).status, 404, 'nothing but pages');
+  t.equal((await see('other/page/state', { cookie: '' })).status, 401);
+  t.same(asked, []);
+  groups = ['haclient'];
+  const member = await logIn('alice');
+  t.match(await (await see('other/page/state', member)).json(), { kind: 'view' });
+  t.ok(asked.includes('alice'));
+});
+
+t.test('who may not look is not shown the cluster at the door', async (t) => {
+  t.equal((await logIn('outsider')).body.update.kind, 'lost');
+});
+
+t.test('a remedy comes as commands, and as arguments for pcs', async (t) => {
+  const before = { resources, sections };
+  t.teardown(() => {
+    ({ resources, sections } = before);
+  });
+  sections = {
+    crm_config: pairs('cluster_property_set', 'options', { 'no-quorum-policy': 'ignore', 'stonith-enabled': 'false' }),
+    nodes: '<node id="1" uname="n1"/>',
+    status: '<node_state id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member"/>',
+  };
+  resources = primitive('web', meta('web', { 'target-role': 'Stopped' }));
+  const response = await fetch(`${origin}/page/why?resource=web`, { headers: { cookie: (await logIn()).cookie } });
+  t.has(await response.json(), {
+    remedy: {
+      command: 'pcs resource enable web',
+      commands: ['pcs resource enable web'],
+      arguments: ['resource enable web'],
+    },
+  });
+});
+
+t.test('incidents are shown only to users who may read the whole CIB', async (t) => {
+  const answer = JSON.stringify({
+    result: [{ start: 'old' }, { start: 'new' }],
+    messages: [{ level: 'warning', text: 'w' }],
+  });
+  const runs = t.capture(host, 'run', async () => ({ status: 0, output: '', answer }));
+  const ask = async (user: string) =>
+    fetch(`${origin}/page/incidents`, { headers: { cookie: (await logIn(user)).cookie } });
+  t.equal((await ask('restricted')).status, 403);
+  t.same(runs.args(), []);
+  t.same(await (await ask('admin')).json(), { incidents: [{ start: 'new' }, { start: 'old' }], warnings: ['w'] });
+});
+
+t.test("the health check runs with the user's rights", async (t) => {
+  const runs = t.capture(host, 'run', async () => ({ status: 0, output: '', answer: '{"result":[]}' }));
+  const health = ['-o', 'json', 'cluster', 'health'];
+  for (const user of ['reader', 'restricted']) {
+    const { cookie } = await logIn(user);
+    t.equal((await fetch(`${origin}/page/health`, { headers: { cookie } })).status, 200);
+    t.equal((await post('rehearse', {}, { cookie })).status, 403);
+    t.same(runs.args(), [['crm', [...health, '--cib-only'], { user }]]);
+  }
+  t.equal((await post('rehearse', {}, { cookie: (await logIn('admin')).cookie })).status, 200);
+  t.same(runs.args(), [['crm', health, { user: 'admin' }]]);
+});
