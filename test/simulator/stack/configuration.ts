@@ -37,16 +37,17 @@ const monitor = (id: string, seconds: number, attributes?: Settings): string =>
 
 export function service({ operations, instances, timings }: Features, id: string, inside = ''): string {
   const { monitor: recurring, promote, ...once } = operations;
-  if (id === SLOW_RESOURCE && timings.slowOperation)
-    for (const name of ['start', 'stop'])
-      once[name] = { ...once[name], timeout: `${timings.slowOperation + OPERATION_TIMEOUT_MS}ms` };
+  const slow = id === SLOW_RESOURCE && timings.slowOperation;
+  const timeout: Settings = slow ? { timeout: `${slow + OPERATION_TIMEOUT_MS}ms` } : {};
   const promoted = [
     monitor(id, 9, { ...recurring, ...promote, role: 'Promoted' }),
     operation(id, 'promote', 0, promote),
   ];
   const all = [
     monitor(id, 10, recurring),
-    ...Object.entries(once).map(([name, attributes]) => operation(id, name, 0, attributes)),
+    ...Object.entries({ ...(slow && { start: {}, stop: {} }), ...once }).map(([name, attributes]) =>
+      operation(id, name, 0, { ...attributes, ...timeout }),
+    ),
     ...(id === 'db' || (id === 'u' && instances?.['promotable'] === 'true') ? promoted : []),
   ];
   return primitive(id, `${inside}<operations>${all.join('')}</operations>`);
