@@ -11,8 +11,10 @@ const directory = mkdtempSync(join(tmpdir(), 'metronome-smoke-'));
 
 const lab = async (...words: string[]) => (await runBuiltCrm({ METRONOME_LAB: directory }, ['lab', ...words])).stdout;
 const run = (line: string) => lab('sh', 'node2', ...line.split(' '));
-const runs = async (node: string) =>
-  readdirSync((await lab('sh', node, 'printenv', 'HA_RSCTMP')).trim()).includes('Dummy-web.state');
+const runs = (node: string) =>
+  readdirSync(join(directory, node), { recursive: true, encoding: 'utf8' }).some((path) =>
+    path.endsWith('/Dummy-web.state'),
+  );
 
 t.teardown(async () => {
   await lab('down');
@@ -30,7 +32,7 @@ t.test('a shadow copy takes effect when it is committed', async (t) => {
   t.notMatch(await run('cibadmin -Q'), 'id="web"');
   await run('crm cib commit edit');
   await run('crm_resource --wait');
-  t.same([await runs('node1'), await runs('node2'), await runs('node3')], [true, false, false]);
+  t.same([runs('node1'), runs('node2'), runs('node3')], [true, false, false]);
 });
 
 t.test('a lost node is fenced, and its resource fails over', async (t) => {
@@ -38,7 +40,7 @@ t.test('a lost node is fenced, and its resource fails over', async (t) => {
   await run('crm configure property stonith-action=off');
   await lab('kill', 'node1');
   const deadline = Date.now() + FAILOVER_TIMEOUT_MS;
-  while (!(await runs('node3')) && Date.now() < deadline) await pause(200);
-  t.same([await runs('node2'), await runs('node3')], [false, true]);
+  while (!runs('node3') && Date.now() < deadline) await pause(200);
+  t.same([runs('node2'), runs('node3')], [false, true]);
   t.match(await run('stonith_admin --history node1'), /node1 successful/);
 });

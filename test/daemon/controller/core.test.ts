@@ -51,6 +51,7 @@ class Bench {
   private repliesTo(effect: ControllerEffect): ControllerEvent[] {
     if (effect.kind === 'dc-write') return [{ kind: 'dc-written', term: effect.term, id: effect.id, error: undefined }];
     if (effect.kind === 'flush') return [{ kind: 'flushed', id: effect.id }];
+    if (effect.kind === 'echo') return [{ kind: 'echoed' }];
     if (effect.kind !== 'send') return [];
     const { message } = effect;
     return this.present.flatMap((from): ControllerEvent[] => {

@@ -45,7 +45,8 @@ async function restart({ batch = NODES, stopped = [], refusals = 0 }: Conditions
   const sleep = async (milliseconds: number): Promise<void> => {
     now += milliseconds;
   };
-  const context = { env: {}, now: () => new Date(now), sleep } as Setup['context'];
+  const env: Setup['context']['env'] = { COROSYNC_MAIN_CONFIG_FILE: '/nonexistent' };
+  const context = { env, now: () => new Date(now), sleep } as Setup['context'];
   const hosts = sshHosts(context, runner, services);
   const setup = { runner, services, context, hosts, interruption: new Interruption() } as Setup;
   const daemons = new DaemonRestart(setup);
