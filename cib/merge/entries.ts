@@ -15,6 +15,8 @@ export function entryIdentity(node: Node, reader: Reader): string {
   return `${node.name}\0${ruleOf(node).identity?.(node, reader) ?? ''}`;
 }
 
+const meaningOf: Read = (node, reader) => reader.meaning(node);
+
 const familyOf: Read = (node, reader) => (node.kind === 'element' ? ruleOf(node).family?.(node, reader) : undefined);
 
 const withId =
@@ -43,7 +45,9 @@ export function matchEntries(before: Entries, after: Entries, relation: Relation
       doubt,
     );
   if (!pairing.isDone && (hasRepeats(before) || hasRepeats(after))) {
-    pairBy((node, reader) => reader.meaning(node));
+    // Equal entries differ only in their ids, which tell which of them was deleted.
+    pairBy(withId(meaningOf));
+    pairBy(meaningOf);
     pairBy(withId(entryIdentity));
   }
   // An operation that keeps its id, name and role is the same one, whatever its interval.

@@ -54,7 +54,10 @@ const SOMETIMES: readonly (readonly string[])[] = [
     `rsc_template ta ${AGENT} params one=1 op monitor interval=10s timeout=20s\nprimitive ph @ta params state=ph`,
     `rsc_template ta ${AGENT} params one=1 two=1`,
   ],
-  [`primitive pi ${AGENT} params $id=sa one=1 two=1\nprimitive pj ${AGENT} params $id-ref=sa meta priority=1`],
+  [
+    `primitive pi ${AGENT} params $id=sa one=1 two=1\nprimitive pj ${AGENT} params $id-ref=sa meta priority=1`,
+    `primitive pi ${AGENT} meta $id=sd priority=1 meta $id=se priority=1`,
+  ],
   [
     'bundle ba docker image=one replicas=1 network control-port=3121 port-mapping port=80 port-mapping port=81 internal-port=91 storage storage-mapping source-dir=/one target-dir=/one options=rw',
     `${member('pk')}\nbundle ba podman image=one network control-port=3121 port-mapping port=80 storage storage-mapping source-dir=/one target-dir=/one storage-mapping source-dir=/two target-dir=/two options=ro primitive pk`,

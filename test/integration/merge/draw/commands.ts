@@ -90,6 +90,11 @@ export async function drawCommand(
     const context = new Context(random, state.cib, drawTarget(random, state, aim.focus), aim.letters);
     const how = random.next();
     try {
+      // Of two equal sets, only the id tells which one a side has deleted.
+      const equalSets = context.inside('meta_attributes').filter(({ id }) => id === 'sd' || id === 'se');
+      if (how > 0.4 && equalSets.length > 1 && !aim.isStaged) {
+        return { line: `cibadmin --delete --xml-text '<meta_attributes id="${context.pick(equalSets).id}"/>'` };
+      }
       if (how > 0.92 && context.target.name === 'primitive') return { line: intoNewGroup(context) };
       if (how < 0.07) return drawRename(context);
       if (how < 0.11 && !(context.target.name in SECTIONS)) return { line: `crm configure delete ${context.id}` };
