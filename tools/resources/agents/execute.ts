@@ -84,6 +84,7 @@ async function perform({ request, context, report }: Job, run: Run): Promise<num
   const { name, agent, timeoutMs } = run;
   const env: Record<string, string | undefined> = { OCF_TRACE_FILE: '/dev/stderr', ...context.env };
   if (checkLevel !== undefined && checkLevel >= 0) env['OCF_CHECK_LEVEL'] = String(checkLevel);
+  env['OCF_OUTPUT_FORMAT'] = context.format === 'xml' ? 'xml' : 'text';
   env['PCMK_debug'] = env['HA_debug'] = context.verbosity > 0 ? '1' : '0';
   if (context.verbosity > 1) env['OCF_TRACE_RA'] = '1';
   const values = new Map(run.parameters);
