@@ -7,6 +7,7 @@ import { Reader } from './grammar/reader.js';
 import { splitWords, typographicQuote, type Word } from './grammar/words.js';
 import { throwIfInterrupted } from './interruption.js';
 import { type Command, type CommandResult, type Entry, isLevel } from './level.js';
+import { announceLiveCommand } from './live-commands.js';
 import { entryOf, findEntry, placesOf } from './lookup.js';
 import { goDown, goUp } from './navigate.js';
 import { report } from './report.js';
@@ -202,6 +203,7 @@ async function runCommand(session: Session, command: Command, words: readonly Wo
   if ((session.prompter || session.line > 0) && !command.isStatement) {
     session.commandArguments = await recordedArguments(session, words);
   }
+  await announceLiveCommand(session);
   session.debug(`running ${session.command}`);
   const path = ['crm', ...session.command.split('.')];
   const result = (await command.run(input, session)) ?? {};

@@ -89,6 +89,7 @@ function checkValues(args: Args<Name>): void {
 
 export const attrdUpdater = command({
   name: 'attrd_updater',
+  actsLive: ['update', 'update-both', 'update-delay', 'delete', 'refresh'],
   summary: 'query and update node attributes through the attribute manager',
   formats: ['text', 'xml', 'json', 'none'],
   groups: [

@@ -25,6 +25,7 @@ interface Value {
 
 export const cibsecret = command({
   name: 'cibsecret',
+  actsLive: ['set', 'delete', 'stash', 'unstash', 'sync'],
   summary: 'manage sensitive information in the CIB',
   usage: '<subcommand> [options]',
   description: `Stores sensitive resource parameters in root-owned files, with only a reference in the CIB. The files

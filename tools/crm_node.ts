@@ -51,6 +51,7 @@ const REFUSED = 'Connection refused';
 
 export const crmNode = command({
   name: 'crm_node',
+  actsLive: ['remove'],
   summary: 'display low-level information about nodes',
   formats: ['text', 'xml', 'json', 'none'],
   groups: [

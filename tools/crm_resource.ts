@@ -4,6 +4,7 @@ import type { Report } from './resources/report.js';
 
 export const crmResource = command<Report, typeof OPTIONS>({
   name: 'crm_resource',
+  actsLive: ['force-start', 'force-stop', 'force-promote', 'force-demote'],
   edits: ['set-parameter', 'delete-parameter', 'move', 'ban', 'clear', 'delete'],
   summary: 'query and manage resources and resource agents',
   formats: ['text', 'xml', 'json', 'none'],

@@ -26,6 +26,17 @@ const NOT_CONNECTED = 'Transport endpoint is not connected';
 
 export const stonithAdmin = command<Value, typeof OPTIONS>({
   name: 'stonith_admin',
+  actsLive: [
+    'register',
+    'deregister',
+    'register-level',
+    'deregister-level',
+    'fence',
+    'unfence',
+    'reboot',
+    'confirm',
+    'cleanup',
+  ],
   summary: 'manage fence devices, fence nodes and show the fencing history',
   description:
     'Installed agents can be listed, described and validated on any host. Commands for devices, levels, history\n' +

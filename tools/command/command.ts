@@ -51,6 +51,8 @@ export interface Command<Value = unknown, Options extends OptionTable = OptionTa
   readonly script?: { readonly misuse: ExitName };
   /** The options with which it changes the configuration: a shadow copy then counts as edited, even if it fails. */
   readonly edits?: readonly string[];
+  /** The options or subcommands with which it changes the live cluster, even if a shadow copy or file is in use. */
+  readonly actsLive?: readonly string[];
   readonly render: Renderer<Value>;
   run(args: Args<keyof Options & string>, context: Context): Promise<CommandResult<Value>> | CommandResult<Value>;
 }

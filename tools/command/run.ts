@@ -70,9 +70,7 @@ export async function runCommand(
     const open = context.cib.bind(context);
     context.cib = async () => forced(await open());
   }
-  if (context.env['CIB_shadow'] && command.edits?.some((name) => args.has(name))) {
-    (await import('../../daemon/clients/cib/shadow.js')).markEditAttempt(context.env);
-  }
+  if (context.env['CIB_shadow'] || context.env['CIB_file']) await noteUseOfCopy(command, args, context);
   const to = args.value('output-to');
   try {
     if (to !== undefined && to !== '-') streams.redirect(to, format);
@@ -95,6 +93,19 @@ export async function runCommand(
     if (command.script && error instanceof UsageError) return misuse(command, `error: ${error.message}`, streams);
     throw error;
   }
+}
+
+async function noteUseOfCopy(
+  { edits, actsLive }: Pick<Command, 'edits' | 'actsLive'>,
+  args: Args<string>,
+  { env, program, warn }: Context,
+): Promise<void> {
+  if (env['CIB_shadow'] && edits?.some((name) => args.has(name))) {
+    (await import('../../daemon/clients/cib/shadow.js')).markEditAttempt(env);
+  }
+  if (!actsLive?.some((name) => args.has(name) || args.positional[0] === name)) return;
+  const notice = await (await import('./live-notice.js')).liveNotice(env, program);
+  if (notice !== undefined) warn(`warning: ${notice}\n`);
 }
 
 const attachedText = (option: string, value: string): string =>

@@ -13,6 +13,7 @@ import {
 } from './cli/command.js';
 import { PcsContext } from './cli/context.js';
 import { CommandLineError, Refused } from './cli/errors.js';
+import { announceLiveCommand } from './cli/live-commands.js';
 import { withActualIds } from './cli/older-ids.js';
 import { renewedLine } from './cli/older-lines.js';
 import { type OptionName, spelled } from './cli/options.js';
@@ -64,6 +65,7 @@ export async function runLine(
     checkOptions(route.command, line.given);
     const context = new PcsContext(line.given, make({ program: 'pcs', argv, format: 'text', verbosity: 0 }), say);
     await noteEditAttempt(route, context);
+    await announceLiveCommand(route.path, context);
     const answer = await perform(route.command, await withActualIds(route.path, route.words, context), context);
     const status = answer ? print(answer, formatOf(line.given), streams) : 0;
     if (status === 0 && !context.has('dry-run')) reportSuccess(['pcs', ...route.path], [...line.given.keys()]);

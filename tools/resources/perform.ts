@@ -86,7 +86,7 @@ async function dispatch(command: Command, job: Job): Promise<Exit> {
   }
   const client = await connect(context);
   const state = await readState({ client, context, report });
-  const isLive = command.controller && context.env['CIB_file'] === undefined;
+  const isLive = command.controller && client.backend === 'live';
   const daemons = isLive ? await connectDaemons(client, context) : undefined;
   const { findNode } = await import('../../cib/cluster/nodes.js');
   let node: Node | undefined;

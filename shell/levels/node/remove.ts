@@ -74,6 +74,10 @@ export const CLEARSTATE = command({
       const text = `Node is offline according to Pacemaker, but online according to corosync. First shut down node '${name}'`;
       return { messages: [{ level: 'warning', text }], failed: true };
     }
+    // The copy's status may be outdated, and the fencer would take a running node for fenced.
+    if ((await session.cib()).backend !== 'live') {
+      throw new CibError('ENOTCONN', 'confirming that a node is down needs a running cluster, not a copy of the CIB');
+    }
     return fencer(session, ['--confirm', name], 'confirming that a node is down');
   },
 });

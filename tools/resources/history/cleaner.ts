@@ -112,7 +112,7 @@ const intervalOf = (text: string | undefined): number | undefined =>
   text === undefined ? undefined : parseInterval(text);
 
 /** Resources whose history on a node holds such a failure. */
-function failuresOn(
+export function failuresOn(
   { failedOperations, resourcesById }: Cluster,
   node: Node,
   { operation, interval }: Failures,

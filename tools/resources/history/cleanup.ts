@@ -2,6 +2,7 @@ import { topResource, within } from '../../../cib/cluster/model/relations.js';
 import type { ClusterJob } from '../job.js';
 import { checksOf, checksView } from '../why/checks.js';
 import { Cleaner, type Failures, keepsNodeOnline } from './cleaner.js';
+import { cleanCopy } from './copy.js';
 import { forget } from './forget.js';
 
 /** Forget failures: of the whole that the resource is part of, or of all resources. */
@@ -13,6 +14,7 @@ export async function cleanup(job: ClusterJob): Promise<undefined> {
 /** @param failures to be forgotten; everything if absent */
 export async function clean(job: ClusterJob, failures: Failures | undefined): Promise<void> {
   const { resource, node, request, report, daemons, cluster } = job;
+  if (job.client.backend === 'shadow') return cleanCopy(job, failures);
   if (await cleanAtOnce(job, failures)) return;
   const cleaner = daemons && new Cleaner(daemons, cluster, report);
   const nodes = node ? [node] : cluster.nodes;

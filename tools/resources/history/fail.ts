@@ -3,7 +3,7 @@ import type { ResourceJob } from '../job.js';
 import { historyName, routeTo } from './route.js';
 
 /** Tell the cluster that a resource has failed: in a file there is nobody to tell. */
-export async function fail({ request, node, report, resource, daemons }: ResourceJob): Promise<undefined> {
+export async function fail({ request, node, report, resource, daemons, client }: ResourceJob): Promise<undefined> {
   if (daemons) {
     if (resource.xml.name !== 'primitive') {
       report.error(`We can only process primitive resources, not ${request.resource}`);
@@ -18,5 +18,5 @@ export async function fail({ request, node, report, resource, daemons }: Resourc
     await controller.fail(historyName(resource), { standard, provider, type }, node ? routeTo(node) : {});
     return;
   }
-  report.error(`Dry run: skipping fail of ${request.resource} on ${node?.name} due to CIB_file`);
+  report.error(`Dry run: skipping fail of ${request.resource} on ${node?.name} due to CIB_${client.backend}`);
 }

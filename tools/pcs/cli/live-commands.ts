@@ -1,0 +1,18 @@
+import type { PcsContext } from './context.js';
+
+/** Commands that change hosts, run agents or use the fencer, whichever CIB the environment names. */
+const ACTS_LIVE = [
+  /^booth (?!config|status|create|delete|remove|restart)/,
+  /^cluster (?:setup|config u|node (?!rename-cib)|link|reload|authkey|rename|start|stop|enable|disable|destroy|kill|sync)/,
+  /^config restore/,
+  /^quorum (?!config|status|device status)/,
+  /^resource debug-(?!monitor)/,
+  /^stonith (?:fence|confirm|history cleanup|update-scsi-devices|sbd (?:enable|disable|device|watchdog test))/,
+];
+
+/** Warn before such a command if `CIB_shadow` or `CIB_file` is set. With `-f`, it is refused or skips those steps. */
+export async function announceLiveCommand(path: readonly string[], context: PcsContext): Promise<void> {
+  if (!context.isLive || !ACTS_LIVE.some((pattern) => pattern.test(path.join(' ')))) return;
+  const notice = await (await import('../../command/live-notice.js')).liveNotice(context.env, 'pcs');
+  if (notice !== undefined) context.reports.warning(notice);
+}

@@ -1,0 +1,36 @@
+/** A clean-up or refresh in a shadow copy edits its status as the daemons would. Nothing is probed afterwards. */
+import { withoutInstance } from '../../../cib/cluster/find.js';
+import { topResource, within } from '../../../cib/cluster/model/relations.js';
+import { parseInterval } from '../../../cib/time/interval.js';
+import type { Element } from '../../../cib/xml/element.js';
+import type { ClusterJob } from '../job.js';
+import { type Failures, failuresOn } from './cleaner.js';
+import { historyName } from './route.js';
+
+const FAILURE_ATTRIBUTE = /^(?:fail-count|last-failure)-([^#]+)(?:#(.+)_(\d+))?$/;
+
+/** @param failures undefined for a refresh, which clears the whole history */
+export async function cleanCopy(job: ClusterJob, failures: Failures | undefined): Promise<void> {
+  const { resource, node, request, cluster, cib, client, report, context } = job;
+  const parts = resource && [...within(request.force ? resource : topResource(resource))].map(historyName);
+  const isChosen = (id: string): boolean => !parts || parts.includes(id) || parts.includes(withoutInstance(id));
+  const isChosenFailure = (pair: Element): boolean => {
+    const [, id, operation, interval] = FAILURE_ATTRIBUTE.exec(pair.get('name') ?? '') ?? [];
+    if (id === undefined || !isChosen(id)) return false;
+    if (failures?.operation === undefined) return true;
+    return operation === failures.operation && Number(interval) === parseInterval(failures.interval ?? '0');
+  };
+  const status = cib.child('status')?.clone();
+  for (const each of node ? [node] : cluster.nodes) {
+    const failed = failures && failuresOn(cluster, each, failures).map(historyName);
+    for (const element of [...(status?.child('node_state', each.id)?.walk() ?? [])]) {
+      const { name, id = '' } = element;
+      const isCleared =
+        name === 'lrm_resource' ? isChosen(id) && (failed?.includes(id) ?? true) : isChosenFailure(element);
+      if (isCleared) element.remove();
+    }
+  }
+  if (status) await client.call({ operation: 'replace', section: 'status', input: status });
+  const subject = `${request.resource ?? 'all resources'} on ${node?.name ?? 'all nodes'}`;
+  report.error(`Cleaned up ${subject} in shadow copy ${context.env['CIB_shadow']} only; the cluster is unchanged`);
+}
