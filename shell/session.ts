@@ -2,6 +2,7 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import type { Sleep } from '../daemon/clients/cib/changes.js';
 import type { CibClient, LiveClient } from '../daemon/clients/cib/client.js';
 import { forced, noting } from '../daemon/clients/cib/forced.js';
+import { type Daemons, localDaemons } from '../tools/command/daemons.js';
 import type { Workspace } from '../tools/configuration/workspace/workspace.js';
 import type { SetupContext, ToolRun } from '../tools/hosts/context.js';
 import type { Login, Runner } from '../tools/hosts/runner.js';
@@ -67,6 +68,7 @@ export interface ShellOptions {
 export interface Outside {
   readonly runner?: Runner;
   readonly sleep?: Sleep;
+  readonly daemons?: Daemons;
   /** Name of the node that coordinates the cluster. */
   coordinator?(): Promise<string | undefined>;
 }
@@ -203,6 +205,10 @@ export class Session implements SetupContext {
     };
     this.console.style?.(preferences.get('color.style'), (what) => preferences.get(`color.${what}`));
     this.env['OCF_ROOT'] ||= preferences.get('path.ocf_root');
+  }
+
+  daemons(program: string): Daemons {
+    return this.outside.daemons ?? localDaemons(this.env, program);
   }
 
   /** Programs and files of this node and of others. */

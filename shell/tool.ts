@@ -1,6 +1,5 @@
 import type { Element } from '../cib/xml/element.js';
 import type { CibClient } from '../daemon/clients/cib/client.js';
-import { localDaemons } from '../tools/command/daemons.js';
 import type { Embedder } from '../tools/embedded.js';
 import type { ToolRun } from '../tools/hosts/context.js';
 import type { Session } from './session.js';
@@ -57,7 +56,7 @@ export async function askTool(
 }
 
 const embedder = (session: Session, name: string, { input, cib = () => session.cib() }: ToolInput): Embedder => ({
-  ...localDaemons(session.env, name),
+  ...session.daemons(name),
   env: session.env,
   now: session.now,
   sleep: (milliseconds, signal) => session.sleep(milliseconds, signal),

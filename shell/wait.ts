@@ -1,6 +1,5 @@
 import type { Cluster } from '../cib/cluster/model/cluster.js';
 import { CibError } from '../cib/result/error.js';
-import { localDaemons } from '../tools/command/daemons.js';
 import type { Goal } from '../tools/configuration/live/goals.js';
 import type { Waiter } from '../tools/configuration/live/wait.js';
 import { throwIfInterrupted, whenLeft } from './interruption.js';
@@ -14,7 +13,7 @@ export async function waiterOf(session: Session): Promise<Waiter> {
       return session.now();
     },
     sleep: (milliseconds, signal) => session.sleep(milliseconds, signal),
-    controller: localDaemons(session.env, 'crm').controller,
+    controller: session.daemons('crm').controller,
     progress: session.console.progress,
     timeoutMs: Number((await session.preferences()).get('core.idle_timeout')) * 1000,
     onInterrupt: (cleanUp) => whenLeft(() => cleanUp().catch((error: Error) => session.say('error', error.message))),
@@ -30,15 +29,20 @@ export async function idleCluster(session: Session): Promise<Cluster> {
 /** `--wait`. @returns whether the cluster became idle with all goals reached; if not, the reason was shown */
 export async function awaitGoals(session: Session, goals: readonly Goal[] = []): Promise<boolean> {
   if ((await session.cib()).backend !== 'live') return true;
-  const [{ missedGoal }, { NoDc }] = await Promise.all([
+  const [{ missedGoal }, { NoDc }, { startDeferredBy }] = await Promise.all([
     import('../tools/configuration/live/goals.js'),
     import('../tools/configuration/live/wait.js'),
+    import('../tools/configuration/live/deferred.js'),
   ]);
   try {
     const cluster = await idleCluster(session);
     const problems = goals.flatMap((goal) => {
       const problem = missedGoal(cluster, goal);
-      return problem === undefined ? [] : `${problem}; ${adviceOn(goal)}`;
+      if (problem === undefined) return [];
+      const reasons = goal.kind === 'start' ? startDeferredBy(cluster, goal.id) : [];
+      if (reasons.length === 0) return `${problem}; ${adviceOn(goal)}`;
+      session.say('warning', `${problem} yet: ${reasons.join('; ')}`);
+      return [];
     });
     for (const problem of problems) session.say('error', problem);
     return problems.length === 0;

@@ -7,6 +7,7 @@ import { PRIMITIVE_META } from '../options/primitive.js';
 import { CibError } from '../result/error.js';
 import { parseInterval } from '../time/interval.js';
 import type { Element } from '../xml/element.js';
+import { isHeld } from './holds.js';
 
 type Type = Option['type'] | 'role';
 
@@ -90,7 +91,8 @@ export function canonicalValue(element: Element, attribute: string, fallback?: s
   if (value === undefined) return undefined;
   if (element.name !== 'nvpair') return canonical(value, ATTRIBUTES.get(attribute)?.type);
   if (attribute === 'name') return settingOf(element)?.name ?? value;
-  return attribute === 'value' ? canonical(value, settingOf(element)?.type) : value;
+  // A hold is not the same as a stop, which has to outlast it.
+  return attribute === 'value' && !isHeld(element) ? canonical(value, settingOf(element)?.type) : value;
 }
 
 /** `inf` is crm's word for `INFINITY` in a constraint. In a pair it is stored as it is, and Pacemaker rejects it. */

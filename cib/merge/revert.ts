@@ -4,10 +4,10 @@ import { differs } from './aspects.js';
 import type { Conflict, Party } from './conflict.js';
 import type { Decisions } from './decisions.js';
 import type { Draft } from './draft.js';
+import { withoutEndedHolds } from './holds.js';
 import { mergeThreeWay } from './merge.js';
 import { isObject } from './objects.js';
 import { invertRenames, type RecordedAround, type Renames } from './recorded.js';
-import { withoutEndedHolds } from './removal-hold.js';
 import { hasDerivedId, isHolder, ruleOf } from './table.js';
 import type { Unit } from './unit.js';
 

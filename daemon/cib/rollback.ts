@@ -5,8 +5,8 @@
 import { noticeTime } from '../../cib/document/notices.js';
 import { FAILED_ROLLBACK, type FailedRollback, failureNotice } from '../../cib/document/trial.js';
 import { configurationOf } from '../../cib/merge/configuration.js';
+import { mentionsHold } from '../../cib/merge/holds.js';
 import { formatRenames, recordedAround } from '../../cib/merge/recorded.js';
-import { REMOVAL_HOLD } from '../../cib/merge/removal-hold.js';
 import type { revertChange } from '../../cib/merge/revert.js';
 import type { Request } from '../../cib/operations/request.js';
 import { applyPatch } from '../../cib/patch/apply.js';
@@ -76,7 +76,7 @@ export function rollbackRequest(
   const inverse = inverseOf(pending);
   const { adminEpoch, epoch } = pending.version;
   const isLatest = cib.get('admin_epoch') === `${adminEpoch}` && cib.get('epoch') === `${epoch}`;
-  if ((isLatest && !pending.inverse.includes(REMOVAL_HOLD)) || pending.after === undefined) {
+  if ((isLatest && !mentionsHold(pending.inverse)) || pending.after === undefined) {
     return { ...patchRequest(cib, inverse, protocol), origin: rollbackOrigin(pending) };
   }
   if (!revert || !journal) return undefined;

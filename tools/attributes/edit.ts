@@ -3,7 +3,19 @@ import { CibError } from '../../cib/result/error.js';
 import { Element } from '../../cib/xml/element.js';
 import type { CibClient } from '../../daemon/clients/cib/client.js';
 import { findElements } from '../../daemon/clients/cib/find.js';
-import { type AttributeLocation, attributesPath, newAttribute, type Selection, sectionOf } from './place.js';
+import { setForModify, withoutScheduled } from '../configuration/settings/assign.js';
+import { findReadable, overridesIn } from '../configuration/settings/overrides.js';
+import { definitionsOf } from '../configuration/settings/precedence.js';
+import {
+  type AttributeLocation,
+  attributesPath,
+  configuredOwnerPath,
+  defaultSetId,
+  newAttribute,
+  type Selection,
+  sectionOf,
+  setElement,
+} from './place.js';
 
 /** Where a change of attributes tells what it did. */
 export interface Log {
@@ -36,12 +48,17 @@ export async function updateAttribute(
   pair: Selection & { readonly value: string },
   log: Log,
 ): Promise<void> {
-  const found = await findElements(client, attributesPath(place, pair));
+  const { name = '', value } = pair;
+  const kind = setElement(place);
+  const matches = await findElements(client, attributesPath(place, pair));
+  const owner = pair.id === undefined && place.setId === undefined ? await readOwner(client, place) : undefined;
+  const found = withoutScheduled(owner, matches);
   if (found.length > 1) {
     noteMatches(found, pair, log);
     throw new CibError('ENOTUNIQ');
   }
-  const input = found[0] ? nvpair({ ...pair, id: found[0].id }, pair.value) : newAttribute(place, pair);
+  const chosen = owner && setForModify(owner, kind, name, defaultSetId(place));
+  const input = found[0] ? nvpair({ ...pair, id: found[0].id }, pair.value) : newAttribute(place, pair, chosen);
   try {
     const section = sectionOf(place);
     await client.call({ operation: 'modify', section, input, options: { scoreUpdate: true, ...optionsFor(place) } });
@@ -54,6 +71,20 @@ export async function updateAttribute(
     }
     throw error;
   }
+  if (!owner || value.startsWith(`${name}+`) || value.startsWith('value+')) return;
+  // The change adds no override, so most commands need no further query.
+  const hasRivals = definitionsOf(owner, kind, name).some((each) => each.pair.id !== found[0]?.id);
+  const changed = (hasRivals && (await readOwner(client, place))) || owner.cloneShallow();
+  for (const text of await overridesIn(client, { owner: changed, kind, name, value })) log.error(`warning: ${text}`);
+}
+
+/** The node or section, inside its configuration if it has references to that. */
+async function readOwner(client: CibClient, place: AttributeLocation): Promise<Element | undefined> {
+  const path = configuredOwnerPath(place);
+  const [owner] = path === undefined ? [] : await findReadable(client, path);
+  if (!owner?.some((each) => each.has('id-ref'))) return owner;
+  const [configuration] = await findReadable(client, '/cib/configuration');
+  return (owner.name === 'node' ? configuration?.child('nodes') : configuration)?.child(owner.name, owner.id);
 }
 
 /**

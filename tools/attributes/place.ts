@@ -48,6 +48,12 @@ export function attributesPath(place: AttributeLocation, { id, name }: Selection
   return `${base}${ownerPath(place)}//${setElement(place)}${idPath(place.setId)}//nvpair${where}`;
 }
 
+/** XPath of the configured node or section that has the sets; undefined for the status. */
+export function configuredOwnerPath(place: AttributeLocation): string | undefined {
+  if (place.section === 'nodes') return `${sectionPath('nodes')}/node${idPath(place.nodeId)}`;
+  return place.section === 'crm_config' || DEFAULTS.has(place.section) ? sectionPath(place.section) : undefined;
+}
+
 function ownerPath({ section, nodeId, ...place }: AttributeLocation): string {
   if (section === 'tickets') return '//tickets';
   if (isClusterWide({ section, ...place })) return '';
@@ -56,7 +62,7 @@ function ownerPath({ section, nodeId, ...place }: AttributeLocation): string {
 
 const idPath = (id: string | undefined): string => (id === undefined ? '' : `[@id=${xpathLiteral(id)}]`);
 
-function setElement({ section, setType }: AttributeLocation): string {
+export function setElement({ section, setType }: AttributeLocation): string {
   if (section === 'crm_config') return 'cluster_property_set';
   if (DEFAULTS.has(section)) return 'meta_attributes';
   // Here a set id names the transient_attributes element, which holds sets of both types.
@@ -65,14 +71,18 @@ function setElement({ section, setType }: AttributeLocation): string {
 }
 
 /** A pair that is not there yet, in the elements that are to hold it: the input of a modify request. */
-export function newAttribute(place: AttributeLocation, pair: Selection & { readonly value: string }): Element {
+export function newAttribute(
+  place: AttributeLocation,
+  pair: Selection & { readonly value: string },
+  chosen?: { id: string; score?: string },
+): Element {
   const { section, nodeId, remote, setType = 'instance_attributes' } = place;
-  const setId = place.setId ?? defaultSetId(place);
+  const setId = chosen?.id ?? place.setId ?? defaultSetId(place);
   const made = sanitizeId(`${setId}-${pair.name}`);
   // Instances of clones have colons in their names, and the schema allows none in ids of the configuration.
   const id = pair.id ?? (section === 'status' ? made : made.replaceAll(':', '.'));
   const nvpair = new Element('nvpair', { id, name: pair.name ?? id, value: pair.value });
-  const set = (name: string) => new Element(name, { id: setId }, [nvpair]);
+  const set = (name: string) => new Element(name, chosen ?? { id: setId }, [nvpair]);
   if (section === 'tickets') {
     return new Element('status', {}, [new Element('tickets', {}, [set(setType)])]);
   }
@@ -88,7 +98,7 @@ export function newAttribute(place: AttributeLocation, pair: Selection & { reado
   return new Element(section, {}, [set(section === 'crm_config' ? 'cluster_property_set' : 'meta_attributes')]);
 }
 
-function defaultSetId({ section, nodeId, setType }: AttributeLocation): string {
+export function defaultSetId({ section, nodeId, setType }: AttributeLocation): string {
   if (section === 'crm_config') return 'cib-bootstrap-options';
   if (section === 'tickets') return 'status-tickets';
   if (section !== 'nodes' && section !== 'status') return `${section}-options`;

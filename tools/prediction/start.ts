@@ -10,7 +10,7 @@ import type { Timing } from '../../daemon/simulation/downtime.js';
 import { baseline, type Outcome } from '../../daemon/simulation/prediction/predict.js';
 import type { QuorumVotes } from '../../daemon/simulation/prediction/votes.js';
 import { withStatus } from '../configuration/impact/edits.js';
-import { heldCopy } from '../configuration/live/hold.js';
+import { heldCopy } from '../configuration/live/held.js';
 import { needingStop } from '../configuration/live/removed.js';
 import { removedIds } from '../configuration/workspace/removed-ids.js';
 import { membersOf, savedVotes } from '../health/survey.js';

@@ -109,13 +109,18 @@ class Connection implements LiveClient {
 
   async subscribe(listener: (change: Notification) => void, interest?: Interest): Promise<() => void> {
     this.parsePatch ??= (await import('../../../cib/xml/parse.js')).parseXml;
-    this.listeners.add(listener);
-    await this.exchange(FRAME.subscribe, interest ? JSON.stringify(interest) : '');
-    this.stream.ref();
-    return () => {
+    const isNew = !this.listeners.has(listener);
+    const unsubscribe = (): void => {
       this.listeners.delete(listener);
       if (this.listeners.size === 0 && this.waiting.size === 0) this.stream.unref();
     };
+    this.listeners.add(listener);
+    await this.exchange(FRAME.subscribe, interest ? JSON.stringify(interest) : '').catch((error: unknown) => {
+      if (isNew) unsubscribe();
+      throw error;
+    });
+    this.stream.ref();
+    return unsubscribe;
   }
 
   async history(range: HistoryRange): Promise<readonly JournalEntry[]> {

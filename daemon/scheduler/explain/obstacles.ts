@@ -170,7 +170,13 @@ function* absentObstacles(primitive: Primitive): IterableIterator<Obstacle> {
 }
 
 /** What it is ordered after, and for which nothing is going to be done. */
-export function absentBefore(primitive: Primitive): Resource[] {
+export const absentBefore = (primitive: Primitive): Resource[] =>
+  requiredBefore(primitive).filter((first) =>
+    [...within(first)].every((each) => each.children.length > 0 || !destinationOf(each)),
+  );
+
+/** The resources that must start or be promoted before it. */
+export function requiredBefore(primitive: Primitive): Resource[] {
   const whole = new Set<Resource>();
   for (let up: Resource | undefined = primitive; up; up = up.parent) whole.add(up);
   const firsts = new Set<Resource>();
@@ -179,9 +185,7 @@ export function absentBefore(primitive: Primitive): Resource[] {
     if (!UPWARD.test(thenTask) || !UPWARD.test(firstTask) || whole.has(firstResource)) continue;
     // A group or clone counts as running after all its members, which does not order one member after another.
     if (firstResource.parent === thenResource) continue;
-    if ([...within(firstResource)].every((each) => each.children.length > 0 || !destinationOf(each))) {
-      firsts.add(firstResource);
-    }
+    firsts.add(firstResource);
   }
   return [...firsts];
 }

@@ -1,4 +1,5 @@
 import type { Element } from '../../../cib/xml/element.js';
+import { overridesIn } from '../../../tools/configuration/settings/overrides.js';
 import { setAttribute } from '../../../tools/configuration/workspace/meta.js';
 import { nodeNamed, remoteNodesIn } from '../../../tools/configuration/workspace/nodes.js';
 import { optional } from '../../grammar/argument.js';
@@ -35,6 +36,9 @@ export const MAINTENANCE = command({
         setAttribute(element, 'instance_attributes', ['maintenance', 'true'], used, `nodes-${element.id}`);
         return [name];
       });
+      const owner = workspace.findNode(name)?.element as Element;
+      const setting = { owner, kind: 'instance_attributes', name: 'maintenance', value: 'true' };
+      for (const text of await overridesIn(await session.cib(), setting)) session.say('warning', text);
       return true;
     });
     return succeeded(ok);

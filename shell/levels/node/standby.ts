@@ -1,5 +1,7 @@
 import { Element } from '../../../cib/xml/element.js';
 import { isYes } from '../../../tools/configuration/boolean.js';
+import { plainPairs } from '../../../tools/configuration/settings/assign.js';
+import { overridesOf } from '../../../tools/configuration/settings/overrides.js';
 import { setAttribute } from '../../../tools/configuration/workspace/meta.js';
 import { nodeNamed, nodeNamesIn, nodesOf, spelledAsIn } from '../../../tools/configuration/workspace/nodes.js';
 import { many, word } from '../../grammar/argument.js';
@@ -32,6 +34,7 @@ async function change(
   const strange = wanted.filter((name) => !known.includes(name));
   if (strange.length > 0) return failure(`Node "${strange.join(', ')}" is not in the cluster`);
   const transient = new Map<string, string | undefined>();
+  const overrides = new Map<string, string[]>();
   await changeCib(client, (cib) => {
     const used = new Set([...cib.walk()].flatMap((element) => element.id ?? []));
     for (const name of wanted) {
@@ -41,8 +44,11 @@ async function change(
       edit(cib, node, used);
       const after = transientStandby(cib, node);
       if (after !== before) transient.set(name, after);
+      const setting = { owner: node, kind: 'instance_attributes', name: 'standby', value: String(verb === 'standby') };
+      overrides.set(name, after === undefined ? overridesOf(setting) : []);
     }
   });
+  for (const text of [...overrides.values()].flat()) session.say('warning', text);
   // The attribute manager would write its own, older value back. Where it does not run, the CIB is all there is.
   for (const [name, value] of client.backend === 'live' ? transient : []) {
     await session.runTool('attrd_updater', [
@@ -58,9 +64,7 @@ async function change(
 }
 
 const standbyIn = (owner: Element | undefined): Element[] =>
-  [...(owner?.elements('instance_attributes') ?? [])].flatMap((set) =>
-    [...set.elements('nvpair')].filter((pair) => pair.get('name') === 'standby'),
-  );
+  owner ? plainPairs(owner, 'instance_attributes', 'standby') : [];
 
 const stateOf = (cib: Element, node: Element): Element | undefined =>
   cib.child('status')?.child('node_state', node.get('id'));
@@ -113,6 +117,9 @@ export const ONLINE = command({
   run: (words, session) =>
     change(session, words, 'online', (cib, node) => {
       const pairs = [...standbyIn(node), ...standbyIn(stateOf(cib, node)?.child('transient_attributes'))];
-      for (const pair of pairs) pair.set('value', 'off');
+      for (const pair of pairs) {
+        if (pair.has('id-ref')) pair.remove();
+        else pair.set('value', 'off');
+      }
     }),
 });

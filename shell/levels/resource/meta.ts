@@ -1,12 +1,13 @@
-import { canonicalValue } from '../../../cib/merge/equivalence.js';
+import { releaseHolds } from '../../../cib/merge/holds.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { RESOURCES_AND_TEMPLATES } from '../../../tools/configuration/elements.js';
 import { glob } from '../../../tools/configuration/glob.js';
 import type { ConfiguredObject } from '../../../tools/configuration/objects.js';
+import { holderOf, holdsEndedBy } from '../../../tools/configuration/settings/assign.js';
+import { overridesOf } from '../../../tools/configuration/settings/overrides.js';
 import {
   clearCloned,
   dropEmptySets,
-  holderOf,
   membersWith,
   oppositeOf,
   ownPairs,
@@ -24,13 +25,18 @@ import { editNow } from '../edits.js';
  */
 export const setMeta = (session: Session, ids: readonly string[], name: string, value: string): Promise<boolean> =>
   editNow(session, async (workspace) => {
+    const holders = new Set<string>();
     for (const id of ids) {
       const resources = resourcesOf(workspace, id);
       if (resources.length === 0) {
         session.say('error', `Resource not found: ${id}`);
         return false;
       }
-      for (const resource of resources) await setOne(session, workspace, resource, name, value);
+      for (const resource of resources) holders.add(await setOne(session, workspace, resource, name, value));
+    }
+    for (const id of holders) {
+      const owner = workspace.findResource(id)?.element as Element;
+      for (const text of overridesOf({ owner, kind: 'meta_attributes', name, value })) session.say('warning', text);
     }
     return true;
   });
@@ -54,14 +60,17 @@ export function resourcesOf(workspace: Workspace, id: string): ConfiguredObject[
   return RESOURCES_AND_TEMPLATES.has(object.element.name) ? [object] : [];
 }
 
+/** @returns the id of the resource that got the attribute */
 async function setOne(
   session: Session,
   workspace: Workspace,
   object: ConfiguredObject,
   name: string,
   value: string,
-): Promise<void> {
-  const holder = holderOf(object.element);
+): Promise<string> {
+  const id = holderOf(object.element).id ?? '';
+  const wasHeld = endHolds(workspace, id, name);
+  const holder = workspace.findResource(id)?.element as Element;
   const opposite = oppositeOf(name);
   const policy = (await session.preferences()).get('core.manage_children');
   const wanted = async (question: string) => policy === 'always' || (policy === 'ask' && (await session.ask(question)));
@@ -82,7 +91,6 @@ async function setOne(
     const question = `'${name}' conflicts with '${opposite}' attribute. Remove '${opposite}' for resource ${holder.id}?`;
     await clear(holder, opposite, session.ask(question));
   }
-  const id = holder.id ?? '';
   workspace.edit((editor) => {
     // An id that goes is not used again at once, as in crmsh.
     const used = editor.ids;
@@ -92,25 +100,21 @@ async function setOne(
       const element = editor.findResource(owner)?.element;
       if (element) removePairs(element, attribute);
     }
-    dropEmptySets(target);
+    if (!wasHeld) dropEmptySets(target);
     setAttribute(target, 'meta_attributes', [name, value], used);
     return [id];
   });
-  // crmsh prints nothing here, and scripts compare its text.
-  if (session.options.format === 'text' && !session.isOnTerminal) return;
-  for (const text of overridesIn(workspace.findResource(id)?.element as Element, name, value))
-    session.say('warning', text);
+  return id;
 }
 
-/** A line for each member whose own setting keeps the new one of its container from applying. */
-function overridesIn(resource: Element, name: string, value: string): string[] {
-  const wanted = ownPairs(resource, name).find((pair) => pair.get('value') === value);
-  const members = [...resource.walk()].filter((part) => part !== resource && RESOURCES_AND_TEMPLATES.has(part.name));
-  return members.flatMap((member) => {
-    const [own] = ownPairs(member, name);
-    if (!own || !wanted || canonicalValue(own, 'value') === canonicalValue(wanted, 'value')) return [];
-    const setting = `${name}=${own.get('value')}`;
-    const outcome = setting.toLowerCase() === 'target-role=stopped' ? 'stays stopped' : 'is not affected';
-    return `${member.id} ${outcome}: it has ${setting} itself (\`crm resource meta ${member.id} delete ${name}\` removes that)`;
+/** Comes before the questions, which are about the members' own settings. An ACL may forbid deleting the sets. */
+function endHolds(workspace: Workspace, id: string, name: string): boolean {
+  const holdsIn = (configuration: Pick<Workspace, 'findResource'>): Element[] =>
+    holdsEndedBy(configuration.findResource(id)?.element as Element, 'meta_attributes', name);
+  if (holdsIn(workspace).length === 0) return false;
+  workspace.edit((editor) => {
+    releaseHolds(holdsIn(editor), true);
+    return [id];
   });
+  return true;
 }

@@ -37,7 +37,7 @@ export const RESTART = command({
     for (const id of ids.filter((each) => !selected.includes(each))) {
       session.say('info', `${id} is not running, and stays stopped`);
     }
-    const problems = [...(await restart(session, running, active)), ...(await start(session, toStart))];
+    const problems = [...(await restart(session, running)), ...(await start(session, toStart))];
     return problems.length > 0 ? failure(...problems) : undefined;
   },
 });
@@ -50,27 +50,13 @@ async function activeWhenIdle(session: Session): Promise<Active> {
 }
 
 /** @returns the problems, a line each */
-async function restart(session: Session, ids: readonly string[], before: Active): Promise<string[]> {
+async function restart(session: Session, ids: readonly string[]): Promise<string[]> {
   if (ids.length === 0) return [];
   session.say('info', `ordering ${ids.join(', ')} to restart`);
-  const { withHold } = await import('../../../tools/configuration/live/hold.js');
-  const stopped = await withHold(await session.cib(), 'restart', await waiterOf(session), async (hold) => {
-    await hold.apply(ids);
-    return activeWhenIdle(session);
-  });
-  const after = await activeWhenIdle(session);
-  const countIn = (active: Active, id: string): number => active.get(id)?.nodes.size ?? 0;
-  const missing = [...before.keys()].filter(
-    (id) => Math.max(countIn(stopped, id), countIn(after, id)) < countIn(before, id),
-  );
-  return [
-    ...ids.filter((id) => stopped.has(id)).map((id) => `${id} did not stop`),
-    ...missing.map((id) =>
-      after.has(id)
-        ? `${id} runs on ${countIn(after, id)} of ${countIn(before, id)} nodes again`
-        : `${id} did not start again: see \`crm resource why ${id}\``,
-    ),
-  ];
+  const { restartResources } = await import('../../../tools/configuration/live/restart.js');
+  const { problems, warnings } = await restartResources(await session.cib(), await waiterOf(session), { ids });
+  for (const text of warnings) session.say('warning', text);
+  return problems.map(({ text }) => text);
 }
 
 async function start(session: Session, ids: readonly string[]): Promise<string[]> {

@@ -137,14 +137,10 @@ t.test('fail counts', async (t) => {
   t.ok(await run('resource failcount vip set beta 0'), 'there is nothing to reset');
 });
 
-t.test('a member that keeps its own setting is named, except in the text that scripts get', async (t) => {
-  const directory = t.testdir();
-  const script = clusterBench(directory);
-  t.ok(await script.run('resource start g'));
-  t.equal(script.output(), '');
-  const { run, output } = clusterBench(directory, { rows: 24 });
+t.test('a member that keeps its own setting is named', async (t) => {
+  const { run, output } = clusterBench(t.testdir());
   t.ok(await run('resource start g'));
-  t.match(output(), /^WARNING: b stays stopped: it has target-role=Stopped itself/);
+  t.match(output(), /^WARNING: target-role of b is overridden by target-role=Stopped in set /);
   t.ok(await run('resource stop g'));
   t.equal(output(), '');
 });

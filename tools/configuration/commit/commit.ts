@@ -22,9 +22,10 @@ export interface CommitRequest extends ConflictPolicy, WriteOptions {
  * @throws CibError with nothing changed: `Conflicting`, or what the reviewer throws
  */
 export function commitReviewed(client: CibClient, edits: Edits, request: CommitRequest): Promise<Version | undefined> {
-  const reconciler = new Reconciler(client, edits, request);
+  const removal = new OrderedRemoval(client, edits, request.reviewer.removal);
+  const reconciler = new Reconciler(client, removal.edits, request);
   const review = new Review(client, request.reviewer);
-  return writeInOrder(client, request.reviewer.removal, request, async (base) => {
+  return writeInOrder(client, removal, request, async (base) => {
     review.prepare();
     const merged = await reconciler.merge(base);
     const warnings = discardWarnings(merged);
@@ -37,9 +38,15 @@ export function commitReviewed(client: CibClient, edits: Edits, request: CommitR
 }
 
 /** The same without a review, for a command that verifies its own edits. */
-export function commitInOrder(client: CibClient, edits: Edits, policy: RemovalPolicy): Promise<Version | undefined> {
-  const reconciler = new Reconciler(client, edits, {});
-  return writeInOrder(client, policy, {}, (base) => reconciler.merge(base));
+export function commitInOrder(
+  client: CibClient,
+  edits: Edits,
+  policy: RemovalPolicy,
+  options: WriteOptions = {},
+): Promise<Version | undefined> {
+  const removal = new OrderedRemoval(client, edits, policy);
+  const reconciler = new Reconciler(client, removal.edits, {});
+  return writeInOrder(client, removal, options, (base) => reconciler.merge(base));
 }
 
 /**
@@ -48,19 +55,21 @@ export function commitInOrder(client: CibClient, edits: Edits, policy: RemovalPo
  */
 function writeInOrder(
   client: CibClient,
-  policy: RemovalPolicy,
+  removal: OrderedRemoval,
   options: WriteOptions,
   prepare: (base: Element) => Promise<Merged | undefined>,
 ): Promise<Version | undefined> {
-  return OrderedRemoval.during(client, policy, (removal) => {
+  return removal.during(() => {
     const writerFor = async (current: Current): Promise<() => Promise<Version | undefined>> => {
       const base = removal.unheld(current.cib);
       const merged = await prepare(base);
       if (!merged) return async () => undefined;
       const dryRun = () => writeOver(client, current, merged, { ...options, call: { ...options.call, dryRun: true } });
-      const hasStopped = !options.call?.dryRun && (await removal.stopFor({ ...merged, base }, dryRun));
-      const latest = hasStopped ? await readCurrent(client) : current;
-      if (hasStopped && !isSameConfiguration(base, removal.unheld(latest.cib))) return writerFor(latest);
+      let latest = current;
+      while (!options.call?.dryRun && (await removal.stopFor({ ...merged, base }, dryRun))) {
+        latest = await readCurrent(client);
+        if (!isSameConfiguration(base, removal.unheld(latest.cib))) return writerFor(latest);
+      }
       return () => writeOver(client, latest, merged, options);
     };
     return retrying(() => readCurrent(client), writerFor);

@@ -1,7 +1,7 @@
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { InstalledScheduler } from '../../../daemon/clients/cib/capabilities.js';
-import { heldCopy } from '../live/hold.js';
+import { heldCopy } from '../live/held.js';
 import { needingStop } from '../live/removed.js';
 import type { Effect, Impact } from './impact.js';
 import { predict } from './predict.js';

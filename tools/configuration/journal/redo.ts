@@ -1,6 +1,6 @@
 import { droppedChangeId, resolveRequest } from '../../../cib/document/dropped.js';
+import { withoutEndedHolds } from '../../../cib/merge/holds.js';
 import { parseRenames } from '../../../cib/merge/recorded.js';
-import { withoutEndedHolds } from '../../../cib/merge/removal-hold.js';
 import { readPatchset } from '../../../cib/patch/patchset.js';
 import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';

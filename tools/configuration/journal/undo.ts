@@ -1,5 +1,5 @@
+import { withoutEndedHolds } from '../../../cib/merge/holds.js';
 import { invertRenames, parseRenames } from '../../../cib/merge/recorded.js';
-import { withoutEndedHolds } from '../../../cib/merge/removal-hold.js';
 import { readPatchset } from '../../../cib/patch/patchset.js';
 import { CibError } from '../../../cib/result/error.js';
 import { parseXml } from '../../../cib/xml/parse.js';

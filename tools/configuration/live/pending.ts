@@ -1,7 +1,12 @@
 /** What a cluster still has to do. */
+
+import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { Action } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { within } from '../../../cib/cluster/model/relations.js';
+import type { Resource } from '../../../cib/cluster/model/resource.js';
 import type { Element } from '../../../cib/xml/element.js';
+import { instancesNamed } from '../state.js';
 
 const MAX_AWAITED_START_DELAY_MS = 5 * 60 * 1000;
 /** A longer line could wrap, and would then not be replaced. */
@@ -28,7 +33,7 @@ const actionText = ({ id, key, node }: Action): string => `\tAction ${id}: ${key
 export function isUnderWay({ cib, actions }: Cluster): boolean {
   // History names the instances of anonymous clones without their numbers.
   const postponed = new Set(actions.filter(isPostponed).flatMap(({ key }) => [key, key.replace(/:\d+/, '')]));
-  const entries = [...(cib.child('status')?.walk() ?? [])].filter(({ name }) => name === 'lrm_rsc_op');
+  const entries = operationsIn(cib);
   const failed = new Set(entries.filter(({ id }) => id?.endsWith('_last_failure_0')).map(keyOf));
   return entries.some((entry) => {
     if (entry.get('rc-code') !== '193') return false;
@@ -36,6 +41,37 @@ export function isUnderWay({ cib, actions }: Cluster): boolean {
     const key = keyOf(entry);
     return key === undefined || !(failed.has(key) || postponed.has(key));
   });
+}
+
+const operationsIn = (cib: Element): Element[] =>
+  [...(cib.child('status')?.walk() ?? [])].filter(({ name }) => name === 'lrm_rsc_op');
+
+const resourceOf = (entry: Element): string => withoutInstance(entry.parent?.id ?? '');
+
+const partNames = (resource: Resource): string[] => [...within(resource)].map(({ id }) => withoutInstance(id));
+
+/** The recorded operations of a resource and its members. */
+export function historyOf(cluster: Cluster, id: string): Element[] {
+  const names = new Set(instancesNamed(cluster, id).flatMap(partNames));
+  return operationsIn(cluster.cib).filter((entry) => names.has(resourceOf(entry)));
+}
+
+/**
+ * Those of the resources that have a scheduled or running action other than a monitor. A pending stop replaces the
+ * record of the start, so such a resource can look stopped before it is.
+ */
+export function busyAmong(cluster: Cluster, ids: readonly string[]): string[] {
+  const scheduled = cluster.actions.filter((action) => isPending(action) && action.task !== 'monitor');
+  const running = operationsIn(cluster.cib).filter(
+    (entry) => entry.get('rc-code') === '193' && entry.get('operation') !== 'monitor',
+  );
+  const names = new Set([
+    ...scheduled.map(({ resource }) => withoutInstance(resource?.id ?? '')),
+    ...running.map(resourceOf),
+  ]);
+  const all = cluster.resources.flatMap((top) => [...within(top)]);
+  const busy = new Set(all.filter((each) => partNames(each).some((name) => names.has(name))).map(({ xml }) => xml.id));
+  return ids.filter((id) => busy.has(id));
 }
 
 const keyOf = (entry: Element): string | undefined => entry.get('operation_key');

@@ -18,7 +18,7 @@ const DC_REPLY_TIMEOUT_MS = 10_000;
 const ELECTION_TIMEOUT_MS = 20_000;
 /** Time for an idle DC to notice a change. */
 const REACTION_MS = 2000;
-/** Pacemaker's commands cannot report changes, so it is polled: often at first, then more rarely. */
+/** Polling is frequent at first, and then slows down. */
 const POLL_MS = { least: 50, most: 1000 };
 
 /** What a front end supplies for a wait. The context of a tool is one. */
@@ -36,7 +36,10 @@ export interface Waiter {
 
 /** The details list the pending actions. */
 export class WaitTimeout extends CibError {
-  constructor(timeoutMs: number, cluster: Cluster) {
+  constructor(
+    timeoutMs: number,
+    readonly cluster: Cluster,
+  ) {
     super('ETIME', `the cluster did not finish within ${Math.round(timeoutMs / 1000)} s`, {}, pendingLines(cluster));
   }
 }
@@ -58,6 +61,16 @@ async function readScheduled(client: CibClient, now: number): Promise<Cluster> {
 const runsPacemaker = async (client: CibClient): Promise<boolean> =>
   client.backend === 'live' && (await client.installedScheduler?.()) !== undefined;
 
+/** Undefined if the CIB has to be polled: on Pacemaker, and for a user under ACLs, who may not see every change. */
+async function changesOf(client: CibClient, sleep: Sleep): Promise<Changes | undefined> {
+  try {
+    return (await runsPacemaker(client)) ? undefined : await Changes.of(client, sleep);
+  } catch (error) {
+    if (error instanceof CibError && error.code === 'EACCES') return undefined;
+    throw error;
+  }
+}
+
 /**
  * @param condition returns `poll` if it can come to hold without a change of the CIB
  * @returns the cluster once the condition holds
@@ -71,7 +84,7 @@ export async function waitUntil(
   const { sleep = realSleep, progress } = waiter;
   const timeoutMs = waiter.timeoutMs || DEFAULT_TIMEOUT_MS;
   const start = waiter.now().getTime();
-  const changes = (await runsPacemaker(client)) ? undefined : await Changes.of(client, sleep);
+  const changes = await changesOf(client, sleep);
   let shownAt = 0;
   try {
     for (;;) {

@@ -4,9 +4,10 @@ import type { Element } from '../../../cib/xml/element.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
 import type { CibClient } from '../../../daemon/clients/cib/client.js';
 import { changedObjects } from '../changes.js';
-import { type CommitRequest, commitReviewed } from '../commit/commit.js';
+import { type CommitRequest, commitInOrder, commitReviewed } from '../commit/commit.js';
 import { type ConflictPolicy, discardWarnings, type Edits } from '../commit/conflicts.js';
-import { OrderedRemoval, type RemovalPolicy } from '../commit/removal.js';
+import { needsStop, type RemovalPolicy } from '../commit/removal.js';
+import { replacing } from '../commit/review.js';
 import { revisionOf } from '../journal/past.js';
 import { objectKey, objectName } from '../objects.js';
 import type { WriteOptions } from '../workspace/commit.js';
@@ -67,13 +68,13 @@ export async function commitByReplace(shadow: Shadow, client: CibClient, request
     confirmWithin,
     note: { ...request.note, shadow: shadow.store.name },
   };
-  const { version } = await OrderedRemoval.during(client, request.removal, async (removal) => {
-    const dryRun = () => client.call({ ...replacement, options: { dryRun: true } });
-    // A whole CIB brings its own status, and its version would be outdated after a stop.
-    if (isUsable && !whole) await removal.stopFor({ base: current, cib: shadow.cib }, dryRun);
-    return client.call(replacement);
-  });
-  const revision = String(version.epoch) === current.get('epoch') ? undefined : revisionOf(version);
+  const edits = replacing(current, shadow.cib);
+  // A whole CIB brings its own status, and its version would be outdated after a stop.
+  const version =
+    isUsable && !whole && (await needsStop(client, edits, request.removal))
+      ? await commitInOrder(client, edits, request.removal, { confirmWithin, note: replacement.note })
+      : (await client.call(replacement)).version;
+  const revision = !version || String(version.epoch) === current.get('epoch') ? undefined : revisionOf(version);
   const warnings = (await branch?.markCommitted(confirmWithin ? revision : undefined)) ?? [];
   const overwritten = overwrittenBy(shadow.cib, branch?.base.cib, current);
   if (overwritten.length > 0) {

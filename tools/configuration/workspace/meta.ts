@@ -2,7 +2,7 @@ import { isTrue } from '../../../cib/options/boolean.js';
 import { Element } from '../../../cib/xml/element.js';
 import { ATTRIBUTE_SETS } from '../elements.js';
 import { makeId, type TakenIds } from '../identity.js';
-import { topmost } from '../objects.js';
+import { assign, plainPairs } from '../settings/assign.js';
 
 /** Meta-attributes that are set for a resource as a whole: its members must not say otherwise. */
 
@@ -12,14 +12,12 @@ const MEMBERS = new Set(['primitive', 'group', 'clone', 'master']);
 const OPPOSITES: Readonly<Record<string, string>> = { maintenance: 'is-managed', 'is-managed': 'maintenance' };
 export const oppositeOf = (name: string): string | undefined => OPPOSITES[name];
 
-/** The resource where an attribute belongs: a member of a group itself, otherwise what it is part of. */
-export const holderOf = (resource: Element): Element =>
-  resource.name === 'primitive' && resource.parent?.name === 'group' ? resource : topmost(resource);
-
 /** Primitives of a group, or of a cloned group, that have an attribute of their own. */
 export function membersWith(holder: Element, name: string): Element[] {
-  const group = holder.name === 'clone' ? holder.child('group') : holder.name === 'group' ? holder : undefined;
-  return [...(group?.elements('primitive') ?? [])].filter((member) => ownPairs(member, name).length > 0);
+  const group = holder.name === 'group' ? holder : holder.child('group');
+  return (group?.elements('primitive') ?? []).filter(
+    (member) => plainPairs(member, 'meta_attributes', name).length > 0,
+  );
 }
 
 /** Pairs of that name among the meta-attributes, or another set, of a resource or node, not of its members. */
@@ -29,14 +27,15 @@ export const ownPairs = (owner: Element, name: string, set = 'meta_attributes'):
 const pairsNamed = (set: Element, name: string): Element[] =>
   [...set.elements('nvpair')].filter((pair) => pair.get('name') === name);
 
-/** What a clone clones takes its meta-attributes from the clone. */
+/** The child of a clone or bundle inherits its meta-attributes. */
 export function clearCloned(holder: Element, name: string): void {
-  if (holder.name !== 'clone') return;
+  if (holder.name === 'group') return;
   for (const child of holder.elements()) if (MEMBERS.has(child.name)) removePairs(child, name);
 }
 
+/** Values under a rule stay. */
 export function removePairs(owner: Element, name: string, set = 'meta_attributes'): void {
-  for (const pair of ownPairs(owner, name, set)) pair.remove();
+  for (const pair of plainPairs(owner, set, name)) pair.remove();
 }
 
 /** Remove sets that have become empty, in a resource and its members. */
@@ -47,9 +46,8 @@ export function dropEmptySets(resource: Element): void {
 }
 
 /**
- * Set an attribute: where it is set already, otherwise in the first set that holds always; if there
- * is none, one is made.
- * @param setId id of that one, if it is free
+ * Set an attribute, with crm's ids for new elements.
+ * @param setId id of a new set, if it is free
  * @param used ids that are taken; the new ones are added
  */
 export function setAttribute(
@@ -59,20 +57,16 @@ export function setAttribute(
   used: TakenIds,
   setId = `${owner.id}-${kind}`,
 ): void {
-  const sets = [...owner.elements(kind)];
-  const pairs = sets.flatMap((set) => pairsNamed(set, name));
-  for (const pair of pairs) pair.set('value', value);
-  if (pairs.length > 0) return;
-  let target = sets.find((set) => !set.child('rule') && !set.has('id-ref'));
-  if (!target) {
-    const set = new Element(kind, { id: freeId(setId, used) });
-    // Members stand last in what holds them.
-    const first = owner.children.findIndex((child) => child.kind === 'element' && MEMBERS.has(child.name));
-    owner.insert(set, first < 0 ? owner.children.length : first);
-    target = set;
-  }
-  const pair = new Element('nvpair', { id: '', name, value });
-  target.append(pair.set('id', freeId(makeId(pair, target.id ?? '', used), used)));
+  // Members stand last in their container.
+  const firstMember = owner.children.findIndex((child) => child.kind === 'element' && MEMBERS.has(child.name));
+  assign(owner, kind, name, value, {
+    position: firstMember < 0 ? owner.children.length : firstMember,
+    set: () => new Element(kind, { id: freeId(setId, used) }),
+    pair(set) {
+      const pair = new Element('nvpair', { id: '', name, value });
+      return pair.set('id', freeId(makeId(pair, set.id ?? '', used), used));
+    },
+  });
 }
 
 /** An id that nothing has, taken now. */

@@ -1,4 +1,7 @@
+import { TARGET_ROLE } from '../../../cib/merge/holds.js';
 import { Element } from '../../../cib/xml/element.js';
+import { addPair, assign, type Maker } from '../../configuration/settings/assign.js';
+import { nameOfPair } from '../../configuration/settings/precedence.js';
 import type { Configuration, ConfigurationEditor } from '../../configuration/workspace/configuration.js';
 import { byCharacters } from '../output/text.js';
 
@@ -49,7 +52,7 @@ export function newSet(
 }
 
 /**
- * Set values in the first set of that kind, which is made if there is none; an empty value removes what is there.
+ * Set values outside sets with rules; an empty value removes what is there.
  * @param at where a set is put that was not there
  */
 export function setValues(
@@ -58,18 +61,19 @@ export function setValues(
   name: SetName,
   values: Iterable<readonly [name: string, value: string]>,
   at: 'first' | 'last' = 'last',
+  setId = `${owner.id ?? 'cib'}-${name}`,
 ): void {
   const wanted = [...values].sort(([a], [b]) => byCharacters(a, b));
-  let set = owner.child(name);
-  if (!set) {
-    if (wanted.every(([, value]) => value === '')) return;
-    set = new Element(name, { id: freeId(editor, `${owner.id ?? 'cib'}-${name}`) });
-    owner.insert(set, at === 'first' ? 0 : owner.children.length);
-  }
-  const present = new Set(set.elements('nvpair').map((pair) => pair.get('name')));
+  const present = new Set(owner.elements(name).flatMap((set) => set.elements('nvpair').map(nameOfPair)));
   for (const [key, value] of wanted) {
-    if (present.has(key)) setValue(editor, set, key, value);
-    else if (value !== '') addValue(editor, set, key, value, key);
+    const make: Maker = {
+      position: at === 'first' ? 0 : owner.children.length,
+      set: () => new Element(name, { id: freeId(editor, setId) }),
+      pair: (set) => newPair(editor, set, key, value, key),
+    };
+    // Searching for each of many new names would take quadratic time.
+    if (present.has(key) || key === TARGET_ROLE) assign(owner, name, key, value || undefined, make);
+    else if (value !== '') addPair(owner, name, make);
     present.add(key);
   }
 }
@@ -83,12 +87,11 @@ export function setValue(editor: ConfigurationEditor, set: Element, name: string
   for (const pair of value === '' && first ? [first, ...others] : others) pair.remove();
   if (value === '') return;
   if (first) first.set('value', value);
-  else addValue(editor, set, name, value, label);
+  else set.append(newPair(editor, set, name, value, label));
 }
 
-function addValue(editor: ConfigurationEditor, set: Element, name: string, value: string, label: string): void {
-  set.append(new Element('nvpair', { id: freeId(editor, cleaned(`${set.id}-${label}`)), name, value }));
-}
+const newPair = (editor: ConfigurationEditor, set: Element, name: string, value: string, label: string): Element =>
+  new Element('nvpair', { id: freeId(editor, cleaned(`${set.id}-${label}`)), name, value });
 
 /** How much of a name is in the id of a value, where any set can be changed by itself. */
 export const shortLabel = (name: string): string => name.slice(0, 20);

@@ -5,6 +5,7 @@ import { CommandLineError, Refused } from '../cli/errors.js';
 import { pairs } from '../cli/words.js';
 import { exportedValues } from '../editing/export.js';
 import { type SetData, setData, setLines } from '../editing/nvset-text.js';
+import { warnOfOverrides } from '../editing/overrides.js';
 import { indented, listed, shellPairs, shellWord } from '../output/text.js';
 import { propertySet } from '../property/edit.js';
 import { PROPERTIES } from '../property/parameters.js';
@@ -117,6 +118,7 @@ export const attribute: PcsCommand = {
       return [element.id ?? ''];
     });
     await context.commit(workspace);
+    await warnOfOverrides(context, [workspace.findNode(node)], 'instance_attributes', values);
     return undefined;
   },
 };
@@ -143,6 +145,7 @@ export const utilization: PcsCommand = {
       return [element.id ?? ''];
     });
     await context.commit(workspace);
+    await warnOfOverrides(context, [workspace.findNode(node)], 'utilization', values);
     return undefined;
   },
 };

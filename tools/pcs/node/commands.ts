@@ -2,6 +2,7 @@ import type { Noun, PcsCommand } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { prepareWait } from '../cli/wait.js';
+import { warnOfOverrides } from '../editing/overrides.js';
 import { onThisHost } from '../hosts/local.js';
 import { runTool } from '../system/tool.js';
 import { attribute, utilization } from './attributes.js';
@@ -44,6 +45,12 @@ const switching = (name: 'standby' | 'maintenance', on: boolean, help: string): 
       return [];
     });
     await context.commit(workspace);
+    await warnOfOverrides(
+      context,
+      nodes.map((node) => workspace.findNode(node)),
+      'instance_attributes',
+      values,
+    );
     await wait.reached(name === 'standby' && on ? [...nodes].map((node) => ({ kind: name, node })) : []);
   },
 });

@@ -1,8 +1,7 @@
 import { Element } from '../../../cib/xml/element.js';
 import type { ConfigurationEditor } from '../../configuration/workspace/configuration.js';
 import { Refused } from '../cli/errors.js';
-import { freeId, setValue } from '../editing/nvset.js';
-import { byCharacters } from '../output/text.js';
+import { type SetName, setValues } from '../editing/nvset.js';
 import { nodeNames } from './names.js';
 
 export const missingNode = (name: string): string => `Node '${name}' does not appear to exist in configuration`;
@@ -26,10 +25,6 @@ export const setAttributes = (editor: ConfigurationEditor, name: string, values:
 export const setUtilization = (editor: ConfigurationEditor, node: Element, values: Values): void =>
   setIn(editor, node, 'utilization', '-utilization', values);
 
-function setIn(editor: ConfigurationEditor, node: Element, kind: string, label: string, values: Values): void {
-  const isEmpty = [...values.values()].every((value) => value === '');
-  const known = node.child(kind);
-  if (!known && isEmpty) return;
-  const set = known ?? node.append(new Element(kind, { id: freeId(editor, `nodes-${node.id}${label}`) }));
-  for (const [name, value] of [...values].sort(([a], [b]) => byCharacters(a, b))) setValue(editor, set, name, value);
+function setIn(editor: ConfigurationEditor, node: Element, kind: SetName, label: string, values: Values): void {
+  setValues(editor, node, kind, values, 'last', `nodes-${node.id}${label}`);
 }

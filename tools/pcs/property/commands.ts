@@ -9,6 +9,7 @@ import { exclusive } from '../cli/parse.js';
 import { distinct, pairs } from '../cli/words.js';
 import { exportedValues, warnOmitted } from '../editing/export.js';
 import { setData, setLines } from '../editing/nvset-text.js';
+import { warnOfOverrides } from '../editing/overrides.js';
 import { jsonText } from '../output/json.js';
 import type { Reports } from '../output/reports.js';
 import { assigned, byCharacters, indented, listed, plural, shellWord, sortedPairs } from '../output/text.js';
@@ -30,6 +31,7 @@ async function change(context: PcsContext, changes: ReadonlyMap<string, string>)
   for (const text of watchdogProblems(workspace.cib, now)) if (!known.includes(text)) context.reports.objection(text);
   context.reports.check();
   await context.commit(workspace);
+  await warnOfOverrides(context, [{ element: propertySet(workspace.cib)?.parent }], 'cluster_property_set', changes);
 }
 
 const set: PcsCommand = {

@@ -1,6 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
 import { otherNameOf } from '../../configuration/checks/aliases.js';
+import { isPlainSet } from '../../configuration/settings/precedence.js';
 import type { ConfigurationEditor } from '../../configuration/workspace/configuration.js';
 import { setValue, shortLabel } from '../editing/nvset.js';
 
@@ -12,7 +13,7 @@ export const propertySets = (cib: Element): Element[] =>
 
 /** The set that commands work on: the one that the cluster reads first. */
 export const propertySet = (cib: Element): Element | undefined =>
-  propertySets(cib).find(({ id }) => id === OPTIONS) ?? propertySets(cib)[0];
+  propertySets(cib).find(({ id }) => id === OPTIONS) ?? propertySets(cib).find(isPlainSet);
 
 /**
  * Set cluster options, also where the set has them under their other name. An empty value removes one.

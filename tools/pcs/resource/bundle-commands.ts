@@ -6,6 +6,7 @@ import { prepareWait } from '../cli/wait.js';
 import { byKeyword, pairs } from '../cli/words.js';
 import { findElement, searchProblem } from '../editing/elements.js';
 import { newSet, setValues } from '../editing/nvset.js';
+import { warnOfOverrides } from '../editing/overrides.js';
 import { withSchema } from '../validation/schema.js';
 import {
   changeBundle,
@@ -182,6 +183,7 @@ async function update([id, ...words]: readonly string[], context: PcsContext): P
     return [id];
   });
   await context.commit(workspace);
+  await warnOfOverrides(context, [workspace.findResource(id)], 'meta_attributes', meta);
   await wait.done([id]);
 }
 

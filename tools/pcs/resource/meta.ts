@@ -9,6 +9,7 @@ import { prepareWait } from '../cli/wait.js';
 import { pairs } from '../cli/words.js';
 import { findElement, notOfType, notThere } from '../editing/elements.js';
 import { setValues, valuesIn } from '../editing/nvset.js';
+import { warnOfOverrides } from '../editing/overrides.js';
 import type { Reports } from '../output/reports.js';
 import { listed, plural } from '../output/text.js';
 import { checkValue, PORT, TIME } from '../validation/checks.js';
@@ -74,7 +75,6 @@ export async function changeMeta(context: PcsContext, id: string, meta: Readonly
   if (!resource) throw new Refused(notThere(id, 'resource'));
   if (!RESOURCES.has(resource.name)) throw new Refused(notOfType(id, 'resource'));
   const isFencing = resource.get('class') === 'stonith';
-  const isSet = [...meta.values()].some((value) => value !== '');
   const isKnown = resource.name === 'primitive' || resource.name === 'group';
   if (isKnown) checkMeta(reports, meta, isFencing ? 'stonith' : 'resource');
   else warnUnchecked(reports, meta, 'bundle / clone');
@@ -83,10 +83,11 @@ export async function changeMeta(context: PcsContext, id: string, meta: Readonly
   reports.check();
   workspace.edit((editor) => {
     const element = asClone(editor, findElement(editor.cib, id) as Element);
-    if (isSet || element.child('meta_attributes')) setValues(editor, element, 'meta_attributes', meta);
+    setValues(editor, element, 'meta_attributes', meta);
     return [id];
   });
   await context.commit(workspace);
+  await warnOfOverrides(context, [workspace.findResource(id)], 'meta_attributes', meta);
   if (!context.has('wait')) return;
   const wait = prepareWait(context);
   wait.check();

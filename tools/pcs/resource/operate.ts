@@ -54,7 +54,12 @@ export const restart: PcsCommand = {
     reports.check();
     const name = resource?.id ?? id;
     const place = [...(node === undefined ? [] : ['--node', node]), ...(timeout ? ['--timeout', timeout] : [])];
-    await carryOut(context, ['--restart', '--resource', name, ...place], `Unable to restart resource '${name}':`);
+    const text = await carryOut(
+      context,
+      ['--restart', '--resource', name, ...place],
+      `Unable to restart resource '${name}':`,
+    );
+    for (const [, warning = ''] of text.matchAll(/^warning: (.*)/gm)) reports.warning(warning);
     reports.info(`${id} successfully restarted`);
   },
 };

@@ -1,7 +1,6 @@
 /** pcs's part in stopping running resources before they are removed. */
 import type { Element } from '../../../cib/xml/element.js';
 import type { RemovalPolicy } from '../../configuration/commit/removal.js';
-import { commit } from '../../configuration/workspace/commit.js';
 import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';
 import { listed, plural } from '../output/text.js';
@@ -13,25 +12,27 @@ export const removalPolicy = (context: PcsContext): RemovalPolicy => ({
   stopping: (ids) => context.reports.info(`Stopping ${plural(ids, 'resource')} ${listed(ids)}`),
 });
 
-/** Try a write on a copy of the CIB, stop the running resources that it removes there, and then perform it. */
+/** Try a write on a copy of the CIB. If it removes running resources, stop them and commit that change instead. */
 export async function pushInOrder<T>(context: PcsContext, push: (on: PcsContext) => Promise<T>): Promise<T> {
   const client = await context.cib();
   if (client.backend !== 'live') return push(context);
-  const [{ editedCopy }, { OrderedRemoval }] = await Promise.all([
+  const [{ editedCopy }, { needsStop }, { commitInOrder }] = await Promise.all([
     import('../../configuration/impact/preview.js'),
     import('../../configuration/commit/removal.js'),
+    import('../../configuration/commit/commit.js'),
   ]);
   const base = (await client.call({ operation: 'query' })).output as Element;
+  let result: T | undefined;
   const cib = await editedCopy(base, async (file) => {
     // The cluster decides whether the write is valid: an ACL user's copy may be incomplete.
-    await push(context.onCopy(file)).catch((error: unknown) => {
+    result = await push(context.onCopy(file)).catch((error: unknown) => {
       if (!(error instanceof Refused)) throw error;
+      return undefined;
     });
   });
   // A push has no --force, and upstream never refuses one over a resource's state.
   const policy = { ...removalPolicy(context), leavesNoOrphan: false, force: true };
-  return OrderedRemoval.during(client, policy, async (removal) => {
-    await removal.stopFor({ base, cib }, () => commit(client, { base, cib }, { call: { dryRun: true } }));
-    return push(context);
-  });
+  if (!(await needsStop(client, { base, cib }, policy))) return push(context);
+  await commitInOrder(client, { base, cib }, policy);
+  return result as T;
 }

@@ -7,6 +7,7 @@ import type { PcsContext } from '../cli/context.js';
 import { CommandLineError } from '../cli/errors.js';
 import { prepareWait } from '../cli/wait.js';
 import { notThere } from '../editing/elements.js';
+import { warnOfOverrides } from '../editing/overrides.js';
 import { byCharacters } from '../output/text.js';
 import { askTool } from '../system/tool.js';
 import { isSchemaTrue } from '../validation/values.js';
@@ -72,6 +73,12 @@ async function edit(context: PcsContext, workspace: Workspace, ids: readonly str
     found = named.flatMap(({ id }) => id ?? []);
     return found;
   });
+  await warnOfOverrides(
+    context,
+    found.map((id) => workspace.findResource(id)),
+    'meta_attributes',
+    [['target-role', on ? '' : 'Stopped']],
+  );
   return found;
 }
 
@@ -105,7 +112,7 @@ function instancesIn(status: readonly Element[]): Map<string, Element[]> {
 /** `pcs resource manage` */
 export async function manage(ids: readonly string[], context: PcsContext): Promise<void> {
   checkNamed(ids, 'manage');
-  await changeManaged(context, ids, (editor, named) => {
+  await changeManaged(context, ids, '', (editor, named) => {
     for (const resource of new Set(named.flatMap(whatUnmanages))) {
       setMeta(editor, resource, new Map([['is-managed', '']]));
       if (!context.has('monitor') || resource.name !== 'primitive') continue;
@@ -124,7 +131,7 @@ export async function manage(ids: readonly string[], context: PcsContext): Promi
 /** `pcs resource unmanage` */
 export async function unmanage(ids: readonly string[], context: PcsContext): Promise<void> {
   checkNamed(ids, 'unmanage');
-  await changeManaged(context, ids, (editor, named) => {
+  await changeManaged(context, ids, 'false', (editor, named) => {
     for (const resource of new Set(named.flatMap(whatToUnmanage))) {
       setMeta(editor, resource, new Map([['is-managed', 'false']]));
       if (!context.has('monitor')) continue;
@@ -136,6 +143,7 @@ export async function unmanage(ids: readonly string[], context: PcsContext): Pro
 async function changeManaged(
   context: PcsContext,
   ids: readonly string[],
+  value: string,
   change: (editor: ConfigurationEditor, named: readonly Element[]) => void,
 ): Promise<void> {
   const workspace = await context.workspace();
@@ -147,6 +155,13 @@ async function changeManaged(
     return named.flatMap(({ id }) => id ?? []);
   });
   await context.commit(workspace);
+  const changed = namedResources(context, workspace.cib, ids).flatMap(whatToUnmanage);
+  await warnOfOverrides(
+    context,
+    changed.map(({ id = '' }) => workspace.findResource(id)),
+    'meta_attributes',
+    [['is-managed', value]],
+  );
 }
 
 const byId = (a: Element, b: Element): number => byCharacters(a.id ?? '', b.id ?? '');

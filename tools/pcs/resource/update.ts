@@ -8,6 +8,7 @@ import { prepareWait } from '../cli/wait.js';
 import { pairs } from '../cli/words.js';
 import { findElement } from '../editing/elements.js';
 import { setValues, valueIn } from '../editing/nvset.js';
+import { warnOfOverrides } from '../editing/overrides.js';
 import { CLUSTER_UPGRADED, currentRole, withSchema } from '../validation/schema.js';
 import { checkAgents, cloneWords } from './clone.js';
 import { isClone, refuseFencing } from './find.js';
@@ -84,6 +85,8 @@ export async function updateResource([id, ...words]: readonly string[], context:
     return [id];
   });
   await context.commit(workspace);
+  await warnOfOverrides(context, [workspace.findResource(id)], 'instance_attributes', parameters);
+  await warnOfOverrides(context, [workspace.findResource(id)], 'meta_attributes', meta);
   await wait.done([id]);
 }
 
@@ -146,4 +149,5 @@ async function updateClone(context: PcsContext, clone: Element, wanted: UpdateWo
     return [clone.id ?? ''];
   });
   await context.commit(workspace);
+  await warnOfOverrides(context, [workspace.findResource(clone.id ?? '')], 'meta_attributes', meta);
 }

@@ -6,6 +6,7 @@ import { Refused } from '../cli/errors.js';
 import { pairs } from '../cli/words.js';
 import { findElement } from '../editing/elements.js';
 import { setValues, valueIn, valuesIn } from '../editing/nvset.js';
+import { warnOfOverrides } from '../editing/overrides.js';
 import { byCharacters } from '../output/text.js';
 import { isInteger } from '../validation/values.js';
 import { refuseFencing } from './find.js';
@@ -70,6 +71,7 @@ export const utilization: PcsCommand = {
       return [id];
     });
     await context.commit(workspace);
+    await warnOfOverrides(context, [workspace.findResource(id)], 'utilization', values);
     return undefined;
   },
 };

@@ -5,13 +5,14 @@ import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { ResourceJob } from '../job.js';
 import { changeElement } from './element.js';
+import { endingHolds } from './holds.js';
 import { search } from './search.js';
 import { type AttributeChange, targetsOf } from './targets.js';
 
 export async function deleteCommand(job: ResourceJob): Promise<undefined> {
   const { request, resource } = job;
   const { attribute, force } = request;
-  if (attribute.set !== 'element') return deleteAttribute(job, resource);
+  if (attribute.set !== 'element') return endingHolds(job, (each) => deleteAttribute(each, resource));
   if (attribute.pairId === undefined && !force) {
     await search(job, topResource(resource).id, { name: attribute.name });
   }

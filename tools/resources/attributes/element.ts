@@ -5,11 +5,17 @@ import type { ResourceJob } from '../job.js';
 
 /** The element of a resource in the CIB as it is. @throws CibError `ENXIO` if the cluster made the resource */
 export function configured(cib: Element, resource: Resource): Element {
+  const element = findConfigured(cib, resource);
+  if (!element) throw new CibError('ENXIO');
+  return element;
+}
+
+export function findConfigured(cib: Element, resource: Resource): Element | undefined {
   const { id } = resource.xml;
   for (const element of cib.child('configuration')?.child('resources')?.walk() ?? []) {
     if (element.id === id) return element;
   }
-  throw new CibError('ENXIO');
+  return undefined;
 }
 
 /** Set an attribute of the element of a resource, or delete it if there is no value for it. */

@@ -1,11 +1,14 @@
 import { withoutInstance } from '../../../cib/cluster/find.js';
-import { topResource } from '../../../cib/cluster/model/relations.js';
+import { isClone, topResource } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
+import { plainPairs, setForModify, withoutScheduled } from '../../configuration/settings/assign.js';
+import { overridesOf } from '../../configuration/settings/overrides.js';
 import type { ResourceJob } from '../job.js';
 import { Fault, lines, type View } from '../report.js';
-import { changeElement, configured } from './element.js';
+import { changeElement, configured, findConfigured } from './element.js';
+import { endingHolds } from './holds.js';
 import { search } from './search.js';
 import { type AttributeChange, targetsOf } from './targets.js';
 
@@ -42,7 +45,23 @@ export async function setCommand(job: ResourceJob): Promise<undefined> {
     const { unpackConstraints } = await import('../../../daemon/scheduler/constraints/constraints.js');
     unpackConstraints(cluster);
   }
-  await setAttribute(job, resource, newValue);
+  await endingHolds(job, (each) => setAttribute(each, resource, newValue));
+  await warnOfOverrides(job, newValue);
+}
+
+async function warnOfOverrides({ client, cib, resource, request, report }: ResourceJob, value: string): Promise<void> {
+  const { set: kind, name, setId, pairId } = request.attribute;
+  const overrides = (root: Element): string[] => {
+    const named = findConfigured(root, resource);
+    // A clone's value is written to its primitive if that has one.
+    const child = isClone(resource) && !request.force ? named?.child('primitive') : undefined;
+    const owner = child && plainPairs(child, kind, name).length > 0 ? child : named;
+    return owner ? overridesOf({ owner, kind, name, value }) : [];
+  };
+  // The change adds no override, so most commands need no second query.
+  if (setId !== undefined || pairId !== undefined || overrides(cib).length === 0) return;
+  const { readCurrent } = await import('../../configuration/workspace/current.js');
+  for (const text of overrides((await readCurrent(client)).cib)) report.error(`warning: ${text}`);
 }
 
 /** Set an attribute of the request, whatever value the request has for it. @throws CibError */
@@ -66,7 +85,9 @@ async function update(setting: Setting, resource: Resource): Promise<void> {
   if (attribute.pairId === undefined && !force) await search(setting, top, { name: attribute.name });
   let failure: CibError | undefined;
   for (const target of await chosen(setting, resource, top)) {
-    const found = await search(setting, withoutInstance(target.id), attribute);
+    const matches = await search(setting, withoutInstance(target.id), attribute);
+    const isNamed = attribute.setId !== undefined || attribute.pairId !== undefined;
+    const found = isNamed ? matches : withoutScheduled(findConfigured(setting.cib, target), matches);
     if (found.length > 1) throw new CibError('ENOTUNIQ');
     const planned = plan(setting, target, found[0]);
     try {
@@ -116,11 +137,14 @@ function plan(
     };
   }
   const id = withoutInstance(target.id);
-  const setId = attribute.setId ?? `${id}-${set}`;
+  const owner = configured(cib, target);
+  const place =
+    attribute.setId === undefined ? setForModify(owner, set, name, `${id}-${set}`) : { id: attribute.setId };
+  const setId = place.id;
   const made = attribute.pairId === undefined ? `${setId}-${name}` : undefined;
   const pairElement = new Element('nvpair', { id: attribute.pairId ?? made ?? '', name, value });
-  const block = new Element(set, { id: setId }, [pairElement]);
-  const input = new Element(configured(cib, target).name, { id }, [block]);
+  const block = new Element(set, place, [pairElement]);
+  const input = new Element(owner.name, { id }, [block]);
   return { input, done: { ...told, setId, pairId: made } };
 }
 

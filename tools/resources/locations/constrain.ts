@@ -84,7 +84,7 @@ export function removedConstraints(before: Element, after: Element): string[] {
     .sort();
 }
 
-function constraintFor(
+export function constraintFor(
   cib: Element,
   { resource, node, until, promoted }: Preference,
   ids: Ids,

@@ -2,7 +2,7 @@ import { PACEMAKER_VERSION, PRODUCT_BUILD } from '../../../cib/document/product.
 import { CibError } from '../../../cib/result/error.js';
 import { WaitTimeout, waitForIdle } from '../../configuration/live/wait.js';
 import { type CibJob, readState } from '../job.js';
-import { toSeconds } from './active.js';
+import { toSeconds } from './timeout.js';
 
 /** `crm_resource --wait`. @throws CibError `ETIME` if it takes too long */
 export async function waitUntilStable(job: CibJob): Promise<undefined> {

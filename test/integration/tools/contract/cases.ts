@@ -273,4 +273,53 @@ const GUARDS: readonly Case[] = [
   refused('pcs cluster cib-push f', /older than existing/, 'pcs cluster cib f; meta a priority 1'),
 ];
 
-export const CASES = [...MOVES, ...OUTCOMES, ...REMOVALS, ...GUARDS];
+const ROLE_OF_A = 'crm_resource -r a --meta -p target-role -v';
+const during = (first: string, second: string): string => `${first} & appears faults/reached; ${second}; open; wait $!`;
+
+/** On Pacemaker, crm_resource is its own, which knows nothing of holds. */
+const OVERLAPS: readonly Case[] = [
+  {
+    ...refused(during('crm resource restart a', `${ROLE_OF_A} Stopped`), /another command disabled it/, 'gated a.stop'),
+    actions: A_STOPS,
+    has: /"Stopped"/,
+  },
+  {
+    ...refused(
+      during('crm configure rename a z', `${ROLE_OF_A} Started`),
+      /nothing was deleted or renamed/,
+      'gated a.stop',
+    ),
+    actions: A_RESTARTS,
+    lacks: /"z"/,
+  },
+  {
+    given: 'meta a target-role Started; gated a.stop',
+    run: `${during('crm resource restart a', 'kill -9 $!')} || idle; ${ROLE_OF_A} Started; appears state/b@node2; crm resource start a`,
+    status: 0,
+    actions: A_RESTARTS,
+  },
+  {
+    run: 'pcs resource restart pp node2',
+    status: 0,
+    actions: 'stop p@node2, start p@node2',
+  },
+  {
+    given: 'meta a target-role Stopped; meta b target-role Stopped',
+    run: 'crm -w resource start b',
+    status: 0,
+    output: /b did not start yet: a is disabled/,
+    has: /"Started"/,
+  },
+];
+
+const ALL = [...MOVES, ...OUTCOMES, ...REMOVALS, ...OVERLAPS, ...GUARDS];
+
+/** The cases with actions again, as a user under ACLs and with slow agents. Some commands need a privileged user. */
+export const RESTRICTED_CASES: readonly Case[] = ALL.filter(
+  ({ actions, run }) => actions !== undefined && !/confirm|cib undo|erase|refresh/.test(run),
+).map((each) => ({ ...each, isRestricted: true }));
+
+export const CASES = [
+  ...ALL,
+  ...RESTRICTED_CASES.filter(({ run }) => /^(?:crm resource restart a;|pcs resource (?:delete g1|move g))/.test(run)),
+];

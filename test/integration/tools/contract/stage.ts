@@ -20,6 +20,8 @@ export interface Case {
   readonly lacks?: RegExp;
   /** Needs metronome's daemons. */
   readonly isOursOnly?: boolean;
+  /** `run` has the rights of alice, and each action takes a second. */
+  readonly isRestricted?: boolean;
 }
 
 const agent = (directory: string): string => `#!/bin/sh
@@ -29,6 +31,7 @@ const agent = (directory: string): string => `#!/bin/sh
 cd '${directory}'
 name=\${OCF_RESOURCE_INSTANCE%:*}; place=$name@\${OCF_RESKEY_CRM_meta_on_node:-node1}
 [ ! -e faults/$name.$1 ] || . faults/$name.$1
+[ ! -e slow ] || [ $1 = monitor ] || sleep 1
 case $1 in
 start|demote) echo 0 > state/$place ;;
 promote) echo 8 > state/$place ;;
@@ -39,7 +42,9 @@ esac
 echo $1 $place >> actions
 `;
 
-const CONFIGURATION = `property stonith-enabled=false load-threshold=10000% node-action-limit=10
+const CONFIGURATION = `property stonith-enabled=false load-threshold=10000% node-action-limit=10 enable-acl=true
+role operator read xpath:/cib ${['resources', 'constraints', 'nodes', 'crm_config'].map((name) => `write xpath://${name}`).join(' ')}
+acl_target alice operator
 ${['a', 'b', 'g1', 'g2', 'p'].map((id) => `primitive ${id} ocf:test:Service`).join('\n')}
 group g g1 g2
 clone pp p meta promotable=true
@@ -85,24 +90,29 @@ export async function runCases(t: Test, { directory, ocfRoot, sh }: Stage, cases
 echo '${CONFIGURATION}' | crm configure load update -; ${save('base')}`);
 
   for (const each of cases) {
-    await t.test([each.given, each.run].filter(Boolean).join(' => ').replaceAll('\n', ' '), async (t) => {
-      t.equal(readdirSync(join(directory, 'state')).sort().join(' '), RUNNING, 'starts from the base state');
-      await must(`${each.given ? `${each.given}; ${save('before')}` : 'cp base before'}; : > actions`);
-      const { status, output } = await run(each.run);
-      await must(`open; ${save('after')}`);
-      t.equal(status, each.status, 'exit status', { output });
-      if (each.output) t.match(output, each.output);
-      const actions = read('actions').trim().replaceAll('\n', ', ');
-      if (each.actions instanceof RegExp) t.match(actions, each.actions);
-      else t.equal(actions, each.actions ?? '', 'actions');
-      if (each.has) t.match(read('after'), each.has);
-      if (each.lacks) t.notMatch(read('after'), each.lacks);
-      if (!each.has && !each.lacks) t.equal(read('after'), read('before'), 'the configuration is unchanged');
-      t.notMatch(read('after'), /stop-before-removal|-restart"/, 'no hold is left');
-      if (each.given === undefined && read('after') === read('base')) return;
-      await must(`cibadmin -Q > now; cp now wanted; CIB_file=wanted cibadmin -R -o configuration -x base
+    await t.test(
+      [each.isRestricted && 'alice', each.given, each.run].filter(Boolean).join(' => ').replaceAll('\n', ' '),
+      async (t) => {
+        t.equal(readdirSync(join(directory, 'state')).sort().join(' '), RUNNING, 'starts from the base state');
+        await must(`${each.given ? `${each.given}; ${save('before')}` : 'cp base before'}; : > actions`);
+        const { status, output } = await run(
+          `${each.isRestricted ? 'touch slow; export CIB_user=alice; ' : ''}${each.run}`,
+        );
+        await must(`rm -f slow; open; ${save('after')}`);
+        t.equal(status, each.status, 'exit status', { output });
+        if (each.output) t.match(output, each.output);
+        const actions = read('actions').trim().replaceAll('\n', ', ');
+        if (each.actions instanceof RegExp) t.match(actions, each.actions);
+        else t.equal(actions, each.actions ?? '', 'actions');
+        if (each.has) t.match(read('after'), each.has);
+        if (each.lacks) t.notMatch(read('after'), each.lacks);
+        if (!each.has && !each.lacks) t.equal(read('after'), read('before'), 'the configuration is unchanged');
+        t.notMatch(read('after'), /held-for|STOPPED/, 'no hold is left');
+        if (each.given === undefined && read('after') === read('base')) return;
+        await must(`cibadmin -Q > now; cp now wanted; CIB_file=wanted cibadmin -R -o configuration -x base
 crm_diff -u -o now -n wanted > patch || cibadmin -P -x patch
 if grep -q fail-count now; then crm_resource --cleanup; fi; idle`);
-    });
+      },
+    );
   }
 }

@@ -1,9 +1,9 @@
 import t from 'tap';
-import { within } from '../../../cib/cluster/model/relations.js';
-import { serialize } from '../../../cib/xml/serialize.js';
-import { Hold } from '../../../tools/configuration/live/hold.js';
-import { currentState } from '../../../tools/configuration/state.js';
-import { bench } from '../../shell/harness.js';
+import { within } from '../../../../cib/cluster/model/relations.js';
+import { serialize } from '../../../../cib/xml/serialize.js';
+import { Hold } from '../../../../tools/configuration/live/hold.js';
+import { currentState } from '../../../../tools/configuration/state.js';
+import { bench } from '../../../shell/harness.js';
 
 const STARTED = 'meta target-role=Started';
 const [A, B] = ['primitive a lsb:a', 'primitive b lsb:b'];
@@ -32,7 +32,7 @@ for (const [statements, id, held] of CASES) {
     await hold.apply([id]);
     const disabled = (await read()).cluster.resources
       .flatMap((top) => [...within(top)])
-      .filter(({ xml, meta }) => /^[ab]$/.test(xml.id ?? '') && meta.get('target-role') === 'Stopped');
+      .filter(({ xml, meta }) => /^[ab]$/.test(xml.id ?? '') && meta.get('target-role')?.toLowerCase() === 'stopped');
     t.equal([...new Set(disabled.map(({ xml }) => xml.id))].join(' '), held);
     await hold.release();
     t.same(await configuration(), before);

@@ -1,0 +1,83 @@
+/**
+ * How a hold, the temporary stop of a restart or removal, is stored: in the resource's own `target-role` pair, so that
+ * every tool can start the resource again. See docs/design/holds.md.
+ */
+import type { Element } from '../xml/element.js';
+
+export const TARGET_ROLE = 'target-role';
+
+/** Pacemaker ignores the case. No other tool writes this spelling, so any later stop changes the value. */
+const HELD = 'STOPPED';
+const MARK = /^(.+)\.held-for-([a-z]+-\d+)-was-([A-Za-z]+)$/;
+/** Earlier releases added a set of their own, which had a pair with this id. */
+const LEGACY_ID = /^(.+-(?:restart|stop-before-removal)(?:-\d+)?)-target-role(?:-\d+)?$/;
+
+/** Whether XML text may contain a hold. */
+export const mentionsHold = (text: string): boolean => /\.held-for-|-stop-before-removal/.test(text);
+
+/** The previous value has to fit into an id. */
+export const canBeHeld = (pair: Element): boolean => /^[A-Za-z]+$/.test(pair.get('value') ?? '');
+
+/**
+ * @param pair has no value if it is new
+ * @param token identifies the hold: its purpose and an epoch
+ */
+export function markHeld(pair: Element, token: string, isInNewSet: boolean): void {
+  const previous = pair.get('value') ?? (isInNewSet ? 'noset' : 'unset');
+  pair.set('id', `${pair.id}.held-for-${token}-was-${previous}`).set('value', HELD);
+}
+
+export const tokenOf = (pair: Element): string | undefined => MARK.exec(pair.id ?? '')?.[2];
+
+/** False once another tool has written the pair. */
+export const isHeld = (pair: Element): boolean => pair.get('value') === HELD && tokenOf(pair) !== undefined;
+
+function isLegacyHold(pair: Element): boolean {
+  const set = pair.parent;
+  if (set?.id === undefined || LEGACY_ID.exec(pair.id ?? '')?.[1] !== set.id) return false;
+  // `crm resource start` of those releases turned it into a duplicate of the resource's own pair.
+  const isDuplicate = (other: Element): boolean =>
+    other !== pair && other.get('name') === TARGET_ROLE && other.get('value') === pair.get('value');
+  const sets = set.parent?.elements('meta_attributes') ?? [];
+  return pair.get('value') === 'Stopped' || sets.some((each) => each.some(isDuplicate));
+}
+
+/** The pairs of holds in a CIB or a resource, including those that another tool has overwritten. */
+export function holdsIn(root: Element): Element[] {
+  const top = root.name === 'cib' ? root.child('configuration')?.child('resources') : root;
+  const pairs: Element[] = [];
+  for (const each of top?.walk() ?? []) {
+    if (each.get('name') === TARGET_ROLE && (tokenOf(each) !== undefined || isLegacyHold(each))) pairs.push(each);
+  }
+  return pairs;
+}
+
+/**
+ * Restore pairs as they were before their holds. A value that another tool has written stays.
+ * @param keepsSets leave the sets that the holds created
+ */
+export function releaseHolds(pairs: readonly Element[], keepsSets = false): void {
+  for (const pair of pairs) {
+    const [, id, , previous = 'noset'] = MARK.exec(pair.id ?? '') ?? [];
+    const set = pair.parent;
+    if (id !== undefined && !isHeld(pair)) pair.set('id', id);
+    else if (id !== undefined && previous !== 'unset' && previous !== 'noset')
+      pair.set('id', id).set('value', previous);
+    else pair.remove();
+    if (previous === 'noset' && !keepsSets && set?.children.length === 0) set.remove();
+  }
+}
+
+/** A copy of a CIB with some holds released; the CIB itself if it has none of them. */
+export function withoutHolds(cib: Element, isChosen: (pair: Element) => boolean, keepsSets = false): Element {
+  if (!holdsIn(cib).some(isChosen)) return cib;
+  const copy = cib.clone();
+  releaseHolds(holdsIn(copy).filter(isChosen), keepsSets);
+  return copy;
+}
+
+/** The CIB before a change, without the holds that the change ended: a reversal must not restore those. */
+export function withoutEndedHolds(before: Element, after: Element): Element {
+  const remaining = new Set(holdsIn(after).map(({ id }) => id));
+  return withoutHolds(before, ({ id }) => !remaining.has(id));
+}

@@ -1,0 +1,221 @@
+/**
+ * A cluster in this process for live commands: the real CIB operations and scheduler, with a controller that advances
+ * only while a command sleeps. An action is dispatched, then recorded as pending, and then completed.
+ */
+import type { Synapse } from '../../cib/cluster/model/graph.js';
+import { Cib } from '../../cib/document/cib.js';
+import { perform } from '../../cib/operations/perform.js';
+import type { Request } from '../../cib/operations/request.js';
+import { CibError } from '../../cib/result/error.js';
+import type { Element } from '../../cib/xml/element.js';
+import { parseXml } from '../../cib/xml/parse.js';
+import { serialize } from '../../cib/xml/serialize.js';
+import type { LiveClient, Reply } from '../../daemon/clients/cib/client.js';
+import { fileEnvironment } from '../../daemon/clients/cib/file-environment.js';
+import type { ControllerClient } from '../../daemon/clients/controller/controller.js';
+import { schedule } from '../../daemon/scheduler/schedule.js';
+import { SimulatedCluster } from '../../daemon/simulation/simulated-cluster.js';
+import { simulateTransition } from '../../daemon/simulation/transition.js';
+import type { Daemons } from '../../tools/command/daemons.js';
+import { capture, runEmbedded } from '../../tools/embedded.js';
+import { NOUNS } from '../../tools/pcs/nouns.js';
+import { runLine } from '../../tools/pcs/run.js';
+import { bench } from '../shell/harness.js';
+import { cibWith, pairs, type Sections } from './cib.js';
+
+export const NODES = ['n1', 'n2'];
+
+export const onlineCib = (sections: Sections): string =>
+  cibWith({
+    crm_config: pairs('cluster_property_set', 'options', { 'stonith-enabled': 'false', 'enable-acl': 'true' }),
+    nodes: NODES.map((name) => `<node id="${name}" uname="${name}"/>`).join(''),
+    status: NODES.map(
+      (name) =>
+        `<node_state id="${name}" uname="${name}" in_ccm="true" crmd="online" join="member" expected="member"/>`,
+    ).join(''),
+    ...sections,
+  }).replace('<cib ', '<cib crm_feature_set="3.20.0" have-quorum="1" dc-uuid="n1" ');
+
+interface Operation {
+  readonly task: string;
+  readonly id: string;
+  readonly node: string;
+  readonly endsAt: number;
+  record(exit?: number): void;
+}
+
+export interface Caller {
+  readonly user?: string;
+  /** Runs before each CIB request and each sleep of the command. */
+  step?(kind: 'request' | 'sleep'): Promise<void>;
+}
+
+export interface Outcome {
+  readonly status: number;
+  readonly output: string;
+}
+
+export class SteppedCluster {
+  /** `ID@NODE`, from the dispatch of a start to the end of a successful stop. */
+  readonly running = new Set<string>();
+  /** `TASK ID` of the completed actions other than monitors. */
+  readonly actions: string[] = [];
+  /** By `TASK ID`. */
+  readonly seconds = new Map<string, number>();
+  readonly failing = new Set<string>();
+  onStart: ((id: string) => void) | undefined;
+  private readonly cib: Cib;
+  private time = 1e12;
+  private inFlight: Operation[] = [];
+  private isRecorded = false;
+
+  /** @param directory the home of crm's sessions */
+  constructor(
+    private readonly directory: string,
+    xml: string,
+  ) {
+    this.cib = new Cib(parseXml(xml));
+    this.dispatch();
+    this.finish();
+    this.actions.length = 0;
+  }
+
+  get root(): Element {
+    return this.cib.root;
+  }
+
+  get configuration(): string {
+    return serialize(this.root.child('configuration') as Element);
+  }
+
+  /** Run until the cluster is idle. */
+  finish(): void {
+    while (this.inFlight.length > 0) this.advance(1000);
+  }
+
+  /** Run a line of crm, pcs or a tool, split at spaces. */
+  async run(line: string, { user, step }: Caller = {}): Promise<Outcome> {
+    const [program = '', ...args] = line.split(' ');
+    const client = this.client(async (request) => {
+      // No commit waits for its confirmation.
+      if (request.operation === 'trial') return this.call({ operation: 'noop' });
+      await step?.('request');
+      return this.call({ ...request, origin: { user: user ?? 'root', groups: [], client: program } });
+    });
+    const sleep = async (milliseconds: number): Promise<void> => {
+      await step?.('sleep');
+      this.advance(milliseconds);
+    };
+    const { daemons } = this;
+    if (program === 'crm') {
+      const { session, run, output } = bench(this.directory, {
+        env: { CIB_file: '' },
+        options: { wait: args[0] === '-w' },
+        clock: () => this.time,
+        outside: { sleep, daemons, coordinator: async () => 'n1' },
+      });
+      session.openCib = async () => client;
+      return { status: (await run(args.filter((word) => word !== '-w').join(' '))) ? 0 : 1, output: output() };
+    }
+    const embedder = { ...daemons, env: {}, now: () => new Date(this.time), sleep, cib: async () => client };
+    const { status, output, complaints } = await (program === 'pcs'
+      ? capture(embedder, (make, streams) => runLine(NOUNS, args, make, streams))
+      : runEmbedded(embedder, program, args));
+    return { status, output: output + complaints };
+  }
+
+  async call(request: Request): Promise<Reply> {
+    const { output, version } = await perform(this.cib, request, fileEnvironment(this.time, [], undefined));
+    if (request.operation !== 'query' && this.inFlight.length === 0) this.dispatch();
+    return { output: output?.clone(), version };
+  }
+
+  private get daemons(): Daemons {
+    const absent = () => Promise.reject(new CibError('ENOTCONN'));
+    const status = async () => ({ state: this.inFlight.length > 0 ? 'S_TRANSITION_ENGINE' : 'S_IDLE' });
+    return {
+      attributes: absent,
+      fencer: absent,
+      controller: async () => ({ status, nodes: absent, close() {} }) as unknown as ControllerClient,
+    };
+  }
+
+  /** Like the daemon for a user under ACLs, it refuses subscriptions. */
+  private client(call: LiveClient['call']): LiveClient {
+    return {
+      backend: 'live',
+      location: 'stepped',
+      call,
+      queryText: async (request) => serialize((await call(request)).output as Element),
+      subscribe: () => Promise.reject(new CibError('EACCES')),
+      history: async () => [],
+      onClosed() {},
+      async close() {},
+    };
+  }
+
+  private advance(milliseconds: number): void {
+    this.time += milliseconds;
+    if (this.inFlight.length === 0) return;
+    if (!this.isRecorded) {
+      for (const operation of this.inFlight) this.recordPending(operation);
+      this.isRecorded = true;
+    } else if (this.inFlight.every(({ endsAt }) => endsAt <= this.time)) {
+      for (const { task, id, node, record } of this.inFlight) {
+        const fails = this.failing.has(`${task} ${id}`);
+        record(fails ? 1 : undefined);
+        if (task !== 'monitor') this.actions.push(`${task} ${id}`);
+        if (task === 'stop' && !fails) this.running.delete(`${id}@${node}`);
+      }
+      this.dispatch();
+    }
+  }
+
+  private recordPending({ task, id, node, record }: Operation): void {
+    if (task === 'monitor') return;
+    record();
+    const entry = [...(this.root.child('status')?.child('node_state', node)?.walk() ?? [])].find(
+      (each) => each.id === `${id}_last_0`,
+    );
+    entry?.set('op-status', '-1').set('rc-code', '193');
+    entry?.set('transition-magic', `-1:193;${entry.get('transition-key')}`);
+  }
+
+  /** Begin all actions of a new transition that wait for no other. */
+  private dispatch(): void {
+    const cluster = schedule(this.root.clone(), { now: this.time, noCounts: true });
+    const { graph } = cluster;
+    if (!graph) throw new Error('the scheduler calculated no transition');
+    const ready = readyIn(graph.synapses);
+    this.isRecorded = false;
+    this.inFlight = ready.map((synapse) => {
+      const { task, resource, node: host } = synapse.action;
+      const [id = '', node = ''] = [resource?.xml.id, host?.name];
+      if (task === 'start') {
+        this.onStart?.(id);
+        this.running.add(`${id}@${node}`);
+      }
+      const record = (exit?: number): void => {
+        const failures = exit ? [`${id}_${task}_0@${node}=${exit}`] : [];
+        const alone = { ...graph, synapses: [{ ...synapse, inputs: [] }] };
+        simulateTransition(
+          cluster,
+          alone,
+          new SimulatedCluster(this.root, Math.floor(this.time / 1000)),
+          failures,
+          () => {},
+        );
+      };
+      return { task, id, node, record, endsAt: this.time + 1000 * (this.seconds.get(`${task} ${id}`) ?? 0) };
+    });
+  }
+}
+
+function readyIn(synapses: readonly Synapse[]): Synapse[] {
+  const byAction = new Map(synapses.map((each) => [each.action.id, each]));
+  const isReady = ({ inputs }: Synapse): boolean =>
+    inputs.every(({ id, pseudo }) => pseudo && isReady(byAction.get(id) as Synapse));
+  return synapses
+    .filter(({ action }) => !action.pseudo && /^(?:start|stop|promote|demote|monitor)$/.test(action.task))
+    .filter(isReady);
+}

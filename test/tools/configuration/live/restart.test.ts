@@ -1,0 +1,99 @@
+import t from 'tap';
+import { meta, pairs, primitive, type Sections } from '../../../harness/cib.js';
+import { type Caller, NODES, onlineCib, SteppedCluster } from '../../../harness/stepped-cluster.js';
+
+const directory = t.testdir();
+const SLOW = '<operations><op id="a-start" name="start" interval="0" timeout="300s"/></operations>';
+const ORDERED: Sections = {
+  resources: primitive('a', SLOW) + primitive('b') + primitive('other', meta('other', { 'resource-stickiness': 1 })),
+  constraints: '<rsc_order id="o" first="a" then="b"/>',
+  acls: `<acl_role id="r"><acl_permission id="r1" kind="read" xpath="/cib"/>
+<acl_permission id="r2" kind="write" xpath="//nvpair[@name='target-role']"/></acl_role><acl_target id="alice"><role id="r"/></acl_target>`,
+};
+const PROMOTABLE: Sections = {
+  resources: `<clone id="a">${meta('a', { promotable: 'true' })}${primitive('p')}</clone>`,
+  nodes: NODES.map(
+    (name) =>
+      `<node id="${name}" uname="${name}">${pairs('instance_attributes', `${name}-a`, { 'master-p': name === 'n1' ? 10 : -1 })}</node>`,
+  ).join(''),
+};
+const clusterOf = (sections: Sections) => new SteppedCluster(directory, onlineCib(sections));
+
+/** Runs another command at the first sleep. */
+function meanwhile(cluster: SteppedCluster, line: string): Caller {
+  let other: Promise<unknown> | undefined;
+  return {
+    async step(kind) {
+      if (kind === 'sleep') other ??= cluster.run(line);
+      await other;
+    },
+  };
+}
+
+for (const line of ['crm resource restart a', 'pcs resource restart a', 'crm_resource --restart -r a']) {
+  t.test(line, async (t) => {
+    let cluster = clusterOf(ORDERED);
+    cluster.seconds.set('start a', 200);
+    t.match(await cluster.run(line, { user: 'alice' }), { status: 0 }, 'a slow start, with the least rights');
+    t.same(cluster.actions, ['stop b', 'stop a', 'start a', 'start b']);
+
+    for (const other of ['crm resource stop other', 'crm resource stop b', line]) {
+      cluster = clusterOf(ORDERED);
+      t.match(await cluster.run(line, meanwhile(cluster, other)), { status: 0 }, `during it: ${other}`);
+    }
+    cluster = clusterOf(ORDERED);
+    t.match(await cluster.run(line, meanwhile(cluster, 'crm resource start a')), { output: /a was not restarted/ });
+
+    cluster = clusterOf(ORDERED);
+    cluster.failing.add('stop a');
+    const { status, output } = await cluster.run(line);
+    t.not(status, 0);
+    t.match(output, /a did not stop/);
+    t.notMatch(output, /start again/);
+
+    cluster = clusterOf(ORDERED);
+    await cluster.run('crm_attribute -n start-failure-is-fatal -v false');
+    await cluster.run('crm -w resource stop other');
+    cluster.failing.add('start other');
+    await cluster.run('crm resource start other');
+    t.match(await cluster.run(line), { status: 0 }, 'beside a resource that keeps failing');
+    t.ok(cluster.actions.filter((each) => each === 'start other').length > 1);
+
+    cluster = clusterOf(PROMOTABLE);
+    t.match(await cluster.run(line), { status: 0 });
+    t.equal(cluster.actions.at(-1), 'promote p', 'waits for the promotion');
+    t.match(await cluster.run(line, meanwhile(cluster, 'crm_attribute -N n1 -n master-p -D')), {
+      status: 0,
+      output: /warning: a was not promoted again/i,
+    });
+  });
+}
+
+t.test('a restart on one node keeps an earlier ban of the promoted role, and a later ban', async (t) => {
+  const cluster = clusterOf(PROMOTABLE);
+  await cluster.run('crm_resource --ban -r a -N n2 --promoted');
+  const before = cluster.configuration;
+  t.match(await cluster.run('pcs resource restart a n2'), { status: 0 });
+  t.same(cluster.actions, ['stop p', 'start p']);
+  t.equal(cluster.configuration, before);
+  await cluster.run('pcs resource restart a n2', meanwhile(cluster, 'crm resource ban a n2'));
+  t.same([...cluster.running], ['p@n1']);
+});
+
+t.test('a user who may only write target-role can stop a resource during its restart', async (t) => {
+  for (const line of [
+    'crm resource stop a',
+    'pcs resource disable a',
+    'crm_resource -r a -m -p target-role -v Stopped',
+  ]) {
+    const cluster = clusterOf(ORDERED);
+    const step = async (): Promise<void> => {
+      if (cluster.configuration.includes('STOPPED'))
+        t.match(await cluster.run(line, { user: 'alice' }), { status: 0 }, line);
+    };
+    t.match(await cluster.run('crm resource restart a', { step }), {
+      status: 1,
+      output: /another command disabled it/,
+    });
+  }
+});

@@ -1,0 +1,55 @@
+/** Which of the sets of a resource, node or section define a name, and in which order the cluster reads them. */
+import { parseScore } from '../../../cib/number/score.js';
+import { resolveReference } from '../../../cib/rules/reference.js';
+import type { Element } from '../../../cib/xml/element.js';
+
+export interface Definition {
+  readonly pair: Element;
+  readonly set: Element;
+  /** It does not come from a template or through `id-ref`. */
+  readonly isOwn: boolean;
+}
+
+export function ancestorNamed(element: Element, name: string): Element | undefined {
+  let at = element.parent;
+  while (at && at.name !== name) at = at.parent;
+  return at ?? undefined;
+}
+
+export const hasRule = (set: Element): boolean => set.child('rule') !== undefined;
+
+/** A set that always applies, and can take a pair. */
+export const isPlainSet = (set: Element): boolean => !hasRule(set) && !set.has('id-ref');
+
+export const rankOf = (set: Element): number =>
+  set.id === 'cib-bootstrap-options' ? Number.MAX_SAFE_INTEGER : (parseScore(set.get('score') ?? '0') ?? 0);
+
+/** By descending score; of equal ones, the last comes first. Includes referenced sets and those of a template. */
+export function rankedSets(owner: Element, kind: string): Element[] {
+  const name = owner.get('template');
+  const template = name === undefined ? undefined : ancestorNamed(owner, 'resources')?.child('template', name);
+  return [...(template?.elements(kind) ?? []), ...owner.elements(kind)]
+    .flatMap((set) => resolveReference(set, {}) ?? [])
+    .reverse()
+    .sort((a, b) => rankOf(b) - rankOf(a));
+}
+
+/** Before schema 4.0, a reference to a pair can give it another name. */
+export const nameOfPair = (entry: Element): string | undefined =>
+  entry.get('name') ?? resolveReference(entry, {})?.get('name');
+
+/** The first definition whose rule applies is the effective one. */
+export const definitionsOf = (owner: Element, kind: string, name: string): Definition[] =>
+  rankedSets(owner, kind).flatMap((set) =>
+    set.elements('nvpair').flatMap((entry) => {
+      const pair = resolveReference(entry, {});
+      if (nameOfPair(entry) !== name || !pair?.has('value')) return [];
+      return { pair, set, isOwn: pair === entry && set.parent === owner };
+    }),
+  );
+
+/** The definitions that can take effect: up to the first without a rule. */
+export function reachableDefinitions(owner: Element, kind: string, name: string): Definition[] {
+  const all = definitionsOf(owner, kind, name);
+  return all.slice(0, all.findIndex(({ set }) => !hasRule(set)) + 1 || undefined);
+}

@@ -1,0 +1,23 @@
+import type { Element } from '../../../cib/xml/element.js';
+import { overridesIn } from '../../configuration/settings/overrides.js';
+import type { PcsContext } from '../cli/context.js';
+import type { SetName } from './nvset.js';
+
+/**
+ * Warn of values that were set, or removed if they are empty, but are overridden.
+ * @param owners in the changed configuration
+ */
+export async function warnOfOverrides(
+  context: PcsContext,
+  owners: readonly ({ readonly element: Element | null | undefined } | undefined)[],
+  kind: SetName,
+  values: Iterable<readonly [name: string, value: string]>,
+): Promise<void> {
+  const client = await context.cib();
+  for (const owner of owners.flatMap((each) => each?.element ?? [])) {
+    for (const [name, value] of values) {
+      const setting = { owner, kind, name, value: value || undefined };
+      for (const text of await overridesIn(client, setting)) context.reports.warning(text);
+    }
+  }
+}
