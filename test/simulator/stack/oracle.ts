@@ -9,6 +9,7 @@ import { REMOTE } from './configuration.js';
 import { FencingRules } from './fencing-rules.js';
 import { overlookedWork } from './idle.js';
 import { InstanceRules } from './instances.js';
+import { KnownLimits } from './known-limits.js';
 import { RestartRules } from './restart-rules.js';
 import type { Site } from './site.js';
 import { TicketRules } from './ticket.js';
@@ -24,6 +25,10 @@ export class Oracle {
   checksDependencies = true;
   /** The interlock is a second line of defence, so its action shows a fault in the first. */
   allowsRefusals = false;
+  /** The run goes on after a violation that is a documented limit. */
+  toleratesLimits = false;
+  readonly limitsMet = new Set<string>();
+  private readonly limits: KnownLimits;
   readonly fencing: FencingRules;
   readonly instances: InstanceRules;
   readonly restarts: RestartRules;
@@ -37,6 +42,7 @@ export class Oracle {
 
   constructor(private readonly site: Site) {
     this.fencing = new FencingRules(site);
+    this.limits = new KnownLimits(site);
     this.instances = new InstanceRules(site);
     this.restarts = new RestartRules(site, this.instances);
     this.ticket = new TicketRules(site, this.fencing);
@@ -66,8 +72,9 @@ export class Oracle {
     if (options['fence-remote-without-quorum'] === 'true') this.fencing.blame(REMOTE);
   }
 
-  private operatorActs({ input }: Request): void {
-    const restricts = input?.some((pair) => /^(?:standby|stop-all-resources)$/.test(pair.get('name') ?? ''));
+  private operatorActs(request: Request): void {
+    this.limits.operatorActs(request);
+    const restricts = request.input?.some((pair) => /^(?:standby|stop-all-resources)$/.test(pair.get('name') ?? ''));
     if (restricts) this.fencing.isTakeoverInDoubt = true;
   }
 
@@ -79,6 +86,9 @@ export class Oracle {
   }
 
   fail(what: string): void {
+    const limit = this.limits.explain(what);
+    if (limit) this.limitsMet.add(limit);
+    if (limit && this.toleratesLimits) return;
     this.violation ??= `after ${Math.round(this.site.timeline.now)} ms: ${what}`;
     this.site.log.push(`!!! ${what}`);
   }
@@ -125,6 +135,7 @@ export class Oracle {
     if (violation) this.fail(violation);
     const earlier = action !== 'monitor' && reality.runningAgent(node, resource);
     if (earlier) this.fail(`the ${action} of ${resource} on ${node} overlaps its ${earlier}`);
+    this.limits.actionBegins(node, request);
     if (request.interval > 0) this.monitoredAt.set(`${node} ${resource}`, this.site.timeline.now);
     this.fencing.agentRuns(node);
     if (action !== 'start' || !this.checksDependencies || configuration.fencing === 'none') return;

@@ -53,6 +53,7 @@ export class Run {
    * @throws at the first violation, with the seed and the end of the log
    */
   async play(script?: (run: Run) => Promise<void>): Promise<void> {
+    this.oracle.toleratesLimits = script === undefined;
     try {
       await this.start();
       if (script) await script(this);

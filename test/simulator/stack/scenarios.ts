@@ -37,4 +37,5 @@ export async function playScenario(name: string, seed: number): Promise<void> {
   if (!scenario.violation) return run.play(scenario.play);
   await assert.rejects(run.play(scenario.play), `SEED=${seed} does not show the limit`);
   assert.match(run.oracle.violation ?? '', scenario.violation);
+  assert.deepEqual([...run.oracle.limitsMet], scenario.limit ? [scenario.limit] : []);
 }

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import type { Member } from '../../../../daemon/clients/membership/membership.js';
 import { REMOTE } from '../configuration.js';
+import { KNOWN_LIMITS } from '../known-limits.js';
 import { move, remove, standby, targetRole } from '../operator.js';
 import type { Run } from '../run.js';
 import { after, place, rolesOf, type Scenario } from './steps.js';
@@ -25,6 +26,7 @@ async function revokeUnreported(run: Run, victim: Member): Promise<void> {
 
 export const LIMITS: Readonly<Record<string, Scenario>> = {
   'a resource restarts when its destination fails before it has moved': {
+    limit: KNOWN_LIMITS.lostDestination,
     violation: /healthy a restarts on node\d/,
     async play(run) {
       const { site, faults } = run;
@@ -41,6 +43,7 @@ export const LIMITS: Readonly<Record<string, Scenario>> = {
   },
   'a fence device without stickiness moves twice while a node is probed': {
     features: { remote: 'movable', isGrouped: true, options: { 'batch-limit': 1 } },
+    limit: KNOWN_LIMITS.movingDevice,
     violation: /healthy fence restarts on/,
     async play(run) {
       const { site, faults } = run;
@@ -58,6 +61,7 @@ export const LIMITS: Readonly<Record<string, Scenario>> = {
   },
   'a node is fenced when a resource whose stop has failed under on-fail=block is deleted': {
     features: { hasExtra: true, operations: { stop: { 'on-fail': 'block' } } },
+    limit: KNOWN_LIMITS.deletedBlock,
     violation: /healthy node\d was fenced/,
     async play(run) {
       const { site } = run;

@@ -9,6 +9,8 @@ export interface Scenario {
   readonly features?: Partial<Features>;
   /** The scenario shows a known limit, and must end with this violation. */
   readonly violation?: RegExp;
+  /** The limit as which a random run would report that violation. */
+  readonly limit?: string;
   play(run: Run): Promise<void>;
 }
 
