@@ -6,6 +6,7 @@ import { bundleOf, primitivesOf } from '../../cib/cluster/model/relations.js';
 import type { Primitive } from '../../cib/cluster/model/resource.js';
 import { Role } from '../../cib/cluster/model/role.js';
 import { toleratingMonitors } from '../../cib/cluster/operations/tolerance.js';
+import { existingOutages, governorsOf, outagesIn } from '../../cib/cluster/placement/services.js';
 import { INFINITY_SCORE } from '../../cib/number/score.js';
 import type { Element } from '../../cib/xml/element.js';
 import { constraintOf } from '../scheduler/explain/edit.js';
@@ -13,7 +14,6 @@ import { orderingCycles } from '../scheduler/orderings/cycles.js';
 import { type Downtime, predictDowntime, type Timing } from './downtime.js';
 import { blockageOf, type Effects, effectsOf } from './prediction/effects.js';
 import { type Outcome, predict } from './prediction/predict.js';
-import { existingOutages, governorsOf, outagesIn } from './prediction/services.js';
 
 /** What one failure would lead to. */
 export interface Consequence extends Effects {

@@ -4,8 +4,8 @@ import type { Graph, Synapse } from '../../cib/cluster/model/graph.js';
 import { primitivesOf, printableId } from '../../cib/cluster/model/relations.js';
 import type { Primitive } from '../../cib/cluster/model/resource.js';
 import { Role } from '../../cib/cluster/model/role.js';
+import { promotedOf, servesClients, serviceOf } from '../../cib/cluster/placement/services.js';
 import type { Outcome } from './prediction/predict.js';
-import { promotedOf, servesClients, serviceOf } from './prediction/services.js';
 
 export interface FencingTime {
   readonly ms: number;

@@ -147,5 +147,28 @@ t.test('pictures', { skip: !CHROMIUM && 'chromium is not installed' }, async (t)
     await page.getByRole('link', { name: 'History' }).click();
     t.match(await page.locator('.history li').first().innerText(), /pcs constraint colocation.*Revision 0\.\d+/s);
   });
+  await t.test('long lists', async (t) => {
+    await page.setViewportSize({ width: 1280, height: 900 });
+    await page.getByRole('link', { name: 'Status', exact: true }).click();
+    await page.locator('table').getByRole('link', { name: 'proxy-38', exact: true }).click();
+    const heading = page.getByRole('heading', { name: 'proxy-38' });
+    await heading.waitFor();
+    t.ok(await page.evaluate('scrollY > 1000'), 'the list stays where it was');
+    t.ok(
+      (await boxesOf(heading)).every(({ y }) => y >= 0 && y < 900),
+      'the panel is in view',
+    );
+
+    await page.locator('.command-bar input').fill('node standby --all');
+    await page.keyboard.press('Enter');
+    await page.getByText(/^\d+ actions: /).waitFor();
+    await page.setViewportSize({ width: 375, height: 700 });
+    const boxes = await boxesOf(page.locator('dialog, dialog footer button'));
+    t.equal(
+      boxes.filter(({ x, y, width, height }) => x + width <= 375 && y + height <= 700).length,
+      3,
+      'a preview and its buttons fit a phone',
+    );
+  });
   t.same(errors, [], 'no errors in the console');
 });

@@ -44,7 +44,7 @@ t.test('a node on which the migration-threshold is reached is marked', async (t)
     resources: `<primitive id="a" class="ocf" provider="test" type="A">${meta('a', { 'migration-threshold': '2' })}</primitive>`,
     status: state(1, '1') + state(2, '2'),
   });
-  t.same(rowsOf(unpack(parseXml(cib), { now: 0 }).resources)[0]?.excluded, ['n2']);
+  t.same(rowsOf(unpack(parseXml(cib), { now: 0 }))[0]?.excluded, ['n2']);
 });
 
 t.test('a crowded lane keeps its failures', async (t) => {

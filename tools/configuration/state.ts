@@ -1,6 +1,7 @@
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { within } from '../../cib/cluster/model/relations.js';
 import type { Resource } from '../../cib/cluster/model/resource.js';
+import { instancesWithin } from '../../cib/cluster/placement/instances.js';
 import { unpack } from '../../cib/cluster/unpack.js';
 import { upgradeConfigured } from '../../cib/upgrade/configured.js';
 import type { Element } from '../../cib/xml/element.js';
@@ -24,11 +25,10 @@ export function activeResources(cluster: Cluster): Map<string, Presence> {
   const active = new Map<string, Presence>();
   for (const resource of cluster.resources.flatMap((top) => [...within(top)])) {
     const id = resource.xml.id ?? resource.id;
-    for (const { activeNodes, blocked, failed } of within(resource)) {
-      if (activeNodes.length === 0) continue;
+    for (const { primitive, place, state } of instancesWithin(resource)) {
       const presence = active.get(id) ?? { nodes: new Set(), isBlocked: false };
-      for (const { name } of activeNodes) presence.nodes.add(name);
-      presence.isBlocked ||= blocked && failed;
+      presence.nodes.add(place.name);
+      presence.isBlocked ||= primitive.blocked && state === 'failed';
       active.set(id, presence);
     }
   }

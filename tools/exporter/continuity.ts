@@ -2,12 +2,14 @@
  * Keeps a role check positive while the cluster does not know the role: from a refresh until its probe, and while an
  * upgrade restarts this node's daemons. No I/O; docs/monitoring.md gives the rules.
  */
+
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { isControllerOnline, isMember } from '../../cib/cluster/node-state.js';
+import { isReachable } from '../../cib/cluster/placement/instances.js';
 import type { Element } from '../../cib/xml/element.js';
 import { hasRecord } from '../setup/migration/record.js';
 import type { Snapshot } from './reader.js';
-import { type CheckedRole, isUsable, type Part, recordedState, servingParts } from './roles.js';
+import { type CheckedRole, type Part, recordedState, servingParts } from './roles.js';
 
 /** For how long a role is kept without confirmation. An upgrade waits as long for a node to rejoin. */
 export const MAX_HOLD_MS = 300_000;
@@ -115,6 +117,6 @@ function mayKeep(parts: readonly Part[], { snapshot, isPlannedRestart }: Reading
     part.isExclusive &&
     cluster.nodes.some(({ name: node, online }) => online && node !== part.node && hasRole(cluster, { ...part, node }));
   if (!parts.every((part) => isUnknown(part) || hasRole(cluster, part)) || parts.some(isElsewhere)) return false;
-  const isProbing = isQuorate && isUsable(cluster.nodes.find(({ name }) => name === own)) && parts.some(isUnknown);
+  const isProbing = isQuorate && isReachable(cluster.nodes.find(({ name }) => name === own)) && parts.some(isUnknown);
   return isProbing || isPlannedRestart;
 }

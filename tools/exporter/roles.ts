@@ -1,20 +1,22 @@
 /** Whether a load balancer may send clients of a resource to this node. */
+
 import { withoutInstance } from '../../cib/cluster/find.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Node } from '../../cib/cluster/model/node.js';
 import { bundleOf, cloneOf, isGroup, isPrimitive, within } from '../../cib/cluster/model/relations.js';
 import type { Bundle, Replica, Resource } from '../../cib/cluster/model/resource.js';
-import { Role } from '../../cib/cluster/model/role.js';
-import type { Element } from '../../cib/xml/element.js';
-import { displayRole } from '../status/primitive.js';
+import {
+  historyIdOn,
+  instancesWithin,
+  isPendingEntry,
+  isPendingRoleChange,
+  isReachable,
+} from '../../cib/cluster/placement/instances.js';
 import type { Snapshot } from './reader.js';
 
 export type CheckedRole = 'started' | 'promoted' | 'unpromoted';
 
-const ROLE_CHANGES: ReadonlySet<string | undefined> = new Set(
-  'start stop promote demote migrate_to migrate_from'.split(' '),
-);
-const [PENDING, DONE] = ['-1', '0'];
+const DONE = '0';
 /** The OCF exit statuses of an active resource, degraded or not. */
 const STATE_BY_EXIT: ReadonlyMap<string | undefined, RecordedState> = new Map([
   ['0', 'unpromoted'],
@@ -42,7 +44,7 @@ export function servingParts(
   role: CheckedRole,
 ): Part[] | undefined {
   const node = cluster.nodes.find((each) => each.name === name);
-  if (!isQuorate || !isUsable(node)) return undefined;
+  if (!isQuorate || !isReachable(node)) return undefined;
   for (const top of cluster.resources) {
     for (const each of within(top)) {
       const parts = (each.id === id || withoutInstance(each.id) === id) && partsOf(each, node, role);
@@ -76,25 +78,20 @@ function replicaParts(
   const onHost = [container, ip].map((part) => (part ? primitiveParts(part, host, 'started') : []));
   if (!child) return role === 'started' ? allOf(onHost) : undefined;
   const guest = child.cluster.nodes.find((each) => each.remote === remote);
-  if (!remote || !isUsable(guest)) return undefined;
+  if (!remote || !isReachable(guest)) return undefined;
   // The connection to a container on a remote node runs on a cluster node.
   const connection = anyOf(remote.activeNodes.map((each) => primitiveParts(remote, each, 'started')));
   return allOf([...onHost, connection, anyOf(child.children.map((each) => primitiveParts(each, guest, role)))]);
 }
 
 function primitiveParts(resource: Resource, node: Node, role: CheckedRole): Part[] | undefined {
-  if (resource.failed || !resource.activeNodes.includes(node)) return undefined;
-  if (role === 'started' ? resource.role < Role.started : displayRole(resource) !== Role[role]) return undefined;
-  const { cluster, historyId = resource.id, unique } = resource;
-  const id = cluster.history.get(node.name)?.has(historyId) ? historyId : withoutInstance(historyId);
-  // The scheduler counts a pending start or promotion as done, but the service is not ready yet.
-  if (recordedState(cluster, node.name, id) === 'changing') return undefined;
+  const instance = instancesWithin(resource).find(({ place, state }) => place === node && state === 'active');
   const clone = cloneOf(resource);
-  const isExclusive = !clone || unique || (role === 'promoted' && clone.promotedMax === 1);
-  return [{ id, node: node.name, role, isExclusive }];
+  if (!instance || (role === 'promoted' && !instance.isPromoted)) return undefined;
+  if (role === 'unpromoted' && (instance.isPromoted || !clone?.promotable)) return undefined;
+  const isExclusive = !clone || resource.unique || (role === 'promoted' && clone.promotedMax === 1);
+  return [{ id: historyIdOn(resource, node), node: node.name, role, isExclusive }];
 }
-
-export const isUsable = (node: Node | undefined): node is Node => node?.online === true && !node.unclean;
 
 /** `unknown`: the history was erased, and the probe has no result yet. */
 type RecordedState = 'unknown' | 'changing' | 'down' | 'promoted' | 'unpromoted';
@@ -102,10 +99,9 @@ type RecordedState = 'unknown' | 'changing' | 'down' | 'promoted' | 'unpromoted'
 /** The state by the last operation alone. Unlike the scheduler's view, that also exists for a node without daemons. */
 export function recordedState({ history }: Cluster, node: string, id: string): RecordedState {
   const entries = history.get(node)?.get(id)?.elements('lrm_rsc_op') ?? [];
-  const isPending = (entry: Element): boolean => entry.get('op-status') === PENDING;
-  if (entries.some((entry) => isPending(entry) && ROLE_CHANGES.has(entry.get('operation')))) return 'changing';
+  if (entries.some(isPendingRoleChange)) return 'changing';
   const [last] = entries
-    .filter((entry) => !isPending(entry))
+    .filter((entry) => !isPendingEntry(entry))
     .sort((a, b) => Number(b.get('call-id')) - Number(a.get('call-id')));
   if (!last) return 'unknown';
   const [operation, state] = [last.get('operation'), STATE_BY_EXIT.get(last.get('rc-code'))];

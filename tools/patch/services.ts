@@ -1,15 +1,16 @@
 /** The services of a cluster: where each runs, and whether it runs as well as it did before. */
+
 import { withoutInstance } from '../../cib/cluster/find.js';
 import { parameters } from '../../cib/cluster/meta.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Node } from '../../cib/cluster/model/node.js';
 import { bundleOf, cloneOf, primitivesOf } from '../../cib/cluster/model/relations.js';
 import type { Primitive, Resource } from '../../cib/cluster/model/resource.js';
-import { Role } from '../../cib/cluster/model/role.js';
 import { configuredOperations, isRecurringMonitor } from '../../cib/cluster/operations/config.js';
+import { instancesWithin, isInService } from '../../cib/cluster/placement/instances.js';
+import { servesClients, serviceOf } from '../../cib/cluster/placement/services.js';
 import { parseScore } from '../../cib/number/score.js';
 import { nodeAttribute } from '../../daemon/scheduler/assignment/attribute.js';
-import { hostName } from '../../daemon/scheduler/explain/subject.js';
 
 const MAX_SCORE_DELAY_MS = 120_000;
 const MONITOR_RUN_TIME_MS = 3000;
@@ -35,18 +36,18 @@ export type Services = ReadonlyMap<string, readonly Instance[]>;
 export function servicesOf(cluster: Cluster): Services {
   const services = new Map<string, Instance[]>();
   for (const primitive of [...primitivesOf(cluster)].filter(isService)) {
-    const { id, activeNodes, unique, failed, role } = primitive;
+    const { id, unique } = primitive;
     const name = bundleOf(primitive)?.id ?? (unique ? id : withoutInstance(id));
-    const instances = activeNodes
-      .filter(({ online, unclean }) => online && !unclean && !failed)
-      .map((node) => ({
+    const instances = instancesWithin(primitive)
+      .filter(isInService)
+      .map(({ node, place, isPromoted }) => ({
         id,
-        node: hostName(node) ?? node.name,
-        isPromoted: role === Role.promoted,
-        score: promotionScore(primitive, node),
+        node,
+        isPromoted,
+        score: promotionScore(primitive, place),
         resource: primitive,
-        parameter: (key: string) => parameters(primitive, node).get(key) || undefined,
-        attribute: (key: string) => agentAttribute(primitive, node, key),
+        parameter: (key: string) => parameters(primitive, place).get(key) || undefined,
+        attribute: (key: string) => agentAttribute(primitive, place, key),
       }));
     services.set(name, [...(services.get(name) ?? []), ...instances]);
   }
@@ -55,11 +56,8 @@ export function servicesOf(cluster: Cluster): Services {
 
 export const isDisabled = ({ meta }: Resource): boolean => meta.get('target-role')?.toLowerCase() === 'stopped';
 
-function isService(primitive: Primitive): boolean {
-  if (primitive.removed || primitive.fenceDevice || primitive.isRemoteConnection || isDisabled(primitive)) return false;
-  const bundle = bundleOf(primitive);
-  return !bundle || (bundle.child ? cloneOf(primitive) !== undefined : primitive.isReplicaContainer);
-}
+const isService = (primitive: Primitive): boolean =>
+  !primitive.removed && servesClients(primitive) && !isDisabled(primitive) && serviceOf(primitive) !== undefined;
 
 const agentAttribute = ({ meta }: Primitive, node: Node, name: string): string | undefined =>
   nodeAttribute(node, name, meta.get('container-attribute-target'), 'current');

@@ -1,9 +1,9 @@
 /** Finds the lasting outages that the loss of a node would cause after a change, but not before it. */
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import { outagesIn } from '../../cib/cluster/placement/services.js';
 import { unpack } from '../../cib/cluster/unpack.js';
 import { audit, type Consequence, isHarmful } from '../../daemon/simulation/audit.js';
 import { baseline, type Outcome } from '../../daemon/simulation/prediction/predict.js';
-import { outagesIn } from '../../daemon/simulation/prediction/services.js';
 import type { QuorumVotes } from '../../daemon/simulation/prediction/votes.js';
 import type { Exposure, ScheduledChange } from '../configuration/impact/impact.js';
 import { ResourceNames } from './audit-text.js';

@@ -34,6 +34,9 @@ export interface Consent {
   readonly force?: boolean;
 }
 
+/** pcs says this of the copy. In a preview nothing has been created yet, and the effects show whether it moves. */
+const MOVE_NOTICE = /^Warning: A move constraint has been created/;
+
 const NOTHING = { remarks: [], changes: [], effects: [], interrupts: false, digest: '' };
 
 export function commandsOf(request: ChangeRequest): string[] {
@@ -120,7 +123,10 @@ async function draftOf(
       const said = await runOn(file, words, now);
       const output = said.output.split('\n').filter(Boolean);
       const secret = configuredSecrets();
-      remarks.push(...said.remarks, ...output.map((each) => maskedLine(each, secret)));
+      remarks.push(
+        ...said.remarks.filter((remark) => !MOVE_NOTICE.test(remark)),
+        ...output.map((each) => maskedLine(each, secret)),
+      );
     }
   });
   return { commands, remarks, edits: { base, cib } };

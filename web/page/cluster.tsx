@@ -38,12 +38,17 @@ export function ClusterPage({ user, first, leave, open }: Props) {
     setRequest(undefined);
     setDone(revision);
   };
+  // The note of an earlier change must not stand beside the result of this one.
+  const propose = (next: ChangeRequest): void => {
+    setDone(undefined);
+    setRequest(next);
+  };
   const name = view?.summary[0]?.name || 'Cluster';
   useEffect(() => {
     document.title = name;
   }, [name]);
   return (
-    <Changes.Provider value={setRequest}>
+    <Changes.Provider value={propose}>
       <header class="bar">
         <strong class="cluster">{name}</strong>
         <nav aria-label="Main navigation">
@@ -76,7 +81,7 @@ export function ClusterPage({ user, first, leave, open }: Props) {
       )}
       {view && place.tab !== 'clusters' && <Body view={view} place={place} isOld={trouble !== undefined} />}
       {request && <ChangeDialog request={request} close={closed} />}
-      {done !== undefined && <Done revision={done} propose={setRequest} close={() => setDone(undefined)} />}
+      {done !== undefined && <Done revision={done} propose={propose} close={() => setDone(undefined)} />}
     </Changes.Provider>
   );
 }

@@ -1,19 +1,31 @@
 import type { Effect } from '../../tools/configuration/impact/impact.js';
 
+/** A longer list begins with its total. */
+const MAX_UNCOUNTED = 5;
+
 /** What the cluster would do, what interrupts a service first. */
 export function Effects({ effects }: { readonly effects: readonly Effect[] }) {
   if (effects.length === 0) return <p class="calm">Nothing is started, stopped or moved.</p>;
   const sorted = [...effects].sort((a, b) => Number(b.interrupts) - Number(a.interrupts));
   return (
-    <ul class="effects">
-      {sorted.map((effect) => (
-        <li key={`${effect.what} ${effect.subject}`} class={effect.interrupts ? 'interrupts' : ''}>
-          <b>{effect.what}</b> {effect.subject.replace(/:\d+$/, '')} <span class="soft">{placeOf(effect)}</span>
-          {effect.blocked && <b> – blocked</b>}
-        </li>
-      ))}
-    </ul>
+    <>
+      {effects.length > MAX_UNCOUNTED && <p>{totalOf(sorted)}</p>}
+      <ul class="effects">
+        {sorted.map((effect) => (
+          <li key={`${effect.what} ${effect.subject}`} class={effect.interrupts ? 'interrupts' : ''}>
+            <b>{effect.what}</b> {effect.subject.replace(/:\d+$/, '')} <span class="soft">{placeOf(effect)}</span>
+            {effect.blocked && <b> – blocked</b>}
+          </li>
+        ))}
+      </ul>
+    </>
   );
+}
+
+function totalOf(effects: readonly Effect[]): string {
+  const counts = new Map<string, number>();
+  for (const { what } of effects) counts.set(what, (counts.get(what) ?? 0) + 1);
+  return `${effects.length} actions: ${[...counts].map(([what, count]) => `${count} ${what.toLowerCase()}`).join(', ')}`;
 }
 
 function placeOf({ from, to }: Effect): string {

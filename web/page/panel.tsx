@@ -14,7 +14,7 @@ export function Panel({ title, about, children }: Props) {
     const before = document.activeElement as HTMLElement | null;
     return () => before?.focus();
   }, []);
-  useEffect(() => heading.current?.focus(), [title]);
+  useEffect(() => heading.current?.focus({ preventScroll: true }), [title]);
   return (
     <aside class="panel" aria-label={title}>
       <header>

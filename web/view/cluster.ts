@@ -34,7 +34,7 @@ export const viewOf = (
   nodes: cluster.nodes
     .map((node) => nodeView(cluster, node, secret))
     .sort((a, b) => a.id.localeCompare(b.id, 'en', NUMERIC)),
-  resources: rowsOf(cluster.resources),
+  resources: rowsOf(cluster),
   failures: shownFailures(cluster, { onlyNodes: ALL, onlyResources: ALL }).flatMap(failureView),
   constraints: constraintViews(cluster.cib),
   fencing: fencing.slice(0, MOST_FENCING).map((action) => fencingView(action, fencing)),

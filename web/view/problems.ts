@@ -56,6 +56,8 @@ function* resourceProblems({ resources, failures }: ClusterView): IterableIterat
   // Of a group or clone, what is inside says more.
   const parents = new Set(resources.map(({ parent }) => parent));
   for (const resource of resources) {
+    if (resource.lacksPrimary)
+      yield { level: 'critical', text: `${resource.id} has no promoted instance`, resource: resource.id };
     if (parents.has(resource.id)) continue;
     const problem = resourceProblem(resource);
     if (problem) yield { ...problem, resource: resource.id };

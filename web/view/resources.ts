@@ -1,6 +1,8 @@
-import { contentOf, instancesOf, isClone, isGroup, isPrimitive } from '../../cib/cluster/model/relations.js';
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import { cloneOf, contentOf, instancesOf, isClone, isGroup, isPrimitive } from '../../cib/cluster/model/relations.js';
 import type { Resource } from '../../cib/cluster/model/resource.js';
-import { Role } from '../../cib/cluster/model/role.js';
+import { instancesWithin } from '../../cib/cluster/placement/instances.js';
+import { existingOutages, placementOf } from '../../cib/cluster/placement/services.js';
 import { isDisabled } from '../../cib/cluster/target-role.js';
 import { hasReachedThreshold } from '../../daemon/scheduler/assignment/criteria.js';
 import { agentText, flagsOf, stateText } from '../../tools/status/primitive.js';
@@ -10,8 +12,12 @@ import type { Place, ResourceState, ResourceView } from './view.js';
  * Resources as rows: what is configured is one row, however many instances it has, and a clone of one primitive
  * is one with it.
  */
-export const rowsOf = (resources: readonly Resource[]): ResourceView[] =>
-  resources.flatMap((resource) => rows([resource], 0, undefined));
+export function rowsOf(cluster: Cluster): ResourceView[] {
+  const { unpromoted } = existingOutages(cluster, placementOf(cluster));
+  return cluster.resources
+    .flatMap((resource) => rows([resource], 0, undefined))
+    .map((row) => (unpromoted.includes(row.child ?? row.id) ? { ...row, lacksPrimary: true } : row));
+}
 
 /** @param instances of one configured resource */
 function rows(instances: readonly Resource[], depth: number, parent: string | undefined): ResourceView[] {
@@ -84,16 +90,12 @@ function conditionOf(instances: readonly Resource[]): Condition {
 const removedFlag = ({ removed }: Resource): string[] => (removed ? ['removed'] : []);
 
 function placesOf(resource: Resource & { kind: 'primitive' }): Place[] {
-  const { activeNodes, pendingNode, pendingAction, role, failed } = resource;
-  const nodes = activeNodes.length > 0 || !pendingNode || pendingAction === 'monitor' ? activeNodes : [pendingNode];
   const text = stateText(resource, true);
-  const isBusy = pendingAction !== undefined && pendingAction !== 'monitor';
-  return nodes.map((node): Place => {
-    if (failed) return { node: node.name, state: 'failed', text: 'Failed' };
-    if (!node.online) return { node: node.name, state: 'unknown', text: node.unclean ? 'Lost' : 'Unknown' };
-    if (isBusy) return { node: node.name, state: 'busy', text };
-    const state = role === Role.promoted ? 'promoted' : text === 'Unpromoted' ? 'unpromoted' : 'started';
-    return { node: node.name, state, text };
+  return instancesWithin(resource).map(({ place: { name: node, unclean }, state, isPromoted }): Place => {
+    if (state === 'failed') return { node, state, text: 'Failed' };
+    if (state === 'unreachable') return { node, state: 'unknown', text: unclean ? 'Lost' : 'Unknown' };
+    if (state !== 'active') return { node, state: 'busy', text };
+    return { node, state: isPromoted ? 'promoted' : cloneOf(resource)?.promotable ? 'unpromoted' : 'started', text };
   });
 }
 

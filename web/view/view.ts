@@ -87,6 +87,8 @@ export interface ResourceView extends Entry {
   readonly excluded?: readonly string[];
   /** `disabled`, `unmanaged`, `blocked` … */
   readonly flags: readonly string[];
+  /** It runs and should be promoted, but no instance is. */
+  readonly lacksPrimary?: boolean;
   /** Others can be put into it. */
   readonly takesMembers?: boolean;
   /** Of a clone of one primitive: the id of that. */

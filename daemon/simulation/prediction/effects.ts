@@ -1,6 +1,13 @@
 /** Compares the services before and after the events of a prediction. */
+import { hostOf } from '../../../cib/cluster/placement/instances.js';
+import {
+  nodesOf,
+  type Outages,
+  promotedOf,
+  servesClients,
+  serviceOf,
+} from '../../../cib/cluster/placement/services.js';
 import type { Outcome } from './predict.js';
-import { hostOf, nodesOf, type Outages, promotedOf, servesClients, serviceOf } from './services.js';
 
 export interface Shift {
   readonly resource: string;

@@ -2,12 +2,15 @@
  * Executes one transition as the DC, the fencer and the executors would. `crm_simulate` (../transition.ts) has to
  * write what Pacemaker's does instead: there, all fencing succeeds, and cancellations and cleanups have no effect.
  */
+
 import { UNFENCED } from '../../../cib/cluster/attributes.js';
 import { intervalOf } from '../../../cib/cluster/history/operation.js';
 import type { Action } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import { isPrimitive } from '../../../cib/cluster/model/relations.js';
+import { hostOf } from '../../../cib/cluster/placement/instances.js';
+import { servesClients } from '../../../cib/cluster/placement/services.js';
 import { int } from '../../../cib/number/int.js';
 import { INFINITY_SCORE } from '../../../cib/number/score.js';
 import type { Element } from '../../../cib/xml/element.js';
@@ -22,7 +25,6 @@ import {
   record,
   recordReload,
 } from './history.js';
-import { hostOf, servesClients } from './services.js';
 import { type Fault, instanceKey, type World } from './world.js';
 
 const OCF_ERR_GENERIC = 1;

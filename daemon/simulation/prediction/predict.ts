@@ -1,15 +1,17 @@
 /** The prediction: applies events to a cluster, then plays transitions until it is idle. No input is changed. */
+
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Verb } from '../../../cib/cluster/model/graph.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import { cloneOf, isGuest, printableId } from '../../../cib/cluster/model/relations.js';
-import type { Resource } from '../../../cib/cluster/model/resource.js';
+import type { Primitive, Resource } from '../../../cib/cluster/model/resource.js';
+import { hostOf, type Instance, instancesWithin } from '../../../cib/cluster/placement/instances.js';
+import { nodesOf, type Placement, placementOf, promotedOf } from '../../../cib/cluster/placement/services.js';
 import { stallOf } from '../../scheduler/graph/stall.js';
 import { applyEvent, type ClusterEvent } from './events.js';
 import { attributesInRules, completePending } from './history.js';
 import { type PlayedTransition, play } from './play.js';
 import { scoreAssumption, updateScores } from './promotion.js';
-import { nodesOf, type Placement, placementOf, promotedOf } from './services.js';
 import { type Infrastructure, instanceKey, World, type WorldState } from './world.js';
 
 /** A start that fails everywhere takes a transition for each node in addition. */
@@ -22,6 +24,8 @@ export interface Outcome extends WorldState {
   /** Before the events. */
   readonly before: Placement;
   readonly placement: Placement;
+  /** The instances that may be active, such as after a blocked stop. `placement` does not have them. */
+  doubtful(): Placement;
   readonly transitions: readonly PlayedTransition[];
   readonly fenced: readonly string[];
   /** Nodes that must be fenced, and cannot be. */
@@ -49,7 +53,9 @@ export function baseline(cluster: Cluster, infrastructure: Infrastructure): Outc
   if (!isNew && cluster.changes.some((change) => change.kind === 'node' || !change.blocked))
     world.assumptions.add('the pending actions complete first');
   for (const name of attributesInRules(world)) world.assumptions.add(`agents do not change the node attribute ${name}`);
-  const before = placementOf(cluster, (_, node) => isRunning(world, node));
+  const before = placementOf(cluster, (primitive) =>
+    instancesWithin(primitive).filter(({ state, place }) => state !== 'failed' && isRunning(world, place)),
+  );
   return playUntilIdle(world, cluster, before, completePending(world) || isNew ? world.schedule() : cluster);
 }
 
@@ -129,11 +135,14 @@ function outcomeOf(
   last?: PlayedTransition,
 ): Outcome {
   const starts = last?.operations.filter(({ task }) => task === 'start' || task === 'migrate_from');
-  const placement = placementOf(
-    cluster,
-    (primitive, node) => isAlive(world, primitive, node),
-    new Set(starts?.map(({ primitive }) => primitive)),
-  );
+  const started = new Set(starts?.map(({ primitive }) => primitive));
+  // Unlike the cluster, the prediction knows whether an unreachable node runs.
+  const living = (primitive: Primitive): Instance[] => {
+    const place = started.has(primitive) && primitive.assigned;
+    if (place) return [{ primitive, place, node: hostOf(place, 'assigned').name, state: 'active', isPromoted: false }];
+    return instancesWithin(primitive).filter((instance) => isAlive(world, primitive, instance.place));
+  };
+  const placement = placementOf(cluster, (primitive) => living(primitive).filter(({ state }) => state !== 'failed'));
   for (const [service, instances] of course.before) {
     const lost = instances.find(
       ({ node, isPromoted }) => isPromoted && !nodesOf(promotedOf(placement.get(service))).includes(node),
@@ -151,6 +160,7 @@ function outcomeOf(
     ...course,
     cluster: () => (idle ??= world.schedule()),
     placement,
+    doubtful: () => placementOf(cluster, (primitive) => living(primitive).filter(({ state }) => state === 'failed')),
     assumptions: [...world.assumptions],
     fenced: [...world.fenced],
     unfenced: nodes

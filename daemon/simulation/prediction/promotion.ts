@@ -1,12 +1,13 @@
 /** Stands in for the agents of promotable clones, whose future scores no CIB shows. */
+
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import { cloneOf, primitivesOf, printableId } from '../../../cib/cluster/model/relations.js';
 import type { Primitive } from '../../../cib/cluster/model/resource.js';
 import { Role } from '../../../cib/cluster/model/role.js';
+import { hostOf } from '../../../cib/cluster/placement/instances.js';
 import { parseScore } from '../../../cib/number/score.js';
 import type { Operation } from './history.js';
-import { hostOf } from './services.js';
 import type { World } from './world.js';
 
 /** More than 1, which is what the scheduler leaves a primary whose dependants cannot run beside it. */

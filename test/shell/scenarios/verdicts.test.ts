@@ -146,3 +146,19 @@ t.test('a Pacemaker that plans other actions is reported', async (t) => {
     'the prediction may be wrong',
   );
 });
+
+t.test('a resource whose stop is blocked is neither stopped nor started', async (t) => {
+  const { test } = await running(t, [POWER, service('fs', 'op stop on-fail=block'), 'rsc_ticket t site: fs']);
+  const events = 'scenario "blocked"\nticket grant site\nfail stop of fs\nticket revoke site';
+  for (const state of ['stopped', 'started'])
+    t.match(await test(`${events}\nexpect fs ${state}`), { ok: false, said: 'where it may be active' });
+});
+
+t.test('a primary whose demotion is blocked may be promoted', async (t) => {
+  const database = DATABASE.replace('\n', ' op demote on-fail=block\n');
+  const { test } = await running(t, [POWER, database, 'rsc_ticket t site: dbs:Promoted']);
+  const scenario = (fault: string) =>
+    `scenario "demotion"\nticket grant site\n${fault}\nticket revoke site\nexpect db not promoted`;
+  t.match(await test(scenario('')), { ok: true });
+  t.match(await test(scenario('fail demote of db')), { ok: false, said: 'where it may be active' });
+});

@@ -1,8 +1,10 @@
 /** What a command is meant to achieve, and whether the state of a cluster shows that. */
+
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { bundleOf, cloneOf, isGroup, isPrimitive, primitivesOf, within } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { Role } from '../../../cib/cluster/model/role.js';
+import { type Instance, instancesWithin, isInService } from '../../../cib/cluster/placement/instances.js';
 import { targetRole } from '../../../cib/cluster/target-role.js';
 import { activeResources, instancesNamed } from '../state.js';
 
@@ -32,19 +34,16 @@ function decisiveParts(resource: Resource): Resource[] {
 }
 
 /** Until its first monitor, an instance of a promotable clone is recorded as started. */
-const roleOf = (part: Resource): Role =>
-  part.role === Role.started && cloneOf(part)?.promotable ? Role.unpromoted : part.role;
+function roleOf({ primitive, isPromoted }: Instance): keyof Placement {
+  if (isPromoted) return 'promoted';
+  return cloneOf(primitive)?.promotable ? 'unpromoted' : 'started';
+}
 
-/** Failed instances do not count. */
 export function placementOf(cluster: Cluster, id: string): Placement {
-  const parts = instancesNamed(cluster, id).flatMap(decisiveParts);
-  const nodesOf = (role: Role): string[] => {
-    const nodes = parts
-      .filter((part) => roleOf(part) === role && !part.failed)
-      .flatMap(({ activeNodes }) => activeNodes);
-    return [...new Set(nodes.map(({ name }) => name))].sort();
-  };
-  return { started: nodesOf(Role.started), promoted: nodesOf(Role.promoted), unpromoted: nodesOf(Role.unpromoted) };
+  const instances = instancesNamed(cluster, id).flatMap(decisiveParts).flatMap(instancesWithin).filter(isInService);
+  const nodesOf = (role: keyof Placement): string[] =>
+    [...new Set(instances.filter((instance) => roleOf(instance) === role).map(({ place }) => place.name))].sort();
+  return { started: nodesOf('started'), promoted: nodesOf('promoted'), unpromoted: nodesOf('unpromoted') };
 }
 
 /** The nodes that provide the service. */
@@ -68,8 +67,8 @@ export function missedGoal(cluster: Cluster, goal: Goal): string | undefined {
     case 'promote':
       return placementOf(cluster, goal.id).promoted.length === 0 ? `${goal.id} was not promoted` : undefined;
     case 'demote': {
-      const parts = instancesNamed(cluster, goal.id).flatMap((each) => [...within(each)]);
-      return parts.some(({ role }) => role === Role.promoted) ? `${goal.id} was not demoted` : undefined;
+      const instances = instancesNamed(cluster, goal.id).flatMap(instancesWithin);
+      return instances.some(({ isPromoted }) => isPromoted) ? `${goal.id} was not demoted` : undefined;
     }
     case 'standby':
       return missedStandby(cluster, goal.node);
@@ -92,7 +91,7 @@ function enabledParts(cluster: Cluster, id: string): string[] {
 function missedStandby(cluster: Cluster, node: string): string | undefined {
   const left = primitivesOf(cluster)
     .filter(({ managed, blocked, failed }) => managed || (blocked && failed))
-    .filter(({ activeNodes }) => activeNodes.some(({ name }) => name === node));
+    .filter((primitive) => instancesWithin(primitive).some(({ place }) => place.name === node));
   return left.length > 0 ? `${left.map(({ xml }) => xml.id).join(', ')} did not stop on ${node}` : undefined;
 }
 

@@ -1,10 +1,10 @@
 /** Simulates the loss of each node: which resources come back, how soon, and what keeps the others down. */
 
+import { existingOutages, outagesIn } from '../../../cib/cluster/placement/services.js';
 import { schedule } from '../../../daemon/scheduler/schedule.js';
 import { audit } from '../../../daemon/simulation/audit.js';
 import { downtimeText } from '../../../daemon/simulation/downtime.js';
 import { baseline, type Outcome } from '../../../daemon/simulation/prediction/predict.js';
-import { existingOutages, outagesIn } from '../../../daemon/simulation/prediction/services.js';
 import { infrastructureOf } from '../../prediction/infrastructure.js';
 import { finding, type HealthFinding } from '../codes.js';
 import { canFence, fencingPlan } from '../fencing-plan.js';

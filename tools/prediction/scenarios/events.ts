@@ -1,8 +1,9 @@
 /** Turns an event of a scenario into events of the prediction. An event that would change nothing is refused. */
+
 import { Role } from '../../../cib/cluster/model/role.js';
+import { hostOf } from '../../../cib/cluster/placement/instances.js';
 import { onlineNodes } from '../../../daemon/simulation/audit.js';
 import { type ClusterEvent, monitorOf } from '../../../daemon/simulation/prediction/events.js';
-import { hostOf } from '../../../daemon/simulation/prediction/services.js';
 import { primitivesNamed } from './names.js';
 import { nodeNames, nodesNamed, type Progress, StepFailure } from './progress.js';
 import { referenceText, type ScenarioEvent } from './scenario.js';

@@ -1,11 +1,20 @@
 /** Judges an expectation. One about a group holds if it holds for every member. */
 import type { Action } from '../../../cib/cluster/model/action.js';
 import type { Graph } from '../../../cib/cluster/model/graph.js';
+import { nodesOf, serviceOf } from '../../../cib/cluster/placement/services.js';
 import { effectsOf, startsOf } from '../../../daemon/simulation/prediction/effects.js';
 import type { Outcome } from '../../../daemon/simulation/prediction/predict.js';
-import { nodesOf, serviceOf } from '../../../daemon/simulation/prediction/services.js';
-import { instancesIn, nodeNames, type Progress, placesOf, StepFailure, servicesNamed, stateText } from './progress.js';
-import type { Condition, OperationReference, ScenarioExpectation } from './scenario.js';
+import {
+  doubtfulIn,
+  instancesIn,
+  nodeNames,
+  type Progress,
+  placesOf,
+  StepFailure,
+  servicesNamed,
+  stateText,
+} from './progress.js';
+import type { Condition, OperationReference, ResourceReference, ScenarioExpectation } from './scenario.js';
 
 /** @throws StepFailure */
 export function checkExpectation(progress: Progress, expectation: ScenarioExpectation): void {
@@ -23,7 +32,9 @@ export function checkExpectation(progress: Progress, expectation: ScenarioExpect
   if (expectation.kind === 'stopped') {
     const named = expectation.node && nodeNames(progress, expectation.node);
     const active = servicesNamed(progress, id).find((service) =>
-      instancesIn(progress, service, role).some(({ node }) => named?.includes(node) ?? true),
+      [...instancesIn(progress, service, role), ...doubtfulIn(progress, service, role)].some(
+        ({ node }) => named?.includes(node) ?? true,
+      ),
     );
     if (active !== undefined) throw new StepFailure(stateText(progress, active), active);
     return;
@@ -31,7 +42,7 @@ export function checkExpectation(progress: Progress, expectation: ScenarioExpect
   for (const { service, nodes } of placesOf(progress, expectation.resource)) {
     const problems =
       expectation.kind === 'active'
-        ? expectation.conditions.map((condition) => violationOf(progress, condition, service, nodes))
+        ? expectation.conditions.map((condition) => violationOf(progress, condition, service, role, nodes))
         : [restartViolation(progress, service, expectation.is)];
     const problem = problems.find((text) => text !== undefined);
     if (problem !== undefined) throw new StepFailure(problem, service);
@@ -42,15 +53,16 @@ function violationOf(
   progress: Progress,
   condition: Condition,
   service: string,
+  role: ResourceReference['role'],
   nodes: readonly string[],
 ): string | undefined {
   const state = stateText(progress, service);
+  const possible = [...nodes, ...nodesOf(doubtfulIn(progress, service, role))];
   switch (condition.kind) {
     case 'on':
+      return nodeNames(progress, condition.node).every((node) => nodes.includes(node)) ? undefined : state;
     case 'not-on':
-      return nodeNames(progress, condition.node).every((node) => nodes.includes(node) === (condition.kind === 'on'))
-        ? undefined
-        : state;
+      return nodeNames(progress, condition.node).some((node) => possible.includes(node)) ? state : undefined;
     case 'instances':
       return nodes.length === condition.count ? undefined : state;
     case 'with':

@@ -2,9 +2,9 @@
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { cloneOf, within } from '../../../cib/cluster/model/relations.js';
 import type { Primitive } from '../../../cib/cluster/model/resource.js';
+import { serviceOf } from '../../../cib/cluster/placement/services.js';
 import { CibError, throwAll } from '../../../cib/result/error.js';
 import { subjectNamed } from '../../../daemon/scheduler/explain/subject.js';
-import { serviceOf } from '../../../daemon/simulation/prediction/services.js';
 import { nearest } from '../../command/suggest.js';
 import { hostsOf } from '../../health/survey.js';
 import { referencesIn, type ScenarioStep, type TestFile } from './scenario.js';

@@ -1,7 +1,9 @@
 /** A scenario in progress, and what its references to resources and nodes mean at that point. */
+
 import type { Node } from '../../../cib/cluster/model/node.js';
+import type { Instance } from '../../../cib/cluster/placement/instances.js';
+import { nodesOf, serviceOf } from '../../../cib/cluster/placement/services.js';
 import type { Outcome } from '../../../daemon/simulation/prediction/predict.js';
-import { type Instance, nodesOf, serviceOf } from '../../../daemon/simulation/prediction/services.js';
 import { hostsOf } from '../../health/survey.js';
 import { primitivesNamed } from './names.js';
 import { type NodeReference, type ResourceReference, referenceText } from './scenario.js';
@@ -33,12 +35,18 @@ export const servicesNamed = ({ current }: Progress, id: string): string[] => [
 export const instancesIn = ({ current }: Progress, service: string, role: ResourceReference['role']): Instance[] =>
   (current.placement.get(service) ?? []).filter(({ isPromoted }) => !role || isPromoted === (role === 'promoted'));
 
+/** The instances that may be active in a role. They satisfy neither `started` nor `stopped`. */
+export const doubtfulIn = ({ current }: Progress, service: string, role?: ResourceReference['role']): Instance[] =>
+  (current.doubtful().get(service) ?? []).filter(({ isPromoted }) => role !== 'promoted' || isPromoted);
+
 /** For example `db is promoted on n1, and started on n2, n3`. */
 export function stateText(progress: Progress, service: string): string {
   const parts = (['promoted', 'unpromoted'] as const).flatMap((role) => {
     const nodes = nodesOf(instancesIn(progress, service, role));
     return nodes.length === 0 ? [] : `${role === 'promoted' ? role : 'started'} on ${nodes.join(', ')}`;
   });
+  const doubtful = nodesOf(doubtfulIn(progress, service));
+  if (doubtful.length > 0) parts.push(`failed on ${doubtful.join(', ')}, where it may be active`);
   return `${service} is ${parts.join(', and ') || 'not running'}`;
 }
 

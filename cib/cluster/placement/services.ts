@@ -1,19 +1,13 @@
 /** Services are resources as their users see them: all instances of a cloned primitive, or of a bundle, are one. */
-import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import type { Node } from '../../../cib/cluster/model/node.js';
-import { bundleOf, cloneOf, groupOf, primitivesOf } from '../../../cib/cluster/model/relations.js';
-import type { Primitive, Resource } from '../../../cib/cluster/model/resource.js';
-import { Role } from '../../../cib/cluster/model/role.js';
-import { targetRole } from '../../../cib/cluster/target-role.js';
 
-export interface Instance {
-  readonly primitive: Primitive;
-  /** In a bundle: the node that runs the container. */
-  readonly node: string;
-  readonly isPromoted: boolean;
-}
+import type { Cluster } from '../model/cluster.js';
+import { bundleOf, cloneOf, groupOf, primitivesOf } from '../model/relations.js';
+import type { Primitive, Resource } from '../model/resource.js';
+import { Role } from '../model/role.js';
+import { targetRole } from '../target-role.js';
+import { type Instance, instancesWithin, isInService } from './instances.js';
 
-/** The healthy instances of each configured service, sorted by node. */
+/** Instances by configured service, sorted by node. */
 export type Placement = ReadonlyMap<string, readonly Instance[]>;
 
 /** A bundle stands for the primitive in it, or else for its containers. Its other parts belong to no service. */
@@ -27,21 +21,10 @@ export function serviceOf(primitive: Resource): string | undefined {
 export const servesClients = ({ fenceDevice, isRemoteConnection }: Resource): boolean =>
   !fenceDevice && !isRemoteConnection;
 
-/** The node itself, unless it is the container of a bundle. */
-export function hostOf(node: Node, when: 'current' | 'assigned'): Node {
-  const container = node.remote?.container;
-  if (!container || !bundleOf(container)) return node;
-  return (when === 'assigned' ? container.assigned : container.activeNodes[0]) ?? node;
-}
-
-/**
- * @param isAlive false for an instance that has ended although the cluster counts it as active
- * @param started primitives that have started on their assigned node since the cluster was unpacked
- */
+/** @param instancesOf selects the instances of a primitive; by default those in service */
 export function placementOf(
   cluster: Cluster,
-  isAlive: (primitive: Primitive, node: Node) => boolean = () => true,
-  started: ReadonlySet<Resource> = new Set(),
+  instancesOf = (primitive: Primitive): readonly Instance[] => instancesWithin(primitive).filter(isInService),
 ): Placement {
   const placement = new Map<string, Instance[]>();
   for (const primitive of primitivesOf(cluster)) {
@@ -49,15 +32,7 @@ export function placementOf(
     if (service === undefined || primitive.removed) continue;
     const instances = placement.get(service) ?? [];
     placement.set(service, instances);
-    const { assigned, activeNodes, failed, role } = primitive;
-    if (assigned && started.has(primitive)) {
-      instances.push({ primitive, node: hostOf(assigned, 'assigned').name, isPromoted: false });
-    } else if (!failed) {
-      for (const node of activeNodes) {
-        if (isAlive(primitive, node))
-          instances.push({ primitive, node: hostOf(node, 'current').name, isPromoted: role === Role.promoted });
-      }
-    }
+    instances.push(...instancesOf(primitive));
   }
   for (const instances of placement.values())
     if (instances.length > 1) instances.sort((a, b) => (a.node < b.node ? -1 : 1));
