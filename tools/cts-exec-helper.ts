@@ -99,7 +99,7 @@ async function converse(connection: Connection, args: Options, context: Context)
   const wanted = args.value('listen');
   const call = args.value('api-call');
   const ask = <Reply>(request: ExecutorRequest) => connection.request<Reply>(request);
-  const heard: ExecutorEvent[] = [];
+  const heard: ReportedEvent[] = [];
   let own: number | undefined;
   let settle: (outcome: CommandResult<string>) => void;
   const settled = new Promise<CommandResult<string>>((resolve) => (settle = resolve));
@@ -108,8 +108,9 @@ async function converse(connection: Connection, args: Options, context: Context)
     if (verdict) settle({ exit: verdict });
   };
   connection.onEvent((event) => {
-    heard.push(event as ExecutorEvent);
-    if (context.verbosity > 0) context.write(`${eventText(event as ExecutorEvent)}\n`);
+    if ((event as ExecutorEvent).kind === 'queued') return;
+    heard.push(event as ReportedEvent);
+    if (context.verbosity > 0) context.write(`${eventText(event as ReportedEvent)}\n`);
     judge();
   });
   await ask({ kind: 'listen' });
@@ -124,7 +125,7 @@ async function converse(connection: Connection, args: Options, context: Context)
 
 /** Undefined as long as nothing has happened that decides it. */
 function verdictOn(
-  heard: readonly ExecutorEvent[],
+  heard: readonly ReportedEvent[],
   wanted: string | undefined,
   own: number | undefined,
 ): 'OK' | 'ERROR' | undefined {
@@ -185,6 +186,9 @@ async function agentOf(resource: string, ask: Ask): Promise<AgentReference> {
   return agent;
 }
 
+/** Pacemaker has no event for a queued action. */
+type ReportedEvent = Exclude<ExecutorEvent, { kind: 'queued' }>;
+
 const EVENT_NAMES = {
   registered: 'register',
   forgotten: 'unregister',
@@ -193,7 +197,7 @@ const EVENT_NAMES = {
   disconnected: 'disconnect',
 };
 
-function eventText(event: ExecutorEvent): string {
+function eventText(event: ReportedEvent): string {
   const type = `NEW_EVENT event_type:${EVENT_NAMES[event.kind]}`;
   if ('node' in event) return `${type} node:${event.node}`;
   if (event.kind !== 'result') return `${type} rsc_id:${event.resource} action:none rc:ok op_status:Done`;

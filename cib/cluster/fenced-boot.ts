@@ -5,13 +5,27 @@
 import { isInFencedBoot } from '../document/boots.js';
 import type { Element } from '../xml/element.js';
 import { UNFENCED } from './attributes.js';
+import { withoutInstance } from './find.js';
 import { note } from './log.js';
 import type { Cluster } from './model/cluster.js';
 import type { Node } from './model/node.js';
+import { bundleOf, cloneOf, primitivesOf } from './model/relations.js';
 import type { Resource } from './model/resource.js';
 
 /** Any other resource starts on a node that is not unfenced, and must not put it back in standby. */
 const needsDisk = ({ fenceDevice, requires }: Resource): boolean => !fenceDevice && requires === 'unfencing';
+
+/** A resource without an entry may be running: the others' entries can be from after a restart or a refresh. */
+function hasCompleteHistory(cluster: Cluster, state: Element): boolean {
+  const entries = [...state.walk()].filter(({ name }) => name === 'lrm_rsc_op');
+  const recorded = new Set(
+    entries.flatMap(({ parent }) => parent?.id ?? []).flatMap((id) => [id, withoutInstance(id)]),
+  );
+  const isRecorded = ({ id, unique }: Resource): boolean => recorded.has(unique ? id : withoutInstance(id));
+  const runsOnHosts = (primitive: Resource): boolean =>
+    !primitive.removed && !(bundleOf(primitive) && cloneOf(primitive));
+  return recorded.size > 0 && primitivesOf(cluster).filter(needsDisk).filter(runsOnHosts).every(isRecorded);
+}
 
 /** Keep such a node fenced until its history, which is unpacked, shows that it runs nothing that needs the disk. */
 export function judgeFencedBoot(cluster: Cluster, node: Node, state: Element): void {
@@ -19,7 +33,7 @@ export function judgeFencedBoot(cluster: Cluster, node: Node, state: Element): v
   // A node that has missed its fencing brings this attribute back.
   node.attributes.delete(UNFENCED);
   // A controller that has restarted knows nothing, and a probe without the disk may fail.
-  const hasHistory = state.some(({ name }) => name === 'lrm_rsc_op');
+  const hasHistory = hasCompleteHistory(cluster, state);
   if (hasHistory && !node.running.some(needsDisk)) return;
   node.staysFenced = true;
   node.standby = true;

@@ -257,6 +257,9 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
       case 'operation':
         this.operate(event.event, event.node);
         return;
+      case 'queued':
+        this.answer({ key: '', exitStatus: 0, queued: { key: event.key, waitMs: event.waitMs } });
+        return;
       case 'remote-leaves':
         this.resources.remotes.leave(event.node);
         return;

@@ -145,6 +145,7 @@ export class ControllerDriver implements Service {
       driver.alerts.operationEnded(result);
     });
     driver.listUnreported();
+    executor.onQueued(({ userData, waitMs }) => machine.post({ kind: 'queued', key: userData, waitMs }));
     executor.onRemoteEvent((node, event) =>
       machine.post({ kind: event === 'leaving' ? 'remote-leaves' : 'remote-lost', node }),
     );

@@ -41,6 +41,8 @@ export type ControllerEvent =
   | { readonly kind: 'group'; readonly members: readonly GroupMember[]; readonly left: readonly GroupMember[] }
   | { readonly kind: 'message'; readonly from: number; readonly message: ControllerMessage }
   | { readonly kind: 'echoed' }
+  /** The executor has queued the action with this transition key behind an earlier one. */
+  | { readonly kind: 'queued'; readonly key: string; readonly waitMs: number }
   | { readonly kind: 'token'; readonly milliseconds: number }
   | { readonly kind: 'nodes'; readonly nodes: ConfiguredNodes }
   | { readonly kind: 'legacy-agents'; readonly areConfigured: boolean }

@@ -5,6 +5,7 @@ import {
   type ExecutionOptions,
   type ExecutionStatus,
   isRemoteNode,
+  type QueuedAction,
   type ResourceAction,
 } from '../clients/executor/executor.js';
 import { Heap } from '../host/heap.js';
@@ -60,6 +61,7 @@ export type CoreEffect =
   /** End a run early; it still posts `ended`. */
   | { readonly kind: 'kill'; readonly run: number }
   | { readonly kind: 'kill-survivor'; readonly survivor: Survivor }
+  | ({ readonly kind: 'queued' } & QueuedAction)
   | { readonly kind: 'answer'; readonly request: number; readonly found: boolean }
   /** A failure within `max-fail-ignore`, the `count`-th in a row. */
   | {
@@ -293,7 +295,15 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
     }
     // The controller counts on it that nothing is monitored any more when it stops.
     if (action.action === 'stop') this.cancelWhere(resource, now, (other) => other.action.interval > 0);
+    const waitMs = this.longestWait(resource, action, now);
+    if (waitMs > 0) this.effects.push({ kind: 'queued', userData: action.userData, waitMs });
     resource.queue.push(call);
+  }
+
+  /** Monitors do not count: `cluster-delay` allows for them, and nearly every action could follow one. */
+  private longestWait(resource: Resource, action: ResourceAction, now: number): number {
+    const earlier = unfinished(resource).filter((call) => hasLastingEffect(call.action));
+    return earlier.reduce((sum, call) => sum + call.action.timeout, this.survivors.longestWait(action, now));
   }
 
   /** @returns whether there was any that could be cancelled: what runs once and has begun cannot be */

@@ -221,6 +221,9 @@ export class ExecutorDriver implements Service {
       case 'kill-survivor':
         this.killSurvivor(effect.survivor);
         return;
+      case 'queued':
+        this.tell(effect);
+        return;
       case 'ignored':
         this.logIgnored(effect);
         return;

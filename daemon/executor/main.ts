@@ -110,6 +110,7 @@ const run = (name: string, args: readonly string[], open: Serve): Promise<number
       },
       lost: (node) => driver.loseRemote(node),
       ended: (result) => driver.tell({ kind: 'result', result }),
+      queued: (action) => driver.tell({ ...action, kind: 'queued' }),
       leaving: (node) => driver.tell({ kind: 'leaving', node }),
     });
     const directory = runDirectories(process.env)[0] as string;

@@ -1,6 +1,6 @@
 import { CibError } from '../../cib/result/error.js';
 import { type Execution, failureOf, type RunningOperation } from '../agents/execute.js';
-import type { ActionResult, ResourceAction } from '../clients/executor/executor.js';
+import type { ActionResult, QueuedAction, ResourceAction } from '../clients/executor/executor.js';
 import { ConnectionOutput, REMOTE_CONNECTION_LOST } from '../clients/executor/executor.js';
 import { REMOTE_PORT, type RemoteExecutor } from '../clients/executor/remote.js';
 import type { Clock } from '../host/time/clock.js';
@@ -26,6 +26,7 @@ export interface RemoteNodesOptions {
   readonly lost: (node: string) => void;
   /** What an action that was passed on has come to. */
   readonly ended: (result: ActionResult) => void;
+  readonly queued?: (action: QueuedAction) => void;
   /** A node wants to stop. */
   readonly leaving: (node: string) => void;
 }
@@ -137,6 +138,7 @@ export class RemoteNodes {
     this.connected.set(node, executor);
     this.lost.delete(node);
     executor.onResult((result) => ended({ ...result, request: { ...result.request, node } }));
+    executor.onQueued((action) => this.options.queued?.(action));
     executor.onShutdown(() => {
       // The guest would wait for a transition that cannot begin before this stop has ended.
       if (container !== undefined && this.stopping.has(container)) executor.close();

@@ -68,6 +68,12 @@ export class Survivors {
     return isHeldProbe || concerns(this.awaited.keys(), request);
   }
 
+  longestWait(request: ResourceAction, now: number): number {
+    if (!this.blocks(request)) return 0;
+    const own = [...this.awaited].filter(([survivor]) => concerns([survivor], request));
+    return Math.max(this.holdsProbesUntil ?? 0, ...own.map(([, { until }]) => until + EXIT_TIMEOUT_MS)) - now;
+  }
+
   /** A resource does not count as stopped while an overdue agent may yet start it. */
   judge(request: ResourceAction, outcome: RunResult): RunResult {
     if (this.overdue.size === 0 || !concerns(this.overdue, request)) return outcome;

@@ -293,6 +293,7 @@ export function executorDriver(
       connect,
       lost: (node) => driver.loseRemote(node),
       ended: (result) => driver.tell({ kind: 'result', result }),
+      queued: (action) => driver.tell({ ...action, kind: 'queued' }),
       leaving: (node) => driver.tell({ kind: 'leaving', node }),
     });
   const agents = new SimulatedAgents(node, host, world.random, world.reality, (...run) => world.fault(...run), nodes);

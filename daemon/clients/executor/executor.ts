@@ -33,6 +33,13 @@ export interface ResourceAction {
 /** How it ended; `Execution[status]` is the number of it in the operation history. */
 export type ExecutionStatus = Exclude<keyof typeof Execution, 'pending'>;
 
+/** An action has to wait for an earlier one, such as a start that a former controller requested. */
+export interface QueuedAction {
+  readonly userData: string;
+  /** At most. */
+  readonly waitMs: number;
+}
+
 /**
  * The end of one run. Every call ends with one, be it `cancelled`; a recurring action tells its first
  * result, then those that differ from the last.
@@ -109,6 +116,7 @@ export interface Executor {
   alert(alert: AlertRun): Promise<void>;
   /** Results of all clients' actions, also of those that have gone. */
   onResult(listener: (result: ActionResult) => void): void;
+  onQueued(listener: (queued: QueuedAction) => void): void;
   /** A remote node asks to shut down, or its connection is lost. */
   onRemoteEvent(listener: (node: string, event: 'leaving' | 'disconnected') => void): void;
   /** The executor has ended, or cannot be reached any more. */

@@ -1,7 +1,15 @@
 import type { DaemonName } from '../../ipc/location.js';
 import type { ClientEnvironment } from '../cib/client.js';
 import { type Connection, connectDaemon } from '../connection.js';
-import type { ActionResult, AgentReference, AlertRun, ExecutionOptions, Executor, ResourceAction } from './executor.js';
+import type {
+  ActionResult,
+  AgentReference,
+  AlertRun,
+  ExecutionOptions,
+  Executor,
+  QueuedAction,
+  ResourceAction,
+} from './executor.js';
 
 /** Absent: the executor's own node. */
 interface OnNode {
@@ -33,6 +41,7 @@ export type ExecutorRequest =
 /** What the executor tells its clients. */
 export type ExecutorEvent =
   | { readonly kind: 'result'; readonly result: ActionResult }
+  | ({ readonly kind: 'queued' } & QueuedAction)
   | { readonly kind: 'registered' | 'forgotten'; readonly resource: string }
   | { readonly kind: 'leaving'; readonly node: string }
   /** The connection to a remote node is lost. */
@@ -81,6 +90,12 @@ export function executorOver(connection: Connection): Executor {
       });
       // If the executor has gone, onClosed tells.
       ask({ kind: 'listen' }).catch(() => {});
+    },
+    onQueued(listener) {
+      connection.onEvent((event) => {
+        const told = event as ExecutorEvent;
+        if (told.kind === 'queued') listener(told);
+      });
     },
     onRemoteEvent(listener) {
       connection.onEvent((event) => {

@@ -214,12 +214,13 @@ export class Dc {
     }
   }
 
-  answer({ key, exitStatus, refused }: Answer): void {
-    const parts = readKey(key);
+  answer({ key, exitStatus, refused, queued }: Answer): void {
+    const parts = readKey(queued?.key ?? key);
     const { running } = this;
     if (!parts || parts.term !== this.term || parts.transition !== running?.graph.id) return;
     const succeeded = refused === undefined && exitStatus === parts.expected;
-    if (running.confirm(parts.action, succeeded) && !succeeded) this.abort('Event failed');
+    if (queued) running.postpone(parts.action, queued.waitMs);
+    else if (running.confirm(parts.action, succeeded) && !succeeded) this.abort('Event failed');
   }
 
   /** Calculate another transition once the running one has finished. @param path of the change in the CIB */

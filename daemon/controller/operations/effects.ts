@@ -79,4 +79,6 @@ export interface Answer {
   readonly exitStatus: number;
   /** Why it was not executed. */
   readonly refused?: string | undefined;
+  /** Instead of an end: an action needs more time. `key` is then empty, so that an older DC ignores the answer. */
+  readonly queued?: { readonly key: string; readonly waitMs: number } | undefined;
 }

@@ -76,7 +76,14 @@ export const CONTROLLER_PROTOCOL: GroupProtocol<ControllerMessage> = {
       elect: {},
       synced: { term: 'string', round: 'number' },
       rejoin: {},
-      answer: { answer: { key: 'string', exitStatus: 'number', refused: maybe('string') } },
+      answer: {
+        answer: {
+          key: 'string',
+          exitStatus: 'number',
+          refused: maybe('string'),
+          queued: maybe({ key: 'string', waitMs: 'number' }),
+        },
+      },
       exiting: { isClean: 'boolean' },
       'remote-state': { node: 'string', state: 'string', hasRestarted: maybe('boolean') },
       'migration-obsolete': {

@@ -274,6 +274,12 @@ export class TransitionExecution {
     return lost.map(({ synapse }) => synapse.action);
   }
 
+  /** An action cannot begin on its node yet, so its result may take longer. */
+  postpone(id: number, waitMs: number): void {
+    const job = this.byId.get(id);
+    if (job?.deadline !== undefined) job.deadline += waitMs;
+  }
+
   /** Actions whose results should have come by now. */
   overdue(now: number): GraphAction[] {
     const late = [...this.timed].filter(({ deadline }) => deadline !== undefined && deadline <= now);

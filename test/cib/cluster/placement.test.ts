@@ -18,7 +18,8 @@ function clusterAfter(operation: string, rc: number, { isLost = false, resources
       <lrm_rsc_op id="a_last_0" operation_key="a_${operation}_0" operation="${operation}" interval="0" rc-code="${rc}"
         call-id="${rc === PENDING ? -1 : 5}" op-status="${rc === PENDING ? -1 : 0}" transition-key="1:1:0:${'x'.repeat(36)}"/>
     </lrm_resource></lrm_resources></lrm></node_state>`;
-  return unpack(parseXml(cibWith({ nodes: '<node id="1" uname="n1"/>', resources, status })), { now: 0 });
+  const cib = cibWith({ nodes: '<node id="1" uname="n1"/>', resources, status });
+  return unpack(parseXml(cib.replace('<cib ', '<cib have-quorum="1" ')), { now: 1e12 });
 }
 
 for (const [name, cluster, isStarted, isStopped, shown] of [

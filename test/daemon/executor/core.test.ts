@@ -226,7 +226,12 @@ t.test('a surviving agent holds all probes, and after its timeout nothing counts
       return core.step({ kind: 'ended', run, outcome, startedAt: 1, endedAt: 1 }, 9000);
     };
     core.step({ kind: 'survivor-found', survivor }, 0);
-    t.same([...execute(1, action('monitor'), 0), ...execute(2, action('monitor', { resource: 'other' }), 0)], []);
+    t.same(
+      [...execute(1, action('monitor'), 0), ...execute(2, action('monitor', { resource: 'other' }), 0)].map(
+        ({ kind }) => kind,
+      ),
+      ['queued', 'queued'],
+    );
     const effects = [1000, 9000].flatMap((now) => core.step({ kind: 'tick' }, now)).map(({ kind }) => kind);
     t.same(effects, [...(isIdentified ? ['kill-survivor'] : []), 'run', 'run']);
     t.match([...end(1, 7), ...end(2, 7)], [{ result: { exitStatus: 1 } }, { result: { exitStatus: 7 } }]);

@@ -5,7 +5,6 @@ import type { Site } from './site.js';
 
 /** Words of docs/limits.md. */
 export const KNOWN_LIMITS = {
-  queuedAction: 'the DC can give up on the actions that wait behind it',
   lostDestination: 'can start on its old node again, if its destination fails',
   movingDevice: 'A fence device without stickiness can move twice while a node is probed',
   deletedBlock: 'also removes its `on-fail=block`, so its node is fenced',
@@ -14,9 +13,7 @@ export const KNOWN_LIMITS = {
 interface Begun {
   readonly node: string;
   readonly request: ResourceAction;
-  /** The controller that waits for its result. */
-  readonly controller: object | undefined;
-  /** The nodes that this controller counted as joined. */
+  /** The nodes that its controller counted as joined. */
   readonly peers: readonly string[];
 }
 
@@ -43,7 +40,7 @@ export class KnownLimits {
     if (request.interval > 0) return;
     const controller = this.controllerFor(node);
     const peers = controller?.nodes.all().filter((peer) => peer.controller === 'joined') ?? [];
-    this.begun.push({ node, request, controller, peers: peers.map(({ name }) => name) });
+    this.begun.push({ node, request, peers: peers.map(({ name }) => name) });
   }
 
   operatorActs(request: Request): void {
@@ -54,8 +51,6 @@ export class KnownLimits {
   }
 
   explain(violation: string): string | undefined {
-    const [, late] = /Node (\w+) did not send .* result/.exec(violation) ?? [];
-    if (late) return this.runsOrphanedAction(late) ? KNOWN_LIMITS.queuedAction : undefined;
     const [, resource, place] = /^healthy (\S+) restarts on (\w+)$/.exec(violation) ?? [];
     if (resource && place) return this.explainRestart(resource, place);
     const [, fenced] = /^healthy (\w+) was fenced$/.exec(violation) ?? [];
@@ -66,16 +61,6 @@ export class KnownLimits {
     return this.begun.findLast(
       (each) => each.node === node && each.request.resource === resource && each.request.action === action,
     );
-  }
-
-  /** An agent still runs for a former controller of this node, or of a remote node behind it. */
-  private runsOrphanedAction(node: string): boolean {
-    const controller = this.controllerFor(node);
-    return [...this.site.reality.performing].some(([key, action]) => {
-      const [place = '', resource = ''] = key.split(' ');
-      const isHere = action !== 'monitor' && this.controllerFor(place) === controller;
-      return isHere && this.last(place, resource, action)?.controller !== controller;
-    });
   }
 
   private explainRestart(resource: string, node: string): string | undefined {

@@ -11,6 +11,7 @@ import { LIMITS } from './scenarios/limits.js';
 import { OPERATIONS } from './scenarios/operations.js';
 import { REMOTE_NODES } from './scenarios/remote-nodes.js';
 import { RESPAWN } from './scenarios/respawn.js';
+import { SLOW_ACTIONS } from './scenarios/slow-actions.js';
 import { STALLS } from './scenarios/stalls.js';
 import type { Scenario } from './scenarios/steps.js';
 import { SURVIVORS } from './scenarios/survivors.js';
@@ -27,6 +28,7 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
   ...SURVIVORS,
   ...TRIGGERS,
   ...STALLS,
+  ...SLOW_ACTIONS,
   ...LIMITS,
 };
 
