@@ -223,9 +223,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
         if (this.nodes.configure(event.nodes)) this.dc?.nodesChanged(this.nodes.all());
         return;
       case 'legacy-agents':
-        if (event.areConfigured === this.options.hasLegacyAgents) return;
-        this.options.hasLegacyAgents = event.areConfigured;
-        this.dc?.nodesChanged(this.nodes.all());
+        this.takeLegacyAgents(event.areConfigured);
         return;
       case 'options':
         this.options.update(event.options);
@@ -273,6 +271,12 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
         invariant(this.dc?.term === event.term, 'a reply reaches only the term that asked for it');
         this.dc.takeReply(event);
     }
+  }
+
+  private takeLegacyAgents(areConfigured: boolean): void {
+    if (areConfigured === this.options.hasLegacyAgents) return;
+    this.options.hasLegacyAgents = areConfigured;
+    this.dc?.nodesChanged(this.nodes.all());
   }
 
   private takeView(view: MembershipView): void {
